@@ -22,7 +22,8 @@ use crate::output::{Format, MaybeUnread, create, print_diagnostic, stdout};
 const STATES_PER_LINE: u64 = 250_000;
 
 /// The default number of requests when reads can be delayed. A leader serves reads only after it has
-/// committed an entry, so two terms with reads and a write that the second read misses need three.
+/// committed an entry, so a stale read takes three requests: one in each of two terms, plus the write
+/// that the read misses.
 const REQUESTS_FOR_DELAYED_READS: u8 = 3;
 
 /// Search for a schedule that violates a safety property or reaches a goal

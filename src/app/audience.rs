@@ -16,7 +16,7 @@ use crate::room::poll_slots;
 use crate::seat::seat_panel;
 use crate::stage::paint::Painter;
 use crate::status::banner::Banner;
-use crate::status::safety::lamps;
+use crate::status::safety::indicators;
 use crate::timeline::tape;
 use crate::ui::button::Button;
 use crate::ui::latest::use_followed;
@@ -54,7 +54,7 @@ pub fn AudienceView(props: &AudienceProps) -> Html {
             </aside>
             <div class="room-line">
                 <Reason {past} />
-                { lamps(cluster) }
+                { indicators(cluster) }
                 <Button class="presented-out" name={shared.text(key!("presenter-controls"))}
                     onclick={presenter.show_controls} />
             </div>

@@ -100,25 +100,25 @@ fn ClockButtons(props: &ClockProps) -> Html {
     html! {
         <div class="actions-clock" role="group" aria-label={shared.text(key!("actions-clock"))}>
             <Button name={shared.text(key!("button-back"))} key_name="←" action="back" sign={Icon::Back}
-                reason={props.nothing_before(&shared)} onclick={shared.acting(TravelAction::Back)} />
+                reason={props.nothing_before(&shared)} onclick={shared.callback(TravelAction::Back)} />
             <Button class="main" key_name="Space" action="play" {name} {sign}
                 reason={describe(&shared, props.stopped)}
-                onclick={shared.acting(ClockAction::PlayPause)} />
+                onclick={shared.callback(ClockAction::PlayPause)} />
             <Button name={shared.text(key!("button-step"))} key_name="→" action="step" sign={Icon::Step}
                 reason={describe(&shared, props.no_step)}
-                onclick={shared.acting(ClockAction::Step)} />
+                onclick={shared.callback(ClockAction::Step)} />
             <Button name={shared.text(key!("button-hold"))} key_name="H" action="hold" pressed={props.holding}
-                onclick={shared.acting(ClockAction::ToggleHold)} />
+                onclick={shared.callback(ClockAction::ToggleHold)} />
             <span class="speed">
                 <Button name={shared.text(key!("button-slower"))} sign={Icon::Minus} compact=true
                     reason={at_end(slowest, key!("speed-slowest"))}
-                    onclick={shared.acting(ClockAction::Slower)} />
+                    onclick={shared.callback(ClockAction::Slower)} />
                 <output class="speed-now" aria-label={shared.text(key!("speed-label"))}>
                     { format!("1 : {}", props.slowness) }
                 </output>
                 <Button name={shared.text(key!("button-faster"))} sign={Icon::Plus} compact=true
                     reason={at_end(fastest, key!("speed-fastest"))}
-                    onclick={shared.acting(ClockAction::Faster)} />
+                    onclick={shared.callback(ClockAction::Faster)} />
             </span>
         </div>
     }
@@ -131,11 +131,11 @@ fn EmbeddedClockButtons(props: &ClockProps) -> Html {
     html! {
         <footer class="embedded-actions" role="group" aria-label={shared.text(key!("actions-clock"))}>
             <Button name={shared.text(key!("button-back"))} sign={Icon::Back} compact=true action="back"
-                reason={props.nothing_before(&shared)} onclick={shared.acting(TravelAction::Back)} />
-            <Button {name} {sign} compact=true action="play" onclick={shared.acting(ClockAction::PlayPause)} />
+                reason={props.nothing_before(&shared)} onclick={shared.callback(TravelAction::Back)} />
+            <Button {name} {sign} compact=true action="play" onclick={shared.callback(ClockAction::PlayPause)} />
             <Button name={shared.text(key!("button-step"))} sign={Icon::Step} compact=true action="step"
                 reason={describe(&shared, props.no_step)}
-                onclick={shared.acting(ClockAction::Step)} />
+                onclick={shared.callback(ClockAction::Step)} />
         </footer>
     }
 }
@@ -169,24 +169,24 @@ fn WorldButtons(props: &WorldProps) -> Html {
         <div class="actions-world" role="group" aria-label={shared.text(key!("actions-world"))}>
             <Button class="danger" name={shared.text(key!("button-crash-leader"))} key_name="C" action="crash-leader"
                 reason={describe(&shared, no_leader)}
-                onclick={shared.acting(ClusterAction::CrashLeader)} />
+                onclick={shared.callback(ClusterAction::CrashLeader)} />
             <Button name={shared.text(key!("button-split"))} key_name="N" action="split" pressed={props.split_open}
-                onclick={shared.acting(UiAction::TogglePanel(Panel::Split))} />
-            <Button name={shared.button_for(&Command::Heal)} key_name="M" action="heal"
+                onclick={shared.callback(UiAction::TogglePanel(Panel::Split))} />
+            <Button name={shared.command_label(&Command::Heal)} key_name="M" action="heal"
                 reason={unless(Command::Heal)}
-                onclick={shared.acting(ClusterAction::Do(Command::Heal))} />
-            <Button name={shared.button_for(&Command::SplitVote)} key_name="V" action="split-vote"
+                onclick={shared.callback(ClusterAction::Do(Command::Heal))} />
+            <Button name={shared.command_label(&Command::SplitVote)} key_name="V" action="split-vote"
                 reason={unless(Command::SplitVote)}
-                onclick={shared.acting(ClusterAction::Do(Command::SplitVote))} />
-            <Button name={shared.button_for(&Command::Read(None))} key_name="Q" action="read"
-                reason={unless(Command::Read(None))} onclick={shared.acting(ClusterAction::Read(None))} />
+                onclick={shared.callback(ClusterAction::Do(Command::SplitVote))} />
+            <Button name={shared.command_label(&Command::Read(None))} key_name="Q" action="read"
+                reason={unless(Command::Read(None))} onclick={shared.callback(ClusterAction::Read(None))} />
             <span class="request">
                 <RequestValue value={props.typed_value.clone()}
                     next_letter={props.next_letter.clone()} has_notice={props.has_notice}
                     is_refused={props.is_refused} />
                 <Button name={shared.text(key!("button-request"))} key_name="R" action="request"
                     reason={describe(&shared, no_request)}
-                    onclick={shared.acting(ClusterAction::Request(None))} />
+                    onclick={shared.callback(ClusterAction::Request(None))} />
             </span>
         </div>
     }

@@ -39,16 +39,16 @@ pub fn Header(props: &HeaderProps) -> Html {
             <div class="header-buttons">
                 <Button name={shared.text(key!("button-lessons"))} key_name="E"
                     pressed={props.panel == Some(Panel::Lessons)}
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Lessons))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Lessons))} />
                 <Button name={shared.text(key!("button-new"))} key_name="W" action="new"
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::NewCluster))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::NewCluster))} />
                 <Views view={props.view} />
                 <Button name={shared.text(key!("button-room"))} key_name="J"
                     pressed={props.panel == Some(Panel::Room)}
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Room))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Room))} />
                 <Button name={shared.text(key!("button-share"))} key_name="U" action="share"
                     pressed={props.panel == Some(Panel::Share)}
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Share))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Share))} />
                 <Button name={shared.text(key!("button-menu"))} sign={Icon::More} compact=true popover={MENU}
                     onclick={Callback::noop()} />
             </div>
@@ -63,7 +63,7 @@ fn menu(shared: &Shared, props: &HeaderProps) -> Html {
         html! {
             <Button name={shared.text(key)} {key_name} {action} popover={MENU}
                 pressed={props.panel == Some(panel)}
-                onclick={shared.acting(UiAction::TogglePanel(panel))} />
+                onclick={shared.callback(UiAction::TogglePanel(panel))} />
         }
     };
     html! {

@@ -46,10 +46,10 @@ async fn wait() {
 /// Waits until rendering has settled. The page measures itself and renders more than once.
 async fn drawn() {
     for _ in 0..MAX_PERIODS {
-        let before = renders::so_far();
+        let before = renders::total();
         wait().await;
         wait().await;
-        if renders::so_far() == before {
+        if renders::total() == before {
             return;
         }
     }
@@ -103,10 +103,10 @@ async fn typing_an_answer_does_not_rerender_the_stage() {
     })
     .await;
     let field: HtmlInputElement = find(&root, ".seat-stepper input");
-    let (before, of_stage) = (renders::so_far(), renders::of_stage());
+    let (before, of_stage) = (renders::total(), renders::stage_total());
     types(&field, "7").await;
-    assert!(renders::so_far() > before, "the answer is rendered");
-    assert_eq!((field.value().as_str(), renders::of_stage()), ("7", of_stage));
+    assert!(renders::total() > before, "the answer is rendered");
+    assert_eq!((field.value().as_str(), renders::stage_total()), ("7", of_stage));
 }
 
 async fn typing_a_value_rerenders_only_its_field() {
@@ -115,28 +115,28 @@ async fn typing_a_value_rerenders_only_its_field() {
     let notice = || find::<HtmlElement>(&root, ".notice").inner_text();
     assert_eq!(notice(), "");
     for typed in ["x", "xy", "xyz"] {
-        let before = renders::so_far();
+        let before = renders::total();
         types(&field, typed).await;
         assert_eq!(field.value(), typed);
-        assert_eq!(renders::so_far() - before, 1, "only the field re-renders");
+        assert_eq!(renders::total() - before, 1, "only the field re-renders");
     }
-    let before = renders::so_far();
+    let before = renders::total();
     find::<HtmlElement>(&root, "[data-server=S2]").click();
     drawn().await;
-    assert!(renders::so_far() - before > 1, "an action re-renders more than the field");
+    assert!(renders::total() - before > 1, "an action re-renders more than the field");
     assert_eq!(field.value(), "xyz", "what was typed stays");
 
-    let (before, of_stage) = (renders::so_far(), renders::of_stage());
+    let (before, of_stage) = (renders::total(), renders::stage_total());
     let last_second: HtmlElement = find(&root, ".tape-zoom button:nth-child(3)");
     last_second.click();
     drawn().await;
-    assert!(renders::so_far() > before, "the timeline shows another part of the run");
-    assert_eq!(renders::of_stage(), of_stage, "zooming does not re-render the stage");
+    assert!(renders::total() > before, "the timeline shows another part of the run");
+    assert_eq!(renders::stage_total(), of_stage, "zooming does not re-render the stage");
 
     types(&field, "two words").await;
     press_enter(&field);
     drawn().await;
-    assert_eq!(renders::of_stage(), of_stage, "a notice does not re-render the stage");
+    assert_eq!(renders::stage_total(), of_stage, "a notice does not re-render the stage");
     assert_ne!(notice(), "", "the draft is submitted with the action");
     assert_eq!(field.value(), "two words", "an invalid value stays in the field");
     types(&field, "two").await;

@@ -25,7 +25,7 @@ use crate::stage::legend::Legend;
 use crate::stage::paint::{self, Painter};
 use crate::stage::view::{Players, stage};
 use crate::status::banner::Banner;
-use crate::status::safety::lamps;
+use crate::status::safety::indicators;
 use crate::ui::browser;
 use crate::ui::draft::Draft;
 use crate::ui::dropping;
@@ -65,7 +65,7 @@ pub fn App(props: &AppProps) -> Html {
     let onlanguage = language::use_choice(&shared, texts.setter(), props.late);
     language::use_document_language(&texts);
     let printing = state.ui().panel() == Some(OpenPanel::Props);
-    let close_props = shared.acting(UiAction::Close);
+    let close_props = shared.callback(UiAction::Close);
     let cover = state.ui().panel().filter(|panel| panel.covers_stage());
     shortcuts::use_keys(&shared, props.embedded, cover);
     let (deferred, fetch) = use_deferred(props.deferred, &props.texts);
@@ -197,7 +197,7 @@ fn full_page(state: &AppState, settled: &AppState, shared: &Shared, painter: &Pa
             <aside class="side">
                 if state.ui().offers_story() { { part(Part::StoryOffer) } }
                 { part(Part::Lesson(state.clone())) }
-                { lamps(state.cluster()) }
+                { indicators(state.cluster()) }
                 { part(Part::SeatBar(state.clone())) }
                 { part(Part::SeatPanel(state.clone())) }
                 { part(Part::Panel(state.clone())) }

@@ -34,7 +34,7 @@ pub fn ScriptBar(props: &ScriptBarProps) -> Html {
                 }
             </span>
             <Button name={shared.text(key!("script-leave"))} sign={Icon::Cross} compact=true
-                onclick={shared.acting(RunAction::LeaveScript)} />
+                onclick={shared.callback(RunAction::LeaveScript)} />
         </section>
     }
 }

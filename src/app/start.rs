@@ -56,7 +56,7 @@ pub fn initial_state(
     let notice = notice
         .or_else(|| state.ui().notice().cloned())
         .or(missing.map(Notice::NoTexts))
-        .or(errors.map(Notice::Address));
+        .or(errors.map(Notice::UrlParameters));
     let state = state.after(ClockAction::Animate(!prefers_reduced_motion()));
     let panel = requested_panel().filter(|_| is_top_level);
     let state =

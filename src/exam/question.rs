@@ -34,7 +34,7 @@ pub(crate) fn ExamPage(props: &ExamPageProps) -> Html {
                 <h2 id="exam-title">{ shared.text(key!("exam-title")) }</h2>
                 <output>{ &props.progress }</output>
                 <Button name={shared.text(key!("button-close"))} sign={Icon::Cross} compact=true
-                    onclick={shared.acting(UiAction::Close)} />
+                    onclick={shared.callback(UiAction::Close)} />
             </div>
             if let Some(task) = &props.task {
                 { question(&shared, task, props.children.clone()) }

@@ -90,7 +90,7 @@ fn open(shared: &Shared, lesson: Rc<Lesson>, page: &Result<usize, String>) {
     };
     shared.act(LessonAction::Open(lesson, *page.as_ref().unwrap_or(&0)));
     if let Err(error) = page {
-        shared.act(UiAction::Notify(Notice::Address(vec![error])));
+        shared.act(UiAction::Notify(Notice::UrlParameters(vec![error])));
     }
 }
 

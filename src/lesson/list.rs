@@ -60,11 +60,11 @@ pub fn LessonList(props: &LessonListProps) -> Html {
                 <h2 id="lessons-title">{ shared.text(key!("lessons-title")) }</h2>
                 <SearchField {query} {open_best} />
                 <Button name={shared.text(key!("exam-button"))} key_name="O"
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Exam))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Exam))} />
                 { course_button(&shared) }
                 <PresenterButton />
                 <Button name={shared.text(key!("button-close"))} sign={Icon::Cross} compact=true
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Lessons))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Lessons))} />
             </div>
             <div class="lessons-columns" tabindex="0" role="group" ref={node}
                 aria-label={shared.text(key!("lessons-title"))}>

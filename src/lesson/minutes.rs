@@ -12,7 +12,7 @@ pub(crate) fn sum(texts: &Texts, lessons: &[Rc<Lesson>]) -> String {
 }
 
 /// Describes the position in the plan and the remaining time.
-pub(crate) fn progress_words(texts: &Texts, progress: PlanProgress) -> String {
+pub(crate) fn progress_text(texts: &Texts, progress: PlanProgress) -> String {
     let PlanProgress { lesson, count, minutes_left } = progress;
     let args =
         [("lesson", lesson.into()), ("count", count.into()), ("minutes", minutes_left.into())];

@@ -28,7 +28,7 @@ use yew::prelude::*;
 
 pub use self::library::Library;
 pub use self::list::{LessonList, LessonListProps};
-use self::minutes::progress_words;
+use self::minutes::progress_text;
 use self::navigation::Navigation;
 pub(crate) use self::navigation::forward_name;
 pub(crate) use self::plan_sheet::plan_sheet;
@@ -132,12 +132,12 @@ pub fn Lesson(props: &LessonProps) -> Html {
                         Some(_) if is_last => key!("story-free"),
                         Some(_) => key!("story-skip"),
                     })}
-                    onclick={shared.acting(LessonAction::Leave)} />
+                    onclick={shared.callback(LessonAction::Leave)} />
             </div>
             if let Some(progress) = progress {
                 <button type="button" class="lesson-link lesson-plan"
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Plan))}>
-                    { progress_words(&shared.texts, progress) }
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Plan))}>
+                    { progress_text(&shared.texts, progress) }
                 </button>
             }
             <div class="lesson-text" aria-live="polite">

@@ -54,7 +54,7 @@ pub(super) fn ForwardButton(props: &ForwardProps) -> Html {
         Some(name) => html! {
             <Button class="main" name={shared.text(name)} sign={Icon::Step}
                 key_name={shows_key.then_some("PageDown")}
-                onclick={shared.acting(LessonAction::Forward)} />
+                onclick={shared.callback(LessonAction::Forward)} />
         },
         None => html! { <span>{ shared.text(key!("lesson-end")) }</span> },
     }
@@ -83,7 +83,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
             <div class="lesson-way">
                 if forward == Some(Forward::Undo) {
                     <Button name={shared.text(key!("story-free"))}
-                        onclick={shared.acting(LessonAction::PlayFreely)} />
+                        onclick={shared.callback(LessonAction::PlayFreely)} />
                 }
                 <ForwardButton {forward} />
             </div>
@@ -100,7 +100,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
         <div class="lesson-way">
             <Button name={shared.text(key!("lesson-back"))} sign={Icon::Back} compact=true
                 reason={(!has_backward).then_some(nothing_before)}
-                onclick={shared.acting(LessonAction::Backward)} />
+                onclick={shared.callback(LessonAction::Backward)} />
             if let Some(autoplays) = autoplays {
                 <PauseButton {autoplays} />
             }
@@ -132,6 +132,6 @@ fn PauseButton(props: &PauseButtonProps) -> Html {
     };
     html! {
         <Button name={shared.text(name)} {sign} compact=true
-            onclick={shared.acting(LessonAction::PauseStory)} />
+            onclick={shared.callback(LessonAction::PauseStory)} />
     }
 }

@@ -7,9 +7,9 @@ use lesson::{Curriculum, Lesson, PlanProgress};
 use text::key;
 use yew::prelude::*;
 
-use super::minutes::{progress_words, sum};
+use super::minutes::{progress_text, sum};
 use super::navigation::ForwardButton;
-use super::planning::{Planning, left_out_words};
+use super::planning::{Planning, left_out_text};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
@@ -50,7 +50,7 @@ pub fn PlanSheet(props: &PlanSheetProps) -> Html {
             <li key={lesson.slug.clone()} class={classes!(is_done.then_some("done"))}>
                 <button type="button" class="lesson-entry"
                     aria-current={(nth + 1 == now).then_some("step")}
-                    onclick={shared.acting(LessonAction::Open(lesson.clone(), 0))}>
+                    onclick={shared.callback(LessonAction::Open(lesson.clone(), 0))}>
                     <b>{ &lesson.title }</b>
                     <small>{ shared.texts.with(key!("lessons-minutes"), &minutes) }</small>
                     if is_done { <span class="only-heard">{ shared.text(key!("plan-done")) }</span> }
@@ -75,19 +75,19 @@ pub fn PlanSheet(props: &PlanSheetProps) -> Html {
                     <span class="lessons-sum">{ sum(&shared.texts, &lessons) }</span>
                 }
                 <Button name={shared.text(key!("button-close"))} sign={Icon::Cross} compact=true
-                    onclick={shared.acting(UiAction::Close)} />
+                    onclick={shared.callback(UiAction::Close)} />
             </div>
-            <p role="status">{ left_out_words(&shared.texts, &planning.left_out) }</p>
+            <p role="status">{ left_out_text(&shared.texts, &planning.left_out) }</p>
             <ol>{ for lessons.iter().enumerate().map(entry) }</ol>
             <div class="plan-way">
                 if !lessons.is_empty() {
                     <ForwardButton forward={forward.clone()} />
                 }
                 if let Some(progress) = progress.filter(|_| !is_over) {
-                    <span>{ progress_words(&shared.texts, progress) }</span>
+                    <span>{ progress_text(&shared.texts, progress) }</span>
                 }
                 <Button name={shared.text(key!("plan-change"))}
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Lessons))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Lessons))} />
                 <Button name={shared.text(key!("plan-leave"))} onclick={leave} />
             </div>
         </section>

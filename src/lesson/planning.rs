@@ -167,7 +167,7 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
                 <p>{ shared.text(key!("plan-help")) }</p>
             }
             <p role="status">
-                { left_out_words(&shared.texts, left_out) }{ status.map(|key| shared.text(key)) }
+                { left_out_text(&shared.texts, left_out) }{ status.map(|key| shared.text(key)) }
             </p>
             <ol>{ for props.lessons.iter().enumerate().map(entry) }</ol>
         </section>
@@ -176,7 +176,7 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
 
 /// Explains why lessons in a link were left out of the plan: they are unknown, or there are too
 /// many.
-pub(super) fn left_out_words(texts: &Texts, left_out: &LeftOut) -> String {
+pub(super) fn left_out_text(texts: &Texts, left_out: &LeftOut) -> String {
     let mut sentences = Vec::new();
     if !left_out.unknown.is_empty() {
         let names = left_out.unknown.iter().map(|name| shortened(name, MAX_NAME_LETTERS));

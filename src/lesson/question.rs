@@ -46,7 +46,7 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
                 <button type="button" class="choice" aria-keyshortcuts={(nth + 1).to_string()}
                     aria-disabled={(is_settled || is_revealed).then_some("true")}
                     aria-pressed={has_audience.then(|| is_marked.to_string())}
-                    onclick={shared.acting(LessonAction::Choose(nth))}>
+                    onclick={shared.callback(LessonAction::Choose(nth))}>
                     <b aria-hidden="true">{ nth + 1 }</b>
                     <span>{ markdown::line(&choice.answer) }</span>
                 </button>

@@ -53,7 +53,7 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
                     <span class="logs-known">{ known(&shared, sheet, *applied) }</span>
                 </span>
                 <Button class="icon-button" compact=true sign={Icon::More} name={shared.text(key!("server-more"))}
-                    onclick={shared.acting(more)} />
+                    onclick={shared.callback(more)} />
             </th>
             { for props.row.numbered().map(|(index, place)| {
                 html! { <td key={index}>{ cell(&shared, place, index) }{ signs(sheet, index) }</td> }

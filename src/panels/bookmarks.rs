@@ -113,10 +113,10 @@ fn BookmarkRow(props: &BookmarkRowProps) -> Html {
             <span class="bookmark-time">{ explain::time(&shared.texts, at) }</span>
             <Button compact=true sign={Icon::Deliver}
                 name={shared.texts.with(key!("bookmark-go"), &name_arg())}
-                onclick={shared.acting(TravelAction::Seek(place))} />
+                onclick={shared.callback(TravelAction::Seek(place))} />
             <Button compact=true sign={Icon::Cross}
                 name={shared.texts.with(key!("bookmark-remove"), &name_arg())}
-                onclick={shared.acting(BranchAction::RemoveBookmark(place))} />
+                onclick={shared.callback(BranchAction::RemoveBookmark(place))} />
         </li>
     }
 }

@@ -42,10 +42,10 @@ pub(super) fn Branches(props: &BranchesProps) -> Html {
             <div class="panel-row">
                 <Button name={shared.text(key!("button-undo"))} sign={Icon::Undo} action="undo"
                     reason={unless(can_undo, key!("notice-nothing-to-undo"))}
-                    onclick={shared.acting(TravelAction::Undo)} />
+                    onclick={shared.callback(TravelAction::Undo)} />
                 <Button name={shared.text(key!("button-redo"))} sign={Icon::Redo}
                     reason={unless(can_redo, key!("notice-nothing-to-redo"))}
-                    onclick={shared.acting(TravelAction::Redo)} />
+                    onclick={shared.callback(TravelAction::Redo)} />
             </div>
             { tree(&shared, &props.history, &renamed, None) }
             if *has_previous {
@@ -107,11 +107,11 @@ fn row(
                     label={called(key!("futures-name"))} done={done(renamed)} />
             } else {
                 <Button class="future-name" name={name.clone()} pressed={is_here}
-                    onclick={shared.acting(BranchAction::LookAt(id))} />
+                    onclick={shared.callback(BranchAction::LookAt(id))} />
                 <Button name={called(key!("futures-rename"))} sign={Icon::Pencil} compact=true
                     onclick={onrename} />
                 <Button name={called(key!("futures-delete"))} sign={Icon::Cross} compact=true
-                    reason={kept} onclick={shared.acting(BranchAction::Delete(id))} />
+                    reason={kept} onclick={shared.callback(BranchAction::Delete(id))} />
             }
             <p>{ describe(shared, history, branch) }</p>
         </div>

@@ -29,7 +29,7 @@ pub(super) fn FaultSwitch(props: &FaultProps) -> Html {
     html! {
         <div class="setting">
             <Toggle name={shared.text(key!("setting-trouble"))} on={props.percent.is_some()}
-                described_by="explains-trouble" onclick={shared.acting(ClockAction::InjectFaults(next))} />
+                described_by="explains-trouble" onclick={shared.callback(ClockAction::InjectFaults(next))} />
             <p id="explains-trouble">{ shared.text(key!("explain-trouble")) }</p>
             if let Some(percent) = props.percent {
                 <label class="field">

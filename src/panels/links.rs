@@ -124,7 +124,7 @@ fn LinkButton(props: &LinkButtonProps) -> Html {
             data-way={format!("{from}-{to}")} aria-label={named(key!("split-cut-way"))}
             aria-pressed={is_cut.to_string()} aria-description={wall.clone()} title={wall}
             tabindex={if is_current { "0" } else { "-1" }} onfocus={props.onfocus.clone()}
-            onclick={shared.acting(ClusterAction::ToggleLink(from, to, ways))}>
+            onclick={shared.callback(ClusterAction::ToggleLink(from, to, ways))}>
             { if is_cut { "✕" } else { "→" } }
         </button>
     }

@@ -31,20 +31,20 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
         let command = Command::ChangeMembers(grown);
         let reason = reason(&shared, cluster, &command);
         let name = shared.texts.with(key!("members-add"), &[("server", next.into())]);
-        html! { <Button {name} {reason} onclick={shared.acting(ClusterAction::Do(command))} /> }
+        html! { <Button {name} {reason} onclick={shared.callback(ClusterAction::Do(command))} /> }
     });
     let choice = |server: ServerId| {
         html! {
             <Button class="member-choice" name={server.to_string()}
                 pressed={target.contains(server)}
-                onclick={shared.acting(UiAction::ToggleMember(server))} />
+                onclick={shared.callback(UiAction::ToggleMember(server))} />
         }
     };
     let learner = |(change, server): (LearnerChange, ServerId)| {
         let command = Command::ChangeLearner(change, server);
         let reason = reason(&shared, cluster, &command);
         let name = shared.texts.with(learner_key(change), &[("server", server.into())]);
-        html! { <Button {name} {reason} onclick={shared.acting(ClusterAction::Do(command))} /> }
+        html! { <Button {name} {reason} onclick={shared.callback(ClusterAction::Do(command))} /> }
     };
     let learners = cluster.servers().iter().chain(next).flat_map(|it| learner_changes(cluster, it));
     let apply = reason(&shared, cluster, &Command::ChangeMembers(*target));
@@ -61,7 +61,7 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
             </div>
             <div class="panel-row">
                 <Button class="main" name={shared.text(key!("members-apply"))} reason={apply.clone()}
-                    onclick={shared.acting(ClusterAction::ChangeMembers)} />
+                    onclick={shared.callback(ClusterAction::ChangeMembers)} />
             </div>
             if let Some(apply) = apply {
                 <p class="panel-reason">{ apply }</p>

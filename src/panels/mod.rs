@@ -164,7 +164,7 @@ fn Panel(props: &PanelProps) -> Html {
             <div class="panel-top">
                 <h2 id="panel-title">{ form.title(&shared) }</h2>
                 <Button name={shared.text(key!("button-close"))} sign={Icon::Cross} compact=true
-                    onclick={shared.acting(UiAction::Close)} />
+                    onclick={shared.callback(UiAction::Close)} />
             </div>
             { form.draw() }
         </section>

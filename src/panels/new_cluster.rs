@@ -238,7 +238,7 @@ fn FromHere(props: &FromHereProps) -> Html {
     html! {
         <div class="from-here">
             <Button name={shared.text(key!("new-from-here"))} {reason}
-                onclick={shared.acting(RunAction::FromHere)} />
+                onclick={shared.callback(RunAction::FromHere)} />
             <p class="panel-reason">{ shared.text(key!("new-from-here-help")) }</p>
         </div>
     }

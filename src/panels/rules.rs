@@ -31,7 +31,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
             { for sections.map(|rules| section(&shared, rules, props.broken)) }
             <div class="panel-row">
                 <Button name={shared.text(key!("banner-mend"))} {reason}
-                    onclick={shared.acting(ClusterAction::RestoreAllRules)} />
+                    onclick={shared.callback(ClusterAction::RestoreAllRules)} />
             </div>
         </>
     }
@@ -54,7 +54,7 @@ fn row(shared: &Shared, rule: BreakableRule, is_broken: bool) -> Html {
         <div class={classes!("rule", is_broken.then_some("broken"))} data-rule={rule.name()}>
             <Toggle name={explain::rule_name(&shared.texts, rule)} on={!is_broken}
                 words={(key!("rule-holds"), key!("rule-broken"))} described_by={id.clone()}
-                onclick={shared.acting(ClusterAction::ToggleRule(rule))} />
+                onclick={shared.callback(ClusterAction::ToggleRule(rule))} />
             <p {id}>{ demand }{ " " }<span class="instead">{ instead }</span></p>
         </div>
     }

@@ -34,7 +34,7 @@ pub(super) fn SettingList(props: &SettingsProps) -> Html {
         html! {
             <div class="setting">
                 <Toggle name={shared.text(name)} on={value.is_some()} described_by={id.clone()}
-                    onclick={shared.acting(ClusterAction::Switch(switch, next))} />
+                    onclick={shared.callback(ClusterAction::Switch(switch, next))} />
                 <p {id}>{ shared.text(explanation) }</p>
                 if let Some(number) = number {
                     { field(&shared, switch, wrong.map_or(number.to_string(), |wrong| wrong.1.clone()), &mistake) }

@@ -35,7 +35,7 @@ pub(super) fn SplitForm(props: &SplitProps) -> Html {
     };
     let preset = |(preset, key): (Preset, Key)| {
         html! {
-            <Button name={shared.text(key)} onclick={shared.acting(ClusterAction::SplitPreset(preset))} />
+            <Button name={shared.text(key)} onclick={shared.callback(ClusterAction::SplitPreset(preset))} />
         }
     };
     let presets = [
@@ -49,7 +49,7 @@ pub(super) fn SplitForm(props: &SplitProps) -> Html {
             <Button class={classes!("side-choice", format!("side-{}", side.to_ascii_lowercase()))}
                 name={shared.texts.with(key!("split-server"), &[("server", server.into()),
                     ("side", side.into())])}
-                onclick={shared.acting(UiAction::NextSide(server))} />
+                onclick={shared.callback(UiAction::NextSide(server))} />
         }
     };
     let reason = props
@@ -69,7 +69,7 @@ pub(super) fn SplitForm(props: &SplitProps) -> Html {
                 <div class="panel-row">{ for props.servers.iter().zip(&props.sides).map(server) }</div>
                 <div class="panel-row">
                     <Button class="main" name={shared.text(key!("split-apply"))} {reason}
-                        onclick={shared.acting(ClusterAction::SplitAsPrepared)} />
+                        onclick={shared.callback(ClusterAction::SplitAsPrepared)} />
                 </div>
             }
         </>

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::picture::LivePicture;
 use crate::lesson::markdown::blocks;
-use crate::lesson::minutes::{progress_words, sum};
+use crate::lesson::minutes::{progress_text, sum};
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -136,7 +136,7 @@ fn top(props: &BoardProps) -> Html {
 fn plan_progress(props: &BoardProps) -> Option<String> {
     let (lesson, place) = props.open()?;
     let progress = props.curriculum().progress(&lesson.slug, place.page)?;
-    Some(progress_words(&props.texts, progress))
+    Some(progress_text(&props.texts, progress))
 }
 
 fn timer(props: &BoardProps) -> Html {
@@ -147,7 +147,7 @@ fn timer(props: &BoardProps) -> Html {
     let spent = clock_face(timer.elapsed_ms(props.now_ms));
     let args = [("spent", spent.into()), ("minutes", u64::from(lesson.minutes).into())];
     let over = timer.over_ms(props.now_ms, lesson.minutes);
-    let over_words = over.map(|ms| {
+    let finished_text = over.map(|ms| {
         props.texts.with(key!("presenter-timer-over"), &[("over", clock_face(ms).into())])
     });
     let (key, sign) = match timer.since_ms {
@@ -158,7 +158,7 @@ fn timer(props: &BoardProps) -> Html {
         <div class={classes!("presenter-timer", over.map(|_| "over"))} role="group"
             aria-label={props.text(key!("presenter-timer"))}>
             <span role="timer">{ props.texts.with(key!("presenter-timer-of"), &args) }</span>
-            <b role="status">{ over_words }</b>
+            <b role="status">{ finished_text }</b>
             <Button name={props.text(key)} {sign} compact=true
                 onclick={props.send(Order::PauseTimer)} />
             <Button name={props.text(key!("presenter-timer-reset"))} sign={Icon::Restart} compact=true

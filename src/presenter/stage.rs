@@ -167,7 +167,7 @@ fn use_presented(shared: &Shared, is_presented: bool) {
 /// Returns the report for presenters, without the fields that [`StageLink`] fills in.
 fn report(state: &AppState, shared: &Shared) -> StageReport {
     let texts = &shared.texts;
-    let is_away = state.is_off_the_path();
+    let is_away = state.has_diverged();
     let sheet = |node: &Node| {
         let sheet = Sheet::new(state.cluster(), node, &[]);
         ServerReport {
@@ -398,7 +398,7 @@ impl StageLink {
         if self.window.is_none()
             && let Some(latest) = &self.latest
         {
-            latest.shared.act(UiAction::Notify(Notice::NoWindow(address)));
+            latest.shared.act(UiAction::Notify(Notice::PopupBlocked(address)));
         }
     }
 }

@@ -5,7 +5,7 @@ use room::{ParticipantId, RoomAct, RoomToken};
 use text::{Key, key};
 use yew::prelude::*;
 
-use super::desk::{RoomState, fresh_token};
+use super::controller::{RoomState, fresh_token};
 use super::membership::presenter_link;
 use crate::ui::button::Button;
 use crate::ui::copying::{copy, select_all};

@@ -11,7 +11,7 @@ use room::{Poll, RoomAct, RoomQuestion};
 use text::key;
 use yew::prelude::*;
 
-use super::desk::RoomState;
+use super::controller::RoomState;
 use super::question::{RoomAnswers, own_vote};
 use crate::exam::{Answers, ExamPage, NextButtons, OwnExam, Verdict, name, question, use_score};
 use crate::ui::button::Button;

@@ -8,7 +8,7 @@ use app_state::{AppState, LessonAction, Reading, RunAction, Verdict};
 use raft::ServerId;
 use room::{ParticipantId, Room, RoomAct, RoomSeat};
 
-use super::desk::RoomDesk;
+use super::controller::RoomController;
 use super::presenting::place_of;
 use crate::ui::shared::Shared;
 
@@ -49,12 +49,12 @@ impl Following {
     }
 
     /// Submits a new answer, or else mirrors the latest update.
-    pub(super) fn sync(desk: &mut RoomDesk, shared: &Shared, state: &AppState) {
-        let (Some(you), Some(client)) = (desk.you(), &desk.client) else {
+    pub(super) fn sync(controller: &mut RoomController, shared: &Shared, state: &AppState) {
+        let (Some(you), Some(client)) = (controller.you(), &controller.client) else {
             return;
         };
         let room = client.room();
-        let it = &mut desk.following;
+        let it = &mut controller.following;
         let is_trying = is_trying(room, state);
         if std::mem::replace(&mut it.is_trying, is_trying) && !is_trying {
             it.go_live();
@@ -62,7 +62,7 @@ impl Following {
         }
         if is_trying {
             let act = solved_vote(room, you, state).filter(|_| client.is_idle());
-            return act.into_iter().for_each(|act| desk.ask(act));
+            return act.into_iter().for_each(|act| controller.ask(act));
         }
         let seat = room.seat_of(you);
         let table = seat.map_or(room.stage, |seat| seat.table);
@@ -77,7 +77,7 @@ impl Following {
             it.sent = Some(verdict.clone());
             let place = table.shown.place;
             it.follower.answered(&table.shown);
-            return desk.ask(RoomAct::Answer { place, answers: serialize_answers(verdict) });
+            return controller.ask(RoomAct::Answer { place, answers: serialize_answers(verdict) });
         }
         let update = Some((table.number, seat));
         let is_away = it.shown.is_some() && state.room().shown_until().is_none();
@@ -95,7 +95,7 @@ impl Following {
             Err(mistake) => it.mistake = Some(mistake),
         }
         if it.divergence().is_some() && !had_differed {
-            desk.ask(RoomAct::Differ);
+            controller.ask(RoomAct::Differ);
         }
     }
 }

@@ -16,10 +16,10 @@ use text::key;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::desk::{RoomRole, RoomState, RoomTrouble};
+use super::controller::{RoomError, RoomRole, RoomState};
 use super::devices::Devices;
+use super::labels::{kept, name_of, refusal, trouble};
 use super::tables::Tables;
-use super::words::{kept, name_of, refusal, trouble};
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -48,7 +48,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
             <div class="panel-top">
                 <h2 id="lobby-title">{ shared.text(title) }</h2>
                 <Button name={shared.text(if is_open { key!("room-to-table") } else { key!("button-close") })}
-                    sign={Icon::Cross} onclick={shared.acting(UiAction::Close)} />
+                    sign={Icon::Cross} onclick={shared.callback(UiAction::Close)} />
             </div>
             if let Some(client) = room.client().filter(|_| is_open) {
                 { open_room(&shared, &room, &client, &props.cluster) }
@@ -69,7 +69,7 @@ fn closed(shared: &Shared, room: &RoomState) -> Html {
         let room = room.clone();
         Callback::from(move |_: MouseEvent| room.open())
     };
-    let is_here = room.trouble() == Some(RoomTrouble::NoHost);
+    let is_here = room.trouble() == Some(RoomError::NoHost);
     html! {
         <>
             <p>{ shared.text(key!("room-intro")) }</p>

@@ -2,23 +2,23 @@
 //! and participants watch or play the servers. A large group is divided into tables, each with
 //! its own cluster.
 //!
-//! `desk` holds the membership and the connection. `presenting` and `following` synchronize the app
+//! `controller` holds the membership and the connection. `presenting` and `following` synchronize the app
 //! state with the room. The other modules are views.
 
-mod desk;
+mod connection;
+mod controller;
 mod devices;
 mod exam;
 mod following;
-mod line;
+mod labels;
 mod lobby;
 mod membership;
 mod participant;
 mod presenting;
 mod question;
 mod tables;
-mod words;
 
-pub use self::desk::{RoomRole, RoomState, use_room};
+pub use self::controller::{RoomRole, RoomState, use_room};
 pub use self::exam::ExamSheet;
 pub use self::lobby::{Lobby, LobbyProps};
 pub use self::participant::{ParticipantView, ParticipantViewProps};

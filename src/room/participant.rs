@@ -12,13 +12,13 @@ use text::{Language, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::desk::{RoomRole, RoomState};
+use super::controller::{RoomRole, RoomState};
 use super::exam::AskedExam;
+use super::labels::{kept, name_of, refusal, trouble};
 use super::question::SharedPage;
-use super::words::{kept, name_of, refusal, trouble};
 use crate::seat::seat_panel;
 use crate::stage::paint::Painter;
-use crate::status::safety::lamps;
+use crate::status::safety::indicators;
 use crate::timeline::tape;
 use crate::ui::button::Button;
 use crate::ui::language_picker::Languages;
@@ -67,7 +67,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
                 }
                 { free_seats(&shared, &room, cluster) }
                 <SharedPage />
-                { lamps(cluster) }
+                { indicators(cluster) }
                 <Why branch={state.history().branch().clone()} place={state.place()}
                     past={state.past().clone()} readable={state.is_readable()} still={None::<AttrValue>} />
             </aside>

@@ -12,7 +12,7 @@ use room::{Poll, Room, RoomAct, RoomQuestion};
 use script::Sentence;
 use text::key;
 
-use super::desk::RoomDesk;
+use super::controller::RoomController;
 use crate::ui::shared::Shared;
 
 /// The interval between deliveries from an unplayed server, in milliseconds.
@@ -83,29 +83,29 @@ impl Presenting {
 
     /// Conducts the room or mirrors the conducting page. A standby page takes over when its user
     /// acts or the conductor disappears.
-    pub(super) fn sync(desk: &mut RoomDesk, shared: &Shared, state: &AppState) {
-        let Some(client) = &mut desk.client else {
+    pub(super) fn sync(controller: &mut RoomController, shared: &Shared, state: &AppState) {
+        let Some(client) = &mut controller.client else {
             return;
         };
         if client.is_idle() {
             let is_asked = client.room().exam_number().is_some();
-            match desk.presenting.exam_step(state.ui().panel(), is_asked) {
+            match controller.presenting.exam_step(state.ui().panel(), is_asked) {
                 Some(ExamStep::Open) => shared.act(UiAction::Open(Panel::Exam)),
                 Some(ExamStep::Close) => shared.act(UiAction::Close),
-                Some(ExamStep::PutAway) => return desk.lead(RoomAct::PutAway),
+                Some(ExamStep::PutAway) => return controller.lead(RoomAct::PutAway),
                 None => {}
             }
         }
         let conducts = client.conducts();
-        if conducts && desk.presenting.conducts {
-            return Self::conduct(desk, shared, state);
+        if conducts && controller.presenting.conducts {
+            return Self::conduct(controller, shared, state);
         }
         let is_missed = client.misses_conductor(js_sys::Date::now() as u64);
-        let is_asked = state.room().wants_to_conduct() || desk.presenting.wanted.is_some();
+        let is_asked = state.room().wants_to_conduct() || controller.presenting.wanted.is_some();
         let asks = !conducts && client.is_idle() && (is_asked || is_missed);
-        desk.presenting.stand_by(client.room(), shared, state, conducts);
+        controller.presenting.stand_by(client.room(), shared, state, conducts);
         if asks {
-            desk.ask(RoomAct::Conduct);
+            controller.ask(RoomAct::Conduct);
         }
     }
 
@@ -124,23 +124,23 @@ impl Presenting {
     }
 
     /// Advances each table and publishes the results.
-    fn conduct(desk: &mut RoomDesk, shared: &Shared, state: &AppState) {
-        if let Some(number) = desk.presenting.wanted.take() {
-            return desk.presenting.show(number, shared, state);
+    fn conduct(controller: &mut RoomController, shared: &Shared, state: &AppState) {
+        if let Some(number) = controller.presenting.wanted.take() {
+            return controller.presenting.show(number, shared, state);
         }
-        let Some(client) = desk.client.as_ref().filter(|client| client.is_idle()) else {
+        let Some(client) = controller.client.as_ref().filter(|client| client.is_idle()) else {
             return;
         };
         let (room, here) = (client.room(), client.here());
-        let shown = u8::try_from(desk.presenting.shown).unwrap_or(u8::MAX);
+        let shown = u8::try_from(controller.presenting.shown).unwrap_or(u8::MAX);
         let turns = (room.stage != shown).then_some(RoomAct::Stage(shown));
         if let Some(act) = turns.or_else(|| question_act(state, room)) {
-            return desk.ask(act);
+            return controller.ask(act);
         }
-        desk.presenting.create_tables(room, state);
+        controller.presenting.create_tables(room, state);
         let now_ms = js_sys::Date::now() as u64;
         let mut acts = Vec::new();
-        for table in &mut desk.presenting.tables {
+        for table in &mut controller.presenting.tables {
             let step = match &mut table.hidden {
                 None => table.conductor.next(state, room, here, (shared.now(), now_ms)),
                 Some(hidden) => {
@@ -166,7 +166,7 @@ impl Presenting {
             acts.extend(step.act);
         }
         for act in acts {
-            desk.ask(act);
+            controller.ask(act);
         }
     }
 

@@ -9,7 +9,7 @@ use room::{Client, Poll, RoomAct, RoomQuestion};
 use text::key;
 use yew::prelude::*;
 
-use super::desk::{RoomRole, RoomState};
+use super::controller::{RoomRole, RoomState};
 use crate::lesson::{Library, PollSlots, markdown};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
@@ -76,7 +76,7 @@ fn challenge_button(shared: &Shared, library: &Library, client: &Client) -> Opti
         return Some(html! { <p role="status">{ shared.text(key!("room-done")) }</p> });
     }
     let lesson = library.catalog.as_ref()?.get(lesson)?.clone();
-    let onclick = shared.acting(LessonAction::Open(lesson, *page));
+    let onclick = shared.callback(LessonAction::Open(lesson, *page));
     Some(html! { <Button class="main" name={shared.text(key!("room-try"))} {onclick} /> })
 }
 

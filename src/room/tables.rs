@@ -9,7 +9,7 @@ use room::{Client, Participant, Room};
 use text::key;
 use yew::prelude::*;
 
-use super::desk::RoomState;
+use super::controller::RoomState;
 use crate::stage::sheet::{sign, state};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;

@@ -35,7 +35,7 @@ pub(super) fn in_words(shared: &Shared, turn: &Turn, answer: &Answer) -> String 
         Answer::Server(None) => texts.get(key!("seat-nobody")),
         Answer::Server(Some(server)) => server.to_string(),
         Answer::Role(role) => texts.get(explain::role_key(*role)),
-        Answer::Log(log) => log_in_words(shared, log),
+        Answer::Log(log) => plain_text_log(shared, log),
         Answer::Sends(Receivers::Nobody) => texts.get(key!("seat-sends-nobody")),
         Answer::Sends(Receivers::Sender) => {
             turn.note().map(|note| note.from.to_string()).unwrap_or_default()
@@ -60,7 +60,7 @@ fn served(shared: &Shared, turn: &Turn, service: Service) -> String {
     }
 }
 
-fn log_in_words(shared: &Shared, log: &Log) -> String {
+fn plain_text_log(shared: &Shared, log: &Log) -> String {
     let entries: Vec<String> = log.entries().map(ToString::to_string).collect();
     let start = log.start();
     let snapshot = (start.index > 0)

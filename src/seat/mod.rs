@@ -50,7 +50,7 @@ pub fn SeatBar(props: &SeatBarProps) -> Html {
             <li key={server.number()}>
                 <span>{ points(&shared, key!("seat-score"), Some(server), score.of(server)) }</span>
                 <Button name={shared.texts.with(key!("seat-leave"), &[("server", server.into())])}
-                    onclick={shared.acting(SeatAction::Leave(server))} />
+                    onclick={shared.callback(SeatAction::Leave(server))} />
             </li>
         }
     };

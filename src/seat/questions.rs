@@ -37,10 +37,10 @@ pub(super) fn questions(shared: &Shared, prompt: &Prompt) -> Html {
             { for questions.map(question) }
             <div class="panel-row seat-buttons">
                 <Button class={classes!("seat-main", main(is_answered))} key_name="A" name={shared.text(key!("seat-answer"))}
-                    reason={incomplete} onclick={shared.acting(SeatAction::Answer)} />
+                    reason={incomplete} onclick={shared.callback(SeatAction::Answer)} />
                 <Button class={classes!(main(!is_answered))} name={shared.text(key!("seat-show"))}
                     key_name={(!is_answered).then_some("→")}
-                    onclick={shared.acting(SeatAction::ShowMe)} />
+                    onclick={shared.callback(SeatAction::ShowMe)} />
             </div>
         </>
     }
@@ -65,7 +65,7 @@ fn QuestionRow(props: &QuestionRowProps) -> Html {
         html! {
             <Choice turn={turn.clone()} choice={choice.clone()} question={question.clone()}
                 chosen={answer.as_ref() == Some(choice)}
-                onclick={shared.acting(SeatAction::Choose(*nth, choice.clone()))} />
+                onclick={shared.callback(SeatAction::Choose(*nth, choice.clone()))} />
         }
     };
     html! {
@@ -120,7 +120,7 @@ struct StepperProps {
 fn Stepper(props: &StepperProps) -> Html {
     let shared = use_shared();
     let StepperProps { nth, number, asks } = props;
-    let choose = |number: u64| shared.acting(SeatAction::Choose(*nth, Answer::Number(number)));
+    let choose = |number: u64| shared.callback(SeatAction::Choose(*nth, Answer::Number(number)));
     let name = |key: Key| shared.texts.with(key, &[("question", asks.clone().into())]);
     let at_start = (*number == 0).then(|| AttrValue::from("0"));
     let oninput = {

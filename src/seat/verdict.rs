@@ -35,10 +35,10 @@ pub(super) fn comparison(shared: &Shared, verdict: &Verdict) -> Html {
             { for own.map(why) }
             <div class="panel-row">
                 <Button class="main seat-main" key_name="A" name={shared.text(key!("seat-go-on"))}
-                    onclick={shared.acting(SeatAction::Continue)} />
+                    onclick={shared.callback(SeatAction::Continue)} />
                 if verdict.deviation().is_some() {
                     <Button name={shared.text(key!("seat-deviate"))}
-                        onclick={shared.acting(SeatAction::Deviate)} />
+                        onclick={shared.callback(SeatAction::Deviate)} />
                 }
             </div>
         </>

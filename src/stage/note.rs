@@ -64,13 +64,13 @@ pub fn Note(props: &NoteProps) -> Html {
             }
             if props.buttons {
                 <span class="note-actions" onclick={|event: MouseEvent| event.stop_propagation()}>
-                    <Button class="icon-button" compact=true sign={Icon::Deliver} name={shared.button_for(&Command::Deliver(id))}
+                    <Button class="icon-button" compact=true sign={Icon::Deliver} name={shared.command_label(&Command::Deliver(id))}
                         reason={props.no_deliver.clone()}
-                        onclick={shared.acting(ClusterAction::Deliver(id))} />
-                    <Button class="icon-button" compact=true sign={Icon::Cross} name={shared.button_for(&Command::Drop(id))}
-                        onclick={shared.acting(ClusterAction::Do(Command::Drop(id)))} />
-                    <Button class="icon-button" compact=true sign={Icon::Copy} name={shared.button_for(&Command::Duplicate(id))}
-                        onclick={shared.acting(ClusterAction::Do(Command::Duplicate(id)))} />
+                        onclick={shared.callback(ClusterAction::Deliver(id))} />
+                    <Button class="icon-button" compact=true sign={Icon::Cross} name={shared.command_label(&Command::Drop(id))}
+                        onclick={shared.callback(ClusterAction::Do(Command::Drop(id)))} />
+                    <Button class="icon-button" compact=true sign={Icon::Copy} name={shared.command_label(&Command::Duplicate(id))}
+                        onclick={shared.callback(ClusterAction::Do(Command::Duplicate(id)))} />
                 </span>
             }
         </article>

@@ -91,7 +91,7 @@ pub fn Sheet(props: &SheetProps) -> Html {
             data-deviates={sheet.deviates.then_some("true")}
             data-unwritten={sheet.pencil.log_from.map(|first| first.to_string())}
             aria-label={label(&shared, props)}
-            onclick={shared.acting(UiAction::SelectServer(sheet.id))}>
+            onclick={shared.callback(UiAction::SelectServer(sheet.id))}>
             <div class="sheet-top">
                 <Ring sheet={props.sheet.clone()} />
                 <b class={classes!("sheet-role", changed(sheet.changed.role))}>
@@ -267,14 +267,14 @@ fn SheetButtons(props: &SheetButtonsProps) -> Html {
             html! {
                 <Button class="icon-button" compact=true {sign} {reason} {name}
                     action={format!("{id}-{target}")}
-                    onclick={shared.acting(action)} />
+                    onclick={shared.callback(action)} />
             }
         };
     let act = |command: Command, sign, reason| {
         button(
             // A lesson names these buttons after their script commands.
             script::commands::name(&command),
-            shared.button_for(&command),
+            shared.command_label(&command),
             sign,
             Action::Cluster(ClusterAction::Do(command)),
             reason,
@@ -315,7 +315,7 @@ fn seat_button(shared: &Shared, props: &SheetButtonsProps) -> Html {
     html! {
         <Button class="icon-button seat-toggle" compact=true sign={Icon::Person} pressed={props.taken}
             name={shared.texts.with(key!("seat-take"), &[("server", id.into())])}
-            onclick={shared.acting(action)} />
+            onclick={shared.callback(action)} />
     }
 }
 

@@ -49,9 +49,9 @@ pub fn Banner(props: &BannerProps) -> Html {
                 <div class="banner-rules" role="status">
                     <p>{ shared.texts.with(key!("banner-broken"), &rules) }</p>
                     <Button name={shared.text(key!("banner-show"))}
-                        onclick={shared.acting(UiAction::TogglePanel(Panel::Rules))} />
+                        onclick={shared.callback(UiAction::TogglePanel(Panel::Rules))} />
                     <Button name={shared.text(key!("banner-mend"))}
-                        onclick={shared.acting(ClusterAction::RestoreAllRules)} />
+                        onclick={shared.callback(ClusterAction::RestoreAllRules)} />
                 </div>
             }
         </div>

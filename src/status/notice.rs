@@ -1,6 +1,6 @@
 //! The notice about the user's last action, and the remedies for a run that is full.
 
-use app_state::{AddressError, ClusterAction, Full, Notice, RunAction, StorageError};
+use app_state::{ClusterAction, Notice, RunAction, RunLimit, StorageError, UrlParameterError};
 use cluster::Refusal;
 use cluster::history::{Branch, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
 use text::{Texts, key};
@@ -35,15 +35,15 @@ pub fn NoticeLine(props: &NoticeProps) -> Html {
         html! {
             <>
                 { notice_text(&shared.texts, notice) }
-                if notice.calls_for_new_run() {
+                if notice.requires_new_run() {
                     <Button name={shared.text(key!("new-from-here"))} {reason}
-                        onclick={shared.acting(RunAction::FromHere)} />
+                        onclick={shared.callback(RunAction::FromHere)} />
                 }
-                if matches!(notice, Notice::Leaderless { .. }) {
+                if matches!(notice, Notice::MajorityCutOff { .. }) {
                     <Button name={shared.text(key!("second-leader-go"))}
-                        onclick={shared.acting(ClusterAction::GoToSecondLeader)} />
+                        onclick={shared.callback(ClusterAction::GoToSecondLeader)} />
                     <Button name={shared.text(key!("second-leader-ask"))}
-                        onclick={shared.acting(ClusterAction::AskSecondLeader)} />
+                        onclick={shared.callback(ClusterAction::AskSecondLeader)} />
                 }
             </>
         }
@@ -79,7 +79,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             let args = [("line", error.line.into()), ("sentence", sentence.into())];
             texts.with(key!("notice-lesson"), &args)
         }
-        Notice::NoWindow(address) => {
+        Notice::PopupBlocked(address) => {
             texts.with(key!("presenter-blocked"), &[("address", address.clone().into())])
         }
         Notice::Undone(label) => undo_text(key!("notice-took-back"), label),
@@ -88,7 +88,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             let name = |branch: &Branch| explain::branch_name(texts, branch).into();
             texts.with(key!("notice-new-future"), &[("begun", name(begun)), ("kept", name(kept))])
         }
-        Notice::Leaderless { first, majority } => {
+        Notice::MajorityCutOff { first, majority } => {
             let servers = explain::servers(texts, *majority);
             let args = [("servers", servers.into()), ("leader", (*first).into())];
             texts.with(key!("notice-second-leader"), &args)
@@ -105,7 +105,11 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             match *left_out {
                 0 => text,
                 count => {
-                    text + " " + &notice_text(texts, &Notice::Storage(StorageError::LeftOut(count)))
+                    text + " "
+                        + &notice_text(
+                            texts,
+                            &Notice::Storage(StorageError::SkippedBranches(count)),
+                        )
                 }
             }
         }
@@ -122,24 +126,24 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         Notice::Storage(StorageError::PartlySaved(why)) => {
             framed(key!("notice-kept-in-part"), explain::sentence(texts, why))
         }
-        Notice::Storage(StorageError::LeftOut(count)) => {
+        Notice::Storage(StorageError::SkippedBranches(count)) => {
             texts.with(key!("notice-kept-left-out"), &[("count", (*count).into())])
         }
         Notice::TooManyBookmarks => {
             texts.with(key!("notice-bookmarks"), &[("most", MAX_BOOKMARKS.into())])
         }
-        Notice::Full(Full::Acts) => {
+        Notice::Full(RunLimit::Commands) => {
             texts.with(key!("notice-full-acts"), &[("most", MAX_ACTS.into())])
         }
-        Notice::Full(Full::Events) => {
+        Notice::Full(RunLimit::Steps) => {
             texts.with(key!("notice-full-events"), &[("most", MAX_MOMENTS.into())])
         }
         Notice::Value(error) => explain::value_error(texts, *error),
         Notice::NoTexts(language) => {
             texts.with(key!("notice-no-texts"), &[("language", language.name().into())])
         }
-        Notice::Address(errors) => {
-            let sentence = |AddressError { asked, possible }: &AddressError| {
+        Notice::UrlParameters(errors) => {
+            let sentence = |UrlParameterError { asked, possible }: &UrlParameterError| {
                 let args = [("asked", asked.clone().into()), ("possible", possible.clone().into())];
                 texts.with(key!("notice-address"), &args)
             };

@@ -6,18 +6,18 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// Properties of [`Lamps`].
+/// Properties of [`SafetyIndicators`].
 #[derive(Clone, PartialEq, Properties)]
-struct LampsProps {
+struct SafetyIndicatorsProps {
     violated: Option<Property>,
     /// Whether clients retry their requests.
     retries: bool,
 }
 
 /// Renders the indicators for a cluster.
-pub fn lamps(cluster: &Cluster) -> Html {
+pub fn indicators(cluster: &Cluster) -> Html {
     html! {
-        <Lamps violated={cluster.violation().map(|violation| violation.property())}
+        <SafetyIndicators violated={cluster.violation().map(|violation| violation.property())}
             retries={cluster.settings().client_retry_us.is_some()} />
     }
 }
@@ -25,10 +25,10 @@ pub fn lamps(cluster: &Cluster) -> Html {
 /// Renders one indicator per property. Exactly-once execution is listed only if clients retry or it
 /// is violated.
 #[component]
-fn Lamps(props: &LampsProps) -> Html {
+fn SafetyIndicators(props: &SafetyIndicatorsProps) -> Html {
     let shared = use_shared();
-    let LampsProps { violated, retries } = *props;
-    let lamp = |property: Property| {
+    let SafetyIndicatorsProps { violated, retries } = *props;
+    let indicator = |property: Property| {
         let (name, sentence) = explain::property(&shared.texts, property);
         let holds = violated != Some(property);
         let state = shared.text(if holds { key!("lamp-holds") } else { key!("lamp-violated") });
@@ -47,7 +47,7 @@ fn Lamps(props: &LampsProps) -> Html {
     let properties = Property::ALL.into_iter().filter(is_shown);
     html! {
         <ul class="lamps" aria-label={shared.text(key!("lamps-label"))}>
-            { for properties.map(lamp) }
+            { for properties.map(indicator) }
         </ul>
     }
 }

@@ -78,7 +78,7 @@ fn restore(text: &str) -> Result<AppState, Notice> {
             set_aside();
             Notice::Replay { warning, left_out }
         }
-        None if left_out > 0 => Notice::Storage(StorageError::LeftOut(left_out)),
+        None if left_out > 0 => Notice::Storage(StorageError::SkippedBranches(left_out)),
         None => return Ok(state),
     };
     Ok(state.after(UiAction::Notify(notice)))

@@ -144,7 +144,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
             <button type="button" class={classes!("tape-sign", class(sign.mark.kind), later(sign.mark.place))}
                 style={at(sign.x)} tabindex={tab(nth)} aria-label={words.clone()}
                 data-count={(sign.count > 1).then(|| counted(sign.count))}
-                onfocus={onfocus(nth)} onclick={shared.acting(TravelAction::Seek(sign.mark.place))}>
+                onfocus={onfocus(nth)} onclick={shared.callback(TravelAction::Seek(sign.mark.place))}>
                 { icon(sign.mark.kind).draw() }
                 <span class="tape-tip" aria-hidden="true">{ words }</span>
             </button>
@@ -159,7 +159,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
         };
         html! {
             <button type="button" class={classes!("tape-flag", later(flag.place))} style={at(flag.x)} tabindex={tab(nth)}
-                aria-label={words.clone()} onfocus={onfocus(nth)} onclick={shared.acting(goal)}>
+                aria-label={words.clone()} onfocus={onfocus(nth)} onclick={shared.callback(goal)}>
                 { icon.draw() }
                 <span aria-hidden="true">{ flag.text.as_deref() }</span>
                 <span class="tape-tip" aria-hidden="true">{ words }</span>

@@ -57,7 +57,7 @@ pub(super) fn Jumps(props: &JumpsProps) -> Html {
         html! {
             <Button {class} compact=true {sign} {key_name} {reason}
                 name={shared.texts.with(key, &what())}
-                onclick={shared.acting(TravelAction::Jump(wanted, forward))} />
+                onclick={shared.callback(TravelAction::Jump(wanted, forward))} />
         }
     };
     html! {

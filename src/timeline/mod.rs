@@ -162,7 +162,7 @@ pub fn Tape(props: &TimelineProps) -> Html {
             <span class="tape-more">
                 <Button class={classes!("main", is_live.then_some("tape-at-end"))}
                     name={shared.text(key!("tape-live"))}
-                    onclick={shared.acting(TravelAction::Seek(props.branch.len()))} />
+                    onclick={shared.callback(TravelAction::Seek(props.branch.len()))} />
                 <Button name={shared.text(key!("tape-more"))} sign={Icon::More} compact=true
                     pressed={*opened} onclick={toggle} />
             </span>
@@ -170,7 +170,7 @@ pub fn Tape(props: &TimelineProps) -> Html {
                 <Jumps branch={props.branch.clone()} place={props.place} server={props.server} />
                 <Button class="tape-bookmark" name={shared.text(key!("bookmark-button"))}
                     sign={Icon::Flag} key_name="B" pressed={props.bookmarks_open}
-                    onclick={shared.acting(UiAction::TogglePanel(Panel::Bookmarks))} />
+                    onclick={shared.callback(UiAction::TogglePanel(Panel::Bookmarks))} />
                 { zoom.buttons(&shared) }
                 <Button class="tape-unit" name={shared.text(key!("tape-by-events"))} pressed={by_events}
                     onclick={switch} />

@@ -57,8 +57,8 @@ pub async fn first_texts() -> Option<FirstTexts> {
     }
     match texts_within(Language::English, TIMEOUT_MS).await {
         Ok(texts) => Some(FirstTexts { texts, missing, late }),
-        Err(trouble) => {
-            opening::fail(trouble, &file(Language::English));
+        Err(failure) => {
+            opening::fail(failure, &file(Language::English));
             None
         }
     }
@@ -67,8 +67,8 @@ pub async fn first_texts() -> Option<FirstTexts> {
 /// Loads all texts, for a binary without deferred code. Fails like [`first_texts`].
 pub async fn whole_texts() -> Option<FirstTexts> {
     let first = first_texts().await?;
-    if let Err(trouble) = complete(&first.texts).await {
-        opening::fail(trouble, &later_file(Language::of(&first.texts)));
+    if let Err(failure) = complete(&first.texts).await {
+        opening::fail(failure, &later_file(Language::of(&first.texts)));
         return None;
     }
     Some(first)
@@ -112,21 +112,21 @@ pub(crate) async fn fetch(path: &str) -> Result<String, FetchError> {
 
 /// Fetches a file relative to the page, with a timeout.
 async fn fetch_within(path: &str, timeout_ms: u32) -> Result<String, FetchError> {
-    fn trouble(error: JsValue) -> FetchError {
+    fn failure(error: JsValue) -> FetchError {
         let error = error.dyn_ref::<js_sys::Error>();
         let is_late = error.is_some_and(|error| error.name() == "AbortError");
         if is_late { FetchError::Late } else { FetchError::Blocked }
     }
-    let controller = AbortController::new().map_err(trouble)?;
+    let controller = AbortController::new().map_err(failure)?;
     let request = RequestInit::new();
     request.set_signal(Some(&controller.signal()));
     let _timeout = Timeout::new(timeout_ms, move || controller.abort());
-    let response = JsFuture::from(fetch_patiently(path, &request).map_err(trouble)?);
-    let response: Response = response.await.and_then(JsCast::dyn_into).map_err(trouble)?;
+    let response = JsFuture::from(fetch_patiently(path, &request).map_err(failure)?);
+    let response: Response = response.await.and_then(JsCast::dyn_into).map_err(failure)?;
     if !response.ok() {
         return Err(FetchError::Missing(response.status()));
     }
-    let text = JsFuture::from(response.text().map_err(trouble)?).await.map_err(trouble)?;
+    let text = JsFuture::from(response.text().map_err(failure)?).await.map_err(failure)?;
     text.as_string().ok_or(FetchError::Blocked)
 }
 

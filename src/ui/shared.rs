@@ -98,7 +98,7 @@ impl Shared {
 
     /// Returns a callback that dispatches an action.
     #[must_use]
-    pub fn acting<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
+    pub fn callback<E: 'static>(&self, action: impl Into<Action>) -> Callback<E> {
         let (shared, action) = (self.clone(), action.into());
         Callback::from(move |_| shared.act(action.clone()))
     }
@@ -111,7 +111,7 @@ impl Shared {
 
     /// Returns the label of a command's button, which is empty if it has none.
     #[must_use]
-    pub fn button_for(&self, command: &Command) -> AttrValue {
+    pub fn command_label(&self, command: &Command) -> AttrValue {
         let words = script::commands::button_words(command);
         words.map(|words| explain::sentence(&self.texts, &words)).unwrap_or_default().into()
     }
@@ -132,7 +132,7 @@ pub(crate) mod renders {
 
     thread_local! {
         static RENDERS: Cell<u32> = const { Cell::new(0) };
-        static OF_STAGE: Cell<u32> = const { Cell::new(0) };
+        static STAGE_RENDERS: Cell<u32> = const { Cell::new(0) };
     }
 
     pub(super) fn count() {
@@ -141,16 +141,16 @@ pub(crate) mod renders {
 
     /// Counts a render of the stage.
     pub(crate) fn count_stage() {
-        OF_STAGE.set(OF_STAGE.get() + 1);
+        STAGE_RENDERS.set(STAGE_RENDERS.get() + 1);
     }
 
     /// Returns the number of component renders so far.
-    pub(crate) fn so_far() -> u32 {
+    pub(crate) fn total() -> u32 {
         RENDERS.get()
     }
 
     /// Returns the number of stage renders so far.
-    pub(crate) fn of_stage() -> u32 {
-        OF_STAGE.get()
+    pub(crate) fn stage_total() -> u32 {
+        STAGE_RENDERS.get()
     }
 }

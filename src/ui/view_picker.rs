@@ -27,7 +27,7 @@ pub fn Views(props: &ViewsProps) -> Html {
         let chosen = props.view == view;
         // Choosing the current view must not toggle back to the stage.
         let onclick =
-            if chosen { Callback::noop() } else { shared.acting(UiAction::ToggleView(view)) };
+            if chosen { Callback::noop() } else { shared.callback(UiAction::ToggleView(view)) };
         let action = match view {
             View::Table => None,
             View::Diagram => Some("diagram"),

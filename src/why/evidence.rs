@@ -72,7 +72,7 @@ fn what_if(shared: &Shared, place: u64, rule: BreakableRule, is_broken: bool) ->
     let name = explain::rule_name(&shared.texts, rule);
     html! {
         <p class="why-what-if">
-            <Button name={shared.text(question)} onclick={shared.acting(TravelAction::WhatIf(place, rule))} />
+            <Button name={shared.text(question)} onclick={shared.callback(TravelAction::WhatIf(place, rule))} />
             <small>{ shared.texts.with(future, &[("rule", name.into())]) }</small>
         </p>
     }

@@ -125,7 +125,7 @@ fn a_collapsed_message_opens_by_keyboard() {
     tab_to(&page, "Drop", 3);
     page.press(&["Enter"]);
     let after = page.wait_until("the message is dropped", |state| state.events > before.events);
-    assert!(!after.note_ids().contains(&note));
+    assert!(!after.message_ids().contains(&note));
 }
 
 #[test]

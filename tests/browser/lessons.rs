@@ -55,7 +55,7 @@ fn a_clicker_goes_forward_and_exactly_back() {
         (
             page.lesson_position(),
             state.events,
-            state.note_ids(),
+            state.message_ids(),
             state.servers.iter().map(|it| it.log.clone()).collect::<Vec<_>>(),
         )
     };

@@ -42,7 +42,7 @@ fn a_message_can_be_delivered() {
     let after = page.wait_until("the message is delivered", |state| state.events > before.events);
     assert_eq!(after.events, before.events + 1);
     assert_eq!(after.time_us, before.time_us);
-    assert!(!after.note_ids().contains(&note.id));
+    assert!(!after.message_ids().contains(&note.id));
     let receiver = after.server(&note.to);
     assert_eq!((receiver.term, &receiver.voted_for), (note.term, &note.from));
     let vote = after.notes.last().expect("there is a reply");
@@ -82,12 +82,12 @@ fn a_message_can_be_duplicated() {
 #[test]
 fn step_delivers_the_oldest_message() {
     let (page, before) = held();
-    let oldest = before.note_ids().into_iter().min().expect("messages are in flight");
+    let oldest = before.message_ids().into_iter().min().expect("messages are in flight");
     page.click("Step");
     let after = page.wait_until("the message is delivered", |state| state.events > before.events);
     assert_eq!(after.events, before.events + 1);
     assert_eq!(after.mode, "hold");
-    assert!(!after.note_ids().contains(&oldest));
+    assert!(!after.message_ids().contains(&oldest));
     assert!(without(&before, oldest).iter().all(|note| after.notes.contains(note)));
 }
 

@@ -6,7 +6,7 @@ use crate::page::{PROJECTOR, Page, REDUCED_MOTION, Screen};
 const TERMS: &str = include_str!("../../static/lessons/en/terms.md");
 
 /// Returns the first sentence of the lesson's first speaker notes.
-fn first_note() -> &'static str {
+fn first_message() -> &'static str {
     let notes = TERMS.split("???").nth(1).expect("the lesson has speaker notes");
     notes.split('.').next().expect("the notes have a sentence").trim()
 }
@@ -41,7 +41,7 @@ fn open_presenter(page: &Page, title: &str) -> String {
 
 #[test]
 fn speaker_notes_are_hidden_from_the_audience() {
-    let (more, note) = (t!("lesson-notes"), first_note());
+    let (more, note) = (t!("lesson-notes"), first_message());
     let terms = lesson("terms");
     let (page, stage) = stage("lesson=terms");
     assert!(!page.body().contains(note), "the notes start collapsed");
@@ -136,7 +136,7 @@ fn the_presenter_controls_the_audience_view_and_the_cluster() {
     page.until("the preview shows the crash", |page| page.script(is_down, &[]));
     page.switch_to_window(&stage);
     page.wait_until("S1 has crashed", |state| state.server("S1").alive == "crashed");
-    let note = first_note();
+    let note = first_message();
     page.until("the audience sees the answer", |page| page.body().contains(note));
     assert_eq!(page.complaints(), [""; 0]);
 }

@@ -175,14 +175,14 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
         presenter.until("the answer is executed", |page| shown(page).1 > before);
         agree(&all);
         // A message is delivered when the player of its sender hands it over.
-        let has_note = |phone: &Page| {
+        let has_message = |phone: &Page| {
             phone.script::<bool>(
                 "return !!document.querySelector('.room-notes button:not(:disabled)');",
                 &[],
             )
         };
-        presenter.until("a message can be delivered", |_| phones.iter().any(has_note));
-        let writer = phones.iter().find(|phone| has_note(phone)).expect("a phone has a message");
+        presenter.until("a message can be delivered", |_| phones.iter().any(has_message));
+        let writer = phones.iter().find(|phone| has_message(phone)).expect("a phone has a message");
         let hand = "document.querySelector('.room-notes button:not(:disabled)')?.click();";
         writer.script::<()>(hand, &[]);
     }

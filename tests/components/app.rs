@@ -64,9 +64,9 @@ fn servers_messages_and_properties_match_the_cluster() {
         }
         let fallen = cluster.violation().map(|violation| violation.property().name());
         assert_eq!(drawn.all("[data-property]").len(), 6);
-        for lamp in drawn.all("[data-property]") {
-            let holds = fallen != Some(hook(lamp, "property"));
-            assert_eq!(hook(lamp, "holds"), holds.to_string());
+        for indicator in drawn.all("[data-property]") {
+            let holds = fallen != Some(hook(indicator, "property"));
+            assert_eq!(hook(indicator, "holds"), holds.to_string());
         }
     }
 }
@@ -144,7 +144,7 @@ fn the_page_has_landmarks_and_one_top_heading() {
     for landmark in ["header", "main", "footer", "aside"] {
         drawn.one(landmark);
     }
-    assert_eq!(drawn.words("h1"), en!("app-title"));
+    assert_eq!(drawn.plain_text("h1"), en!("app-title"));
 }
 
 /// A missing text would appear as its key.
@@ -163,8 +163,8 @@ fn no_text_is_missing() {
                     .after(UiAction::Close)
                     .after(panel.map_or(UiAction::Close, UiAction::TogglePanel)),
             );
-            let words = drawn.words(".app");
-            let missing: Vec<&str> = words.split(' ').filter(|word| is_key(word)).collect();
+            let plain_text = drawn.plain_text(".app");
+            let missing: Vec<&str> = plain_text.split(' ').filter(|word| is_key(word)).collect();
             assert!(missing.is_empty(), "{missing:?}");
         }
     }
@@ -180,7 +180,7 @@ fn a_panel_opens_next_to_the_stage() {
 
 #[test]
 fn a_paused_page_shows_a_hint() {
-    let still = |state: AppState| page(&state).all_words(".why-still");
+    let still = |state: AppState| page(&state).all_texts(".why-still");
     assert!(still(fresh(3)).is_empty());
     let paused = still(apply(fresh(3), [ClockAction::PlayPause]));
     assert_eq!(paused, [en!("still-paused")]);

@@ -4,7 +4,7 @@ use raft_workshop::ui::button::Button;
 use raft_workshop::ui::icon::Icon;
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, name, reason, words};
+use super::draw::{self, Drawn, name, plain_text, reason};
 use super::states::fresh;
 
 fn draw(button: Html) -> Drawn {
@@ -20,7 +20,7 @@ fn a_button_shows_its_name_and_shortcut() {
     let drawn = draw(html! { <Button name="Step" key_name="→" onclick={nothing()} /> });
     let button = drawn.button("Step");
     assert_eq!(button.attr("type"), Some("button"), "it sends no form");
-    assert_eq!(words(button), "Step→");
+    assert_eq!(plain_text(button), "Step→");
     assert_eq!(drawn.attr("kbd", "aria-hidden"), Some("true"), "the key is no part of the name");
     assert_eq!(button.attr("aria-keyshortcuts"), Some("→"));
     assert_eq!((button.attr("aria-pressed"), reason(button)), (None, None));
@@ -31,7 +31,7 @@ fn a_compact_button_shows_an_icon_and_keeps_its_name() {
     let drawn =
         draw(html! { <Button name="Drop" sign={Icon::Cross} compact=true onclick={nothing()} /> });
     let button = drawn.one("button");
-    assert_eq!((words(button).as_str(), name(button).as_str()), ("", "Drop"));
+    assert_eq!((plain_text(button).as_str(), name(button).as_str()), ("", "Drop"));
     assert_eq!(button.attr("title"), Some("Drop"), "the tooltip");
     assert_eq!(drawn.attr("svg", "aria-hidden"), Some("true"));
 }

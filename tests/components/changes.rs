@@ -8,7 +8,7 @@ use script::switches::Switch;
 use test_support::{s, servers};
 use text::Texts;
 
-use super::draw::{en, name, page, words};
+use super::draw::{en, name, page, plain_text};
 use super::states::{apply, fresh, violated, with_leader};
 
 /// Returns three servers whose leader has just started adding a fourth.
@@ -42,7 +42,7 @@ fn while_members_change_both_quorums_are_drawn_with_their_counts() {
             "new 1 of 4, needs 3",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
+    .assert_debug_eq(&drawn.all_texts(".stage ul.legend li"));
 }
 
 #[test]
@@ -69,13 +69,13 @@ fn a_non_member_is_styled_and_labelled() {
             "members 2, needs 2",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".stage ul.legend li"));
+    .assert_debug_eq(&drawn.all_texts(".stage ul.legend li"));
 }
 
 #[test]
 fn a_configuration_entry_is_readable_in_the_log() {
     let drawn = page(&joint());
-    assert_eq!(drawn.words(".cell.members b"), "3›4");
+    assert_eq!(drawn.plain_text(".cell.members b"), "3›4");
     let title = drawn.attr(".cell.members", "title");
     assert_eq!(title, Some("1: S1 S2 S3 / S1 S2 S3 S4@1"));
 }
@@ -93,7 +93,7 @@ fn members_are_chosen_individually_and_rejected_with_a_reason() {
     assert_eq!(page(&state).reason(en!("members-apply")), None);
     let state = apply(state, [ClusterAction::ChangeMembers]);
     let drawn = page(&state);
-    let paragraphs = drawn.all_words("section.panel > p");
+    let paragraphs = drawn.all_texts("section.panel > p");
     expect!["On the way from S1 S2 S3 to S1 S3: every decision needs both majorities."]
         .assert_eq(&paragraphs[0]);
     let reason = en!("refusal-change-not-committed");
@@ -129,11 +129,11 @@ fn a_snapshot_replaces_its_entries() {
         further(apply(state, [ClusterAction::Request(None), ClusterAction::Request(None)]), 12);
     let state = apply(state, [UiAction::TogglePanel(Panel::Server(leader))]);
     let drawn = page(&state);
-    assert_eq!(drawn.words("section.panel h2"), leader.to_string());
+    assert_eq!(drawn.plain_text("section.panel h2"), leader.to_string());
     assert_eq!(drawn.reason(en!("server-snapshot")), None);
     let state = apply(state, [ClusterAction::Do(Command::TakeSnapshot(leader))]);
     let drawn = page(&state);
-    assert_eq!(drawn.words(".snapshot"), "1–2");
+    assert_eq!(drawn.plain_text(".snapshot"), "1–2");
     let sheet = format!("[data-server={leader}]");
     assert_eq!(drawn.attr(&sheet, "data-snapshot"), Some("2@1"));
     assert_eq!(drawn.attr(&sheet, "data-log"), Some(""));
@@ -198,17 +198,17 @@ fn leadership_can_be_transferred_to_each_follower() {
 #[test]
 fn client_requests_and_replies_are_shown() {
     let (state, leader) = with_leader(3);
-    assert_eq!(page(&state).all_words("[data-client] li"), Vec::<String>::new());
+    assert_eq!(page(&state).all_texts("[data-client] li"), Vec::<String>::new());
     let state = apply(state, [ClusterAction::Request(None)]);
     let drawn = page(&state);
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("1"));
-    expect!["asks S2: “a”"].assert_eq(&drawn.words("[data-said=asks]"));
+    expect!["asks S2: “a”"].assert_eq(&drawn.plain_text("[data-said=asks]"));
     let state = further(state, 8);
     let drawn = page(&state);
-    expect!["✓ S2: “a” is done"].assert_eq(&drawn.words("[data-said=answered]"));
+    expect!["✓ S2: “a” is done"].assert_eq(&drawn.plain_text("[data-said=answered]"));
     assert_eq!(drawn.attr("[data-client]", "data-waiting"), Some("0"));
     let state = further(apply(state, [ClusterAction::Read(None)]), 10);
-    assert_eq!(page(&state).words("[data-said=read-answered]"), format!("✓ {leader}: “a”"));
+    assert_eq!(page(&state).plain_text("[data-said=read-answered]"), format!("✓ {leader}: “a”"));
 }
 
 #[test]
@@ -224,7 +224,7 @@ fn settings_are_switches_with_a_sentence_each() {
         let is_on = switch.value(&Settings::default()).is_some();
         assert_eq!(button.attr("aria-checked"), Some(if is_on { "true" } else { "false" }));
         assert_eq!(button.attr("aria-describedby"), Some(&*id));
-        assert_eq!(drawn.words(&format!("p#{id}")), texts.get(explanation));
+        assert_eq!(drawn.plain_text(&format!("p#{id}")), texts.get(explanation));
     }
     let state = apply(state, [ClusterAction::Switch(Switch::SnapshotAt, Some(4))]);
     assert_eq!(state.cluster().settings().raft.snapshot_at, Some(4));
@@ -257,22 +257,23 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
         assert_eq!(checked(&state).as_deref(), Some("true"), "{rule_name}");
         state = apply(state, [ClusterAction::ToggleRule(rule)]);
         assert_eq!(checked(&state).as_deref(), Some("false"), "{rule_name}");
-        let banner = page(&state).words(".banner [role=status] p");
+        let banner = page(&state).plain_text(".banner [role=status] p");
         assert!(banner.contains(&rule_name), "{banner}");
     }
     let closed = apply(state.clone(), [UiAction::Close]);
-    expect!["This is not Raft: 15 rules are broken. Newer term: step down; One vote a term; Term and vote are written down; Decisions need a majority; Random election timeouts; Entries go only where logs agree; Only a conflict removes entries; Only a log that is as new gets a vote; Only the own term is counted; Two majorities during a change; A repeated command is applied once; Reads are confirmed by a majority; No reads before a commit in the own term; The log is written down; Commit in the own term, then change members."].assert_eq(&page(&closed).words(".banner p"));
+    expect!["This is not Raft: 15 rules are broken. Newer term: step down; One vote a term; Term and vote are written down; Decisions need a majority; Random election timeouts; Entries go only where logs agree; Only a conflict removes entries; Only a log that is as new gets a vote; Only the own term is counted; Two majorities during a change; A repeated command is applied once; Reads are confirmed by a majority; No reads before a commit in the own term; The log is written down; Commit in the own term, then change members."].assert_eq(&page(&closed).plain_text(".banner p"));
     let state = apply(state, [ClusterAction::RestoreAllRules]);
     assert!(!page(&state).has(".banner"));
     assert!(page(&state).all("[role=switch]").into_iter().all(|switch| {
-        switch.attr("aria-checked") == Some("true") && words(switch).ends_with(en!("rule-holds"))
+        switch.attr("aria-checked") == Some("true")
+            && plain_text(switch).ends_with(en!("rule-holds"))
     }));
 }
 
 #[test]
 fn a_violation_is_reported_and_its_servers_are_marked() {
     let drawn = page(&violated());
-    let banner = drawn.words(".banner [role=alert]");
+    let banner = drawn.plain_text(".banner [role=alert]");
     expect!["✗ one leader a term: S1 and S2 were both elected in term 1. The run has stopped here: go back, or start a new cluster."].assert_eq(&banner);
     let marked: Vec<_> =
         drawn.all(".sheet.violated").iter().filter_map(|it| it.attr("data-server")).collect();
@@ -291,6 +292,6 @@ fn a_pre_candidate_is_distinct_from_a_candidate() {
     let drawn = page(&state);
     let sheet = drawn.one("[data-role=pre-candidate]");
     assert_eq!(sheet.attr("data-term"), Some("0"));
-    expect!["S2◇ pre-candidateterm 0voted nobodycommit 0votes 1/2asks whether it would win term 1 (diss. §9.6)"].assert_eq(&words(sheet));
+    expect!["S2◇ pre-candidateterm 0voted nobodycommit 0votes 1/2asks whether it would win term 1 (diss. §9.6)"].assert_eq(&plain_text(sheet));
     assert_eq!(drawn.all("[data-kind=PreVote]").len(), 2);
 }

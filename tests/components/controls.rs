@@ -1,7 +1,7 @@
 //! The bottom bar: the clock controls, the cluster commands, and the reasons why they are disabled.
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Full, Notice, TravelAction, UiAction,
+    Action, AppState, ClockAction, ClusterAction, Notice, RunLimit, TravelAction, UiAction,
 };
 use cluster::{Command, Refusal};
 use expect_test::expect;
@@ -101,16 +101,16 @@ fn hold_is_a_switch() {
 #[test]
 fn the_speed_is_shown_and_its_limits_disable_the_buttons() {
     let drawn = draw(&fresh(3));
-    assert_eq!(drawn.words("output"), "1 : 100");
+    assert_eq!(drawn.plain_text("output"), "1 : 100");
     assert_eq!(
         (drawn.reason(en!("button-slower")), drawn.reason(en!("button-faster"))),
         (None, None)
     );
     let drawn = draw(&fresh(3).at_slowness(1_000));
-    assert_eq!(drawn.words("output"), "1 : 1000");
+    assert_eq!(drawn.plain_text("output"), "1 : 1000");
     assert_eq!(drawn.reason(en!("button-slower")), Some(en!("speed-slowest")));
     let drawn = draw(&fresh(3).at_slowness(1));
-    assert_eq!(drawn.words("output"), "1 : 1");
+    assert_eq!(drawn.plain_text("output"), "1 : 1");
     assert_eq!(drawn.reason(en!("button-faster")), Some(en!("speed-fastest")));
 }
 
@@ -178,9 +178,9 @@ fn a_failed_action_is_reported_in_the_status_line() {
     let notice = |state: AppState, action: Action| {
         let state = state.after(action);
         assert!(state.ui().notice().is_some());
-        draw(&state).words("[role=status]")
+        draw(&state).plain_text("[role=status]")
     };
-    assert_eq!(draw(&fresh(3)).words("[role=status]"), "");
+    assert_eq!(draw(&fresh(3)).plain_text("[role=status]"), "");
     assert_eq!(
         notice(fresh(3), Action::Cluster(ClusterAction::CrashLeader)),
         en!("refusal-no-leader")
@@ -205,11 +205,11 @@ fn a_failed_action_is_reported_in_the_status_line() {
 #[test]
 fn a_full_run_offers_a_new_cluster_from_here() {
     let with_notice = |notice: Notice| draw(&fresh(3).after(UiAction::Notify(notice)));
-    let acts = with_notice(Notice::Full(Full::Acts));
-    expect!["This run has 10000 acts, all that a run can have. It plays on, and in the past there is room for other futures; for more acts start a new cluster from here.New cluster from here"].assert_eq(&acts.words("[role=status]"));
+    let acts = with_notice(Notice::Full(RunLimit::Commands));
+    expect!["This run has 10000 acts, all that a run can have. It plays on, and in the past there is room for other futures; for more acts start a new cluster from here.New cluster from here"].assert_eq(&acts.plain_text("[role=status]"));
     assert_eq!(acts.reason(en!("new-from-here")), None);
-    let events = with_notice(Notice::Full(Full::Events));
-    expect!["This run has 2000000 events, all that a run can have: the clock stops. You can look back and share it; to go on, start a new cluster from here.New cluster from here"].assert_eq(&events.words("[role=status]"));
+    let events = with_notice(Notice::Full(RunLimit::Steps));
+    expect!["This run has 2000000 events, all that a run can have: the clock stops. You can look back and share it; to go on, start a new cluster from here.New cluster from here"].assert_eq(&events.plain_text("[role=status]"));
     assert_eq!(events.reason(en!("new-from-here")), None);
     let time = with_notice(Notice::Refused(Refusal::TimeTooLong));
     assert_eq!(time.reason(en!("new-from-here")), None);

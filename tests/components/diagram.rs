@@ -42,7 +42,7 @@ fn a_short_run() {
     expect!["0.239 s: S1 crashed. What was in its head is gone; its sheet stays."]
         .assert_eq(&rows[1]);
     assert_eq!(
-        drawn.all_words(".lane-head"),
+        drawn.all_texts(".lane-head"),
         ["S1crashed", "S2follower", "S3follower", en!("client-label")]
     );
     assert_eq!(drawn.all(".strip [data-arrow]").len(), 2, "the messages are arrows");
@@ -52,7 +52,7 @@ fn a_short_run() {
 #[test]
 fn an_empty_run_shows_a_placeholder() {
     let drawn = draw(&fresh(3));
-    assert_eq!(drawn.words(".diagram-empty"), en!("diagram-empty"));
+    assert_eq!(drawn.plain_text(".diagram-empty"), en!("diagram-empty"));
     assert!(!drawn.has("[role=option]"));
 }
 
@@ -76,6 +76,6 @@ fn another_run_can_be_compared() {
         ],
     );
     let drawn = draw(&state);
-    let options = drawn.all_words("select option");
+    let options = drawn.all_texts("select option");
     assert_eq!(options, [en!("diagram-no-run"), "Run 1"]);
 }

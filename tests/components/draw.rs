@@ -113,14 +113,14 @@ impl Drawn {
 
     /// Returns the text of the only element that matches.
     #[track_caller]
-    pub fn words(&self, selector: &str) -> String {
-        words(self.one(selector))
+    pub fn plain_text(&self, selector: &str) -> String {
+        plain_text(self.one(selector))
     }
 
     /// Returns the text of each element that matches.
     #[track_caller]
-    pub fn all_words(&self, selector: &str) -> Vec<String> {
-        self.all(selector).into_iter().map(words).collect()
+    pub fn all_texts(&self, selector: &str) -> Vec<String> {
+        self.all(selector).into_iter().map(plain_text).collect()
     }
 
     #[track_caller]
@@ -182,7 +182,7 @@ pub fn name(element: ElementRef<'_>) -> String {
 }
 
 /// Returns all text, including text that is hidden from screen readers.
-pub fn words(element: ElementRef<'_>) -> String {
+pub fn plain_text(element: ElementRef<'_>) -> String {
     collapse(element.text().collect())
 }
 
@@ -191,7 +191,7 @@ fn accessible_text(element: ElementRef<'_>) -> String {
     let mut text = String::new();
     for child in element.children() {
         match child.value() {
-            Node::Text(words) => text += words,
+            Node::Text(plain_text) => text += plain_text,
             Node::Element(inside) if inside.attr("aria-hidden") == Some("true") => {}
             _ => text += &ElementRef::wrap(child).map(accessible_text).unwrap_or_default(),
         }

@@ -11,8 +11,8 @@ use super::states::fresh;
 #[test]
 fn a_question_shows_its_logs_and_choices() {
     let drawn = draw::part(&fresh(5), html! { <ExamSheet /> });
-    expect!["Question 1 · 0 of 0 right"].assert_eq(&drawn.words("output"));
-    assert_eq!(drawn.all_words(".exam-logs tbody tr"), ["S1112", "S2112", "S311"]);
+    expect!["Question 1 · 0 of 0 right"].assert_eq(&drawn.plain_text("output"));
+    assert_eq!(drawn.all_texts(".exam-logs tbody tr"), ["S1112", "S2112", "S311"]);
     let names: Vec<String> = drawn.all(".exam-answers button").into_iter().map(name).collect();
     assert_eq!(names, ["S1", "S2", "S3", en!("exam-answer")]);
     assert!(!drawn.has(".exam-verdict"), "no answer is given away");

@@ -9,7 +9,7 @@ use super::states::fresh;
 #[test]
 fn the_header_has_the_title_and_all_buttons() {
     let drawn = part(&fresh(3), html! { <Header /> });
-    assert_eq!(drawn.words("header h1"), en!("app-title"));
+    assert_eq!(drawn.plain_text("header h1"), en!("app-title"));
     let buttons: Vec<String> = drawn.all("button").into_iter().map(name).collect();
     let all = [
         en!("button-lessons"),

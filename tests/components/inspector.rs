@@ -8,7 +8,7 @@ use raft_workshop::panels::panel;
 use script::switches::Switch;
 use test_support::s;
 
-use super::draw::{self, Drawn, en, words};
+use super::draw::{self, Drawn, en, plain_text};
 use super::states::{apply, fresh, many, with_leader};
 
 fn draw(state: &AppState, server: ServerId) -> Drawn {
@@ -19,8 +19,8 @@ fn draw(state: &AppState, server: ServerId) -> Drawn {
 
 /// Returns the rows of a description list as `name: value`.
 fn rows(drawn: &Drawn, list: &str) -> Vec<String> {
-    let names = drawn.all_words(&format!("{list} > dt"));
-    let values = drawn.all_words(&format!("{list} > dd"));
+    let names = drawn.all_texts(&format!("{list} > dt"));
+    let values = drawn.all_texts(&format!("{list} > dd"));
     names.iter().zip(&values).map(|(name, value)| format!("{name}: {value}")).collect()
 }
 
@@ -77,7 +77,7 @@ fn the_last_change_is_shown_with_before_and_after() {
         knows as leader: nobody → none"#]]
     .assert_eq(&rows.join("\n"));
     assert!(!rows.iter().any(|row| row.starts_with("log[]")), "{rows:#?}");
-    let why = drawn.words(".changed-why");
+    let why = drawn.plain_text(".changed-why");
     expect!["0.239 s · §5.2S1 heard no leader for 239 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&why);
 }
 
@@ -86,10 +86,10 @@ fn an_unaffected_server_shows_its_most_recent_change() {
     let state = with_candidate();
     let drawn = draw(&state, s(2));
     expect!["What the last event changedNothing has changed here lately."]
-        .assert_eq(&drawn.words(".inspector-changes"));
+        .assert_eq(&drawn.plain_text(".inspector-changes"));
     let state = deliver(state, 1);
     let drawn = draw(&state, s(1));
-    let changes = drawn.words(".inspector-changes");
+    let changes = drawn.plain_text(".inspector-changes");
     expect!["What the last event changedNothing here. What changed it last, 1 event ago:0.239 s · §5.2S1 heard no leader for 239 ms: it becomes a candidate in term 1, votes for itself and asks all others.currentTerm0 → 1votedFornobody → S1rolefollower → candidatevotes ofnone → S1refused bynone → nobodyelection timer endsat 0.259 s → at 0.502 sasks againnone → at 0.289 sknows as leadernobody → none"].assert_eq(&changes);
 }
 
@@ -146,13 +146,13 @@ fn received_messages_are_shown_with_their_outcome() {
     assert!(drawn.html().contains(en!("inspector-received-none")));
     let state = apply(state.clone(), [ClusterAction::Deliver(note(1, 2, &state))]);
     let drawn = draw(&state, s(2));
-    let received = drawn.words(".received-note");
+    let received = drawn.plain_text(".received-note");
     expect!["0.239 s · from S1RequestVote · term 1 · log empty !✗ refused. S2 refuses S1: it has voted for itself in term 1."].assert_eq(&received);
     let state = apply(state.clone(), [ClusterAction::Deliver(note(1, 3, &state))]);
-    let received = draw(&state, s(3)).words(".received-note");
+    let received = draw(&state, s(3)).plain_text(".received-note");
     expect!["0.239 s · from S1RequestVote · term 1 · log empty !✓ accepted. S3 votes for S1: first to ask in term 1, and its log is as new."].assert_eq(&received);
     let state = apply(state.clone(), [ClusterAction::Deliver(note(3, 1, &state))]);
-    let received = draw(&state, s(1)).words(".received-note");
+    let received = draw(&state, s(1)).plain_text(".received-note");
     expect!["0.239 s · from S3✓ vote granted · term 1· noted. S3’s vote is the second of three: S1 leads term 1. S1 tells all others at once, so that nobody else stands."].assert_eq(&received);
 }
 
@@ -164,13 +164,13 @@ fn the_last_five_messages_are_listed_newest_first() {
         state = apply(state, [ClockAction::Step]);
     }
     let drawn = draw(&state, leader);
-    let times: Vec<String> = drawn.all_words(".received-note small");
+    let times: Vec<String> = drawn.all_texts(".received-note small");
     assert_eq!(times.len(), 5);
     assert!(times.is_sorted_by(|later, earlier| later >= earlier), "{times:?}");
 }
 
 fn present(drawn: &Drawn) -> String {
-    words(drawn.one("[aria-current=true]"))
+    plain_text(drawn.one("[aria-current=true]"))
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn the_current_role_and_last_transition_are_highlighted() {
     let drawn = draw(&state, s(1));
     expect!["◆ candidate"].assert_eq(&present(&drawn));
     expect!["follower → candidate: times out, starts election"]
-        .assert_eq(&drawn.words(".condition.taken"));
+        .assert_eq(&drawn.plain_text(".condition.taken"));
     assert_eq!(drawn.all(".way.taken").len(), 1);
     expect![[r#"
         [
@@ -188,12 +188,12 @@ fn the_current_role_and_last_transition_are_highlighted() {
             "★ leader",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".role"));
+    .assert_debug_eq(&drawn.all_texts(".role"));
     let state = deliver(state, 4);
     let drawn = draw(&state, s(1));
     expect!["★ leader"].assert_eq(&present(&drawn));
     expect!["candidate → leader: receives votes from majority of servers"]
-        .assert_eq(&drawn.words(".condition.taken"));
+        .assert_eq(&drawn.plain_text(".condition.taken"));
     expect!["○ follower"].assert_eq(&present(&draw(&state, s(2))));
     assert!(!draw(&state, s(2)).has(".way.taken"));
 }

@@ -11,7 +11,7 @@ use test_support::harness::TestCluster;
 use test_support::{compacted, persistent_state, s, servers, simple, value};
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, en, name, page, words};
+use super::draw::{self, Drawn, en, name, page, plain_text};
 use super::states::{apply, fresh, many, with_leader};
 
 fn draw(table: &TestCluster) -> Drawn {
@@ -40,14 +40,14 @@ fn logs_that_conflict() {
     drawn.part_is_like("[data-server=S1]", "logs-old-leader");
     drawn.part_is_like("[data-server=S3]", "logs-new-leader");
     drawn.part_is_like("[data-server=S4]", "logs-follower");
-    expect!["1 conflict≠ conflict"].assert_eq(&words(drawn.one("th.conflict")));
+    expect!["1 conflict≠ conflict"].assert_eq(&plain_text(drawn.one("th.conflict")));
     assert_eq!(drawn.reason(en!("logs-to-conflict", index = 1_u64)), None);
 }
 
 #[test]
 fn every_cell_describes_its_entry_and_its_fate() {
     let drawn = draw(&split());
-    let cells = |server: &str| drawn.all_words(&format!("[data-server={server}] td .only-heard"));
+    let cells = |server: &str| drawn.all_texts(&format!("[data-server={server}] td .only-heard"));
     expect![[r#"
         [
             "a, term 1, not known to be committed. Conflict: it gives way to the leader’s log.",
@@ -60,9 +60,9 @@ fn every_cell_describes_its_entry_and_its_fate() {
         ]
     "#]]
     .assert_debug_eq(&cells("S3"));
-    assert_eq!(drawn.words("[data-server=S3] td b"), "lon…");
-    assert_eq!(drawn.words("[data-server=S1] td small"), "@1 ✗");
-    assert_eq!(drawn.words("[data-server=S3] td small"), "@2 ✓");
+    assert_eq!(drawn.plain_text("[data-server=S3] td b"), "lon…");
+    assert_eq!(drawn.plain_text("[data-server=S1] td small"), "@1 ✗");
+    assert_eq!(drawn.plain_text("[data-server=S3] td small"), "@2 ✓");
     assert!(drawn.has("[data-server=S1] .loses.uncommitted"));
     assert!(!drawn.has("[data-server=S3] .loses, [data-server=S3] .uncommitted"));
 }
@@ -82,11 +82,11 @@ fn rows_have_attributes_names_and_markers() {
         ]
     "#]]
     .assert_debug_eq(&&names[..2]);
-    assert!(words(headers[0]).starts_with("★S1leader"), "{}", words(headers[0]));
-    expect!["commit 1 · applied 1"].assert_eq(&drawn.words("[data-server=S3] .logs-known"));
+    assert!(plain_text(headers[0]).starts_with("★S1leader"), "{}", plain_text(headers[0]));
+    expect!["commit 1 · applied 1"].assert_eq(&drawn.plain_text("[data-server=S3] .logs-known"));
     let marks: Vec<String> = drawn.all(".logs-marks").into_iter().map(name).collect();
     expect!["The leader’s nextIndex for this server is 1, its matchIndex 0"].assert_eq(&marks[0]);
-    assert_eq!(drawn.all_words("[data-server=S4] .logs-places").concat(), "▲△");
+    assert_eq!(drawn.all_texts("[data-server=S4] .logs-places").concat(), "▲△");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn a_crashed_server_has_no_commit_index() {
     table.crash(&[4]);
     let drawn = draw(&table);
     expect!["S4, crashed, term 2"].assert_eq(&name(drawn.one("[data-server=S4] th")));
-    assert_eq!(drawn.words("[data-server=S4] .logs-known"), en!("sheet-forgotten"));
+    assert_eq!(drawn.plain_text("[data-server=S4] .logs-known"), en!("sheet-forgotten"));
     assert!(drawn.has("[data-server=S4] td .uncommitted"), "the entry is still written");
 }
 
@@ -130,7 +130,7 @@ fn a_snapshot_shows_its_last_index() {
             "Snapshot of all entries up to 2@1",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words("[data-server=S1] .in-snapshot .only-heard"));
+    .assert_debug_eq(&drawn.all_texts("[data-server=S1] .in-snapshot .only-heard"));
 }
 
 #[test]

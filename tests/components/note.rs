@@ -55,9 +55,9 @@ fn a_vote_request() {
     let drawn = draw(&note(&asking(), 1, 2));
     drawn.is_like("request-vote");
     assert_eq!(hooks(&drawn), ["1", "RequestVote", "S1", "S2", "1"]);
-    assert_eq!(drawn.words(".note-way"), "S1→S2");
+    assert_eq!(drawn.plain_text(".note-way"), "S1→S2");
     assert_eq!(
-        (drawn.words(".note-kind"), drawn.words(".note-gist")),
+        (drawn.plain_text(".note-kind"), drawn.plain_text(".note-gist")),
         ("RequestVote".into(), en!("note-short-vote").into())
     );
     assert!(!drawn.has(".reply, .consent, .refusal, .copy, .waits"));
@@ -71,7 +71,7 @@ fn a_granted_vote() {
     drawn.is_like("vote");
     assert_eq!(hooks(&drawn), ["3", "RequestVoteReply", "S2", "S1", "1"]);
     assert!(drawn.has(".reply.consent"));
-    assert!(drawn.words(".note-kind").contains('✓') && drawn.words(".note-gist") == "✓");
+    assert!(drawn.plain_text(".note-kind").contains('✓') && drawn.plain_text(".note-gist") == "✓");
 }
 
 /// A denied vote differs from a granted one in symbol and text, not only in color.
@@ -87,8 +87,8 @@ fn a_denied_vote() {
     let drawn = draw(refusal.expect("S2 is a candidate too"));
     drawn.is_like("refused-vote");
     assert!(drawn.has(".reply.refusal") && !drawn.has(".consent"));
-    assert!(drawn.words(".note-kind").contains('✗') && drawn.words(".note-gist") == "✗");
-    assert!(drawn.words(".note-detail").contains("S2"), "whom it voted for");
+    assert!(drawn.plain_text(".note-kind").contains('✗') && drawn.plain_text(".note-gist") == "✗");
+    assert!(drawn.plain_text(".note-detail").contains("S2"), "whom it voted for");
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn entries_and_their_acceptance() {
     let drawn = draw(&note(&table, 1, 2));
     drawn.is_like("append-entries");
     assert_eq!(hooks(&drawn)[1..], ["AppendEntries", "S1", "S2", "1"]);
-    assert!(drawn.words(".note-detail").contains('x'), "the value can be read");
+    assert!(drawn.plain_text(".note-detail").contains('x'), "the value can be read");
     table.deliver(1, 2);
     let drawn = draw(&note(&table, 2, 1));
     assert_eq!(hooks(&drawn)[1..], ["AppendEntriesReply", "S2", "S1", "1"]);
@@ -115,7 +115,7 @@ fn mismatched_entries_are_rejected() {
     table.deliver(1, 2);
     let drawn = draw(&note(&table, 2, 1));
     assert_eq!(hooks(&drawn)[1..], ["AppendEntriesReply", "S2", "S1", "2"]);
-    assert!(drawn.has(".reply.refusal") && drawn.words(".note-gist") == "✗");
+    assert!(drawn.has(".reply.refusal") && drawn.plain_text(".note-gist") == "✗");
 }
 
 #[test]

@@ -12,7 +12,7 @@ use raft_workshop::ui::names::side_name;
 use test_support::{s, servers};
 use text::Texts;
 
-use super::draw::{self, Drawn, en, name, words};
+use super::draw::{self, Drawn, en, name, plain_text};
 use super::states::{apply, fresh, violated, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -40,7 +40,7 @@ fn every_panel_has_a_title_and_can_be_closed() {
         let drawn = draw(&open(panel));
         let section = drawn.one("section");
         let labelled_by = section.attr("aria-labelledby").expect("it has a name");
-        assert_eq!(drawn.words(&format!("h2#{labelled_by}")), title);
+        assert_eq!(drawn.plain_text(&format!("h2#{labelled_by}")), title);
         assert_eq!(drawn.reason(en!("button-close")), None);
     }
 }
@@ -119,7 +119,7 @@ fn the_new_cluster_form_starts_with_the_current_settings() {
         .all("label.field")
         .into_iter()
         .zip(drawn.all("label.field > input"))
-        .map(|(label, input)| (words(label), input.attr("value").unwrap_or_default()))
+        .map(|(label, input)| (plain_text(label), input.attr("value").unwrap_or_default()))
         .collect();
     let names: Vec<&str> = fields.iter().map(|(name, _)| name.as_str()).collect();
     assert_eq!(
@@ -152,7 +152,7 @@ fn all_keys_are_listed_with_what_they_do() {
     let texts = Texts::english();
     for (row, (keys, key)) in rows.into_iter().zip(KEYS) {
         assert_eq!(
-            words(row),
+            plain_text(row),
             format!("{} {}", collapse(keys), texts.get(key)).replace("  ", " "),
             "{key:?}"
         );
@@ -188,7 +188,7 @@ fn branches_form_a_tree_with_the_current_one_marked() {
     "#]]
     .assert_debug_eq(&names);
     assert_eq!(drawn.attr("li li [aria-pressed=true]", "aria-pressed"), Some("true"));
-    let story = drawn.words("li li p");
+    let story = drawn.plain_text("li li p");
     expect!["Left <b>crash at 0.240 s. A client asks S4 to take “a”: S4 writes it as entry 1 and sends it to all others. 18 events, until 0.240 s"].assert_eq(&story);
     assert_eq!(drawn.reason(en!("futures-delete", name = "<b>crash")), None);
     assert!(drawn.reason(en!("futures-delete", name = names[1].as_str())).is_some());
@@ -216,7 +216,7 @@ fn each_branch_describes_its_first_event() {
     state = apply(state, [TravelAction::Back]);
     state = apply(state, [ClusterAction::Do(Command::Drop(answer.id))]);
     let drawn = draw(&apply(state, [UiAction::TogglePanel(app_state::Panel::Branches)]));
-    let stories = drawn.all_words(".future p");
+    let stories = drawn.all_texts(".future p");
     expect![[r#"
         [
             "4 events, until 0.239 s",

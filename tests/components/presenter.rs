@@ -52,19 +52,19 @@ fn at(slug: &str, page: usize, done: usize) -> StageReport {
 fn the_window_shows_the_notes_and_the_current_and_next_page() {
     let timer = LessonTimer { spent_ms: 0, since_ms: Some(0) };
     let drawn = board(following(StageReport { timer, is_bare: true, ..at("a", 0, 0) }));
-    assert_eq!(drawn.words("h1"), "Title a");
-    expect!["Speaker notesSay <b>this</b>."].assert_eq(&drawn.words(".presenter-notes"));
+    assert_eq!(drawn.plain_text("h1"), "Title a");
+    expect!["Speaker notesSay <b>this</b>."].assert_eq(&drawn.plain_text(".presenter-notes"));
     expect![[r#"
         [
             "On the stageFirst page.",
             "NextSecond page.",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".presenter-page"));
-    expect!["2:30 of 2 min"].assert_eq(&drawn.words("[role=timer]"));
-    expect!["0:30 over"].assert_eq(&drawn.words(".presenter-timer [role=status]"));
-    assert_eq!(drawn.words("time"), "9:05");
-    assert_eq!(drawn.words(".presenter-alarm"), "");
+    .assert_debug_eq(&drawn.all_texts(".presenter-page"));
+    expect!["2:30 of 2 min"].assert_eq(&drawn.plain_text("[role=timer]"));
+    expect!["0:30 over"].assert_eq(&drawn.plain_text(".presenter-timer [role=status]"));
+    assert_eq!(drawn.plain_text("time"), "9:05");
+    assert_eq!(drawn.plain_text(".presenter-alarm"), "");
     assert_eq!(drawn.reason("What comes next"), None);
     expect![[r#"
         [
@@ -73,28 +73,28 @@ fn the_window_shows_the_notes_and_the_current_and_next_page() {
             "Title c",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words("nav b, nav span"));
+    .assert_debug_eq(&drawn.all_texts("nav b, nav span"));
 }
 
 #[test]
 fn the_next_lesson_follows_the_plan() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
-    assert_eq!(drawn.words(".presenter-next"), "NextNext lesson: Title a");
-    assert_eq!(drawn.words("nav h2"), en!("plan-title"));
+    assert_eq!(drawn.plain_text(".presenter-next"), "NextNext lesson: Title a");
+    assert_eq!(drawn.plain_text("nav h2"), en!("plan-title"));
     expect![[r#"
         [
             "Title c",
             "Title a",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words("nav li span"));
-    expect!["2 lessons, 4 min"].assert_eq(&drawn.words("nav p"));
+    .assert_debug_eq(&drawn.all_texts("nav li span"));
+    expect!["2 lessons, 4 min"].assert_eq(&drawn.plain_text("nav p"));
 }
 
 #[test]
 fn the_window_shows_the_plans_remaining_time() {
     let drawn = board(following(StageReport { plan: "c,a".into(), ..at("c", 1, 1) }));
-    expect!["Plan: lesson 1 of 2, 3 min left"].assert_eq(&drawn.words(".presenter-plan"));
+    expect!["Plan: lesson 1 of 2, 3 min left"].assert_eq(&drawn.plain_text(".presenter-plan"));
 }
 
 #[test]
@@ -111,8 +111,8 @@ fn the_window_shows_the_servers_and_any_violation() {
     let servers = vec![sheet("S1", false), sheet("S2", true)];
     let alarm = Some("S1 and S2 both led term 2.".into());
     let drawn = board(following(StageReport { servers, alarm, ..at("a", 1, 0) }));
-    assert_eq!(drawn.words(".presenter-alarm"), "S1 and S2 both led term 2.");
-    let table = drawn.all_words(".presenter-sheet");
+    assert_eq!(drawn.plain_text(".presenter-alarm"), "S1 and S2 both led term 2.");
+    let table = drawn.all_texts(".presenter-sheet");
     expect![[r#"
         [
             "S1★ leaderterm 2a@1",
@@ -138,9 +138,9 @@ fn the_audience_sees_the_violation_its_explanation_and_the_timeline() {
     let state = violated();
     let inside = html! { <AudienceView state={state.clone()} painter={Painter::default()} /> };
     let drawn = part(&state, inside);
-    assert!(drawn.words("[role=alert]").contains("S1"));
+    assert!(drawn.plain_text("[role=alert]").contains("S1"));
     assert_eq!(drawn.all("[data-holds=false]").len(), 1);
-    assert!(!drawn.words(".room-reason").is_empty());
+    assert!(!drawn.plain_text(".room-reason").is_empty());
     assert!(drawn.has(".tape") && !drawn.has(".room-blank"));
 }
 
@@ -148,16 +148,16 @@ fn the_audience_sees_the_violation_its_explanation_and_the_timeline() {
 fn the_window_reports_free_play() {
     let drawn = board(following(StageReport { is_away: true, ..at("a", 1, 0) }));
     expect!["You are playing freely. The lesson waits where you left it."]
-        .assert_eq(&drawn.words(".presenter-aside"));
+        .assert_eq(&drawn.plain_text(".presenter-aside"));
 }
 
 #[test]
 fn a_disconnected_window_says_so_and_keeps_its_last_report() {
     let alone = board(Follower::of(None));
-    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&alone.words(".presenter-alarm"));
+    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&alone.plain_text(".presenter-alarm"));
     let left = following(at("a", 0, 0)).after_message(&PresenterMessage::Left("x".into()));
     let drawn = board(left);
-    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&drawn.words(".presenter-alarm"));
-    assert_eq!(drawn.words("h1"), "Title a");
+    expect!["The stage is not there. Open the workshop in another window of this browser, or load it again: it comes back where it was."].assert_eq(&drawn.plain_text(".presenter-alarm"));
+    assert_eq!(drawn.plain_text("h1"), "Title a");
     assert!(drawn.reason(en!("button-crash-leader")).is_some());
 }

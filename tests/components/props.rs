@@ -8,7 +8,7 @@ use raft_workshop::props::PrintView;
 use text::Texts;
 use yew::prelude::*;
 
-use super::draw::{Drawn, en, name, page, part, words};
+use super::draw::{Drawn, en, name, page, part, plain_text};
 use super::states::{apply, fresh};
 
 fn props(players: usize) -> Drawn {
@@ -34,7 +34,7 @@ fn the_print_view_covers_the_page_and_pauses_it() {
 #[test]
 fn every_control_has_a_name() {
     let drawn = props(5);
-    let fields: Vec<String> = drawn.all_words(".props-controls label > span");
+    let fields: Vec<String> = drawn.all_texts(".props-controls label > span");
     let kinds = [
         en!("props-rules"),
         en!("props-lots"),
@@ -69,19 +69,19 @@ fn every_page_says_what_it_is() {
         drawn.all("article").into_iter().filter_map(|page| page.attr("aria-label")).collect();
     expect!["Page 1 of 19: Rules, a page a game"].assert_eq(labels[0]);
     expect!["Page 7 of 19: Raft-id lots"].assert_eq(labels[6]);
-    expect!["19 pages"].assert_eq(&drawn.words(".props output"));
+    expect!["19 pages"].assert_eq(&drawn.plain_text(".props output"));
     assert_eq!(labels.len(), 19);
 }
 
 #[test]
 fn the_paper_size_is_passed_to_the_printer() {
-    assert_eq!(props(5).words(".props style"), "@page { size: A4; margin: 0 }");
+    assert_eq!(props(5).plain_text(".props style"), "@page { size: A4; margin: 0 }");
 }
 
 #[test]
 fn every_player_gets_a_lot() {
     let drawn = props(4);
-    let lots = drawn.all_words(".props-lot b");
+    let lots = drawn.all_texts(".props-lot b");
     assert_eq!(lots, ["S1", "S1", "S2", "S2", "S3", "S3", "S4", "S4"], "a tent has two sides");
 }
 
@@ -92,7 +92,7 @@ fn notes_have_the_arguments_of_figure_2() {
         let note = drawn.all(selector).into_iter().next();
         let selector = scraper::Selector::parse("code").ok();
         let codes = note.zip(selector.as_ref()).map(|(note, code)| note.select(code));
-        codes.into_iter().flatten().map(words).collect::<Vec<_>>()
+        codes.into_iter().flatten().map(plain_text).collect::<Vec<_>>()
     };
     let asks = ["term", "lastLogIndex", "lastLogTerm"];
     assert_eq!(names(".props-note.candidate:not(.reply)"), asks);
@@ -106,7 +106,7 @@ fn notes_have_the_arguments_of_figure_2() {
 fn the_rules_use_the_number_of_players() {
     for (players, votes) in [(3, "2"), (4, "3"), (9, "5")] {
         let drawn = props(players);
-        let steps = drawn.all_words(".props-steps");
+        let steps = drawn.all_texts(".props-steps");
         assert_eq!(steps.len(), 6);
         let numbers: Vec<&str> =
             steps[2].split(|c: char| !c.is_ascii_digit()).filter(|it| !it.is_empty()).collect();
@@ -116,7 +116,7 @@ fn the_rules_use_the_number_of_players() {
             steps[2]
         );
         let rules =
-            drawn.all_words(".props-rules").concat() + &drawn.all_words(".props-help").concat();
+            drawn.all_texts(".props-rules").concat() + &drawn.all_texts(".props-help").concat();
         assert!(!rules.contains(['{', '}']) && !rules.contains("props-"), "{rules}");
     }
 }

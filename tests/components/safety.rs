@@ -5,18 +5,19 @@ use cluster::Property;
 use raft_workshop::status::safety;
 use script::switches::Switch;
 
-use super::draw::{self, Drawn, en, name, words};
+use super::draw::{self, Drawn, en, name, plain_text};
 use super::states::{apply, fresh, violated};
 
 fn draw(state: &AppState) -> Drawn {
-    draw::part(state, safety::lamps(state.cluster()))
+    draw::part(state, safety::indicators(state.cluster()))
 }
 
 #[test]
 fn all_properties_hold_at_first() {
     let drawn = draw(&fresh(5));
-    let lamps = drawn.all("li.lamp");
-    let properties: Vec<_> = lamps.iter().filter_map(|lamp| lamp.attr("data-property")).collect();
+    let indicators = drawn.all("li.lamp");
+    let properties: Vec<_> =
+        indicators.iter().filter_map(|indicator| indicator.attr("data-property")).collect();
     assert_eq!(
         properties,
         [
@@ -28,14 +29,15 @@ fn all_properties_hold_at_first() {
             "linearizability"
         ]
     );
-    for lamp in lamps {
-        assert_eq!(lamp.attr("data-holds"), Some("true"));
+    for indicator in indicators {
+        assert_eq!(indicator.attr("data-holds"), Some("true"));
         assert!(
-            words(lamp).starts_with('✓') && words(lamp).ends_with(en!("lamp-holds")),
+            plain_text(indicator).starts_with('✓')
+                && plain_text(indicator).ends_with(en!("lamp-holds")),
             "{}",
-            words(lamp)
+            plain_text(indicator)
         );
-        assert!(lamp.attr("title").is_some_and(|sentence| sentence.contains('§')));
+        assert!(indicator.attr("title").is_some_and(|sentence| sentence.contains('§')));
     }
     assert_eq!(name(drawn.one("ul")), en!("lamps-label"));
 }
@@ -46,15 +48,18 @@ fn a_violation_is_shown_by_symbol_and_text() {
     let drawn = draw(&state);
     let fallen = drawn.one("[data-holds=false]");
     assert_eq!(fallen.attr("data-property"), Some(Property::ElectionSafety.name()));
-    assert!(words(fallen).starts_with('✗') && words(fallen).ends_with(en!("lamp-violated")));
+    assert!(
+        plain_text(fallen).starts_with('✗') && plain_text(fallen).ends_with(en!("lamp-violated"))
+    );
     assert_eq!(drawn.all("[data-holds=true]").len(), 5);
 }
 
 #[test]
 fn exactly_once_is_listed_while_clients_retry() {
     let state = apply(fresh(3), [ClusterAction::Switch(Switch::ClientRetry, Some(200))]);
-    let lamp = draw(&state).attr("[data-property=exactly-once]", "data-holds").map(str::to_owned);
-    assert_eq!(lamp.as_deref(), Some("true"));
+    let indicator =
+        draw(&state).attr("[data-property=exactly-once]", "data-holds").map(str::to_owned);
+    assert_eq!(indicator.as_deref(), Some("true"));
     let state = apply(state, [ClusterAction::Switch(Switch::ClientRetry, None)]);
     assert!(!draw(&state).has("[data-property=exactly-once]"));
 }

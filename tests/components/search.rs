@@ -35,9 +35,9 @@ fn the_default_search_is_any_violation_with_three_servers() {
             "A property falls",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words("button[aria-pressed=true]"));
+    .assert_debug_eq(&drawn.all_texts("button[aria-pressed=true]"));
     assert_eq!(drawn.reason(en!("search-start")), None);
-    assert_eq!(drawn.words(".search-report"), "");
+    assert_eq!(drawn.plain_text(".search-report"), "");
 }
 
 #[test]
@@ -45,8 +45,8 @@ fn a_preset_shows_its_conditions() {
     let until = GoalPreset::OverwrittenEntry.conditions(3);
     let onuntil = Callback::noop();
     let drawn = draw::part(&fresh(3), html! { <GoalField servers=3 {until} {onuntil} /> });
-    assert_eq!(drawn.all_words("button[aria-pressed=true]"), [en!("search-overwritten-entry")]);
-    assert_eq!(drawn.words("textarea"), "S1 log a@1 then S1 log b@2");
+    assert_eq!(drawn.all_texts("button[aria-pressed=true]"), [en!("search-overwritten-entry")]);
+    assert_eq!(drawn.plain_text("textarea"), "S1 log a@1 then S1 log b@2");
     assert_eq!(drawn.attr("textarea", "aria-invalid"), None);
 }
 
@@ -57,8 +57,8 @@ fn an_error_is_shown_next_to_the_conditions() {
     let field = html! { <GoalField servers=3 until="S7 <b>leader</b>" {mistake} {onuntil} /> };
     let drawn = draw::part(&fresh(3), field);
     assert_eq!(drawn.attr("textarea", "aria-invalid"), Some("true"));
-    assert_eq!(drawn.words(".mistake"), "there is no server S7");
-    assert_eq!(drawn.words("textarea"), "S7 <b>leader</b>");
+    assert_eq!(drawn.plain_text(".mistake"), "there is no server S7");
+    assert_eq!(drawn.plain_text("textarea"), "S7 <b>leader</b>");
     assert!(!drawn.has("button[aria-pressed=true]"));
 }
 
@@ -89,8 +89,8 @@ fn the_drawing_shows_what_the_conditions_say() {
     let until = "S1 terms 1 3 and S2 leader";
     let onuntil = Callback::noop();
     let drawn = draw::part(&fresh(3), html! { <GoalField servers=3 {until} {onuntil} /> });
-    assert_eq!(drawn.all_words(".drawing th"), ["S1", "S2", "S3"]);
-    assert_eq!(drawn.all_words(".drawing tr:first-child button"), ["1", "3", "", ""]);
+    assert_eq!(drawn.all_texts(".drawing th"), ["S1", "S2", "S3"]);
+    assert_eq!(drawn.all_texts(".drawing tr:first-child button"), ["1", "3", "", ""]);
     expect!["S1, entry 2: term 3"].assert_eq(&name(drawn.all(".drawing button")[1]));
     expect!["S2, entry 1: none"].assert_eq(&name(drawn.all(".drawing button")[4]));
 }
@@ -119,8 +119,8 @@ fn the_script_bar_shows_the_position_and_the_next_line() {
     let mut program = Program::new("cluster 3\nhold\ntimeout S1").expect("this is a script");
     program.run_setup().expect("it can be set");
     let drawn = draw::part(&fresh(5), html! { <ScriptBar {program} /> });
-    expect!["Line 2 of 3"].assert_eq(&drawn.words(".script-place"));
-    expect!["next: timeout S1"].assert_eq(&drawn.words(".script-next"));
+    expect!["Line 2 of 3"].assert_eq(&drawn.plain_text(".script-place"));
+    expect!["next: timeout S1"].assert_eq(&drawn.plain_text(".script-next"));
     assert_eq!(drawn.reason(en!("script-leave")), None);
 }
 
@@ -129,7 +129,7 @@ fn untrusted_script_text_is_not_markup() {
     let program = Program::new("request \"<b>x</b>\"").expect("this is a script");
     let drawn = draw::part(&fresh(5), html! { <ScriptBar {program} /> });
     assert_eq!(drawn.all("b").len(), 0);
-    assert_eq!(drawn.words(".script-line"), "request \"<b>x</b>\"");
+    assert_eq!(drawn.plain_text(".script-line"), "request \"<b>x</b>\"");
 }
 
 #[test]

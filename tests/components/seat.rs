@@ -37,13 +37,13 @@ fn without_a_seat_nothing_is_rendered() {
 #[test]
 fn a_prompt_shows_the_message_the_server_and_the_questions() {
     let drawn = draw(&asked());
-    expect!["What does S3 do?"].assert_eq(&drawn.words("#seat-title"));
-    let papers = drawn.all_words(".seat-paper");
+    expect!["What does S3 do?"].assert_eq(&drawn.plain_text("#seat-title"));
+    let papers = drawn.all_texts(".seat-paper");
     expect!["RequestVotefrom S1 to S3term1last entry of its lognone: the log is emptyforcedyes"]
         .assert_eq(&papers[0]);
     assert!(papers[1].contains("currentTerm0votedFornobodylog[]empty"), "{}", papers[1]);
     assert_eq!(
-        drawn.all_words(".seat-question > p"),
+        drawn.all_texts(".seat-question > p"),
         [en!("seat-ask-response"), en!("seat-ask-term"), en!("seat-ask-vote"),]
     );
     let names: Vec<String> = drawn.all(".seat-question button").into_iter().map(name).collect();
@@ -77,14 +77,14 @@ fn the_verdict_shows_what_raft_does_and_why() {
         ],
     );
     let drawn = draw(&state);
-    expect!["S3: 2 of 3 right"].assert_eq(&drawn.words("#seat-title"));
-    let answers = drawn.all_words(".seat-answers > li");
+    expect!["S3: 2 of 3 right"].assert_eq(&drawn.plain_text("#seat-title"));
+    let answers = drawn.all_texts(".seat-answers > li");
     expect!["✗Wrong · What do you answer?You: RefuseRaft: Grant the vote · §5.2, §5.4.1"]
         .assert_eq(&answers[0]);
     assert!(answers[1].starts_with("✓Right"), "{}", answers[1]);
     expect!["§5.2, §5.4.1S3 votes for S1: first to ask in term 1, and its log is as new."]
-        .assert_eq(&drawn.words(".changed-why"));
-    expect!["S3: 2 of 3 rightLeave S3"].assert_eq(&drawn.words(".seat-bar"));
+        .assert_eq(&drawn.plain_text(".changed-why"));
+    expect!["S3: 2 of 3 rightLeave S3"].assert_eq(&drawn.plain_text(".seat-bar"));
     assert_eq!(drawn.reason(en!("seat-go-on")), None);
 }
 
@@ -109,14 +109,14 @@ fn names_of(drawn: &Drawn) -> Vec<String> {
 #[test]
 fn a_client_request_is_shown_with_its_choices() {
     let drawn = draw(&apply(led(), [ClusterAction::Request(None)]));
-    let papers = drawn.all_words(".seat-paper");
+    let papers = drawn.all_texts(".seat-paper");
     expect!["Client requestfrom a client to S1valuea"].assert_eq(&papers[0]);
     expect![
         "The sheet of S1roleleadercurrentTerm1votedForS1log[]emptycommitIndex0knows as leaderS1"
     ]
     .assert_eq(&papers[1]);
     assert_eq!(
-        drawn.all_words(".seat-question > p"),
+        drawn.all_texts(".seat-question > p"),
         [
             en!("seat-ask-client"),
             en!("seat-ask-log"),
@@ -138,23 +138,23 @@ fn a_client_request_is_shown_with_its_choices() {
         led(),
         [Action::Cluster(ClusterAction::Request(None)), Action::Seat(SeatAction::ShowMe)],
     ));
-    let answers = done.all_words(".seat-answers > li");
+    let answers = done.all_texts(".seat-answers > li");
     expect!["·What do you do with the client?Raft: Append the value to my log · §5.3"]
         .assert_eq(&answers[0]);
     expect!["·What do you send to the others?Raft: AppendEntries · §5.3"].assert_eq(&answers[3]);
     expect![
         "§5.3A client asks S1 to take “a”: S1 writes it as entry 1 and sends it to all others."
     ]
-    .assert_eq(&done.words(".changed-why"));
+    .assert_eq(&done.plain_text(".changed-why"));
 }
 
 #[test]
 fn a_read_and_an_election_timeout_are_labelled() {
     let read = draw(&apply(led(), [ClusterAction::Read(Some(s(2)))]));
-    expect!["Client readfrom a client to S2"].assert_eq(&read.all_words(".seat-paper")[0]);
+    expect!["Client readfrom a client to S2"].assert_eq(&read.all_texts(".seat-paper")[0]);
     assert_eq!(names_of(&read)[0], en!("seat-client-make-sure"));
     let timeout = draw(&apply(led(), [ClusterAction::Do(Command::Timeout(s(2)))]));
-    let paper = &timeout.all_words(".seat-paper")[0];
+    let paper = &timeout.all_texts(".seat-paper")[0];
     expect!["Election timeoutS2 has heard from no leader for too long"].assert_eq(paper);
     assert_eq!(names_of(&timeout)[..3], ["follower", "candidate", "leader"]);
     let done = draw(&apply(
@@ -164,7 +164,7 @@ fn a_read_and_an_election_timeout_are_labelled() {
             Action::Seat(SeatAction::ShowMe),
         ],
     ));
-    let answers = done.all_words(".seat-answers > li");
+    let answers = done.all_texts(".seat-answers > li");
     expect!["·What are you then?Raft: candidate · §5.2"].assert_eq(&answers[0]);
     expect!["·What do you send to the others?Raft: RequestVote · §5.2"].assert_eq(&answers[3]);
 }

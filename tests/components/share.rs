@@ -38,7 +38,7 @@ fn a_moment_has_a_link_of_its_own() {
         ]
     );
     assert!(!drawn.has("[role=dialog]"), "the code waits to be asked for");
-    assert_eq!(drawn.words("[role=status]"), "");
+    assert_eq!(drawn.plain_text("[role=status]"), "");
     assert_ne!(fragment, share::link::to_fragment(&apply(state, [ClockAction::Step]).saved()));
 }
 
@@ -46,7 +46,7 @@ fn a_moment_has_a_link_of_its_own() {
 fn sharing_requires_a_paused_clock() {
     let state = apply(opened(), [ClockAction::PlayPause]);
     let drawn = draw(&state);
-    assert_eq!(drawn.words("section > p"), en!("share-playing"));
+    assert_eq!(drawn.plain_text("section > p"), en!("share-playing"));
     assert!(!drawn.has("input"));
 }
 

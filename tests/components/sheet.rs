@@ -49,7 +49,7 @@ fn a_follower() {
     let drawn = of(&table, 3);
     drawn.is_like("follower");
     expect!["S3, follower, term 1"].assert_eq(&name(drawn.one("section")));
-    expect!["voted S1"].assert_eq(&drawn.words(".sheet-vote"));
+    expect!["voted S1"].assert_eq(&drawn.plain_text(".sheet-vote"));
     // The frame loop fills in the remaining time.
     expect![[r#"
         [
@@ -57,9 +57,9 @@ fn a_follower() {
             "timer",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    .assert_debug_eq(&drawn.all_texts(".sheet-head > span"));
     assert!(drawn.has(".ring-left"), "its timer is an arc");
-    assert_eq!(drawn.words(".sheet-caption"), "A caption.");
+    assert_eq!(drawn.plain_text(".sheet-caption"), "A caption.");
     assert_eq!(name(drawn.one(".log-cells")), en!("sheet-log-empty"));
 }
 
@@ -75,10 +75,10 @@ fn a_leader() {
             "votes 2/2",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    .assert_debug_eq(&drawn.all_texts(".sheet-head > span"));
     assert!(!drawn.has(".ring-left"), "a leader has no election timer");
     assert_eq!(name(drawn.one(".log-cells")), "Log: x@1");
-    assert_eq!(drawn.words(".log-marks"), "", "it holds nothing about itself");
+    assert_eq!(drawn.plain_text(".log-marks"), "", "it holds nothing about itself");
 }
 
 #[test]
@@ -88,14 +88,14 @@ fn a_candidate() {
     let drawn = of(&table, 2);
     drawn.is_like("candidate");
     expect!["S2, candidate, term 1"].assert_eq(&name(drawn.one("section")));
-    expect!["voted S2"].assert_eq(&drawn.words(".sheet-vote"));
+    expect!["voted S2"].assert_eq(&drawn.plain_text(".sheet-vote"));
     expect![[r#"
         [
             "commit 0",
             "votes 1/2",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    .assert_debug_eq(&drawn.all_texts(".sheet-head > span"));
     assert!(drawn.has(".ring-left"));
 }
 
@@ -106,8 +106,8 @@ fn a_crashed_server_keeps_only_its_persistent_state() {
     let drawn = of(&table, 1);
     drawn.is_like("crashed");
     expect!["S1, crashed, term 1"].assert_eq(&name(drawn.one("section")));
-    assert_eq!(drawn.words(".sheet-head"), en!("sheet-forgotten"));
-    expect!["voted S1"].assert_eq(&drawn.words(".sheet-vote"));
+    assert_eq!(drawn.plain_text(".sheet-head"), en!("sheet-forgotten"));
+    expect!["voted S1"].assert_eq(&drawn.plain_text(".sheet-vote"));
     assert_eq!(drawn.all(".cell:not(.gap)").len(), 1);
     assert!(!drawn.has(".ring-left"));
 }
@@ -126,7 +126,7 @@ fn a_paused_server_keeps_its_state() {
             "timer",
         ]
     "#]]
-    .assert_debug_eq(&drawn.all_words(".sheet-head > span"));
+    .assert_debug_eq(&drawn.all_texts(".sheet-head > span"));
 }
 
 #[test]
@@ -220,7 +220,7 @@ fn entries_say_what_they_are_and_whether_they_are_committed() {
         |number: usize| of(&table, number).attr(".cell:not(.gap)", "title").map(str::to_owned);
     assert_eq!(title(1).as_deref(), Some("1: x@1"));
     assert!(!of(&table, 1).has(".cell.uncommitted"));
-    assert_eq!(of(&table, 2).words(".cell.uncommitted"), "x1", "S2 doesn't know yet");
+    assert_eq!(of(&table, 2).plain_text(".cell.uncommitted"), "x1", "S2 doesn't know yet");
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn a_long_value_is_truncated_only_in_its_cell() {
         table.apply(request(text));
     }
     let drawn = of(&table, 1);
-    assert_eq!(drawn.all_words(".cell:not(.gap) b"), ["ab", "a…", "c…"]);
+    assert_eq!(drawn.all_texts(".cell:not(.gap) b"), ["ab", "a…", "c…"]);
     expect!["Log: ab@1 abc@1 counter=42@1"].assert_eq(&name(drawn.one(".log-cells")));
 }
 
@@ -243,7 +243,7 @@ fn a_log_longer_than_its_row_shows_how_much_is_hidden() {
             persistent_state(1, None, &[1; 4]),
         ]);
         let drawn = of(&table, 1);
-        assert_eq!(drawn.all_words(".log-hidden").first().map(String::as_str), hidden);
+        assert_eq!(drawn.all_texts(".log-hidden").first().map(String::as_str), hidden);
         assert_eq!(drawn.all(".cell:not(.gap)").len(), cells);
         assert_eq!(drawn.all(".cell").len(), cells, "no gap is left");
     }
@@ -251,7 +251,7 @@ fn a_log_longer_than_its_row_shows_how_much_is_hidden() {
     let table =
         TestCluster::booted(&[persistent_state(1, None, &[1; 9]), persistent_state(1, None, &[])]);
     let drawn = of(&table, 2);
-    assert_eq!((drawn.words(".log-hidden").as_str(), drawn.all(".cell.gap").len()), ("", 5));
+    assert_eq!((drawn.plain_text(".log-hidden").as_str(), drawn.all(".cell.gap").len()), ("", 5));
 }
 
 /// A marker is placed under its index, whatever this log contains.
@@ -272,7 +272,7 @@ fn the_leaders_markers_are_under_their_indexes() {
     let drawn = of(&table, 2);
     let label = en!("sheet-marks", next = 10_u64, match = 0_u64);
     assert_eq!(name(drawn.one(".log-marks")), label);
-    assert_eq!(drawn.words(".log-marks"), "▲△");
+    assert_eq!(drawn.plain_text(".log-marks"), "▲△");
     // The first visible index is 5, so 10 is in the sixth column and 0 is before all of them.
     assert_eq!((place(&drawn, ".mark-next"), place(&drawn, ".mark-match")), (6, 0));
 
@@ -297,11 +297,11 @@ fn changed_values_are_highlighted() {
     assert!(!after(&table, 2, &events).has(".changed"));
     table.settle();
     let events = latest(&mut table, request("x"));
-    assert_eq!(after(&table, 1, &events).all_words(".cell.changed"), ["x1"]);
+    assert_eq!(after(&table, 1, &events).all_texts(".cell.changed"), ["x1"]);
     table.deliver(1, 2);
     let accepted = Command::Deliver(table.envelope(2, 1));
     let events = latest(&mut table, accepted);
-    expect!["commit 1"].assert_eq(&after(&table, 1, &events).words(".sheet-head .changed"));
+    expect!["commit 1"].assert_eq(&after(&table, 1, &events).plain_text(".sheet-head .changed"));
 }
 
 #[test]
@@ -309,8 +309,8 @@ fn the_side_of_a_partition_is_shown() {
     let mut table = led();
     assert!(!of(&table, 1).has(".sheet-side"));
     table.apply(Command::Split(vec![servers(&[1])]));
-    expect!["side A"].assert_eq(&of(&table, 1).words(".sheet-side"));
-    expect!["side B"].assert_eq(&of(&table, 3).words(".sheet-side"));
+    expect!["side A"].assert_eq(&of(&table, 1).plain_text(".sheet-side"));
+    expect!["side B"].assert_eq(&of(&table, 3).plain_text(".sheet-side"));
 }
 
 #[test]
@@ -322,7 +322,7 @@ fn a_chip_has_the_attributes_of_a_card() {
         (section.attr("data-server"), section.attr("data-role")),
         (Some("S1"), Some("leader"))
     );
-    assert!(drawn.words("section").contains("leader"));
+    assert!(drawn.plain_text("section").contains("leader"));
 }
 
 #[test]
@@ -345,7 +345,7 @@ fn term_colors_repeat_after_six() {
     let table = TestCluster::booted(&[persistent_state(27, None, &[])]);
     let drawn = of(&table, 1);
     assert!(drawn.has("section.term-3"));
-    expect!["term 27"].assert_eq(&drawn.words(".sheet-term"));
+    expect!["term 27"].assert_eq(&drawn.plain_text(".sheet-term"));
 }
 
 /// Color is never the only cue.
@@ -370,7 +370,7 @@ fn a_truncated_value_is_shown_in_full_on_focus() {
     assert!(!of(&table, 1).has(".log-whole"));
     table.apply(request("longest-value-16"));
     let drawn = of(&table, 1);
-    assert_eq!(drawn.all_words(".cell:not(.gap) b"), ["x", "l…"]);
-    assert_eq!(drawn.all_words(".log-whole b"), ["x", "longest-value-16"]);
+    assert_eq!(drawn.all_texts(".cell:not(.gap) b"), ["x", "l…"]);
+    assert_eq!(drawn.all_texts(".log-whole b"), ["x", "longest-value-16"]);
     assert_eq!(drawn.attr(".log-cells", "tabindex"), Some("0"));
 }

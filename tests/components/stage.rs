@@ -5,7 +5,7 @@ use cluster::{Command, Settings};
 use expect_test::expect;
 use test_support::{s, servers};
 
-use super::draw::{self, Drawn, en, name, words};
+use super::draw::{self, Drawn, en, name, plain_text};
 use super::states::{apply, fresh, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -52,10 +52,10 @@ fn a_candidates_votes_point_toward_each_peer() {
     assert_eq!(drawn.all(".pip").len(), 4);
     assert_eq!(drawn.all(".pip.open").len(), 4);
     let state = apply(state, [ClockAction::Step]);
-    assert_eq!(draw(&state).words(".pip.under-way text"), "…");
+    assert_eq!(draw(&state).plain_text(".pip.under-way text"), "…");
     let vote = state.cluster().network().envelopes().last().expect("the vote").id;
     let state = apply(state, [ClusterAction::Deliver(vote)]);
-    assert_eq!(draw(&state).words(".pip.have text"), "✓");
+    assert_eq!(draw(&state).plain_text(".pip.have text"), "✓");
     let (led, _) = with_leader(5);
     assert!(!draw(&led).has(".pip"));
 }
@@ -72,7 +72,7 @@ fn a_lost_message_stays_visible_briefly() {
     let note = state.cluster().network().envelopes()[0].id;
     let state = apply(state, [ClusterAction::Do(Command::Drop(note))]);
     let drawn = draw(&state);
-    assert_eq!(drawn.words(".pieces"), "✗");
+    assert_eq!(drawn.plain_text(".pieces"), "✗");
     assert!(!drawn.has(&format!("[data-note=\"{}\"]", note.0)));
     let later = state.cluster().now() + 20_000;
     let state = apply(state, [ClockAction::PlayPause, ClockAction::Tick(later)]);
@@ -84,7 +84,7 @@ fn a_server_has_a_caption_for_its_last_event() {
     let state = apply(fresh(5), [ClockAction::Step]);
     let drawn = draw(&state);
     let captions: Vec<String> =
-        drawn.all_words(".sheet-caption").into_iter().filter(|text| !text.is_empty()).collect();
+        drawn.all_texts(".sheet-caption").into_iter().filter(|text| !text.is_empty()).collect();
     assert_eq!(captions.len(), 1, "{captions:?}");
     assert!(captions[0].contains("candidate"), "{captions:?}");
     assert_eq!(drawn.all("[data-server] .sheet-term.changed").len(), 1);
@@ -95,7 +95,7 @@ fn a_server_has_a_caption_for_its_last_event() {
 fn captions_do_not_flicker() {
     let running = apply(fresh(5), [ClockAction::Tick(300_000)]);
     let captions = |state: &AppState| {
-        draw(state).all_words(".sheet-caption").iter().filter(|text| !text.is_empty()).count()
+        draw(state).all_texts(".sheet-caption").iter().filter(|text| !text.is_empty()).count()
     };
     assert!(captions(&running.clone().at_slowness(100)) > 0);
     assert_eq!(captions(&running.clone().at_slowness(1)), 0);
@@ -112,9 +112,9 @@ fn fast_messages_have_no_text() {
     let fast = moving.clone().at_slowness(1);
     let (slow, drawn) = (draw(&moving), draw(&fast));
     assert_eq!(drawn.all("article.patch[data-note]").len(), 2);
-    assert!(drawn.all_words("article").iter().all(String::is_empty));
+    assert!(drawn.all_texts("article").iter().all(String::is_empty));
     assert_eq!(drawn.attr(FIRST, "aria-label"), slow.attr(FIRST, "aria-label"));
-    assert!(!slow.has(".patch") && slow.all_words("article")[0].contains("RequestVote"));
+    assert!(!slow.has(".patch") && slow.all_texts("article")[0].contains("RequestVote"));
     let paused = draw(&apply(fast, [ClockAction::PlayPause]));
     assert!(!paused.has(".patch") && paused.has("article button"));
 }
@@ -188,7 +188,8 @@ fn the_stage_has_a_name_and_shows_every_server() {
         let state = AppState::new(Settings { servers, ..Settings::default() });
         let drawn = draw(&state.expect("the settings are valid"));
         assert_eq!(name(drawn.one("svg.table")), en!("table-label"));
-        let names: Vec<String> = drawn.all("[data-server] .ring").into_iter().map(words).collect();
+        let names: Vec<String> =
+            drawn.all("[data-server] .ring").into_iter().map(plain_text).collect();
         assert_eq!(names, (1..=servers).map(|number| format!("S{number}")).collect::<Vec<_>>());
     }
 }

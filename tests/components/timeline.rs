@@ -67,10 +67,13 @@ fn markers_are_labelled_buttons_with_one_tab_stop() {
 fn bands_name_term_and_leader() {
     let state = eventful();
     let state = apply(state, [ClockAction::PlayPause, ClockAction::Tick(5_000_000)]);
-    let words = page(&state).all_words(".tape-words");
+    let plain_text = page(&state).all_texts(".tape-words");
     let leader = state.cluster().leader().expect("there is a leader");
-    expect!["term 1"].assert_eq(&words[0]);
-    assert!(words.last().is_some_and(|last| last.contains(&leader.to_string())), "{words:?}");
+    expect!["term 1"].assert_eq(&plain_text[0]);
+    assert!(
+        plain_text.last().is_some_and(|last| last.contains(&leader.to_string())),
+        "{plain_text:?}"
+    );
 }
 
 #[test]
@@ -85,7 +88,7 @@ fn the_future_is_dimmed() {
 #[test]
 fn live_is_shown_only_in_the_past() {
     let leads_there = |state: &AppState| {
-        page(state).all_words("button:not(.tape-at-end)").contains(&en!("tape-live").to_owned())
+        page(state).all_texts("button:not(.tape-at-end)").contains(&en!("tape-live").to_owned())
     };
     let state = eventful();
     assert!(!leads_there(&state));
@@ -131,7 +134,7 @@ fn a_jump_without_a_target_is_disabled() {
 fn the_jump_target_can_be_chosen() {
     let drawn = page(&apply(fresh(3), [UiAction::SelectServer(s(2))]));
     assert_eq!(name(drawn.one("select.tape-goal")), en!("jump-what"));
-    let options = drawn.all_words("select.tape-goal option");
+    let options = drawn.all_texts("select.tape-goal option");
     expect![[r#"
         [
             "event of S2",
@@ -170,7 +173,7 @@ fn bookmarks_are_listed_with_their_names() {
     let open = Action::Ui(UiAction::TogglePanel(Panel::Bookmarks));
     let drawn = page(&apply(fresh(3), [open.clone()]));
     assert_eq!(drawn.attr("input[placeholder='1']", "aria-label"), Some(en!("bookmark-name")));
-    assert!(drawn.words(".panel").contains(en!("bookmark-none")));
+    assert!(drawn.plain_text(".panel").contains(en!("bookmark-none")));
 
     let (state, _) = with_leader(3);
     let state = apply(

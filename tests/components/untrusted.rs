@@ -3,7 +3,7 @@
 use app_state::{Action, AppState, ClusterAction, UiAction};
 use expect_test::expect;
 
-use super::draw::{Drawn, name, page, words};
+use super::draw::{Drawn, name, page, plain_text};
 use super::states::{apply, with_leader};
 
 /// A valid value that looks like markup. The page itself has no such element.
@@ -35,8 +35,8 @@ fn a_value_is_plain_text_wherever_it_is_shown() {
     let title = drawn.attr(".cell:not(.gap)", "title");
     assert_eq!(title, Some(format!("1: {whole}").as_str()));
     let note = drawn.all("[data-note]")[0];
-    assert!(words(note).contains(VALUE) && name(note).contains(VALUE), "{}", note.html());
-    assert!(drawn.words(".why").contains(VALUE));
+    assert!(plain_text(note).contains(VALUE) && name(note).contains(VALUE), "{}", note.html());
+    assert!(drawn.plain_text(".why").contains(VALUE));
     assert!(!drawn.html().contains(VALUE), "it is nowhere written as it is");
 }
 
@@ -57,5 +57,5 @@ fn a_notice_quotes_the_invalid_character() {
     expect![[
         r#"A value can’t contain “"”: only characters that can be seen, other than ", @ and #."#
     ]]
-    .assert_eq(&page(&state).words("[role=status]"));
+    .assert_eq(&page(&state).plain_text("[role=status]"));
 }

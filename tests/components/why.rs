@@ -10,7 +10,7 @@ use test_support::s;
 use text::Texts;
 use yew::prelude::*;
 
-use super::draw::{self, Drawn, en, name, words};
+use super::draw::{self, Drawn, en, name, plain_text};
 use super::states::{apply, fresh, with_leader};
 
 fn draw(state: &AppState) -> Drawn {
@@ -30,14 +30,14 @@ fn the_column_is_a_live_log() {
     assert_eq!(log.attr("aria-live"), Some("polite"));
     assert_eq!(log.attr("tabindex"), Some("0"), "the keyboard can scroll it");
     assert_eq!(log.attr("aria-labelledby"), Some("why-title"));
-    assert_eq!(drawn.words("h2#why-title"), en!("why-title"));
+    assert_eq!(drawn.plain_text("h2#why-title"), en!("why-title"));
 }
 
 #[test]
 fn an_empty_run_shows_a_placeholder() {
     let drawn = draw(&fresh(3));
     assert!(!drawn.has("li"));
-    assert!(drawn.words(".why-empty").starts_with(en!("diagram-empty")));
+    assert!(drawn.plain_text(".why-empty").starts_with(en!("diagram-empty")));
     let state = apply(fresh(3), [ClockAction::Step]);
     assert!(!draw(&state).has(".why-empty"));
 }
@@ -49,12 +49,12 @@ fn the_newest_line_is_first_with_its_time_and_section() {
     let now = state.cluster().now();
     let time = format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000);
     let lines = drawn.all("li");
-    assert!(words(lines[0]).starts_with(&time), "{}", words(lines[0]));
+    assert!(plain_text(lines[0]).starts_with(&time), "{}", plain_text(lines[0]));
     expect![
         "0.197 s · §5.2, §5.4.1S2 votes for S4: first to ask in term 1, and its log is as new."
     ]
-    .assert_eq(&words(lines[0]));
-    expect!["0.187 s · §5.2S4 heard no leader for 187 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&words(lines[lines.len() - 1]));
+    .assert_eq(&plain_text(lines[0]));
+    expect!["0.187 s · §5.2S4 heard no leader for 187 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&plain_text(lines[lines.len() - 1]));
     assert_eq!(lines[0].attr("class"), Some("why-line now"));
     assert_eq!(drawn.all(".why-line.now").len(), 1);
 }
@@ -63,7 +63,7 @@ fn the_newest_line_is_first_with_its_time_and_section() {
 #[test]
 fn explanations_use_the_state_before_the_event() {
     let drawn = draw(&apply(fresh(5), [ClockAction::Step]));
-    expect!["S4 heard no leader for 187 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&drawn.words("li span"));
+    expect!["S4 heard no leader for 187 ms: it becomes a candidate in term 1, votes for itself and asks all others."].assert_eq(&drawn.plain_text("li span"));
 }
 
 #[test]
@@ -81,10 +81,10 @@ fn heartbeats_are_listed_only_while_they_are_newest() {
 fn heartbeats_do_not_flicker_at_high_speed() {
     let (state, _) = with_leader(3);
     let run = apply(state, [ClockAction::PlayPause]).at_slowness(1);
-    let elected = draw(&run).all_words("li");
+    let elected = draw(&run).all_texts("li");
     for ms in [700, 710, 730] {
         let later = apply(run.clone(), [ClockAction::Tick(ms * 1_000)]);
-        assert_eq!(draw(&later).all_words("li"), elected, "after {ms} ms");
+        assert_eq!(draw(&later).all_texts("li"), elected, "after {ms} ms");
     }
 }
 
@@ -105,13 +105,13 @@ fn an_undone_step_disappears() {
     let once = apply(fresh(5), [ClockAction::Step]);
     let state =
         apply(once.clone(), [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)]);
-    assert_eq!(draw(&state).all_words("li"), draw(&once).all_words("li"));
+    assert_eq!(draw(&state).all_texts("li"), draw(&once).all_texts("li"));
 }
 
 #[test]
 fn a_paused_clock_shows_a_hint() {
     let drawn = draw_still(&fresh(3), Some(AttrValue::from("The clock stands.")));
-    assert_eq!(drawn.words(".why-still"), "The clock stands.");
+    assert_eq!(drawn.plain_text(".why-still"), "The clock stands.");
     assert_eq!(name(drawn.one("h2")), en!("why-title"));
 }
 
@@ -130,7 +130,7 @@ fn each_line_is_a_button_with_one_tab_stop() {
 fn one_topic_can_be_chosen() {
     let drawn = draw(&fresh(3));
     assert_eq!(name(drawn.one("select.why-topic")), en!("why-topic"));
-    let topics = drawn.all_words("select.why-topic option");
+    let topics = drawn.all_texts("select.why-topic option");
     assert_eq!(
         topics,
         [
@@ -157,9 +157,13 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     let lines = explain::explain_step_after(&Texts::english(), &moment.before, &moment.events);
     let explanation = lines[0].clone();
     let drawn = draw::part(&state, html! { <Evidence {branch} {place} {explanation} /> });
-    assert!(drawn.words("style").contains("[data-server=\"S3\"] .sheet-vote"), "{}", drawn.html());
-    expect!["Figure 2votedFor = S1, not S2: refuse"].assert_eq(&drawn.words(".why-condition"));
+    assert!(
+        drawn.plain_text("style").contains("[data-server=\"S3\"] .sheet-vote"),
+        "{}",
+        drawn.html()
+    );
+    expect!["Figure 2votedFor = S1, not S2: refuse"].assert_eq(&drawn.plain_text(".why-condition"));
     drawn.button(en!("what-if-had"));
     expect!["Another future, without “One vote a term”"]
-        .assert_eq(&drawn.words(".why-what-if small"));
+        .assert_eq(&drawn.plain_text(".why-what-if small"));
 }

@@ -5,7 +5,7 @@
 use raft::MAX_SERVERS;
 use text::Language;
 
-use crate::notice::AddressError;
+use crate::notice::UrlParameterError;
 use crate::playback::SPEEDS;
 
 /// The valid URL parameters. A field is `None` if its parameter is missing or invalid.
@@ -24,13 +24,13 @@ pub struct AddressOptions {
 #[must_use]
 pub fn read_address(
     value_of: impl Fn(&str) -> Option<String>,
-) -> (AddressOptions, Vec<AddressError>) {
+) -> (AddressOptions, Vec<UrlParameterError>) {
     let mut errors = Vec::new();
     let mut number = |name: &str, min: u64, max: u64| {
         let value = value_of(name)?;
         let number = value.parse().ok().filter(|number| (min..=max).contains(number));
         if number.is_none() {
-            errors.push(AddressError::new(name, &value, format!("{min}–{max}")));
+            errors.push(UrlParameterError::new(name, &value, format!("{min}–{max}")));
         }
         number
     };
@@ -42,12 +42,12 @@ pub fn read_address(
     };
     let themes = ["light", "dark"];
     if let Some(theme) = value_of("theme").filter(|theme| !themes.contains(&theme.as_str())) {
-        errors.push(AddressError::new("theme", &theme, themes.join(", ")));
+        errors.push(UrlParameterError::new("theme", &theme, themes.join(", ")));
     }
     let is_unknown = |tag: &String| Language::from_tag(&tag.to_ascii_lowercase()).is_none();
     if let Some(language) = value_of("lang").filter(is_unknown) {
         let codes = Language::ALL.map(Language::code).join(", ");
-        errors.push(AddressError::new("lang", &language, codes));
+        errors.push(UrlParameterError::new("lang", &language, codes));
     }
     (options, errors)
 }
@@ -56,7 +56,8 @@ pub fn read_address(
 ///
 /// # Errors
 /// Fails if the lesson has no such page.
-pub fn page_in_address(value: &str, pages: usize) -> Result<usize, AddressError> {
+pub fn page_in_address(value: &str, pages: usize) -> Result<usize, UrlParameterError> {
     let page = value.parse().ok().filter(|page| (1..=pages).contains(page));
-    page.map(|page| page - 1).ok_or_else(|| AddressError::new("page", value, format!("1–{pages}")))
+    page.map(|page| page - 1)
+        .ok_or_else(|| UrlParameterError::new("page", value, format!("1–{pages}")))
 }

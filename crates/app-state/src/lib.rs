@@ -43,7 +43,7 @@ pub use self::history::{
     Timeline, decides, decisive_rules, elects_at_once, goal_from,
 };
 pub use self::lesson::{ACT_READER, ActReader, Forward, Lessons, Reading};
-pub use self::notice::{AddressError, Full, Notice, StorageError};
+pub use self::notice::{Notice, RunLimit, StorageError, UrlParameterError};
 pub use self::playback::{PendingStep, Playback, SPEEDS, StepAnimation};
 pub use self::room::RoomRole;
 pub use self::seat::{Prompt, Seats, Verdict};

@@ -30,7 +30,7 @@ pub enum Notice {
     /// A lesson file is invalid.
     Lesson(LessonError),
     /// The browser refused to open a window for this URL.
-    NoWindow(String),
+    PopupBlocked(String),
     /// A change was undone.
     Undone(UndoLabel),
     /// A change was redone.
@@ -43,7 +43,7 @@ pub enum Notice {
         kept: Rc<Branch>,
     },
     /// A majority is cut off from the leader and can elect a second one.
-    Leaderless {
+    MajorityCutOff {
         /// The leader on the other side of the partition.
         first: ServerId,
         /// The servers without a leader.
@@ -67,7 +67,7 @@ pub enum Notice {
         left_out: usize,
     },
     /// The run has reached a limit.
-    Full(Full),
+    Full(RunLimit),
     /// A link cannot be opened or created.
     Link(LinkError),
     /// A file cannot be opened or created.
@@ -81,25 +81,25 @@ pub enum Notice {
     /// The texts for this language failed to load.
     NoTexts(Language),
     /// Some URL parameters are invalid.
-    Address(Vec<AddressError>),
+    UrlParameters(Vec<UrlParameterError>),
 }
 
 impl Notice {
     /// Returns whether the remedy is a new run that starts from the current cluster.
     #[must_use]
-    pub fn calls_for_new_run(&self) -> bool {
+    pub fn requires_new_run(&self) -> bool {
         matches!(self, Self::Full(_) | Self::Refused(Refusal::TimeTooLong))
     }
 }
 
 /// A limit that a run has reached.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Full {
+pub enum RunLimit {
     /// [`MAX_ACTS`](cluster::history::MAX_ACTS) commands. The clock can still run.
-    Acts,
+    Commands,
     /// [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) moments. The run can still be viewed and
     /// shared.
-    Events,
+    Steps,
 }
 
 /// A problem with the state in browser storage.
@@ -108,7 +108,7 @@ pub enum StorageError {
     /// The stored state cannot be read and was set aside.
     Unreadable(Sentence),
     /// This many branches were not restored.
-    LeftOut(usize),
+    SkippedBranches(usize),
     /// The browser saved nothing.
     NotSaved(Sentence),
     /// The browser saved only part of the state.
@@ -117,14 +117,14 @@ pub enum StorageError {
 
 /// An invalid URL parameter.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct AddressError {
+pub struct UrlParameterError {
     /// The parameter as given, such as `speed=5000`.
     pub asked: String,
     /// The valid values, such as `1–1000` or `light, dark`.
     pub possible: String,
 }
 
-impl AddressError {
+impl UrlParameterError {
     pub(crate) fn new(name: &str, value: &str, possible: String) -> Self {
         Self { asked: format!("{name}={}", shortened(value, MAX_QUOTED_CHARS)), possible }
     }

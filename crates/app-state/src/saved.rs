@@ -90,6 +90,6 @@ impl AppState {
             return Some(reading.position());
         }
         let end = reading.position_before_review()?;
-        (self.history().get(end.branch).is_some() && !self.is_off_the_path()).then_some(end)
+        (self.history().get(end.branch).is_some() && !self.has_diverged()).then_some(end)
     }
 }

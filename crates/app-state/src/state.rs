@@ -159,7 +159,7 @@ impl AppState {
 
     /// Returns whether the cluster is no longer where the lesson left it.
     #[must_use]
-    pub fn is_off_the_path(&self) -> bool {
+    pub fn has_diverged(&self) -> bool {
         if let Some(has_left) = self.room.conductor_left_lesson() {
             return has_left && self.lessons.is_open();
         }
@@ -195,7 +195,7 @@ impl AppState {
             if prompt.is_answered() { Forward::Answer } else { Forward::ShowAnswer }
         } else if self.playback.animation().is_some() || reading.is_replaying() {
             Forward::Skip
-        } else if self.is_off_the_path() {
+        } else if self.has_diverged() {
             if reading.offers_undo() { Forward::Undo } else { Forward::Return }
         } else if self.is_within_lesson_line() {
             Forward::Continue
@@ -222,13 +222,13 @@ impl AppState {
     pub fn story_delay_ms(&self) -> Option<u32> {
         let delay = self.lessons.story_delay_ms()?;
         let is_covered = self.ui.panel().is_some_and(Panel::covers_stage);
-        let must_wait = is_covered || self.playback.animation().is_some() || self.is_off_the_path();
+        let must_wait = is_covered || self.playback.animation().is_some() || self.has_diverged();
         (!must_wait).then_some(delay)
     }
 
     /// Returns whether a lesson is open and the cluster is where the lesson left it.
     pub(crate) fn is_following_lesson(&self) -> bool {
-        self.lessons.is_open() && !self.is_off_the_path()
+        self.lessons.is_open() && !self.has_diverged()
     }
 
     /// Returns whether a lesson's line has been interrupted by a prompt or by its verdict.

@@ -27,10 +27,10 @@ pub(super) fn DiskButtons(props: &DiskProps) -> Html {
         let reason = reason(&shared, cluster, &command);
         html! {
             <Button {name} {reason} {pressed}
-                onclick={shared.acting(ClusterAction::Do(command))} />
+                onclick={shared.callback(ClusterAction::Do(command))} />
         }
     };
-    let act = |command| button(shared.button_for(&command), command, None);
+    let act = |command| button(shared.command_label(&command), command, None);
     let settings = *cluster.settings();
     let lies = settings.disk_lies.contains(id);
     let own = ServerSet::from_iter([id]);

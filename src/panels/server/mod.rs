@@ -49,7 +49,7 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     };
     let button = |name: AttrValue, command: Command, action: Action| {
         let reason = reason(&shared, cluster, &command);
-        html! { <Button {name} {reason} onclick={shared.acting(action)} /> }
+        html! { <Button {name} {reason} onclick={shared.callback(action)} /> }
     };
     let act = |name, command: Command| {
         button(name, command.clone(), Action::Cluster(ClusterAction::Do(command)))
@@ -72,13 +72,13 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
         <>
             <div class="panel-row">
                 <Button class="seat-take" name={shared.texts.with(key!("seat-take"), &[("server", id.into())])}
-                    key_name="I" pressed={taken} onclick={shared.acting(seat_action)} />
+                    key_name="I" pressed={taken} onclick={shared.callback(seat_action)} />
             </div>
             <p class="panel-reason">{ shared.texts.with(key!("seat-help"), &[("server", id.into())]) }</p>
             <div class="panel-row">
-                { act(shared.button_for(&snapshot), snapshot) }
-                { button(shared.button_for(&read), read, Action::Cluster(ClusterAction::Read(Some(id)))) }
-                { act(shared.button_for(&read_here), read_here) }
+                { act(shared.command_label(&snapshot), snapshot) }
+                { button(shared.command_label(&read), read, Action::Cluster(ClusterAction::Read(Some(id)))) }
+                { act(shared.command_label(&read_here), read_here) }
                 { act(shared.text(key), change) }
             </div>
             <div class="panel-row">{ transfers(&shared, cluster, node) }</div>
@@ -104,7 +104,7 @@ fn clocks(shared: &Shared, cluster: &Cluster, id: ServerId) -> Html {
             _ => "slow",
         };
         let args = [("how", how.into()), ("percent", u64::from(percent.unsigned_abs()).into())];
-        let onclick = shared.acting(ClusterAction::Do(Command::Set(settings)));
+        let onclick = shared.callback(ClusterAction::Do(Command::Set(settings)));
         html! {
             <Button key={how} name={shared.texts.with(key!("server-clock"), &args)} {pressed} {onclick} />
         }
@@ -127,7 +127,7 @@ fn transfers(shared: &Shared, cluster: &Cluster, node: &Node) -> Html {
             None => Some(explain::refusal(&shared.texts, &Refusal::NoLeader).into()),
         };
         let onclick = command
-            .map_or_else(Callback::noop, |command| shared.acting(ClusterAction::Do(command)));
+            .map_or_else(Callback::noop, |command| shared.callback(ClusterAction::Do(command)));
         html! { <Button key={to.number()} {name} {reason} {onclick} /> }
     };
     if cluster.leader() == Some(node.id()) {

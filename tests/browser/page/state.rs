@@ -93,7 +93,7 @@ impl State {
     }
 
     /// Returns the IDs of the messages in flight.
-    pub fn note_ids(&self) -> Vec<u64> {
+    pub fn message_ids(&self) -> Vec<u64> {
         self.notes.iter().map(|note| note.id).collect()
     }
 }

@@ -14,7 +14,7 @@ use share::store::StoredBranch;
 use super::partition::leaderless_majority;
 use super::program::{PlayedScript, Program, Programs};
 use super::time::{at_time, in_mode, skip_to_first_event, time_of};
-use crate::notice::{Full, Notice};
+use crate::notice::{Notice, RunLimit};
 
 /// The number of recent moments that are cached together with their events.
 pub const RECENT_MOMENTS: usize = 300;
@@ -581,8 +581,8 @@ pub(crate) fn clean_name(name: &str) -> Rc<str> {
 
 fn limit_notice(error: RunError) -> Notice {
     match error {
-        RunError::TooLong => Notice::Full(Full::Events),
-        RunError::TooManyActs => Notice::Full(Full::Acts),
+        RunError::TooLong => Notice::Full(RunLimit::Steps),
+        RunError::TooManyActs => Notice::Full(RunLimit::Commands),
         error => Notice::Run(error),
     }
 }

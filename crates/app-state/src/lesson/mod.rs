@@ -217,7 +217,7 @@ impl Lessons {
 
     /// Returns the progress to save, including progress that has not been resumed yet.
     pub(crate) fn stored(&self) -> Option<StoredReading> {
-        self.reading().map(Reading::stored).or_else(|| self.to_resume.as_deref().cloned())
+        self.reading().map(Reading::to_stored).or_else(|| self.to_resume.as_deref().cloned())
     }
 
     pub(crate) fn reading_mut(&mut self) -> Option<&mut Reading> {

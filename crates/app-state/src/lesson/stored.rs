@@ -17,10 +17,10 @@ use crate::line::PageProgress;
 impl Reading {
     /// Returns the progress to save. Steps done out of order and repeated questions are omitted, so
     /// the lesson resumes just before them.
-    pub(crate) fn stored(&self) -> StoredReading {
+    pub(crate) fn to_stored(&self) -> StoredReading {
         let turn = |checkpoint: &Checkpoint| {
             let RunPosition { branch, place, at, mode } = checkpoint.position;
-            let (page, line) = (checkpoint.page, checkpoint.progress.as_written()?);
+            let (page, line) = (checkpoint.page, checkpoint.progress.line_if_in_order()?);
             Some(StoredTurn { page, line, branch, place, at, mode })
         };
         let mut turns: Vec<StoredTurn> =
@@ -32,7 +32,7 @@ impl Reading {
     }
 
     /// Restores saved progress. Returns `None` if the lesson's pages no longer match it.
-    pub(crate) fn restored(lesson: &Rc<Lesson>, stored: &StoredReading) -> Option<Self> {
+    pub(crate) fn from_stored(lesson: &Rc<Lesson>, stored: &StoredReading) -> Option<Self> {
         let mut reading = rebuild(lesson, &stored.turns, &stored.answers)?;
         reading.at.answers = Rc::new(stored.answers.clone());
         reading.is_closed = stored.shut;
@@ -40,7 +40,7 @@ impl Reading {
     }
 
     /// Describes the progress to the other clients in a room.
-    pub(crate) fn shown(&self, is_off_the_path: bool) -> ShownLesson {
+    pub(crate) fn to_remote(&self, has_diverged: bool) -> ShownLesson {
         let position = &self.at.position;
         ShownLesson {
             name: self.lesson.slug.clone(),
@@ -50,13 +50,14 @@ impl Reading {
             at_us: position.at,
             holds: position.mode == Mode::Hold,
             is_answered: self.answer().is_shown,
-            is_left: is_off_the_path,
+            is_left: has_diverged,
         }
     }
 
-    /// Returns the reading that matches another client's progress, with `turns` as its earlier checkpoints.
-    /// Returns `None` if `current` already matches or the progress does not fit the lesson.
-    pub(crate) fn mirrored(
+    /// Returns the reading that matches another client's progress, with `turns` as its earlier
+    /// checkpoints. Returns `None` if `current` already matches or the progress does not fit the
+    /// lesson.
+    pub(crate) fn from_remote(
         current: Option<&Self>,
         lesson: &Rc<Lesson>,
         mut turns: Vec<StoredTurn>,

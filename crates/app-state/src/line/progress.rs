@@ -21,7 +21,7 @@ impl PageProgress {
     }
 
     /// Returns the number of lines done, or `None` if the user changed the order.
-    pub(crate) fn as_written(&self) -> Option<usize> {
+    pub(crate) fn line_if_in_order(&self) -> Option<usize> {
         self.ahead.is_none().then_some(self.line)
     }
 

@@ -87,8 +87,8 @@ impl Seats {
         self.verdict.take_if(|verdict| verdict.is_current(timeline))
     }
 
-    /// Drops a verdict about a moment that has been undone. If the cluster has changed since the
-    /// verdict, its suspended line cannot resume; returns that line and the mode it was left in.
+    /// Discards the verdict if its event was undone. If the cluster has changed, returns the
+    /// suspended script line, which can no longer resume, and its mode.
     pub(crate) fn expire_verdict(&mut self, timeline: &Timeline) -> Option<(LineReplay, Mode)> {
         let verdict = self.verdict.as_mut()?;
         let is_stale = !verdict.is_current(timeline) && verdict.line().is_some();

@@ -257,14 +257,14 @@ fn caught_up_with(state: &AppState, shown: &ShownTable) -> Option<AppState> {
 /// Returns whether delivering `message` now would take the run off the lesson's path.
 fn derails_lesson(state: &AppState, message: EnvelopeId) -> bool {
     let is_scripted = |it: &Reading| it.goal().is_none() && !it.is_over();
-    if !state.lessons.open_reading().is_some_and(is_scripted) || state.is_off_the_path() {
+    if !state.lessons.open_reading().is_some_and(is_scripted) || state.has_diverged() {
         return false;
     }
     let after =
         state.clone().after(ClockAction::Animate(false)).after(ClusterAction::Deliver(message));
     let is_prompting = after.playback.prompt().is_some();
     let after = if is_prompting { after.after(SeatAction::ShowMe) } else { after };
-    after.is_off_the_path()
+    after.has_diverged()
 }
 
 /// Parses a participant's answers. Returns `None` unless they cover every question.

@@ -131,9 +131,9 @@ pub(super) fn mirror_lesson(state: &mut AppState, shown: Option<&ShownLesson>) {
     }) else {
         return;
     };
-    let (turns, branch) = (known.stored().turns, state.timeline.position().branch);
+    let (turns, branch) = (known.to_stored().turns, state.timeline.position().branch);
     if let Some(reading) =
-        Reading::mirrored(current.as_deref(), known.lesson(), turns, shown, branch)
+        Reading::from_remote(current.as_deref(), known.lesson(), turns, shown, branch)
     {
         state.lessons.set_reading(Some(Rc::new(reading)));
     }

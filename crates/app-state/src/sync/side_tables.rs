@@ -28,7 +28,7 @@ pub fn next_side_table_action(
     };
     let is_behind = ours.steps().0 < theirs.steps().0;
     // After a wrong reply, let the participants watch its consequences until the page turns.
-    let has_deviated = table.timeline.latest_deviation().is_some() && table.is_off_the_path();
+    let has_deviated = table.timeline.latest_deviation().is_some() && table.has_diverged();
     let advances = is_behind && !has_deviated && !is_busy && !is_participants_turn(table, ours);
     advances.then(|| LessonAction::Forward.into())
 }

@@ -41,7 +41,7 @@ pub fn checksum(cluster: &Cluster) -> String {
 
 /// Describes the open lesson to the other pages.
 pub(super) fn shown_lesson(state: &AppState) -> Option<ShownLesson> {
-    state.lessons.open_reading().map(|reading| reading.shown(state.is_off_the_path()))
+    state.lessons.open_reading().map(|reading| reading.to_remote(state.has_diverged()))
 }
 
 impl RunWriter {

@@ -8,7 +8,7 @@ use super::step::{self, finish_animation};
 use super::{lesson, line, navigation, seat};
 use crate::action::ClockAction;
 use crate::lesson::Reading;
-use crate::notice::{Full, Notice};
+use crate::notice::{Notice, RunLimit};
 use crate::state::AppState;
 use crate::ui::Panel;
 
@@ -110,7 +110,7 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
     };
     match state.timeline.check_capacity(mode) {
         // A run that is full of events cannot grow in either mode, so both remain selectable.
-        Ok(()) | Err(Notice::Full(Full::Events)) => {}
+        Ok(()) | Err(Notice::Full(RunLimit::Steps)) => {}
         Err(notice) => return Err(notice),
     }
     execute_undoable(state, &command)?;

@@ -100,7 +100,7 @@ fn split(state: &mut AppState, sides: Vec<ServerSet>) -> Outcome {
         state.ui.take_notice();
         let found = state.cluster().leader().zip(state.timeline.leaderless_majority());
         if let Some((first, majority)) = found {
-            state.ui.notify(Notice::Leaderless { first, majority });
+            state.ui.notify(Notice::MajorityCutOff { first, majority });
         }
     }
     Ok(())

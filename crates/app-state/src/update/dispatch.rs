@@ -87,7 +87,7 @@ fn handle(state: &mut AppState, action: Action) -> bool {
         state.ui.notify(notice);
     }
     // A story closes as soon as the user does something else.
-    if interference.is_some() && state.lessons.story().is_some() && state.is_off_the_path() {
+    if interference.is_some() && state.lessons.story().is_some() && state.has_diverged() {
         state.lessons.set_closed(true);
         if interference == Some(Interference::Command) {
             resume_if(state, true);
@@ -97,7 +97,7 @@ fn handle(state: &mut AppState, action: Action) -> bool {
 }
 
 fn offers_election(state: &AppState) -> bool {
-    matches!(state.ui.notice(), Some(Notice::Leaderless { .. }))
+    matches!(state.ui.notice(), Some(Notice::MajorityCutOff { .. }))
 }
 
 /// Shows a notice if the run has forked since `before`. Lessons fork routinely and need none.
@@ -107,7 +107,7 @@ fn announce_fork(state: &mut AppState, before: &Snapshot) {
     let Some(fork) = begun.fork().filter(|fork| fork.branch == before.position.branch) else {
         return;
     };
-    let is_by_lesson = state.lessons.reading().is_some() && !state.is_off_the_path();
+    let is_by_lesson = state.lessons.reading().is_some() && !state.has_diverged();
     if let Some(kept) = history.get(fork.branch).filter(|_| !history.is_detached() && !is_by_lesson)
     {
         let notice = Notice::NewBranch { begun: begun.clone(), kept: kept.clone() };

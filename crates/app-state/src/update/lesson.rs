@@ -39,7 +39,7 @@ pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesso
         return Ok(());
     };
     let lesson = lesson.ok_or_else(|| Notice::NoSuchLesson(stored.slug.to_string()))?;
-    if let Some(reading) = Reading::restored(lesson, &stored) {
+    if let Some(reading) = Reading::from_stored(lesson, &stored) {
         if !reading.is_closed() {
             // Seats are restored with the rest of the state, but older formats did not store them.
             set_seats(state, state.seats.taken().union(reading.seats()));
@@ -69,7 +69,7 @@ pub(super) fn leave(state: &mut AppState) {
 /// Reopens the lesson and returns the run to where the lesson left it.
 pub(super) fn return_to_path(state: &mut AppState) {
     state.lessons.set_closed(false);
-    if state.is_off_the_path() {
+    if state.has_diverged() {
         let here = state.timeline.position();
         cancel_animation(state);
         go_to_checkpoint(state);
@@ -163,7 +163,7 @@ pub(super) fn visit_page(state: &mut AppState, page: usize) -> Outcome {
 
 /// Closes the lesson and restores the run from before it, unless the user has left its path.
 pub(super) fn visit_free_play(state: &mut AppState) {
-    let on_path = state.lessons.reading().filter(|_| !state.is_off_the_path());
+    let on_path = state.lessons.reading().filter(|_| !state.has_diverged());
     let origin = on_path.and_then(Reading::origin).cloned();
     leave(state);
     state.ui.set_panel(None);

@@ -72,7 +72,7 @@ fn play(state: &mut AppState, steps: usize, is_opening: bool) -> Outcome {
 pub(super) fn recognize(state: &mut AppState, acted_from: Option<u64>) -> Outcome {
     // On standby, the conducting page does the recognizing.
     let may_count =
-        state.is_off_the_path() && state.playback.prompt().is_none() && !state.room.is_standby();
+        state.has_diverged() && state.playback.prompt().is_none() && !state.room.is_standby();
     if !may_count || !state.lessons.recognize(&state.timeline, acted_from) {
         return Ok(());
     }
@@ -85,7 +85,7 @@ pub(super) fn recognize(state: &mut AppState, acted_from: Option<u64>) -> Outcom
 /// Records whether the run has left the lesson's path or returned to it.
 pub(super) fn track_detour(state: &mut AppState, was_command: bool) {
     let was_off = state.lessons.reading().is_some_and(Reading::is_on_detour);
-    let is_off = state.is_off_the_path() && (was_off || state.playback.prompt().is_none());
+    let is_off = state.has_diverged() && (was_off || state.playback.prompt().is_none());
     if is_off != was_off
         && let Some(reading) = state.lessons.reading_mut()
     {

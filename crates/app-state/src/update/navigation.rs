@@ -101,7 +101,7 @@ fn backward(state: &mut AppState) -> Outcome {
         }
     } else if !state.lessons.is_open() {
         return travel::step_back(state);
-    } else if state.is_off_the_path() {
+    } else if state.has_diverged() {
         lesson::return_to_path(state);
     } else if state.lesson_has_previous() || state.lessons.previous().is_some() {
         return undo::undo_lesson_step(state);

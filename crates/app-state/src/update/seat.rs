@@ -181,7 +181,7 @@ pub(super) fn back(state: &mut AppState) -> bool {
 }
 
 fn prompt_again(state: &mut AppState, turn: &Turn) {
-    let was_on_path = !state.is_off_the_path();
+    let was_on_path = !state.has_diverged();
     undeliver(state, turn);
     if was_on_path {
         line::revert_arrival(state);

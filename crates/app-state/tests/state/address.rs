@@ -1,6 +1,6 @@
 //! URL parameters are either applied or reported as errors.
 
-use app_state::{AddressError, AddressOptions, page_in_address, read_address};
+use app_state::{AddressOptions, UrlParameterError, page_in_address, read_address};
 
 /// Parses a query such as `servers=3&lang=ru`. Each error is formatted as `parameter: valid
 /// values`.
@@ -12,7 +12,7 @@ fn read(address: &str) -> (AddressOptions, Vec<String>) {
     (options, errors.iter().map(describe).collect())
 }
 
-fn describe(error: &AddressError) -> String {
+fn describe(error: &UrlParameterError) -> String {
     format!("{}: {}", error.asked, error.possible)
 }
 

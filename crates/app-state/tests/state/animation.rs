@@ -28,25 +28,28 @@ fn a_step_is_executed_when_its_animation_ends() {
 fn a_held_delivery_is_animated() {
     let mut page = Page::held_election();
     page.apply(ClockAction::Animate(true));
-    let (now, notes) = (page.cluster().now(), page.notes());
+    let (now, in_flight) = (page.cluster().now(), page.in_flight());
     page.apply(ClockAction::Step);
     let StepAnimation { step, until, message: note, .. } = animation(&page);
-    assert_eq!((step, *until, *note), (&PendingStep::Command(Command::Step), now, Some(notes[0])));
-    page.apply(ClusterAction::Deliver(notes[3]));
-    assert_eq!(page.cluster().network().envelope(notes[0]), None, "the step before is taken");
+    assert_eq!(
+        (step, *until, *note),
+        (&PendingStep::Command(Command::Step), now, Some(in_flight[0]))
+    );
+    page.apply(ClusterAction::Deliver(in_flight[3]));
+    assert_eq!(page.cluster().network().envelope(in_flight[0]), None, "the step before is taken");
     let StepAnimation { step, message: note, .. } = animation(&page);
-    let deliver = PendingStep::Command(Command::Deliver(notes[3]));
-    assert_eq!((step, *note), (&deliver, Some(notes[3])));
+    let deliver = PendingStep::Command(Command::Deliver(in_flight[3]));
+    assert_eq!((step, *note), (&deliver, Some(in_flight[3])));
 }
 
 /// A message can also be delivered early while the clock is running, which pauses it meanwhile.
 #[test]
 fn the_clock_pauses_during_a_manual_delivery() {
     let mut page = Page::animated(5);
-    while page.notes().is_empty() {
+    while page.in_flight().is_empty() {
         page.waits(1_000);
     }
-    let last = *page.notes().last().expect("a candidate asks");
+    let last = *page.in_flight().last().expect("a candidate asks");
     page.apply(ClusterAction::Deliver(last));
     let shown = page.0.clone();
     page.waits(500_000);

@@ -48,20 +48,20 @@ fn one_panel_is_open_at_a_time() {
 #[test]
 fn a_selected_message_is_deselected_when_it_disappears() {
     let mut page = Page::held_election();
-    let notes = page.notes();
-    page.apply(UiAction::SelectMessage(Some(notes[1])));
-    page.apply(ClusterAction::Do(Command::Drop(notes[0])));
-    assert_eq!(page.0.ui().selected_message(), Some(notes[1]), "it is still there");
-    page.apply(ClusterAction::Do(Command::Drop(notes[1])));
+    let in_flight = page.in_flight();
+    page.apply(UiAction::SelectMessage(Some(in_flight[1])));
+    page.apply(ClusterAction::Do(Command::Drop(in_flight[0])));
+    assert_eq!(page.0.ui().selected_message(), Some(in_flight[1]), "it is still there");
+    page.apply(ClusterAction::Do(Command::Drop(in_flight[1])));
     assert_eq!(page.0.ui().selected_message(), None);
 
-    page.apply(UiAction::SelectMessage(Some(notes[2])));
+    page.apply(UiAction::SelectMessage(Some(in_flight[2])));
     page.apply(UiAction::Close);
     assert_eq!(page.0.ui().selected_message(), None);
-    page.apply(UiAction::SelectMessage(Some(notes[2])));
+    page.apply(UiAction::SelectMessage(Some(in_flight[2])));
     page.apply(UiAction::SelectMessage(None));
     assert_eq!(page.0.ui().selected_message(), None);
-    page.apply(UiAction::SelectMessage(Some(notes[2])));
+    page.apply(UiAction::SelectMessage(Some(in_flight[2])));
     page.apply(TravelAction::Back);
     assert_eq!(page.0.ui().selected_message(), None);
 }
@@ -83,7 +83,7 @@ fn interface_actions_are_not_steps() {
         Action::Ui(UiAction::TogglePanel(Panel::Keys)),
         Action::Ui(UiAction::Close),
         Action::Ui(UiAction::SelectServer(s(2))),
-        Action::Ui(UiAction::SelectMessage(page.notes().first().copied())),
+        Action::Ui(UiAction::SelectMessage(page.in_flight().first().copied())),
         Action::Ui(UiAction::NextSide(s(1))),
         Action::Ui(UiAction::Type("x".to_owned())),
         Action::Clock(ClockAction::Animate(true)),

@@ -189,7 +189,7 @@ fn a_violation_caused_by_the_user_stops_the_clock_at_once() {
     let granted = Message::RequestVoteReply(RequestVoteReply { term: 1, granted: true });
     for server in [1, 2] {
         page.apply(ClusterAction::Do(Command::Forge(s(3), s(server), granted.clone())));
-        let forged = *page.notes().last().expect("the message is in flight");
+        let forged = *page.in_flight().last().expect("the message is in flight");
         page.apply(ClusterAction::Deliver(forged));
     }
     assert!(page.cluster().violation().is_some() && !page.0.is_playing());

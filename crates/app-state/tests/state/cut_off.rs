@@ -43,12 +43,12 @@ fn the_leader_sends_its_heartbeat_now() {
     let mut page = Page::of(3);
     page.assert_refused(ClusterAction::SendHeartbeat, Notice::Refused(Refusal::NoLeader));
     let (mut page, leader) = Page::with_leader(5);
-    let before = page.notes();
+    let before = page.in_flight();
     page.apply(ClusterAction::SendHeartbeat);
-    let notes = page.cluster().network().envelopes().iter();
-    let sent: Vec<_> = notes.filter(|note| !before.contains(&note.id)).collect();
+    let in_flight = page.cluster().network().envelopes().iter();
+    let sent: Vec<_> = in_flight.filter(|envelope| !before.contains(&envelope.id)).collect();
     assert_eq!(sent.len(), 4);
-    assert!(sent.iter().all(|note| note.from == leader));
+    assert!(sent.iter().all(|envelope| envelope.from == leader));
 }
 
 #[test]
@@ -61,11 +61,11 @@ fn isolating_the_leader_offers_to_skip_to_the_second_leader() {
             }
             page.apply(ClusterAction::SplitPreset(preset));
             let majority = preset.sides(page.0.cluster())[1];
-            assert_eq!(page.0.ui().notice(), Some(&Notice::Leaderless { first, majority }));
+            assert_eq!(page.0.ui().notice(), Some(&Notice::MajorityCutOff { first, majority }));
             page.apply(ClusterAction::Request(None));
             assert_eq!(
                 page.0.ui().notice(),
-                Some(&Notice::Leaderless { first, majority }),
+                Some(&Notice::MajorityCutOff { first, majority }),
                 "still"
             );
             page.apply(ClusterAction::GoToSecondLeader);
@@ -89,7 +89,7 @@ fn the_offer_disappears_once_there_is_a_second_leader() {
     page.apply(ClockAction::PlayPause);
     page.apply(ClusterAction::SplitPreset(Preset::LeaderAlone));
     page.waits(1_000);
-    assert!(matches!(page.0.ui().notice(), Some(Notice::Leaderless { .. })));
+    assert!(matches!(page.0.ui().notice(), Some(Notice::MajorityCutOff { .. })));
     page.waits(5_000_000);
     assert_eq!(page.cluster().leaders().count(), 2);
     assert_eq!(page.0.ui().notice(), None);

@@ -28,12 +28,12 @@ fn commands_used(state: &AppState) -> ActCounts {
 }
 
 fn deliver(state: AppState, from: ServerId, to: ServerId) -> AppState {
-    let notes = state.cluster().network().envelopes();
-    let note = notes
+    let in_flight = state.cluster().network().envelopes();
+    let envelope = in_flight
         .iter()
-        .find(|note| (note.from, note.to) == (from, to))
+        .find(|envelope| (envelope.from, envelope.to) == (from, to))
         .expect("the message is in flight");
-    let id = note.id;
+    let id = envelope.id;
     state.after(ClusterAction::Deliver(id))
 }
 

@@ -51,9 +51,9 @@ fn play_releases_the_messages() {
 fn a_step_in_hold_delivers_the_oldest_message_without_advancing_time() {
     let mut page = Page::held_election();
     let now = page.cluster().now();
-    let notes = page.notes();
-    assert_eq!(notes.len(), 4, "the candidate asks all others");
-    for note in notes {
+    let in_flight = page.in_flight();
+    assert_eq!(in_flight.len(), 4, "the candidate asks all others");
+    for note in in_flight {
         assert_eq!(page.cluster().next(), Some((now, Next::Envelope(note))));
         page.apply(ClockAction::Step);
         assert_eq!(page.cluster().network().envelope(note), None);
@@ -64,16 +64,16 @@ fn a_step_in_hold_delivers_the_oldest_message_without_advancing_time() {
 #[test]
 fn any_message_can_be_delivered_dropped_or_duplicated() {
     let mut page = Page::held_election();
-    let notes = page.notes();
-    page.apply(ClusterAction::Deliver(notes[2]));
-    page.apply(ClusterAction::Do(Command::Drop(notes[0])));
-    page.apply(ClusterAction::Do(Command::Duplicate(notes[3])));
-    let left = page.notes();
-    assert_eq!(&left[..2], &[notes[1], notes[3]]);
+    let in_flight = page.in_flight();
+    page.apply(ClusterAction::Deliver(in_flight[2]));
+    page.apply(ClusterAction::Do(Command::Drop(in_flight[0])));
+    page.apply(ClusterAction::Do(Command::Duplicate(in_flight[3])));
+    let left = page.in_flight();
+    assert_eq!(&left[..2], &[in_flight[1], in_flight[3]]);
     assert_eq!(left.len(), 4, "an answer and a copy");
     page.assert_refused(
-        ClusterAction::Deliver(notes[0]),
-        Notice::Refused(Refusal::NoSuchEnvelope(notes[0])),
+        ClusterAction::Deliver(in_flight[0]),
+        Notice::Refused(Refusal::NoSuchEnvelope(in_flight[0])),
     );
 }
 
@@ -95,5 +95,5 @@ fn timeouts_can_be_triggered_manually() {
     let now = page.cluster().now();
     page.apply(ClusterAction::Do(Command::Timeout(s(3))));
     page.apply(ClusterAction::Do(Command::Timeout(s(5))));
-    assert_eq!((page.cluster().now(), page.notes().len()), (now, 8));
+    assert_eq!((page.cluster().now(), page.in_flight().len()), (now, 8));
 }

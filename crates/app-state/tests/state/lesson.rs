@@ -152,7 +152,7 @@ fn a_task_is_recognized_however_it_is_done() {
         assert_eq!(asked.to_string(), "crash S1");
         state = state.after(act.clone());
         assert_eq!(page(&state), (1, (2, 2)), "{act:?}");
-        assert!(!state.is_off_the_path());
+        assert!(!state.has_diverged());
     }
 }
 
@@ -164,11 +164,11 @@ fn another_command_leaves_the_path_and_forward_returns_to_it() {
     }
     let there = seen(&state);
     state = state.after(ClusterAction::Do(Command::Crash(server(2))));
-    assert!(state.is_off_the_path() && !state.lesson_has_next());
+    assert!(state.has_diverged() && !state.lesson_has_next());
     assert!(!state.cluster().nodes()[1].is_up());
     assert_eq!(page(&state), (1, (1, 2)));
     let returned = state.clone().after(LessonAction::Forward);
-    assert!(seen(&returned) == there && !returned.is_off_the_path());
+    assert!(seen(&returned) == there && !returned.has_diverged());
     assert_eq!(state.forward(), Some(Forward::Undo));
     // Undo is not offered to a user who had already left the path.
     let away = returned.after(TravelAction::Seek(0));
@@ -176,19 +176,20 @@ fn another_command_leaves_the_path_and_forward_returns_to_it() {
     assert_eq!(away.forward(), Some(Forward::Return));
     // Undoing the command also returns to the path.
     let undone = state.after(TravelAction::Undo);
-    assert!(seen(&undone) == there && !undone.is_off_the_path());
+    assert!(seen(&undone) == there && !undone.has_diverged());
 }
 
 #[test]
 fn doing_the_next_step_manually_stays_on_the_path() {
     let led = reader().after(LessonAction::Forward).after(LessonAction::Forward);
     let state = reader().after(ClusterAction::Do(Command::Timeout(server(1))));
-    assert!(!state.is_off_the_path());
+    assert!(!state.has_diverged());
     assert_eq!(page(&state), (0, (1, 2)));
-    let notes = state.cluster().network().envelopes();
-    let note = notes.iter().find(|note| note.to == server(2)).expect("S2 is asked").id;
-    let state = state.after(ClusterAction::Deliver(note));
-    assert!(seen(&state) == seen(&led) && !state.is_off_the_path());
+    let in_flight = state.cluster().network().envelopes();
+    let envelope =
+        in_flight.iter().find(|envelope| envelope.to == server(2)).expect("S2 is asked").id;
+    let state = state.after(ClusterAction::Deliver(envelope));
+    assert!(seen(&state) == seen(&led) && !state.has_diverged());
     let back = state.after(LessonAction::Backward);
     assert_eq!(page(&back), (0, (1, 2)));
 }
@@ -242,13 +243,16 @@ fn tasks_can_be_done_out_of_order_and_survive_a_reload() {
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
     let asks = reader().after(LessonAction::Open(lesson.clone(), 0)).after(LessonAction::Forward);
     let to = |state: &AppState, number| {
-        let mut notes = state.cluster().network().envelopes().iter();
-        notes.find(|note| note.to == server(number)).expect("the prompt or message exists").id
+        let mut in_flight = state.cluster().network().envelopes().iter();
+        in_flight
+            .find(|envelope| envelope.to == server(number))
+            .expect("the prompt or message exists")
+            .id
     };
     let later = asks.clone().after(ClusterAction::Deliver(to(&asks, 3)));
-    assert_eq!((page(&later), later.is_off_the_path()), ((0, (2, 3)), false));
+    assert_eq!((page(&later), later.has_diverged()), ((0, (2, 3)), false));
     let done = later.clone().after(ClusterAction::Deliver(to(&later, 2)));
-    assert_eq!((page(&done), done.is_off_the_path()), ((0, (3, 3)), false));
+    assert_eq!((page(&done), done.has_diverged()), ((0, (3, 3)), false));
     // The out-of-order step stays in the run, and the lesson resumes just before it.
     let (restored, _) = AppState::restored(&later.stored()).expect("the input is valid");
     let restored = restored.after(LessonAction::Resume(Some(lesson)));
@@ -265,12 +269,13 @@ fn a_command_during_an_animation_is_recognized() {
     );
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
     let asks = reader().after(LessonAction::Open(lesson, 0)).after(LessonAction::Forward);
-    let note = asks.cluster().network().envelopes().iter().find(|note| note.to == server(3));
-    let deliver = ClusterAction::Deliver(note.expect("S3 is asked").id);
+    let envelope =
+        asks.cluster().network().envelopes().iter().find(|envelope| envelope.to == server(3));
+    let deliver = ClusterAction::Deliver(envelope.expect("S3 is asked").id);
     let shown = asks.after(ClockAction::Animate(true)).after(deliver);
     assert!(shown.playback().animation().is_some());
     let done = shown.after(ClusterAction::Do(Command::Timeout(server(3))));
-    assert_eq!((page(&done), done.is_off_the_path()), ((0, (3, 4)), false));
+    assert_eq!((page(&done), done.has_diverged()), ((0, (3, 4)), false));
 }
 
 #[test]
@@ -285,7 +290,7 @@ fn a_step_is_replayed_and_can_be_skipped() {
         shown.is_playing()
             && shown.lessons().reading().is_some_and(|reading| reading.is_replaying())
     );
-    assert!(!shown.is_off_the_path());
+    assert!(!shown.has_diverged());
     // Another step skips the replay, and letting the clock run ends in the same state.
     assert!(seen(&shown.clone().after(LessonAction::Forward)) == seen(&skipped));
     let mut watched = shown.clone();
@@ -300,7 +305,7 @@ fn a_step_is_replayed_and_can_be_skipped() {
     // Going back during the replay reverts the step.
     let back = shown.after(ClockAction::Tick(50_000)).after(LessonAction::Backward);
     assert_eq!(page(&back), (2, (0, 1)));
-    assert!(!back.is_off_the_path());
+    assert!(!back.has_diverged());
 }
 
 /// The replay belongs to the old run.
@@ -382,12 +387,12 @@ fn a_lesson_pauses_at_a_prompt_and_continues_after_the_answer() {
         }
         let done = answered.after(act.clone());
         assert_eq!((page(&done), done.place()), ((0, (2, 2)), unseated.place()), "{act:?}");
-        assert!(done.cluster() == unseated.cluster() && !done.is_off_the_path(), "{act:?}");
+        assert!(done.cluster() == unseated.cluster() && !done.has_diverged(), "{act:?}");
         let question = done.after(LessonAction::Backward);
         assert!(question.playback().prompt().is_some_and(|it| it.turn == asked.turn), "{act:?}");
         let back = question.after(LessonAction::Backward);
         assert_eq!(page(&back), (0, (1, 2)));
-        assert!(back.playback().prompt().is_none() && !back.is_off_the_path());
+        assert!(back.playback().prompt().is_none() && !back.has_diverged());
         assert!(back.after(LessonAction::Forward).playback().prompt().is_some());
     }
     let back = at_seat.after(LessonAction::Backward);
@@ -397,15 +402,16 @@ fn a_lesson_pauses_at_a_prompt_and_continues_after_the_answer() {
 #[test]
 fn a_manual_delivery_prompts_and_back_returns_to_the_prompt() {
     let state = seated().after(LessonAction::Forward);
-    let notes = state.cluster().network().envelopes();
-    let note = notes.iter().find(|note| note.to == server(2)).expect("S2 is asked").id;
-    let at_seat = state.clone().after(ClusterAction::Deliver(note));
+    let in_flight = state.cluster().network().envelopes();
+    let envelope =
+        in_flight.iter().find(|envelope| envelope.to == server(2)).expect("S2 is asked").id;
+    let at_seat = state.clone().after(ClusterAction::Deliver(envelope));
     let asked = at_seat.playback().prompt().expect("the prompt or message exists").clone();
     let done = at_seat.after(SeatAction::ShowMe);
-    assert_eq!((page(&done), done.is_off_the_path()), ((0, (2, 2)), false));
+    assert_eq!((page(&done), done.has_diverged()), ((0, (2, 2)), false));
     let question = done.after(LessonAction::Backward);
     assert!(question.playback().prompt().is_some_and(|it| it.turn == asked.turn));
-    assert_eq!((page(&question), question.is_off_the_path()), ((0, (1, 2)), false));
+    assert_eq!((page(&question), question.has_diverged()), ((0, (1, 2)), false));
     let back = question.after(LessonAction::Backward);
     assert!(seen(&back) == seen(&state) && back.playback().prompt().is_none());
 }
@@ -452,9 +458,9 @@ fn a_long_line_prompts_for_each_message_to_the_seat() {
         state = state.after(LessonAction::Forward);
         while let Some(it) = state.playback().prompt() {
             assert!(
-                !state.is_off_the_path() && state.lesson_has_next() && state.lesson_has_previous()
+                !state.has_diverged() && state.lesson_has_next() && state.lesson_has_previous()
             );
-            asked.push((it.turn.server(), it.turn.note().map(|note| note.message.kind())));
+            asked.push((it.turn.server(), it.turn.note().map(|envelope| envelope.message.kind())));
             state = answer(state, right);
             assert_eq!(state.ui().notice(), None);
         }
@@ -486,7 +492,7 @@ fn back_in_a_long_line_visits_each_prompt() {
         state = state.after(LessonAction::Backward);
         assert!(state.playback().prompt().is_some_and(|it| it.turn == *turn));
         assert_eq!((state.cluster(), page(&state)), (cluster, (0, (1, 2))));
-        assert!(!state.is_off_the_path());
+        assert!(!state.has_diverged());
     }
     state = state.after(LessonAction::Backward);
     assert!(seen(&state) == seen(&before) && state.playback().prompt().is_none());
@@ -509,7 +515,7 @@ fn at_the_clock(animate: bool) -> AppState {
 fn watched(mut state: AppState) -> AppState {
     let mut now = state.cluster().now();
     while state.lessons().reading().is_some_and(|reading| reading.is_replaying()) {
-        assert!(state.is_playing() && !state.is_off_the_path());
+        assert!(state.is_playing() && !state.has_diverged());
         now += 1_000;
         state = state.after(ClockAction::Tick(now));
         assert!(now < 10_000_000, "it never ends");
@@ -570,9 +576,9 @@ fn leaving_the_seat_plays_the_rest_of_the_line() {
         Action::Cluster(ClusterAction::Do(Command::Crash(server(2)))),
     ] {
         let away = state.clone().after(act);
-        assert!(away.playback().prompt().is_none() && away.is_off_the_path());
+        assert!(away.playback().prompt().is_none() && away.has_diverged());
         let back = away.after(LessonAction::Return);
-        assert!(!back.is_off_the_path() && page(&back) == (0, (1, 2)));
+        assert!(!back.has_diverged() && page(&back) == (0, (1, 2)));
     }
 }
 
@@ -585,7 +591,7 @@ fn a_reload_restarts_an_interrupted_line() {
     let lesson = reading.lesson().clone();
     let (restored, _) = AppState::restored(&state.stored()).expect("the input is valid");
     let restored = restored.after(LessonAction::Resume(Some(lesson)));
-    assert!(seen(&restored) == seen(&before) && !restored.is_off_the_path());
+    assert!(seen(&restored) == seen(&before) && !restored.has_diverged());
     assert_eq!(restored.seats().taken(), before.seats().taken());
     let again = restored.after(ClockAction::Animate(false)).after(LessonAction::Forward);
     assert!(again.playback().prompt().is_some());
@@ -623,7 +629,7 @@ fn every_lesson_runs_as_written_with_the_user_in_all_seats() {
             }
             assert_eq!((state.ui().notice(), alone.ui().notice()), (None, None), "{}", lesson.slug);
             assert!(seen(&state) == seen(&alone), "{} {:?}", lesson.slug, page(&alone));
-            assert!(!state.is_off_the_path(), "{} {:?}", lesson.slug, page(&alone));
+            assert!(!state.has_diverged(), "{} {:?}", lesson.slug, page(&alone));
         }
         assert_eq!(events(&state), events(&alone), "{}", lesson.slug);
     }

@@ -1,7 +1,8 @@
 //! A full run continues as far as it can, and a new run can start from any moment.
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Full, Notice, RunAction, TravelAction, UndoLabel,
+    Action, AppState, ClockAction, ClusterAction, Notice, RunAction, RunLimit, TravelAction,
+    UndoLabel,
 };
 use cluster::history::{Act, MAX_ACTS, MAX_MOMENTS, Run};
 use cluster::{Command, Settings};
@@ -47,7 +48,7 @@ fn a_run_at_the_command_limit_can_still_step_and_play() {
 #[test]
 fn a_run_at_the_command_limit_rejects_only_commands() {
     let mut page = with_acts(MAX_ACTS);
-    let full = Notice::Full(Full::Acts);
+    let full = Notice::Full(RunLimit::Commands);
     let crash = ClusterAction::Do(Command::Crash(s(2)));
     page.assert_refused(crash.clone(), full.clone());
     // A change of mode is recorded as a command with the next event.
@@ -66,11 +67,11 @@ fn the_command_limit_can_be_reached_exactly() {
     page.apply(ClockAction::ToggleHold);
     page.apply(ClusterAction::Do(Command::Crash(s(2))));
     assert_eq!(acts(&page), MAX_ACTS);
-    page.assert_refused(ClusterAction::Do(Command::Crash(s(3))), Notice::Full(Full::Acts));
+    page.assert_refused(ClusterAction::Do(Command::Crash(s(3))), Notice::Full(RunLimit::Commands));
     page.apply(ClockAction::Step);
     // Changing the mode would be another command, but staying in it is not.
-    page.assert_refused(ClockAction::ToggleHold, Notice::Full(Full::Acts));
-    page.assert_refused(ClockAction::PlayPause, Notice::Full(Full::Acts));
+    page.assert_refused(ClockAction::ToggleHold, Notice::Full(RunLimit::Commands));
+    page.assert_refused(ClockAction::PlayPause, Notice::Full(RunLimit::Commands));
     assert!(page.0.timeline().is_holding());
     page.apply(ClockAction::Step);
 }
@@ -82,7 +83,7 @@ fn the_event_limit_stops_the_clock_but_keeps_the_past() {
     settings.raft.heartbeat_us = 10_000;
     let mut page =
         opened(Run { settings, start: None, acts: Vec::new(), moments: MAX_MOMENTS - 2 });
-    let full = Notice::Full(Full::Events);
+    let full = Notice::Full(RunLimit::Steps);
     page.apply(ClockAction::PlayPause);
     page.waits(1_000_000);
     assert_eq!((page.0.place(), page.0.ui().notice()), (MAX_MOMENTS, Some(&full)));
@@ -106,10 +107,11 @@ fn table(page: &Page) -> impl PartialEq + std::fmt::Debug + use<> {
         let commit = node.server().map(|server| server.volatile().commit_index);
         (node.state().name(), node.persistent().clone(), role, commit)
     });
-    let notes = page.cluster().network().envelopes().iter();
-    let notes = notes.map(|note| (note.id, note.from, note.to, note.message.clone()));
+    let in_flight = page.cluster().network().envelopes().iter();
+    let in_flight = in_flight
+        .map(|envelope| (envelope.id, envelope.from, envelope.to, envelope.message.clone()));
     let network = page.cluster().network().sides().to_vec();
-    (servers.collect::<Vec<_>>(), notes.collect::<Vec<_>>(), network, page.cluster().mode())
+    (servers.collect::<Vec<_>>(), in_flight.collect::<Vec<_>>(), network, page.cluster().mode())
 }
 
 /// Returns a cluster with a partition, a crash, a pause and held messages.
@@ -150,7 +152,7 @@ fn a_new_run_from_here_keeps_the_whole_cluster_state() {
 fn a_new_run_from_a_full_one_has_capacity_again() {
     let mut page = with_acts(MAX_ACTS);
     page.tries(ClusterAction::Do(Command::Crash(s(2))));
-    assert!(page.0.ui().notice().is_some_and(Notice::calls_for_new_run));
+    assert!(page.0.ui().notice().is_some_and(Notice::requires_new_run));
     page.apply(RunAction::FromHere);
     page.apply(ClusterAction::Do(Command::Crash(s(2))));
     assert_eq!(acts(&page), 1);
@@ -192,7 +194,7 @@ fn no_new_run_starts_after_a_violation() {
     for server in [1, 2] {
         page.apply(ClusterAction::Do(Command::Timeout(s(server))));
         page.apply(ClusterAction::Do(Command::Forge(s(3), s(server), test_support::granted(1))));
-        let forged = *page.notes().last().expect("the message is in flight");
+        let forged = *page.in_flight().last().expect("the message is in flight");
         page.apply(ClusterAction::Deliver(forged));
     }
     let reason = page.0.timeline().stop_reason().expect("two lead one term");

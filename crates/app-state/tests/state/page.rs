@@ -56,7 +56,7 @@ impl Page {
                 Notice::Undone(_)
                     | Notice::Redone(_)
                     | Notice::NewBranch { .. }
-                    | Notice::Leaderless { .. }
+                    | Notice::MajorityCutOff { .. }
             )
         );
         assert!(
@@ -108,8 +108,8 @@ impl Page {
     }
 
     /// Returns the messages in flight, oldest first.
-    pub fn notes(&self) -> Vec<EnvelopeId> {
-        self.cluster().network().envelopes().iter().map(|note| note.id).collect()
+    pub fn in_flight(&self) -> Vec<EnvelopeId> {
+        self.cluster().network().envelopes().iter().map(|envelope| envelope.id).collect()
     }
 }
 

@@ -163,7 +163,7 @@ fn a_reload_during_a_repeated_question_keeps_the_lesson_open() {
         AppState::restored(&state.stored()).expect("the run can be replayed");
     let follow = LessonAction::Follow(Rc::default(), &ACT_READER);
     let restored = restored.after(follow).after(LessonAction::Resume(Some(lesson())));
-    assert_eq!((left_out, restored.is_off_the_path()), (0, false));
+    assert_eq!((left_out, restored.has_diverged()), (0, false));
     assert_eq!(restored.forward(), Some(Forward::Repeat));
     assert!(seen(&forward(&restored)) == seen(&state));
 }

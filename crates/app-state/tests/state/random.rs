@@ -28,10 +28,11 @@ pub fn action(state: &AppState, (kind, a, b): Choice) -> Action {
     let cluster = state.cluster();
     let server = s(usize::from(a) % MAX_SERVERS + 1);
     let other = s(usize::from(b) % MAX_SERVERS + 1);
-    let notes = cluster.network().envelopes();
+    let in_flight = cluster.network().envelopes();
     // Occasionally pick a message that does not exist.
-    let note =
-        notes.get(usize::from(a) % (notes.len() + 1)).map_or(EnvelopeId(u64::from(b)), |n| n.id);
+    let note = in_flight
+        .get(usize::from(a) % (in_flight.len() + 1))
+        .map_or(EnvelopeId(u64::from(b)), |n| n.id);
     let panel = [Panel::Split, Panel::NewCluster, Panel::Keys][usize::from(a) % 3];
     let preset =
         [Preset::LeaderAlone, Preset::LeaderInMinority, Preset::Halves][usize::from(a) % 3];

@@ -27,7 +27,7 @@ fn acts_of(command: &Instruction, cluster: &Cluster) -> Option<Vec<Command>> {
 fn by_hand(state: AppState, acts: &[Command]) -> AppState {
     acts.iter().fold(state, |state, act| {
         let mut state = match act {
-            Command::Deliver(note) => state.after(ClusterAction::Deliver(*note)),
+            Command::Deliver(envelope) => state.after(ClusterAction::Deliver(*envelope)),
             act => state.after(ClusterAction::Do(act.clone())),
         };
         while state.playback().prompt().is_some() {
@@ -115,7 +115,7 @@ fn every_task_can_be_done_at_once_with_any_control() {
                 let done = by_hand(state.clone(), &acts);
                 let otherwise = acts.iter().fold(state.clone(), by_other_control);
                 let ways = [&done, &otherwise, &typed(state.clone(), &asked)];
-                let counts = ways.map(|it| !it.is_off_the_path() && place(it) != place(&state));
+                let counts = ways.map(|it| !it.has_diverged() && place(it) != place(&state));
                 if counts != [true; 3] {
                     failures.push(format!("{} {}: {asked}: {counts:?}", lesson.slug, page + 1));
                     break;
@@ -130,8 +130,9 @@ fn every_task_can_be_done_at_once_with_any_control() {
 /// Returns all available commands that need no further input.
 fn available_commands(state: &AppState) -> Vec<Command> {
     let cluster = state.cluster();
-    let notes = cluster.network().envelopes().iter().map(|note| note.id);
-    let notes = notes.flat_map(|note| [Command::Deliver(note), Command::Drop(note)]);
+    let in_flight = cluster.network().envelopes().iter().map(|envelope| envelope.id);
+    let in_flight =
+        in_flight.flat_map(|envelope| [Command::Deliver(envelope), Command::Drop(envelope)]);
     let to_server = [
         Command::Timeout,
         Command::Heartbeat,
@@ -142,7 +143,7 @@ fn available_commands(state: &AppState) -> Vec<Command> {
     ];
     let servers = cluster.servers().iter().flat_map(|server| to_server.map(|act| act(server)));
     let possible = |act: &Command| cluster.check(act).is_ok();
-    notes.chain(servers).chain([Command::Heal, Command::Read(None)]).filter(possible).collect()
+    in_flight.chain(servers).chain([Command::Heal, Command::Read(None)]).filter(possible).collect()
 }
 
 #[test]
@@ -159,20 +160,20 @@ fn any_other_command_counts_or_can_be_undone() {
             });
             for acts in asked.chain(available_commands(&state).into_iter().map(|act| vec![act])) {
                 let done = by_hand(state.clone(), &acts);
-                let failure = if !done.is_off_the_path() {
+                let failure = if !done.has_diverged() {
                     counted += 1;
                     failure(done)
                 } else if state.lessons().reading().is_some_and(|it| it.goal().is_some()) {
                     // Any route to a goal is allowed, and Forward returns to the start of the task.
                     let back = done.after(LessonAction::Forward);
-                    let is_back = back.cluster() == state.cluster() && !back.is_off_the_path();
+                    let is_back = back.cluster() == state.cluster() && !back.has_diverged();
                     (!is_back).then(|| "it can't be begun again".to_owned())
                 } else if done.forward() != Some(Forward::Undo) {
                     Some(format!("{:?} leads on", done.forward()))
                 } else {
                     let free = done.clone().after(LessonAction::PlayFreely);
                     let back = done.after(LessonAction::Forward);
-                    let is_back = back.cluster() == state.cluster() && !back.is_off_the_path();
+                    let is_back = back.cluster() == state.cluster() && !back.has_diverged();
                     let is_right = is_back && free.forward() == Some(Forward::Return);
                     (!is_right).then(|| "it cannot be undone".to_owned())
                 };

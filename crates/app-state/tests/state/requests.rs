@@ -48,7 +48,7 @@ fn a_request_to_a_follower_is_redirected() {
     page.until(|page| {
         page.cluster().nodes().iter().all(|node| node.persistent().voted_for.is_some())
     });
-    page.until(|page| page.notes().is_empty());
+    page.until(|page| page.in_flight().is_empty());
     page.apply(ClusterAction::Request(Some(other)));
     let events = &page.0.timeline().latest().expect("something happened").events;
     let sent_on = EventKind::Client(ClientEvent::SentOn(other, leader, value("a")));

@@ -120,9 +120,13 @@ fn asked() -> Together {
     room.apply(SeatAction::Take(s(3)));
     room.apply(ClockAction::ToggleHold);
     room.apply(ClusterAction::Do(Command::Timeout(s(1))));
-    let notes = room.presenter.cluster().network().envelopes();
-    let note = notes.iter().find(|note| note.to == s(3)).expect("the prompt or message exists").id;
-    room.apply(ClusterAction::Deliver(note));
+    let in_flight = room.presenter.cluster().network().envelopes();
+    let envelope = in_flight
+        .iter()
+        .find(|envelope| envelope.to == s(3))
+        .expect("the prompt or message exists")
+        .id;
+    room.apply(ClusterAction::Deliver(envelope));
     room
 }
 
@@ -206,10 +210,13 @@ impl Conducted {
         it.receives(None, RoomAct::Seat(it.here.iter().map(|id| (*id, seat)).collect()));
         it.receives(None, RoomAct::Answering(answering));
         it.page.apply(ClusterAction::Do(Command::Timeout(s(1))));
-        let notes = it.page.cluster().network().envelopes();
-        let note =
-            notes.iter().find(|note| note.to == s(3)).expect("the prompt or message exists").id;
-        it.page.apply(ClusterAction::Deliver(note));
+        let in_flight = it.page.cluster().network().envelopes();
+        let envelope = in_flight
+            .iter()
+            .find(|envelope| envelope.to == s(3))
+            .expect("the prompt or message exists")
+            .id;
+        it.page.apply(ClusterAction::Deliver(envelope));
         it.settle();
         it
     }
@@ -315,9 +322,14 @@ fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
     let mut room = Conducted::asked(2, Answering::default());
     let seat = Some(RoomSeat { table: 0, server: 1 });
     room.receives(None, RoomAct::Seat(vec![(ParticipantId(2), seat)]));
-    let notes = room.page.cluster().network().envelopes();
-    let note = notes.iter().find(|note| note.to == s(2)).expect("S2 is asked for its vote").id.0;
-    room.receives(Some(ParticipantId(2)), RoomAct::Hand { note });
+    let in_flight = room.page.cluster().network().envelopes();
+    let envelope = in_flight
+        .iter()
+        .find(|envelope| envelope.to == s(2))
+        .expect("S2 is asked for its vote")
+        .id
+        .0;
+    room.receives(Some(ParticipantId(2)), RoomAct::Hand { note: envelope });
     let vote = |room: &Conducted| room.page.cluster().nodes()[1].persistent().voted_for;
     assert_eq!((room.page.0.playback().prompt().is_some(), vote(&room)), (true, None));
     room.answers(1, true);
@@ -330,9 +342,14 @@ fn answers_and_deliveries_survive_a_change_of_conductor() {
     let mut room = Conducted::asked(3, Answering { together, ..Answering::default() });
     let seat = Some(RoomSeat { table: 0, server: 1 });
     room.receives(None, RoomAct::Seat(vec![(ParticipantId(3), seat)]));
-    let notes = room.page.cluster().network().envelopes();
-    let note = notes.iter().find(|note| note.to == s(2)).expect("S2 is asked for its vote").id.0;
-    room.receives(Some(ParticipantId(3)), RoomAct::Hand { note });
+    let in_flight = room.page.cluster().network().envelopes();
+    let envelope = in_flight
+        .iter()
+        .find(|envelope| envelope.to == s(2))
+        .expect("S2 is asked for its vote")
+        .id
+        .0;
+    room.receives(Some(ParticipantId(3)), RoomAct::Hand { note: envelope });
     room.answers(1, true);
     room.hand_over();
     assert!(room.page.0.playback().prompt().is_some(), "one has not answered");
@@ -382,22 +399,25 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
     room.page.apply(LessonAction::Forward);
     room.settle();
     room.answers(1, true);
-    let note = |room: &Conducted, to| {
-        let notes = room.page.cluster().network().envelopes();
-        notes.iter().find(|note| (note.from, note.to) == (s(1), s(to))).map(|note| note.id.0)
+    let envelope = |room: &Conducted, to| {
+        let in_flight = room.page.cluster().network().envelopes();
+        in_flight
+            .iter()
+            .find(|envelope| (envelope.from, envelope.to) == (s(1), s(to)))
+            .map(|envelope| envelope.id.0)
     };
-    let early = note(&room, 3).expect("S1 asks S3");
+    let early = envelope(&room, 3).expect("S1 asks S3");
     room.receives(Some(ParticipantId(1)), RoomAct::Hand { note: early });
-    assert_eq!(note(&room, 3), Some(early), "the lesson goes on with S2");
+    assert_eq!(envelope(&room, 3), Some(early), "the lesson goes on with S2");
     assert_eq!(room.room.tables[0].wishes.len(), 1, "it is not forgotten");
-    let right = note(&room, 2).expect("S1 asks S2");
+    let right = envelope(&room, 2).expect("S1 asks S2");
     room.receives(Some(ParticipantId(1)), RoomAct::Hand { note: right });
-    assert_eq!(note(&room, 2), None);
-    assert!(!room.page.0.is_off_the_path());
+    assert_eq!(envelope(&room, 2), None);
+    assert!(!room.page.0.has_diverged());
     // Once the lesson is closed, the message no longer has to wait.
     room.page.apply(LessonAction::Leave);
     room.settle();
-    assert_eq!(note(&room, 3), None);
+    assert_eq!(envelope(&room, 3), None);
 }
 
 #[test]
@@ -500,9 +520,9 @@ fn a_wrong_answer_can_be_executed_during_a_lesson() {
     let (mut room, _) = game(Answering { happens: true, ..Answering::default() });
     room.answers(1, false);
     assert_eq!(room.vote(), None);
-    assert!(room.page.0.is_off_the_path());
+    assert!(room.page.0.has_diverged());
     room.page.apply(LessonAction::Forward);
-    assert!(!room.page.0.is_off_the_path(), "one key leads back to the game");
+    assert!(!room.page.0.has_diverged(), "one key leads back to the game");
 }
 
 #[test]

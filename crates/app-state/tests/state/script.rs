@@ -30,7 +30,7 @@ fn the_setup_runs_at_once_and_the_rest_step_by_step() {
     assert_eq!((page.cluster().steps(), page.0.is_playing()), (0, false));
     assert_eq!((place(&page), next(&page).as_deref()), (Some((2, 9)), Some("timeout S1")));
     page.apply(ClockAction::Step);
-    assert_eq!((page.notes().len(), next(&page).as_deref()), (2, Some("deliver S1->S2")));
+    assert_eq!((page.in_flight().len(), next(&page).as_deref()), (2, Some("deliver S1->S2")));
 }
 
 #[test]
@@ -88,9 +88,9 @@ fn the_user_can_intervene_between_lines() {
     let mut page = playing(ELECTION);
     page.apply(ClockAction::Step);
     page.apply(ClockAction::Step);
-    let vote = page.notes()[1];
+    let vote = page.in_flight()[1];
     page.apply(ClusterAction::Do(cluster::Command::Drop(vote)));
-    page.apply(ClusterAction::Do(cluster::Command::Drop(page.notes()[0])));
+    page.apply(ClusterAction::Do(cluster::Command::Drop(page.in_flight()[0])));
     page.tries(ClockAction::Step);
     assert!(
         matches!(page.0.ui().notice(), Some(Notice::Script(_))),
@@ -108,10 +108,10 @@ fn a_lines_delivery_is_animated() {
     let mut page = playing(ELECTION);
     page.apply(ClockAction::Animate(true));
     page.apply(ClockAction::Step);
-    let (notes, before) = (page.notes(), place(&page));
+    let (in_flight, before) = (page.in_flight(), place(&page));
     page.apply(ClockAction::Step);
     let animation = page.0.playback().animation().expect("the delivery is animated").clone();
-    assert_eq!((animation.message, place(&page)), (Some(notes[0]), before));
+    assert_eq!((animation.message, place(&page)), (Some(in_flight[0]), before));
     page.apply(ClockAction::FinishStep(animation.number));
     assert_eq!(next(&page).as_deref(), Some("deliver S2->S1"));
 }
@@ -121,9 +121,13 @@ fn step_runs_events_again_after_the_script_ends_or_is_left() {
     let mut page = playing("cluster 3\nhold\ntimeout S1");
     page.apply(ClockAction::Step);
     assert_eq!(next(&page), None);
-    let notes = page.notes().len();
+    let in_flight = page.in_flight().len();
     page.apply(ClockAction::Step);
-    assert_ne!(page.notes().len(), notes + 2, "no timer runs out again: a note is handed over");
+    assert_ne!(
+        page.in_flight().len(),
+        in_flight + 2,
+        "no timer runs out again: a note is handed over"
+    );
     let mut page = playing(ELECTION);
     page.apply(RunAction::LeaveScript);
     assert_eq!(place(&page), None);

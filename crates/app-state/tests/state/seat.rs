@@ -23,10 +23,10 @@ fn seated() -> Page {
     page
 }
 
-fn note_to(page: &Page, server: usize) -> Action {
-    let notes = page.cluster().network().envelopes();
+fn message_to(page: &Page, server: usize) -> Action {
+    let in_flight = page.cluster().network().envelopes();
     Action::Cluster(ClusterAction::Deliver(
-        notes.iter().find(|note| note.to == s(server)).expect("there is one").id,
+        in_flight.iter().find(|envelope| envelope.to == s(server)).expect("there is one").id,
     ))
 }
 
@@ -57,17 +57,17 @@ fn points(page: &Page, server: usize) -> (usize, usize) {
 fn a_message_to_a_seat_prompts_before_it_is_delivered() {
     let mut page = seated();
     let (before, depth) = (page.cluster().clone(), page.depth());
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     let asked = page.0.playback().prompt().expect("the prompt or message exists").clone();
     assert_eq!((page.cluster(), page.depth()), (&before, depth));
     assert_eq!(asked.turn.server(), s(3));
-    assert_eq!(page.0.ui().selected_message(), asked.turn.note().map(|note| note.id));
+    assert_eq!(page.0.ui().selected_message(), asked.turn.note().map(|envelope| envelope.id));
     assert!(page.0.ui().selected_message().is_some());
     let present: Vec<bool> = asked.answers.iter().map(Option::is_some).collect();
     assert_eq!(present, [false, true, true], "the current state is filled in");
     page.apply(SeatAction::Answer);
     assert!(is_asked(&page), "one question has no answer yet");
-    page.apply(note_to(&page, 2));
+    page.apply(message_to(&page, 2));
     assert!(!is_asked(&page) && page.depth() == depth + 1, "nobody sits at S2");
 }
 
@@ -76,7 +76,7 @@ fn the_server_follows_raft_whatever_the_answer() {
     for right in [true, false] {
         let (mut page, mut alone) = (seated(), seated());
         alone.apply(SeatAction::TakeOnly(ServerSet::default()));
-        let deliver = note_to(&page, 3);
+        let deliver = message_to(&page, 3);
         page.apply(deliver.clone());
         choose(&mut page, right);
         page.apply(SeatAction::Answer);
@@ -103,7 +103,7 @@ fn revealing_or_stepping_scores_nothing() {
     for action in [Action::Seat(SeatAction::ShowMe), Action::Clock(ClockAction::Step)] {
         let mut page = seated();
         let depth = page.depth();
-        page.apply(note_to(&page, 3));
+        page.apply(message_to(&page, 3));
         page.apply(action);
         assert_eq!((page.depth(), points(&page, 3)), (depth + 1, (0, 0)));
         assert_eq!(page.0.seats().verdict().expect("there is a verdict").answers, None);
@@ -155,7 +155,7 @@ fn the_clock_stops_just_before_a_prompt_and_resumes_after_a_correct_answer() {
 #[test]
 fn a_prompt_scores_once_and_the_past_does_not_prompt() {
     let mut page = seated();
-    let deliver = note_to(&page, 3);
+    let deliver = message_to(&page, 3);
     for _ in 0..2 {
         page.apply(deliver.clone());
         choose(&mut page, true);
@@ -179,10 +179,10 @@ fn a_prompt_scores_once_and_the_past_does_not_prompt() {
 fn back_cancels_a_prompt_and_undo_reverts_the_delivery() {
     let mut page = seated();
     let (before, depth) = (page.cluster().clone(), page.depth());
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     page.apply(TravelAction::Back);
     assert_eq!((page.cluster(), page.depth(), is_asked(&page)), (&before, depth, false));
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     choose(&mut page, false);
     page.apply(SeatAction::Answer);
     page.apply(TravelAction::Undo);
@@ -204,7 +204,7 @@ fn reloaded(page: &Page) -> Page {
 #[test]
 fn seats_score_and_prompt_survive_a_reload() {
     let mut page = seated();
-    let deliver = note_to(&page, 3);
+    let deliver = message_to(&page, 3);
     page.apply(deliver.clone());
     choose(&mut page, false);
     page.apply(SeatAction::Answer);
@@ -219,7 +219,7 @@ fn seats_score_and_prompt_survive_a_reload() {
     page.apply(SeatAction::Answer);
     assert_eq!(points(&page, 3), (0, 3), "it has been counted before the reload");
     page.apply(SeatAction::Continue);
-    page.apply(note_to(&page, 1));
+    page.apply(message_to(&page, 1));
     let asked = page.0.playback().prompt().expect("the prompt or message exists").clone();
     let mut page = reloaded(&page);
     let again = page.0.playback().prompt().expect("the prompt is restored");
@@ -249,7 +249,7 @@ fn a_prompt_from_the_running_clock_survives_a_reload() {
 #[test]
 fn back_leads_from_the_verdict_to_the_prompt_and_then_before_it() {
     let mut page = seated();
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     let asked = page.0.playback().prompt().expect("the prompt or message exists").clone();
     for act in [Action::Seat(SeatAction::Answer), Action::Seat(SeatAction::ShowMe)] {
         let (before, depth) = (page.cluster().clone(), page.depth());
@@ -267,7 +267,7 @@ fn back_leads_from_the_verdict_to_the_prompt_and_then_before_it() {
     page.apply(SeatAction::Continue);
     page.apply(TravelAction::Back);
     assert!(!is_asked(&page), "after continuing, Back skips the prompt");
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     assert!(is_asked(&page));
     page.apply(TravelAction::Back);
     assert!(!is_asked(&page));
@@ -296,8 +296,8 @@ fn led() -> Page {
     let mut page = seated();
     page.apply(SeatAction::TakeOnly(ServerSet::default()));
     page.until(|page| page.cluster().leader() == Some(s(1)));
-    while let Some(&note) = page.notes().first() {
-        page.apply(ClusterAction::Deliver(note));
+    while let Some(&envelope) = page.in_flight().first() {
+        page.apply(ClusterAction::Deliver(envelope));
     }
     page.apply(SeatAction::TakeOnly(servers(&[1, 2])));
     page
@@ -350,10 +350,10 @@ fn an_election_timeout_prompts_just_before_it_fires() {
 fn another_action_cancels_the_prompt() {
     let others = |page: &Page| {
         let asked = page.0.playback().prompt().expect("the prompt or message exists");
-        let note = asked.turn.note().expect("it is a note").id;
+        let envelope = asked.turn.note().expect("it is a note").id;
         [
-            Action::Cluster(ClusterAction::Do(Command::Drop(note))),
-            Action::Cluster(ClusterAction::Do(Command::Duplicate(note))),
+            Action::Cluster(ClusterAction::Do(Command::Drop(envelope))),
+            Action::Cluster(ClusterAction::Do(Command::Duplicate(envelope))),
             Action::Cluster(ClusterAction::Do(Command::Crash(s(3)))),
             Action::Seat(SeatAction::Leave(s(3))),
             Action::Seat(SeatAction::TakeOnly(servers(&[2]))),
@@ -362,13 +362,13 @@ fn another_action_cancels_the_prompt() {
         ]
     };
     let mut page = seated();
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     for action in others(&page) {
         let mut page = Page(page.0.clone());
         page.apply(action.clone());
         assert!(!is_asked(&page), "{action:?}");
     }
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     assert!(is_asked(&page), "the same note once more is the same question");
 }
 
@@ -432,13 +432,13 @@ fn an_abandoned_line_leaves_the_messages_held() {
 fn a_delivery_is_animated_before_its_prompt() {
     let mut page = seated();
     page.apply(ClockAction::Animate(true));
-    let deliver = note_to(&page, 3);
+    let deliver = message_to(&page, 3);
     page.apply(deliver);
     let animation = page.0.playback().animation().expect("the delivery is animated").number;
     page.apply(ClockAction::FinishStep(animation));
     assert!(is_asked(&page));
     page.apply(TravelAction::Back);
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     page.apply(ClockAction::Step);
     assert!(is_asked(&page), "skipping the animation still prompts");
 }
@@ -453,12 +453,13 @@ fn finish(page: &mut Page, right: bool) {
 
 fn act(state: &AppState, (kind, number): (u8, u8)) -> Action {
     let cluster = state.cluster();
-    let notes = cluster.network().envelopes();
-    let note = notes.get(usize::from(number) % notes.len().max(1)).map(|note| note.id);
-    match (kind, note) {
+    let in_flight = cluster.network().envelopes();
+    let envelope =
+        in_flight.get(usize::from(number) % in_flight.len().max(1)).map(|envelope| envelope.id);
+    match (kind, envelope) {
         (0..=3, _) => Action::Clock(ClockAction::Step),
-        (4..=6, Some(note)) => Action::Cluster(ClusterAction::Deliver(note)),
-        (7, Some(note)) => Action::Cluster(ClusterAction::Do(Command::Drop(note))),
+        (4..=6, Some(envelope)) => Action::Cluster(ClusterAction::Deliver(envelope)),
+        (7, Some(envelope)) => Action::Cluster(ClusterAction::Do(Command::Drop(envelope))),
         (8, _) => Action::Clock(ClockAction::ToggleHold),
         (9, _) => {
             Action::Cluster(ClusterAction::Do(Command::Timeout(s(usize::from(number) % 5 + 1))))
@@ -509,7 +510,7 @@ proptest! {
 #[test]
 fn questions_start_with_the_current_values() {
     let mut page = seated();
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     let asked = page.0.playback().prompt().expect("the prompt or message exists");
     let topics: Vec<Topic> = asked.turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Response, Topic::Term, Topic::Vote]);
@@ -521,7 +522,7 @@ fn questions_start_with_the_current_values() {
 fn a_wrong_answer_can_be_executed_and_undone() {
     let mut page = seated();
     let before = page.cluster().clone();
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     choose(&mut page, false);
     page.apply(SeatAction::Answer);
     assert_eq!(page.cluster().node(s(3)).expect("it exists").persistent().voted_for, Some(s(1)));
@@ -530,14 +531,14 @@ fn a_wrong_answer_can_be_executed_and_undone() {
     assert_eq!(page.cluster().node(s(3)).expect("it exists").persistent().voted_for, None);
     page.apply(TravelAction::Undo);
     assert_eq!(page.cluster(), &before);
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     assert!(is_asked(&page), "back at the question");
 }
 
 #[test]
 fn a_new_run_from_here_remembers_the_deviation() {
     let mut page = seated();
-    page.apply(note_to(&page, 3));
+    page.apply(message_to(&page, 3));
     choose(&mut page, false);
     page.apply(SeatAction::Answer);
     page.apply(SeatAction::Deviate);

@@ -98,8 +98,8 @@ fn back_at_the_start_is_reported() {
 #[test]
 fn back_also_reverses_commands() {
     let (mut page, leader) = Page::with_leader(5);
-    let note = |page: &Page| page.notes()[0];
-    page.until(|page| !page.notes().is_empty());
+    let note = |page: &Page| page.in_flight()[0];
+    page.until(|page| !page.in_flight().is_empty());
     let interventions = [
         Action::Cluster(ClusterAction::CrashLeader),
         Action::Cluster(ClusterAction::Do(Command::Restart(leader))),

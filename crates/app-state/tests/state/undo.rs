@@ -339,25 +339,25 @@ fn a_named_branch_is_kept_when_it_is_left() {
         });
         names.collect::<Vec<_>>()
     };
-    let on_a_new_future = || {
+    let on_a_new_branch = || {
         let (mut page, _) = Page::with_leader(5);
         let first = page.0.history().branch().id();
         page.apply(ClusterAction::CrashLeader);
         page.apply(TravelAction::Undo);
         (page, first)
     };
-    let (mut page, first) = on_a_new_future();
+    let (mut page, first) = on_a_new_branch();
     page.apply(BranchAction::LookAt(first));
     assert_eq!(names(&page).len(), 1);
 
-    let (mut page, first) = on_a_new_future();
+    let (mut page, first) = on_a_new_branch();
     page.apply(BranchAction::Bookmark("before".to_owned()));
     page.apply(BranchAction::LookAt(first));
     assert_eq!(names(&page), [(None, vec![]), (None, vec!["before".to_owned()])]);
     page.apply(TravelAction::Undo);
     assert_eq!(page.0.history().branch().bookmarks().len(), 1);
 
-    let (mut page, first) = on_a_new_future();
+    let (mut page, first) = on_a_new_branch();
     page.apply(BranchAction::Rename(page.0.history().branch().id(), "calm".to_owned()));
     page.apply(TravelAction::Back);
     page.apply(BranchAction::LookAt(first));
@@ -380,10 +380,10 @@ fn undo_returns_to_the_past_of_an_empty_branch() {
 fn undo_cancels_an_animated_delivery() {
     let mut page = Page::held_election();
     page.apply(ClockAction::Animate(true));
-    let (note, before) = (page.notes()[0], page.cluster().clone());
-    page.apply(ClusterAction::Deliver(note));
+    let (envelope, before) = (page.in_flight()[0], page.cluster().clone());
+    page.apply(ClusterAction::Deliver(envelope));
     page.apply(TravelAction::Undo);
-    let handed_over = UndoLabel::Command(Command::Deliver(note).into());
+    let handed_over = UndoLabel::Command(Command::Deliver(envelope).into());
     assert_eq!(page.0.ui().notice(), Some(&Notice::Undone(handed_over)));
     assert_eq!((page.0.playback().animation(), page.cluster()), (None, &before));
 }

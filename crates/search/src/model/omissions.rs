@@ -17,7 +17,7 @@ pub struct Omission {
     english: &'static str,
 }
 
-/// Whether a model leaves the behavior out, its name, its catalog key and its English text. The text
+/// An omission: its predicate, name, catalog key and English text. The text
 /// is repeated here so that the search worker does not need the catalog.
 type Row = (fn(&Model) -> bool, &'static str, Key, &'static str);
 

@@ -18,7 +18,7 @@ const PATH: &str = "room";
 
 /// An event on the connection to the host.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) enum LineEvent {
+pub(super) enum ConnectionEvent {
     /// The socket has opened.
     Open,
     /// The host sent this message.
@@ -31,7 +31,7 @@ pub(super) enum LineEvent {
 
 /// A connection to the host, and the state needed to re-establish it.
 #[derive(Default)]
-pub(super) struct HostLine {
+pub(super) struct Connection {
     socket: Option<WebSocket>,
     listeners: Vec<EventListener>,
     ticks: Option<Interval>,
@@ -41,39 +41,39 @@ pub(super) struct HostLine {
     outage: Rc<Cell<Option<Outage>>>,
 }
 
-impl HostLine {
+impl Connection {
     /// Opens a new connection, whose events go to `on_event`.
-    pub(super) fn call(&mut self, on_event: &Callback<LineEvent>) {
+    pub(super) fn call(&mut self, on_event: &Callback<ConnectionEvent>) {
         self.hang_up();
         let Some(socket) = socket_url().and_then(|url| WebSocket::new(&url).ok()) else {
             // Report this later, because the caller may still be borrowing its state.
             let on_event = on_event.clone();
-            self.retry = Some(Timeout::new(0, move || on_event.emit(LineEvent::Closed)));
+            self.retry = Some(Timeout::new(0, move || on_event.emit(ConnectionEvent::Closed)));
             return;
         };
         self.watchdog.borrow_mut().connecting();
         let (watchdog, outage) = (Rc::clone(&self.watchdog), Rc::clone(&self.outage));
         self.listeners = vec![
-            listen(&socket, "open", on_event, |_| Some(LineEvent::Open)),
+            listen(&socket, "open", on_event, |_| Some(ConnectionEvent::Open)),
             listen(&socket, "close", on_event, move |event| {
                 outage.set(close_code(event).and_then(Outage::from_close_code));
-                Some(LineEvent::Closed)
+                Some(ConnectionEvent::Closed)
             }),
             listen(&socket, "message", on_event, move |event| {
                 let text = event.dyn_ref::<MessageEvent>()?.data().as_string()?;
                 let is_for_client = watchdog.borrow_mut().received(now_ms(), &text);
-                is_for_client.then_some(LineEvent::Message(text))
+                is_for_client.then_some(ConnectionEvent::Message(text))
             }),
         ];
         let watchdog = Rc::clone(&self.watchdog);
         self.listeners.extend(when_visible(on_event, move || {
-            watchdog.borrow().is_stale(now_ms()).then_some(LineEvent::Closed)
+            watchdog.borrow().is_stale(now_ms()).then_some(ConnectionEvent::Closed)
         }));
         let (watchdog, on_event) = (Rc::clone(&self.watchdog), on_event.clone());
         self.ticks = Some(Interval::new(Watchdog::TICK_MS, move || {
             let has_expired = watchdog.borrow_mut().tick();
             if has_expired {
-                on_event.emit(LineEvent::Closed);
+                on_event.emit(ConnectionEvent::Closed);
             }
         }));
         self.socket = Some(socket);
@@ -109,12 +109,12 @@ impl HostLine {
 
     /// Closes the connection and schedules [`LineEvent::Again`], with exponential backoff. The event
     /// comes early if the page becomes visible.
-    pub(super) fn try_later(&mut self, on_event: &Callback<LineEvent>) {
+    pub(super) fn try_later(&mut self, on_event: &Callback<ConnectionEvent>) {
         self.hang_up();
         let delay_ms = self.watchdog.borrow_mut().failed(js_sys::Math::random());
-        self.listeners.extend(when_visible(on_event, || Some(LineEvent::Again)));
+        self.listeners.extend(when_visible(on_event, || Some(ConnectionEvent::Again)));
         let on_event = on_event.clone();
-        self.retry = Some(Timeout::new(delay_ms, move || on_event.emit(LineEvent::Again)));
+        self.retry = Some(Timeout::new(delay_ms, move || on_event.emit(ConnectionEvent::Again)));
     }
 
     /// Closes the connection. No further events are emitted.
@@ -131,8 +131,8 @@ impl HostLine {
 fn listen(
     target: &web_sys::EventTarget,
     name: &'static str,
-    on_event: &Callback<LineEvent>,
-    convert: impl Fn(&Event) -> Option<LineEvent> + 'static,
+    on_event: &Callback<ConnectionEvent>,
+    convert: impl Fn(&Event) -> Option<ConnectionEvent> + 'static,
 ) -> EventListener {
     let on_event = on_event.clone();
     EventListener::new(target, name, move |event| {
@@ -144,8 +144,8 @@ fn listen(
 
 /// Emits whatever `event` returns each time the page becomes visible.
 fn when_visible(
-    on_event: &Callback<LineEvent>,
-    event: impl Fn() -> Option<LineEvent> + 'static,
+    on_event: &Callback<ConnectionEvent>,
+    event: impl Fn() -> Option<ConnectionEvent> + 'static,
 ) -> Option<EventListener> {
     let document = web_sys::window()?.document()?;
     let target = document.clone();

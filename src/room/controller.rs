@@ -1,6 +1,6 @@
 //! The page's membership in a room: the connection, and its link to the app state.
 
-// Cycle of 4 files: the presenter's and the participant's logic both work on `RoomDesk`, which also
+// Cycle of 4 files: the presenter's and the participant's logic both work on `RoomController`, which also
 // holds their state and uses their labels.
 
 use std::cell::{Ref, RefCell};
@@ -18,13 +18,13 @@ use script::Sentence;
 use text::{Key, key};
 use yew::prelude::*;
 
+use super::connection::{Connection, ConnectionEvent};
 use super::following::{Following, is_trying};
-use super::line::{HostLine, LineEvent};
+use super::labels::name_of;
 use super::membership::{
     ROOM_PARAM, client_from_presenter_link, keep, kept, left, offer_membership, withdraw_offer,
 };
 use super::presenting::Presenting;
-use super::words::name_of;
 use crate::ui::browser::{query_param, set_query_param};
 use crate::ui::latest::use_latest;
 use crate::ui::shared::Shared;
@@ -40,15 +40,15 @@ const TOO_LATE_MS: u32 = 8_000;
 /// The context that gives access to the page's room.
 #[derive(Clone, PartialEq, Default)]
 pub struct RoomState {
-    desk: RoomDeskHandle,
+    controller: ControllerHandle,
     /// A counter that increases with every change.
     version: u64,
 }
 
 #[derive(Clone, Default)]
-struct RoomDeskHandle(Rc<RefCell<RoomDesk>>);
+struct ControllerHandle(Rc<RefCell<RoomController>>);
 
-impl PartialEq for RoomDeskHandle {
+impl PartialEq for ControllerHandle {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
@@ -79,17 +79,17 @@ impl RoomRole {
 
 /// The mutable state behind [`RoomState`].
 #[derive(Default)]
-pub(super) struct RoomDesk {
+pub(super) struct RoomController {
     /// The protocol client, or `None` unless the page is in a room or joining one.
     pub(super) client: Option<Client>,
-    line: HostLine,
+    line: Connection,
     pub(super) presenting: Presenting,
     pub(super) following: Following,
     /// The reason why the last action was rejected.
     refusal: Option<RoomRefusal>,
     /// The timer that clears `refusal` when it is shown on the stage.
     refusal_timer: Option<Timeout>,
-    trouble: Option<RoomTrouble>,
+    trouble: Option<RoomError>,
     /// The code of the room that the URL or the user asked to join.
     invited: Option<String>,
     version: u64,
@@ -98,7 +98,7 @@ pub(super) struct RoomDesk {
 
 /// The reason why the page is not in a room.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RoomTrouble {
+pub enum RoomError {
     /// The page's server does not host rooms.
     NoHost,
     /// The host reported an error.
@@ -109,7 +109,7 @@ impl RoomState {
     /// Returns the protocol client while the page is in a room or joining one.
     #[must_use]
     pub fn client(&self) -> Option<Ref<'_, Client>> {
-        Ref::filter_map(self.desk.0.borrow(), |desk| desk.client.as_ref()).ok()
+        Ref::filter_map(self.controller.0.borrow(), |controller| controller.client.as_ref()).ok()
     }
 
     /// Returns the room's code, once the page is a member.
@@ -176,18 +176,18 @@ impl RoomState {
     /// Returns the zero-based table on the presenter's stage.
     #[must_use]
     pub fn shown_table(&self) -> usize {
-        self.desk.0.borrow().presenting.shown()
+        self.controller.0.borrow().presenting.shown()
     }
 
     /// Returns the cluster of each table, with `None` for the one on the stage.
     pub(super) fn clusters(&self) -> Vec<Option<Rc<Cluster>>> {
-        self.desk.0.borrow().presenting.clusters()
+        self.controller.0.borrow().presenting.clusters()
     }
 
     /// Puts a zero-based table on the presenter's stage.
     pub(super) fn show_table(&self, number: usize) {
-        self.desk.0.borrow_mut().presenting.want(number);
-        notify_change(&self.desk.0);
+        self.controller.0.borrow_mut().presenting.want(number);
+        notify_change(&self.controller.0);
     }
 
     /// Returns whether this is one of the presenter's pages.
@@ -208,19 +208,19 @@ impl RoomState {
     /// Returns the code of the room that this page is invited to.
     #[must_use]
     pub fn invited(&self) -> Option<String> {
-        self.desk.0.borrow().invited.clone()
+        self.controller.0.borrow().invited.clone()
     }
 
     /// Returns a warning that the room is out of sync, which the presenter must see in every view.
     #[must_use]
     pub fn alarm(&self) -> Option<Key> {
         let is_cut = self.is_cut() && self.client().is_some_and(|client| client.is_presenter());
-        let cannot_be_followed = || self.desk.0.borrow().presenting.cannot_be_followed();
+        let cannot_be_followed = || self.controller.0.borrow().presenting.cannot_be_followed();
         let is_late = || self.refusal() == Some(RoomRefusal::NotConducting);
         match is_cut {
-            true => self.desk.0.borrow().line.outage().or(Some(key!("room-lost"))),
+            true => self.controller.0.borrow().line.outage().or(Some(key!("room-lost"))),
             false if is_late() => Some(key!("room-not-conducting")),
-            false if self.desk.0.borrow().presenting.differs() => Some(key!("room-differs")),
+            false if self.controller.0.borrow().presenting.differs() => Some(key!("room-differs")),
             false => cannot_be_followed().then(|| key!("room-untold")),
         }
     }
@@ -228,9 +228,9 @@ impl RoomState {
     /// Returns whether the page is disconnected from the host and retrying.
     #[must_use]
     pub fn is_cut(&self) -> bool {
-        let desk = self.desk.0.borrow();
-        let is_out = desk.client.as_ref().is_some_and(|client| !client.is_in());
-        is_out && desk.line.is_tried_again()
+        let controller = self.controller.0.borrow();
+        let is_out = controller.client.as_ref().is_some_and(|client| !client.is_in());
+        is_out && controller.line.is_tried_again()
     }
 
     /// Returns whether a participant is attempting the room's challenge on their own.
@@ -242,30 +242,30 @@ impl RoomState {
     /// Returns the reason why the room's run cannot be shown.
     #[must_use]
     pub fn mistake(&self) -> Option<Sentence> {
-        self.desk.0.borrow().following.mistake.as_ref().map(UnreadableRun::sentence)
+        self.controller.0.borrow().following.mistake.as_ref().map(UnreadableRun::sentence)
     }
 
     /// Returns the status of the last checksum mismatch with the presenter.
     pub(super) fn divergence(&self) -> Option<Divergence> {
-        self.desk.0.borrow().following.divergence()
+        self.controller.0.borrow().following.divergence()
     }
 
     /// Returns the reason why the last action was rejected.
     #[must_use]
     pub fn refusal(&self) -> Option<RoomRefusal> {
-        self.desk.0.borrow().refusal
+        self.controller.0.borrow().refusal
     }
 
     /// Returns the reason why the page is not in a room.
     #[must_use]
-    pub fn trouble(&self) -> Option<RoomTrouble> {
-        self.desk.0.borrow().trouble
+    pub fn trouble(&self) -> Option<RoomError> {
+        self.controller.0.borrow().trouble
     }
 
     /// Opens a room with this page as its presenter.
     pub fn open(&self) {
-        enter(&self.desk.0, Client::presenter(fresh_token()));
-        self.desk.0.borrow_mut().presenting = Presenting::conducting(0);
+        enter(&self.controller.0, Client::presenter(fresh_token()));
+        self.controller.0.borrow_mut().presenting = Presenting::conducting(0);
     }
 
     /// Joins a room under a name.
@@ -273,39 +273,39 @@ impl RoomState {
         let code: String = code.chars().filter(|c| c.is_alphanumeric()).collect();
         let code = code.to_uppercase();
         let newcomer = || Client::newcomer(fresh_token(), &code, name.trim());
-        enter(&self.desk.0, left(&code).unwrap_or_else(newcomer));
-        self.desk.0.borrow_mut().invited = Some(code);
+        enter(&self.controller.0, left(&code).unwrap_or_else(newcomer));
+        self.controller.0.borrow_mut().invited = Some(code);
     }
 
     /// Submits an action to the room.
     pub fn ask(&self, act: RoomAct) {
-        let desk = &self.desk.0;
-        desk.borrow_mut().refusal = None;
-        desk.borrow_mut().ask(act);
-        notify_change(desk);
+        let controller = &self.controller.0;
+        controller.borrow_mut().refusal = None;
+        controller.borrow_mut().ask(act);
+        notify_change(controller);
     }
 
     /// Submits an action that needs the conductor, and makes this page the conductor.
     pub fn lead(&self, act: RoomAct) {
-        self.desk.0.borrow_mut().lead(act);
-        notify_change(&self.desk.0);
+        self.controller.0.borrow_mut().lead(act);
+        notify_change(&self.controller.0);
     }
 
     /// Returns to following the presenter.
     pub fn go_live(&self) {
-        self.desk.0.borrow_mut().following.go_live();
-        notify_change(&self.desk.0);
+        self.controller.0.borrow_mut().following.go_live();
+        notify_change(&self.controller.0);
     }
 
     /// Leaves the room and discards any invitation.
     pub fn leave(&self) {
-        self.desk.0.borrow_mut().invited = None;
+        self.controller.0.borrow_mut().invited = None;
         set_query_param(ROOM_PARAM, None);
-        leave(&self.desk.0, None);
+        leave(&self.controller.0, None);
     }
 }
 
-impl RoomDesk {
+impl RoomController {
     /// Queues an action and sends it as soon as the connection allows.
     pub(super) fn ask(&mut self, act: RoomAct) {
         if let Some(client) = &mut self.client {
@@ -339,77 +339,78 @@ impl RoomDesk {
 }
 
 /// Connects to the host to join or open a room.
-fn enter(desk: &Rc<RefCell<RoomDesk>>, client: Client) {
-    let on_event = on_event(desk);
+fn enter(controller: &Rc<RefCell<RoomController>>, client: Client) {
+    let on_event = on_event(controller);
     {
-        let mut desk = desk.borrow_mut();
-        let changed = desk.changed.take();
-        let version = desk.version;
-        *desk = RoomDesk { client: Some(client), changed, version, ..RoomDesk::default() };
-        desk.line.call(&on_event);
+        let mut controller = controller.borrow_mut();
+        let changed = controller.changed.take();
+        let version = controller.version;
+        *controller =
+            RoomController { client: Some(client), changed, version, ..RoomController::default() };
+        controller.line.call(&on_event);
     }
-    notify_change(desk);
+    notify_change(controller);
 }
 
 /// Disconnects from the room and records the reason.
-fn leave(desk: &Rc<RefCell<RoomDesk>>, trouble: Option<RoomTrouble>) {
+fn leave(controller: &Rc<RefCell<RoomController>>, trouble: Option<RoomError>) {
     {
-        let mut desk = desk.borrow_mut();
-        desk.line.hang_up();
-        desk.client = None;
-        desk.trouble = trouble;
+        let mut controller = controller.borrow_mut();
+        controller.line.hang_up();
+        controller.client = None;
+        controller.trouble = trouble;
     }
     // After a version mismatch, keep the membership so that a reload rejoins the room.
-    if trouble != Some(RoomTrouble::Host(HostTrouble::Version)) {
+    if trouble != Some(RoomError::Host(HostTrouble::Version)) {
         keep(None);
     }
-    notify_change(desk);
+    notify_change(controller);
 }
 
 /// Triggers a re-render.
-fn notify_change(desk: &Rc<RefCell<RoomDesk>>) {
+fn notify_change(controller: &Rc<RefCell<RoomController>>) {
     let (changed, version) = {
-        let mut desk = desk.borrow_mut();
-        desk.version += 1;
-        (desk.changed.clone(), desk.version)
+        let mut controller = controller.borrow_mut();
+        controller.version += 1;
+        (controller.changed.clone(), controller.version)
     };
     if let Some(changed) = changed {
         changed.set(version);
     }
 }
 
-fn on_event(desk: &Rc<RefCell<RoomDesk>>) -> Callback<LineEvent> {
-    let desk = Rc::downgrade(desk);
+fn on_event(controller: &Rc<RefCell<RoomController>>) -> Callback<ConnectionEvent> {
+    let controller = Rc::downgrade(controller);
     Callback::from(move |event| {
-        if let Some(desk) = desk.upgrade() {
-            receive(&desk, event);
+        if let Some(controller) = controller.upgrade() {
+            receive(&controller, event);
         }
     })
 }
 
-fn receive(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
-    let on_event = on_event(desk);
-    let mut it = desk.borrow_mut();
-    let RoomDesk { client: Some(client), line, presenting, .. } = &mut *it else {
+fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
+    let on_event = on_event(controller);
+    let mut it = controller.borrow_mut();
+    let RoomController { client: Some(client), line, presenting, .. } = &mut *it else {
         return;
     };
     let reception = match event {
-        LineEvent::Again => return line.call(&on_event),
-        LineEvent::Open => {
+        ConnectionEvent::Again => return line.call(&on_event),
+        ConnectionEvent::Open => {
             // If sending fails, the greeting is repeated on the next connection.
             let _ = line.say(&client.greeting());
             return;
         }
-        LineEvent::Message(text) => match serde_json::from_str(&text) {
+        ConnectionEvent::Message(text) => match serde_json::from_str(&text) {
             Ok(message) => client.hear(message),
             // An unknown message means that the host runs another version.
             Err(_) => Reception::Trouble(HostTrouble::Version),
         },
-        LineEvent::Closed => {
+        ConnectionEvent::Closed => {
             client.lose_line();
             if !client.is_member() && client.code().is_empty() && line.outage().is_none() {
                 drop(it);
-                return leave(desk, Some(RoomTrouble::NoHost));
+                return leave(controller, Some(RoomError::NoHost));
             }
             line.try_later(&on_event);
             Reception::News
@@ -419,7 +420,7 @@ fn receive(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
         Reception::News if client.room().over => {
             drop(it);
             let over = HostTrouble::Refused(RoomRefusal::Over);
-            return leave(desk, Some(RoomTrouble::Host(over)));
+            return leave(controller, Some(RoomError::Host(over)));
         }
         Reception::News => {
             if client.is_in() {
@@ -437,7 +438,7 @@ fn receive(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
                 let is_lost = why == RoomRefusal::NotConducting
                     && shown.edit.is_some_and(|edit| !edit.acts.is_empty());
                 it.refusal = is_lost.then_some(why);
-                it.refusal_timer = is_lost.then(|| clear_refusal_later(desk));
+                it.refusal_timer = is_lost.then(|| clear_refusal_later(controller));
                 return it.send();
             }
         }
@@ -454,21 +455,21 @@ fn receive(desk: &Rc<RefCell<RoomDesk>>, event: LineEvent) {
                 .take()
                 .or(Some(code).filter(|code| is_rejected_presenter && !code.is_empty()));
             drop(it);
-            return leave(desk, Some(RoomTrouble::Host(trouble)));
+            return leave(controller, Some(RoomError::Host(trouble)));
         }
     }
     it.send();
     drop(it);
-    notify_change(desk);
+    notify_change(controller);
 }
 
 /// Returns a timer that clears the refusal.
-fn clear_refusal_later(desk: &Rc<RefCell<RoomDesk>>) -> Timeout {
-    let desk = Rc::downgrade(desk);
+fn clear_refusal_later(controller: &Rc<RefCell<RoomController>>) -> Timeout {
+    let controller = Rc::downgrade(controller);
     Timeout::new(TOO_LATE_MS, move || {
-        if let Some(desk) = desk.upgrade() {
-            desk.borrow_mut().refusal = None;
-            notify_change(&desk);
+        if let Some(controller) = controller.upgrade() {
+            controller.borrow_mut().refusal = None;
+            notify_change(&controller);
         }
     })
 }
@@ -485,25 +486,25 @@ pub(super) fn fresh_token() -> RoomToken {
 #[hook]
 pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState {
     let version = use_state(|| 0);
-    let desk = use_memo((), |()| RoomDeskHandle::default());
+    let controller = use_memo((), |()| ControllerHandle::default());
     let latest = use_latest(state);
     {
-        let (desk, changed) = (desk.clone(), version.setter());
+        let (controller, changed) = (controller.clone(), version.setter());
         use_effect_with((), move |()| {
-            desk.0.borrow_mut().changed = Some(changed);
+            controller.0.borrow_mut().changed = Some(changed);
             if !embedded {
                 if let Some(client) = client_from_presenter_link(fresh_token()) {
-                    enter(&desk.0, client);
+                    enter(&controller.0, client);
                 } else if let Some((client, table)) = kept() {
-                    enter(&desk.0, client);
+                    enter(&controller.0, client);
                     let presenting = table.map(Presenting::conducting);
-                    desk.0.borrow_mut().presenting = presenting.unwrap_or_default();
+                    controller.0.borrow_mut().presenting = presenting.unwrap_or_default();
                 }
                 let invited = query_param(ROOM_PARAM).filter(|code| !code.is_empty());
-                desk.0.borrow_mut().invited = invited;
-                notify_change(&desk.0);
+                controller.0.borrow_mut().invited = invited;
+                notify_change(&controller.0);
             }
-            let on_event = on_event(&desk.0);
+            let on_event = on_event(&controller.0);
             withdraw_offer();
             let hides = web_sys::window().and_then(|window| {
                 let leaves = EventListener::new(&window, "pagehide", |_| offer_membership(true));
@@ -516,31 +517,33 @@ pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState 
             });
             let awake = web_sys::window().map(|window| {
                 // Retry at once when the network comes back.
-                EventListener::new(&window, "online", move |_| on_event.emit(LineEvent::Again))
+                EventListener::new(&window, "online", move |_| {
+                    on_event.emit(ConnectionEvent::Again)
+                })
             });
             move || {
                 drop((awake, hides));
-                desk.0.borrow_mut().line.hang_up();
+                controller.0.borrow_mut().line.hang_up();
             }
         });
     }
     {
-        let (desk, shared, state) = (desk.clone(), shared.clone(), state.clone());
-        use_effect(move || sync(&desk.0, &shared, &state));
+        let (controller, shared, state) = (controller.clone(), shared.clone(), state.clone());
+        use_effect(move || sync(&controller.0, &shared, &state));
     }
     {
-        let (desk, shared) = (desk.clone(), shared.clone());
-        let runs = desk.0.borrow().client.is_some();
+        let (controller, shared) = (controller.clone(), shared.clone());
+        let runs = controller.0.borrow().client.is_some();
         use_effect_with(runs, move |&runs| {
             let tick = move || {
                 let state = latest.borrow().clone();
-                sync(&desk.0, &shared, &state);
+                sync(&controller.0, &shared, &state);
             };
             let interval = runs.then(|| Interval::new(CLOCK_MS, tick));
             move || drop(interval)
         });
     }
-    let room = RoomState { desk: RoomDeskHandle::clone(&desk), version: *version };
+    let room = RoomState { controller: ControllerHandle::clone(&controller), version: *version };
     let code = room.code().filter(|_| room.is_guest());
     use_effect_with(code, |code| {
         if code.is_some() {
@@ -551,9 +554,9 @@ pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState 
 }
 
 /// Synchronizes the app state and the room in both directions.
-fn sync(desk: &Rc<RefCell<RoomDesk>>, shared: &Shared, state: &AppState) {
-    let mut desk = desk.borrow_mut();
-    let Some(client) = &desk.client else {
+fn sync(controller: &Rc<RefCell<RoomController>>, shared: &Shared, state: &AppState) {
+    let mut controller = controller.borrow_mut();
+    let Some(client) = &controller.client else {
         if state.room().is_standby() {
             shared.act(RunAction::Follow(state.clone().leading().into()));
         }
@@ -562,11 +565,11 @@ fn sync(desk: &Rc<RefCell<RoomDesk>>, shared: &Shared, state: &AppState) {
     if !client.knows_room() {
         let leads = client.is_presenter();
         let is_new = match leads {
-            true => !desk.presenting.conducts() && !state.room().is_standby(),
-            false => desk.following.is_new() && state.playback().prompt().is_some(),
+            true => !controller.presenting.conducts() && !state.room().is_standby(),
+            false => controller.following.is_new() && state.playback().prompt().is_some(),
         };
         // Drop the queued actions once the user has been shown that the connection is lost.
-        if state.room().wants_to_conduct() && desk.line.is_tried_again() {
+        if state.room().wants_to_conduct() && controller.line.is_tried_again() {
             shared.act(RunAction::Follow(state.clone().without_queued_actions().into()));
         } else if is_new {
             shared.act(RunAction::Follow(state.clone().joining_room(leads).into()));
@@ -574,8 +577,8 @@ fn sync(desk: &Rc<RefCell<RoomDesk>>, shared: &Shared, state: &AppState) {
         return;
     }
     if client.is_presenter() {
-        Presenting::sync(&mut desk, shared, state);
+        Presenting::sync(&mut controller, shared, state);
     } else {
-        Following::sync(&mut desk, shared, state);
+        Following::sync(&mut controller, shared, state);
     }
 }

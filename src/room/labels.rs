@@ -3,7 +3,7 @@
 use room::{Client, HostTrouble, Participant, ParticipantId, RoomRefusal};
 use text::{Key, key};
 
-use super::desk::RoomTrouble;
+use super::controller::RoomError;
 use crate::ui::shared::Shared;
 
 /// Returns a participant's name, or a numbered placeholder if they gave none.
@@ -44,8 +44,8 @@ pub(super) fn refusal(why: RoomRefusal) -> Key {
 }
 
 /// Returns the text that explains why the page is not in a room.
-pub(super) fn trouble(trouble: RoomTrouble) -> Key {
-    let RoomTrouble::Host(trouble) = trouble else {
+pub(super) fn trouble(trouble: RoomError) -> Key {
+    let RoomError::Host(trouble) = trouble else {
         return key!("room-no-host");
     };
     match trouble {
