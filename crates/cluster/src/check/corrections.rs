@@ -6,7 +6,7 @@
 
 use raft::{
     Config, Effect, Input, MAX_SERVERS, Message, MessageKind, Micros, Reason, Rule, Server,
-    ServerId, ServerSet, StepEvent, Term,
+    ServerId, ServerSet, StepEvent, Term, Timer,
 };
 
 /// The record of whether a corrected rule has mattered in a run.
@@ -15,6 +15,8 @@ pub(crate) struct Corrections {
     met: bool,
     /// Per server, the latest term of a manual election that version 2 would have forced through.
     unforced_terms: [Term; MAX_SERVERS],
+    /// The servers that have timed out during a lease, which version 2 would have stopped honoring.
+    early_candidates: ServerSet,
 }
 
 impl Corrections {
@@ -56,11 +58,17 @@ impl Corrections {
         events: &[StepEvent],
     ) {
         self.met |= server.is_sending_superseded_snapshot();
+        if matches!(input, Input::Timer(Timer::Election) | Input::ForceElection)
+            && server.owes_lease_until(now).is_some()
+        {
+            self.early_candidates.insert(server.id());
+        }
         if let Some(&StepEvent { rule, effect: Effect::Ignored { from, kind, reason } }) =
             events.last()
         {
             self.met |= match (reason, input) {
                 (Reason::StaleRequest, _) => would_have_counted(server, from, kind),
+                (Reason::LeaseMayHold, _) if self.early_candidates.contains(server.id()) => true,
                 (_, Input::Receive { message: Message::RequestVote(request), .. }) => {
                     rule == Rule::StickToLeader && request.term <= self.unforced_terms[from.slot()]
                 }

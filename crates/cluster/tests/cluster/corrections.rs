@@ -3,7 +3,7 @@
 use cluster::{Command, Refusal, Settings, SettingsError};
 use raft::{Config, RoleKind};
 use test_support::harness::TestCluster;
-use test_support::{request, s, servers, value};
+use test_support::{at, request, request_vote, s, servers, value};
 
 fn cluster_with(servers: usize, raft: Config) -> TestCluster {
     TestCluster::with(Settings { servers, raft, ..Settings::default() })
@@ -126,6 +126,38 @@ fn a_follower_catches_up_while_the_leader_keeps_taking_snapshots() {
     assert!(sim.cluster.met_corrected_rule());
     sim.run(100_000);
     assert!(!sim.server(1).is_sending_superseded_snapshot(), "the pinned snapshot is released");
+}
+
+#[test]
+fn a_follower_that_needs_the_pipeline_to_keep_up_catches_up_after_a_snapshot() {
+    let raft = Config { pipeline: 8, max_entries: 1, snapshot_at: Some(5), ..Config::default() };
+    let latency =
+        Settings { latency_min_us: 10_000, latency_max_us: 10_000, ..Settings::default() };
+    let mut sim = TestCluster::with(Settings { servers: 3, raft, ..latency });
+    sim.elect_manually(1);
+    sim.crash(&[3]);
+    for number in 0..150 {
+        if number == 25 {
+            sim.apply(Command::Restart(s(3)));
+        }
+        sim.apply(Command::Request(Some(s(1)), value("a")));
+        sim.run(10_000);
+    }
+    assert!(sim.commit(3) + 5 >= sim.commit(1), "S3 is at {}", sim.commit(3));
+}
+
+#[test]
+fn a_candidate_that_timed_out_during_a_lease_ignores_other_candidates() {
+    let mut sim = leased();
+    sim.crash(&[1]);
+    sim.apply(Command::SetTimer(s(2), 0));
+    sim.run(0);
+    sim.apply(Command::Heal);
+    sim.clear();
+    assert!(!sim.cluster.met_corrected_rule());
+    sim.forge(3, 2, request_vote(5, at(1, 1)));
+    assert_eq!(sim.term(2), 2);
+    assert!(sim.cluster.met_corrected_rule());
 }
 
 #[test]

@@ -137,13 +137,10 @@ impl Server {
             return;
         };
         let progress = &mut leader.progress[follower.slot()];
-        let mut log = &self.persistent.log;
-        if progress.next_index <= log.start().index {
-            match self.pinned.entries_for(follower, progress.next_index) {
-                Some(compacted) => log = compacted,
-                None => return self.send_snapshot_chunk(step, rule, follower),
-            }
-        }
+        let Some(log) = self.pinned.log_from(&self.persistent.log, follower, progress.next_index)
+        else {
+            return self.send_snapshot_chunk(step, rule, follower);
+        };
         let entries = log.entries_from(progress.next_index, self.config.max_entries);
         progress.retry_at = (!entries.is_empty()).then_some(step.now + self.config.retry_us);
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);

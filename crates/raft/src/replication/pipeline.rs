@@ -80,7 +80,8 @@ impl Server {
         if is_resend {
             leader.fall_back(follower);
         }
-        if leader.progress[follower.slot()].next_index <= self.persistent.log.start().index {
+        let next_index = leader.progress[follower.slot()].next_index;
+        if self.pinned.log_from(&self.persistent.log, follower, next_index).is_none() {
             return false;
         }
         let window = if is_resend { 1 } else { self.config.pipeline };
@@ -99,12 +100,15 @@ impl Server {
             return false;
         };
         let progress = &mut leader.progress[follower.slot()];
-        let entries =
-            self.persistent.log.entries_from(progress.next_index, self.config.max_entries);
+        let Some(log) = self.pinned.log_from(&self.persistent.log, follower, progress.next_index)
+        else {
+            return false;
+        };
+        let entries = log.entries_from(progress.next_index, self.config.max_entries);
         if entries.is_empty() {
             return false;
         }
-        let prev = self.persistent.log.before(progress.next_index);
+        let prev = log.before(progress.next_index);
         let last = prev.index + entries.len() as Index;
         progress.next_index = last + 1;
         progress.retry_at.get_or_insert(step.now + self.config.retry_us);
@@ -120,8 +124,9 @@ impl Server {
         let Some(leader) = self.volatile.role.as_leader() else {
             return;
         };
-        let log = &self.persistent.log;
-        let matched = leader.progress[follower.slot()].match_index.max(log.start().index);
+        let (own, matched) = (&self.persistent.log, leader.progress[follower.slot()].match_index);
+        let log = self.pinned.log_from(own, follower, matched + 1).unwrap_or(own);
+        let matched = matched.max(log.start().index);
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
         let (prev, entries) = (log.before(matched + 1), Default::default());
         self.send(step, rule, follower, AppendEntries { term, prev, entries, commit }, None);

@@ -408,8 +408,18 @@ impl PinnedSnapshots {
         self.0.iter().find(|pin| pin.follower == follower)
     }
 
-    /// Returns the compacted entries kept for a follower, if they include `next_index`.
-    pub(crate) fn entries_for(&self, follower: ServerId, next_index: Index) -> Option<&Log> {
+    /// Returns the log from which a follower's entries at `next_index` can be sent: the leader's own,
+    /// or the compacted entries kept for that follower. `None` means that it needs a snapshot.
+    #[inline]
+    pub(crate) fn log_from<'a>(
+        &'a self,
+        own: &'a Log,
+        follower: ServerId,
+        next_index: Index,
+    ) -> Option<&'a Log> {
+        if next_index > own.start().index {
+            return Some(own);
+        }
         self.of(follower).map(|pin| &pin.entries).filter(|log| log.get(next_index).is_some())
     }
 
