@@ -199,7 +199,7 @@ fn an_exercise_asks_for_the_line_and_the_rule() {
     page.press(&["End", "Enter"]);
     wait_for(&page, &text(key!("trace-earlier"), &[("line", "60")]));
     page.click(&text(key!("trace-show"), &[]));
-    page.click(&text(key!("trace-rule-commit-within-log"), &[]));
+    page.click(&text(key!("trace-rule-majority-commits"), &[]));
     assert!(!page.body().contains(&text(key!("trace-forbidden"), &[])), "another one can be tried");
     page.click(&text(key!("trace-rule-vote-once"), &[]));
     wait_for(&page, &text(key!("trace-forbidden"), &[]));

@@ -53,7 +53,7 @@ impl ServerCard<'_> {
                 data-term={number(state.term)} data-commit={number(state.commit)} data-alive={alive}
                 data-role={role.map_or("?", RoleKind::name)}>
                 <div class="sheet-top">
-                    <b class="trace-name" title={(*name).to_owned()}>{ self.label }</b>
+                    <b class={classes!("trace-name", (self.label.len() > 3).then_some("long"))} title={(*name).to_owned()}>{ self.label }</b>
                     <b class={classes!("sheet-role", lit(change.role))}>
                         <span aria-hidden="true">{ role.map(role_sign) }{ " " }</span>{ label }
                     </b>
