@@ -27,7 +27,7 @@ pub fn read(path: &Path) -> Result<String> {
             MAX_FILE_BYTES >> 20
         );
     }
-    let text = String::from_utf8_lossy(&bytes).into_owned();
+    let text = observed::decode_text(&bytes);
     match reason_to_refuse(&text) {
         Some(reason) => bail!("{}: {reason}", path.display()),
         None => Ok(text),

@@ -190,8 +190,8 @@ fn FileButton() -> Html {
         let shared = shared.clone();
         Callback::from(move |event: Event| {
             let field: HtmlInputElement = event.target_unchecked_into();
-            if let Some(file) = field.files().and_then(|files| files.get(0)) {
-                files::open(&shared, file);
+            if let Some(chosen) = field.files() {
+                files::open(&shared, &chosen);
             }
             // Clear the value, so that the same file can be chosen again.
             field.set_value("");
@@ -200,7 +200,8 @@ fn FileButton() -> Html {
     html! {
         <>
             <Button name={shared.text(key!("share-open"))} {onclick} />
-            <input ref={node} type="file" hidden=true accept=".json,.raft,.txt"
+            <input ref={node} type="file" hidden=true multiple=true
+                accept=".json,.jsonl,.ndjson,.log,.gz,.raft,.txt"
                 aria-label={shared.text(key!("share-file"))} {onchange} />
         </>
     }

@@ -1,12 +1,13 @@
 //! Opens files that the user picks or drops.
 
 use app_state::{Action, Notice, RunAction, UiAction};
+use js_sys::{Array, Uint8Array};
 use lesson::{LessonError, Mistake};
 use script::Sentence;
 use share::file::{FileError, MAX_FILE_BYTES, reason_to_refuse};
 use text::key;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::File;
+use web_sys::{File, FileList};
 
 use crate::lesson::course::load_scenario;
 use crate::lesson::library::{FROM_A_FILE, opened_from_a_file};
@@ -14,13 +15,15 @@ use crate::lesson::reader;
 use crate::trace::open as trace;
 use crate::ui::shared::Shared;
 
-/// Opens a file: a saved run, a script, a lesson, or a trace.
-pub fn open(shared: &Shared, file: File) {
-    let shared = shared.clone();
+/// Opens a saved run, a script, a lesson or a trace. Several files are opened as one trace.
+pub fn open(shared: &Shared, files: &FileList) {
+    let Some(file) = files.get(0) else { return };
+    // Copy the list, because resetting a file input empties it.
+    let (shared, files) = (shared.clone(), Array::from(files));
     spawn_local(async move {
         let name = file.name();
-        let read = if trace::is_trace(&file).await {
-            trace::open(&file, load_scenario(&shared)).await.map(|()| UiAction::Close.into())
+        let read = if files.length() > 1 || trace::is_trace(&file).await {
+            trace::open(&files, load_scenario(&shared)).await.map(|()| UiAction::Close.into())
         } else {
             read(file).await
         };
@@ -40,8 +43,9 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
             Sentence::with(key!("file-too-many-megabytes"), [("most", most)]),
         ));
     }
-    let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
-    let text = text.ok_or_else(|| (String::new(), Sentence::of(key!("file-unreadable"))))?;
+    let buffer = JsFuture::from(file.array_buffer()).await;
+    let buffer = buffer.map_err(|_| (String::new(), Sentence::of(key!("file-unreadable"))))?;
+    let text = observed::decode_text(&Uint8Array::new(&buffer).to_vec());
     if let Some(reason) = reason_to_refuse(&text) {
         return Err((String::new(), reason));
     }

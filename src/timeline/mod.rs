@@ -126,7 +126,6 @@ pub fn tape(state: &AppState, painter: &Painter) -> Html {
 }
 
 /// Renders the timeline and its controls.
-// Long: one piece of markup with the hooks that it needs.
 #[component]
 pub fn Tape(props: &TimelineProps) -> Html {
     let shared = use_shared();
@@ -143,10 +142,8 @@ pub fn Tape(props: &TimelineProps) -> Html {
     let width = strip.width;
     let shapes = use_shapes(&shared.texts, props, (unit, window), strip);
     let cursor = by_events.then(|| window.x(now, width));
-    use_tape_scale(
-        &props.painter,
-        TimelineScale { window, width, cursor, left: zoom.redraw.clone() },
-    );
+    let scale = TimelineScale { window, width, cursor, left: zoom.redraw.clone() };
+    use_tape_scale(&props.painter, scale);
     let shown = ShownSpan { unit, window, width, now, end };
     let gestures = use_gestures(&node, &zoom.view, &zoom.redraw, shown);
     let onkeydown = use_slider_keys(props, &shared);

@@ -2,7 +2,7 @@
 
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{File, HtmlInputElement};
+use web_sys::{File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::ui::dropping::{Dropping, use_dropping};
@@ -27,14 +27,5 @@ pub(crate) fn chosen_files(event: &Event) -> Vec<File> {
 /// Returns the drag and drop handlers, which pass all dropped files to `onopen`.
 #[hook]
 pub(crate) fn use_file_drop(onopen: &Callback<Vec<File>>) -> Dropping {
-    let (mut dropping, onopen) = (use_dropping(&Callback::noop()), onopen.clone());
-    let ondrop = dropping.ondrop;
-    dropping.ondrop = Callback::from(move |event: DragEvent| {
-        let files = event.data_transfer().and_then(|data| data.files());
-        ondrop.emit(event);
-        if let Some(files) = files.map(|files| files_in(&files)).filter(|files| !files.is_empty()) {
-            onopen.emit(files);
-        }
-    });
-    dropping
+    use_dropping(&onopen.reform(|files: FileList| files_in(&files)))
 }

@@ -1,7 +1,7 @@
 //! Drag and drop of files onto the page.
 
 use wasm_bindgen::JsValue;
-use web_sys::{DragEvent, File};
+use web_sys::{DragEvent, FileList};
 use yew::prelude::*;
 
 /// The handlers for dropping a file, and whether one is being dragged over the page.
@@ -16,9 +16,9 @@ pub struct Dropping {
     pub ondrop: Callback<DragEvent>,
 }
 
-/// Returns handlers that pass a dropped file to `open`.
+/// Returns handlers that pass the dropped files to `open`.
 #[hook]
-pub fn use_dropping(open: &Callback<File>) -> Dropping {
+pub fn use_dropping(open: &Callback<FileList>) -> Dropping {
     let near = use_state_eq(|| false);
     let (over, left, dropped) = (near.setter(), near.setter(), near.setter());
     let open = open.clone();
@@ -39,9 +39,9 @@ pub fn use_dropping(open: &Callback<File>) -> Dropping {
         ondrop: Callback::from(move |event: DragEvent| {
             dropped.set(false);
             let files = event.data_transfer().and_then(|data| data.files());
-            if let Some(file) = files.and_then(|files| files.get(0)) {
+            if let Some(files) = files.filter(|files| files.length() > 0) {
                 event.prevent_default();
-                open.emit(file);
+                open.emit(files);
             }
         }),
     }

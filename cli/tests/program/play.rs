@@ -88,3 +88,24 @@ fn every_json_event_name_is_documented() {
     }
     assert!(count > 60, "{count} names were found");
 }
+
+#[test]
+fn encodings_and_line_endings_do_not_change_a_script() {
+    let script = "cluster 3\ntimeout S1\nuntil leader\n";
+    let utf16: Vec<u8> =
+        "\u{feff}".encode_utf16().chain(script.encode_utf16()).flat_map(u16::to_le_bytes).collect();
+    let expected = super::call::call_with(&["play", "-"], script.as_bytes()).out;
+    assert!(expected.contains("S1 leads term 1"), "{expected}");
+    for bytes in [script.replace('\n', "\r").into(), script.replace('\n', "\r\n").into(), utf16] {
+        let done = super::call::call_with(&["play", "-"], &bytes);
+        assert_eq!((done.code, &done.out), (Some(0), &expected));
+    }
+}
+
+#[test]
+fn leases_without_leader_stickiness_get_one_warning() {
+    let play = |script: &str| super::call::call_with(&["play", "-"], script.as_bytes());
+    assert_eq!(play("set lease on\nrun 1ms\n").err, "");
+    let done = play("set lease on\nset leader-stickiness off\nrun 1ms\nrun 1ms\n");
+    assert_eq!((done.code, done.err.matches("unsafe").count()), (Some(0), 1), "{}", done.err);
+}

@@ -2,7 +2,7 @@
 //! presenter and a room.
 
 use app_state::AppState;
-use web_sys::File;
+use web_sys::FileList;
 use yew::prelude::*;
 
 use crate::lesson::course::open_course;
@@ -32,7 +32,7 @@ pub struct Provided {
     /// The connection to a room.
     pub room: RoomState,
     /// The callback that opens a file.
-    pub open_file: Callback<File>,
+    pub open_file: Callback<FileList>,
 }
 
 /// Properties of [`Background`].
@@ -73,7 +73,7 @@ pub fn Background(props: &BackgroundProps) -> Html {
     let presenter = use_stage(&shared, state, &library, embedded, room.is_presented());
     let open_file = {
         let shared = shared.clone();
-        use_callback((), move |file, ()| files::open(&shared, file))
+        use_callback((), move |dropped, ()| files::open(&shared, &dropped))
     };
     {
         let shared = shared.clone();
