@@ -147,7 +147,7 @@ fn check_iframe(frame: &CodeBlock) {
     page.wait_for_leader();
     let (state, fragment) = share(&page);
     let address: String = page.script("return location.origin + location.pathname;", &[]);
-    let html = frame.text.replace("https://…/", &address).replace("#r1.…", &fragment);
+    let html = frame.text.replace("https://…/", &address).replace("#r3.…", &fragment);
     let folder = Folder::new("slides");
     let slides = folder.0.join("slides.html");
     fs::write(&slides, format!("<!doctype html>{html}")).expect("the directory is writable");

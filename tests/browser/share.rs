@@ -81,7 +81,7 @@ fn opening_the_panel_pauses_playback() {
     let page = Page::open("seed=42&speed=5");
     run_until_busy(&page);
     let (state, fragment) = share(&page);
-    assert!(fragment.starts_with("#r1."), "{fragment}");
+    assert!(fragment.starts_with("#r3."), "{fragment}");
     assert_eq!(page.state(), state);
     page.press(&["Space"]);
     page.wait_until("playback is running", |state| state.playing);
@@ -138,8 +138,8 @@ fn an_invalid_link_is_reported_and_a_fresh_cluster_starts() {
     let middle = fragment.len() / 2;
     let letter = if &fragment[middle..=middle] == "A" { "B" } else { "A" };
     let altered = format!("{}{letter}{}", &fragment[..middle], &fragment[middle + 1..]);
-    let newer = fragment.replacen("r1", "r9", 1);
-    let too_long = format!("#r1.{}", "A".repeat(40_000));
+    let newer = fragment.replacen("r3", "r9", 1);
+    let too_long = format!("#r3.{}", "A".repeat(40_000));
     for (fragment, sentence) in [
         (cut, pattern!("link-cut")),
         (altered, pattern!("link-altered")),
@@ -209,7 +209,7 @@ fn copy_buttons_write_to_the_clipboard() {
     };
     assert_eq!(copied(t!("share-copy")), link(&page));
     let frame = copied(t!("share-copy-frame"));
-    assert!(frame.starts_with("<iframe src=\"") && frame.contains("?embed#r1."), "{frame}");
+    assert!(frame.starts_with("<iframe src=\"") && frame.contains("?embed#r3."), "{frame}");
     let text = copied(t!("share-copy-script"));
     script::parse(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
 }
@@ -313,4 +313,40 @@ fn an_invalid_file_is_reported() {
         page.press(&["Escape", "u"]);
         assert_eq!(page.status(), "");
     }
+}
+
+#[test]
+fn a_run_from_the_first_release_opens_with_a_warning() {
+    let fixtures = include_str!("../../crates/share/tests/fixtures/rules-1/saved.jsonl");
+    let first = fixtures.lines().next().expect("there is a fixture");
+    let saved: serde_json::Value = serde_json::from_str(first).expect("the fixture is JSON");
+    let form = |name: &str| saved[name].as_str().expect("the fixture has every form").to_owned();
+    let warns = |page: &Page| {
+        page.wait_until("the run opens with a warning", |state| {
+            state.servers.len() == 3 && page.status().contains(t!("replay-earlier-rules"))
+        });
+    };
+    let page = Page::open("seed=42&speed=5");
+    drop_file(&page, &form("file"));
+    warns(&page);
+
+    page.go_to(&format!("?speed=5{}", form("link")));
+    warns(&page);
+
+    // Stop the page's own autosave from replacing the old session as it unloads.
+    page.go_to("?seed=42&speed=5");
+    page.script::<()>(
+        "sessionStorage.setItem('raft-workshop-session', arguments[0]);
+         Storage.prototype.setItem = () => {};",
+        &[form("storage").into()],
+    );
+    page.reload();
+    warns(&page);
+}
+
+#[test]
+fn leases_without_leader_stickiness_are_called_unsafe() {
+    let page = Page::open("seed=42&speed=5");
+    drop_file(&page, "cluster 3\nset lease on\nset leader-stickiness off\nuntil leader");
+    page.wait_until("the banner appears", |_| page.body().contains(t!("banner-unsafe-lease")));
 }
