@@ -107,7 +107,7 @@ impl Connection {
         self.outage.set(None);
     }
 
-    /// Closes the connection and schedules [`LineEvent::Again`], with exponential backoff. The event
+    /// Closes the connection and schedules [`ConnectionEvent::Again`], with exponential backoff. The event
     /// comes early if the page becomes visible.
     pub(super) fn try_later(&mut self, on_event: &Callback<ConnectionEvent>) {
         self.hang_up();
