@@ -67,7 +67,7 @@ pub(super) struct NavigationProps {
     pub(super) forward: Option<Forward>,
     /// Whether the back button is enabled.
     pub(super) has_backward: bool,
-    /// The number of completed steps on the page and their total.
+    /// The number of completed steps and the total number of steps on the page.
     pub(super) steps: (usize, usize),
     /// Whether the story advances by itself, or `None` if this is not a story.
     pub(super) autoplays: Option<bool>,

@@ -17,9 +17,9 @@ pub fn preamble(settings: &Settings) -> Vec<Instruction> {
 /// Returns the lines for a command that was applied to the cluster `before`. Running these lines in
 /// order after the [`preamble`] reproduces the run.
 ///
-/// If a setting or rule changes before the first event, put `run 0ms` before it. Until the clock
-/// has started, a script's `set`, `break` and `mend` redraw the election timers, whereas
-/// [`Command::Set`] does not.
+/// If a setting or rule changes before the first event, put `run 0ms` before the change. Until the
+/// clock has started, a script's `set`, `break` and `mend` re-randomize the election timeouts,
+/// whereas [`Command::Set`] does not.
 #[must_use]
 pub fn lines(command: &Command, before: &Cluster) -> Vec<Instruction> {
     lines_with_settings(command, before.settings(), before.now())

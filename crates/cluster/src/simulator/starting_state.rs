@@ -2,15 +2,15 @@
 //!
 //! The cluster's state carries over, with these exceptions:
 //!
-//! - Pending deviations are dropped. The set of servers that have deviated is kept.
+//! - Pending deviations are dropped. The record of which servers have deviated is kept.
 //! - Pending disk writes count as complete, and messages that were waiting for them are left to the
 //!   protocol's retries.
 //! - The new run has its own seed.
 //! - Waiting clients give up, and servers drop their pending reads.
-//! - The clock is moved back as far as possible while keeping all recorded times in the past.
-//! - The safety checker keeps only what it can still need: the leaders of terms in which a server
+//! - The clock and all timestamps are shifted back by the same amount, as far as possible.
+//! - The safety checker keeps only what it may still need: the leaders of terms in which a server
 //!   could still be a candidate, and the committed and applied entries that some log contains.
-//! - A transfer of a snapshot that the leader has since replaced starts over with the newest one.
+//! - If the leader has replaced a snapshot that it is still sending, the transfer restarts.
 //! - Per-server disk latencies are left out. Repeat [`Cluster::disk_commands`] in the new run.
 
 use std::fmt;
@@ -56,7 +56,7 @@ pub struct StartingNode {
     pub first_members: ServerSet,
     /// The persistent state.
     pub persistent: Persistent,
-    /// The process state, with the volatile state unless the server is crashed.
+    /// Whether the server is running, paused or crashed, and its volatile state, if any.
     pub head: Head,
 }
 
@@ -107,7 +107,7 @@ pub struct StartingState {
     pub next_envelope: u64,
     /// The groups of the partition. Empty if there is none.
     pub sides: Vec<ServerSet>,
-    /// For each sender, the receivers to which its link is cut, independently of the partition.
+    /// Each server's cut outgoing links, tracked separately from the partition.
     pub cuts: [ServerSet; MAX_SERVERS],
     /// The number of client requests so far.
     pub requests: u64,
@@ -117,7 +117,7 @@ pub struct StartingState {
     pub split_vote: Option<SplitVote>,
     /// The servers that have ever deviated from the protocol.
     pub deviators: ServerSet,
-    /// The summary of the safety checker's record.
+    /// A summary of the safety checker's state.
     pub account: SafetyAccount,
 }
 

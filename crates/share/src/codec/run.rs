@@ -25,7 +25,7 @@ pub(crate) enum Starts {
 /// Encodes a run.
 ///
 /// # Errors
-/// Returns the number, counted from 1, of the first act that has no encoding.
+/// Returns the 1-based index of the first command that cannot be encoded.
 pub(crate) fn write_run(out: &mut ByteWriter, run: &Run, starts: Starts) -> Result<(), usize> {
     write_settings(out, &run.settings);
     if starts == Starts::Optional {
