@@ -1,4 +1,5 @@
-//! Points, rectangles and the available space, in CSS pixels.
+//! Points, rectangles and the size of the stage (the area where the cluster is drawn), in CSS
+//! pixels.
 
 /// A point on the stage, in CSS pixels from its top left corner.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
@@ -11,7 +12,7 @@ pub struct Point {
 
 impl Point {
     pub(super) fn distance(self, other: Self) -> f64 {
-        // Avoid `hypot`: WebAssembly has an instruction only for the square root.
+        // Avoid `hypot`, which needs a library routine in WebAssembly. `sqrt` is one instruction.
         ((self.x - other.x).powi(2) + (self.y - other.y).powi(2)).sqrt()
     }
 
@@ -49,7 +50,7 @@ impl Rect {
         Self { center: corner.moved(width / 2.0, height / 2.0), width, height }
     }
 
-    /// Returns whether two rectangles share more than an edge.
+    /// Returns whether two rectangles overlap. Touching edges do not count.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
         (self.center.x - other.center.x).abs() * 2.0 < self.width + other.width

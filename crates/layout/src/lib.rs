@@ -1,7 +1,8 @@
 //! Computes the geometry of everything that the page draws, without a browser.
 //!
-//! Shapes are pure functions of the cluster and the virtual time. Only the messages on the stage
-//! also depend on the previous frame, so that they do not jump.
+//! Shapes are pure functions of the cluster and the virtual time. The one exception is the messages
+//! on the stage, the area where the cluster is drawn. Their positions also depend on the previous
+//! frame, so that they do not jump.
 
 pub mod diagram;
 mod geometry;

@@ -1,5 +1,5 @@
-//! The log table: all logs aligned by index, with their conflicts. Cells are built only for the
-//! visible columns.
+//! The log table, which shows all servers' logs aligned by index and marks where they conflict.
+//! Cells are built only for the visible columns.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::RangeInclusive;
@@ -11,12 +11,12 @@ use raft::{Index, Log, Micros, Payload, Server, Term, Value};
 
 use crate::stage::server::ServerView;
 
-/// The virtual time and the number of steps for which a change to a log stays visible while the
-/// clock runs.
+/// While the clock runs, a change to a log stays highlighted until this much virtual time or this
+/// many steps have passed, whichever comes first.
 const RECENT_US: Micros = 25_000;
 const RECENT_STEPS: usize = 16;
 
-/// The number of applied commands from which the state machine's summary is computed.
+/// A state machine's summary covers at most this many of the most recently applied commands.
 const MAX_SUMMARIZED: usize = 100;
 
 /// The visible range of log indexes.
@@ -64,28 +64,29 @@ impl LogWindow {
         self.first - 1
     }
 
-    /// Returns the number of entries of the longest log after the window.
+    /// Returns how many entries the longest log has past the end of the window.
     #[must_use]
     pub fn later(self) -> Index {
         self.longest.saturating_sub(*self.indexes().end())
     }
 
-    /// Returns the first index after scrolling by `by` columns, or `None` if the window then
-    /// follows the end.
+    /// Returns the first visible index after scrolling by `by` columns. Returns `None` if the
+    /// window reaches the end of the logs and should follow it from then on.
     #[must_use]
     pub fn moved(self, by: i64) -> Option<Index> {
         let first = self.first.saturating_add_signed(by).max(1);
         (first < self.latest()).then_some(first)
     }
 
-    /// Returns the first index that centers `index`, or `None` if the window then follows the end.
+    /// Returns the first visible index of a window centered on `index`. Returns `None` if that
+    /// window reaches the end of the logs and should follow it from then on.
     #[must_use]
     pub fn around(self, index: Index) -> Option<Index> {
         let first = index.saturating_sub(self.columns / 2).max(1);
         (first < self.latest()).then_some(first)
     }
 
-    /// Returns the number of columns in a page scroll. One column stays visible for orientation.
+    /// Returns the number of columns to scroll per page. Consecutive pages overlap by one column.
     #[must_use]
     pub fn page(self) -> i64 {
         i64::try_from(self.columns - 1).unwrap_or(i64::MAX).max(1)
@@ -121,7 +122,7 @@ pub struct LogRow {
     pub applied: Option<Index>,
     /// A summary of its state machine.
     pub machine: String,
-    /// The `matchIndex` and `nextIndex` that the leader on its side of the network has for it.
+    /// The leader's `matchIndex` and `nextIndex` for this server. See [`Logs::progress`].
     pub progress: Option<(Index, Index)>,
     /// Whether its `commitIndex` has just advanced.
     pub has_committed: bool,
@@ -161,8 +162,9 @@ pub struct LogEntry {
 }
 
 impl Logs {
-    /// Builds the table for a window. `past` has the recent moments, oldest first. While the clock
-    /// is stopped, only the changes of the latest one are marked.
+    /// Builds the table for a window. `past` holds the most recent simulation steps, oldest first,
+    /// and is used to highlight changes. While the clock is stopped, only the latest step's changes
+    /// are highlighted.
     #[must_use]
     pub fn new(
         cluster: &Cluster,
@@ -238,17 +240,18 @@ impl Logs {
     #[must_use]
     pub fn progress(cluster: &Cluster, node: &Node) -> Option<(Index, Index)> {
         let sides = cluster.network().sides();
-        let is_on_its_side = |leader: &&Server| {
+        let is_on_same_side = |leader: &&Server| {
             sides.iter().all(|side| side.contains(leader.id()) == side.contains(node.id()))
         };
-        let leader = cluster.leaders().find(is_on_its_side).filter(|_| !node.is_leader());
+        let leader = cluster.leaders().find(is_on_same_side).filter(|_| !node.is_leader());
         let leader = leader.filter(|leader| leader.receivers().contains(node.id()))?;
         let progress = leader.role().as_leader()?.progress.get(node.id().slot())?;
         Some((progress.match_index, progress.next_index))
     }
 }
 
-/// Returns one index of a server's log, compared with its `earlier` log.
+/// Returns the cell for one index of a server's log. Recent changes are found by comparing the log
+/// with its `earlier` version.
 fn cell(all_logs: &AllLogs<'_>, server: &ServerView, earlier: &Log, column: Column) -> CellStatus {
     let Column { index, conflict } = column;
     let start = server.log.start();
@@ -292,7 +295,9 @@ impl AllLogs<'_> {
     /// Returns the term of the entry at this index if any server knows it to be committed.
     fn committed_term(&self, index: Index) -> Option<Term> {
         let servers = self.nodes.iter().filter_map(Node::server);
-        let knows = |server: &&Server| server.volatile().commit_index >= index;
-        servers.filter(knows).find_map(|server| server.persistent().log.term_at(index))
+        let has_committed_index = |server: &&Server| server.volatile().commit_index >= index;
+        servers
+            .filter(has_committed_index)
+            .find_map(|server| server.persistent().log.term_at(index))
     }
 }

@@ -10,7 +10,7 @@ const QUIET: i32 = 4;
 /// The maximum number of characters in a QR code.
 pub const MAX_QR_CHARS: usize = 2_953;
 
-/// A QR code as a path in a square of `size` by `size`.
+/// A QR code as an SVG path in a square of `size` by `size` modules (the code's small squares).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Code {
     /// The side length in modules, including the quiet zone.
@@ -23,8 +23,8 @@ impl Code {
     /// Encodes a text. Returns `None` if it is too long.
     #[must_use]
     pub fn new(text: &str) -> Option<Self> {
-        // A projected code is never damaged, so use the least error correction to get the largest
-        // modules.
+        // A projected code is never damaged, so use the lowest error correction level. That takes
+        // the fewest modules, which makes each one larger and easier to scan.
         let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
         let mut path = String::new();
         for y in 0..code.size() {

@@ -1,4 +1,5 @@
-//! The role diagram from Figure 4 of the paper, and a server's most recent transition in it.
+//! Lays out the state diagram of server roles (Figure 4 of the paper), and finds a server's most
+//! recent role change so that its arrow can be highlighted.
 
 use cluster::{Cluster, Event, EventKind, Node, OperatorEvent, ServerEvent};
 use raft::{Effect, Micros, RoleKind, Rule, ServerId};
@@ -19,7 +20,7 @@ const LOOP: f64 = 5.0;
 /// The distance of the downward and upward arrows from the center line.
 const ARROW_OFFSET: f64 = 4.0;
 /// The x coordinates of the arrows that bypass other roles.
-const LANES: [f64; 2] = [1.5, 4.5];
+const BYPASS_X: [f64; 2] = [1.5, 4.5];
 
 /// The layout of the role diagram.
 #[derive(Clone, PartialEq, Debug)]
@@ -84,9 +85,9 @@ impl Roles {
         for pair in nodes.windows(2) {
             arrows.push(down(&pair[0], &pair[1]));
             match pair[1].0 {
-                RoleKind::Leader => arrows.push(bypass(&pair[1], &nodes[0], LANES[0])),
+                RoleKind::Leader => arrows.push(bypass(&pair[1], &nodes[0], BYPASS_X[0])),
                 RoleKind::Candidate if pre_vote => {
-                    arrows.push(bypass(&pair[1], &nodes[0], LANES[1]))
+                    arrows.push(bypass(&pair[1], &nodes[0], BYPASS_X[1]))
                 }
                 _ => arrows.push(up(&pair[1], &pair[0])),
             }
@@ -143,23 +144,23 @@ fn up(below: &RoleBox, above: &RoleBox) -> RoleArrow {
         from: Some(below.0),
         to: above.0,
         line: vec![Point { x, y: top(below) }, Point { x, y: bottom(above) }],
-        label: label(LANES[1] + 2.0, x - 2.0, y, GAP - LOOP),
+        label: label(BYPASS_X[1] + 2.0, x - 2.0, y, GAP - LOOP),
         is_left: true,
     }
 }
 
-/// Returns the arrow back to the first role that bypasses the roles in between.
-fn bypass(below: &RoleBox, first: &RoleBox, lane: f64) -> RoleArrow {
+/// Returns an arrow that leads back to the first role, going around the roles in between.
+fn bypass(below: &RoleBox, first: &RoleBox, bypass_x: f64) -> RoleArrow {
     let side = MIDDLE - NODE.0 / 2.0;
-    // Each lane enters the box at a different height.
-    let entry_y = first.1.center.y + lane - f64::midpoint(LANES[0], LANES[1]);
+    // Each bypass arrow enters the box at a different height, so that they do not overlap.
+    let entry_y = first.1.center.y + bypass_x - f64::midpoint(BYPASS_X[0], BYPASS_X[1]);
     let y = below.1.center.y;
-    let corners = [(side, y), (lane, y), (lane, entry_y), (side, entry_y)];
+    let corners = [(side, y), (bypass_x, y), (bypass_x, entry_y), (side, entry_y)];
     RoleArrow {
         from: Some(below.0),
         to: first.0,
         line: corners.map(|(x, y)| Point { x, y }).to_vec(),
-        label: label(LANES[1] + 2.0, MIDDLE, top(below) - GAP / 2.0, GAP - LOOP),
+        label: label(BYPASS_X[1] + 2.0, MIDDLE, top(below) - GAP / 2.0, GAP - LOOP),
         is_left: false,
     }
 }
@@ -178,16 +179,20 @@ fn self_loop(node: &RoleBox) -> RoleArrow {
     }
 }
 
-/// Returns a server's most recent role change. `steps` must yield the newest step first, each with
-/// the cluster before it.
+/// Returns a server's most recent role change. `steps` must yield simulation steps from newest to
+/// oldest, each as the cluster before the step and the step's events.
 pub fn last_transition<'a>(
     steps: impl IntoIterator<Item = (&'a Cluster, &'a [Event])>,
     server: ServerId,
 ) -> Option<Transition> {
-    steps.into_iter().find_map(|(before, events)| in_step(before, events, server))
+    steps.into_iter().find_map(|(before, events)| last_transition_in_step(before, events, server))
 }
 
-fn in_step(before: &Cluster, events: &[Event], server: ServerId) -> Option<Transition> {
+fn last_transition_in_step(
+    before: &Cluster,
+    events: &[Event],
+    server: ServerId,
+) -> Option<Transition> {
     let node = before.node(server).and_then(Node::server);
     let mut role = node.map(|server| server.role().kind());
     let mut last = None;

@@ -1,11 +1,13 @@
-//! The timeline: a run's terms as in Figure 5 of the paper, and the events along them.
+//! Lays out the timeline, which shows a run's terms as bands, as in Figure 5 of the paper. Icons
+//! along the bands show the run's marks: notable events such as crashes and elections.
 //!
 //! The timeline shows a [`TimelineWindow`] on a [`Strip`] of a given width. Items that are too
 //! close together are merged, so the number of shapes is bounded by the width, however long the run
 //! is.
 //!
-//! The axis normally measures time. While messages are held no time passes and all events would
-//! coincide, so the axis counts events instead ([`TimelineUnit`]).
+//! The axis normally measures time. While the user holds messages back to deliver them by hand, no
+//! time passes and all events would coincide. The axis then counts simulation steps (moments)
+//! instead. See [`TimelineUnit`].
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -29,9 +31,9 @@ const STROKE_PX: f64 = 3.0;
 /// The maximum width of a digit or lowercase letter, relative to the font size.
 const CHAR_WIDTH_EM: f64 = 0.53;
 
-/// The position of the cursor, in eighths of the window, after the window has jumped back or
-/// forward to follow it.
-const FOLLOWED_AT: [u64; 2] = [1, 7];
+/// When the cursor leaves the window, the window jumps to follow it. These are the cursor's
+/// positions after a backward and a forward jump, in eighths of the window's width.
+const CURSOR_EIGHTHS: [u64; 2] = [1, 7];
 
 /// The possible tick intervals on a time axis, from 1 ms to 6 h.
 const TICK_STEPS_US: [Micros; 25] = [
@@ -117,7 +119,7 @@ impl TimelineWindow {
     /// Returns a window of length `span` with `now` near its right edge.
     #[must_use]
     pub fn last(span: Micros, now: Micros) -> Self {
-        let [_, at] = FOLLOWED_AT;
+        let [_, at] = CURSOR_EIGHTHS;
         let from = now.saturating_sub(span / 8 * at);
         Self { from, to: from + span.max(MIN_SPAN_US) }
     }
@@ -140,16 +142,16 @@ impl TimelineWindow {
         if self.contains(at) {
             return self;
         }
-        let [early, late] = FOLLOWED_AT;
+        let [early, late] = CURSOR_EIGHTHS;
         let eighths = if at < self.from { early } else { late };
         let from = at.saturating_sub(self.span() / 8 * eighths);
         Self { from, to: from + self.span() }
     }
 
-    /// Scales the span by `times`, keeping `around` fixed. The result stays within `whole`.
+    /// Scales the span by `factor`, keeping `around` fixed. The result stays within `whole`.
     #[must_use]
-    pub fn zoomed(self, times: f64, around: Micros, whole: Self) -> Self {
-        let span = ((self.span() as f64 * times) as Micros).max(MIN_SPAN_US);
+    pub fn zoomed(self, factor: f64, around: Micros, whole: Self) -> Self {
+        let span = ((self.span() as f64 * factor) as Micros).max(MIN_SPAN_US);
         if span >= whole.span() {
             return whole;
         }
@@ -193,7 +195,7 @@ pub struct TimelineView {
     unit: TimelineUnit,
     /// The visible window, or `None` for the whole run.
     window: Option<TimelineWindow>,
-    /// The run's current time when the user panned it out of view.
+    /// The cursor's time when the user panned the cursor out of view, if it is still out of view.
     panned_away_at: Option<Micros>,
 }
 
@@ -204,13 +206,14 @@ impl TimelineView {
         if self.unit == unit { self } else { Self { unit, ..Self::default() } }
     }
 
-    /// Updates the view for the current time. The window follows that time, unless the user has
-    /// panned away and has not jumped anywhere since.
+    /// Updates the view for the current time. The window normally follows the cursor. If the user
+    /// has panned away from the cursor, the window stays put until the cursor comes back into view
+    /// or is moved while playback is paused.
     #[must_use]
     pub fn following(self, now: Micros, playing: bool) -> Self {
-        let stays = self.panned_away_at.is_some_and(|at| playing || at == now);
+        let stays_put = self.panned_away_at.is_some_and(|at| playing || at == now);
         match self.window {
-            Some(window) if !stays || window.contains(now) => {
+            Some(window) if !stays_put || window.contains(now) => {
                 Self { window: Some(window.showing(now)), panned_away_at: None, ..self }
             }
             _ => self,
@@ -228,15 +231,15 @@ impl TimelineView {
         *self = Self { window: None, panned_away_at: None, ..*self };
     }
 
-    /// Shows the last `span` before `now`.
+    /// Shows a window of length `span` that ends shortly after `now`.
     pub fn show_last(&mut self, span: Micros, now: Micros) {
         *self =
             Self { window: Some(TimelineWindow::last(span, now)), panned_away_at: None, ..*self };
     }
 
-    /// Scales the span by `times`, keeping `around` fixed.
-    pub fn zoom(&mut self, times: f64, around: Micros, now: Micros, end: Micros) {
-        let window = self.window(end).zoomed(times, around, TimelineWindow::whole(end));
+    /// Scales the span by `factor`, keeping `around` fixed.
+    pub fn zoom(&mut self, factor: f64, around: Micros, now: Micros, end: Micros) {
+        let window = self.window(end).zoomed(factor, around, TimelineWindow::whole(end));
         self.set_window(window, now, end);
     }
 
@@ -278,7 +281,7 @@ impl Strip {
     }
 
     /// Clamps an icon's center so that the whole icon is on the strip.
-    fn middle(&self, x: f64) -> f64 {
+    fn clamp_icon_center(&self, x: f64) -> f64 {
         x.clamp(self.marker / 2.0, (self.width - self.marker / 2.0).max(self.marker / 2.0))
     }
 }
@@ -368,7 +371,7 @@ impl ForkPoint {
 pub struct Flag {
     /// The x coordinate of the flagpole.
     pub x: f64,
-    /// The number of moments before the flag.
+    /// The number of simulation steps before the flag.
     pub position: u64,
     /// The virtual time.
     pub at: Micros,
@@ -426,28 +429,29 @@ impl<'a> TimelineRun<'a> {
     fn marks_from(&self, from: Micros) -> Box<dyn Iterator<Item = &'a Mark> + 'a> {
         match self.unit {
             TimelineUnit::Time => Box::new(self.branch.marks_between(from, Micros::MAX)),
-            // A mark's position counts from 1, and `marks_after` excludes the position that it is
-            // given.
+            // Subtract 1, because `marks_after` excludes the position that it is given. No mark is
+            // at position 0, so saturating there loses nothing.
             TimelineUnit::Events => {
                 Box::new(self.branch.marks_after(from.div_ceil(EVENT_US).saturating_sub(1)))
             }
         }
     }
 
-    /// Returns the marks in a window that have an icon.
+    /// Returns the marks inside `window`, skipping those that have no icon.
     fn markers_in(&self, window: TimelineWindow) -> impl Iterator<Item = &'a Mark> {
         let (unit, marks) = (self.unit, self.marks_from(window.from));
         let in_window = move |mark: &&Mark| unit.position(mark.place, mark.at) <= window.to;
         marks.take_while(in_window).filter(has_marker)
     }
 
-    /// Returns the mark that began the term in effect at a position.
+    /// Finds the term that is current at `position`, and returns the mark at the start of that
+    /// term.
     fn term_at(&self, position: Micros) -> Option<&'a Mark> {
-        let begins = |mark: &&Mark| matches!(mark.kind, MarkKind::Term(_));
+        let starts_term = |mark: &&Mark| matches!(mark.kind, MarkKind::Term(_));
         match self.unit {
-            TimelineUnit::Time => self.branch.marks_between(0, position).rev().find(begins),
+            TimelineUnit::Time => self.branch.marks_between(0, position).rev().find(starts_term),
             TimelineUnit::Events => {
-                self.branch.marks_before(position / EVENT_US + 1).rev().find(begins)
+                self.branch.marks_before(position / EVENT_US + 1).rev().find(starts_term)
             }
         }
     }
@@ -494,8 +498,8 @@ fn spans(run: &TimelineRun<'_>, window: TimelineWindow) -> Vec<TermSpan> {
     let mut spans: Vec<TermSpan> = Vec::new();
     for mark in run.marks_from(first) {
         let position = run.position(mark);
-        let decided = |span: &TermSpan| span.elected.is_some();
-        if position > window.to && spans.last().is_none_or(decided) {
+        let has_leader = |span: &TermSpan| span.elected.is_some();
+        if position > window.to && spans.last().is_none_or(has_leader) {
             break;
         }
         match mark.kind {
@@ -542,7 +546,8 @@ fn bands(spans: &[TermSpan], window: TimelineWindow, strip: Strip) -> Vec<Band> 
             terms: span.term..=span.term,
             from,
             to,
-            // Votes can arrive after the next term has begun.
+            // A candidate can win after the next term has already begun, so clamp to the band's
+            // end.
             elected: span.elected.map_or(to, |at| x(at).min(to)),
             leaders: span.leaders,
             is_over: span.to.is_some(),
@@ -579,7 +584,7 @@ fn has_marker(mark: &&Mark) -> bool {
 fn markers(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<MarkGroup> {
     let mut markers: Vec<MarkGroup> = Vec::new();
     for mark in run.markers_in(window) {
-        let x = strip.middle(window.x(run.position(mark), strip.width));
+        let x = strip.clamp_icon_center(window.x(run.position(mark), strip.width));
         match markers.last_mut().filter(|marker| x - marker.x < strip.marker) {
             Some(marker) => {
                 marker.count += 1;
@@ -608,7 +613,7 @@ fn strokes(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<f
 fn flags(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Flag> {
     let flag = |(moment_index, at, name): (u64, Micros, &Rc<str>), branch| {
         let position = run.unit.position(moment_index, at);
-        let x = strip.middle(window.x(position, strip.width));
+        let x = strip.clamp_icon_center(window.x(position, strip.width));
         let flag = Flag {
             x,
             position: moment_index,

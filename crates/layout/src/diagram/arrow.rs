@@ -1,5 +1,5 @@
-//! Messages as arrows, from the row where they were sent to the row where they were delivered or
-//! lost.
+//! The arrows of the space-time diagram. Each arrow shows one message, from the row in which it was
+//! sent to the row in which it was delivered or lost.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -17,8 +17,8 @@ pub(super) const STUB_ROWS: u64 = 2;
 pub struct Arrow {
     /// The message.
     pub envelope: Rc<Envelope>,
-    /// The row in which the message was sent, or `None` if that is more than [`REACH`] rows before
-    /// its end.
+    /// The row in which the message was sent, or `None` if the arrow starts more than [`REACH`]
+    /// rows before it ends.
     pub start: Option<u64>,
     /// The message's fate.
     pub end: End,
@@ -66,8 +66,8 @@ impl Arrow {
     }
 }
 
-/// Returns the arrows that cross `range`, ordered by message ID. `rows` must cover the range plus
-/// [`REACH`] rows on each side, as far as the run of `len` rows extends.
+/// Returns the arrows that cross `range`, ordered by message ID. `len` is the total number of rows
+/// in the run. `rows` must cover `range` plus [`REACH`] rows on each side, where those exist.
 #[must_use]
 pub fn arrows(rows: &[Row], range: Range<u64>, len: u64) -> Vec<Arrow> {
     let mut started: BTreeMap<EnvelopeId, Arrow> = BTreeMap::new();

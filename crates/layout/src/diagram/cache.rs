@@ -1,4 +1,5 @@
-//! A cache of rows, so that scrolling back and forth does not replay the same moments again.
+//! A cache of the space-time diagram's rows. Computing a row means replaying one simulation step (a
+//! moment), so the cache keeps scrolling back and forth cheap.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -13,8 +14,10 @@ pub const BLOCK_ROWS: u64 = 128;
 /// The number of blocks cached, which is enough to scroll a few screens in each of two runs.
 const MAX_BLOCKS: usize = 24;
 
-/// A branch, its fork position and a block number. A branch changes only by growing at its end or
-/// by moving its fork earlier.
+/// A branch ID, the branch's fork position and a block number.
+///
+/// A branch changes in only two ways. If it grows at its end, the cached rows stay valid. If its
+/// fork moves to an earlier position, the key changes, so the stale rows are not used.
 type BlockKey = (BranchId, Option<u64>, u64);
 
 /// An LRU cache of blocks of rows.
@@ -35,10 +38,10 @@ impl RowCache {
         let mut rows = Vec::new();
         for block in blocks {
             let first = block * BLOCK_ROWS;
-            let within = |position: u64| (position.saturating_sub(first)) as usize;
+            let offset_in_block = |position: u64| (position.saturating_sub(first)) as usize;
             let cached = self.block(branch, block);
-            let until = within(end).min(cached.len());
-            rows.extend_from_slice(&cached[within(range.start).min(until)..until]);
+            let until = offset_in_block(end).min(cached.len());
+            rows.extend_from_slice(&cached[offset_in_block(range.start).min(until)..until]);
         }
         rows
     }
@@ -46,13 +49,13 @@ impl RowCache {
     fn block(&mut self, branch: &Branch, block: u64) -> &[Row] {
         let key = (branch.id(), branch.fork().map(|fork| fork.place), block);
         let first = block * BLOCK_ROWS;
-        let wanted = branch.len().saturating_sub(first).min(BLOCK_ROWS);
-        let known = self.blocks.iter().position(|(other, _)| *other == key);
-        let known = known.and_then(|at| self.blocks.remove(at));
-        let mut rows = known.map_or_else(Vec::new, |(_, rows)| rows);
-        rows.truncate(wanted as usize);
-        if (rows.len() as u64) < wanted {
-            rows.extend(replay(branch, first + rows.len() as u64..first + wanted));
+        let block_len = branch.len().saturating_sub(first).min(BLOCK_ROWS);
+        let cached = self.blocks.iter().position(|(other, _)| *other == key);
+        let cached = cached.and_then(|at| self.blocks.remove(at));
+        let mut rows = cached.map_or_else(Vec::new, |(_, rows)| rows);
+        rows.truncate(block_len as usize);
+        if (rows.len() as u64) < block_len {
+            rows.extend(replay(branch, first + rows.len() as u64..first + block_len));
         }
         if self.blocks.len() == MAX_BLOCKS {
             self.blocks.pop_front();
@@ -66,7 +69,7 @@ impl RowCache {
 fn replay(branch: &Branch, range: Range<u64>) -> Vec<Row> {
     let moments = branch.moments(range.start..range.end + 1);
     let after = moments.iter().skip(1).map(|next| next.before.clone());
-    let afters: Vec<_> = after.chain([branch.tip().clone()]).collect();
-    let rows = moments.into_iter().zip(afters).map(|(moment, after)| Row { moment, after });
+    let states_after: Vec<_> = after.chain([branch.tip().clone()]).collect();
+    let rows = moments.into_iter().zip(states_after).map(|(moment, after)| Row { moment, after });
     rows.take((range.end - range.start) as usize).collect()
 }

@@ -1,4 +1,5 @@
-//! Finds where two runs diverge.
+//! Finds the first row of the space-time diagram in which two branches of the history diverge. Each
+//! branch is a complete run, and each row is one simulation step.
 
 use std::rc::Rc;
 
@@ -17,7 +18,7 @@ pub enum Difference {
     At(u64),
     /// The runs are identical.
     None,
-    /// The runs are identical before this row, where the comparison stopped.
+    /// The comparison stopped at this row without finding a difference.
     NotBefore(u64),
 }
 
@@ -26,23 +27,24 @@ pub enum Difference {
 pub fn shared_rows(all: &[Rc<Branch>], one: &Branch, other: &Branch) -> u64 {
     let (one, other) = (ancestors(all, one), ancestors(all, other));
     let shared = one.iter().filter_map(|(id, rows)| {
-        let (_, others) = other.iter().find(|(other, _)| other == id)?;
-        Some(*rows.min(others))
+        let (_, other_rows) = other.iter().find(|(other, _)| other == id)?;
+        Some(*rows.min(other_rows))
     });
     shared.max().unwrap_or(0)
 }
 
-/// Returns the branch and its ancestors, each with the number of rows that the branch shares with
-/// it.
+/// Returns the IDs of `branch` and its ancestors. Each ID is paired with the number of rows that it
+/// has in common with `branch`.
 fn ancestors(all: &[Rc<Branch>], branch: &Branch) -> Vec<(BranchId, u64)> {
     let mut ancestors = vec![(branch.id(), branch.len())];
     let mut fork = branch.fork();
-    // A branch forks only from an older one. The bound guards against cycles in untrusted input.
+    // A branch forks only from an older branch, so a valid history has no cycles. Untrusted input
+    // might, so stop after visiting as many branches as exist.
     while let Some(from) = fork.filter(|_| ancestors.len() <= all.len()) {
         let shared = ancestors.last().map_or(0, |(_, rows)| from.place.min(*rows));
         ancestors.push((from.branch, shared));
-        let older = all.iter().find(|branch| branch.id() == from.branch);
-        fork = older.and_then(|branch| branch.fork());
+        let parent = all.iter().find(|branch| branch.id() == from.branch);
+        fork = parent.and_then(|branch| branch.fork());
     }
     ancestors
 }
@@ -57,8 +59,8 @@ pub fn first_difference(one: &Branch, other: &Branch, from: u64) -> Difference {
         let range = position..(position + BATCH_ROWS).min(stop);
         let (ours, theirs) = (one.moments(range.clone()), other.moments(range.clone()));
         let mut pairs = ours.iter().zip(&theirs);
-        if let Some((differs, _)) = pairs.find(|(ours, theirs)| ours.events != theirs.events) {
-            return Difference::At(differs.place);
+        if let Some((moment, _)) = pairs.find(|(ours, theirs)| ours.events != theirs.events) {
+            return Difference::At(moment.place);
         }
         position = range.end;
     }

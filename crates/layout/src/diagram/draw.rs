@@ -1,4 +1,5 @@
-//! Turns rows into shapes.
+//! Draws a range of the space-time diagram's rows: the lanes, message arrows, symbols and labels.
+//! Each row is one simulation step (a moment), and each server has a vertical lane.
 
 use std::ops::Range;
 
@@ -15,7 +16,7 @@ use super::{Geometry, Row};
 use crate::Point;
 use crate::stage::client::{ClientRpc, client_message};
 
-/// The gap in virtual time between two rows at which a dashed line marks a jump.
+/// If at least this much virtual time passes between two rows, a dashed line separates them.
 const JUMP_US: Micros = 20_000;
 
 /// The input for drawing a range of the diagram's rows.
@@ -46,7 +47,7 @@ pub fn draw(drawing: &Drawing<'_>) -> Vec<Shape> {
         shapes.push(drawing.arrow(&arrow));
         labels.extend(drawing.arrow_label(&arrow));
     }
-    for row in drawing.rows_within() {
+    for row in drawing.rows_in_range() {
         drawing.draw_clients(row, &mut shapes, &mut labels);
         drawing.draw_symbols(row, &mut shapes, &mut labels);
         drawing.draw_cluster_event(row, &mut shapes, &mut labels);
@@ -60,7 +61,7 @@ impl Drawing<'_> {
         Grid { geometry: self.geometry, first: self.range.start }
     }
 
-    fn rows_within(&self) -> impl Iterator<Item = &Row> {
+    fn rows_in_range(&self) -> impl Iterator<Item = &Row> {
         self.rows.iter().filter(|row| self.range.contains(&row.position()))
     }
 
@@ -69,7 +70,8 @@ impl Drawing<'_> {
         self.rows.get(position.checked_sub(first)? as usize)
     }
 
-    /// Draws the time of each row, once for consecutive rows with the same time.
+    /// Draws the time column. Consecutive rows with the same time share one label and are joined by
+    /// a vertical line.
     fn draw_times(&self, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {
         let Geometry { row: height, font, gutter, .. } = *self.geometry;
         let x = gutter - font * 0.6;
@@ -94,11 +96,12 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns the stretches over which `of` is constant. Each runs from the middle of one row to
-    /// the middle of another.
-    fn stretches<T: PartialEq>(&self, of: impl Fn(&Cluster) -> T) -> Vec<Stretch<T>> {
-        let sides = |row: &Row| (row.position(), of(&row.moment.before), of(&row.after));
-        self.grid().stretches(self.rows_within().map(sides))
+    /// Splits the drawn rows into vertical stretches over which `value_of` returns the same value.
+    /// A value changes in the middle of a row.
+    fn stretches<T: PartialEq>(&self, value_of: impl Fn(&Cluster) -> T) -> Vec<Stretch<T>> {
+        let values =
+            |row: &Row| (row.position(), value_of(&row.moment.before), value_of(&row.after));
+        self.grid().stretches(self.rows_in_range().map(values))
     }
 
     fn draw_lanes(&self, shapes: &mut Vec<Shape>) {
@@ -108,7 +111,7 @@ impl Drawing<'_> {
             shapes.extend(self.grid().lane(server.slot(), stretches));
         }
         let x = self.geometry.clients();
-        let height = self.rows_within().count() as f64 * self.geometry.row;
+        let height = self.rows_in_range().count() as f64 * self.geometry.row;
         let stroke = Stroke::new(Color::Muted, self.geometry.font * 0.1);
         shapes.push(Shape::Line(vec![Point { x, y: 0.0 }, Point { x, y: height }], stroke));
     }
@@ -120,11 +123,13 @@ impl Drawing<'_> {
                 continue;
             };
             let x = self.geometry.lane(left).midpoint(self.geometry.lane(right));
-            let apart = |cluster: &Cluster| {
+            let separated = |cluster: &Cluster| {
                 let sides = cluster.network().sides();
                 sides.iter().any(|side| side.contains(left) != side.contains(right))
             };
-            for (_, from, to) in self.stretches(apart).into_iter().filter(|(apart, ..)| *apart) {
+            for (_, from, to) in
+                self.stretches(separated).into_iter().filter(|(separated, ..)| *separated)
+            {
                 shapes.extend(self.grid().pen().partition(x, from, to));
             }
         }
@@ -165,10 +170,10 @@ impl Drawing<'_> {
         let font = self.geometry.font;
         let (start, end) = self.endpoints(arrow);
         let term = Color::Term(arrow.envelope.message.term());
-        let whole = arrow.start.is_some() && arrow.end.row().is_some();
+        let has_both_ends = arrow.start.is_some() && arrow.end.row().is_some();
         let mut stroke = Stroke::new(term, font * 0.11);
         match arrow.envelope.origin {
-            _ if !whole => stroke = stroke.dashed(font * 0.12, font * 0.3),
+            _ if !has_both_ends => stroke = stroke.dashed(font * 0.12, font * 0.3),
             Origin::CopyOf(_) => stroke = stroke.dashed(font * 0.6, font * 0.3),
             Origin::Forged => stroke = stroke.dashed(font * 0.9, font * 0.6),
             Origin::Sent(_) => {}
@@ -187,8 +192,8 @@ impl Drawing<'_> {
         Shape::Message(arrow.envelope.id, parts)
     }
 
-    /// Returns an arrow's label: the message beside the arrowhead, or the cause of the loss beside
-    /// the cross.
+    /// Returns an arrow's label: the message's name beside the arrowhead or, if the message was
+    /// lost, the cause beside the cross that ends the arrow.
     fn arrow_label(&self, arrow: &Arrow) -> Option<Shape> {
         arrow.end.row().filter(|row| self.range.contains(row))?;
         let Geometry { font, pitch, .. } = *self.geometry;
@@ -199,15 +204,15 @@ impl Drawing<'_> {
         let short = explain::short_name(arrow.envelope.message.kind(), text.is_positive);
         if let End::Lost(_, loss) = arrow.end {
             // Put the label on the far side of the cross, away from the arrow.
-            let (side, away) = if from < to { (Side::Right, 0.8) } else { (Side::Left, -0.8) };
-            let loss = self.loss(loss);
+            let (side, offset) = if from < to { (Side::Right, 0.8) } else { (Side::Left, -0.8) };
+            let loss = self.loss_label(loss);
             let variants = [
                 format!("{title} {loss}"),
                 format!("{short} {loss}"),
                 loss.clone(),
                 short.to_owned(),
             ];
-            let at = Point { x: end.x + away * font, y: end.y };
+            let at = Point { x: end.x + offset * font, y: end.y };
             return Some(self.grid().label(
                 at,
                 side,
@@ -233,7 +238,7 @@ impl Drawing<'_> {
         self.grid().arrowhead_label((from, to), (arrow.envelope.to.slot(), end.y), variants, color)
     }
 
-    fn loss(&self, loss: Loss) -> String {
+    fn loss_label(&self, loss: Loss) -> String {
         let loss = match loss {
             Loss::ByChance => "chance",
             Loss::AtWall => "wall",
@@ -243,7 +248,7 @@ impl Drawing<'_> {
         self.texts.with(key!("diagram-loss"), &[("loss", loss.into())])
     }
 
-    /// Draws client requests and replies, which take no time.
+    /// Draws client requests and replies. They are instantaneous, so their arrows are horizontal.
     fn draw_clients(&self, row: &Row, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {
         let Geometry { font, row: height, pitch, .. } = *self.geometry;
         let y = self.grid().y(row.position()) + height * 0.3;
@@ -263,11 +268,11 @@ impl Drawing<'_> {
             let stroke = Stroke::new(color, font * 0.1).dashed(font * 0.2, font * 0.25);
             shapes.push(Shape::Line(vec![start, end], stroke));
             shapes.push(self.grid().pen().arrowhead(start, end, color));
-            let away = if message.is_answer() { -font } else { font };
+            let offset = if message.is_answer() { -font } else { font };
             let side = if message.is_answer() { Side::Left } else { Side::Right };
             let text =
                 self.grid().first_that_fits(self.client_labels(&message), pitch - font * 2.0);
-            let at = Point { x: to + away, y: self.grid().y(row.position()) };
+            let at = Point { x: to + offset, y: self.grid().y(row.position()) };
             labels.extend(text.map(|text| self.grid().label(at, side, text, color)));
         }
     }
@@ -299,7 +304,7 @@ impl Drawing<'_> {
                 shapes.extend(self.grid().pen().mark(at, symbol, term));
             }
             if last != Some(server) {
-                let caption = captions.iter().find(|(of, _)| *of == server);
+                let caption = captions.iter().find(|(id, _)| *id == server);
                 let caption = caption.map_or("", |(_, caption)| caption.as_str());
                 labels.extend(self.symbol_label(row, server, symbol, caption));
             }

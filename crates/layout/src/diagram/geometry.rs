@@ -1,4 +1,5 @@
-//! The positions of lanes and rows.
+//! The geometry of the space-time diagram: the positions of its vertical lanes (one per server) and
+//! its rows (one per simulation step), and the range of rows that can be scrolled to.
 
 use raft::ServerId;
 
@@ -47,15 +48,16 @@ impl Geometry {
         Self { width, row: (font * 1.7).round(), font, gutter, pitch, servers }
     }
 
-    /// Lays out the lanes for a trace, with room for line numbers up to `last_line`.
+    /// Lays out the lanes for another Raft implementation's trace, with room for line numbers up to
+    /// `last_line`.
     #[must_use]
     pub fn of_trace(width: f64, rem: f64, servers: usize, last_line: usize) -> Self {
-        let whole = Self::new(width, rem, servers);
+        let base = Self::new(width, rem, servers);
         let digits = last_line.max(1).ilog10() + 1;
-        let gutter = whole.font * (f64::from(digits) * 0.5 + 2.2);
+        let gutter = base.font * (f64::from(digits) * 0.5 + 2.2);
         let lanes = servers as f64 + 0.4;
         let pitch = ((width - gutter) / lanes).min(rem * MAX_PITCH_REM).floor();
-        Self { gutter, pitch, ..whole }
+        Self { gutter, pitch, ..base }
     }
 
     /// Returns the x coordinate of a server's lane.
@@ -107,7 +109,7 @@ pub struct Extent {
 
 impl Extent {
     /// Returns the extent around row `position` in a run of `len` rows, each `row` pixels high.
-    /// `first` is a multiple of `page`.
+    /// The extent starts at a multiple of `page` rows.
     #[must_use]
     pub fn around(position: u64, len: u64, row: f64, page: u64) -> Self {
         let max_rows = Self::max_rows(row, page);
@@ -124,17 +126,18 @@ impl Extent {
         (MAX_CONTENT_PX / row) as u64 / page * page
     }
 
-    /// Returns this extent, or a new one around `position` if that row is near an edge beyond which
-    /// the run continues.
+    /// Returns the extent to use once the view has scrolled to row `position`. If that row is near
+    /// an edge of this extent and the run continues past the edge, the extent is recentered on the
+    /// row. Otherwise it keeps its first row and grows with the run.
     #[must_use]
     pub fn following(self, position: u64, len: u64, row: f64, page: u64) -> Self {
         let max_rows = Self::max_rows(row, page);
         let margin = max_rows / 8;
         let grown = Self { rows: max_rows.min(len.saturating_sub(self.first)), ..self };
-        let above = self.first > 0 && position < self.first + margin;
+        let near_top = self.first > 0 && position < self.first + margin;
         let last = self.first + grown.rows;
-        let below = last < len && position + margin > last;
-        if above || below || self.first > len {
+        let near_bottom = last < len && position + margin > last;
+        if near_top || near_bottom || self.first > len {
             Self::around(position, len, row, page)
         } else {
             grown

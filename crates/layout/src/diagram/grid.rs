@@ -1,4 +1,5 @@
-//! Positions and label fitting shared by the diagrams of runs and of traces.
+//! Positions shapes and fits labels on the grid of lanes and rows. The space-time diagrams of
+//! simulated runs and of imported traces both use this grid.
 
 use raft::Term;
 
@@ -44,8 +45,8 @@ impl Grid<'_> {
         texts.into_iter().find(fits)
     }
 
-    /// Returns the stretches over which a value is constant. Each runs from the middle of one row
-    /// to the middle of another. `rows` yields each row's index and the value before and after it.
+    /// Splits rows into vertical stretches over which a value is constant. `rows` yields each row's
+    /// index and the values before and after that row. A value changes in the middle of a row.
     pub(super) fn stretches<T: PartialEq>(
         &self,
         rows: impl Iterator<Item = (u64, T, T)>,
@@ -77,8 +78,8 @@ impl Grid<'_> {
         })
     }
 
-    /// Returns the x coordinates of an arrow between the edges of two lanes. A server's message to
-    /// itself starts beside its lane.
+    /// Returns the x coordinates at which an arrow leaves lane `from` and reaches lane `to`. A
+    /// server's message to itself starts beside its lane.
     pub(super) fn edges(&self, from: usize, to: usize) -> (f64, f64) {
         let (from_x, to_x) = (self.geometry.slot(from), self.geometry.slot(to));
         let side = if from <= to { 1.0 } else { -1.0 };
@@ -89,8 +90,8 @@ impl Grid<'_> {
         (from_x + gap, to_x - gap)
     }
 
-    /// Returns the endpoints of the visible part of an arrow. At least one end must be known, and a
-    /// missing end is drawn as a stub.
+    /// Returns the endpoints of the visible part of an arrow. At least one end must be known. If
+    /// the other is missing, the arrow is a short stub at the known end.
     pub(super) fn endpoints(
         &self,
         (from, to): (f64, f64),
@@ -116,10 +117,10 @@ impl Grid<'_> {
         color: Color,
     ) -> Option<Shape> {
         let font = self.geometry.font;
-        let (side, away) = if from < to { (Side::Left, -1.0) } else { (Side::Right, 1.0) };
+        let (side, direction) = if from < to { (Side::Left, -1.0) } else { (Side::Right, 1.0) };
         let text = self.first_that_fits(variants, self.width_beside(slot, side) - font)?;
         // Shift the label down a little, because the arrow comes from above.
-        let at = Point { x: to + away * font, y: y + font * 0.16 };
+        let at = Point { x: to + direction * font, y: y + font * 0.16 };
         Some(self.label(at, side, text, color))
     }
 
@@ -132,9 +133,9 @@ impl Grid<'_> {
         bold: bool,
     ) -> Option<Shape> {
         let font = self.geometry.font;
-        let away = if side == Side::Left { -1.0 } else { 1.0 };
+        let direction = if side == Side::Left { -1.0 } else { 1.0 };
         let text = self.first_that_fits(variants, self.width_beside(slot, side) - font * 0.5)?;
-        let x = self.geometry.slot(slot) + away * (self.geometry.band() + font * 0.6);
+        let x = self.geometry.slot(slot) + direction * (self.geometry.band() + font * 0.6);
         Some(Shape::Label { at: Point { x, y }, side, text, size: font, color: Color::Text, bold })
     }
 

@@ -1,4 +1,4 @@
-//! The symbols for the diagram's legend.
+//! Draws the sample symbols for the legend of the space-time diagram.
 
 use raft::Term;
 
@@ -13,7 +13,7 @@ const WIDTH: f64 = 56.0;
 const HEIGHT: f64 = 24.0;
 const MIDDLE: Point = Point { x: WIDTH / 2.0, y: HEIGHT / 2.0 };
 
-/// The term in whose color samples are drawn.
+/// The term that determines the samples' color.
 const TERM: Term = 1;
 
 /// A symbol in the legend.
@@ -59,17 +59,17 @@ pub enum Sample {
 
 /// Renders a symbol as an SVG element that uses the page's colors.
 #[must_use]
-pub fn sample(of: Sample) -> String {
+pub fn sample(symbol: Sample) -> String {
     let mut svg =
         format!("<svg class=\"sample\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" aria-hidden=\"true\">");
-    shapes(of).iter().for_each(|shape| shape.write(&mut svg, &PAGE));
+    shapes(symbol).iter().for_each(|shape| shape.write(&mut svg, &PAGE));
     svg.push_str("</svg>");
     svg
 }
 
-fn shapes(of: Sample) -> Vec<Shape> {
+fn shapes(symbol: Sample) -> Vec<Shape> {
     let pen = Pen { font: 16.0, row: HEIGHT };
-    match of {
+    match symbol {
         Sample::Follower => lane(pen, LaneStyle::Follower),
         Sample::PreCandidate => lane(pen, LaneStyle::PreCandidate),
         Sample::Candidate => lane(pen, LaneStyle::Candidate),

@@ -1,8 +1,9 @@
 //! The space-time diagram: one lane per server, time running downward, and messages as arrows.
 //!
-//! Each row is one moment and all rows have the same height, so a row's position follows from its
-//! index however long the run is. A row depends only on the [`REACH`] rows around it, so any part
-//! of a run looks the same as it does in the full diagram.
+//! Each row is one simulation step (a moment). All rows have the same height, so a row's position
+//! can be computed from its index, even in a very long run. A row depends only on the [`REACH`]
+//! rows on each side of it, so any range of rows can be drawn on its own and looks the same as in
+//! the full diagram.
 //!
 //! Traces from other Raft implementations are drawn on the same grid.
 

@@ -1,4 +1,4 @@
-//! Draws the diagram's symbols, scaled to the font size.
+//! Draws the lanes and symbols of the space-time diagram, scaled to the font size.
 
 use cluster::Node;
 use raft::{Role, Term};
@@ -49,22 +49,22 @@ pub(super) fn lane_style(node: Option<&Node>) -> (LaneStyle, Term) {
 }
 
 impl Pen {
-    /// Returns the stroke for a lane. Every dash pattern repeats evenly within half a row, so it
-    /// continues seamlessly from one stretch to the next.
+    /// Returns the stroke for a lane. Every dash pattern fits a whole number of times into half a
+    /// row, so the dashes continue seamlessly from one stretch to the next.
     pub(super) fn lane(&self, style: LaneStyle, term: Term) -> Option<Stroke> {
         let Self { row, font } = *self;
-        let of_term = |width: f64| Stroke::new(Color::Term(term), font * width);
+        let term_stroke = |width: f64| Stroke::new(Color::Term(term), font * width);
         Some(match style {
             LaneStyle::Absent => return None,
-            LaneStyle::Unknown => of_term(0.16).dashed(row * 0.05, row * 0.2),
+            LaneStyle::Unknown => term_stroke(0.16).dashed(row * 0.05, row * 0.2),
             LaneStyle::Crashed => {
                 Stroke::new(Color::Muted, font * 0.1).dashed(row * 0.04, row * 0.21)
             }
-            LaneStyle::Paused => of_term(0.2).dashed(row * 0.15, row * 0.35).faint(0.7),
-            LaneStyle::Follower => of_term(0.2),
-            LaneStyle::PreCandidate => of_term(0.5).dashed(row * 0.07, row * 0.18),
-            LaneStyle::Candidate => of_term(0.6).dashed(row * 0.3, row * 0.2),
-            LaneStyle::Leader => of_term(0.9),
+            LaneStyle::Paused => term_stroke(0.2).dashed(row * 0.15, row * 0.35).faint(0.7),
+            LaneStyle::Follower => term_stroke(0.2),
+            LaneStyle::PreCandidate => term_stroke(0.5).dashed(row * 0.07, row * 0.18),
+            LaneStyle::Candidate => term_stroke(0.6).dashed(row * 0.3, row * 0.2),
+            LaneStyle::Leader => term_stroke(0.9),
         })
     }
 
@@ -107,7 +107,7 @@ impl Pen {
         })
     }
 
-    /// Draws the symbol for a server in this term.
+    /// Draws a symbol on a server's lane. Votes and log entries take the color of `term`.
     pub(super) fn mark(&self, at: Point, symbol: LaneSymbol, term: Term) -> Vec<Shape> {
         let font = self.font;
         let outline = Stroke::new(Color::Text, font * 0.13);

@@ -1,4 +1,4 @@
-//! One row of the diagram.
+//! One row of the space-time diagram, which shows one simulation step (a moment).
 
 use std::rc::Rc;
 
@@ -12,9 +12,9 @@ pub const REACH: u64 = 128;
 /// A moment and the cluster state after it.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// The moment: its events, and the cluster just before.
+    /// The step's events and the cluster state just before them.
     pub moment: Rc<Moment>,
-    /// The cluster just after.
+    /// The cluster state just after the step.
     pub after: Rc<Cluster>,
 }
 

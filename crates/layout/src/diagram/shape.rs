@@ -1,4 +1,5 @@
-//! Shapes and their SVG output, shared by the page and exported pictures.
+//! The shapes that make up the space-time diagram, and their conversion to SVG. The page and
+//! exported pictures use the same shapes with different palettes.
 
 use std::fmt::Write;
 
@@ -180,7 +181,7 @@ impl Shape {
             Self::Label { at, side, text, size, color, bold } => {
                 let anchor = if *side == Side::Left { " text-anchor=\"end\"" } else { "" };
                 let weight = if *bold { " font-weight=\"700\"" } else { "" };
-                let open = |svg: &mut String| {
+                let open_text = |svg: &mut String| {
                     // SVG positions text by its baseline, about a third of the font size below the
                     // middle.
                     let _ = write!(
@@ -196,16 +197,16 @@ impl Shape {
                     " stroke=\"{background}\" stroke-width=\"{}\" stroke-linejoin=\"round\"",
                     px(size * 0.34)
                 );
-                open(svg);
+                open_text(svg);
                 if palette.is_interactive {
                     let _ = write!(svg, "{halo} paint-order=\"stroke\"");
                 } else {
                     // Not every SVG viewer supports paint-order, so draw the halo as a separate
-                    // text.
+                    // `<text>` element.
                     let _ = write!(svg, "{halo} fill=\"{background}\">");
                     escape(svg, text);
                     svg.push_str("</text>");
-                    open(svg);
+                    open_text(svg);
                 }
                 let _ = write!(svg, " fill=\"{color}\">");
                 escape(svg, text);

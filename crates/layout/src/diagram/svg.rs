@@ -1,4 +1,5 @@
-//! Renders the diagram as SVG, either in strips for the page or as a standalone file.
+//! Renders the space-time diagram as SVG, either as horizontal strips that the page stacks or as a
+//! standalone picture for export.
 
 use std::fmt::Write;
 
@@ -21,7 +22,7 @@ pub struct Heading {
     pub description: String,
     /// The label of the time column.
     pub time: String,
-    /// The labels of the lanes: the servers', then the clients'.
+    /// The lane labels: one per server, followed by one for the clients.
     pub lanes: Vec<String>,
 }
 

@@ -1,11 +1,11 @@
-//! The symbols on a server's lane, which mark its notable events.
+//! The symbols that mark a server's notable events on its lane in the space-time diagram.
 
 use cluster::{Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{Effect, Index, ServerId, Term, Timer};
 
 use super::Row;
 
-/// A notable event at a server. The variants are in order of importance.
+/// A notable event at a server. The variants are ordered from most to least important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum LaneSymbol {
     /// The server was elected.

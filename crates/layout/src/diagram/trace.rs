@@ -1,5 +1,6 @@
-//! Draws a trace as a space-time diagram with one row per line. Anything that the trace does not
-//! report is drawn dotted or dashed.
+//! Draws another Raft implementation's trace as a space-time diagram, with one row per line of the
+//! trace. A moment is one such line together with the cluster state after it. Dotted lanes and
+//! dashed arrows indicate information that the trace does not report.
 
 use std::ops::Range;
 
@@ -22,7 +23,7 @@ use crate::Point;
 /// The input for drawing a range of a trace's lines.
 #[derive(Clone, Debug)]
 pub struct TraceDrawing<'a> {
-    /// The moments in `range`, plus [`REACH`] after it and some before it.
+    /// The moments in `range`, plus [`REACH`] moments after the range and a few before it.
     pub moments: &'a [ObservedMoment],
     /// The range of lines to draw.
     pub range: Range<u64>,
@@ -48,13 +49,13 @@ pub fn trace_strip(drawing: &TraceDrawing<'_>) -> String {
 #[must_use]
 pub fn draw_trace(drawing: &TraceDrawing<'_>) -> Vec<Shape> {
     let (mut shapes, mut labels) = (Vec::new(), Vec::new());
-    for moment in drawing.moments_within() {
+    for moment in drawing.moments_in_range() {
         drawing.draw_number(moment, &mut shapes, &mut labels);
     }
     drawing.draw_lanes(&mut shapes);
     shapes.extend(drawing.moments.iter().filter_map(|moment| drawing.arrow(moment)));
     shapes.extend(drawing.moments.iter().flat_map(|moment| drawing.clock_arrows(moment)));
-    for moment in drawing.moments_within() {
+    for moment in drawing.moments_in_range() {
         if let Some(slot) = drawing.slot(&moment.server) {
             let change = moment.change();
             drawing.draw_symbols(moment, &change, slot, &mut shapes);
@@ -72,7 +73,7 @@ impl TraceDrawing<'_> {
         Grid { geometry: self.geometry, first: self.range.start }
     }
 
-    fn moments_within(&self) -> impl Iterator<Item = &ObservedMoment> {
+    fn moments_in_range(&self) -> impl Iterator<Item = &ObservedMoment> {
         self.moments.iter().filter(|moment| self.range.contains(&(moment.place as u64)))
     }
 
@@ -111,9 +112,9 @@ impl TraceDrawing<'_> {
 
     fn draw_lanes(&self, shapes: &mut Vec<Shape>) {
         for (slot, name) in self.names.iter().enumerate() {
-            if self.moments.first().is_some_and(has_clock) {
-                // A vector clock log has no roles, and its labels cross the lanes, so keep them
-                // faint.
+            if self.moments.first().is_some_and(has_vector_clock) {
+                // A vector clock log reports no roles, so draw a plain lane. Keep it faint, because
+                // the event labels are drawn across the lanes.
                 let height = (self.range.end - self.range.start) as f64 * self.geometry.row;
                 let lane = [0.0, height].map(|y| Point { x: self.geometry.slot(slot), y });
                 shapes.push(Shape::Line(
@@ -122,19 +123,19 @@ impl TraceDrawing<'_> {
                 ));
                 continue;
             }
-            let sides = |moment: &ObservedMoment| {
+            let styles = |moment: &ObservedMoment| {
                 let after = lane_style(moment.state(name), moment.is_crashed(name));
-                let has_acted = moment.server == *name;
+                let logged_this_line = moment.server == *name;
                 let before = lane_style(Some(&moment.before), moment.was_crashed);
-                (moment.place as u64, if has_acted { before } else { after }, after)
+                (moment.place as u64, if logged_this_line { before } else { after }, after)
             };
-            let stretches = self.grid().stretches(self.moments_within().map(sides));
+            let stretches = self.grid().stretches(self.moments_in_range().map(styles));
             shapes.extend(self.grid().lane(slot, stretches));
         }
     }
 
-    /// Returns the x coordinates of a message's arrow. It starts beside the receiver's lane if the
-    /// sender has no lane.
+    /// Returns the x coordinates of a message's arrow. The arrow starts beside the receiver's lane
+    /// if the sender has no lane.
     fn edges(&self, message: &ObservedMessage) -> Option<(f64, f64)> {
         let (from, to) = (self.slot(&message.from), self.slot(&message.to));
         Some(self.grid().edges(from.or(to)?, to.or(from)?))
@@ -146,8 +147,9 @@ impl TraceDrawing<'_> {
         (end.abs_diff(moment.place) as u64 <= REACH).then_some(end as u64)
     }
 
-    /// Draws a message's arrow at the line where it was received or lost, or where it was sent if
-    /// neither is known. The arrow is dashed if only one end is known.
+    /// Returns the arrow for the message on this line. To avoid drawing an arrow twice, the line
+    /// that sends a message returns `None` if the message is received or lost within [`REACH`]
+    /// rows. The arrow is dashed if its other end is unknown or too far away.
     fn arrow(&self, moment: &ObservedMoment) -> Option<Shape> {
         let message = moment.message()?;
         let is_sent = matches!(moment.event, ObservedEvent::Sent(_));
@@ -164,7 +166,7 @@ impl TraceDrawing<'_> {
             Some(other) => (Point { y: grid.y(other), ..sent }, received),
             None if is_sent => grid.endpoints((from, to), Some(sent), None),
             None if moment.other_end.is_some() => grid.endpoints((from, to), None, Some(received)),
-            // The sender is known, but not the time of sending.
+            // The trace does not say when the message was sent, so start one row above.
             None => (Point { y: sent.y - row, ..sent }, received),
         };
         let height = (self.range.end - self.range.start) as f64 * row;
@@ -172,8 +174,8 @@ impl TraceDrawing<'_> {
             return None;
         }
         let color = Color::Term(message.term.unwrap_or_default());
-        let whole = Stroke::new(color, font * 0.11);
-        let stroke = if other.is_some() { whole } else { whole.dashed(font * 0.35, font * 0.3) };
+        let solid = Stroke::new(color, font * 0.11);
+        let stroke = if other.is_some() { solid } else { solid.dashed(font * 0.35, font * 0.3) };
         let mut parts =
             vec![Shape::HitArea(vec![start, end]), Shape::Line(vec![start, end], stroke)];
         if is_lost(moment) {
@@ -184,13 +186,14 @@ impl TraceDrawing<'_> {
         Some(Shape::Message(EnvelopeId(moment.place as u64), parts))
     }
 
-    /// Returns the x coordinate of a lost message's cross: short of the receiver and between lanes.
+    /// Returns the x coordinate of the cross that marks a lost message. The cross is between two
+    /// lanes, just short of the receiver.
     fn loss_x(&self, from: f64, to: f64) -> f64 {
         to - (self.geometry.pitch * 0.35).copysign(to - from)
     }
 
-    /// Draws arrows from the events that a vector clock shows to precede this one. Arrows from
-    /// distant events are dashed.
+    /// Draws an arrow to this event from each event that precedes it according to the vector
+    /// clocks. Arrows from distant events are dashed.
     fn clock_arrows(&self, moment: &ObservedMoment) -> Vec<Shape> {
         let ObservedEvent::Noted { senders, .. } = &moment.event else {
             return Vec::new();
@@ -204,8 +207,8 @@ impl TraceDrawing<'_> {
             let (start, end) =
                 (Point { x: from, y: grid.y(row) }, Point { x: to, y: self.y(moment) });
             let color = Color::Term(lane_color_term(slot));
-            let whole = Stroke::new(color, font * 0.11);
-            let stroke = if is_near { whole } else { whole.dashed(font * 0.35, font * 0.3) };
+            let solid = Stroke::new(color, font * 0.11);
+            let stroke = if is_near { solid } else { solid.dashed(font * 0.35, font * 0.3) };
             let (path, head) = (vec![start, end], grid.pen().arrowhead(start, end, color));
             let parts = vec![Shape::HitArea(path.clone()), Shape::Line(path, stroke), head];
             (row < self.range.end).then_some(Shape::Message(EnvelopeId(moment.place as u64), parts))
@@ -213,15 +216,16 @@ impl TraceDrawing<'_> {
         senders.iter().filter_map(arrow).collect()
     }
 
-    /// Returns the label of an event in a vector clock log. Nothing else is in its row, so it may
-    /// cross other lanes.
+    /// Returns the label of an event in a vector clock log. The row has no other text, so the label
+    /// may cross other lanes.
     fn event_label(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
         let ObservedEvent::Noted { words: message, .. } = &moment.event else {
             return None;
         };
         let Geometry { width, gutter, font, .. } = *self.geometry;
         let x = self.geometry.slot(slot);
-        // Leave a margin, because other programs' logs use more capitals than our texts.
+        // Leave a margin. The width estimate is tuned to our own labels, and other programs' logs
+        // use more capital letters, which are wider.
         let available = |px: f64| self.geometry.chars_that_fit((px - font) * 0.85);
         let (left, right) = (available(x - gutter), available(width - x));
         let (side, x, available) = match right >= left.min(text::letters(message)) {
@@ -232,8 +236,8 @@ impl TraceDrawing<'_> {
         Some(self.grid().label(at, side, text::shortened(message, available), Color::Text))
     }
 
-    /// Returns a message's label, beside the arrowhead or, if no delivery is known, beside the
-    /// sender.
+    /// Returns a message's label. It is placed beside the arrowhead, or beside the sender if the
+    /// trace shows no delivery nearby.
     fn message_label(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
         let message = moment.message()?;
         let (title, is_positive) = message.title();
@@ -287,9 +291,9 @@ impl TraceDrawing<'_> {
         let term = after.and_then(|after| after.term).unwrap_or_default();
         if let Some(symbol) = symbol(moment, change) {
             shapes.extend(pen.mark(at, symbol, term));
-        } else if has_clock(moment) {
+        } else if has_vector_clock(moment) {
             shapes.push(pen.dot(at, lane_color_term(slot)));
-        } else if votes(moment, change) {
+        } else if casts_vote(moment, change) {
             shapes.push(pen.dot(at, term));
         } else if moment.message().is_none() && !change.commit {
             // Mark which server logged the line, even if nothing changed.
@@ -334,8 +338,8 @@ impl TraceDrawing<'_> {
         let from_right = edges.is_some_and(|(from, to)| (from > to) == is_received(moment));
         let side = if from_right { Side::Left } else { Side::Right };
         let is_important = symbol.is_some_and(|symbol| symbol <= LaneSymbol::Resumed);
-        // Bold and Cyrillic letters are wider than estimated, and the screen may end after the last
-        // lane.
+        // Leave a margin at the right edge so that the last lane's label is not cut off. Bold and
+        // Cyrillic letters are wider than estimated.
         let geometry =
             &Geometry { width: self.geometry.width - self.geometry.font * 0.7, ..*self.geometry };
         Grid { geometry, ..self.grid() }.lane_label(
@@ -351,11 +355,11 @@ fn is_received(moment: &ObservedMoment) -> bool {
     matches!(moment.event, ObservedEvent::Received(_))
 }
 
-fn has_clock(moment: &ObservedMoment) -> bool {
+fn has_vector_clock(moment: &ObservedMoment) -> bool {
     matches!(moment.event, ObservedEvent::Noted { .. })
 }
 
-/// Returns the term whose color is used for a lane in a log that has no terms.
+/// Returns a stand-in term that gives each lane its own color, for logs that have no terms.
 fn lane_color_term(slot: usize) -> Term {
     slot as Term + 1
 }
@@ -387,21 +391,21 @@ fn symbol(moment: &ObservedMoment, change: &StateChange) -> Option<LaneSymbol> {
         ObservedEvent::Crashed => LaneSymbol::Crashed,
         _ if moment.begins_to_lead() => LaneSymbol::Elected(term),
         _ if change.role && is_follower => LaneSymbol::SteppedDown(term),
-        _ if votes(moment, change) => return None,
+        _ if casts_vote(moment, change) => return None,
         _ => match (&change.torn, &change.written) {
-            (Some(torn), _) => LaneSymbol::Truncated(*torn.start()),
-            (None, Some(written)) => LaneSymbol::Appended(*written.end()),
+            (Some(truncated), _) => LaneSymbol::Truncated(*truncated.start()),
+            (None, Some(appended)) => LaneSymbol::Appended(*appended.end()),
             (None, None) => return None,
         },
     })
 }
 
-/// Returns whether the line shows a server voting for another.
-fn votes(moment: &ObservedMoment, change: &StateChange) -> bool {
-    let is_asked = moment
+/// Returns whether the line shows a server casting a vote.
+fn casts_vote(moment: &ObservedMoment, change: &StateChange) -> bool {
+    let is_vote_request = moment
         .message()
         .is_some_and(|message| matches!(message.rpc, ObservedRpc::RequestVote { .. }));
-    is_asked && moment.consent == Some(true) || change.vote && moment.message().is_none()
+    is_vote_request && moment.consent == Some(true) || change.vote && moment.message().is_none()
 }
 
 fn message_kind(rpc: &ObservedRpc) -> Option<MessageKind> {
@@ -414,8 +418,8 @@ fn message_kind(rpc: &ObservedRpc) -> Option<MessageKind> {
     }
 }
 
-/// Returns a message's key detail besides its kind and term: an entry or an index. Returns an empty
-/// string if none is known.
+/// Returns the log entry or index that a message's label shows after the message's name. Returns an
+/// empty string if the trace reports none.
 fn gist(texts: &Texts, rpc: &ObservedRpc) -> String {
     match rpc {
         ObservedRpc::RequestVote { last: Some(last) } if last.index > 0 => {

@@ -1,7 +1,8 @@
-//! The page layout of the printed props for the role-play game.
+//! The page layout of the printed props for the pen-and-paper role-play, in which each player acts
+//! as a server. The props are rule pages, ID cards, role signs, state sheets and blank messages.
 //!
-//! Every kind of prop evenly divides the same rectangle, which fits on every [`Paper`] together
-//! with its cut marks. A prop therefore has the same size wherever it is printed.
+//! Props are cut from a rectangle of fixed size, which is divided into an even grid. The rectangle
+//! and its cut marks fit on every [`Paper`], so a prop has the same size on A4 and on Letter.
 
 mod seats;
 
@@ -24,16 +25,19 @@ pub const MAX_PLAYERS: usize = MAX_SERVERS;
 /// The maximum number of pages of one kind of prop.
 pub const MAX_PAGES: usize = 40;
 
-/// The number of games: drawing lots, followed by five more.
+/// The number of games, counting the setup as game 0.
 pub const GAMES: usize = 6;
 
 /// The width and height of the area that is cut into pieces.
 const CUT: (Tenths, Tenths) = (1800, 2400);
 
-/// The length of a cut mark at the edge, its gap from the edge, and the arm length of the cross
-/// where four pieces meet.
+/// The length of a cut mark outside the cut area.
 const MARK: Tenths = 40;
+
+/// The gap between such a mark and the cut area.
 const MARK_GAP: Tenths = 10;
+
+/// The arm length of the cross that marks where four pieces meet.
 const CROSS: Tenths = 15;
 
 /// A paper size.
@@ -104,7 +108,7 @@ pub struct Area {
 pub enum PropKind {
     /// The rules, one page per game.
     Rules,
-    /// Lots that assign each player a server.
+    /// ID cards, which the players draw at random to find out which server they play.
     Lots,
     /// Signs that a player turns to show follower, candidate or leader.
     Signs,
@@ -181,13 +185,13 @@ impl PropKind {
         match self {
             Self::Rules => GAMES,
             Self::Lots | Self::Signs | Self::StateSheets | Self::Help => players,
-            // One election in game 2, one per tied candidate plus the runoff in game 3, and one in
-            // game 4.
+            // Count one round of vote requests in game 2 and one in game 4. Game 3 has one round
+            // per tied candidate, plus the runoff.
             Self::RequestVote | Self::RequestVoteReply => {
                 (Cast { players }.candidates().len() + 3) * others
             }
-            // Three entries and a heartbeat in game 1, one heartbeat each in games 2 and 3, and
-            // three rounds each in games 4 and 5.
+            // Count 12 rounds: three entries and a heartbeat in game 1, one heartbeat each in games
+            // 2 and 3, and three rounds each in games 4 and 5.
             Self::AppendEntries | Self::AppendEntriesReply => 12 * others,
         }
     }
@@ -203,7 +207,7 @@ impl PropKind {
         if self == Self::Rules {
             return vec![paper.printable()];
         }
-        let (columns, rows) = self.counts();
+        let (columns, rows) = self.grid_as_u32();
         let cut = paper.cut();
         let (width, height) = (cut.width / columns, cut.height / rows);
         let area = |column, row| Area {
@@ -215,7 +219,7 @@ impl PropKind {
         (0..rows).flat_map(|row| (0..columns).map(move |column| area(column, row))).collect()
     }
 
-    fn counts(self) -> (Tenths, Tenths) {
+    fn grid_as_u32(self) -> (Tenths, Tenths) {
         let (columns, rows) = self.grid();
         (columns as Tenths, rows as Tenths)
     }
@@ -226,7 +230,7 @@ impl PropKind {
         if self == Self::Rules {
             return Vec::new();
         }
-        let (columns, rows) = self.counts();
+        let (columns, rows) = self.grid_as_u32();
         let cut = paper.cut();
         let (right, bottom) = (cut.left + cut.width, cut.top + cut.height);
         let down = |x, from, to| CutMark { from: (x, from), to: (x, to) };
@@ -265,8 +269,8 @@ pub struct CutMark {
 /// One prop on a page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Piece {
-    /// The index among the pieces of its kind. It selects the server or the game where pieces
-    /// differ.
+    /// The index among the pieces of its kind. For props that differ per server or per game, it
+    /// determines which server or game the piece is for.
     pub number: usize,
     /// The position on the page.
     pub area: Area,
@@ -286,7 +290,7 @@ pub struct PrintedPage {
 /// The requested quantity of one kind of prop.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Quantity {
-    is_chosen: bool,
+    is_selected: bool,
     /// The number of pages, or `None` for as many as the players need.
     pages: Option<usize>,
 }
@@ -304,7 +308,7 @@ impl PrintJob {
     /// valid range.
     #[must_use]
     pub fn new(players: usize, paper: Paper) -> Self {
-        let all = Quantity { is_chosen: true, pages: None };
+        let all = Quantity { is_selected: true, pages: None };
         let job = Self { players: MIN_PLAYERS, paper, quantities: [all; PropKind::ALL.len()] };
         job.for_players(players)
     }
@@ -325,7 +329,7 @@ impl PrintJob {
     #[must_use]
     pub fn toggled(mut self, kind: PropKind) -> Self {
         let quantity = &mut self.quantities[kind as usize];
-        quantity.is_chosen = !quantity.is_chosen;
+        quantity.is_selected = !quantity.is_selected;
         self
     }
 
@@ -354,17 +358,17 @@ impl PrintJob {
     /// Returns whether this kind is printed.
     #[must_use]
     pub fn has(&self, kind: PropKind) -> bool {
-        self.quantities[kind as usize].is_chosen
+        self.quantities[kind as usize].is_selected
     }
 
-    /// Returns the number of pages of this kind, if it is printed.
+    /// Returns the page count for this kind, whether or not the kind is selected for printing.
     #[must_use]
     pub fn pages_of(&self, kind: PropKind) -> usize {
         self.quantities[kind as usize].pages.unwrap_or_else(|| kind.pages_needed(self.players))
     }
 
-    /// Returns the number of pieces of this kind, if it is printed. Kinds with spare copies fill
-    /// whole pages.
+    /// Returns the piece count for this kind, whether or not the kind is selected for printing.
+    /// Kinds with spare copies fill whole pages.
     #[must_use]
     pub fn pieces_of(&self, kind: PropKind) -> usize {
         if kind.allows_spares() {
@@ -377,11 +381,11 @@ impl PrintJob {
     /// Returns all pages in print order.
     #[must_use]
     pub fn pages(&self) -> Vec<PrintedPage> {
-        let chosen = PropKind::ALL.into_iter().filter(|&kind| self.has(kind));
-        chosen.flat_map(|kind| self.pages_with(kind)).collect()
+        let selected = PropKind::ALL.into_iter().filter(|&kind| self.has(kind));
+        selected.flat_map(|kind| self.layout_pages(kind)).collect()
     }
 
-    fn pages_with(&self, kind: PropKind) -> Vec<PrintedPage> {
+    fn layout_pages(&self, kind: PropKind) -> Vec<PrintedPage> {
         let areas = kind.areas(self.paper);
         let numbers: Vec<usize> = (0..self.pieces_of(kind)).collect();
         let page = |numbers: &[usize]| {
@@ -418,19 +422,19 @@ impl Cast {
         ServerSet::first(self.players)
     }
 
-    /// Returns the candidates in the split vote, who must be able to share all votes without any of
-    /// them getting a majority. That takes two candidates for an even number of players and three
+    /// Returns the candidates in the split vote game. The votes must divide among them so that
+    /// nobody gets a majority. That takes two candidates for an even number of players and three
     /// for an odd number.
     #[must_use]
     pub fn candidates(self) -> ServerSet {
         ServerSet::first(2 + self.players % 2)
     }
 
-    /// Returns the members before the membership change. They are few enough that an old majority
-    /// and a new majority need not overlap, as in Figure 10.
+    /// Returns the members before the membership change. The old configuration is small enough that
+    /// an old majority and a new majority need not overlap, as in Figure 10.
     #[must_use]
     pub fn old_members(self) -> ServerSet {
-        ServerSet::first(self.members())
+        ServerSet::first(self.old_member_count())
     }
 
     /// Returns the members after the change, when all other players have joined.
@@ -439,7 +443,7 @@ impl Cast {
         self.all()
     }
 
-    fn members(self) -> usize {
+    fn old_member_count(self) -> usize {
         match self.players {
             0..=3 => 2,
             4 => 3,

@@ -1,4 +1,5 @@
-//! The illustration above a game's rules: the players' seats and the notes passed between them.
+//! The illustration above the printed rules of a role-play game. It shows where the players sit and
+//! the notes (messages on paper) that they pass to each other.
 
 use std::f64::consts::TAU;
 
@@ -123,21 +124,21 @@ fn in_a_circle(all: ServerSet) -> Picture {
     Picture { seats, ..Picture::default() }
 }
 
-/// Illustrates the split vote, in which the voters hear from different candidates first.
+/// Illustrates the split vote, in which different candidates reach different voters first.
 fn split_vote(cast: Cast) -> Picture {
     let candidates = cast.candidates();
     let picture = in_a_circle(cast.all()).with_role(candidates, RoleKind::Candidate);
     let voters = cast.all().difference(candidates);
-    let asked = voters.iter().zip(candidates.iter().cycle());
-    asked.fold(picture, |picture, (voter, candidate)| {
+    let requests = voters.iter().zip(candidates.iter().cycle());
+    requests.fold(picture, |picture, (voter, candidate)| {
         picture.with_messages(candidate, ServerSet::from_iter([voter]))
     })
 }
 
 /// Illustrates one server behind a partition that blocks its notes.
-fn partitioned(cast: Cast, alone: ServerId) -> Picture {
+fn partitioned(cast: Cast, isolated: ServerId) -> Picture {
     let position = Point { x: 11.0, y: 30.0 };
-    let others = cast.all().without(alone);
+    let others = cast.all().without(isolated);
     let positions = ellipse(Point { x: 65.0, y: 30.0 }, (27.0, 23.0), others.len());
     let others = others.iter().zip(positions).map(|(server, position)| seat(server, position));
     let blocked = |y: f64| PictureArrow {
@@ -145,15 +146,15 @@ fn partitioned(cast: Cast, alone: ServerId) -> Picture {
         to: Point { x: PARTITION_X - ARROW_GAP, y },
     };
     Picture {
-        seats: std::iter::once(seat(alone, position)).chain(others).collect(),
+        seats: std::iter::once(seat(isolated, position)).chain(others).collect(),
         arrows: [24.0, 36.0].map(blocked).to_vec(),
         partition_x: Some(PARTITION_X),
         rings: Vec::new(),
     }
 }
 
-/// Illustrates a membership change: the old members on the left, the new ones on the right, and a
-/// ring around all.
+/// Illustrates a membership change: the old members on the left, the joining servers on the right,
+/// and an outline around each configuration.
 fn membership_change(cast: Cast) -> Picture {
     let (old, joining) = (cast.old_members(), cast.new_members().difference(cast.old_members()));
     let center = Point { x: 33.0, y: 30.0 };

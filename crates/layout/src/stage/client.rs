@@ -3,7 +3,7 @@
 use cluster::{ClientEvent, Event, EventKind, ReadNews};
 use raft::{ClientSession, Micros, ServerId};
 
-/// The virtual time for which a request or reply counts as new.
+/// How long a request or reply counts as new, in virtual time.
 const NEW_US: Micros = 60_000;
 
 /// A client's request, or the reply to it.
@@ -32,7 +32,7 @@ pub enum ClientRpc {
 /// A request or reply, with its server and its position in the run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientActivity {
-    /// The step, and the position within that step.
+    /// A unique key: the number of the simulation step and an index within that step.
     pub key: (u64, usize),
     /// The server.
     pub server: ServerId,
@@ -43,7 +43,7 @@ pub struct ClientActivity {
 }
 
 impl ClientRpc {
-    /// Returns whether this goes to the client.
+    /// Returns whether this is a reply to the client rather than a request.
     #[must_use]
     pub fn is_answer(&self) -> bool {
         !matches!(self, Self::Request(_) | Self::Retry(..) | Self::Read)
@@ -76,9 +76,9 @@ pub fn client_activity<'a>(
     let mut activity: Vec<ClientActivity> = Vec::new();
     for event in events {
         let Some((server, message)) = client_message(&event.kind) else { continue };
-        let before = activity.iter().filter(|other| other.key.0 == event.step).count();
+        let index_in_step = activity.iter().filter(|other| other.key.0 == event.step).count();
         let is_new = now.saturating_sub(event.at) < NEW_US;
-        activity.push(ClientActivity { key: (event.step, before), server, message, is_new });
+        activity.push(ClientActivity { key: (event.step, index_in_step), server, message, is_new });
     }
     activity.reverse();
     activity.truncate(limit);

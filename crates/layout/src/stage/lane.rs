@@ -1,4 +1,5 @@
-//! The straight paths between server cards. Each link has one lane per direction.
+//! The straight paths along which messages travel between the server cards. The link between two
+//! servers has one such path, called a lane, for each direction.
 
 use cluster::{Cluster, Envelope, Fate};
 use raft::ServerId;
@@ -37,8 +38,8 @@ impl Lane {
         [self.end, base.moved(-y * half, x * half), base.moved(y * half, -x * half)]
     }
 
-    /// Returns the fraction of the path at which the lane leaves a rectangle that contains its
-    /// start.
+    /// Returns the fraction of the path at which the lane leaves `rect`. The lane must start inside
+    /// `rect`.
     fn exit(&self, rect: &Rect) -> f64 {
         let along = |start: f64, end: f64, center: f64, size: f64| {
             let distance = end - start;
@@ -76,7 +77,7 @@ impl Layout {
         let ends = |gap: f64| {
             (whole.exit(&from.grown(gap, gap)), 1.0 - whole.reversed().exit(&to.grown(gap, gap)))
         };
-        // If two cards almost touch, the gaps would reverse the lane's direction.
+        // If two cards almost touch, the gaps would overlap and reverse the lane, so omit them.
         let padded = ends(2.0 * GAP_EM * self.em);
         let (start, end) = if padded.0 < padded.1 { padded } else { ends(0.0) };
         Lane { start: whole.at(start), end: whole.at(end) }
@@ -111,7 +112,7 @@ pub struct CutLink {
     pub both_ways: bool,
 }
 
-/// Returns the cut links. One that is cut in both directions is listed once.
+/// Returns the cut links. A link that is cut in both directions is listed once.
 #[must_use]
 pub fn cut_links(cluster: &Cluster) -> Vec<CutLink> {
     let (network, servers) = (cluster.network(), cluster.servers());

@@ -1,4 +1,5 @@
-//! The stage: the server cards, the links between them, the messages in flight and the clients.
+//! The stage, which is the main drawing of the cluster: the server cards, the links between them,
+//! the messages in flight and the clients.
 
 pub(crate) mod client;
 pub(crate) mod lane;

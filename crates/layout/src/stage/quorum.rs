@@ -1,9 +1,10 @@
-//! The quorums: the groups of servers in which a majority must agree (§6).
+//! Decides which quorums to display. Here a quorum is a group of servers that needs a majority to
+//! agree, together with the current tally (§6).
 //!
-//! Joint consensus has one group for the old members and one for the new. Otherwise the members are
-//! listed only if some server on the stage is not a member. If the membership was changed in a
-//! single step and two servers campaign under different configurations, both are listed (Figure
-//! 10).
+//! During joint consensus there are two groups, the old members and the new members. There are also
+//! two if the membership was changed in a single step and two servers campaign under different
+//! configurations (Figure 10). Otherwise there is one group, which is displayed only if some server
+//! in the simulation is not a voter.
 
 use cluster::{Cluster, Node};
 use raft::{Index, Role, Server, ServerId, ServerSet};
@@ -11,7 +12,7 @@ use raft::{Index, Role, Server, ServerId, ServerSet};
 /// The configuration that a quorum belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum QuorumKind {
-    /// The members, outside of a change.
+    /// The only configuration, when no membership change is in progress.
     Members,
     /// C-old.
     Old,
@@ -44,7 +45,8 @@ pub struct Quorum {
     pub needed: usize,
 }
 
-/// Returns the quorums worth showing. There are none while every server is a voter.
+/// Returns the quorums to display. The list is empty if every server is a voter and no membership
+/// change is in progress.
 #[must_use]
 pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
     if let Some([old, new]) = rival_configurations(cluster) {
@@ -58,7 +60,7 @@ pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
     if configuration.voters().is_empty() || (all_vote && !configuration.is_joint()) {
         return Vec::new();
     }
-    let tallies = configuration.tallies(agreed(cluster), cluster.settings().raft.broken);
+    let tallies = configuration.tallies(supporters(cluster), cluster.settings().raft.broken);
     let kinds: &[QuorumKind] = if configuration.is_joint() {
         &[QuorumKind::Old, QuorumKind::New]
     } else {
@@ -81,8 +83,8 @@ fn leaders_and_candidates(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     servers.filter(|server| !matches!(server.role(), Role::Follower { .. }))
 }
 
-/// Returns two servers that lead or campaign in the newest term under different configurations, the
-/// older configuration first.
+/// Finds two leaders or candidates of the newest term that use different configurations. The server
+/// with the older configuration comes first.
 fn rival_configurations(cluster: &Cluster) -> Option<[&Server; 2]> {
     let term = leaders_and_candidates(cluster).map(Server::current_term).max()?;
     let mut newest = leaders_and_candidates(cluster)
@@ -95,7 +97,7 @@ fn rival_configurations(cluster: &Cluster) -> Option<[&Server; 2]> {
     Some(both)
 }
 
-/// Returns a server's own configuration, with the votes cast for that server.
+/// Returns the quorum for the configuration that `server` uses, counting the votes cast for it.
 fn quorum_of(cluster: &Cluster, server: &Server, kind: QuorumKind) -> Quorum {
     let configuration = server.configuration();
     let term = server.current_term();
@@ -103,20 +105,22 @@ fn quorum_of(cluster: &Cluster, server: &Server, kind: QuorumKind) -> Quorum {
         let persistent = node.persistent();
         (persistent.current_term, persistent.voted_for) == (term, Some(server.id()))
     });
-    let agreed: ServerSet = voters.map(Node::id).collect();
-    let tally = configuration.tallies(agreed, cluster.settings().raft.broken).into_iter().next();
+    let supporters: ServerSet = voters.map(Node::id).collect();
+    let tally =
+        configuration.tallies(supporters, cluster.settings().raft.broken).into_iter().next();
     let (have, needed) = tally.map_or((0, 0), |tally| (tally.have, tally.needed));
     Quorum { kind, members: configuration.voters(), have, needed }
 }
 
-/// Returns the servers that have agreed to the pending decision: an election, or else the latest
-/// configuration entry.
-fn agreed(cluster: &Cluster) -> ServerSet {
+/// Returns the servers that count toward the quorum. During an election, these are the servers that
+/// voted for the newest candidate. Under a leader, they are the servers that have stored the
+/// leader's latest configuration entry.
+fn supporters(cluster: &Cluster) -> ServerSet {
     let newest = leaders_and_candidates(cluster).max_by_key(|server| server.current_term());
-    newest.map_or_else(ServerSet::default, |server| agreed_with(cluster, server))
+    newest.map_or_else(ServerSet::default, |server| supporters_of(cluster, server))
 }
 
-fn agreed_with(cluster: &Cluster, server: &Server) -> ServerSet {
+fn supporters_of(cluster: &Cluster, server: &Server) -> ServerSet {
     match server.role() {
         Role::Leader(leader) => {
             let index = configuration_index(server);

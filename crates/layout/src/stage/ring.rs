@@ -1,4 +1,5 @@
-//! The positions and the size of the server cards: one ring, or one ring per side of a partition.
+//! Positions and sizes the server cards on the stage, the main drawing of the cluster. The cards
+//! form one ring, or one ring per side during a network partition.
 
 use std::f64::consts::{PI, TAU};
 
@@ -31,7 +32,8 @@ const STRIP_EM: f64 = 2.1;
 const TOP_EM: f64 = 0.95;
 const BOTTOM_EM: f64 = 1.25;
 
-/// The fraction of the stage's width that the clients may take when the strip is not reserved.
+/// The width of the top left corner that holds the clients, as a fraction of the stage's width. If
+/// a card would overlap that corner, the whole top strip is reserved instead.
 const CORNER_FRACTION: f64 = 0.34;
 
 /// The height of a group's label and the distance between two groups, in em.
@@ -54,7 +56,7 @@ pub struct Layout {
     pub has_strip: bool,
     /// The card of each server, S1 first.
     pub cards: Vec<Rect>,
-    /// The sides of the partition, or nothing if there is none.
+    /// The sides of the partition, or an empty list if the network is not partitioned.
     pub groups: Vec<Group>,
 }
 
@@ -67,7 +69,8 @@ pub struct Group {
     pub area: Rect,
 }
 
-/// Returns the sides of the cluster's partition. Servers that joined after it form another side.
+/// Returns the sides of the cluster's partition. Servers that joined after the partition began form
+/// another side.
 #[must_use]
 pub fn sides(cluster: &Cluster) -> Vec<ServerSet> {
     let mut sides = cluster.network().sides().to_vec();
@@ -88,13 +91,14 @@ impl Layout {
             std::iter::successors(largest, move |em| (*em > min).then(|| (em * 0.96).max(min)))
         };
         let arrange = |em, is_compact| Self::arrange(space, servers, sides, em, is_compact);
-        // In a group, a message has fewer neighbors to avoid.
-        let room_em = if servers <= 5 && sides.is_empty() { 3.0 } else { 1.6 };
+        // Require wide gaps between the cards only in a small cluster without a partition.
+        let gap_em = if servers <= 5 && sides.is_empty() { 3.0 } else { 1.6 };
         let full = sizes(MIN_EM.max(space.rem * 0.85)).map(|em| arrange(em, false));
         let compact = sizes(MIN_COMPACT_EM).map(|em| arrange(em, true));
-        let is_roomy = |it: &Self| it.coverage() <= max_coverage && it.has_gaps(room_em);
-        full.chain(compact).find(is_roomy).unwrap_or_else(|| {
-            // Cards that overlap are worse than small text.
+        let has_enough_room = |it: &Self| it.coverage() <= max_coverage && it.has_gaps(gap_em);
+        full.chain(compact).find(has_enough_room).unwrap_or_else(|| {
+            // No size leaves enough room. Shrink the text below the minimum, which is still better
+            // than overlapping cards.
             let tight = sizes(MIN_COMPACT_EM / 2.0).filter(|em| *em < MIN_COMPACT_EM);
             let mut tight = [MIN_COMPACT_EM].into_iter().chain(tight).map(|em| arrange(em, true));
             tight.find(|it| it.has_gaps(0.1)).unwrap_or_else(|| arrange(MIN_COMPACT_EM, true))
@@ -111,14 +115,14 @@ impl Layout {
         };
         let (cards, groups) = (vec![card; servers], Vec::new());
         let mut layout = Self { space, em, is_compact: compact, has_strip: false, cards, groups };
-        let everyone: ServerSet = (1..=servers).filter_map(ServerId::new).collect();
+        let all_servers: ServerSet = (1..=servers).filter_map(ServerId::new).collect();
         if sides.is_empty() {
-            layout.place(everyone, area(TOP_EM * em));
+            layout.place(all_servers, area(TOP_EM * em));
             let corner = (space.width * CORNER_FRACTION, STRIP_EM * em);
             let corner = Rect::from_corner(Point::default(), corner);
             layout.has_strip = layout.cards.iter().any(|card| card.overlaps(&corner));
             if layout.has_strip {
-                layout.place(everyone, area(STRIP_EM * em));
+                layout.place(all_servers, area(STRIP_EM * em));
             }
             return layout;
         }
@@ -141,8 +145,8 @@ impl Layout {
             let (sin, cos) = (first + TAU * nth as f64 / count as f64).sin_cos();
             Point { x: sin, y: -cos }
         };
-        let extent = |of: fn(Point) -> f64| {
-            let values = (0..count).map(|nth| of(unit(nth)));
+        let extent = |coordinate: fn(Point) -> f64| {
+            let values = (0..count).map(|nth| coordinate(unit(nth)));
             values.fold((f64::MAX, f64::MIN), |(min, max), it| (min.min(it), max.max(it)))
         };
         // Maps a coordinate to the range from -0.5 to 0.5.

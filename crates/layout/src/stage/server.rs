@@ -1,4 +1,5 @@
-//! The state of one server as the stage shows it. A card is redrawn only when this value changes.
+//! The view model for one server: the state that its card displays. A card is redrawn only when its
+//! [`ServerView`] changes.
 
 use cluster::{Cluster, Node, NodeState, Violation};
 use raft::{EntryId, Index, Log, Role, RoleKind, Server, ServerId, ServerSet, Term};
@@ -24,11 +25,13 @@ pub struct ServerView {
     pub log: Log,
     /// Its `commitIndex`, or `None` if it has crashed.
     pub commit: Option<Index>,
-    /// Whether its election timer runs. The remaining time is painted separately in every frame.
+    /// Whether its election timer is running. The remaining time is painted separately in every
+    /// frame.
     pub has_timer: bool,
-    /// The state of its election, unless it is a follower.
+    /// The vote count in its election, or `None` if it is a follower.
     pub votes: Option<Votes>,
-    /// Whether it is involved in the safety violation, and at which log index if there is one.
+    /// `Some` if it is involved in a safety violation. The inner value is the log index of the
+    /// violation, if there is one.
     pub violated: Option<Option<Index>>,
     /// The state that has not reached its disk yet.
     pub unwritten: Unwritten,
@@ -49,14 +52,15 @@ pub struct Votes {
     pub needed: Option<usize>,
 }
 
-/// The persistent state that a crash would still lose.
+/// The changes to persistent state that have not reached the disk yet, and would be lost in a
+/// crash.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Unwritten {
-    /// Whether it includes `currentTerm`.
+    /// Whether `currentTerm` is still unwritten.
     pub term: bool,
-    /// Whether it includes `votedFor`.
+    /// Whether `votedFor` is still unwritten.
     pub vote: bool,
-    /// The first log index that it includes.
+    /// The index of the first unwritten log entry, if any.
     pub log_from: Option<Index>,
 }
 
@@ -105,30 +109,32 @@ impl ServerView {
     }
 }
 
-/// Returns a server's membership by its own configuration or the leader's, whichever is newer. A
-/// server may not know yet that it was added or removed.
+/// Returns a server's membership according to its own configuration or the leader's, whichever is
+/// newer. The leader's matters because a server may not know yet that it was added or removed.
 fn membership(cluster: &Cluster, id: ServerId) -> Membership {
     let leader = cluster.leaders().next();
     let includes = |node: &&Node| node.configuration().contains(id);
-    let latest =
+    let config_index =
         |node: &Node| node.persistent().configuration_at(ServerSet::default(), Index::MAX).1;
-    let own = cluster.node(id);
-    let by_leader = leader.and_then(|leader| cluster.node(leader.id())).filter(|by_leader| {
-        // Compare the configurations' indexes only if the two disagree.
-        own.is_none_or(|own| {
-            includes(&own) == includes(by_leader) || latest(own) <= latest(by_leader)
+    let server_node = cluster.node(id);
+    let leader_node = leader.and_then(|leader| cluster.node(leader.id())).filter(|leader_node| {
+        // Use the leader's configuration, unless the server disagrees about its own membership and
+        // has a newer configuration.
+        server_node.is_none_or(|server_node| {
+            includes(&server_node) == includes(leader_node)
+                || config_index(server_node) <= config_index(leader_node)
         })
     });
-    let catches_up = |leader: &Server| {
+    let is_catching_up = |leader: &Server| {
         let catch_up = leader.role().as_leader().and_then(|leader| leader.catch_up);
         catch_up.is_some_and(|catch_up| catch_up.learners.contains(id))
     };
-    let source = by_leader.or(own);
+    let source = leader_node.or(server_node);
     if source.as_ref().is_some_and(includes) {
         Membership::Member
     } else if source.is_some_and(|node| node.configuration().learners().contains(id)) {
         Membership::Learner
-    } else if leader.is_some_and(catches_up) {
+    } else if leader.is_some_and(is_catching_up) {
         Membership::CatchingUp
     } else {
         Membership::NonMember
@@ -161,7 +167,7 @@ fn votes(server: &Server, cluster: &Cluster) -> Option<Votes> {
     let configuration = server.configuration();
     let voters = configuration.voters();
     let tallies = configuration.tallies(granted, cluster.settings().raft.broken);
-    // The configuration may have changed since a leader was elected.
+    // For a leader, count every vote that it won, even from servers that have since been removed.
     let granted = if server.is_leader() { granted } else { granted.intersection(voters) };
     Some(Votes {
         granted: granted.len(),

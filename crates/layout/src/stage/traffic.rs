@@ -1,8 +1,10 @@
-//! The position and the form of each message on the stage.
+//! Decides where each in-flight message appears on the stage (the main drawing of the cluster), and
+//! whether it takes the form of a labeled card or a small dot.
 //!
-//! While the clock runs, a message flies along its lane and keeps the form that it started with.
-//! While the clock is stopped, each message rests at a free spot on its lane and stays there until
-//! it is delivered. Both need the previous frame, so [`Traffic`] is updated rather than rebuilt.
+//! While the clock runs, a message moves along its lane, the path from sender to receiver, and
+//! keeps the form that it started with. While the clock is stopped, each message rests at a free
+//! spot on its lane and stays there until it is delivered. Both cases depend on the previous frame,
+//! so [`Traffic`] is updated rather than rebuilt.
 
 use std::rc::Rc;
 
@@ -13,24 +15,24 @@ use super::lane::Lane;
 use super::ring::Layout;
 use crate::geometry::{Point, Rect};
 
-/// The number of resting messages above which only the marked and the newest ones are drawn as
-/// cards.
+/// If more than this many important messages are resting, only the newest ones and those in
+/// [`Scene::marked`] are drawn as cards.
 const MAX_UNCROWDED: usize = 6;
 
-/// The maximum number of cards on a stage with full and with compact server cards.
+/// The maximum number of message cards when the server cards are full-size and when they are
+/// compact.
 const MAX_CARDS: usize = 8;
 const MAX_COMPACT_CARDS: usize = 4;
 
-/// The number of messages after which the search for a free spot is skipped, because the stage is
-/// full.
+/// Only this many messages get a search for a free spot. With more, the stage is full anyway.
 const MAX_SEARCHED: usize = 48;
 
 /// The size of a dot, in em.
 const DOT_EM: (f64, f64) = (1.7, 1.3);
 
-/// The fraction of its flight time that a message takes to leave the sender, and the fraction of
-/// the path that it covers in that time. Arrival is symmetric, so a message spends most of its time
-/// clear of both cards.
+/// The departure phase, as a fraction of the flight time and a fraction of the path: a message
+/// covers the first 28% of its path in the first 10% of the time. Arrival is symmetric, so a
+/// message spends most of its time clear of both servers' cards.
 const DEPARTURE: (f64, f64) = (0.1, 0.28);
 
 /// The fraction of the path at which a new message prefers to rest.
@@ -54,11 +56,13 @@ pub struct Flight {
     pub lane: Lane,
     /// Its form.
     pub form: Form,
-    /// Whether it was routine or undeliverable when it appeared.
+    /// Whether it was unimportant when it appeared: either undeliverable or routine, such as a
+    /// heartbeat.
     pub is_minor: bool,
     /// Whether it cannot be delivered yet, and so stops short of its receiver.
     pub waits: bool,
-    /// The time and the fraction of its path at which it last started moving.
+    /// The time at which it last started moving, and the fraction of its path that it had covered
+    /// by then.
     from: (Micros, f64),
     is_resting: bool,
     /// The size of its card in CSS pixels.
@@ -130,18 +134,19 @@ fn ease(value: f64, (x, y): (f64, f64)) -> f64 {
     }
 }
 
-/// The moment that the messages are arranged for.
+/// The input for arranging the messages at one point in time.
 #[derive(Clone, Copy)]
 pub struct Scene<'a> {
     /// The cluster.
     pub cluster: &'a Cluster,
-    /// The cluster before the latest step, which determines the newest messages.
+    /// The cluster before the latest step. A message that was not in flight then counts as new.
     pub before: Option<&'a Cluster>,
     /// The arrangement of the servers.
     pub layout: &'a Layout,
     /// Whether the messages rest because the clock is stopped.
     pub is_resting: bool,
-    /// The next and the selected message, which are cards even if there is little room.
+    /// The message that will be delivered next and the message that the user selected. Both are
+    /// drawn as cards even if there is little room.
     pub marked: [Option<EnvelopeId>; 2],
     /// A function that returns the size of a message's card, in em.
     pub measure: &'a dyn Fn(&Envelope) -> (f64, f64),
@@ -160,28 +165,28 @@ impl Traffic {
         &self.flights
     }
 
-    /// Returns the traffic at another moment. Messages that are still in flight keep their
-    /// position.
+    /// Returns the traffic for a new scene. Messages that are still in flight keep their position.
     #[must_use]
     pub fn updated(&self, scene: &Scene<'_>) -> Self {
         let envelopes = scene.cluster.network().envelopes();
-        let known: Vec<Option<&Flight>> = envelopes.iter().map(|it| self.find(it)).collect();
-        let flight = |(envelope, known)| continued(scene, envelope, known);
-        let mut next = Self { flights: envelopes.iter().zip(known.clone()).map(flight).collect() };
+        let previous: Vec<Option<&Flight>> = envelopes.iter().map(|it| self.find(it)).collect();
+        let flight = |(envelope, previous)| continue_flight(scene, envelope, previous);
+        let mut next =
+            Self { flights: envelopes.iter().zip(previous.clone()).map(flight).collect() };
         if scene.is_resting {
             next.settle(scene);
             next.choose_resting_forms(scene);
         } else {
-            next.choose_flying_forms(scene, &known);
+            next.choose_flying_forms(scene, &previous);
         }
         next
     }
 
     fn find(&self, envelope: &Envelope) -> Option<&Flight> {
         let nth = self.flights.binary_search_by_key(&envelope.id.0, |it| it.envelope.id.0).ok()?;
-        // Another branch or run reuses the IDs.
+        // IDs are reused in other branches and runs, so check that this really is the same message.
         let key = |it: &Envelope| (it.from, it.to, it.sent_at, it.message.kind());
-        Some(&self.flights[nth]).filter(|known| key(&known.envelope) == key(envelope))
+        Some(&self.flights[nth]).filter(|previous| key(&previous.envelope) == key(envelope))
     }
 
     /// Finds a spot for each message that is not resting yet.
@@ -230,7 +235,8 @@ impl Traffic {
         let is_uncrowded =
             self.flights.iter().filter(|it| is_important(it)).count() <= MAX_UNCROWDED;
         let card = |it: &Flight| it.rect(it.from.1, Form::Card, layout);
-        // A selection can be dismissed, but the next message must leave every server tappable.
+        // The selected message may cover a server, because the user can deselect it. The next
+        // message becomes a card only if every server can still be tapped.
         let [next, selected] = scene.marked;
         let is_marked = |it: &Flight| {
             let id = Some(it.envelope.id);
@@ -256,12 +262,12 @@ impl Traffic {
         }
     }
 
-    /// Chooses the form of the messages that have just appeared. The copies of one broadcast all
-    /// get the same form, so that they do not look like two kinds.
-    fn choose_flying_forms(&mut self, scene: &Scene<'_>, known: &[Option<&Flight>]) {
+    /// Chooses the form of the messages that have just appeared. All messages of one broadcast get
+    /// the same form, so that they do not look like different kinds of message.
+    fn choose_flying_forms(&mut self, scene: &Scene<'_>, previous: &[Option<&Flight>]) {
         let broadcast = |it: &Flight| (it.envelope.from, it.envelope.sent_at);
         let mut cards = self.flights.iter().filter(|it| it.form == Form::Card).count();
-        let first_new = known.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+        let first_new = previous.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
         for batch in self.flights[first_new..].chunk_by_mut(|a, b| broadcast(a) == broadcast(b)) {
             let count = batch.iter().filter(|it| !it.is_minor).count();
             if cards + count <= max_cards(scene.layout) {
@@ -296,28 +302,34 @@ fn max_cards(layout: &Layout) -> usize {
     if layout.is_compact { MAX_COMPACT_CARDS } else { MAX_CARDS }
 }
 
-/// Returns a message's flight in the new scene, continuing from the `known` one if there is one.
-fn continued(scene: &Scene<'_>, envelope: &Rc<Envelope>, known: Option<&Flight>) -> Flight {
+/// Returns a message's flight in the new scene. If the message was in the previous frame, it
+/// continues from its `previous` flight.
+fn continue_flight(
+    scene: &Scene<'_>,
+    envelope: &Rc<Envelope>,
+    previous: Option<&Flight>,
+) -> Flight {
     let (cluster, layout) = (scene.cluster, scene.layout);
     let lane = layout.path_of(envelope);
     let (width, height) = (scene.measure)(envelope);
     let mut flight = Flight {
         envelope: envelope.clone(),
         lane,
-        form: known.map_or(Form::Dot, |known| known.form),
-        is_minor: known.map_or_else(|| is_minor(cluster, envelope), |known| known.is_minor),
+        form: previous.map_or(Form::Dot, |previous| previous.form),
+        is_minor: previous
+            .map_or_else(|| is_minor(cluster, envelope), |previous| previous.is_minor),
         waits: cluster.waits(envelope),
         from: (envelope.sent_at, 0.0),
         is_resting: false,
         size: (width * layout.em, height * layout.em),
     };
-    match known {
-        Some(known) if known.is_resting => {
-            flight.from = (cluster.now(), known.from.1);
+    match previous {
+        Some(previous) if previous.is_resting => {
+            flight.from = (cluster.now(), previous.from.1);
             // The old spot may be taken if the servers have moved.
-            flight.is_resting = scene.is_resting && known.lane == lane;
+            flight.is_resting = scene.is_resting && previous.lane == lane;
         }
-        Some(known) if known.from.0 <= cluster.now() => flight.from = known.from,
+        Some(previous) if previous.from.0 <= cluster.now() => flight.from = previous.from,
         _ => {}
     }
     flight
