@@ -1,4 +1,4 @@
-//! [`Explanation`]: an event and its reason, in a sentence or two.
+//! [`Explanation`]: a sentence or two that describe a simulator event and why it happened.
 
 use raft::{BrokenRules, Micros, Rule, ServerId};
 
@@ -16,7 +16,7 @@ pub struct Explanation {
     /// The text, which describes the event and its reason.
     pub text: String,
     /// Whether the event is significant enough to keep in the event list. Votes, role changes, log
-    /// changes, commits and faults are; routine heartbeats and their replies are not.
+    /// changes, commits and faults are notable. Heartbeats and their replies are not.
     pub is_notable: bool,
     /// The disabled rules that would have prevented the event.
     pub violated_rules: BrokenRules,
@@ -24,7 +24,7 @@ pub struct Explanation {
 
 impl Explanation {
     pub(crate) fn new(text: String) -> Self {
-        let broken = BrokenRules::default();
+        let violated_rules = BrokenRules::default();
         Self {
             at: 0,
             section: "",
@@ -32,7 +32,7 @@ impl Explanation {
             server: None,
             text,
             is_notable: false,
-            violated_rules: broken,
+            violated_rules,
         }
     }
 

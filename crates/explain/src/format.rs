@@ -7,7 +7,7 @@ use raft::{
 };
 use text::{Arg, Texts, key};
 
-/// The maximum number of characters that a sentence spends on entry values.
+/// The maximum length of a list of entry values in a sentence, in characters.
 pub(super) const MAX_VALUE_CHARS: usize = 40;
 
 /// Joins items into a list, such as `S1, S2 and S3`.
@@ -44,7 +44,8 @@ pub(super) fn entry_values<'a>(
     payloads(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
 }
 
-/// Lists as many payloads as fit, such as `a b c +5`. The first is always included.
+/// Lists as many payloads as fit in `max_chars`, followed by the number of omitted ones, such as `a
+/// b c +5`. The first payload is always listed.
 pub(super) fn payloads<'a>(
     payloads: impl IntoIterator<Item = &'a Payload>,
     max_chars: usize,
@@ -62,8 +63,8 @@ pub(super) fn payloads<'a>(
     if omitted > 0 { format!("{listed} +{omitted}") } else { listed }
 }
 
-/// Formats an entry's payload. Configurations get their names from the paper, because listing their
-/// members would take up the whole line.
+/// Formats an entry's payload. A configuration is shown as `C-old,new` or `C-new`, as in the paper,
+/// because listing its members would take up the whole line.
 pub(super) fn payload(payload: &Payload) -> String {
     match payload.members() {
         Some(members) if members.is_joint() => "C-old,new".to_owned(),
@@ -72,7 +73,8 @@ pub(super) fn payload(payload: &Payload) -> String {
     }
 }
 
-/// Returns the text arguments for a vote count among the old members and, if any, the new ones.
+/// Returns the text arguments for a vote count: the votes received and the votes needed. During
+/// joint consensus, `newvotes` and `newmajority` give the same numbers for the new configuration.
 pub(super) fn tallies(tallies: &Tallies) -> [(&'static str, Arg); 4] {
     let part = |nth: usize| tallies.get(nth).copied().unwrap_or(Tally { have: 0, needed: 0 });
     [
@@ -132,7 +134,8 @@ pub(super) fn server_or_nobody(server: Option<ServerId>) -> Arg {
     server.map_or_else(|| "nobody".into(), Arg::from)
 }
 
-/// Returns the selector that texts use to name a kind of message.
+/// Returns the word that identifies this kind of message in the Fluent catalogs, where it selects a
+/// variant of a text.
 pub(super) fn kind(message: &Message) -> &'static str {
     match message {
         Message::RequestVote(_) => "request-vote",

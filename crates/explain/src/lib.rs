@@ -11,7 +11,7 @@
 //! - `errors` describes rejected commands, invalid input and safety violations.
 //! - `labels` has the short texts on messages, the diagram, the timeline and lesson tasks.
 //! - `inspection` lists the checks that a server made in a step, with their values.
-//! - `narration` chooses the one line that is shown under the stage.
+//! - `narration` chooses the one line that is shown under the stage (the drawing of the cluster).
 //! - `panels` assembles explanations for the side panels.
 
 mod context;

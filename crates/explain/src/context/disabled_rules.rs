@@ -1,8 +1,9 @@
-//! Detects reactions that are only possible because a Raft rule is disabled in this run.
+//! Detects steps that are possible only because the user has disabled a Raft rule. A reaction is
+//! everything that one server did in response to one input.
 //!
-//! The usual explanation would be false for such a reaction. Its text therefore states what the
-//! server did and the fact that should have prevented it, such as the candidate's log being out of
-//! date.
+//! The usual explanation would be false for a reaction that violates a rule. Its text instead
+//! states what the server did and the fact that should have prevented it, such as the candidate's
+//! log being out of date.
 
 use cluster::{DiskNews, Envelope, Node, Unwritten};
 use raft::{
@@ -59,7 +60,7 @@ impl Narrator<'_> {
             Cause::Envelope(envelope)
                 if effects.rejected.is_none() && effects.ignored.is_none() =>
             {
-                self.breaks_rule_after(reaction, envelope)
+                self.breaks_rule_on_message(reaction, envelope)
             }
             Cause::Timer(Timer::CheckQuorum) if effects.stepped_down.is_none() => {
                 self.leadership_violation(reaction).is_some()
@@ -86,10 +87,10 @@ impl Narrator<'_> {
             || (effects.read_ready && self.leadership_violation(reaction).is_some())
             || self.unconfirmed_read(reaction).is_some()
             || self.early_read(reaction).is_some()
-            || self.breaks_rule_by_commit(reaction)
+            || self.breaks_rule_on_commit(reaction)
     }
 
-    fn breaks_rule_after(&self, reaction: &Reaction<'_>, envelope: &Envelope) -> bool {
+    fn breaks_rule_on_message(&self, reaction: &Reaction<'_>, envelope: &Envelope) -> bool {
         let effects = &reaction.effects;
         match &envelope.message {
             Message::RequestVote(_) | Message::PreVote(_) => {
@@ -100,10 +101,10 @@ impl Narrator<'_> {
                     && self.pre_vote_violation(reaction, envelope.from).is_some()
             }
             Message::AppendEntries(AppendEntries { prev, entries, .. }) => {
-                let needless =
+                let is_needless =
                     |(first, _)| self.needless_truncation(first, (*prev, entries)).is_some();
                 self.skipped_consistency_check(reaction.server, *prev).is_some()
-                    || effects.truncated.is_some_and(needless)
+                    || effects.truncated.is_some_and(is_needless)
             }
             Message::AppendEntriesReply(_) => effects.progress.is_some_and(|progress| {
                 progress.rule != Rule::BackUp
@@ -114,7 +115,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn breaks_rule_by_commit(&self, reaction: &Reaction<'_>) -> bool {
+    fn breaks_rule_on_commit(&self, reaction: &Reaction<'_>) -> bool {
         if reaction.effects.commit.is_none() {
             return false;
         }
@@ -141,8 +142,11 @@ impl Narrator<'_> {
             Message::PreVote(PreVote { last, .. }) => (false, last),
             _ => return Vec::new(),
         };
-        let first_vote = is_vote.then(|| self.double_vote(voter, envelope)).flatten();
-        first_vote.into_iter().chain(self.outdated_log(voter, envelope.from, last)).collect()
+        let double_vote_violation = is_vote.then(|| self.double_vote(voter, envelope)).flatten();
+        double_vote_violation
+            .into_iter()
+            .chain(self.outdated_log(voter, envelope.from, last))
+            .collect()
     }
 
     /// Returns a violation if `voter` has already voted for another server in this term.
@@ -163,8 +167,8 @@ impl Narrator<'_> {
         (other != envelope.from).then(|| self.violation(rule, key, &[("other", other.into())]))
     }
 
-    /// Returns the candidate that `voter` voted for in this term before a crash erased the vote.
-    /// The vote can be found if a server has counted it or it is still in flight.
+    /// Returns the candidate that `voter` voted for in this term before a crash erased its vote.
+    /// The vote is found only if the candidate has counted it or a message in flight reveals it.
     fn forgotten_vote(&self, voter: ServerId, term: Term) -> Option<ServerId> {
         let before = self.before.filter(|_| self.is_disabled(BreakableRule::PersistVote))?;
         let has_counted = |node: &&Node| {
@@ -214,13 +218,18 @@ impl Narrator<'_> {
         })
     }
 
-    /// Returns a violation, described by the text `why`, if the servers in `agreed` are not a
-    /// majority.
-    fn no_majority(&self, server: ServerId, agreed: ServerSet, why: Key) -> Option<RuleViolation> {
-        self.no_majority_of(self.node(server)?.configuration(), agreed, why)
+    /// Returns a violation if the servers in `agreed` are not a majority of `server`'s
+    /// configuration. `why` is the key of the text that describes the violation.
+    fn majority_violation(
+        &self,
+        server: ServerId,
+        agreed: ServerSet,
+        why: Key,
+    ) -> Option<RuleViolation> {
+        self.majority_violation_in(self.node(server)?.configuration(), agreed, why)
     }
 
-    fn no_majority_of(
+    fn majority_violation_in(
         &self,
         members: Configuration,
         agreed: ServerSet,
@@ -234,7 +243,7 @@ impl Narrator<'_> {
     /// Returns a violation if the server just won an election without a majority.
     pub(crate) fn election_violation(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
         let (_, votes) = reaction.effects.won?;
-        self.no_majority(reaction.server, votes, key!("why-no-majority"))
+        self.majority_violation(reaction.server, votes, key!("why-no-majority"))
     }
 
     /// Returns a violation if the pre-votes so far, including `voter`'s, are not a majority.
@@ -246,7 +255,7 @@ impl Narrator<'_> {
         let role = self.node(reaction.server)?.server()?.role();
         let mut granted = role.as_campaigning()?.votes;
         granted.insert(voter);
-        self.no_majority(reaction.server, granted, key!("why-no-majority"))
+        self.majority_violation(reaction.server, granted, key!("why-no-majority"))
     }
 
     /// Returns a violation if a leader confirms its leadership with replies from less than a
@@ -269,12 +278,12 @@ impl Narrator<'_> {
             }
             _ => ServerSet::from_iter([reaction.server]),
         };
-        self.no_majority(reaction.server, answered, key!("why-no-answers"))
+        self.majority_violation(reaction.server, answered, key!("why-no-answers"))
     }
 
-    /// Returns the rules that a leader violated with the commits it just made. There can be several
-    /// commits, because a membership change commits in stages, each under the configuration in
-    /// effect at that stage.
+    /// Returns the rules that a leader violated when it advanced its commit index. The index can
+    /// advance several times in one reaction: committing C-old,new makes the leader append C-new,
+    /// which it may be able to commit at once under the new configuration.
     pub(crate) fn commit_violations(&self, reaction: &Reaction<'_>) -> Vec<RuleViolation> {
         let Some(node) = self.node(reaction.server) else { return Vec::new() };
         let persistent = node.persistent();
@@ -285,8 +294,8 @@ impl Narrator<'_> {
         };
         let counted: Vec<EntryId> =
             reaction.effects.commit_steps.iter().filter_map(entry_at).collect();
-        let entered = reaction.effects.candidate_term.or(reaction.effects.newer_term);
-        let ours = entered.unwrap_or(persistent.current_term);
+        let new_term = reaction.effects.candidate_term.or(reaction.effects.newer_term);
+        let ours = new_term.unwrap_or(persistent.current_term);
         let older_term = counted.iter().find(|id| id.term != ours).map(|&id| {
             let args = [("id", self.entry(id))];
             self.violation(BreakableRule::CurrentTermCommit, key!("why-older-term"), &args)
@@ -309,7 +318,8 @@ impl Narrator<'_> {
             Some(members) => members,
             None => self.node(reaction.server)?.configuration(),
         };
-        let claimed = self.no_majority_of(members, self.acknowledged(reaction, id.index), too_few);
+        let claimed =
+            self.majority_violation_in(members, self.acknowledged(reaction, id.index), too_few);
         claimed.or_else(|| {
             let rule = self.disabled_log_check()?;
             let nodes = self.before?.nodes().iter();
@@ -320,7 +330,8 @@ impl Narrator<'_> {
         })
     }
 
-    /// Returns a disabled rule that lets a follower acknowledge entries it does not have.
+    /// Returns the disabled rule, if any, that lets a follower acknowledge entries it does not
+    /// have.
     fn disabled_log_check(&self) -> Option<BreakableRule> {
         let rules = [BreakableRule::LogMatchingCheck, BreakableRule::TruncateOnlyOnConflict];
         rules.into_iter().find(|&rule| self.is_disabled(rule))
@@ -359,8 +370,8 @@ impl Narrator<'_> {
         differs.then(|| self.violation(rule, key!("why-other-entry"), &args))
     }
 
-    /// Returns a violation if the leader wrongly believes that `follower` matches its log up to
-    /// `index`.
+    /// Returns a violation if the leader wrongly believes that `follower`'s log matches its own up
+    /// to `index`.
     pub(crate) fn false_match(
         &self,
         reaction: &Reaction<'_>,
@@ -416,7 +427,8 @@ impl Narrator<'_> {
             .then(|| self.violation(BreakableRule::SessionDedup, key!("why-applied"), &args))
     }
 
-    /// Returns the first entry just applied whose command had already been applied.
+    /// Returns the first entry in this reaction that made the server apply a client command for the
+    /// second time.
     pub(crate) fn applied_twice(
         &self,
         reaction: &Reaction<'_>,
@@ -435,19 +447,22 @@ impl Narrator<'_> {
         })
     }
 
-    /// Returns a violation if the server answered a read without confirming who the leader is.
+    /// Returns a violation if the server answered a read without first confirming that the leader
+    /// has not been deposed.
     pub(crate) fn unconfirmed_read(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
         let rule = BreakableRule::ReadConfirmation;
-        let (own, node) = (ServerSet::from_iter([reaction.server]), self.node(reaction.server)?);
-        let is_alone =
-            node.is_leader() && node.configuration().has_quorum(own, BrokenRules::default());
+        let (only_itself, node) =
+            (ServerSet::from_iter([reaction.server]), self.node(reaction.server)?);
+        let is_alone = node.is_leader()
+            && node.configuration().has_quorum(only_itself, BrokenRules::default());
         let why =
             if node.is_leader() { key!("why-asked-nobody") } else { key!("why-asked-no-leader") };
         (self.is_disabled(rule) && reaction.effects.read_ready && !is_alone)
             .then(|| self.violation(rule, why, &[]))
     }
 
-    /// Returns a violation if a leader serves a read at a commit index from an earlier term.
+    /// Returns a violation if a leader serves a read before it has committed an entry of its own
+    /// term.
     pub(crate) fn early_read(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
         let rule = BreakableRule::CommitBeforeRead;
         let index = reaction.effects.read_accepted??;

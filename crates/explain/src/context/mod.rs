@@ -1,5 +1,5 @@
-//! The input for explaining a step: its reactions, the cluster before it, and the rules that it
-//! violates.
+//! The input for explaining a simulation step: its events grouped by server, the cluster before the
+//! step, and the disabled rules that the step violates.
 
 pub(crate) mod disabled_rules;
 pub(crate) mod narrator;

@@ -1,4 +1,6 @@
-//! The context for explaining a step: the texts and the cluster before the step.
+//! [`Narrator`]: the context for explaining a simulation step, which consists of the localized
+//! texts and the cluster before the step. A reaction is everything that one server did in response
+//! to one input.
 
 use cluster::{Cluster, Deviation, Envelope, Node, Origin};
 use raft::{EntryId, Micros, Role, RoleKind, ServerId, ServerSet};
@@ -10,9 +12,9 @@ use crate::format::index_and_term;
 /// The context in which a step is explained.
 pub(crate) struct Narrator<'a> {
     pub(crate) texts: &'a Texts,
+    /// The cluster just before the step, or `None` if the caller has only the events.
     pub(crate) before: Option<&'a Cluster>,
-    /// The servers that have already acted in this step, so that their state in `before` is
-    /// outdated.
+    /// The servers that have already acted in this step. Their state in `before` is out of date.
     pub(crate) acted: ServerSet,
 }
 
@@ -26,6 +28,8 @@ impl<'a> Narrator<'a> {
         }
     }
 
+    /// Returns a server's state before the step. Returns `None` if that state is unknown, or is out
+    /// of date because the server has already acted in this step.
     pub(crate) fn node(&self, server: ServerId) -> Option<&'a Node> {
         let before = self.before.filter(|_| !self.acted.contains(server))?;
         before.node(server)
@@ -56,13 +60,14 @@ impl<'a> Narrator<'a> {
     pub(crate) fn is_forced_timeout(&self, reaction: &Reaction<'_>) -> bool {
         let server = self.node(reaction.server).and_then(Node::server);
         let timer = server.and_then(|server| server.role().election_timer());
-        // Only a command can make a server time out twice in one step.
+        // If the server has already acted in this step, only a command can have made it time out.
         self.acted.contains(reaction.server) || timer.is_some_and(|it| it.ends_at > reaction.at)
     }
 
-    /// Returns the reply that the user forced, if it replaced Raft's handling of the request. A
-    /// forced acceptance is not reported here, because it runs the usual rules with fewer checks.
-    pub(crate) fn overridden(&self, reaction: &Reaction<'_>) -> Option<Deviation> {
+    /// Returns how the user forced the server to answer a request: with a rejection or with
+    /// silence. In both cases the server skipped Raft's rules. A forced acceptance returns `None`,
+    /// because the server then runs the usual rules with fewer checks.
+    pub(crate) fn forced_reply(&self, reaction: &Reaction<'_>) -> Option<Deviation> {
         let Cause::Envelope(request) = reaction.cause else { return None };
         let effects = &reaction.effects;
         if effects.has_acted || request.message.kind().is_reply() {
@@ -78,7 +83,7 @@ impl<'a> Narrator<'a> {
     /// Returns the number of voters in the server's configuration.
     pub(crate) fn voters(&self, reaction: &Reaction<'_>) -> usize {
         let node = self.node(reaction.server);
-        node.map_or(reaction.effects.members(), |node| node.configuration().voters().len())
+        node.map_or(reaction.effects.cluster_size(), |node| node.configuration().voters().len())
     }
 
     /// Returns an entry's index and term as a text argument.
@@ -86,17 +91,17 @@ impl<'a> Narrator<'a> {
         index_and_term(self.texts, id)
     }
 
-    /// Returns whether the candidate had already counted this vote.
-    pub(crate) fn had_vote_of(&self, candidate: ServerId, voter: ServerId) -> bool {
+    /// Returns whether `candidate` had already counted `voter`'s vote before this step.
+    pub(crate) fn had_counted_vote(&self, candidate: ServerId, voter: ServerId) -> bool {
         let role = self.node(candidate).and_then(Node::server).map(|server| server.role());
         role.and_then(Role::as_candidate).is_some_and(|role| role.votes.contains(voter))
     }
 
     /// Returns whether the entries that conflict with this message are certainly uncommitted.
     ///
-    /// That holds if the sender was elected in the message's term, so that by Leader Completeness
-    /// it has every entry committed earlier, and no server has reached a later term in which more
-    /// could have been committed. The argument fails if any rule is disabled.
+    /// They are uncommitted if the sender is the elected leader of the message's term and no server
+    /// has reached a later term. By Leader Completeness the sender then has every committed entry.
+    /// This argument fails if any rule is disabled.
     pub(crate) fn conflicts_are_uncommitted(&self, envelope: &Envelope) -> bool {
         let term = envelope.message.term();
         self.all_rules_enabled()

@@ -1,4 +1,5 @@
-//! Groups a step's events into reactions: the server that acted, the cause and the effects.
+//! Groups the events of a simulation step into reactions. A reaction is everything that one server
+//! did in response to one input, such as a message or a timeout.
 
 use cluster::{
     ClientEvent, DiskNews, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
@@ -9,7 +10,7 @@ use raft::{
     Message, Micros, Payload, Reason, Rule, ServerId, ServerSet, Tallies, Term, Timer, Value,
 };
 
-/// A part of a step.
+/// A group of consecutive events within a step.
 #[derive(Debug)]
 pub(crate) enum StepPart<'a> {
     /// A server reacted to an input.
@@ -64,10 +65,13 @@ pub(crate) struct Effects<'a> {
     pub(crate) truncated: Option<(EntryId, EntryId)>,
     /// The commit index before and after.
     pub(crate) commit: Option<(Index, Index)>,
-    /// Every intermediate commit index, since one commit can lead to another.
+    /// Every value that the commit index advanced to, since one commit can lead to another.
     pub(crate) commit_steps: Vec<Index>,
-    /// The commit index when a membership change began, or `None` if it had not advanced by then.
+    /// The commit index at the time a membership change began, or `None` if the index had not
+    /// advanced earlier in this reaction.
     pub(crate) commit_before_change: Option<Index>,
+    /// An entry that a majority stores but that the leader may not commit because it is from an
+    /// earlier term (§5.4.2), together with the leader's term.
     pub(crate) deferred_commit: Option<(EntryId, Term)>,
     pub(crate) applied: Vec<(EntryId, Payload)>,
     pub(crate) progress: Option<ProgressUpdate>,
@@ -90,7 +94,8 @@ pub(crate) struct Effects<'a> {
     pub(crate) has_cached_reply: bool,
     /// The servers that were added to the simulation.
     pub(crate) joined: ServerSet,
-    pub(crate) members: Vec<ConfigChange>,
+    pub(crate) config_changes: Vec<ConfigChange>,
+    /// The new servers that started catching up with the leader's log before becoming voters.
     pub(crate) catch_up: Option<ServerSet>,
     pub(crate) catch_up_ended: Option<ServerSet>,
     pub(crate) snapshot: Option<EntryId>,
@@ -104,13 +109,14 @@ pub(crate) struct Effects<'a> {
     pub(crate) read_accepted: Option<Option<Index>>,
     /// The end of the lease, if the server relied on one to answer a read.
     pub(crate) lease_ends_at: Option<Micros>,
-    /// Whether the server was ready to answer a read, even if the client has given up.
+    /// Whether the server became ready to answer a read. This is set even if the client has given
+    /// up and gets no answer.
     pub(crate) read_ready: bool,
-    /// The leader that the server asked for its commit index in order to serve a follower read.
+    /// The leader that this follower asked for a read index, in order to serve a read itself.
     pub(crate) read_index_source: Option<ServerId>,
     /// The read results returned to clients.
     pub(crate) reads_answered: Vec<&'a str>,
-    /// The server of each read that went unanswered.
+    /// For each read that went unanswered, the server that it was sent to.
     pub(crate) reads_unanswered: Vec<ServerId>,
 }
 
@@ -155,20 +161,22 @@ pub(crate) struct ProgressUpdate {
 pub(crate) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
     let mut parts: Vec<StepPart<'_>> = Vec::new();
     for event in events {
-        let belongs = match parts.last_mut() {
+        let is_recorded = match parts.last_mut() {
             Some(StepPart::Reaction(reaction)) => {
                 reaction.effects.record(reaction.server, &event.kind)
             }
             _ => false,
         };
-        if !belongs {
-            parts.push(start(event));
+        if !is_recorded {
+            parts.push(start_part(event));
         }
     }
     parts
 }
 
-fn start(event: &Event) -> StepPart<'_> {
+/// Returns the part that begins with this event: a reaction if the event is an input to a server,
+/// and an external event otherwise.
+fn start_part(event: &Event) -> StepPart<'_> {
     let reaction = |server, cause| {
         StepPart::Reaction(Box::new(Reaction {
             at: event.at,
@@ -282,7 +290,7 @@ impl<'a> Effects<'a> {
                 self.counted = Some(VoteCount { voter, tallies: tallies.clone() });
             }
             Effect::RefusalCounted { .. } => self.counted_denial = true,
-            // The explanations that mention a timer need no event for it.
+            // No explanation is based on this event.
             Effect::TimerStarted { .. } => {}
             Effect::Appended { id, payload } => self.appended.push((id, payload)),
             Effect::Truncated { first, last } => self.truncated = Some((first, last)),
@@ -301,7 +309,7 @@ impl<'a> Effects<'a> {
             Effect::KnowsAnswer { .. } => self.has_cached_reply = true,
             Effect::MembersChanged { from, to } => {
                 self.record_commit_before_change();
-                self.members.push(ConfigChange { rule: *rule, from, to });
+                self.config_changes.push(ConfigChange { rule: *rule, from, to });
             }
             Effect::CatchUpStarted { learners } => {
                 self.record_commit_before_change();
@@ -333,13 +341,13 @@ impl<'a> Effects<'a> {
     }
 
     fn record_commit_before_change(&mut self) {
-        if self.catch_up.is_none() && self.members.is_empty() {
+        if self.catch_up.is_none() && self.config_changes.is_empty() {
             self.commit_before_change = self.commit.map(|(_, to)| to);
         }
     }
 
     /// Returns the cluster size, assuming that the server has just sent a message to every peer.
-    pub(crate) fn members(&self) -> usize {
+    pub(crate) fn cluster_size(&self) -> usize {
         1 + self.receivers().len() + self.unsent
     }
 
@@ -350,7 +358,7 @@ impl<'a> Effects<'a> {
 
     /// Returns the last configuration change, if there was one.
     pub(crate) fn latest_config(&self) -> Option<&ConfigChange> {
-        self.members.last()
+        self.config_changes.last()
     }
 
     /// Returns the receiver and the last entry of a snapshot whose first chunk was sent.

@@ -1,5 +1,6 @@
-//! The reasons why a command, a value or a setting is rejected, and the rules and safety properties
-//! that they refer to.
+//! Localized messages for rejected commands, invalid values, invalid settings and safety
+//! violations. This module also has the names and descriptions of Raft's rules and safety
+//! properties.
 
 use cluster::{
     MAX_CLIENTS, MAX_ENVELOPES, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LATENCY_US, MAX_LOG_ENTRIES,
@@ -96,11 +97,11 @@ pub fn rejection(texts: &Texts, rejection: &Refusal) -> String {
         Refusal::NotAVoter(server) => {
             texts.with(key!("refusal-not-a-voter"), &[("server", server.into())])
         }
-        Refusal::Change(rejection) => change(texts, rejection),
+        Refusal::Change(rejection) => membership_change_rejection(texts, rejection),
         Refusal::NextServer(server) => {
             texts.with(key!("refusal-next-server"), &[("server", server.into())])
         }
-        Refusal::Transfer(server, rejection) => transfer(texts, server, rejection),
+        Refusal::Transfer(server, rejection) => transfer_rejection(texts, server, rejection),
         Refusal::NothingToCompact(server) => {
             texts.with(key!("refusal-nothing-to-compact"), &[("server", server.into())])
         }
@@ -125,7 +126,7 @@ pub fn rejection(texts: &Texts, rejection: &Refusal) -> String {
     }
 }
 
-fn change(texts: &Texts, rejection: ChangeRefusal) -> String {
+fn membership_change_rejection(texts: &Texts, rejection: ChangeRefusal) -> String {
     match rejection {
         ChangeRefusal::NotLeader => texts.get(key!("refusal-change-not-leader")),
         ChangeRefusal::NoMembers => texts.get(key!("refusal-change-no-members")),
@@ -157,7 +158,7 @@ fn change(texts: &Texts, rejection: ChangeRefusal) -> String {
     }
 }
 
-fn transfer(texts: &Texts, server: ServerId, rejection: TransferRefusal) -> String {
+fn transfer_rejection(texts: &Texts, server: ServerId, rejection: TransferRefusal) -> String {
     match rejection {
         TransferRefusal::NotLeader => {
             texts.with(key!("refusal-transfer-not-leader"), &[("server", server.into())])
@@ -188,6 +189,8 @@ pub fn rule_sentences(texts: &Texts, rule: BreakableRule) -> (String, String) {
     (texts.get(requirement), texts.get(instead))
 }
 
+/// Returns the keys of a rule's name, of its requirement, and of what servers do while it is
+/// disabled.
 fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
     match rule {
         BreakableRule::VoteOnce => {
@@ -246,7 +249,7 @@ fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
     }
 }
 
-/// Explains in one sentence why a text is not a valid value.
+/// Explains in one sentence why a string is not a valid value for a client request.
 #[must_use]
 pub fn value_error(texts: &Texts, error: ValueError) -> String {
     match error {
@@ -378,7 +381,7 @@ fn in_ms(at: Micros) -> Arg {
     (at / 1_000).into()
 }
 
-/// Returns a safety property's short name and a sentence that states it and cites its section.
+/// Returns a safety property's short name and its definition, which cites the paper.
 #[must_use]
 pub fn property(texts: &Texts, property: Property) -> (String, String) {
     let (name, sentence) = match property {

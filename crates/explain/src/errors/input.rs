@@ -31,7 +31,8 @@ pub fn file_error(texts: &Texts, error: &FileError) -> String {
     if error.place.is_empty() { message } else { format!("{}: {message}", error.place) }
 }
 
-/// Removes the final period and lowercases the first letter, unless it starts a name such as `S1`.
+/// Turns a sentence into a clause. Removes the final period and lowercases the first letter, unless
+/// the sentence starts with a name such as `S1`.
 fn as_clause(sentence: &str) -> String {
     let clause = sentence.trim_end_matches(['.', '。']);
     let mut chars = clause.chars();

@@ -1,4 +1,5 @@
-//! [`Checklist`]: collects the checks of one reaction, including those that several causes share.
+//! [`Checklist`]: collects the conditions that a server checked while it handled one input, for
+//! display in the step inspector. This file has the checks that several kinds of input share.
 
 use std::cmp::Ordering;
 
@@ -11,7 +12,7 @@ use crate::context::narrator::Narrator;
 use crate::context::reaction::{Effects, Reaction};
 use crate::panels::server_state::role_key;
 
-/// The checks of one reaction.
+/// The checks that a server made while it handled one input.
 pub(super) struct Checklist<'a> {
     pub(super) narrator: &'a Narrator<'a>,
     pub(super) reaction: &'a Reaction<'a>,
@@ -48,8 +49,8 @@ impl<'a> Checklist<'a> {
         self.checks.push(Check { condition, values, verdict, is_deciding: false });
     }
 
-    /// Adds a check that did not stop the server. `is_violated` means that the condition was false,
-    /// but the rule was disabled or overridden.
+    /// Adds a check after which the server proceeded. If `is_violated` is set, the condition was
+    /// false, and the server proceeded only because the rule was disabled or overridden.
     pub(super) fn add_enforced(&mut self, condition: Condition, is_violated: bool, values: String) {
         let values = match is_violated {
             true => self.text(key!("step-value-disabled"), &[("values", values.into())]),
@@ -58,16 +59,16 @@ impl<'a> Checklist<'a> {
         self.add(condition, Verdict::bypassed_if(is_violated), values);
     }
 
-    /// Returns the checks and marks the deciding one. In order of preference, that is the failed
-    /// check, the first bypassed check, the check that caused the main state change, or the last
-    /// check.
+    /// Returns the checks, with one of them marked as having decided the outcome. In order of
+    /// preference, that is the failed check, the first bypassed check, the check that caused the
+    /// main state change, or the last check.
     pub(super) fn finish(mut self) -> Vec<Check> {
         let find = |condition, verdict| {
             self.checks.iter().position(|it| (it.condition, it.verdict) == (condition, verdict))
         };
-        let with = |verdict| self.checks.iter().position(|check| check.verdict == verdict);
-        let deciding = with(Verdict::Failed)
-            .or_else(|| with(Verdict::Bypassed))
+        let find_verdict = |verdict| self.checks.iter().position(|check| check.verdict == verdict);
+        let deciding = find_verdict(Verdict::Failed)
+            .or_else(|| find_verdict(Verdict::Bypassed))
             .or_else(|| find(Condition::NoConflict, Verdict::Unmet))
             .or_else(|| find(Condition::OwnTerm, Verdict::Unmet))
             .or_else(|| find(Condition::Replicated, Verdict::Passed))
@@ -88,7 +89,8 @@ impl<'a> Checklist<'a> {
         self.text(role_key(role), &[])
     }
 
-    /// Formats how many voters are in `agreed` and how many are needed, for each configuration.
+    /// Formats the number of voters in `agreed` and the number needed for a majority. During joint
+    /// consensus there is one count for each of the two configurations.
     pub(super) fn tally(&self, agreed: ServerSet) -> String {
         let members = self.server.configuration();
         let tallies = members.parts().zip(members.tallies(agreed, BrokenRules::default()));
@@ -103,7 +105,7 @@ impl<'a> Checklist<'a> {
         counts.collect::<Vec<_>>().join("; ")
     }
 
-    /// Adds whether a candidate has won with these votes.
+    /// Adds the check that a candidate's `votes` are a majority.
     pub(super) fn add_election(&mut self, votes: ServerSet, has_won: bool) {
         let values = self.tally(votes);
         let is_majority = self.server.configuration().has_quorum(votes, BrokenRules::default());
@@ -113,11 +115,13 @@ impl<'a> Checklist<'a> {
         }
     }
 
-    /// Adds the leader's two commit checks. `candidate` is the index to report if neither applies.
-    pub(super) fn add_commit(&mut self, candidate: Option<Index>) {
+    /// Adds the leader's two commit checks: that a majority stores the entry, and that the entry is
+    /// from the current term. If no entry reached a majority, only the first check is added, as
+    /// unmet, for the entry at `pending_index`.
+    pub(super) fn add_commit(&mut self, pending_index: Option<Index>) {
         let committed = self.effects.commit_steps.first().copied();
         let held_back = self.effects.deferred_commit.map(|(id, _)| id.index);
-        let Some(index) = committed.or(held_back).or(candidate) else { return };
+        let Some(index) = committed.or(held_back).or(pending_index) else { return };
         let mut stored = self.narrator.acknowledged(self.reaction, index);
         if committed.or(held_back).is_none() && !self.is_durable(index) {
             stored.remove(self.reaction.server);
@@ -138,7 +142,8 @@ impl<'a> Checklist<'a> {
         }
     }
 
-    /// Returns whether the leader's own copy of the entry counts, which it does once it is on disk.
+    /// Returns whether the leader has written the entry at `index` to disk. Its own copy does not
+    /// count toward a majority before that.
     fn is_durable(&self, index: Index) -> bool {
         let server = self.reaction.server;
         self.narrator.before.is_none_or(|before| {
@@ -162,7 +167,8 @@ impl<'a> Checklist<'a> {
         self.add_confirmation(ServerSet::from_iter([self.reaction.server]));
     }
 
-    /// Adds whether the leader may answer a read that these servers have confirmed.
+    /// Adds the check that the leader's leadership is confirmed, by the servers in `confirmed_by`
+    /// or by a lease, so that it may answer a read.
     pub(super) fn add_confirmation(&mut self, confirmed_by: ServerSet) {
         if let Some(until) = self.effects.lease_ends_at {
             let values =
@@ -175,7 +181,8 @@ impl<'a> Checklist<'a> {
         if self.effects.read_ready {
             return self.add_enforced(Condition::Confirmed, !is_majority, values);
         }
-        // A follower's read is answered with a message, which has no event of its own.
+        // The leader answers a follower's read index request with a message and reports no separate
+        // event, so look for that message.
         let is_answered = self.effects.sent.iter().any(|it| it.message.kind().is_reply());
         let values = if is_answered && !is_majority { String::new() } else { values };
         self.add(Condition::Confirmed, Verdict::met_if(is_answered || is_majority), values);

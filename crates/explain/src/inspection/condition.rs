@@ -1,9 +1,11 @@
-//! The conditions that a server checks, and their names.
+//! The conditions that a server checks when it handles an input, and the names that the step
+//! inspector shows for them.
 
 use raft::{MessageKind, Reason};
 use text::{Key, key};
 
-/// A condition from Figure 2 of the paper, from the dissertation, or of the simulated environment.
+/// A condition that is checked during a step. It comes from Figure 2 of the paper, from Ongaro's
+/// dissertation, or from the simulated network and disks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Condition {
     /// The network delivers the message.
@@ -46,7 +48,7 @@ pub enum Condition {
     Replicated,
     /// The entry to commit is from the current term.
     OwnTerm,
-    /// The snapshot chunk continues the ones received so far.
+    /// The snapshot chunk starts where the previous one ended.
     ChunkInOrder,
     /// The follower has the whole snapshot.
     SnapshotComplete,
@@ -56,13 +58,13 @@ pub enum Condition {
     TimerExpired,
     /// Every server has answered the last request.
     AllReplied,
-    /// A majority or a lease confirms the leadership.
+    /// A majority or a lease confirms that the server is still the leader.
     Confirmed,
     /// No leadership transfer is in progress.
     NoTransfer,
     /// The target of a leadership transfer took over in time.
     Transferred,
-    /// The server handles the client's request.
+    /// The server is available to handle the client's request.
     Available,
     /// The command has not been applied before.
     NewCommand,
@@ -118,8 +120,9 @@ impl Condition {
         }
     }
 
-    /// Returns the condition that failed if the engine gave this reason for a message of `kind`.
-    pub(super) fn failed_by(reason: Reason, kind: MessageKind) -> Self {
+    /// Returns the condition that failed when a server rejected or ignored a message of this `kind`
+    /// for this `reason`.
+    pub(super) fn from_reason(reason: Reason, kind: MessageKind) -> Self {
         match reason {
             Reason::StaleTerm { .. } if kind == MessageKind::PreVote => Self::TermIsFuture,
             Reason::StaleTerm { .. } => Self::TermIsCurrent,

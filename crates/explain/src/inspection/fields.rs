@@ -1,4 +1,4 @@
-//! The names and fields of messages, as in the paper.
+//! The names of messages and of their fields as the step inspector shows them, following the paper.
 
 use cluster::Envelope;
 use raft::{BackUpHint, Effect, EntryId, Input, Message, Micros, Reason, Server};
@@ -7,7 +7,7 @@ use text::{Texts, key};
 use super::report::Field;
 use crate::format::payloads;
 
-/// The maximum number of characters that a field or a check spends on entry values.
+/// The maximum length of a list of entry values in a field or a check, in characters.
 pub(super) const MAX_VALUE_CHARS: usize = 16;
 
 /// Returns the RPC's name, such as `RequestVote` or `RequestVote reply`.
@@ -41,7 +41,7 @@ pub(super) fn fields(message: &Message) -> Vec<Field> {
             fields
         }
         Message::AppendEntriesReply(it) => {
-            // A rejection echoes the index that it rejects.
+            // In a rejection, `match_index` holds the `prevLogIndex` of the rejected request.
             let index = if it.accepted { "matchIndex" } else { "prevLogIndex" };
             let hint = match it.hint {
                 Some(BackUpHint::Conflict(first)) => pair("conflictIndex", "conflictTerm", first),
@@ -70,9 +70,9 @@ pub(super) fn fields(message: &Message) -> Vec<Field> {
     fields
 }
 
-/// Returns the `forced` flag of a vote request, but only if `receiver` would have ignored the
-/// request without it. This is determined by delivering the unforced request to a copy of the
-/// receiver.
+/// Returns the `forced` flag of a vote request, which overrides leader stickiness, but only if
+/// `receiver` would have ignored the request without the flag. To find out, this delivers the
+/// request without the flag to a copy of `receiver`.
 pub(super) fn forced_flag(receiver: &Server, envelope: &Envelope, at: Micros) -> Option<Field> {
     let Message::RequestVote(mut request) = envelope.message else { return None };
     if !std::mem::take(&mut request.forced) || !receiver.config().leader_stickiness {

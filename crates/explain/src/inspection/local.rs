@@ -1,4 +1,5 @@
-//! The checks that a server makes for a timer, a client or its own disk.
+//! The step inspector's checks for inputs other than messages: timers, client requests and
+//! completed disk writes.
 
 use raft::{Payload, ServerSet, Timer};
 use text::key;
@@ -15,13 +16,13 @@ impl Checklist<'_> {
             Timer::Election => self.add_election_timeout(),
             Timer::Heartbeat => self.add(Condition::IsLeader, Verdict::Passed, self.role()),
             Timer::Retry => {
-                let silent = self.effects.receivers();
-                let args = [("servers", servers(self.narrator.texts, silent).into())];
-                let values = match silent.is_empty() {
+                let unresponsive = self.effects.receivers();
+                let args = [("servers", servers(self.narrator.texts, unresponsive).into())];
+                let values = match unresponsive.is_empty() {
                     true => String::new(),
                     false => self.text(key!("step-value-missing"), &args),
                 };
-                let has_resent = !silent.is_empty() || self.effects.unsent > 0;
+                let has_resent = !unresponsive.is_empty() || self.effects.unsent > 0;
                 self.add(Condition::AllReplied, Verdict::met_if(!has_resent), values);
             }
             Timer::CheckQuorum => {
@@ -91,7 +92,8 @@ impl Checklist<'_> {
         }
     }
 
-    /// Adds whether the server handles client requests, and returns whether it does.
+    /// Adds the check that the server is available and is the leader, and returns whether it
+    /// passed.
     fn add_leadership(&mut self) -> bool {
         if !self.effects.has_acted {
             self.add(Condition::Available, Verdict::Failed, String::new());
@@ -103,7 +105,8 @@ impl Checklist<'_> {
         !is_redirected
     }
 
-    /// Adds the checks that were waiting for a disk write. `data` describes its contents.
+    /// Adds the checks for a completed disk write, which may let the server win an election or
+    /// commit an entry. `data` describes what was written.
     pub(super) fn add_write(&mut self, data: String) {
         self.add(Condition::Durable, Verdict::Passed, data);
         match self.effects.won {

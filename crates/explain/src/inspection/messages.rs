@@ -1,4 +1,4 @@
-//! The checks that a server makes when it receives a message.
+//! The checks that a server makes when it receives a message, as listed in the step inspector.
 
 use cluster::Envelope;
 use raft::{AppendEntries, BreakableRule, EntryId, Message, Reason, ServerSet};
@@ -10,7 +10,8 @@ use super::fields::MAX_VALUE_CHARS;
 use super::report::Verdict;
 use crate::format::payloads;
 
-/// Returns the conditions under which a server handles a message at all, in the engine's order.
+/// Returns the conditions that must hold for a server to act on a message, in the order in which
+/// the `raft` crate checks them.
 fn preconditions(message: &Message) -> &'static [Condition] {
     use Condition::{
         ChunkInOrder, IsCandidate, IsLeader, IsVoter, LogMatches, NoActiveLeader, NotVoted,
@@ -33,16 +34,16 @@ fn preconditions(message: &Message) -> &'static [Condition] {
 }
 
 impl Checklist<'_> {
-    /// Adds the checks for a delivered message. The engine's reason names the one that failed, and
-    /// those before it must have passed.
+    /// Adds the checks for a delivered message. If the server rejected or ignored the message, its
+    /// reason identifies the check that failed, and all earlier checks must have passed.
     pub(super) fn add_message(&mut self, envelope: &Envelope) {
-        if self.narrator.overridden(self.reaction).is_some() {
+        if self.narrator.forced_reply(self.reaction).is_some() {
             let values = self.text(key!("step-value-overridden"), &[]);
             return self.add(Condition::FollowsRaft, Verdict::Bypassed, values);
         }
         let all = preconditions(&envelope.message);
         let reason = self.effects.rejected.or(self.effects.ignored);
-        let failed = reason.map(|reason| Condition::failed_by(reason, envelope.message.kind()));
+        let failed = reason.map(|reason| Condition::from_reason(reason, envelope.message.kind()));
         let passed = match failed {
             Some(failed) if let Some(at) = all.iter().position(|it| *it == failed) => &all[..at],
             // Leader stickiness applies before the term is checked.
@@ -82,7 +83,8 @@ impl Checklist<'_> {
         }
     }
 
-    /// Returns the values of a failed check, for the reasons that carry them.
+    /// Formats the values to show next to a failed check. Returns `None` if they must be taken from
+    /// the message and the server's state instead of from `reason`.
     fn reason_values(&self, reason: Reason) -> Option<String> {
         Some(match reason {
             Reason::LeaderAlive(leader) => {
@@ -96,7 +98,7 @@ impl Checklist<'_> {
         })
     }
 
-    /// Returns the values that a precondition compares.
+    /// Formats the values that the server compared when it checked a precondition.
     fn values(&self, condition: Condition, envelope: &Envelope) -> String {
         let persistent = self.server.persistent();
         let (theirs, ours) = (envelope.message.term(), persistent.current_term);
@@ -149,7 +151,7 @@ impl Checklist<'_> {
         }
     }
 
-    /// Adds the branches that the server took after the preconditions had passed.
+    /// Adds the checks that the server made after all preconditions had passed.
     fn add_handling(&mut self, envelope: &Envelope) {
         match &envelope.message {
             Message::RequestVoteReply(reply) => self.add_vote(envelope, reply.granted),
@@ -183,7 +185,8 @@ impl Checklist<'_> {
         }
     }
 
-    /// Returns the servers that had confirmed the most advanced read of `round` or earlier.
+    /// Returns the servers that had already confirmed the leadership for a pending read. Among the
+    /// reads that a reply for `round` can confirm, this picks the one with the most confirmations.
     fn confirmations(&self, round: u64) -> ServerSet {
         let reads = self.server.role().as_leader().into_iter().flat_map(|leader| &leader.reads);
         let reads = reads.filter(|read| (1..=round).contains(&read.round));
@@ -208,7 +211,7 @@ impl Checklist<'_> {
         self.add_commit(matched.filter(|&index| index > self.server.volatile().commit_index));
     }
 
-    /// Adds steps 3 to 5 of the AppendEntries receiver in Figure 2.
+    /// Adds steps 3 to 5 of the receiver implementation of AppendEntries in Figure 2.
     fn add_entries(&mut self, request: &AppendEntries) {
         if let Some((first, _)) = self.effects.truncated {
             let args = [("index", first.index.into()), ("term", first.term.into())];

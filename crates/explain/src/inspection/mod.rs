@@ -1,8 +1,8 @@
 //! The step inspector: what a server received, the checks that it made, and the result.
 //!
-//! This module does not reimplement Raft's checks. The engine's events report which check failed
-//! and what changed, and the cluster before the step supplies the values that are shown next to
-//! each check.
+//! This module does not reimplement Raft's checks. The `raft` crate's events report which check
+//! failed and what changed, and the cluster before the step supplies the values that are shown next
+//! to each check.
 
 mod checklist;
 pub(crate) mod condition;

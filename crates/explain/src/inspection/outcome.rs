@@ -1,4 +1,5 @@
-//! The result of a reaction: what the server sent, and which of its variables changed.
+//! The step inspector's summary of how a server reacted to an input: the messages that it sent and
+//! the variables that changed.
 
 use raft::{Message, RoleKind, Rule};
 use text::{Texts, key};
@@ -8,14 +9,14 @@ use super::report::Field;
 use crate::context::reaction::{Cause, Effects, Reaction};
 use crate::format::servers;
 
-/// Describes what the server did. `waits_for_disk` is whether it has messages that it cannot send
-/// until a write completes.
+/// Describes what the server did. `waits_for_disk` is set if the server must finish a disk write
+/// before it can send its messages.
 pub(super) fn result(texts: &Texts, reaction: &Reaction<'_>, waits_for_disk: bool) -> String {
     let effects = &reaction.effects;
     let role = new_role(effects)
         .map(|role| texts.with(key!("step-result-role"), &[("role", role.name().into())]));
     let waits = waits_for_disk.then(|| texts.get(key!("step-result-waits")));
-    let parts = [role, sent(texts, reaction), waits, to_client(texts, reaction)];
+    let parts = [role, sent(texts, reaction), waits, client_result(texts, reaction)];
     let parts: Vec<String> = parts.into_iter().flatten().collect();
     match effects.ignored {
         _ if !parts.is_empty() => parts.join(" · "),
@@ -31,14 +32,15 @@ fn new_role(effects: &Effects<'_>) -> Option<RoleKind> {
         .or(effects.stepped_down.map(|_| RoleKind::Follower))
 }
 
-/// Describes the reply to a request, or else the first kind of message that the server sent.
+/// Describes the server's reply if it answered a request. Otherwise, describes the first kind of
+/// message that it sent and the receivers.
 fn sent(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     let sent = &reaction.effects.sent;
     if let Cause::Envelope(request) = reaction.cause
         && !request.message.kind().is_reply()
         && let Some(reply) = sent.iter().find(|it| it.message.kind().is_reply())
     {
-        let args = [("fields", answer(&reply.message).into())];
+        let args = [("fields", reply_summary(&reply.message).into())];
         return Some(texts.with(key!("step-result-reply"), &args));
     }
     let message = &sent.first()?.message;
@@ -50,14 +52,14 @@ fn sent(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     Some(texts.with(key!("step-result-sends"), &args))
 }
 
-/// Formats a reply's answer and its term.
-fn answer(reply: &Message) -> String {
+/// Formats a reply's main field and its term, such as `voteGranted = true, term = 1`.
+fn reply_summary(reply: &Message) -> String {
     let fields = fields(reply);
-    let shown = fields.iter().take(2).rev().map(|it| format!("{} = {}", it.name, it.value));
-    shown.collect::<Vec<_>>().join(", ")
+    let assignments = fields.iter().take(2).rev().map(|it| format!("{} = {}", it.name, it.value));
+    assignments.collect::<Vec<_>>().join(", ")
 }
 
-fn to_client(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
+fn client_result(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     let effects = &reaction.effects;
     let is_request =
         matches!(reaction.cause, Cause::Client(_) | Cause::ClientRetry(..) | Cause::Read);

@@ -1,4 +1,5 @@
-//! [`Inspection`]: the contents of the step inspector.
+//! [`Inspection`]: the contents of the step inspector, the panel that shows how a server handled an
+//! input.
 
 use text::{Key, key};
 
@@ -13,13 +14,14 @@ pub struct Inspection {
     pub section: &'static str,
     /// The fields of the message or request.
     pub fields: Vec<Field>,
-    /// The checks, in the order in which the server made them. A failed check is the last.
+    /// The checks, in the order in which the server made them. If a check failed, it is the last
+    /// one.
     pub checks: Vec<Check>,
     /// What the server did as a result. Empty for a message that is still in flight.
     pub result: String,
     /// The variables that changed, with their new values.
     pub changes: Vec<Field>,
-    /// A sentence about what the checks do not cover, such as the effect of a crash.
+    /// A sentence with information that the checks do not show, such as the effect of a crash.
     pub remark: String,
 }
 
@@ -47,7 +49,7 @@ pub struct Check {
     pub values: String,
     /// The outcome.
     pub verdict: Verdict,
-    /// Whether this check decided the step. Exactly one check of a step does.
+    /// Whether this check decided the outcome. Exactly one check in the list has this set.
     pub is_deciding: bool,
 }
 
@@ -56,9 +58,9 @@ pub struct Check {
 pub enum Verdict {
     /// The condition holds.
     Passed,
-    /// The condition does not hold, so the message or request goes no further.
+    /// The condition does not hold, so the message or request is lost, rejected or ignored.
     Failed,
-    /// The condition does not hold, which is a normal branch of the algorithm.
+    /// The condition does not hold, but this is a normal case in the algorithm and not a rejection.
     Unmet,
     /// The condition does not hold, but a disabled rule or the user let the server proceed.
     Bypassed,

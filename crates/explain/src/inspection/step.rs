@@ -1,4 +1,4 @@
-//! Builds the inspection of a step or of a message in flight.
+//! Builds the contents of the step inspector for a simulation step or for a message in flight.
 
 use cluster::{
     Cluster, DiskNews, Envelope, Event, EventKind, Loss, NetworkEvent, Node, ServerEvent,
@@ -32,7 +32,8 @@ pub fn inspect_step(texts: &Texts, before: &Cluster, events: &[Event]) -> Inspec
     let narrator = Narrator { texts, before: Some(before), acted: ServerSet::default() };
     let parts = reaction::parts(events);
     let lines = explain_step_after(texts, before, events);
-    // A redirected client reaches several servers in one step, and the last one decides.
+    // A redirected client reaches several servers in one step. Inspect the last of them, which
+    // determines the outcome.
     let last_reaction = parts.iter().rev().find_map(|part| match part {
         StepPart::Reaction(reaction) => Some(reaction),
         StepPart::External(_) => None,
@@ -76,7 +77,8 @@ fn failure(condition: Condition, values: String) -> Check {
     Check { condition, values, verdict: Verdict::Failed, is_deciding: true }
 }
 
-/// Describes a step without checks, such as a crash or a partition, by its explanations.
+/// Builds the inspection of a step that has no checks, such as a crash or a partition, from the
+/// step's explanations.
 fn command_inspection(texts: &Texts, lines: &[Explanation]) -> Inspection {
     let Some((first, rest)) = lines.split_first() else { return Inspection::default() };
     let (headline, reason) = first.headline_and_reason();
@@ -89,7 +91,8 @@ fn command_inspection(texts: &Texts, lines: &[Explanation]) -> Inspection {
     }
 }
 
-/// Inspects a reaction. Returns `None` for an operator's request, which has no checks.
+/// Inspects a server's reaction to an input. Returns `None` for an operator's request, such as a
+/// membership change, because no checks are listed for those.
 fn reaction_inspection(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -150,13 +153,18 @@ fn cause_inspection(texts: &Texts, reaction: &Reaction<'_>) -> Option<Inspection
     Some(Inspection { title, fields, ..Inspection::default() })
 }
 
-/// Returns the section for a rejection, or else that of the reaction's main explanation.
+/// Returns the section of the paper to cite. For a rejected or ignored message, the reason
+/// determines the section. Otherwise the server's main explanation does.
 fn section(reaction: &Reaction<'_>, lines: &[Explanation]) -> &'static str {
     if let Some(reason) = reaction.effects.rejected.or(reaction.effects.ignored) {
         return rejection::section(reason);
     }
-    let own = || lines.iter().filter(|it| it.server == Some(reaction.server) && it.rule.is_some());
-    own().find(|line| line.is_notable).or_else(|| own().next()).map_or("", |line| line.section)
+    let server_lines =
+        || lines.iter().filter(|it| it.server == Some(reaction.server) && it.rule.is_some());
+    server_lines()
+        .find(|line| line.is_notable)
+        .or_else(|| server_lines().next())
+        .map_or("", |line| line.section)
 }
 
 fn waits_for_disk(server: ServerId, events: &[Event]) -> bool {

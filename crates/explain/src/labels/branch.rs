@@ -1,4 +1,4 @@
-//! Display names of branches.
+//! Display names for the branches of a run's history.
 
 use cluster::history::Branch;
 use text::{Texts, key};

@@ -1,4 +1,5 @@
-//! Captions: a few words in the sequence diagram that say what changed in a step and why.
+//! Captions for the sequence diagram: a few words that say what a server did in a step and why. A
+//! reaction is everything that one server did in response to one input.
 
 use cluster::{Cluster, DiskNews, Envelope, Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{
@@ -13,14 +14,14 @@ use crate::format::{payloads, servers};
 use crate::protocol::disk;
 use crate::protocol::rejection;
 
-/// The maximum length of a caption, in characters.
+/// The maximum length of a caption, in characters. A Chinese character counts as two.
 pub const MAX_CAPTION_CHARS: usize = 60;
 
-/// The maximum number of characters that a caption spends on entry values.
+/// The maximum length of a list of entry values in a caption, in characters.
 const MAX_VALUE_CHARS: usize = 16;
 
-/// The separator between a reaction and its reason. It is the same in every language.
-const REASON: &str = " · ";
+/// The separator between what a server did and why. It is the same in every language.
+const REASON_SEPARATOR: &str = " · ";
 
 /// Returns a caption for each server that acted in a step, ordered by server ID. No caption is
 /// longer than [`MAX_CAPTION_CHARS`]. `before` is the cluster just before the step.
@@ -82,13 +83,18 @@ impl Caption {
         Self { text, section: "" }
     }
 
-    /// Replaces the reason, which would be false, with a remark that a rule is disabled.
+    /// Replaces the caption's reason with a remark that a rule is disabled, because the usual
+    /// reason would be false.
     fn with_rule_disabled(self, texts: &Texts) -> Self {
-        let behavior = self.text.split(REASON).next().unwrap_or_default();
-        Self { text: format!("{behavior}{REASON}{}", texts.get(key!("cap-rule-broken"))), ..self }
+        let behavior = self.text.split(REASON_SEPARATOR).next().unwrap_or_default();
+        Self {
+            text: format!("{behavior}{REASON_SEPARATOR}{}", texts.get(key!("cap-rule-broken"))),
+            ..self
+        }
     }
 
-    /// Formats the caption within the length limit, dropping the section first if necessary.
+    /// Formats the caption within the length limit. The section is omitted if it does not fit, and
+    /// text that is still too long is truncated.
     fn fit(self) -> String {
         let Self { text, section } = self;
         let length = text::letters(&text);
@@ -105,7 +111,7 @@ impl Caption {
 
 /// Returns the caption for a request whose reply the user forced.
 fn override_caption(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Caption> {
-    narrator.overridden(reaction)?;
+    narrator.forced_reply(reaction)?;
     let Cause::Envelope(request) = reaction.cause else { return None };
     Some(Caption::new(
         narrator.texts.with(key!("cap-overridden"), &[("from", request.from.into())]),
@@ -130,17 +136,16 @@ fn reaction_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
             Caption::for_rule(Rule::TransferLeadership, text)
         }
         Cause::Snapshot => Caption::new(String::new()),
-        Cause::Disk(data) => {
-            committed(texts, reaction, Rule::AdvanceCommitIndex).unwrap_or_else(|| {
+        Cause::Disk(data) => commit_caption(texts, reaction, Rule::AdvanceCommitIndex)
+            .unwrap_or_else(|| {
                 Caption::new(disk::caption(texts, DiskNews::Wrote(data)).unwrap_or_default())
-            })
-        }
+            }),
         Cause::Envelope(envelope) => message_caption(texts, reaction, envelope),
     }
 }
 
-/// Returns the caption for a side effect that matters more than the reaction itself: a membership
-/// change, a snapshot, the end of a leadership, an answered read or a skipped duplicate.
+/// Returns the caption for a side effect that matters more than the handling of the input itself: a
+/// membership change, a snapshot, the end of a leadership, an answered read or a skipped duplicate.
 fn side_effect_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     let effects = &reaction.effects;
     if effects.stepped_down == Some(Rule::LeaveCluster) {
@@ -198,12 +203,12 @@ fn read_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
             let text = texts.with(key!("cap-asks-index"), &[("leader", leader.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }
-        (None, None) => no_leader_for_client(texts, reaction),
+        (None, None) => unserved_client_caption(texts, reaction),
     }
 }
 
 /// Returns the caption for a server that can neither serve nor redirect a client.
-fn no_leader_for_client(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
+fn unserved_client_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
     let key = match () {
         () if reaction.effects.knows_no_leader => key!("cap-knows-no-leader"),
         () => key!("cap-client-in-vain"),
@@ -232,7 +237,7 @@ fn timer_caption(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Captio
         Timer::Transfer => {
             Caption::for_rule(Rule::TransferLeadership, texts.get(key!("cap-transfer-ended")))
         }
-        Timer::Election => won(texts, reaction).unwrap_or_else(|| {
+        Timer::Election => election_win_caption(texts, reaction).unwrap_or_else(|| {
             let term = reaction.effects.candidate_term.unwrap_or_default();
             let text = texts.with(key!("cap-stands"), &[("term", term.into())]);
             Caption::for_rule(Rule::ElectionTimeout, text)
@@ -251,18 +256,18 @@ fn timer_caption(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Captio
     }
 }
 
-fn won(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+fn election_win_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     let (term, votes) = reaction.effects.won?;
     let args = [
         ("term", term.into()),
         ("votes", votes.len().into()),
-        ("members", reaction.effects.members().into()),
+        ("members", reaction.effects.cluster_size().into()),
     ];
     Some(Caption::for_rule(Rule::CountVotes, texts.with(key!("cap-leads"), &args)))
 }
 
 fn request_caption(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Caption {
-    if let Some(committed) = committed(texts, reaction, Rule::AdvanceCommitIndex) {
+    if let Some(committed) = commit_caption(texts, reaction, Rule::AdvanceCommitIndex) {
         return committed;
     }
     let values = ("values", value.to_string().into());
@@ -277,7 +282,7 @@ fn request_caption(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Capt
         return Caption::for_rule(Rule::TransferLeadership, texts.get(key!("cap-is-handing-over")));
     }
     let Some(leader) = reaction.effects.redirected_to else {
-        return no_leader_for_client(texts, reaction);
+        return unserved_client_caption(texts, reaction);
     };
     let text = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
     Caption::for_rule(Rule::RedirectClient, text)
@@ -293,18 +298,18 @@ fn message_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) 
         return Caption { text, section: rejection::section(reason) };
     }
     match envelope.message {
-        Message::RequestVote(_) => voted(texts, reaction, envelope),
-        Message::RequestVoteReply(_) => counted(texts, reaction, envelope),
-        Message::AppendEntries(_) => followed(texts, reaction, envelope),
+        Message::RequestVote(_) => vote_request_caption(texts, reaction, envelope),
+        Message::RequestVoteReply(_) => vote_reply_caption(texts, reaction, envelope),
+        Message::AppendEntries(_) => append_entries_caption(texts, reaction, envelope),
         Message::AppendEntriesReply(_)
         | Message::InstallSnapshotReply(InstallSnapshotReply { done: true, .. }) => {
-            replicated(texts, reaction, envelope)
+            replication_reply_caption(texts, reaction, envelope)
         }
         Message::PreVote(_) => {
             let text = texts.with(key!("cap-promises"), &[("candidate", envelope.from.into())]);
             Caption::for_rule(Rule::GrantPreVote, text)
         }
-        Message::PreVoteReply(_) => pre_vote_counted(texts, reaction, envelope),
+        Message::PreVoteReply(_) => pre_vote_reply_caption(texts, reaction, envelope),
         Message::InstallSnapshot(_) => {
             let key = if reaction.effects.chunk.is_some() {
                 key!("cap-stores-chunk")
@@ -316,7 +321,7 @@ fn message_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) 
             Caption::for_rule(Rule::InstallSnapshot, texts.with(key, &args))
         }
         Message::InstallSnapshotReply(InstallSnapshotReply { received, done: false, .. }) => {
-            newer_term(texts, reaction).unwrap_or_else(|| {
+            newer_term_caption(texts, reaction).unwrap_or_else(|| {
                 let args = [("follower", envelope.from.into()), ("received", received.into())];
                 Caption::for_rule(Rule::InstallSnapshot, texts.with(key!("cap-next-chunk"), &args))
             })
@@ -328,7 +333,7 @@ fn message_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) 
             Caption::for_rule(Rule::TimeoutNow, text)
         }
         Message::ReadIndex(ReadIndex { follower: true, .. }) => {
-            newer_term(texts, reaction).unwrap_or_else(|| read_caption(texts, reaction))
+            newer_term_caption(texts, reaction).unwrap_or_else(|| read_caption(texts, reaction))
         }
         Message::ReadIndex(_) => {
             let text = texts.with(key!("cap-confirms"), &[("leader", envelope.from.into())]);
@@ -338,15 +343,15 @@ fn message_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) 
             let text = texts.with(key!("cap-index-told"), &[("index", index.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }
-        Message::ReadIndexReply(_) => newer_term(texts, reaction).unwrap_or_else(|| {
+        Message::ReadIndexReply(_) => newer_term_caption(texts, reaction).unwrap_or_else(|| {
             let text = texts.with(key!("cap-confirmed"), &[("follower", envelope.from.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }),
     }
 }
 
-fn pre_vote_counted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
-    if let Some(caption) = newer_term(texts, reaction) {
+fn pre_vote_reply_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    if let Some(caption) = newer_term_caption(texts, reaction) {
         return caption;
     }
     if let Some(term) = reaction.effects.candidate_term {
@@ -354,21 +359,23 @@ fn pre_vote_counted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope)
         return Caption::for_rule(Rule::CountPreVotes, text);
     }
     let text = match &reaction.effects.counted {
-        Some(count) => {
-            counts(texts, &count.tallies, [key!("cap-counts-promise"), key!("cap-counts-joint")])
-        }
+        Some(count) => vote_count_text(
+            texts,
+            &count.tallies,
+            [key!("cap-counts-promise"), key!("cap-counts-joint")],
+        ),
         None => texts.with(key!("cap-promise-refused"), &[("voter", envelope.from.into())]),
     };
     Caption::for_rule(Rule::CountPreVotes, text)
 }
 
 /// Formats a vote count against one majority, or against two during joint consensus.
-fn counts(texts: &Texts, tallies: &Tallies, [one, two]: [Key; 2]) -> String {
+fn vote_count_text(texts: &Texts, tallies: &Tallies, [one, two]: [Key; 2]) -> String {
     let key = if tallies.len() > 1 { two } else { one };
     texts.with(key, &crate::format::tallies(tallies))
 }
 
-fn voted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+fn vote_request_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     let key = if reaction.effects.voted_for.is_some() {
         key!("cap-votes")
     } else {
@@ -378,27 +385,29 @@ fn voted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption
     Caption::for_rule(Rule::GrantVote, text)
 }
 
-fn counted(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
-    if let Some(caption) = newer_term(texts, reaction).or_else(|| won(texts, reaction)) {
+fn vote_reply_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+    if let Some(caption) =
+        newer_term_caption(texts, reaction).or_else(|| election_win_caption(texts, reaction))
+    {
         return caption;
     }
     let text = match &reaction.effects.counted {
         Some(count) => {
-            counts(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
+            vote_count_text(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
         }
         None => texts.with(key!("cap-counts-refusal"), &[("voter", envelope.from.into())]),
     };
     Caption::for_rule(Rule::CountVotes, text)
 }
 
-fn newer_term(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
+fn newer_term_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     let term = ("term", reaction.effects.newer_term?.into());
     let has_stepped_down = reaction.effects.stepped_down.is_some();
     let key = if has_stepped_down { key!("cap-steps-down") } else { key!("cap-adopts") };
     Some(Caption::for_rule(Rule::NewerTerm, texts.with(key, &[term])))
 }
 
-fn followed(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
+fn append_entries_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     let effects = &reaction.effects;
     let leader = ("leader", envelope.from.into());
     if let Some((first, _)) = effects.truncated {
@@ -411,7 +420,7 @@ fn followed(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Capt
         let text = texts.with(key!("cap-writes"), &[leader, ("values", values)]);
         return Caption::for_rule(Rule::AppendEntries, text);
     }
-    if let Some(committed) = committed(texts, reaction, Rule::FollowCommitIndex) {
+    if let Some(committed) = commit_caption(texts, reaction, Rule::FollowCommitIndex) {
         return committed;
     }
     if effects.found_leader.is_some() {
@@ -422,7 +431,7 @@ fn followed(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Capt
     Caption::for_rule(Rule::Heartbeat, texts.with(key!("cap-hears"), &[leader]))
 }
 
-fn committed(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Caption> {
+fn commit_caption(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Caption> {
     let (_, to) = reaction.effects.commit?;
     let key = if rule == Rule::FollowCommitIndex {
         key!("cap-learns-commit")
@@ -432,9 +441,13 @@ fn committed(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Capti
     Some(Caption::for_rule(rule, texts.with(key, &[("last", to.into())])))
 }
 
-fn replicated(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
-    let special = newer_term(texts, reaction)
-        .or_else(|| committed(texts, reaction, Rule::AdvanceCommitIndex));
+fn replication_reply_caption(
+    texts: &Texts,
+    reaction: &Reaction<'_>,
+    envelope: &Envelope,
+) -> Caption {
+    let special = newer_term_caption(texts, reaction)
+        .or_else(|| commit_caption(texts, reaction, Rule::AdvanceCommitIndex));
     if let Some(caption) = special {
         return caption;
     }
@@ -450,7 +463,7 @@ fn replicated(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Ca
                 Message::AppendEntriesReply(reply) => reply.match_index,
                 _ => 0,
             };
-            // Only a forged reply omits the index that it rejects.
+            // `rejected_index` is 0 only in a forged reply, where the distance is unknown.
             let skips_entries = rejected_index > 0 && progress.next_index != rejected_index;
             let key = if skips_entries { key!("cap-backs-up-far") } else { key!("cap-backs-up") };
             Caption::for_rule(Rule::BackUp, texts.with(key, &args))

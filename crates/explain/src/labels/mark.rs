@@ -1,4 +1,4 @@
-//! Short descriptions of the marks on the timeline.
+//! Short descriptions of marks, which are the notable events shown on the timeline.
 
 use cluster::history::MarkKind;
 use text::{Texts, key};

@@ -7,8 +7,9 @@ use text::{Arg, Key, Texts, key};
 use crate::format::payloads;
 use crate::protocol::rejection;
 
-/// The maximum number of characters that a gist and a detail spend on entry values.
+/// The maximum length of a list of entry values in a message's short summary, in characters.
 const GIST_CHARS: usize = 10;
+/// The maximum length of a list of entry values in [`MessageLabel::detail`], in characters.
 const DETAIL_CHARS: usize = 40;
 
 /// The texts shown on a message.
@@ -37,7 +38,7 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let term = texts.with(key!("note-term"), &[("term", message.term().into())]);
     let short = match reply {
         Some((_, false)) => why.clone().unwrap_or_default(),
-        _ => key_value(texts, message)
+        _ => main_value(texts, message)
             .unwrap_or_else(|| if reply.is_some() { String::new() } else { term.clone() }),
     };
     let parts: Vec<String> = [term].into_iter().chain(fields(message)).chain(why).collect();
@@ -65,8 +66,8 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     }
 }
 
-/// Returns a reply's title and whether it is positive, or `None` for a request. Some replies have
-/// no success flag, and are rejections only by their reason.
+/// Returns the key of a reply's title and whether the reply is positive, or `None` for a request. A
+/// reply without a success flag counts as a rejection if it carries a reason.
 fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
     let rejected = key!("note-rejected");
     let (is_positive, yes, no) = match message {
@@ -88,7 +89,7 @@ fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
 }
 
 /// Returns the message's most informative value, or `None` if that is just its term.
-fn key_value(texts: &Texts, message: &Message) -> Option<String> {
+fn main_value(texts: &Texts, message: &Message) -> Option<String> {
     let up_to = |index: u64| texts.with(key!("note-up-to"), &[("index", index.into())]);
     match message {
         Message::AppendEntries(it) if !it.entries.is_empty() => Some(values(it, GIST_CHARS)),
@@ -155,8 +156,8 @@ pub fn short_name(kind: MessageKind, is_positive: Option<bool>) -> &'static str 
     }
 }
 
-/// Returns a message's key detail besides its kind and term: values or an index. Returns an empty
-/// string if there is none.
+/// Returns a very short summary of a message's content: its entry values or an index. Returns an
+/// empty string if the message has neither.
 #[must_use]
 pub fn gist(envelope: &Envelope) -> String {
     match &envelope.message {

@@ -7,7 +7,7 @@ use script::switches::{Switch, Unit};
 use script::{ActCounts, ActKind, ActLimits, Honesty, Instruction, NoteAct, Selector, Setting};
 use text::{Key, Texts, key};
 
-/// Phrases an instruction as a task for the reader.
+/// Describes a script instruction as a task for the reader.
 #[must_use]
 pub fn sentence(texts: &Texts, command: &Instruction) -> String {
     match command {
@@ -28,8 +28,8 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
             task.unwrap_or_else(|| script_task(texts, command))
         }
         Instruction::Step(count) => texts.with(key!("task-step"), &[("count", (*count).into())]),
-        Instruction::Add(servers) => to_servers(texts, key!("task-add"), servers.iter()),
-        Instruction::Remove(servers) => to_servers(texts, key!("task-remove"), servers.iter()),
+        Instruction::Add(servers) => with_servers(texts, key!("task-add"), servers.iter()),
+        Instruction::Remove(servers) => with_servers(texts, key!("task-remove"), servers.iter()),
         _ => script_task(texts, command),
     }
 }
@@ -43,37 +43,38 @@ fn messages(texts: &Texts, selector: &Selector) -> String {
         Selector::Newest(filter) => (true, filter),
         Selector::Matching(filter) => (false, filter),
     };
-    let at_end = |key, server: ServerId| texts.with(key, &[("server", server.into())]);
+    let with_server = |key, server: ServerId| texts.with(key, &[("server", server.into())]);
     let messages = match (filter.from, filter.to) {
         (Some(from), Some(to)) => {
             let key = if is_newest { key!("task-newest-note") } else { key!("task-note") };
             texts.with(key, &[("notes", format!("{from} → {to}").into())])
         }
-        (Some(from), None) => at_end(key!("task-notes-from"), from),
-        (None, Some(to)) => at_end(key!("task-notes-to"), to),
+        (Some(from), None) => with_server(key!("task-notes-from"), from),
+        (None, Some(to)) => with_server(key!("task-notes-to"), to),
         (None, None) => texts.get(key!("task-all-notes")),
     };
     filter.kind.map_or(messages.clone(), |kind| format!("{messages} ({})", kind.name()))
 }
 
-/// Phrases the task of making disks lie or behave honestly again.
+/// Describes the task of making disks lie about completed writes, or of making them honest again.
 fn disk_task(texts: &Texts, setting: Setting) -> Option<String> {
     let Setting::DiskOf(servers, honesty) = setting else { return None };
     let key = match honesty {
         Honesty::Lies => key!("task-disk-lies"),
         Honesty::Honest => key!("task-disk-honest"),
     };
-    Some(to_servers(texts, key, servers.iter()))
+    Some(with_servers(texts, key, servers.iter()))
 }
 
-/// Phrases the task of changing a setting. Returns `None` if the settings panel has no switch for
-/// it.
+/// Describes the task of changing a setting. Returns `None` if the settings panel has no switch for
+/// the setting.
 fn switch_task(texts: &Texts, setting: Setting) -> Option<String> {
     let defaults = Settings::default();
     let with = |switch: Switch, value| setting.applied_to(switch.set(&defaults, value));
-    // Find the switch that this setting overwrites: its previous value does not affect the result.
-    let decides = |it: &Switch| with(*it, None) == with(*it, Some(it.range().0));
-    let switch = Switch::ALL.into_iter().find(decides)?;
+    // Find the switch that this setting controls. The setting overwrites that switch, so the result
+    // is the same whichever value the switch had before.
+    let is_overwritten = |it: &Switch| with(*it, None) == with(*it, Some(it.range().0));
+    let switch = Switch::ALL.into_iter().find(is_overwritten)?;
     let value = switch.value(&setting.applied_to(defaults));
     let key = match (value, switch.unit()) {
         (None, _) => key!("task-switch-off"),
@@ -84,12 +85,12 @@ fn switch_task(texts: &Texts, setting: Setting) -> Option<String> {
     Some(texts.with(key, &[("setting", name.into()), ("value", value.unwrap_or(0).into())]))
 }
 
-/// Phrases a task by quoting its script command.
+/// Describes a task by quoting its script command.
 fn script_task(texts: &Texts, command: &Instruction) -> String {
     texts.with(key!("task-other"), &[("command", command.to_string().into())])
 }
 
-fn to_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>) -> String {
+fn with_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>) -> String {
     let names: Vec<String> = servers.map(|server| server.to_string()).collect();
     let count = names.len().into();
     texts.with(key, &[("servers", names.join(", ").into()), ("count", count)])

@@ -1,4 +1,5 @@
-//! The text of the narration line.
+//! The text of the narration line, which appears under the drawing of the cluster and describes
+//! either one simulation step (a [`Moment`]) or the state of the whole cluster.
 
 use cluster::history::Moment;
 use cluster::{Cluster, EventKind, Node, ServerEvent};
@@ -12,10 +13,10 @@ use crate::explanation::Explanation;
 use crate::format::{capitalized, join_sentences, server_or_nobody, servers};
 use crate::protocol::step::explain_step_after;
 
-/// The line under the stage.
+/// The contents of the narration line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Narration {
-    /// The server and its action, with the closing punctuation.
+    /// The first part of the line, which says what happened. It includes its closing punctuation.
     pub headline: String,
     /// The reason or the consequence, which may be empty.
     pub reason: String,
@@ -83,7 +84,8 @@ fn during_split_vote(
     }
 }
 
-/// Chooses the explanation that reports the milestone, or else the most important one.
+/// Chooses the explanation that reports the step's milestone. If there is none, chooses the most
+/// important explanation.
 fn main_line(lines: &[Explanation], milestone: Option<Milestone>) -> Option<&Explanation> {
     let rules: &[Rule] = match milestone {
         Some(Milestone::Elected) => &[Rule::CountVotes],
@@ -95,16 +97,16 @@ fn main_line(lines: &[Explanation], milestone: Option<Milestone>) -> Option<&Exp
         Some(_) => return lines.first(),
         None => &[Rule::ClientRequest],
     };
-    // Skip explanations that belong to no server, such as the end of a forced split vote, which is
-    // about the previous term.
-    let own = || lines.iter().filter(|line| line.server.is_some());
-    (own().find(|line| line.rule.is_some_and(|rule| rules.contains(&rule))))
-        .or_else(|| own().find(|line| !line.violated_rules.is_empty()))
-        .or_else(|| own().find(|line| line.is_notable && line.rule.is_some()))
+    // Prefer explanations that are about a server. The others can be off topic: for example, the
+    // remark that a forced split vote has ended is about the previous term.
+    let server_lines = || lines.iter().filter(|line| line.server.is_some());
+    (server_lines().find(|line| line.rule.is_some_and(|rule| rules.contains(&rule))))
+        .or_else(|| server_lines().find(|line| !line.violated_rules.is_empty()))
+        .or_else(|| server_lines().find(|line| line.is_notable && line.rule.is_some()))
         .or(lines.first())
 }
 
-/// Returns the server that voted for another one in this step.
+/// Returns the server that granted its vote to another server in this step.
 fn last_voter(moment: &Moment) -> Option<ServerId> {
     moment.events.iter().find_map(|event| match &event.kind {
         EventKind::Server(ServerEvent::Acted(voter, acted)) => {
@@ -142,8 +144,8 @@ fn split_text(
     texts.with(key!("narration-split-vote"), &args)
 }
 
-/// Returns the votes needed to win and the number of voters. Joint consensus needs two majorities,
-/// so the votes needed are reported as 0.
+/// Returns the text arguments for the number of votes needed to win and the number of voters.
+/// During joint consensus a candidate needs two majorities, so the first number is reported as 0.
 fn majority_args(cluster: &Cluster) -> [(&'static str, Arg); 2] {
     let members = cluster.configuration();
     let needed = match &members.tallies(members.voters(), cluster.settings().raft.broken)[..] {

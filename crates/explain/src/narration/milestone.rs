@@ -1,4 +1,5 @@
-//! Classifies steps by how much they matter to the audience.
+//! Classifies simulation steps ([`Moment`]s) by importance, so that the narration can favor the
+//! important ones and skip routine traffic.
 
 use cluster::history::Moment;
 use cluster::{
@@ -8,14 +9,15 @@ use raft::{Effect, Rule};
 
 use super::situation::split_vote;
 
-/// A step that the audience must not miss. If several variants apply, the last one wins.
+/// A kind of step that the audience must not miss. The variants are in increasing order of
+/// importance, and a step that matches several gets the most important one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Milestone {
     /// A server started an election or a pre-vote.
     Timeout,
     /// A leader committed an entry.
     Committed,
-    /// A leader did not commit an entry from an earlier term.
+    /// A leader did not commit an entry that a majority stores, because it is from an earlier term.
     CommitHeldBack,
     /// A leader stepped down.
     Deposed,
@@ -23,9 +25,10 @@ pub enum Milestone {
     Elected,
     /// A follower deleted conflicting entries.
     Overwritten,
-    /// A command that has no variant of its own, such as a restart or a dropped message.
+    /// The user intervened in a way that no other variant covers, such as by restarting a server or
+    /// dropping a message.
     Intervention,
-    /// The last vote that could have decided an election was cast.
+    /// An election became a split vote: no candidate can reach a majority anymore.
     SplitVote,
     /// The network was partitioned.
     Partition,
@@ -59,7 +62,8 @@ impl Milestone {
             }
             EventKind::Operator(OperatorEvent::Split(_)) => Self::Partition,
             EventKind::Operator(OperatorEvent::Healed) => Self::Healed,
-            // The simulator reports this only once the next election has started.
+            // The simulator reports a split vote only once the next election has started, which is
+            // too late. `Milestone::of` detects it from the cluster's state instead.
             EventKind::Operator(OperatorEvent::VoteSplit(_)) => return None,
             EventKind::Operator(_) | EventKind::Network(NetworkEvent::Lost(_, Loss::Dropped)) => {
                 Self::Intervention

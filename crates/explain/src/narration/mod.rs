@@ -1,5 +1,5 @@
-//! The narration line: one sentence about the step on screen or, while the clock runs, about the
-//! most important recent step.
+//! The narration line under the drawing of the cluster. It describes the current step or, while the
+//! clock runs, the most important recent step.
 
 pub(crate) mod line;
 pub(crate) mod milestone;

@@ -1,8 +1,9 @@
-//! Decides which step the narration line shows while the clock runs.
+//! Decides which simulation step the narration line describes while the clock runs. The narration
+//! line is the sentence under the drawing of the cluster.
 //!
-//! Steps can follow each other faster than anyone can read. The pacer shows each line for a minimum
-//! amount of real time and queues at most one other step, so the line never lags by more than that
-//! minimum. A line that is no longer true is removed at once.
+//! Steps can follow each other faster than anyone can read. The [`Pacer`] therefore shows each step
+//! for a minimum amount of real time. It queues at most one other step, so that the narration does
+//! not fall far behind the simulation. A sentence that is no longer true is removed at once.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -23,14 +24,15 @@ pub struct NarratedStep {
     pub after: Rc<Cluster>,
     /// The step's milestone, if any.
     pub milestone: Option<Milestone>,
-    /// The real time at which the step was queued or, once it is shown, first appeared.
+    /// The real time at which the step was queued. Once the step is shown, this is the time at
+    /// which it appeared.
     since_ms: u64,
 }
 
 impl NarratedStep {
-    /// Returns whether the narration is still true in the cluster `now`: the server that it is
-    /// about has kept its role and term, the vote is still split, or the network has not changed
-    /// again.
+    /// Returns whether this step's narration is still true in the cluster `now`. For a split vote,
+    /// the vote must still be split. For a partition or a heal, the network must not have changed
+    /// again. For any other step, the server concerned must have kept its state, role and term.
     fn is_still_true(&self, now: &Cluster) -> bool {
         match self.milestone {
             Some(Milestone::SplitVote) => {
@@ -53,8 +55,8 @@ impl NarratedStep {
         })
     }
 
-    /// Returns whether the line reports the step without delay: a command, a split vote or a safety
-    /// violation.
+    /// Returns whether the step is shown immediately instead of being queued. This applies to the
+    /// user's commands, split votes and safety violations.
     fn is_urgent(&self) -> bool {
         let is_request = matches!(
             self.moment.events.first().map(|event| &event.kind),
@@ -70,8 +72,8 @@ impl NarratedStep {
             + match (self.milestone, next.map(|next| next.milestone)) {
                 // A milestone does not wait for a less important step.
                 (None, Some(Some(_))) => 0,
-                // The overwritten entry is on screen only briefly, and the user already knows that
-                // the network was healed.
+                // Move on early, because the overwritten entry is on screen only briefly and the
+                // user already knows that the network was healed.
                 (Some(Milestone::Healed), Some(Some(Milestone::Overwritten))) => Pacer::MIN_MS / 3,
                 (None, Some(None)) | (Some(_), Some(Some(_))) => Pacer::MIN_MS,
                 (_, None) | (Some(_), Some(None)) => Pacer::MAX_MS,
@@ -85,24 +87,25 @@ fn server_status(cluster: &Cluster, id: ServerId) -> Option<(NodeState, Option<R
     Some((node.state(), role, node.persistent().current_term))
 }
 
-/// The step on the narration line and the one queued after it.
+/// A scheduler for the narration line. It holds the step being shown and at most one queued step.
 #[derive(Default, Debug)]
 pub struct Pacer {
-    /// The last step that was considered.
-    seen: Option<Rc<Moment>>,
-    shown: Option<NarratedStep>,
+    /// The last step that `advance` has processed.
+    last_seen: Option<Rc<Moment>>,
+    current: Option<NarratedStep>,
     queued: Option<NarratedStep>,
 }
 
 impl Pacer {
-    /// The real time for which a step is shown before an equally important one replaces it.
+    /// The real time for which a step is shown before a queued step replaces it.
     pub const MIN_MS: u64 = 2_000;
 
-    /// The real time for which a step is shown if nothing as important follows.
+    /// The real time for which a step is shown if no step is queued, or if the step is a milestone
+    /// and the queued one is not.
     pub const MAX_MS: u64 = 4_000;
 
-    /// Catches up with the run and returns the step to show at the real time `now_ms`, or `None`
-    /// to show a summary of the cluster. `past` holds the steps that led to `cluster`.
+    /// Processes the new steps and returns the step to show at the real time `now_ms`, or `None` to
+    /// show a summary of the cluster. `past` holds the recent steps that led to `cluster`.
     pub fn advance(
         &mut self,
         past: &VecDeque<Rc<Moment>>,
@@ -110,8 +113,8 @@ impl Pacer {
         now_ms: u64,
     ) -> Option<&NarratedStep> {
         let first_unseen = self.first_unseen(past);
-        self.seen = past.back().cloned();
-        self.shown.take_if(|step| !step.is_still_true(cluster));
+        self.last_seen = past.back().cloned();
+        self.current.take_if(|step| !step.is_still_true(cluster));
         self.queued.take_if(|step| {
             let is_old = step.milestone.is_none() && now_ms > step.since_ms + Self::MIN_MS;
             is_old || !step.is_still_true(cluster)
@@ -122,28 +125,28 @@ impl Pacer {
             let milestone = Milestone::of(&moment, &after);
             let step = NarratedStep { moment, after, milestone, since_ms: now_ms };
             if step.is_still_true(cluster) {
-                self.offer(step);
+                self.show_or_queue(step);
             }
         }
         if self.next_change_ms().is_none_or(|at| at <= now_ms) {
-            self.shown = self.queued.take().map(|step| NarratedStep { since_ms: now_ms, ..step });
+            self.current = self.queued.take().map(|step| NarratedStep { since_ms: now_ms, ..step });
         }
-        self.shown.as_ref()
+        self.current.as_ref()
     }
 
     /// Returns the real time at which the line changes even if no further step happens.
     #[must_use]
     pub fn next_change_ms(&self) -> Option<u64> {
-        Some(self.shown.as_ref()?.ends_ms(self.queued.as_ref()))
+        Some(self.current.as_ref()?.ends_ms(self.queued.as_ref()))
     }
 
     /// Returns the index in `past` of the first new step. After a jump to another position or run,
     /// the pacer resets and starts at the latest step.
     fn first_unseen(&mut self, past: &VecDeque<Rc<Moment>>) -> usize {
-        if let Some((seen, first)) = self.seen.as_ref().zip(past.front()) {
-            match seen.place.checked_sub(first.place).map(|nth| nth as usize) {
+        if let Some((last_seen, first)) = self.last_seen.as_ref().zip(past.front()) {
+            match last_seen.place.checked_sub(first.place).map(|nth| nth as usize) {
                 None => return 0,
-                Some(nth) if past.get(nth).is_some_and(|it| it.events == seen.events) => {
+                Some(nth) if past.get(nth).is_some_and(|it| it.events == last_seen.events) => {
                     return nth + 1;
                 }
                 Some(_) => {}
@@ -153,9 +156,9 @@ impl Pacer {
         past.len().saturating_sub(1)
     }
 
-    fn offer(&mut self, step: NarratedStep) {
+    fn show_or_queue(&mut self, step: NarratedStep) {
         if step.is_urgent() {
-            (self.shown, self.queued) = (Some(step), None);
+            (self.current, self.queued) = (Some(step), None);
         } else if self.queued.as_ref().is_none_or(|queued| queued.milestone <= step.milestone) {
             self.queued = Some(step);
         }

@@ -1,4 +1,5 @@
-//! Facts about a whole cluster that no single server knows, such as a split vote.
+//! Facts about a whole cluster that no single server knows: whether a vote is split, and whether a
+//! server can reach a majority.
 
 use cluster::{Cluster, Node};
 use raft::{BreakableRule, ServerId, ServerSet, Term};
@@ -11,8 +12,9 @@ pub(super) struct SplitVote {
     pub(super) votes: Vec<usize>,
 }
 
-/// Returns the split vote in the newest term, if the votes that are still to be cast cannot give
-/// any candidate a majority. A minority that merely lacks voters is not a split vote.
+/// Returns the split vote in the newest term, if no candidate can reach a majority even with all
+/// the votes that have not been cast yet. An election does not count as split if it fails only
+/// because too few servers can take part, as on the minority side of a partition.
 pub(super) fn split_vote(cluster: &Cluster) -> Option<SplitVote> {
     let (nodes, disabled_rules) = (cluster.nodes(), cluster.settings().raft.broken);
     let term = nodes.iter().map(|node| node.persistent().current_term).max()?;

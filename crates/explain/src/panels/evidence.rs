@@ -1,5 +1,6 @@
-//! The evidence for a decision: where the deciding values are shown on the stage, and the condition
-//! from Figure 2 with those values filled in.
+//! The evidence for a server's decision, such as denying a vote. It consists of the page elements
+//! that show the relevant values, so that they can be highlighted, and of the condition from Figure
+//! 2 with those values filled in.
 
 use cluster::history::Moment;
 use cluster::{Envelope, Node};
@@ -18,14 +19,15 @@ use crate::protocol::rejection;
 /// The evidence for a server's decision.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Evidence {
-    /// The elements on the stage that show the deciding values.
+    /// The page elements that show the values on which the decision was based.
     pub deciding: Vec<Target>,
     /// The condition from Figure 2 that held or failed, or `None` if the figure has no such
     /// condition.
     pub condition: Option<String>,
 }
 
-/// Returns the evidence for the decision described by `line`, an explanation of this moment.
+/// Returns the evidence for the decision that `line` describes. `line` must be one of the
+/// explanations of the simulation step `moment`.
 #[must_use]
 pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence {
     let Some(server) = line.server else {
@@ -37,10 +39,10 @@ pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence 
         _ => None,
     });
     let found = server_reaction.zip(line.rule).and_then(|(reaction, rule)| {
-        let search = EvidenceSearch { narrator: &narrator, reaction: &reaction };
-        search
+        let builder = EvidenceBuilder { narrator: &narrator, reaction: &reaction };
+        builder
             .for_rejection(rule)
-            .or_else(|| search.for_rule(rule, !line.violated_rules.is_empty()))
+            .or_else(|| builder.for_rule(rule, !line.violated_rules.is_empty()))
     });
     found.unwrap_or_else(|| Evidence {
         deciding: vec![Target::Server(server, None)],
@@ -48,18 +50,19 @@ pub fn evidence(texts: &Texts, moment: &Moment, line: &Explanation) -> Evidence 
     })
 }
 
-/// A search for the values that decided a reaction.
-struct EvidenceSearch<'a> {
+/// A builder that finds the evidence for one server's reaction to an input.
+struct EvidenceBuilder<'a> {
     narrator: &'a Narrator<'a>,
     reaction: &'a Reaction<'a>,
 }
 
-impl EvidenceSearch<'_> {
+impl EvidenceBuilder<'_> {
     fn format(&self, key: Key, args: &[(&str, Arg)]) -> Option<String> {
         Some(self.narrator.texts.with(key, args))
     }
 
-    fn own_part(&self, part: SheetPart) -> Target {
+    /// Returns the target for a part of the reacting server's card.
+    fn card_part(&self, part: SheetPart) -> Target {
         Target::Server(self.reaction.server, Some(part))
     }
 
@@ -87,11 +90,11 @@ impl EvidenceSearch<'_> {
             Reason::StaleTerm { theirs, ours } => {
                 let args = [("theirs", theirs.into()), ("ours", ours.into())];
                 let key = if theirs == ours { key!("figure-begun") } else { key!("figure-stale") };
-                (vec![self.own_part(SheetPart::Term)], self.format(key, &args))
+                (vec![self.card_part(SheetPart::Term)], self.format(key, &args))
             }
             Reason::AlreadyVoted(other) => {
                 let args = [("other", other.into()), ("from", from.into())];
-                (vec![self.own_part(SheetPart::Vote)], self.format(key!("figure-voted"), &args))
+                (vec![self.card_part(SheetPart::Vote)], self.format(key!("figure-voted"), &args))
             }
             Reason::LogBehind { theirs, ours } => {
                 let (key, theirs, ours) = match theirs.term == ours.term {
@@ -100,14 +103,14 @@ impl EvidenceSearch<'_> {
                 };
                 let args = [("theirs", theirs.into()), ("ours", ours.into())];
                 (
-                    vec![self.own_part(SheetPart::Log), sender_part(SheetPart::Log)],
+                    vec![self.card_part(SheetPart::Log), sender_part(SheetPart::Log)],
                     self.format(key, &args),
                 )
             }
             Reason::PrevEntryMissing { prev, .. } => {
                 let condition = self.format(key!("figure-gap"), &[("index", prev.index.into())]);
                 (
-                    vec![self.own_part(SheetPart::Log), sender_part(SheetPart::Entry(prev.index))],
+                    vec![self.card_part(SheetPart::Log), sender_part(SheetPart::Entry(prev.index))],
                     condition,
                 )
             }
@@ -119,17 +122,18 @@ impl EvidenceSearch<'_> {
                 ];
                 let entry = SheetPart::Entry(prev.index);
                 (
-                    vec![self.own_part(entry), sender_part(entry)],
+                    vec![self.card_part(entry), sender_part(entry)],
                     self.format(key!("figure-conflict"), &args),
                 )
             }
             Reason::LeaderAlive(leader) => (vec![Target::Server(leader, None)], None),
-            _ => (vec![self.own_part(SheetPart::Role)], None),
+            _ => (vec![self.card_part(SheetPart::Role)], None),
         };
         Some(Evidence { deciding, condition })
     }
 
-    /// Returns the evidence that `rule` relied on, or would have relied on if `is_disabled`.
+    /// Returns the evidence for a decision made under `rule`. If `is_disabled` is set, the server
+    /// skipped a check, and the evidence shows what that check would have found.
     fn for_rule(&self, rule: Rule, is_disabled: bool) -> Option<Evidence> {
         match rule {
             Rule::ElectionTimeout | Rule::PreVote => Some(self.timeout()),
@@ -150,13 +154,13 @@ impl EvidenceSearch<'_> {
                 let args = [("index", progress.next_index.into())];
                 let condition = self.format(key!("figure-back-up"), &args);
                 Some(Evidence {
-                    deciding: vec![self.own_part(SheetPart::Log), follower],
+                    deciding: vec![self.card_part(SheetPart::Log), follower],
                     condition,
                 })
             }
             Rule::ClientRequest => {
                 let (id, _) = self.reaction.effects.appended.first()?;
-                let deciding = vec![self.own_part(SheetPart::Entry(id.index))];
+                let deciding = vec![self.card_part(SheetPart::Entry(id.index))];
                 Some(Evidence { deciding, condition: None })
             }
             _ => None,
@@ -164,7 +168,7 @@ impl EvidenceSearch<'_> {
     }
 
     fn timeout(&self) -> Evidence {
-        let deciding = vec![self.own_part(SheetPart::Role), self.own_part(SheetPart::Timer)];
+        let deciding = vec![self.card_part(SheetPart::Role), self.card_part(SheetPart::Timer)];
         let timer = self.before().and_then(Node::server).and_then(|it| it.role().election_timer());
         // A forced timeout fires before the timer has expired.
         let expired = timer.filter(|timer| timer.ends_at <= self.reaction.at);
@@ -197,8 +201,8 @@ impl EvidenceSearch<'_> {
             ("ours", self.narrator.entry(ours)),
         ];
         let logs =
-            [self.own_part(SheetPart::Log), Target::Server(envelope.from, Some(SheetPart::Log))];
-        let deciding = [self.own_part(SheetPart::Vote)].into_iter().chain(logs).collect();
+            [self.card_part(SheetPart::Log), Target::Server(envelope.from, Some(SheetPart::Log))];
+        let deciding = [self.card_part(SheetPart::Vote)].into_iter().chain(logs).collect();
         Some(Evidence { deciding, condition: self.format(key!("figure-grant"), &args) })
     }
 
@@ -217,7 +221,8 @@ impl EvidenceSearch<'_> {
             .iter()
             .chain(self.envelope().map(|envelope| envelope.from));
         let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
-        // Joint consensus has two vote counts, and the explanation already gives both.
+        // Show no condition during joint consensus. There are two vote counts then, and the
+        // explanation already gives both.
         let condition = match self.reaction.effects.counted.as_ref().map(|count| &count.tallies[..])
         {
             Some([tally]) => {
@@ -234,7 +239,7 @@ impl EvidenceSearch<'_> {
         let theirs = self.reaction.effects.newer_term?;
         let ours = self.before()?.persistent().current_term;
         let args = [("theirs", theirs.into()), ("ours", ours.into())];
-        let deciding = vec![self.own_part(SheetPart::Term), self.own_part(SheetPart::Role)];
+        let deciding = vec![self.card_part(SheetPart::Term), self.card_part(SheetPart::Role)];
         Some(Evidence { deciding, condition: self.format(key!("figure-newer-term"), &args) })
     }
 
@@ -244,7 +249,7 @@ impl EvidenceSearch<'_> {
             return None;
         };
         let appended = self.reaction.effects.appended.iter();
-        let appended = appended.map(|(id, _)| self.own_part(SheetPart::Entry(id.index)));
+        let appended = appended.map(|(id, _)| self.card_part(SheetPart::Entry(id.index)));
         let before =
             [envelope.from, self.reaction.server].map(|server| entry_target(server, prev.index));
         let args = [("index", prev.index.into()), ("theirs", prev.term.into())];
@@ -271,7 +276,7 @@ impl EvidenceSearch<'_> {
                 self.format(key!("figure-delete"), &args)
             });
         let entry = SheetPart::Entry(first.index);
-        let deciding = vec![self.own_part(entry), Target::Server(envelope.from, Some(entry))];
+        let deciding = vec![self.card_part(entry), Target::Server(envelope.from, Some(entry))];
         Some(Evidence { deciding, condition })
     }
 
@@ -300,7 +305,7 @@ impl EvidenceSearch<'_> {
         let ours = self.before().map_or(0, |node| node.persistent().current_term);
         let args = [("theirs", id.term.into()), ("ours", ours.into())];
         let deciding =
-            vec![self.own_part(SheetPart::Entry(id.index)), self.own_part(SheetPart::Term)];
+            vec![self.card_part(SheetPart::Entry(id.index)), self.card_part(SheetPart::Term)];
         Evidence { deciding, condition: self.format(key!("figure-no-commit"), &args) }
     }
 
@@ -312,7 +317,7 @@ impl EvidenceSearch<'_> {
         };
         let args = [("theirs", commit.into()), ("ours", from.into()), ("index", to.into())];
         let deciding =
-            (from + 1..=to).map(|index| self.own_part(SheetPart::Entry(index))).collect();
+            (from + 1..=to).map(|index| self.card_part(SheetPart::Entry(index))).collect();
         Some(Evidence { deciding, condition: self.format(key!("figure-follow-commit"), &args) })
     }
 }

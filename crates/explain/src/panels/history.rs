@@ -1,8 +1,10 @@
-//! The contents of the History tab. Important explanations stay visible however much happens later,
-//! and the heartbeats between them collapse into one line.
+//! The contents of the History tab, which lists the explanations of past steps. Important
+//! explanations stay visible no matter how much happens later, and the heartbeats between them
+//! collapse into one line.
 //!
-//! Recent moments are explained in full. Older ones are found through the branch's marks, so the
-//! reason for the last election is still shown an hour later.
+//! A moment is one simulation step, and a branch is one timeline of moments. Recent moments are all
+//! explained. Older ones are found through the branch's marks, which index its notable events, so
+//! the reason for the last election is still shown an hour later.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -118,7 +120,7 @@ pub enum HistoryItem {
     },
 }
 
-/// The input for the History tab: the run, the current position and the display options.
+/// The input for the History tab: the branch, the current position and the display options.
 #[derive(Clone, Copy, Debug)]
 pub struct HistoryQuery<'a> {
     /// The branch being shown.
@@ -129,24 +131,27 @@ pub struct HistoryQuery<'a> {
     pub past: &'a VecDeque<Rc<Moment>>,
     /// The only topic to show, or `None` for all.
     pub topic: Option<HistoryTopic>,
-    /// Whether playback is slow enough to read about every step.
+    /// Whether playback is slow enough for the user to read about every step. If so, the current
+    /// step is listed even if it is routine.
     pub readable: bool,
-    /// Whether to explain later moments too. This is set after the user clicks a line, so that they
-    /// can click a later one. It is not set after stepping back, which would give away what happens
-    /// next.
+    /// Whether to also list the moments after the current position. This is set when the user jumps
+    /// back by clicking a line, so that they can click a later line to return. It is not set when
+    /// they step back, because the list would then give away what happens next.
     pub with_later: bool,
 }
 
 /// A cache of a run's explanations in one language.
 #[derive(Default, Debug)]
 pub struct HistoryCache {
-    /// The cached branch and its fork. The moments before a fork never change.
+    /// The ID of the cached branch and the point where it forked from its parent. The cache is
+    /// cleared when either changes.
     run: Option<(BranchId, Option<Fork>)>,
-    /// The run's initial cluster. It distinguishes runs, because a restored session reuses branch
-    /// IDs.
+    /// The run's initial cluster. It is needed to detect a different run, because a restored
+    /// session reuses branch IDs.
     start: Option<Rc<Cluster>>,
     /// The explanations of each moment, by position.
     explained: BTreeMap<u64, Rc<[Explanation]>>,
+    /// The number of heartbeats before each position.
     heartbeats: BTreeMap<u64, u64>,
 }
 
@@ -159,7 +164,7 @@ impl HistoryCache {
             *self = Self { run, start: Some(start.clone()), ..Self::default() };
         }
         let mut selection = Selection::new(query);
-        for position in marked_later(query) {
+        for position in later_marked_positions(query) {
             let lines = self.explanations_at(texts, query.branch, position);
             selection.add(position, Tense::Later, &lines);
         }
@@ -201,11 +206,13 @@ impl HistoryCache {
 
     /// Drops the cache entries that are no longer shown.
     fn evict_unused(&mut self, entries: &[HistoryEntry], first_explained: u64) {
-        let shown: BTreeSet<u64> = entries.iter().map(|entry| entry.position).collect();
-        self.explained
-            .retain(|&position, _| position >= first_explained || shown.contains(&(position + 1)));
-        self.heartbeats
-            .retain(|&position, _| shown.contains(&position) || shown.contains(&(position + 1)));
+        let listed_positions: BTreeSet<u64> = entries.iter().map(|entry| entry.position).collect();
+        self.explained.retain(|&position, _| {
+            position >= first_explained || listed_positions.contains(&(position + 1))
+        });
+        self.heartbeats.retain(|&position, _| {
+            listed_positions.contains(&position) || listed_positions.contains(&(position + 1))
+        });
     }
 
     /// Inserts a summary line between explanations that are not adjacent in the run.
@@ -236,10 +243,10 @@ impl HistoryCache {
         to: u64,
         omitted: &[u64],
     ) -> Option<HistoryItem> {
-        let mut until = |position: u64| {
+        let mut heartbeats_before = |position: u64| {
             *self.heartbeats.entry(position).or_insert_with(|| branch.heartbeats_before(position))
         };
-        let heartbeats = until(to) - until(from);
+        let heartbeats = heartbeats_before(to) - heartbeats_before(from);
         let committed = committed_between(branch, from, to);
         let has_mark = branch.marks_before(to + 1).next_back().is_some_and(|it| it.place > from);
         let is_quiet =
@@ -248,7 +255,8 @@ impl HistoryCache {
     }
 }
 
-/// Marks the latest explanation as current, for when routine steps are not shown.
+/// Marks the latest explanation as the current one. This is needed when playback is too fast to
+/// list the current step.
 fn mark_latest(entries: &mut [HistoryEntry]) {
     let latest = entries.iter().find(|entry| entry.tense != Tense::Later);
     if let Some(position) = latest.map(|entry| entry.position) {
@@ -261,7 +269,8 @@ fn explain_moment(texts: &Texts, moment: &Moment) -> Rc<[Explanation]> {
     explain_step_after(texts, &moment.before, &moment.events).into()
 }
 
-/// Returns the moments that are explained in full, newest first.
+/// Returns the moments around the current position, newest first. All of them are explained,
+/// whether or not they have a mark.
 fn nearby_moments(query: &HistoryQuery<'_>) -> Vec<(Rc<Moment>, Tense)> {
     let later = if query.with_later {
         query.branch.moments(query.position..query.position + LATER_MOMENTS)
@@ -273,8 +282,9 @@ fn nearby_moments(query: &HistoryQuery<'_>) -> Vec<(Rc<Moment>, Tense)> {
     later.chain(query.past.iter().rev().cloned().zip(tenses)).collect()
 }
 
-/// Returns the positions of the first notable moments after those explained in full, newest first.
-fn marked_later(query: &HistoryQuery<'_>) -> Vec<u64> {
+/// Returns the positions of the first few marked moments after those from [`nearby_moments`],
+/// newest first.
+fn later_marked_positions(query: &HistoryQuery<'_>) -> Vec<u64> {
     if !query.with_later {
         return Vec::new();
     }
@@ -290,7 +300,7 @@ fn marked_later(query: &HistoryQuery<'_>) -> Vec<u64> {
     positions
 }
 
-/// Returns the position of the first moment that is explained in full.
+/// Returns the position of the oldest moment from [`nearby_moments`].
 fn first_explained(query: &HistoryQuery<'_>) -> u64 {
     query.past.front().map_or(query.position, |moment| moment.place)
 }
@@ -356,8 +366,8 @@ impl Selection {
         }
     }
 
-    /// Returns the moments before `position` that cover topics still below their quota, newest
-    /// first.
+    /// Returns the positions of marked moments before `position`, newest first. Each topic
+    /// contributes only as many as it needs to reach its quota.
     fn marks_before(&self, query: &HistoryQuery<'_>, position: u64) -> Vec<u64> {
         let mut missing = self.counts.map(|count| topic_quota(self.topic).saturating_sub(count));
         let mut positions = Vec::new();

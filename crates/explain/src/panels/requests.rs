@@ -1,4 +1,5 @@
-//! The client requests of a run and their states, derived from its events.
+//! The list of client requests and their states, which is derived from the simulator's events. A
+//! moment is one simulation step.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -13,7 +14,8 @@ use crate::protocol::client::shortened;
 /// The number of finished requests that are kept.
 const MAX_FINISHED: usize = 30;
 
-/// The number of moments that are replayed to find the requests after a jump.
+/// The maximum number of moments that are replayed to rebuild the list after a jump in the
+/// timeline.
 const MAX_REPLAYED: u64 = 5_000;
 
 /// The number of moments that are replayed at a time, which bounds the memory used.
@@ -97,7 +99,7 @@ pub struct RequestLog {
     /// The requests, oldest first.
     requests: Vec<Request>,
     /// The last moment that was recorded.
-    seen: Option<Rc<Moment>>,
+    last_seen: Option<Rc<Moment>>,
 }
 
 impl RequestLog {
@@ -108,13 +110,14 @@ impl RequestLog {
         with(true).chain(with(false))
     }
 
-    /// Catches up with `branch` as far as the last moment in `past`. After a jump it
-    /// replays a bounded part of the run, so very old requests may be missing.
+    /// Updates the list to the last moment in `past`, which holds the recent moments of `branch`.
+    /// After a jump in the timeline, this rebuilds the list by replaying a limited number of
+    /// moments, so very old requests may be missing.
     pub fn update(&mut self, branch: &Branch, past: &VecDeque<Rc<Moment>>) {
-        let seen = self.seen.as_ref().and_then(|seen| {
-            past.iter().rposition(|it| it.place == seen.place && it.events == seen.events)
+        let last_seen = self.last_seen.as_ref().and_then(|last_seen| {
+            past.iter().rposition(|it| it.place == last_seen.place && it.events == last_seen.events)
         });
-        if seen.is_none() {
+        if last_seen.is_none() {
             self.requests.clear();
             let end = past.front().map_or(0, |moment| moment.place);
             for from in (end.saturating_sub(MAX_REPLAYED)..end).step_by(REPLAY_BATCH as usize) {
@@ -122,8 +125,8 @@ impl RequestLog {
                 moments.iter().for_each(|moment| self.record(moment));
             }
         }
-        past.iter().skip(seen.map_or(0, |nth| nth + 1)).for_each(|moment| self.record(moment));
-        self.seen = past.back().cloned();
+        past.iter().skip(last_seen.map_or(0, |nth| nth + 1)).for_each(|moment| self.record(moment));
+        self.last_seen = past.back().cloned();
     }
 
     /// Records the client events of the run's next moment.
@@ -133,12 +136,13 @@ impl RequestLog {
             Some(_) => RequestState::Pending,
             None => RequestState::Rejected,
         };
-        // The request that is being submitted in this moment, possibly to several servers.
+        // The position of the request that is being submitted in this moment. A redirect can take
+        // it to several servers.
         let mut current = None;
         for event in moment.events.iter() {
             match &event.kind {
                 EventKind::Client(client) => {
-                    current = self.submitted(client, current, event.at).or(current);
+                    current = self.record_submission(client, current, event.at).or(current);
                     if let Some((nth, state)) = self.reply(client, current, &after_rejection) {
                         self.requests[nth].state = state;
                     }
@@ -165,8 +169,9 @@ impl RequestLog {
         });
     }
 
-    /// Records that a client sent a request, and returns its index.
-    fn submitted(
+    /// If the event is a client sending a request, records the request and returns its position in
+    /// the list.
+    fn record_submission(
         &mut self,
         event: &ClientEvent,
         current: Option<usize>,
@@ -179,9 +184,9 @@ impl RequestLog {
             _ => return None,
         };
         let known = current.or_else(|| match session {
-            Some(_) => (self.pending(|it| it.session == session))
-                .or_else(|| self.pending(|it| it.value == value && it.session.is_none())),
-            None => self.pending(|it| read_id.is_some() && it.read_id == read_id),
+            Some(_) => (self.find_pending(|it| it.session == session))
+                .or_else(|| self.find_pending(|it| it.value == value && it.session.is_none())),
+            None => self.find_pending(|it| read_id.is_some() && it.read_id == read_id),
         });
         let state = RequestState::Pending;
         let Some(nth) = known else {
@@ -194,17 +199,20 @@ impl RequestLog {
         Some(nth)
     }
 
-    /// Returns the index and the new state of the request that an event answers.
+    /// If the event is a reply to a request, returns the request's position in the list and its new
+    /// state.
     fn reply(
         &self,
         event: &ClientEvent,
         current: Option<usize>,
         after_rejection: &RequestState,
     ) -> Option<(usize, RequestState)> {
-        let write = |server: &ServerId, value: &Value| {
+        let find_write = |server: &ServerId, value: &Value| {
             (current.filter(|&nth| self.requests[nth].value == Some(*value)))
-                .or_else(|| self.pending(|it| it.value == Some(*value) && it.server == *server))
-                .or_else(|| self.pending(|it| it.value == Some(*value)))
+                .or_else(|| {
+                    self.find_pending(|it| it.value == Some(*value) && it.server == *server)
+                })
+                .or_else(|| self.find_pending(|it| it.value == Some(*value)))
         };
         match event {
             ClientEvent::Asked(..) | ClientEvent::AskedAgain(..) => None,
@@ -212,10 +220,10 @@ impl RequestLog {
                 Some((current?, after_rejection.clone()))
             }
             ClientEvent::Answered(server, value) => {
-                Some((write(server, value)?, RequestState::Committed))
+                Some((find_write(server, value)?, RequestState::Committed))
             }
             ClientEvent::Unanswered(server, value) => {
-                Some((write(server, value)?, RequestState::Unanswered))
+                Some((find_write(server, value)?, RequestState::Unanswered))
             }
             ClientEvent::Read(id, _, read_event) => {
                 let state = match read_event {
@@ -230,8 +238,8 @@ impl RequestLog {
         }
     }
 
-    /// Returns the index of the oldest pending request that matches.
-    fn pending(&self, matches: impl Fn(&Request) -> bool) -> Option<usize> {
+    /// Returns the position of the oldest pending request that matches.
+    fn find_pending(&self, matches: impl Fn(&Request) -> bool) -> Option<usize> {
         self.requests.iter().position(|request| request.is_pending() && matches(request))
     }
 }

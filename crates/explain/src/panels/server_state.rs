@@ -9,16 +9,17 @@ use text::{Arg, Key, Texts, key};
 
 use crate::format::{payload, servers, time};
 
-/// The number of entries listed from the end of a log.
-const ENTRIES: Index = 4;
+/// The number of log entries that are listed, counting from the end.
+const MAX_LISTED_ENTRIES: Index = 4;
 
-/// The number of characters shown from the end of a state machine's contents.
-const STATE_CHARS: usize = 40;
+/// The number of characters shown of a state machine's contents, counting from the end.
+const MAX_STATE_CHARS: usize = 40;
 
 /// One variable of a server's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StateVariable {
-    /// The variable's identity: the key of its name and the peer that it refers to, if any.
+    /// The variable's identity: the key of its name and, for a per-follower variable such as
+    /// `nextIndex`, the follower.
     id: (Key, Option<ServerId>),
     /// The variable's name in the page's language.
     pub name: String,
@@ -261,7 +262,7 @@ fn log(texts: &Texts, log: &Log) -> String {
     if last < first {
         return texts.get(key!("fact-empty"));
     }
-    let listed_from = first.max((last + 1).saturating_sub(ENTRIES));
+    let listed_from = first.max((last + 1).saturating_sub(MAX_LISTED_ENTRIES));
     let entries = (listed_from..=last).filter_map(|index| log.get(index));
     let listed: Vec<String> = entries.map(entry).collect();
     let more = if listed_from > first { "… " } else { "" };
@@ -280,8 +281,8 @@ fn entry(entry: &Entry) -> String {
 /// Keeps only the end of a long text.
 fn tail(text: &str) -> String {
     let count = text.chars().count();
-    if count <= STATE_CHARS {
+    if count <= MAX_STATE_CHARS {
         return text.to_owned();
     }
-    format!("…{}", text.chars().skip(count - STATE_CHARS).collect::<String>())
+    format!("…{}", text.chars().skip(count - MAX_STATE_CHARS).collect::<String>())
 }

@@ -1,4 +1,5 @@
-//! Explanations for client requests and reads (§8).
+//! Explanations of how a server handles client requests and reads (§8). A reaction is everything
+//! that one server did in response to one input.
 
 use cluster::Envelope;
 use raft::{
@@ -19,8 +20,8 @@ pub(crate) fn request(
 ) -> Vec<Explanation> {
     let args = [("server", reaction.server.into()), ("values", value.to_string().into())];
     if let Some((id, _)) = reaction.effects.appended.first() {
-        let alone = reaction.effects.members() == 1;
-        let key = if alone { key!("tell-takes-alone") } else { key!("tell-takes") };
+        let is_only_server = reaction.effects.cluster_size() == 1;
+        let key = if is_only_server { key!("tell-takes-alone") } else { key!("tell-takes") };
         return appended(narrator, reaction, *id, key, value);
     }
     let mut lines = Vec::new();
@@ -56,8 +57,8 @@ pub(crate) fn retried_request(
         ("values", value.to_string().into()),
         ("session", session.to_string().into()),
     ];
-    let asks = narrator.texts.with(key!("tell-asks-again"), &args);
-    let mut lines = vec![Explanation::for_rule(Rule::Deduplicate, asks).notable()];
+    let retry_text = narrator.texts.with(key!("tell-asks-again"), &args);
+    let mut lines = vec![Explanation::for_rule(Rule::Deduplicate, retry_text).notable()];
     let effects = &reaction.effects;
     if let Some((id, _)) = effects.appended.first() {
         lines.extend(appended(narrator, reaction, *id, key!("tell-takes-again"), value));
@@ -90,13 +91,13 @@ fn appended(
         ("values", value.to_string().into()),
         ("index", id.index.into()),
     ];
-    let twice = match reaction.effects.appended.first() {
+    let duplicate = match reaction.effects.appended.first() {
         Some((_, Payload::Command(session, _))) => {
             narrator.duplicate_request(reaction.server, *session)
         }
         _ => None,
     };
-    let mut lines = vec![match twice {
+    let mut lines = vec![match duplicate {
         Some(violation) => narrator.explain_violations(
             Rule::ClientRequest,
             key!("behavior-takes-again"),
@@ -157,7 +158,9 @@ pub(crate) fn read(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Expl
     lines
 }
 
-/// Explains the reads that a reaction answered, and the waiting reads that it can now confirm.
+/// Explains the reads that a server answered in this reaction, and the delayed reads for which it
+/// can now start confirming its leadership. `is_new_read` is set if a client's read caused the
+/// reaction.
 pub(crate) fn reads(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -183,7 +186,8 @@ pub(crate) fn reads(
     let answered = &reaction.effects.reads_answered;
     let unconfirmed_leader =
         narrator.leadership_violation(reaction).filter(|_| reaction.effects.read_ready);
-    // A client that has given up gets no answer.
+    // If the client has given up, there is no answer to attach the violation to, so report it in a
+    // sentence of its own.
     let unanswered = unconfirmed.take_if(|_| answered.is_empty());
     if let Some(violation) = unconfirmed_leader.or(unanswered) {
         let args = [("server", reaction.server.into())];
@@ -259,8 +263,8 @@ fn is_about_follower_read(reaction: &Reaction<'_>) -> bool {
     )
 }
 
-/// Returns whether a follower answered the read, which is the case if a message from a leader
-/// caused the reaction.
+/// Returns whether the server that answered a read is a follower. It is one if a message from a
+/// leader caused the reaction.
 pub(crate) fn is_answered_by_follower(reaction: &Reaction<'_>) -> bool {
     let Cause::Envelope(envelope) = reaction.cause else { return false };
     matches!(
@@ -278,7 +282,7 @@ fn read_index_request(
     envelope: &Envelope,
 ) -> Vec<Explanation> {
     let mut lines = Vec::from_iter(super::election::newer_term(narrator, reaction, envelope));
-    if super::election::covers_reply(&lines) {
+    if super::election::is_explained_by_newer_term(&lines) {
         return lines;
     }
     if let Some(reason) = reaction.effects.rejected.or(reaction.effects.ignored) {
@@ -330,7 +334,7 @@ pub(crate) fn read_index_reply(
     envelope: &Envelope,
 ) -> Vec<Explanation> {
     let mut lines = Vec::from_iter(super::election::newer_term(narrator, reaction, envelope));
-    if super::election::covers_reply(&lines) {
+    if super::election::is_explained_by_newer_term(&lines) {
         return lines;
     }
     lines.push(match (reaction.effects.ignored, &envelope.message) {

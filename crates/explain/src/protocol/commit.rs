@@ -65,8 +65,8 @@ pub(crate) fn leader_commit(
         return Some(Explanation::for_rule(Rule::AdvanceCommitIndex, text).notable());
     };
     let term = reaction.effects.applied.last().map_or(0, |(id, _)| id.term);
-    let older = reaction.effects.applied.iter().any(|(id, _)| id.term < term);
-    let key = match older {
+    let commits_older_terms = reaction.effects.applied.iter().any(|(id, _)| id.term < term);
+    let key = match commits_older_terms {
         true => key!("tell-commits-older"),
         false if narrator.was_joint(reaction.server) => key!("tell-commits-joint"),
         false => key!("tell-commits"),

@@ -79,9 +79,9 @@ pub(crate) fn write_completed(
         .won
         .as_ref()
         .map(|(term, _)| election::won_alone(narrator, reaction, *term));
-    let then = won
+    let consequences = won
         .unwrap_or_else(|| commit::leader_commit(narrator, reaction, None).into_iter().collect());
-    [wrote].into_iter().chain(then).collect()
+    [wrote].into_iter().chain(consequences).collect()
 }
 
 /// Returns the caption for a disk event.

@@ -1,4 +1,5 @@
-//! Explanations for elections: timeouts, vote requests and votes (§5.2, §5.4.1).
+//! Explanations for elections: timeouts, vote requests and votes (§5.2, §5.4.1). A reaction is
+//! everything that one server did in response to one input.
 
 use cluster::Envelope;
 use raft::{BreakableRule, Message, RoleKind, Rule, Term};
@@ -129,7 +130,7 @@ pub(crate) fn pre_vote_reply(
     envelope: &Envelope,
 ) -> Vec<Explanation> {
     let mut lines = Vec::from_iter(newer_term(narrator, reaction, envelope));
-    if covers_reply(&lines) {
+    if is_explained_by_newer_term(&lines) {
         return lines;
     }
     lines.push(pre_vote_counted(narrator, reaction, envelope));
@@ -181,8 +182,8 @@ pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explana
             narrator.texts.with(key!("tell-retry-nobody"), &[server]),
         );
     }
-    let silent = servers(narrator.texts, receivers).into();
-    let args = [server, ("silent", silent), ("count", receivers.len().into())];
+    let unresponsive = servers(narrator.texts, receivers).into();
+    let args = [server, ("silent", unresponsive), ("count", receivers.len().into())];
     let is_pre_vote = |envelope: &&Envelope| matches!(envelope.message, Message::PreVote(_));
     let is_pre_vote_round = reaction.effects.sent.iter().any(is_pre_vote);
     let key =
@@ -199,7 +200,8 @@ pub(crate) fn request_vote(
 ) -> Vec<Explanation> {
     let mut lines = Vec::new();
     let effects = &reaction.effects;
-    // If a follower grants the vote, that sentence already mentions the new term.
+    // A follower that grants its vote needs no separate sentence about the new term, because the
+    // sentence about the vote mentions it.
     let kept_role = narrator.missed_step_down(reaction).is_some();
     if effects.stepped_down.is_some() || effects.rejected.is_some() || kept_role {
         lines.extend(newer_term(narrator, reaction, envelope));
@@ -223,14 +225,14 @@ pub(crate) fn request_vote(
         ));
         return lines;
     }
-    let first = effects.voted_for.is_some();
-    let key = match first {
+    let is_first_vote = effects.voted_for.is_some();
+    let key = match is_first_vote {
         true if narrator.is_disabled(BreakableRule::PersistVote) => key!("tell-votes-remembered"),
         true => key!("tell-votes"),
         false => key!("tell-votes-again"),
     };
     let line = Explanation::for_rule(Rule::GrantVote, narrator.texts.with(key, &args));
-    lines.push(if first { line.notable() } else { line });
+    lines.push(if is_first_vote { line.notable() } else { line });
     lines
 }
 
@@ -242,7 +244,7 @@ pub(crate) fn request_vote_reply(
     term: Term,
 ) -> Vec<Explanation> {
     let mut lines = Vec::from_iter(newer_term(narrator, reaction, envelope));
-    if covers_reply(&lines) {
+    if is_explained_by_newer_term(&lines) {
         return lines;
     }
     if let Some(reason) = reaction.effects.ignored {
@@ -266,7 +268,7 @@ pub(crate) fn request_vote_reply(
 }
 
 fn counted(narrator: &Narrator<'_>, reaction: &Reaction<'_>, count: &VoteCount) -> Explanation {
-    let key = match narrator.had_vote_of(reaction.server, count.voter) {
+    let key = match narrator.had_counted_vote(reaction.server, count.voter) {
         true => key!("tell-counts-again"),
         false if count.tallies.len() > 1 => key!("tell-counts-joint"),
         false => key!("tell-counts"),
@@ -309,9 +311,10 @@ fn won(
     vec![won, Explanation::for_rule(Rule::BecomeLeader, text)]
 }
 
-/// Returns whether a reply needs no explanation beyond its newer term. It needs more only if the
-/// receiver failed to step down because that rule is disabled.
-pub(crate) fn covers_reply(newer_term: &[Explanation]) -> bool {
+/// Returns whether the result of [`newer_term`] fully explains a reply. Normally it does, because
+/// the receiver steps down and discards the reply. If the rule to step down is disabled, the
+/// receiver goes on to process the reply, which needs its own explanation.
+pub(crate) fn is_explained_by_newer_term(newer_term: &[Explanation]) -> bool {
     newer_term.first().is_some_and(|line| line.violated_rules.is_empty())
 }
 

@@ -1,4 +1,5 @@
-//! Explanations for events outside the servers: faults, the network and settings.
+//! Explanations for events that are not a server's response to an input: faults, network events,
+//! changed settings and safety violations.
 
 use cluster::{
     ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent,
@@ -14,7 +15,8 @@ use crate::errors::commands;
 use crate::explanation::Explanation;
 use crate::format::{join_sentences, message_args, ms, server_or_nobody, servers, values};
 
-/// Explains an external event. Returns `None` for an event that is explained as part of a reaction.
+/// Explains an external event. Returns `None` for an event that is explained together with a
+/// server's response to it.
 pub(crate) fn explain(narrator: &Narrator<'_>, event: &Event) -> Option<Explanation> {
     match &event.kind {
         EventKind::Network(event) => network(narrator, event),
@@ -64,9 +66,9 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent) -> Option<Explanatio
         OperatorEvent::Paused(server) => Some(about(key!("tell-paused"), *server)),
         OperatorEvent::Resumed(server) => Some(about(key!("tell-resumed"), *server)),
         OperatorEvent::Booted(server) => Some(about(key!("tell-booted"), *server)),
-        OperatorEvent::Set(settings) => Some(set(narrator, settings)),
+        OperatorEvent::Set(settings) => Some(settings_changed(narrator, settings)),
         OperatorEvent::TimerSet(server, in_us) => Some(timer_set(narrator, *server, *in_us)),
-        OperatorEvent::Split(sides) => Some(split(narrator, sides)),
+        OperatorEvent::Split(sides) => Some(partitioned(narrator, sides)),
         OperatorEvent::Cut(from, to) => {
             let args = [("from", (*from).into()), ("to", (*to).into())];
             Some(Explanation::new(texts.with(key!("tell-cut"), &args)).notable())
@@ -136,8 +138,8 @@ fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation
 }
 
 fn duplicated(narrator: &Narrator<'_>, envelope: EnvelopeId) -> Explanation {
-    let seen = narrator.before.and_then(|before| before.network().envelope(envelope));
-    let text = match seen {
+    let original = narrator.before.and_then(|before| before.network().envelope(envelope));
+    let text = match original {
         Some(envelope) => narrator.texts.with(key!("tell-copied"), &message_args(envelope)),
         None => {
             narrator.texts.with(key!("tell-copied-unseen"), &[("note", text::Arg::of(envelope))])
@@ -172,7 +174,7 @@ fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Explanation {
     Explanation::for_rule(Rule::Start, text).about(server).notable()
 }
 
-fn set(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {
+fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {
     let before = narrator.before.map(|before| *before.settings());
     if let Some(sentence) = before.and_then(|before| switch_sentence(narrator, &before, settings)) {
         return Explanation::new(sentence).notable();
@@ -189,7 +191,8 @@ fn set(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {
     Explanation::new(narrator.texts.with(key!("tell-set"), &args)).notable()
 }
 
-/// Describes the changed setting if exactly one switch changed.
+/// Describes a change of settings that affects exactly one switch in the settings panel. Returns
+/// `None` for any other change.
 fn switch_sentence(narrator: &Narrator<'_>, before: &Settings, now: &Settings) -> Option<String> {
     let changed = |switch: &Switch| switch.with_value_of(before, now) == *now && before != now;
     let switch = Switch::ALL.into_iter().find(changed)?;
@@ -221,7 +224,8 @@ fn timer_set(narrator: &Narrator<'_>, server: ServerId, in_us: Micros) -> Explan
     Explanation::new(narrator.texts.with(key!("tell-timer-set"), &args)).about(server).notable()
 }
 
-/// Explains a term that ended without a leader. Only randomized timeouts make a repeat unlikely.
+/// Explains a term that ended without a leader. If randomized timeouts are disabled, the text warns
+/// that the next vote may split too.
 fn vote_split(narrator: &Narrator<'_>, term: Term) -> Explanation {
     let rule = BreakableRule::RandomTimeouts;
     let is_disabled = narrator.is_disabled(rule);
@@ -231,14 +235,15 @@ fn vote_split(narrator: &Narrator<'_>, term: Term) -> Explanation {
     Explanation { violated_rules, ..Explanation::new(text).section("§5.2").notable() }
 }
 
-fn split(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
+fn partitioned(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
     let members: ServerSet = sides.iter().flat_map(|side| side.iter()).collect();
     let majority = sides.iter().find(|side| side.len() >= members.majority());
-    let named: Vec<String> = sides.iter().map(ToString::to_string).collect();
+    let side_names: Vec<String> = sides.iter().map(ToString::to_string).collect();
     let rule = BreakableRule::Majority;
     if narrator.is_disabled(rule) {
-        let text =
-            narrator.texts.with(key!("tell-split-half"), &[("sides", named.join(" | ").into())]);
+        let text = narrator
+            .texts
+            .with(key!("tell-split-half"), &[("sides", side_names.join(" | ").into())]);
         return Explanation {
             violated_rules: [rule].into_iter().collect(),
             ..Explanation::new(text).notable()
@@ -251,7 +256,7 @@ fn split(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
         _ => key!("tell-split"),
     };
     let majority = majority.map_or_else(|| "none".into(), |side| servers(narrator.texts, *side));
-    let args = [("sides", named.join(" | ").into()), ("majority", majority.into())];
+    let args = [("sides", side_names.join(" | ").into()), ("majority", majority.into())];
     Explanation::new(narrator.texts.with(key, &args)).notable()
 }
 

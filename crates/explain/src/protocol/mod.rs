@@ -1,4 +1,5 @@
-//! The narration of a step. `step` dispatches each reaction to the file for its part of Raft.
+//! The explanations of a simulation step. `step` passes each server's reaction to an input on to
+//! the module for the relevant part of Raft.
 
 pub(crate) mod client;
 pub(crate) mod commit;

@@ -59,7 +59,7 @@ pub(crate) fn sentence(
     reason: Reason,
 ) -> Explanation {
     let texts = narrator.texts;
-    let given = [
+    let common_args = [
         ("server", Arg::from(server)),
         ("from", envelope.from.into()),
         ("term", envelope.message.term().into()),
@@ -67,7 +67,7 @@ pub(crate) fn sentence(
         narrator.role_arg(server),
     ];
     let format = |key: Key, more: &[(&str, Arg)]| {
-        let args: Vec<(&str, Arg)> = given.iter().chain(more).cloned().collect();
+        let args: Vec<(&str, Arg)> = common_args.iter().chain(more).cloned().collect();
         texts.with(key, &args)
     };
     let text = match reason {
@@ -108,7 +108,8 @@ pub(crate) fn sentence(
         Reason::AlreadyBackedUp(index) => {
             format(key!("tell-late-place"), &[("index", index.into())])
         }
-        // With all rules enabled a term has at most one leader, so the message must be forged.
+        // With all rules enabled, a term has at most one leader, so a message from a second leader
+        // must be forged.
         Reason::LeadsItself if narrator.all_rules_enabled() => {
             format(key!("tell-leads-itself"), &[])
         }
@@ -128,7 +129,8 @@ pub(crate) fn sentence(
     Explanation::for_rule(rule(reason), text).section(section(reason))
 }
 
-/// Explains that a server with a live leader denies pre-votes and ignores vote requests.
+/// Explains that a server denies a pre-vote or ignores a vote request because it has recently heard
+/// from a leader.
 fn leader_alive(
     narrator: &Narrator<'_>,
     server: ServerId,
@@ -163,7 +165,8 @@ pub(crate) fn caption(
     match reason {
         Reason::StaleTerm { theirs, ours } => {
             let terms = [from, ("theirs", theirs.into()), ("ours", ours.into())];
-            // A pre-vote is for a term that has not begun, so an equal term is already stale.
+            // A pre-vote is for a term that has not begun, so it is stale even if its term equals
+            // the receiver's.
             let key = match (envelope.message.kind().is_reply(), theirs == ours) {
                 (true, true) => key!("cap-late-promise"),
                 (true, false) => key!("cap-late-term"),

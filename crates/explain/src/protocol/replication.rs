@@ -1,4 +1,5 @@
-//! Explanations for log replication: entries, heartbeats and their replies (§5.3, §5.4.2).
+//! Explanations for log replication: entries, heartbeats and their replies (§5.3, §5.4.2). A
+//! reaction is everything that one server did in response to one input.
 
 use cluster::{Envelope, Node};
 use raft::{
@@ -7,7 +8,7 @@ use raft::{
 };
 use text::{Arg, key};
 
-use super::election::{covers_reply, newer_term};
+use super::election::{is_explained_by_newer_term, newer_term};
 use super::{commit, rejection};
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{ProgressUpdate, Reaction};
@@ -26,24 +27,24 @@ pub(crate) fn heartbeat(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Exp
         Message::AppendEntries(request) => !request.entries.is_empty(),
         _ => false,
     };
-    let lacking: ServerSet =
+    let lagging: ServerSet =
         reaction.effects.sent.iter().filter(has_entries).map(|envelope| envelope.to).collect();
-    let text = if lacking.is_empty() {
+    let text = if lagging.is_empty() {
         narrator.texts.with(key!("tell-heartbeat"), &[server, term])
     } else {
-        let lacking = ("lacking", servers(narrator.texts, lacking).into());
-        narrator.texts.with(key!("tell-heartbeat-entries"), &[server, term, lacking])
+        let lagging = ("lacking", servers(narrator.texts, lagging).into());
+        narrator.texts.with(key!("tell-heartbeat-entries"), &[server, term, lagging])
     };
     Explanation::for_rule(Rule::Heartbeat, text)
 }
 
 /// Explains that a leader resends unacknowledged entries.
 pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
-    let silent = reaction.effects.receivers();
+    let unresponsive = reaction.effects.receivers();
     let args = [
         ("server", reaction.server.into()),
-        ("silent", servers(narrator.texts, silent).into()),
-        ("count", silent.len().into()),
+        ("silent", servers(narrator.texts, unresponsive).into()),
+        ("count", unresponsive.len().into()),
     ];
     Explanation::for_rule(Rule::Retry, narrator.texts.with(key!("tell-retry-entries"), &args))
 }
@@ -106,7 +107,8 @@ pub(crate) fn append_entries(
     lines
 }
 
-/// Explains the effects that any message from a leader can have: a new leader, or a newer term.
+/// Explains that a server learned of a new leader or a newer term, which any message from a leader
+/// can cause.
 pub(crate) fn leader_contact(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -115,8 +117,7 @@ pub(crate) fn leader_contact(
 ) -> Vec<Explanation> {
     match reaction.effects.found_leader {
         Some(leader) => vec![found_leader(narrator, reaction, leader, term)],
-        // No leader is discovered if the receiver is itself the leader of that term, which only a
-        // forged message can cause.
+        // The server found no new leader, but it may still have adopted a newer term.
         None => newer_term(narrator, reaction, envelope).into_iter().collect(),
     }
 }
@@ -189,7 +190,8 @@ fn appended_entries(
     let index_of = |entry: Option<&(EntryId, Payload)>| entry.map_or(0, |(id, _)| id.index);
     let first = index_of(appended.first());
     let before = match narrator.skipped_consistency_check(reaction.server, prev) {
-        // The logs do not match here, which a separate sentence explains.
+        // The logs do not match at `prev`, so the sentence must not claim that they do. A separate
+        // sentence reports the skipped check.
         Some(_) => "unchecked".into(),
         None => first.saturating_sub(1).into(),
     };
@@ -214,7 +216,7 @@ pub(crate) fn append_entries_reply(
     accepted: bool,
 ) -> Vec<Explanation> {
     let mut lines = Vec::from_iter(newer_term(narrator, reaction, envelope));
-    if covers_reply(&lines) {
+    if is_explained_by_newer_term(&lines) {
         return lines;
     }
     if let Some(reason) = reaction.effects.ignored {
@@ -227,7 +229,9 @@ pub(crate) fn append_entries_reply(
     ) {
         (Some(line), _) => lines.push(line),
         (None, Some(progress)) => lines.push(progressed(narrator, reaction, envelope, progress)),
-        (None, None) if accepted => lines.push(nothing_new(narrator, reaction, envelope.from)),
+        (None, None) if accepted => {
+            lines.push(unchanged_progress(narrator, reaction, envelope.from))
+        }
         (None, None) => {}
     }
     if let Some((id, term)) = reaction.effects.deferred_commit {
@@ -258,16 +262,17 @@ fn was_pipelined(narrator: &Narrator<'_>, envelope: &Envelope) -> bool {
     leader.is_some_and(|leader| leader.under_way.iter().any(|it| it.follower == envelope.from))
 }
 
-/// Returns the back-up hint in an AppendEntries rejection, if there is one.
-fn hint_of(envelope: &Envelope) -> Option<BackUpHint> {
+/// Returns the hint in an AppendEntries rejection that lets the leader skip back several entries at
+/// once, if there is one.
+fn back_up_hint(envelope: &Envelope) -> Option<BackUpHint> {
     match envelope.message {
         Message::AppendEntriesReply(AppendEntriesReply { hint, .. }) => hint,
         _ => None,
     }
 }
 
-/// Explains that a leader moves `nextIndex` back by a whole term. If both logs are known, it also
-/// says how many round trips that saves.
+/// Explains that a leader moves `nextIndex` back by a whole term. If both logs are known, the text
+/// also says how many round trips this saves.
 fn backed_up_by_term(
     narrator: &Narrator<'_>,
     envelope: &Envelope,
@@ -333,7 +338,7 @@ fn progressed(
         let text = narrator.texts.with(key!("tell-falls-back"), &args);
         return Explanation::for_rule(Rule::BackUp, text).notable();
     }
-    if let Some(hint) = hint_of(envelope).filter(|_| progress.rule == Rule::BackUp) {
+    if let Some(hint) = back_up_hint(envelope).filter(|_| progress.rule == Rule::BackUp) {
         return backed_up_by_term(narrator, envelope, hint, progress);
     }
     if progress.rule == Rule::BackUp {
@@ -354,7 +359,7 @@ fn progressed(
     Explanation::for_rule(Rule::CountReplica, narrator.texts.with(key!("tell-replica"), &args))
 }
 
-fn nothing_new(
+fn unchanged_progress(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     follower: ServerId,
@@ -363,6 +368,7 @@ fn nothing_new(
     Explanation::for_rule(Rule::CountReplica, narrator.texts.with(key!("tell-answer"), &args))
 }
 
+/// Explains that a leader replied to the clients whose commands it just applied.
 pub(crate) fn answered(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Explanation> {
     let answered = &reaction.effects.answered;
     if answered.is_empty() {

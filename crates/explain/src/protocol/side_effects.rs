@@ -1,5 +1,6 @@
 //! Explanations for membership changes (§6), snapshots (§7), leadership transfers and duplicate
-//! commands (§8). Most of these are side effects of another reaction.
+//! commands (§8). Most of these happen as a side effect while a server handles another input. A
+//! reaction is everything that one server did in response to one input.
 
 use cluster::Envelope;
 use raft::{Configuration, EntryId, LearnerChange, Rule, ServerId, ServerSet, Term};
@@ -36,7 +37,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
             vec![violation],
         )
     }));
-    if let Some(learners) = effects.catch_up.filter(|_| effects.members.is_empty())
+    if let Some(learners) = effects.catch_up.filter(|_| effects.config_changes.is_empty())
         && let Some(violation) = narrator.early_change(reaction)
     {
         let learners = servers(narrator.texts, learners).into();
@@ -80,8 +81,8 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
     lines
 }
 
-/// Explains that a pending membership change was lost with the leadership. The change is not in any
-/// log while the new servers catch up.
+/// Explains that a leader stepped down and so lost a pending membership change. While the new
+/// servers catch up, the change exists only in the leader's volatile state.
 fn pending_change_lost(
     narrator: &Narrator<'_>,
     leader: ServerId,
@@ -158,7 +159,7 @@ fn config_changed(
         (_, true) => key!("tell-joint-follows"),
         (_, false) => key!("tell-members-follow"),
     };
-    // The append is explained with the follower's log. This sentence is about the new
+    // A separate sentence explains that the follower appended the entry. This one is about the new
     // configuration, so it cites §6.
     let rule = if rule == Rule::AppendEntries { Rule::ChangeMembers } else { rule };
     let args = [
@@ -241,8 +242,10 @@ pub(crate) fn membership_request(
         (reaction.effects.catch_up_ended, key!("tell-catch-up-ended")),
     ];
     for (catching_up, key) in learners {
-        // Servers that are missing no entries have caught up immediately.
-        let Some(learners) = catching_up.filter(|_| reaction.effects.members.is_empty()) else {
+        // If the configuration has already changed, the new servers had nothing to catch up on, so
+        // skip this sentence.
+        let Some(learners) = catching_up.filter(|_| reaction.effects.config_changes.is_empty())
+        else {
             continue;
         };
         let args = [
@@ -270,7 +273,8 @@ pub(crate) fn transfer_request(
     Explanation::for_rule(Rule::TransferLeadership, narrator.texts.with(key, &args)).notable()
 }
 
-/// Explains a leadership transfer that timed out, after which postponed work resumes.
+/// Explains that a leadership transfer timed out, so that the leader resumes the work that it had
+/// postponed.
 pub(crate) fn transfer_ended(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
     let Some(target) = reaction.effects.transfer_ended else { return Vec::new() };
     let args = [("server", reaction.server.into()), ("target", target.into())];
@@ -279,7 +283,8 @@ pub(crate) fn transfer_ended(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -
     [ended].into_iter().chain(violating_commit(narrator, reaction)).collect()
 }
 
-/// Explains a leader's immediate commit of a membership change, but only if it violates a rule.
+/// Explains a commit that a leader made without waiting for any reply. Returns `None` unless the
+/// commit violates a rule.
 fn violating_commit(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Explanation> {
     super::commit::leader_commit(narrator, reaction, None)
         .filter(|line| !line.violated_rules.is_empty())
@@ -340,8 +345,8 @@ pub(crate) fn next_chunk(
     envelope: &Envelope,
     received: u64,
 ) -> Option<Explanation> {
-    let wanted = reaction.effects.newer_term.is_none() && reaction.effects.ignored.is_none();
-    wanted.then(|| {
+    let is_processed = reaction.effects.newer_term.is_none() && reaction.effects.ignored.is_none();
+    is_processed.then(|| {
         let args = [
             ("server", reaction.server.into()),
             ("follower", envelope.from.into()),

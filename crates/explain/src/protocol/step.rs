@@ -1,4 +1,5 @@
-//! Explains the events of one step, reaction by reaction.
+//! Explains the events of one simulation step, reaction by reaction. A reaction is everything that
+//! one server did in response to one input.
 
 use cluster::{Cluster, Deviation, Envelope, Event};
 use raft::{
@@ -37,7 +38,7 @@ fn explain(mut narrator: Narrator<'_>, events: &[Event]) -> Vec<Explanation> {
             StepPart::External(event) => {
                 let line = external::explain(&narrator, event)
                     .map(|line| Explanation { at: event.at, ..line });
-                // Several reads can be lost at once, and one sentence covers them all.
+                // Skip duplicate sentences, which occur when several reads go unanswered at once.
                 lines.extend(line.filter(|line| !lines.contains(line)));
             }
         }
@@ -77,7 +78,8 @@ impl Narrator<'_> {
     fn explain_timer(&self, reaction: &Reaction<'_>, timer: Timer) -> Vec<Explanation> {
         match timer {
             Timer::Election => election::timeout(self, reaction),
-            // A candidate that had to wait out a lease becomes leader when its retry timer fires.
+            // A candidate that has enough votes but had to wait for a lease to expire becomes
+            // leader when its retry timer fires.
             Timer::Retry if let Some((term, _)) = reaction.effects.won => {
                 election::won_alone(self, reaction, term)
             }
@@ -99,7 +101,7 @@ impl Narrator<'_> {
     }
 
     fn explain_message(&self, reaction: &Reaction<'_>, envelope: &Envelope) -> Vec<Explanation> {
-        if let Some(deviation) = self.overridden(reaction) {
+        if let Some(deviation) = self.forced_reply(reaction) {
             let key = match deviation {
                 Deviation::No => key!("tell-overridden-no"),
                 Deviation::Yes | Deviation::Silence => key!("tell-overridden-silence"),
@@ -149,13 +151,13 @@ impl Narrator<'_> {
     }
 
     /// Explains a reaction's effects on clients and the network: unanswered requests, duplicated
-    /// messages and messages that did not fit.
+    /// messages and messages that were not sent because the network was full.
     fn explain_network_effects(&self, reaction: &Reaction<'_>) -> Vec<Explanation> {
         let effects = &reaction.effects;
         let mut lines = Vec::new();
-        let own = |server: &&(ServerId, raft::Value)| server.0 == reaction.server;
-        let ours = effects.unanswered.iter().filter(own);
-        let unanswered: Vec<_> = ours.map(|(_, value)| *value).collect();
+        let is_for_this_server = |server: &&(ServerId, raft::Value)| server.0 == reaction.server;
+        let requests = effects.unanswered.iter().filter(is_for_this_server);
+        let unanswered: Vec<_> = requests.map(|(_, value)| *value).collect();
         if !unanswered.is_empty() {
             let args = [
                 ("server", reaction.server.into()),

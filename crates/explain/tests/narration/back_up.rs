@@ -1,10 +1,11 @@
-//! The texts for a leader that backs up to find where the logs match.
+//! The texts for a leader that decreases `nextIndex` to find where a follower's log matches its
+//! own.
 
 use expect_test::expect;
 
 use super::support::{assert_captions, assert_lines, assert_narration};
 
-/// Figure 7's leader and its follower (f).
+/// A script that sets up the leader from Figure 7 as S1 and follower (f) as S2.
 const FIGURE_7_F: &str = "cluster 3
     set backup terms
     hold
@@ -47,7 +48,7 @@ fn a_rejected_pipelined_request_resets_next_index() {
 }
 
 #[test]
-fn a_rejection_shows_the_follower_s_hint() {
+fn a_rejection_label_includes_the_backtracking_hint() {
     let texts = text::Texts::english();
     let mut runner = script::Runner::new();
     for line in script::lines(FIGURE_7_F) {

@@ -18,8 +18,8 @@ use super::support::{assert_captions, assert_narration, explanations, where_s1_l
 /// Returns a script that violates the rule, and the expected narration.
 #[expect(clippy::too_many_lines, reason = "one arm per rule")]
 fn example(rule: BreakableRule) -> (String, Expect) {
-    let after_boots = |boots: &str, rest: &str| {
-        format!("cluster 3\n{boots}\nhold\nbreak {}\n{rest}", rule.name())
+    let with_setup = |setup: &str, rest: &str| {
+        format!("cluster 3\n{setup}\nhold\nbreak {}\n{rest}", rule.name())
     };
     let where_s1_leads = |rest: &str| where_s1_leads(&format!("break {}\n{rest}", rule.name()));
     match rule {
@@ -31,13 +31,13 @@ fn example(rule: BreakableRule) -> (String, Expect) {
             "#]],
         ),
         BreakableRule::VoteOnce => (
-            after_boots("", "timeout S2\ntimeout S3\ndeliver S2->S1\ndeliver S3->S1!"),
+            with_setup("", "timeout S2\ntimeout S3\ndeliver S2->S1\ndeliver S3->S1!"),
             expect![[r#"
                 §5.2, §5.4.1 S1 votes for S3 in term 1. Raft forbids this, because it already voted for S2.
             "#]],
         ),
         BreakableRule::PersistVote => (
-            after_boots(
+            with_setup(
                 "",
                 "timeout S1\ndeliver S1->S3\ncrash S3!\nrestart S3\ntimeout S2\ndeliver S2->S3!",
             ),
@@ -83,7 +83,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
             "#]],
         ),
         BreakableRule::LogMatchingCheck => (
-            after_boots(
+            with_setup(
                 "boot S1 term 1 log a@1 b@1",
                 "timeout S1
                  deliver S1->S3
@@ -115,13 +115,13 @@ fn example(rule: BreakableRule) -> (String, Expect) {
             "#]],
         ),
         BreakableRule::UpToDateCheck => (
-            after_boots("boot S2 term 1 log a@1", "timeout S3\ntimeout S3\ndeliver newest S3->S2!"),
+            with_setup("boot S2 term 1 log a@1", "timeout S3\ntimeout S3\ndeliver newest S3->S2!"),
             expect![[r#"
                 §5.2, §5.4.1 S2 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
             "#]],
         ),
         BreakableRule::CurrentTermCommit => (
-            after_boots(
+            with_setup(
                 "boot S1 term 3 log a@1 b@2\nboot S2 term 3 log a@1 b@2\nboot S3 term 3",
                 "timeout S1
                  deliver S1->S2
@@ -323,8 +323,9 @@ fn check_violations(schedule: &Schedule, rule: BreakableRule) -> usize {
             let lines = explain::explain_step_after(&texts, &before, &events);
             let is_named = lines.iter().any(|line| line.violated_rules.contains(rule));
             assert!(is_named, "{rule:?}: {lines:#?}");
-            let of_server = lines.iter().filter(|line| !line.violated_rules.is_empty());
-            let servers: BTreeSet<ServerId> = of_server.filter_map(|line| line.server).collect();
+            let violating_lines = lines.iter().filter(|line| !line.violated_rules.is_empty());
+            let servers: BTreeSet<ServerId> =
+                violating_lines.filter_map(|line| line.server).collect();
             let captions = explain::caption(&texts, &before, &events).into_iter();
             let broken = captions.filter(|(_, caption)| caption.contains(&marker));
             let captioned: BTreeSet<ServerId> = broken.map(|(server, _)| server).collect();

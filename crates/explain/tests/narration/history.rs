@@ -61,20 +61,21 @@ fn lines_with(
     TEXTS.with(|texts| cache.lines(texts, &query))
 }
 
-fn shown(lines: &[HistoryItem]) -> impl Iterator<Item = &HistoryEntry> {
+fn entries(lines: &[HistoryItem]) -> impl Iterator<Item = &HistoryEntry> {
     lines.iter().filter_map(|line| match line {
-        HistoryItem::Entry(reason) => Some(&**reason),
+        HistoryItem::Entry(entry) => Some(&**entry),
         HistoryItem::Folded { .. } => None,
     })
 }
 
-fn is_candidacy(reason: &HistoryEntry) -> bool {
-    reason.explanation.rule == Some(Rule::ElectionTimeout)
+fn is_candidacy(entry: &HistoryEntry) -> bool {
+    entry.explanation.rule == Some(Rule::ElectionTimeout)
 }
 
-/// Returns whether this is the winning vote, the only counted vote that is a key moment.
-fn is_election_win(reason: &HistoryEntry) -> bool {
-    reason.explanation.rule == Some(Rule::CountVotes) && reason.explanation.is_notable
+/// Returns whether the entry reports an election win. The winning vote is the only counted vote
+/// that is notable.
+fn is_election_win(entry: &HistoryEntry) -> bool {
+    entry.explanation.rule == Some(Rule::CountVotes) && entry.explanation.is_notable
 }
 
 #[test]
@@ -93,9 +94,9 @@ fn the_last_election_is_still_shown_after_a_minute_in_real_time() {
     for state in [quiet, busy] {
         assert!(state.cluster().leader().is_some() && state.position() > 5_000);
         let lines = lines(&mut cache, &state, None);
-        assert!(shown(&lines).any(is_election_win), "{lines:#?}");
-        assert!(shown(&lines).any(is_candidacy), "{lines:#?}");
-        assert!(shown(&lines).count() <= 60, "{lines:#?}");
+        assert!(entries(&lines).any(is_election_win), "{lines:#?}");
+        assert!(entries(&lines).any(is_candidacy), "{lines:#?}");
+        assert!(entries(&lines).count() <= 60, "{lines:#?}");
     }
 }
 
@@ -114,9 +115,11 @@ fn heartbeats_between_explanations_collapse_into_a_count() {
     let is_heartbeat = |event: &&cluster::Event| {
         matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(_, Timer::Heartbeat)))
     };
-    let due = between.iter().flat_map(|moment| moment.events.iter()).filter(is_heartbeat).count();
-    assert!(due > 20, "{due}");
-    let expected = HistoryItem::Folded { heartbeats: due as u64, committed: 0, is_quiet: true };
+    let heartbeats =
+        between.iter().flat_map(|moment| moment.events.iter()).filter(is_heartbeat).count();
+    assert!(heartbeats > 20, "{heartbeats}");
+    let expected =
+        HistoryItem::Folded { heartbeats: heartbeats as u64, committed: 0, is_quiet: true };
     assert_eq!(lines[at], expected);
 }
 
@@ -129,7 +132,7 @@ fn the_history_can_be_filtered_by_topic() {
     }
     for topic in HistoryTopic::ALL {
         let lines = lines(&mut HistoryCache::default(), &state, Some(topic));
-        let rules = shown(&lines).map(|it| format!("{:?}", it.explanation.rule.expect("a rule")));
+        let rules = entries(&lines).map(|it| format!("{:?}", it.explanation.rule.expect("a rule")));
         let expected = match topic {
             HistoryTopic::Election => expect!["CountVotes ElectionTimeout"],
             HistoryTopic::Rejection => expect![""],
@@ -151,11 +154,12 @@ fn later_events_can_be_shown_while_viewing_the_past() {
     let position = won.expect("a leader was elected").place;
     let before_win = state.after(TravelAction::Seek(position - 2));
     let lines = lines_with(&mut HistoryCache::default(), &before_win, None, true);
-    let tense_of =
-        |wanted: fn(&HistoryEntry) -> bool| shown(&lines).find(|it| wanted(it)).map(|it| it.tense);
+    let tense_of = |wanted: fn(&HistoryEntry) -> bool| {
+        entries(&lines).find(|it| wanted(it)).map(|it| it.tense)
+    };
     assert_eq!(tense_of(is_election_win), Some(Tense::Later));
     let without_later = lines_with(&mut HistoryCache::default(), &before_win, None, false);
-    assert!(!shown(&without_later).any(is_election_win));
+    assert!(!entries(&without_later).any(is_election_win));
     assert_eq!(tense_of(is_candidacy), Some(Tense::Earlier));
     let is_commit = |it: &HistoryEntry| it.explanation.rule == Some(Rule::AdvanceCommitIndex);
     assert_eq!(tense_of(is_commit), Some(Tense::Later), "the commit comes seconds later");
@@ -164,7 +168,7 @@ fn later_events_can_be_shown_while_viewing_the_past() {
 /// The cached explanations of one run are never shown for another.
 #[test]
 fn the_cache_never_changes_the_result() {
-    let mut remembered = HistoryCache::default();
+    let mut cache = HistoryCache::default();
     let mut state = run(fresh(3), 700_000, |_| {}).after(ClockAction::PlayPause);
     let actions: [Action; 13] = [
         TravelAction::Seek(20).into(),
@@ -187,7 +191,7 @@ fn the_cache_never_changes_the_result() {
         for topic in [None, Some(HistoryTopic::Election)] {
             for with_later in [false, true] {
                 let uncached = lines_with(&mut HistoryCache::default(), &state, topic, with_later);
-                let cached = lines_with(&mut remembered, &state, topic, with_later);
+                let cached = lines_with(&mut cache, &state, topic, with_later);
                 assert_eq!(cached, uncached, "after {action:?}");
             }
         }

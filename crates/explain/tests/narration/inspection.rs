@@ -192,7 +192,7 @@ fn a_message_in_flight_has_fields_but_no_checks() {
 }
 
 #[test]
-fn a_server_that_was_told_to_deny_is_not_said_to_have_voted() {
+fn a_forced_denial_is_not_explained_as_a_vote() {
     let script = "cluster 3\nhold\ntimeout S1\ndeviate S2 refused\ndeliver S1->S2!
                   deviate S3 silent\ndeliver S1->S3!";
     assert!(explanations(script).iter().all(|line| line.rule.is_none()));

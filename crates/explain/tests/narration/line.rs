@@ -9,7 +9,8 @@ use text::Texts;
 
 use super::support::{assert_lines, marked_moments, where_s1_leads};
 
-/// Calls `narrate` with the number of each marked line and the cluster just after it.
+/// Calls `narrate` for each marked line, with its index among the marked lines and the cluster just
+/// after it.
 fn narrations(script: &str, narrate: impl Fn(usize, &Rc<Cluster>) -> Narration) -> Vec<Narration> {
     let lines: Vec<&str> = script.lines().collect();
     let marked = (0..lines.len()).filter(|&nth| lines[nth].ends_with('!'));
@@ -40,7 +41,7 @@ fn assert_narrations(lines: Vec<Narration>, expected: Expect) {
 }
 
 #[test]
-fn the_milestones_of_a_leader_s_life() {
+fn milestones_from_election_to_crash_and_restart() {
     let script = "cluster 3\nhold\ntimeout S1!\ndeliver S1->S2!\ndeliver S2->S1!\nsettle
                   request S1 \"a\"!\ndeliver S1->S2!\ndeliver S2->S1!\nsettle\ncrash S1!\nrestart S1!";
     assert_narrations(
@@ -59,7 +60,7 @@ fn the_milestones_of_a_leader_s_life() {
 }
 
 #[test]
-fn a_minority_leader_s_entry_is_overwritten() {
+fn an_entry_from_a_minority_leader_is_overwritten() {
     let script = where_s1_leads(
         "split S1 | S2 S3!\nrequest S1 \"a\"\nsettle\ntimeout S2\nsettle\nheal!
          request S2 \"b\"\ndeliver S2->S1!",
@@ -110,7 +111,7 @@ fn punctuation_in_a_value_does_not_end_the_headline() {
 }
 
 #[test]
-fn the_summary_follows_the_cluster() {
+fn the_summary_describes_the_current_cluster_state() {
     let script = "cluster 3\nhold!\ntimeout S1!\nsettle!\nrequest S1 \"a\"!\nsettle
                   split S1 | S2 S3!\ntimeout S2\nsettle!\ncrash S1\ncrash S2!";
     assert_narrations(

@@ -1,4 +1,5 @@
-//! Which step the narration line shows while the clock runs. Real time is a plain argument.
+//! Checks which step the narration line shows while the clock runs. The tests pass the real time as
+//! an argument, so they never sleep.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -22,7 +23,8 @@ impl PacedRun {
         Self { cluster, past: VecDeque::new(), pacer: Pacer::default() }
     }
 
-    /// Returns a run whose election has been narrated and has left the line by real time 0.
+    /// Returns a run in which a leader was elected long ago, so that the line shows the cluster
+    /// summary at real time 0.
     fn quiet() -> Self {
         let mut run = Self::new();
         run.step_until(|cluster| cluster.now() > 1_000_000);
@@ -58,7 +60,7 @@ fn has_candidate(cluster: &Cluster) -> bool {
 }
 
 #[test]
-fn heartbeats_never_reach_the_line() {
+fn heartbeats_are_never_narrated() {
     let mut run = PacedRun::quiet();
     for now_ms in 0..100 {
         run.apply(&Command::Step);
@@ -67,7 +69,7 @@ fn heartbeats_never_reach_the_line() {
 }
 
 #[test]
-fn a_milestone_stays_until_it_has_been_read_and_the_next_one_follows() {
+fn a_milestone_is_shown_for_the_minimum_time_before_the_next_one() {
     let mut run = PacedRun::quiet();
     run.crash_leader();
     assert_eq!(run.line(0), Some(Some(Milestone::LeaderDown)));
@@ -78,7 +80,7 @@ fn a_milestone_stays_until_it_has_been_read_and_the_next_one_follows() {
 }
 
 #[test]
-fn votes_do_not_displace_a_timeout_but_the_win_does_at_once() {
+fn an_election_win_replaces_a_timeout_at_once_but_a_vote_does_not() {
     let mut run = PacedRun::new();
     run.step_until(has_candidate);
     assert_eq!(run.line(0), Some(Some(Milestone::Timeout)));
@@ -90,7 +92,7 @@ fn votes_do_not_displace_a_timeout_but_the_win_does_at_once() {
 }
 
 #[test]
-fn a_milestone_that_is_over_before_its_turn_is_skipped() {
+fn a_queued_milestone_that_is_no_longer_true_is_skipped() {
     let mut run = PacedRun::quiet();
     run.crash_leader();
     run.line(0);
@@ -109,7 +111,7 @@ fn a_command_is_reported_at_once() {
 }
 
 #[test]
-fn going_back_forgets_the_later_steps() {
+fn stepping_back_discards_the_later_steps() {
     let mut run = PacedRun::quiet();
     run.crash_leader();
     run.line(0);
@@ -118,7 +120,7 @@ fn going_back_forgets_the_later_steps() {
 }
 
 #[test]
-fn a_commit_does_not_wait_for_a_follower_s_append() {
+fn a_commit_replaces_a_follower_append_at_once() {
     let mut run = PacedRun::quiet();
     run.apply(&request("a"));
     run.line(0);

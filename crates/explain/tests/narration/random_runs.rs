@@ -21,12 +21,12 @@ const MAX_SENTENCES_PER_REACTION: usize = 8;
 
 /// The number of steps and the rules that have been explained so far.
 #[derive(Default)]
-struct ExplainedSoFar {
+struct Coverage {
     steps: usize,
     rules: BTreeSet<Rule>,
 }
 
-impl ExplainedSoFar {
+impl Coverage {
     /// Explains a step and checks all its texts.
     fn check_step(&mut self, texts: &Texts, before: &Cluster, after: &Cluster, events: &[Event]) {
         self.steps += 1;
@@ -68,7 +68,8 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
         )
     });
     let reactions = causes.count();
-    let others = events.len() - events.iter().filter(|event| is_of_a_reaction(&event.kind)).count();
+    let others =
+        events.len() - events.iter().filter(|event| is_part_of_reaction(&event.kind)).count();
     assert!(lines.len() <= reactions * MAX_SENTENCES_PER_REACTION + others, "{lines:#?}");
     for line in lines {
         assert_sentence(&line.text);
@@ -78,7 +79,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
     }
 }
 
-fn is_of_a_reaction(kind: &EventKind) -> bool {
+fn is_part_of_reaction(kind: &EventKind) -> bool {
     // An unanswered read can be caused by a crash, and then it gets its own sentence.
     if matches!(kind, EventKind::Client(ClientEvent::Read(_, _, ReadNews::Unanswered))) {
         return false;
@@ -122,7 +123,7 @@ fn check_captions(texts: &Texts, before: &Cluster, events: &[Event]) {
 
 /// Enables the optional features. Pre-vote is a parameter because it suppresses the disruptions
 /// that some rules need in order to fire.
-fn with_everything(settings: Settings, pre_vote: bool) -> Settings {
+fn with_all_features(settings: Settings, pre_vote: bool) -> Settings {
     let raft = RaftConfig {
         pre_vote,
         check_quorum: true,
@@ -155,7 +156,7 @@ fn extra_command(nth: usize, cluster: &Cluster) -> Option<Command> {
 }
 
 /// Runs a schedule and checks the texts of every step.
-fn check_schedule(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFar) {
+fn check_schedule(schedule: &Schedule, texts: &Texts, coverage: &mut Coverage) {
     let mut cluster = schedule.cluster();
     let mut events: Vec<Event> = Vec::new();
     let mut explained_events = 0;
@@ -173,12 +174,12 @@ fn check_schedule(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFa
             keep(&cluster, &[]);
         }
         for (before, after) in &steps {
-            let of_step = |event: &&Event| event.step <= after.steps();
-            let count = events[explained_events..].iter().take_while(of_step).count();
+            let is_in_step = |event: &&Event| event.step <= after.steps();
+            let count = events[explained_events..].iter().take_while(is_in_step).count();
             let step = &events[explained_events..explained_events + count];
             explained_events += count;
             if !step.is_empty() {
-                so_far.check_step(texts, before, after, step);
+                coverage.check_step(texts, before, after, step);
             }
         }
     }
@@ -187,20 +188,20 @@ fn check_schedule(schedule: &Schedule, texts: &Texts, so_far: &mut ExplainedSoFa
 #[test]
 fn every_step_is_explained_in_short_sentences() {
     let texts = Texts::english();
-    let mut so_far = ExplainedSoFar::default();
+    let mut coverage = Coverage::default();
     let mut runner = TestRunner::new(cases(60));
     let strategy = schedules(60..160);
     for case in 0..runner.config().cases {
         let mut schedule =
             strategy.new_tree(&mut runner).expect("a schedule is generated").current();
         if case % 2 == 0 {
-            schedule.settings = with_everything(schedule.settings, case % 4 == 0);
+            schedule.settings = with_all_features(schedule.settings, case % 4 == 0);
         }
         schedule.settings.raft.single_server_changes = case % 10 == 1;
-        check_schedule(&schedule, &texts, &mut so_far);
+        check_schedule(&schedule, &texts, &mut coverage);
     }
-    assert!(so_far.steps > 10_000, "only {} steps were explained", so_far.steps);
+    assert!(coverage.steps > 10_000, "only {} steps were explained", coverage.steps);
     let unexplained: Vec<Rule> =
-        Rule::ALL.into_iter().filter(|rule| !so_far.rules.contains(rule)).collect();
+        Rule::ALL.into_iter().filter(|rule| !coverage.rules.contains(rule)).collect();
     assert!(unexplained.is_empty(), "these rules were never explained: {unexplained:?}");
 }

@@ -28,8 +28,8 @@ fn effects(events: &[Event]) -> impl Iterator<Item = (Rule, &Effect)> {
     })
 }
 
-/// Evaluates a condition of Figure 2 directly, or returns `None` for one that is not a comparison
-/// of the message with the receiver's persistent state.
+/// Evaluates a condition of Figure 2 independently of the inspector. Returns `None` unless the
+/// condition compares the message with the receiver's persistent state.
 fn figure_2(condition: Condition, envelope: &Envelope, state: &Persistent) -> Option<bool> {
     let term = envelope.message.term();
     let is_up_to_date = |last| raft::is_up_to_date(last, state.log.last());
@@ -115,20 +115,20 @@ fn check_inspection(moment: &Moment, inspection: &Inspection, coverage: &mut Cov
     }
 }
 
-/// Checks that no text has a missing argument or the scripts' `index@term` notation.
+/// Checks that no text has a missing argument or uses the script notation `index@term`.
 fn check_texts(texts: &Texts, moment: &Moment, after: &Cluster, inspection: &Inspection) {
     let line = explain::narrate_step(texts, moment, after);
     let state = explain::narrate_state(texts, after);
     assert!(!line.headline.is_empty() && !state.headline.is_empty());
     let lines = explain::explain_step_after(texts, &moment.before, &moment.events);
     let captions = explain::caption(texts, &moment.before, &moment.events);
-    let shown = [line.headline, line.reason, state.headline, state.reason]
+    let all_texts = [line.headline, line.reason, state.headline, state.reason]
         .into_iter()
         .chain([&inspection.title, &inspection.result, &inspection.remark].map(String::clone))
         .chain(inspection.checks.iter().map(|check| check.values.clone()))
         .chain(lines.into_iter().map(|line| line.text))
         .chain(captions.into_iter().map(|(_, caption)| caption));
-    for text in shown {
+    for text in all_texts {
         assert!(!text.contains(['{', '}', '$', '@', '\n']), "{text:?}");
     }
 }

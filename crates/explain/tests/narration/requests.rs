@@ -41,16 +41,16 @@ fn a_request_that_is_older_than_the_recent_moments_is_found_by_replay() {
     let state =
         tick(AppState::new(Settings::default()).expect("the defaults are valid"), 1_000_000);
     let mut state = run(state, request("a"));
-    let mut followed = RequestLog::default();
+    let mut incremental = RequestLog::default();
     for second in 2..6 {
-        followed.update(state.history().branch(), state.past());
+        incremental.update(state.history().branch(), state.past());
         state = tick(state, second * 1_000_000);
     }
-    followed.update(state.history().branch(), state.past());
-    let mut jumped = RequestLog::default();
-    jumped.update(state.history().branch(), state.past());
-    assert_eq!(jumped.requests().count(), 1);
-    assert!(jumped.requests().eq(followed.requests()));
-    jumped.update(state.history().branch(), &VecDeque::new());
-    assert_eq!(jumped.requests().count(), 0, "at the start of the run there are no requests");
+    incremental.update(state.history().branch(), state.past());
+    let mut replayed = RequestLog::default();
+    replayed.update(state.history().branch(), state.past());
+    assert_eq!(replayed.requests().count(), 1);
+    assert!(replayed.requests().eq(incremental.requests()));
+    replayed.update(state.history().branch(), &VecDeque::new());
+    assert_eq!(replayed.requests().count(), 0, "at the start of the run there are no requests");
 }

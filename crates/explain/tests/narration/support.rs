@@ -15,7 +15,8 @@ pub fn where_s1_leads(rest: &str) -> String {
     format!("cluster 3\nhold\ntimeout S1\nsettle\n{rest}")
 }
 
-/// Runs a script and returns one moment per marked line.
+/// Runs a script and returns one `Moment` per marked line: the line's events and the cluster before
+/// them.
 #[track_caller]
 pub fn marked_moments(script: &str) -> Vec<Moment> {
     let mut runner = Runner::new();

@@ -607,7 +607,7 @@ fn every_breakable_rule_has_a_name_and_two_sentences() {
 }
 
 #[test]
-fn tasks_use_a_rule_s_display_name() {
+fn tasks_refer_to_rules_by_display_name() {
     let texts = Texts::english();
     for rule in BreakableRule::ALL {
         let name = explain::rule_name(&texts, rule);
