@@ -1,8 +1,9 @@
-//! Numbers the texts in `static/texts/en` in order of their names.
+//! Assigns a number to each text in `static/texts/en`, in alphabetical order of their names.
 //!
 //! `key!("button-play")` looks up that number at compile time, so an unknown name is a compile
-//! error and the names stay out of the page's binary. The compiled tables use the same numbers, and
-//! a fingerprint detects a table that was built for another version.
+//! error and the names stay out of the page's binary. The compiled catalogs that the page downloads
+//! use the same numbers. Each contains a fingerprint of the names, so that the page can detect a
+//! catalog built for another version.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;

@@ -1,4 +1,4 @@
-//! Tracks the completed lessons in browser storage.
+//! Records in browser storage which lessons the user has completed.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,20 +12,21 @@ use crate::ui::browser::local_storage;
 /// The storage key of the completed lessons.
 const STORAGE_KEY: &str = "raft-workshop-done";
 
-/// Returns the completed lessons. Opening a lesson directly at its end does not complete it.
+/// Returns the completed lessons, and records the current lesson when the user finishes it. Opening
+/// a lesson directly at its end does not count as finishing it.
 #[hook]
 pub fn use_read_lessons(state: &AppState) -> Rc<ReadLessons> {
     let done = use_state_eq(Rc::<ReadLessons>::default);
-    let before = use_memo((), |()| RefCell::new(None));
+    let previous_status = use_memo((), |()| RefCell::new(None));
     let setter = done.setter();
     use_effect_with((), move |()| setter.set(load_completed().into()));
     let setter = done.setter();
     let status =
         state.lessons().reading().map(|reading| (reading.lesson().slug.clone(), is_done(reading)));
     use_effect_with(status, move |status| {
-        let before = before.replace(status.clone());
+        let previous_status = previous_status.replace(status.clone());
         let Some((slug, true)) = status else { return };
-        if before == Some((slug.clone(), false)) {
+        if previous_status == Some((slug.clone(), false)) {
             // Reload first, because another tab may have added lessons.
             let done = load_completed().with(slug);
             if let Some(storage) = local_storage() {
@@ -38,7 +39,8 @@ pub fn use_read_lessons(state: &AppState) -> Rc<ReadLessons> {
     (*done).clone()
 }
 
-/// Returns whether a lesson is finished. A story also counts as finished once it is closed.
+/// Returns whether a lesson is finished. A story, which is a lesson that plays automatically, also
+/// counts as finished once it is closed.
 pub(super) fn is_done(reading: &Reading) -> bool {
     reading.is_over() || (reading.lesson().is_story && reading.is_closed())
 }

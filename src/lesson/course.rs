@@ -1,4 +1,5 @@
-//! Opens the debugging course in the trace viewer.
+//! Opens the debugging course, a set of exercises in which the user looks for bugs in the traces of
+//! a faulty Raft implementation. The course runs in the trace viewer.
 
 use app_state::{Action, Notice, UiAction};
 use share::file::FileError;
@@ -8,13 +9,15 @@ use yew::Callback;
 use crate::trace::open as trace;
 use crate::ui::shared::Shared;
 
-/// Returns a callback that loads a moment of a trace, given as a setup script, onto the stage.
+/// Returns a callback that loads a cluster state from a trace into the simulator. The callback
+/// takes a script that sets up that state.
 pub(crate) fn load_scenario(shared: &Shared) -> Callback<String> {
     let shared = shared.clone();
     Callback::from(move |script: String| shared.dispatch(Action::load_scenario(&script)))
 }
 
-/// Opens the debugging course at the trace with this name, or at its list.
+/// Opens the debugging course at the trace called `name`, or at the list of exercises if `name` is
+/// empty.
 pub(crate) fn open_course(shared: &Shared, name: String) {
     let shared = shared.clone();
     spawn_local(async move {

@@ -11,7 +11,7 @@ pub(crate) fn duration_summary(texts: &Texts, lessons: &[Rc<Lesson>]) -> String 
     texts.with(key!("lessons-sum"), &[("count", lessons.len().into()), ("minutes", minutes.into())])
 }
 
-/// Describes the position in the plan and the remaining time.
+/// Describes the user's position in the lesson plan and the remaining time.
 pub(crate) fn progress_text(texts: &Texts, progress: PlanProgress) -> String {
     let PlanProgress { lesson, count, minutes_left } = progress;
     let args =

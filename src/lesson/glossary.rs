@@ -1,4 +1,5 @@
-//! Glossary links, which open a term's definition right below the text that contains them.
+//! Glossary links. Clicking one shows the term's definition right below the text that contains the
+//! link.
 
 use text::key;
 use web_sys::Element;
@@ -22,8 +23,8 @@ pub(super) struct DefinitionsProps {
     pub(super) render: Callback<Vec<lesson::Block>, Html>,
 }
 
-/// Renders text, followed by the definition of the term that the user has clicked in it. A link
-/// inside that definition replaces it.
+/// Renders text with glossary links, followed by the definition of the term that the user has
+/// clicked. Clicking a link inside that definition shows the new term's definition instead.
 #[component]
 pub(super) fn Definitions(props: &DefinitionsProps) -> Html {
     let open = use_state_eq(|| None::<String>);
@@ -36,7 +37,8 @@ pub(super) fn Definitions(props: &DefinitionsProps) -> Html {
             node.cast::<Element>().iter().for_each(scroll_into_view)
         });
     }
-    // The presenter's window has no shared state, and no need for the button.
+    // The presenter window has no `Shared` context. It does not need the close button, so the
+    // button is omitted there.
     let shared = use_context::<Shared>();
     let close = {
         let open = open.setter();
@@ -59,7 +61,8 @@ pub(super) fn Definitions(props: &DefinitionsProps) -> Html {
     }
 }
 
-/// Scrolls a lesson's text down just far enough to show an element, but never past its top.
+/// Scrolls the lesson text down just far enough to show an element. If the element is too tall to
+/// fit, its top stays visible.
 pub(super) fn scroll_into_view(element: &Element) {
     let Ok(Some(area)) = element.closest(".lesson-text") else { return };
     let (inner, outer) = (element.get_bounding_client_rect(), area.get_bounding_client_rect());

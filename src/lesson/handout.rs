@@ -1,5 +1,6 @@
-//! The printable handout for a track or plan: its pages with their explanations, pictures of the
-//! key moments, and the glossary.
+//! The printable handout for a built-in track or a teacher's own lesson plan. It contains the
+//! lessons' pages with their explanations, tables of the cluster's state at key points, and the
+//! glossary.
 
 use std::rc::Rc;
 use std::slice;
@@ -28,7 +29,8 @@ pub(super) struct HandoutButtonProps {
     pub(super) lessons: Vec<Rc<Lesson>>,
 }
 
-/// Renders the button that opens a handout. While it is open, the URL links to it.
+/// Renders the button that opens a handout. While the handout is open, a URL parameter names it, so
+/// that it can be linked to.
 #[component]
 pub(super) fn HandoutButton(props: &HandoutButtonProps) -> Html {
     let shared = use_shared();
@@ -41,19 +43,20 @@ pub(super) fn HandoutButton(props: &HandoutButtonProps) -> Html {
         });
     }
     use_effect_with(*is_open, move |&is_open| {
-        let link = move |id: Option<&str>| {
+        let set_url_param = move |id: Option<&str>| {
             if is_open {
                 browser::set_query_param(HANDOUT_PARAM, id.map(str::to_owned));
             }
         };
-        link(Some(id));
-        move || link(None)
+        set_url_param(Some(id));
+        move || set_url_param(None)
     });
-    let set_open = |opens: bool| {
+    let set_open = |should_open: bool| {
         let is_open = is_open.setter();
-        Callback::from(move |_: MouseEvent| is_open.set(opens))
+        Callback::from(move |_: MouseEvent| is_open.set(should_open))
     };
-    // The handout goes outside the app, which is hidden while it is shown.
+    // Render the handout outside the app's root element, because the app is hidden while the
+    // handout is shown.
     let body = is_open.then(|| web_sys::window()?.document()?.body()).flatten();
     let handout = body.map(|body| {
         let HandoutButtonProps { track, lessons } = props.clone();
@@ -94,7 +97,8 @@ pub fn Handout(props: &HandoutProps) -> Html {
     let node = use_node_ref();
     {
         let node = node.clone();
-        // The paging keys scroll the focused element. A failure to take the focus is harmless.
+        // Focus the handout so that Page Up and Page Down scroll it. A failure to focus is
+        // harmless.
         use_effect_with((), move |()| drop(node.cast::<HtmlElement>().map(|it| it.focus())));
     }
     let name = texts.get(props.track.map_or(key!("plan-title"), track_name));
@@ -157,11 +161,12 @@ fn chapter(texts: &Texts, number: usize, lesson: &Lesson) -> Html {
     }
 }
 
-/// Renders a block of a page. Choices are in the order in which the class saw them.
+/// Renders a block of a page. The choices of a question are in the same shuffled order as on
+/// screen.
 fn question_or_text(lesson: &Lesson, page: usize, block: &Block) -> Html {
     let Block::Choices(choices) = block else {
         return markdown::plain_blocks(slice::from_ref(block));
     };
-    let shown = lesson.choice_order(page).into_iter().map(|nth| choices[nth].clone());
-    markdown::plain_blocks(&[Block::Choices(shown.collect())])
+    let shuffled = lesson.choice_order(page).into_iter().map(|nth| choices[nth].clone());
+    markdown::plain_blocks(&[Block::Choices(shuffled.collect())])
 }

@@ -1,4 +1,4 @@
-//! Highlights the parts of the page that the text points at.
+//! Highlights the UI elements that a lesson's text links to, by generating CSS rules for them.
 
 use lesson::{Control, Landmark, SheetPart, Target};
 use yew::prelude::*;
@@ -13,19 +13,20 @@ pub struct HighlightsProps {
 /// Renders a stylesheet that highlights the targets wherever they are on the page.
 #[component]
 pub fn Highlights(props: &HighlightsProps) -> Html {
-    // Keep the empty element, because the CSS positions its siblings relative to it.
+    // Render an empty `<style>` rather than nothing, because some CSS rules select its siblings by
+    // position.
     if props.targets.is_empty() {
         return html! { <style></style> };
     }
     let selectors: Vec<_> = props.targets.iter().map(selector).collect();
     let outline = "outline: 0.22rem solid var(--point) !important; outline-offset: var(--point-room); \
                    animation: point 1.6s ease-in-out 3;";
-    // A phone hides most buttons, but not the ones that the lesson needs.
+    // Most buttons are hidden on a phone, so force the highlighted ones to be visible.
     let all = selectors.join(", ");
-    let shown = format!(".actions .button:is({all}) {{ display: inline-flex !important; }}");
+    let visible = format!(".actions .button:is({all}) {{ display: inline-flex !important; }}");
     let raised = format!(":is(tr, td):is({all}) {{ position: relative; z-index: 2; }}");
     let inspector = format!(".app .side .why:is({all}) {{ display: flex; }}");
-    html! { <style>{ format!("{all} {{ {outline} }} {shown} {raised} {inspector}") }</style> }
+    html! { <style>{ format!("{all} {{ {outline} }} {visible} {raised} {inspector}") }</style> }
 }
 
 /// Returns the CSS selector for a target.

@@ -15,7 +15,7 @@ use crate::ui::browser::{query_param, session_storage};
 use crate::ui::language;
 use crate::ui::shared::Shared;
 
-/// The storage key of the packed lesson from a file.
+/// The storage key for a lesson that the user opened from a file, in its packed (serialized) form.
 const FILE_LESSON_KEY: &str = "raft-workshop-packed-lesson";
 
 /// The context that gives access to the lessons.
@@ -29,11 +29,13 @@ pub struct Library {
     pub done: Rc<ReadLessons>,
 }
 
-/// A lesson to open once it has loaded. The page is an index, or else the unparsed URL parameter.
+/// A lesson to open once the lessons have loaded: its ID and its page. The page is either `Ok` with
+/// an index or `Err` with a URL parameter that has not been parsed yet.
 type LessonRequest = (String, Result<usize, String>);
 
-/// Returns the library. The lessons are fetched when the list is opened, when a lesson is
-/// requested, resumed or translated, and when a room's presenter opens one.
+/// Returns the [`Library`]. The lessons are fetched only when they are needed: when the lesson list
+/// is open, when a lesson is requested, resumed or being read, and when the presenter of a shared
+/// room has opened one.
 #[hook]
 pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> Library {
     let requested = use_state_eq(|| None::<LessonRequest>);
@@ -90,7 +92,8 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
     Library { catalog, open, done }
 }
 
-/// Opens a lesson at a page, or at its first page if that one does not exist.
+/// Opens a lesson at a page. If the URL names an invalid page, opens the first page and notifies
+/// the user.
 fn open(shared: &Shared, lesson: Rc<Lesson>, page: &Result<usize, String>) {
     let page = match page {
         Ok(page) => Ok(*page),
@@ -107,7 +110,10 @@ fn open(shared: &Shared, lesson: Rc<Lesson>, page: &Result<usize, String>) {
 fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
     let language = Language::of(&shared.texts);
     let catalog = use_state_eq(|| None::<(Language, Rc<Catalog>)>);
-    let current = (*catalog).as_ref().filter(|(of, _)| *of == language).map(|(_, it)| it.clone());
+    let current = (*catalog)
+        .as_ref()
+        .filter(|(loaded_language, _)| *loaded_language == language)
+        .map(|(_, it)| it.clone());
     let (catalog, shared, is_loaded) = (catalog.setter(), shared.clone(), current.is_some());
     use_effect_with((language, is_wanted), move |&(language, is_wanted)| {
         let is_stale = Rc::new(Cell::new(false));
@@ -128,7 +134,8 @@ fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
     current
 }
 
-/// Returns the lesson with this id, from the catalog or from a file.
+/// Returns the lesson with this ID, which is either a built-in lesson or the one that the user
+/// opened from a file.
 fn find(slug: &str, lessons: &Catalog) -> Option<Rc<Lesson>> {
     lessons.get(slug).cloned().or_else(|| file_lesson(slug))
 }
@@ -162,7 +169,7 @@ fn file_lesson(slug: &str) -> Option<Rc<Lesson>> {
     lesson::unpack(&packed).ok()?.into_iter().next().map(Rc::new)
 }
 
-/// Returns the packed lesson from a file.
+/// Returns the saved, packed form of the lesson that the user opened from a file.
 pub(crate) fn packed_file() -> Option<String> {
     session_storage()?.get_item(FILE_LESSON_KEY).ok()?
 }

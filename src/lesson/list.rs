@@ -1,4 +1,5 @@
-//! The lesson list: the tracks, the lessons by topic, the glossary and the search.
+//! The lesson list panel. It shows the tracks (built-in lesson plans), the lessons grouped by
+//! topic, the glossary and a search field.
 
 use std::rc::Rc;
 
@@ -24,8 +25,9 @@ use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterButton;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The maximum numbers of definitions and questions that precede the lessons in a search result.
+/// The maximum number of glossary definitions in the search results.
 const MAX_FOUND_TERMS: usize = 3;
+/// The maximum number of learner questions in the search results.
 const MAX_FOUND_QUESTIONS: usize = 6;
 
 /// Properties of [`LessonList`].
@@ -122,7 +124,8 @@ fn questions(answers: impl Iterator<Item = AnswerPlace>) -> Html {
     html! { <ul class="questions">{ for answers.map(|answer| html! { <QuestionLink {answer} /> }) }</ul> }
 }
 
-/// Renders the tracks, followed by the collapsed topics, questions and glossary, and the plan.
+/// Renders the tracks, then collapsible sections for the topics, the glossary and the learner
+/// questions, and finally the editor for a custom lesson plan.
 #[component]
 fn Overview(props: &CourseProps) -> Html {
     let shared = use_shared();
@@ -262,8 +265,8 @@ struct CourseProps {
     current: Option<Rc<Reading>>,
 }
 
-/// Renders the button that resumes the current lesson or opens the next unread one, on the active
-/// track if there is one. It is hidden until the user has started a lesson.
+/// Renders the button that resumes the current lesson or opens the next unread one. If a track is
+/// active, its lessons come first. The button is hidden until the user has started a lesson.
 #[component]
 fn NextLesson(props: &CourseProps) -> Html {
     let shared = use_shared();
@@ -311,8 +314,8 @@ fn FoundLessons(props: &FoundLessonsProps) -> Html {
     }
 }
 
-/// Focuses an element once it appears, so that Page Up and Page Down scroll it. A text field keeps
-/// the focus.
+/// Focuses an element once it appears, so that Page Up and Page Down scroll it. If a text field has
+/// the focus, it keeps it.
 #[hook]
 fn use_focus(is_rendered: bool) -> NodeRef {
     let node = use_node_ref();
@@ -320,7 +323,7 @@ fn use_focus(is_rendered: bool) -> NodeRef {
     use_effect_with(is_rendered, move |_| {
         let is_typing = browser::focused().is_some_and(|it| it.has_type::<HtmlInputElement>());
         if let Some(element) = focused.cast::<HtmlElement>().filter(|_| !is_typing) {
-            // A failure to take the focus is harmless.
+            // A failure to focus is harmless.
             let _ = element.focus();
         }
     });
@@ -369,7 +372,8 @@ struct EntryProps {
     current: Option<Rc<Reading>>,
 }
 
-/// Renders a lesson's entry, which opens the lesson or resumes it if it is the current one.
+/// Renders a lesson's list entry. Clicking it opens the lesson, or resumes it if it is the current
+/// one.
 #[component]
 fn Entry(props: &EntryProps) -> Html {
     let shared = use_shared();

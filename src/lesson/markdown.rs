@@ -1,4 +1,5 @@
-//! Renders a page's parsed Markdown. All text becomes text nodes, so a lesson cannot inject markup.
+//! Renders a lesson page's parsed Markdown. All text becomes text nodes, so a lesson cannot inject
+//! markup.
 
 use lesson::{Block, Inline, Link, PageChoice};
 use yew::prelude::*;
@@ -54,7 +55,8 @@ fn item(inner: &[Block]) -> Html {
     }
 }
 
-/// Renders a choice together with its verdict, for the presenter and the handout.
+/// Renders a choice with its feedback and a symbol for correct or incorrect. The presenter window
+/// and the handout use this form.
 fn graded_choice(choice: &PageChoice) -> Html {
     let symbol = if choice.is_right { "✓ " } else { "✗ " };
     html! { <li><b>{ symbol }{ line(&choice.answer) }</b>{ " " }{ line(&choice.why) }</li> }

@@ -1,4 +1,7 @@
-//! The lesson panel next to the stage: the page's text, the user's task and the navigation.
+//! The lesson panel next to the drawing of the cluster. It shows the current page's text, the
+//! user's task and the navigation buttons.
+//!
+//! A story is a lesson that advances automatically. A plan is a list of lessons for a workshop.
 
 mod completed;
 pub(crate) mod course;
@@ -56,7 +59,7 @@ const HINT_DELAY_MS: u32 = 12_000;
 /// The delay before each automatic step that follows the user's action, in milliseconds.
 const STEP_DELAY_MS: u32 = 450;
 
-/// The results of a room's poll, to insert into a lesson's page.
+/// The results of an audience poll in a shared room, as markup to insert into the lesson page.
 #[derive(Clone, PartialEq, Default)]
 pub struct PollSlots {
     /// The content below a question's choices.
@@ -90,12 +93,12 @@ pub struct LessonProps {
     pub next_planned: Option<Rc<lesson::Lesson>>,
     /// The commands used so far for the page's goal.
     pub done: ActCounts,
-    /// The results of a room's poll.
+    /// The results of an audience poll.
     #[prop_or_default]
     pub poll: PollSlots,
 }
 
-/// Renders the open lesson, if there is one. `poll` supplies a room's results.
+/// Renders the open lesson, if there is one. `poll` supplies the results of an audience poll.
 pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
     let reading = state.lessons().shared_reading().filter(|reading| !reading.is_closed());
     reading.map_or_else(Html::default, |reading| {
@@ -119,8 +122,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let LessonProps { reading, forward, has_backward, autoplays, delay_ms, .. } = props.clone();
     use_continue(props.continues, task_key(&reading));
     let detour_hint = detour_hint(forward.as_ref(), reading.goal().is_some());
-    // The task stays visible after the run has left the lesson's script, because completing it
-    // still counts.
+    // Keep showing the task after the user has departed from the lesson's script, because they can
+    // still complete it.
     let shows_task =
         !matches!(forward, Some(Forward::Undo | Forward::Reveal)) && !reading.is_replaying();
     let instruction = reading.requested_action().filter(|_| shows_task).cloned();
@@ -145,7 +148,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             if has_goal { { props.poll.goal.clone() } }
             <Task key={task_key(&reading)} {instruction} />
             if autoplays.is_some() {
-                <StoryTimer {delay_ms} step={task_key(&reading)} introduced={introduced(&reading)} />
+                <StoryTimer {delay_ms} step={task_key(&reading)} introduced={introduced_targets(&reading)} />
             }
             <Navigation {forward} {has_backward} steps={reading.steps()} {autoplays} />
         </section>
@@ -186,7 +189,7 @@ fn use_continue(continues: bool, step: String) {
     });
 }
 
-/// Returns the hint for a run that has diverged from the lesson's script.
+/// Returns the hint to show when the user has departed from the lesson's script.
 fn detour_hint(forward: Option<&Forward>, has_open_goal: bool) -> Option<Key> {
     match forward? {
         Forward::Return if has_open_goal => Some(key!("lesson-trying")),
@@ -241,12 +244,13 @@ fn status(texts: &Texts, reading: &Reading) -> Option<String> {
     shows_score.then(|| texts.with(key!("lesson-first-tries"), &tries))
 }
 
-/// Returns all targets that the lesson has pointed at, up to and including the current page.
-fn introduced(reading: &Reading) -> Vec<Target> {
+/// Returns all UI elements that the lesson has highlighted, up to and including the current page.
+fn introduced_targets(reading: &Reading) -> Vec<Target> {
     reading.lesson().pages[..=reading.page()].iter().flat_map(Page::targets).collect()
 }
 
-/// Returns a key that changes with each task, which restarts the hint's timer.
+/// Returns a key that is different for each task. Changing a component's key recreates it, which
+/// restarts the hint's timer.
 fn task_key(reading: &Reading) -> String {
     format!("{} {} {}", reading.lesson().slug, reading.page(), reading.steps().0)
 }

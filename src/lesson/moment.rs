@@ -1,11 +1,12 @@
-//! A static picture of a cluster for the handout: each server's state next to its log.
+//! Renders a cluster's state as a static table for the printed handout, with each server's role,
+//! term and vote next to its log.
 
 use cluster::{Cluster, Node};
 use raft::{Index, Payload};
 use text::{Texts, key};
 use yew::prelude::*;
 
-/// The maximum number of log indices in a picture. Longer logs show only their end.
+/// The maximum number of log indices in a table. Only the end of a longer log is shown.
 const MAX_INDICES: Index = 12;
 
 /// Renders a cluster as a table with one row per server and one column per log index.

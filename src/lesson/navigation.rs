@@ -1,4 +1,5 @@
-//! A lesson's navigation buttons. The main button is labelled with the effect of the forward key.
+//! A lesson's navigation buttons. The forward button does different things in different situations,
+//! such as revealing an answer or turning the page, and its label says which.
 
 use app_state::{Forward, LessonAction};
 use text::{Key, key};
@@ -33,7 +34,8 @@ pub(crate) fn forward_name(forward: &Forward) -> Option<Key> {
 pub(super) struct ForwardProps {
     /// The effect of the button.
     pub(super) forward: Option<Forward>,
-    /// Whether this is a story, in which every step is labelled "Next".
+    /// Whether the lesson is a story, which plays automatically. In a story, the button is labelled
+    /// "Next" for every step.
     #[prop_or_default]
     pub(super) is_story: bool,
 }
@@ -89,7 +91,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
             </div>
         };
     }
-    let nothing_before = shared.text(key!("notice-nothing-before"));
+    let at_start_reason = shared.text(key!("notice-nothing-before"));
     let steps = [("done", done.into()), ("count", count.into())];
     let dot = |nth: usize| html! { <i class={classes!((nth < done).then_some("done"))}></i> };
     let next = match &forward {
@@ -99,7 +101,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
     html! {
         <div class="lesson-way">
             <Button name={shared.text(key!("lesson-back"))} icon={Icon::Back} compact=true
-                reason={(!has_backward).then_some(nothing_before)}
+                reason={(!has_backward).then_some(at_start_reason)}
                 onclick={shared.callback(LessonAction::Backward)} />
             if let Some(autoplays) = autoplays {
                 <PauseButton {autoplays} />

@@ -1,4 +1,5 @@
-//! The text of a lesson's page: the situation, the question and, at the end, the explanation.
+//! The text of a lesson page: its body, its question and, once the page is finished, its
+//! explanation.
 
 use std::rc::Rc;
 use std::slice;
@@ -23,7 +24,7 @@ pub(super) struct PageTextProps {
     pub(super) reading: Rc<Reading>,
     /// Whether an audience discusses each answer before it is revealed.
     pub(super) has_audience: bool,
-    /// The results of a room's poll.
+    /// The results of an audience poll.
     pub(super) results: Html,
 }
 
@@ -86,8 +87,9 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
     }
 }
 
-/// Returns whether a reader needs the speaker notes, because the lesson has no explanations. The
-/// built-in story needs neither.
+/// Returns whether to show the speaker notes to the reader, which is necessary if the lesson has no
+/// explanations. The built-in introductory story is an exception, because it has no answers to
+/// show.
 fn has_answers_in_notes(lesson: &Lesson) -> bool {
     !lesson.has_explanations() && (!lesson.is_story || lesson.slug == FROM_A_FILE)
 }

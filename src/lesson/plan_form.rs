@@ -1,4 +1,4 @@
-//! The editor for a teacher's own plan.
+//! The editor for a teacher's own lesson plan, which is an ordered list of lessons.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::ui::icon::Icon;
 use crate::ui::link_address::{self, use_link_address};
 use crate::ui::shared::use_shared;
 
-/// The maximum number of characters of an unknown lesson id that a message quotes.
+/// The length to which an unknown lesson ID is truncated in an error message.
 const MAX_NAME_CHARS: usize = 40;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -25,7 +25,8 @@ pub(super) struct PlanFormProps {
     pub(super) planning: Planning,
 }
 
-/// Renders the plan editor: the lessons in order, their duration and the link.
+/// Renders the plan editor: the lessons in order, their total duration and a button that copies a
+/// link to the plan.
 #[component]
 pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
     let shared = use_shared();

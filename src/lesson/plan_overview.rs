@@ -1,5 +1,5 @@
-//! The overview of the active track or plan, which is shown at the start and at the end of a
-//! workshop.
+//! The overview of the active lesson plan, which is either a built-in track or a teacher's own
+//! plan. It is shown at the start and at the end of a workshop.
 
 use std::rc::Rc;
 
@@ -95,7 +95,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
     }
 }
 
-/// Renders the buttons that open the lesson list and that leave the track or plan.
+/// Renders two buttons: one opens the lesson list, and the other leaves the track or plan.
 fn exit_buttons(shared: &Shared, planning: &Planning) -> Html {
     let (list_name, leave_name) = match planning.track {
         Some(_) => (key!("track-all-lessons"), key!("track-leave")),

@@ -1,5 +1,6 @@
-//! The order of the lessons: a track, or a teacher's own plan. Either one is active while the URL
-//! names it. The plan is also kept in browser storage.
+//! Manages the order in which lessons are taught. The default course order can be replaced by a
+//! built-in track or by a teacher's own plan. A track or plan is active while a URL parameter names
+//! it. The teacher's plan is also kept in browser storage.
 
 use std::rc::Rc;
 
@@ -38,7 +39,8 @@ pub struct Planning {
     pub track: Option<Track>,
     /// The callback that replaces the plan.
     pub change: Callback<Plan>,
-    /// The callback that activates or deactivates the plan. Both deactivate the track.
+    /// The callback that activates or deactivates the plan. In either case it deactivates the
+    /// track.
     pub follow: Callback<bool>,
     /// The callback that activates a track instead of the plan.
     pub follow_track: Callback<Track>,
@@ -67,8 +69,8 @@ impl Order {
     }
 }
 
-/// Returns the plan and the track. If the URL names one and no lesson is in progress, opens its
-/// overview.
+/// Returns the [`Planning`] context. If the URL names a plan or a track and no lesson is in
+/// progress, this also opens the overview of that plan or track.
 #[hook]
 pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: bool) -> Planning {
     let text = use_state_eq(|| Rc::<str>::from(""));
@@ -81,7 +83,7 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
             let linked = browser::query_param(PLAN_PARAM).filter(|_| !embedded);
             text.set(linked.or_else(saved_plan).unwrap_or_default().into());
             if !embedded {
-                order.set(follow_url(&shared, is_reading));
+                order.set(apply_url_params(&shared, is_reading));
             }
         });
     }
@@ -135,19 +137,20 @@ fn use_curriculum(shared: &Shared, catalog: Option<Rc<Catalog>>, plan: Plan, tra
     });
 }
 
-/// Returns the order that the URL names, and opens the overview or the handout that it asks for.
-fn follow_url(shared: &Shared, is_reading: bool) -> Order {
+/// Returns the lesson order that the URL names. Also opens the overview or the handout if the URL
+/// asks for one.
+fn apply_url_params(shared: &Shared, is_reading: bool) -> Order {
     let mut errors = Vec::new();
-    let mut track_in = |name: &str, value: String| {
+    let mut parse_track = |name: &str, value: String| {
         parse_track_parameter(name, &value).map_err(|error| errors.push(error)).ok()
     };
     let order = match (browser::query_param(PLAN_PARAM), browser::query_param(TRACK_PARAM)) {
         (Some(_), _) => Order::Plan,
-        (None, Some(id)) => track_in(TRACK_PARAM, id).map_or(Order::Course, Order::Track),
+        (None, Some(id)) => parse_track(TRACK_PARAM, id).map_or(Order::Course, Order::Track),
         (None, None) => Order::Course,
     };
     let has_handout = browser::query_param(HANDOUT_PARAM)
-        .is_some_and(|id| id == PLAN_PARAM || track_in(HANDOUT_PARAM, id).is_some());
+        .is_some_and(|id| id == PLAN_PARAM || parse_track(HANDOUT_PARAM, id).is_some());
     if has_handout {
         shared.dispatch(UiAction::Open(Panel::Lessons));
     } else if order != Order::Course && !is_reading && browser::query_param("lesson").is_none() {

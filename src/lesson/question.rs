@@ -1,4 +1,4 @@
-//! A page's multiple-choice question. Each choice shows its feedback once it is picked.
+//! A lesson page's multiple-choice question. Each choice shows its feedback once it is selected.
 
 use app_state::{LessonAction, Reading};
 use lesson::{Inline, PageAnswer, PageChoice};
@@ -17,13 +17,14 @@ pub(super) struct PageQuestionProps {
     order: Vec<usize>,
     /// The user's answer so far.
     answer: PageAnswer,
-    /// Whether a choice is only marked until the answer is revealed, so that an audience can
-    /// discuss it.
+    /// Whether there is an audience. If so, a selected choice is not graded until the answer is
+    /// revealed, so that the audience can discuss it first.
     has_audience: bool,
     results: Html,
 }
 
-/// Renders the current page's question. With an audience, `results` follows the choices.
+/// Renders the current page's question. If there is an audience, the poll `results` are shown below
+/// the choices.
 pub(super) fn page_question(reading: &Reading, has_audience: bool, results: Html) -> Html {
     html! {
         <PageQuestion choices={reading.choices().to_vec()} order={reading.lesson().choice_order(reading.page())}

@@ -1,5 +1,6 @@
-//! Parses lessons from files. The Markdown parser is a separate binary that loads on demand and
-//! exports one function, from a page's Markdown to its packed form.
+//! Parses a lesson file that the user has opened. The Markdown parser is a separate WebAssembly
+//! binary that is loaded on demand. It exports one global function, which takes a page's Markdown
+//! and returns the parsed result in the packed format of the `lesson` crate.
 
 use js_sys::{Function, Reflect, global};
 use lesson::{Lesson, LessonError, Mistake, pack_text, read_with, unpack_text};
@@ -11,21 +12,22 @@ use crate::ui::entry;
 /// The name of the exported global function.
 const FUNCTION: &str = "packLessonText";
 
-/// Exports the function.
+/// Exports the parser as a global JavaScript function. This is the entry point of the parser's
+/// binary.
 pub fn run() {
     let pack = Closure::<dyn Fn(String) -> String>::new(|text: String| pack_text(&text));
-    // A failure is reported by the caller, which then cannot find the function.
+    // If this fails, `read` cannot find the function and reports the error.
     let _ = Reflect::set(&global(), &FUNCTION.into(), pack.as_ref());
     // The function must live as long as the page.
     pack.forget();
 }
 
-/// Parses a lesson and gives it the id `slug`.
+/// Parses a lesson and gives it the ID `slug`.
 ///
 /// # Errors
 /// Returns the first error and its line, or [`Mistake::NoReader`] if the parser fails to load.
 pub async fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
-    let function = function().await;
+    let function = load_parser().await;
     let function = function.map_err(|_| LessonError { line: 1, mistake: Mistake::NoReader })?;
     read_with(slug, text, &|text| {
         let packed = function.call1(&JsValue::NULL, &text.into()).ok();
@@ -33,7 +35,7 @@ pub async fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
     })
 }
 
-async fn function() -> Result<Function, JsValue> {
+async fn load_parser() -> Result<Function, JsValue> {
     entry::load(entry::LESSON_READER).await?;
     Reflect::get(&global(), &FUNCTION.into())?.dyn_into()
 }

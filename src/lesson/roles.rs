@@ -1,5 +1,5 @@
-//! The state diagram of Figure 4, shown above the stage during lessons about roles. It marks each
-//! server's role and the latest transitions.
+//! The role diagram from Figure 4 of the paper, which is shown above the cluster during lessons
+//! about roles. It shows each server's current role and highlights the latest transitions.
 
 use std::rc::Rc;
 
@@ -82,7 +82,7 @@ fn role_of(node: &Node) -> Option<RoleKind> {
     node.server().map(Server::role).map(raft::Role::kind)
 }
 
-/// Renders the servers that have a role. A crashed server has none.
+/// Renders the servers that are currently in this role. A crashed server has no role.
 fn servers_in(cluster: &Cluster, role: RoleKind) -> Html {
     let servers = cluster.nodes().iter().filter(|node| role_of(node) == Some(role));
     servers
@@ -90,7 +90,8 @@ fn servers_in(cluster: &Cluster, role: RoleKind) -> Html {
         .collect()
 }
 
-/// Renders a transition's condition, highlighted if a server has just taken it.
+/// Renders the condition for a role transition, highlighted if a server has just made that
+/// transition.
 fn condition(shared: &Shared, arrow: &RoleArrow, symbol: &str, taken: &[Transition]) -> Html {
     let is_taken = taken.iter().any(|it| it.takes(arrow));
     html! {

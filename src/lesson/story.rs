@@ -1,9 +1,10 @@
-//! The introductory story: the prompt that offers it, its timer, and the controls that it reveals
-//! one by one.
+//! The introductory story, a short lesson that plays automatically. This module has the prompt that
+//! offers it and the timer that advances it. It also reveals the page's controls one by one as the
+//! story introduces them.
 //!
-//! The story never starts automatically, so that a newly loaded page is usable right away, which
-//! matters to returning users and to scripts. The offer appears in the lesson panel and goes away
-//! with the first action.
+//! The story starts only when the user accepts the offer, so that a newly loaded page is usable
+//! right away. This matters to returning users and to scripts. The offer appears in the lesson
+//! panel and disappears on the user's first action.
 
 use app_state::{LessonAction, UiAction};
 use gloo_timers::callback::Timeout;
@@ -18,7 +19,7 @@ use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
 
-/// The id of the story's lesson.
+/// The lesson ID of the story.
 const STORY: &str = "first-minute";
 
 /// Renders the offer to play the story.
@@ -43,12 +44,12 @@ pub(super) struct StoryTimerProps {
     pub(super) delay_ms: Option<u32>,
     /// A key that changes with each step.
     pub(super) step: String,
-    /// The targets that the story has introduced so far.
+    /// The UI elements that the story has introduced so far.
     pub(super) introduced: Vec<Target>,
 }
 
-/// Advances the story on a timer and shows the controls that it has introduced. With a presenter,
-/// the story advances manually like any other lesson.
+/// Advances the story on a timer and shows the controls that it has introduced. While the page is
+/// being presented, the timer is off and the story advances manually like any other lesson.
 #[component]
 pub(super) fn StoryTimer(props: &StoryTimerProps) -> Html {
     let shared = use_shared();
@@ -63,13 +64,13 @@ pub(super) fn StoryTimer(props: &StoryTimerProps) -> Html {
             move || drop(timer)
         });
     }
-    // Everything on the stage is always visible.
+    // Servers and messages are always visible, so only the other targets need to be revealed.
     let is_control =
         |it: &&Target| matches!(it, Target::Button(_) | Target::Place(_) | Target::Lamp(_));
-    let shown = props.introduced.iter().filter(is_control);
-    let shown: Vec<_> = shown.map(selector).collect();
-    let (shown, rule) =
-        (shown.join(", "), "visibility: visible !important; --spoken-of: inline-flex;");
+    let selectors = props.introduced.iter().filter(is_control);
+    let selectors: Vec<_> = selectors.map(selector).collect();
+    let (selectors, rule) =
+        (selectors.join(", "), "visibility: visible !important; --spoken-of: inline-flex;");
     // `:is()` with an empty list matches nothing.
-    html! { <style>{ format!(":is({shown}), :is({shown}) * {{ {rule} }}") }</style> }
+    html! { <style>{ format!(":is({selectors}), :is({selectors}) * {{ {rule} }}") }</style> }
 }

@@ -1,4 +1,5 @@
-//! The names and objectives of the tracks.
+//! The localized names, topics and learning objectives of the tracks, which are the built-in lesson
+//! plans.
 
 use lesson::Track;
 use text::{Key, Texts, key};

@@ -1,4 +1,4 @@
-//! The cards at the top of the lesson list, one for each track.
+//! The cards at the top of the lesson list, one for each track (built-in lesson plan).
 
 use std::rc::Rc;
 
@@ -26,7 +26,8 @@ pub(super) struct TrackCardProps {
     pub(super) reading: Option<Rc<Reading>>,
 }
 
-/// Renders a track's name, duration and objectives, with buttons to start it and for its handout.
+/// Renders a track's name, duration and objectives, with one button that starts the track and one
+/// that opens its handout.
 #[component]
 pub(super) fn TrackCard(props: &TrackCardProps) -> Html {
     let shared = use_shared();

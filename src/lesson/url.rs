@@ -15,8 +15,9 @@ use super::{Library, planning};
 use crate::ui::browser::query_param;
 use crate::ui::shared::Shared;
 
-/// The time on a page before the URL is updated, in milliseconds. Skimming a lesson should not fill
-/// the browser history, and browsers rate-limit new entries.
+/// How long the user must stay on a page before the URL is updated, in milliseconds. The delay
+/// keeps skimming from filling the browser history, and avoids the browsers' rate limit on new
+/// entries.
 const DEBOUNCE_MS: u32 = 400;
 
 /// The query parameters for the lesson and its one-based page.
@@ -47,8 +48,8 @@ struct NavigationContext {
     has_open_plan: bool,
 }
 
-/// Synchronizes the URL with the lesson. An embedded page skips this, because the history belongs
-/// to its parent.
+/// Synchronizes the URL with the lesson. This does nothing in an embedded page, because the browser
+/// history belongs to the parent page.
 #[hook]
 pub(crate) fn use_lesson_url(shared: &Shared, state: &AppState, library: &Library, embedded: bool) {
     let sync = use_memo((), |()| RefCell::new(UrlSync::default()));
@@ -66,14 +67,14 @@ pub(crate) fn use_lesson_url(shared: &Shared, state: &AppState, library: &Librar
             sync.query = query();
         });
     }
-    // Wait until the lesson from before a reload has resumed.
+    // After a reload, leave the URL alone until the saved lesson has been resumed.
     let is_settled = !embedded && state.lessons().lesson_to_resume().is_none();
-    let page = state.lessons().open_reading().map(page_of);
+    let page = state.lessons().open_reading().map(current_page);
     {
         let sync = sync.clone();
         use_effect_with((page, is_settled), move |(page, is_settled)| {
             if *is_settled {
-                sync.borrow_mut().follow(page.clone());
+                sync.borrow_mut().schedule_update(page.clone());
             }
         });
     }
@@ -85,17 +86,19 @@ pub(crate) fn use_lesson_url(shared: &Shared, state: &AppState, library: &Librar
     });
 }
 
-fn page_of(reading: &Reading) -> LessonPage {
+fn current_page(reading: &Reading) -> LessonPage {
     (reading.lesson().slug.clone(), reading.page())
 }
 
 impl UrlSync {
-    /// Schedules an update of the URL to this page, or to no lesson.
-    fn follow(&mut self, page: Option<LessonPage>) {
+    /// Schedules an update of the URL to this lesson page. If `page` is `None`, the lesson is
+    /// removed from the URL.
+    fn schedule_update(&mut self, page: Option<LessonPage>) {
         if self.page == page {
             return;
         }
-        // If the URL requested the lesson, add the page to it instead of pushing a new entry.
+        // If the lesson was opened through the URL, replace the current history entry instead of
+        // pushing a new one.
         let was_requested = self.page.is_none() && page_in_url().is_some();
         self.page.clone_from(&page);
         self.timer = Some(Timeout::new(DEBOUNCE_MS, move || {
@@ -109,19 +112,21 @@ impl UrlSync {
 
 /// Handles `popstate` by showing the lesson page in the new URL.
 fn on_popstate(sync: &Rc<RefCell<UrlSync>>) {
-    let mut it = sync.borrow_mut();
+    let mut state = sync.borrow_mut();
     let page = page_in_url();
-    // Keep the other parameters as they were last set.
-    let _ = write_url(&it.query, page.as_ref(), true);
-    it.timer = None;
-    if std::mem::replace(&mut it.page, page.clone()) == page {
+    // Back and Forward must change only the lesson page, so restore the other query parameters.
+    let _ = write_url(&state.query, page.as_ref(), true);
+    state.timer = None;
+    if std::mem::replace(&mut state.page, page.clone()) == page {
         return;
     }
-    let Some(NavigationContext { shared, open, lesson, has_open_plan }) = it.latest.clone() else {
+    let Some(NavigationContext { shared, open, lesson, has_open_plan }) = state.latest.clone()
+    else {
         return;
     };
-    // Dispatching an action re-renders the page, which borrows `sync`.
-    drop(it);
+    // Release the borrow first. Dispatching an action re-renders the page, which borrows `sync`
+    // again.
+    drop(state);
     match page {
         Some((slug, page)) if lesson.as_ref() == Some(&slug) => {
             shared.dispatch(LessonAction::Visit(Some(page)));

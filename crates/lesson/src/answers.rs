@@ -1,4 +1,4 @@
-//! A reader's answers to the questions of a lesson.
+//! A reader's answers to the multiple-choice questions of a lesson.
 
 use super::markdown::PageChoice;
 
@@ -11,11 +11,13 @@ pub struct Answers(Vec<PageAnswer>);
 pub struct PageAnswer {
     /// The page index, starting at 0.
     pub page: usize,
-    /// Whether this is the repeat of the question at the end of the lesson.
+    /// Whether this is the second attempt. A question that the reader got wrong is asked again at
+    /// the end of the lesson.
     pub is_repeated: bool,
-    /// A bit mask of the choices that were selected and graded.
+    /// A bit mask of the graded choices. Bit `n` is set once choice `n` has been selected and
+    /// graded.
     pub judged: u8,
-    /// A selected choice that is not graded until the solution is shown.
+    /// A choice that is selected but will not be graded until the solution is shown.
     pub marked: Option<usize>,
     /// Whether the solution has been shown.
     pub is_shown: bool,
@@ -41,7 +43,7 @@ impl Answers {
         self.0.iter().find(matches).copied().unwrap_or(empty)
     }
 
-    /// Returns the answers up to and including this page, without repeats.
+    /// Returns the first-attempt answers up to and including this page.
     #[must_use]
     pub fn up_to(&self, page: usize) -> Self {
         let before = self.0.iter().filter(|it| it.page <= page && !it.is_repeated);
@@ -75,7 +77,8 @@ impl PageAnswer {
         Self { is_shown: true, marked: None, ..judged }
     }
 
-    /// Returns whether the question is closed because a correct choice was selected or shown.
+    /// Returns whether the question is closed, because the reader selected a correct choice or the
+    /// solution was shown.
     #[must_use]
     pub fn is_settled(&self, choices: &[PageChoice]) -> bool {
         self.is_shown || self.has_chosen(choices, true)

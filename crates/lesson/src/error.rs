@@ -44,13 +44,13 @@ pub enum Mistake {
     FenceWithoutEnd,
     /// The speaker notes contain commands.
     CommandsInNotes,
-    /// A page has a second `???`.
+    /// A page has a second `???` line, which starts the speaker notes.
     NotesTwice,
     /// A page has no text.
     EmptyPage,
-    /// A link does not point to a web page, a lesson or the stage.
+    /// A link's destination is not a web page, a lesson, a glossary entry or an element of the UI.
     Link(String),
-    /// A link points to an unknown element of the stage.
+    /// A `#name` link refers to an unknown element of the UI.
     NoSuchTarget(String),
     /// The text contains an image, which is not supported.
     Picture,
@@ -58,7 +58,7 @@ pub enum Mistake {
     TooDeep,
     /// A question has too few or too many choices, or no correct one.
     ChoiceCount,
-    /// A wrong choice has no explanation.
+    /// A wrong choice has no feedback that explains why it is wrong.
     ChoiceWithoutWhy,
     /// Choices are nested or mixed with ordinary list items, or a page has two lists of them.
     ChoicesMixed,
@@ -66,7 +66,7 @@ pub enum Mistake {
     LimitWithoutGoal,
     /// The Markdown parser module failed to load or is from another version.
     NoReader,
-    /// A command does not parse, for this reason.
+    /// A script command has this syntax error.
     Script(Sentence),
 }
 

@@ -1,4 +1,4 @@
-//! A parsed lesson: pages, each with text and script commands.
+//! A parsed lesson: a sequence of pages, each with text and a script that drives the simulator.
 
 use std::rc::Rc;
 
@@ -30,10 +30,10 @@ pub struct Lesson {
     pub paper: String,
     /// Additional search keywords, such as `commit index`.
     pub words: Vec<String>,
-    /// Whether the lesson is a story, which advances automatically and ends when the user takes
-    /// over.
+    /// Whether the lesson is a story: a guided demo that advances automatically and ends when the
+    /// user takes over.
     pub is_story: bool,
-    /// The learner questions that the lesson answers.
+    /// The frequently asked questions that the lesson answers.
     pub questions: Vec<LearnerQuestion>,
     /// The pages. There is always at least one.
     pub pages: Vec<Page>,
@@ -66,8 +66,8 @@ impl Lesson {
         self.pages.iter().flat_map(|page| page.lines.iter())
     }
 
-    /// Returns whether any page has an explanation. A lesson without one keeps its answers in the
-    /// speaker notes.
+    /// Returns whether any page has an explanation. If none does, the answers are in the speaker
+    /// notes instead.
     #[must_use]
     pub fn has_explanations(&self) -> bool {
         self.pages.iter().any(|page| !page.explanation().is_empty())
@@ -83,7 +83,7 @@ impl Lesson {
     ///
     /// # Errors
     ///
-    /// Returns the first command that is rejected or expectation that fails.
+    /// Returns an error for the first command that is rejected or the first expectation that fails.
     pub fn check(&self) -> Result<(), Error> {
         let mut runner = Runner::new();
         let mut events = Vec::new();
@@ -94,7 +94,7 @@ impl Lesson {
         self.pages.iter().try_for_each(|page| {
             page.lines.iter().try_for_each(&mut run)?;
             page.check_limits()?;
-            // The sample solution after a goal must reach that goal.
+            // The lines after a `goal` are a sample solution, so check that they reached the goal.
             page.goal().map_or(Ok(()), |(nth, goal)| {
                 let command = Instruction::Expect(goal.clone());
                 run(&Statement::new(page.lines[nth].number, command))
@@ -117,7 +117,7 @@ impl Page {
         &self.notes[usize::from(!self.explanation().is_empty())..]
     }
 
-    /// Returns the elements on the stage that the explanation highlights.
+    /// Returns the UI elements that the explanation highlights.
     #[must_use]
     pub fn explanation_targets(&self) -> Vec<Target> {
         let mut targets = Vec::new();
@@ -125,7 +125,7 @@ impl Page {
         targets
     }
 
-    /// Returns the elements on the stage that the page's text highlights.
+    /// Returns the UI elements that the page's text highlights.
     #[must_use]
     pub fn targets(&self) -> Vec<Target> {
         let mut targets = Vec::new();
@@ -152,17 +152,17 @@ impl Page {
         })
     }
 
-    /// Returns the number of simulation steps in the sample solution, which the reader tries to
-    /// match. This runs only the page's own lines, because a page with a goal sets up its own
-    /// cluster.
+    /// Returns the number of simulation steps that the sample solution takes to reach the page's
+    /// goal, for comparison with the reader's attempt. Earlier pages are not run, because a page
+    /// with a goal sets up its own cluster.
     #[must_use]
     pub fn steps_to_goal(&self) -> Option<u64> {
         let (nth, _) = self.goal()?;
         let mut runner = Runner::new();
         let (before, solution) = self.lines.split_at(nth);
         for line in before {
-            // Ignore errors from lines that undo an earlier page's changes, which this runner never
-            // saw.
+            // This runner has not run the earlier pages, so a line that undoes their changes may
+            // fail. Ignore such errors.
             let _ = runner.run_line(line, &mut Vec::new());
         }
         let start = runner.cluster().steps();
@@ -188,8 +188,8 @@ impl Page {
         for (index, line) in self.lines.iter().enumerate() {
             let before = runner.cluster().clone();
             runner.record();
-            // Ignore errors from lines that undo an earlier page's changes, which this runner never
-            // saw.
+            // This runner has not run the earlier pages, so a line that undoes their changes may
+            // fail. Ignore such errors.
             let _ = runner.run_line(line, &mut Vec::new());
             if index <= nth {
                 continue;
@@ -208,13 +208,14 @@ impl Page {
         Ok(())
     }
 
-    /// Returns the length of the page's text in letters. A Chinese character counts as two.
+    /// Returns the display width of the page's text in columns. A Chinese character takes two.
     #[must_use]
     pub fn letters(&self) -> usize {
         text::letters(&plain_text(&self.body))
     }
 
-    /// Returns the length of the page's explanation, counted like [`letters`](Self::letters).
+    /// Returns the display width of the page's explanation, measured like
+    /// [`letters`](Self::letters).
     #[must_use]
     pub fn explanation_letters(&self) -> usize {
         text::letters(&plain_text(self.explanation()))
@@ -228,17 +229,17 @@ impl Page {
     pub fn opening(&self) -> usize {
         let lines = || self.lines.iter().map(|line| &line.command);
         let is_action = |command: &Instruction| matches!(command, Instruction::You(_));
-        let takes_seat =
+        let assigns_server =
             |command: &Instruction| matches!(command, Instruction::Ask(it) if !it.is_empty());
-        // After `ask`, the first step may deliver an input to the reader's server and so need an
-        // answer.
-        let first_seat_step = lines().position(takes_seat).and_then(|ask_index| {
+        // `ask` lets the reader play a server. The first step after it counts as an action, because
+        // it may deliver an input that the reader has to answer.
+        let first_step_after_ask = lines().position(assigns_server).and_then(|ask_index| {
             lines().skip(ask_index).position(is_step).map(|offset| ask_index + offset)
         });
         // The lines after a goal are its sample solution.
         let solution = self.goal().map(|(nth, _)| nth + 1);
         let actions =
-            lines().position(is_action).into_iter().chain(first_seat_step).chain(solution);
+            lines().position(is_action).into_iter().chain(first_step_after_ask).chain(solution);
         actions.min().or_else(|| lines().position(is_step)).unwrap_or(self.lines.len())
     }
 
@@ -251,8 +252,8 @@ impl Page {
     }
 }
 
-/// Returns whether a line is a step of its own. Setup lines and assertions run together with the
-/// preceding step.
+/// Returns whether a script line is played as a separate step of the lesson. Setup lines and
+/// assertions are not: they run together with the preceding step.
 #[must_use]
 pub fn is_step(command: &Instruction) -> bool {
     let is_declaration = matches!(

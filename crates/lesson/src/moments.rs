@@ -1,4 +1,4 @@
-//! The key moments of a lesson, which a handout shows as pictures.
+//! Finds the key moments of a lesson: the cluster states that the printed handout illustrates.
 
 use cluster::{Cluster, Node};
 use script::Runner;
@@ -6,10 +6,10 @@ use script::Runner;
 use crate::lesson::Lesson;
 
 impl Lesson {
-    /// Runs the lesson and returns the cluster at the end of each page that is a key moment, with
-    /// the page's index. A page is a key moment if a log, a commit index, the leader or the safety
-    /// verdict has changed since the previous one. The result ends before the first page whose
-    /// script fails.
+    /// Runs the lesson and returns its key moments, each as a page index and the cluster at the end
+    /// of that page. A page is a key moment if a log, a commit index, the leader or the safety
+    /// verdict has changed since the previous key moment. If a page's script fails, that page and
+    /// all later ones are left out.
     #[must_use]
     pub fn key_moments(&self) -> Vec<(usize, Cluster)> {
         let mut runner = Runner::new();

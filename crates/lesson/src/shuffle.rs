@@ -1,13 +1,13 @@
-//! The order in which a question's choices are shown.
+//! Shuffles the choices of a multiple-choice question for display.
 //!
-//! Only the display is shuffled. Answers and votes always refer to a choice by its index in the
-//! lesson file, so stored ones keep their meaning.
+//! Only the display order changes. Answers and poll votes always refer to a choice by its index in
+//! the lesson file, so they remain valid when stored.
 
 /// The slug of a lesson that the user opened from a file.
 pub const FROM_A_FILE: &str = "from-a-file";
 
 /// Returns the indices of a question's `count` choices in display order. The order depends only on
-/// the arguments, so it is the same in every language and for everyone in a room.
+/// the arguments, so it is the same in every language and for every participant in a workshop.
 ///
 /// A lesson from a file keeps its author's order, because its choices may refer to each other.
 #[must_use]

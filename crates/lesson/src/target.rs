@@ -1,4 +1,6 @@
-//! The elements of the page that a lesson can highlight.
+//! The UI elements that a lesson can highlight by linking to them. Some names come from the
+//! pen-and-paper version of the workshop: a sheet is a server card, a note is a message, a lamp is
+//! a safety indicator, and the tape is the timeline.
 
 use std::fmt;
 
@@ -8,7 +10,7 @@ use script::commands::{self, ButtonPlace};
 use script::{Instruction, Selector, Setting};
 use text::{Key, key};
 
-/// An element that is highlighted while a lesson page links to it with `#…`.
+/// A UI element that is highlighted while the current lesson page has a `#name` link to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Target {
     /// A server or a part of its card: `#S3`, `#S3-term`, `#S3-crash`.
@@ -18,11 +20,11 @@ pub enum Target {
     /// The messages from one server to another, optionally of one kind: `#S1-S2`,
     /// `#S1-S2-AppendEntries`.
     Notes(ServerId, ServerId, Option<MessageKind>),
-    /// A button of the page: `#button-crash-leader`.
+    /// A button: `#button-crash-leader`.
     Button(Control),
     /// The indicator of a safety property: `#election-safety`.
     Lamp(Property),
-    /// An area of the page: `#tape`.
+    /// An area of the UI, such as the timeline: `#tape`.
     Place(Landmark),
 }
 
@@ -61,7 +63,7 @@ pub enum SheetPart {
     More,
 }
 
-/// A button of the page.
+/// A button in the toolbar or the menu.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each variant is named after its button")]
 pub enum Control {
@@ -84,7 +86,7 @@ pub enum Control {
     Share,
 }
 
-/// An area of the page.
+/// An area of the UI.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Landmark {
     /// The timeline.
@@ -101,7 +103,8 @@ pub enum Landmark {
     Diagram,
     /// The control that opens the log table.
     Logs,
-    /// The role diagram from Figure 4, which is shown above the stage while a page links to it.
+    /// The role diagram from Figure 4, which is shown above the cluster while a lesson page links
+    /// to it.
     Roles,
 }
 
@@ -146,7 +149,8 @@ const LANDMARKS: [(&str, Landmark); 8] = [
 ];
 
 impl Control {
-    /// All buttons with their link names. A link name is the key of the label without `button-`.
+    /// All buttons with their link names. A link name is the text key of the button's label without
+    /// the `button-` prefix.
     pub const ALL: [(&'static str, Self); 17] = [
         ("play", Self::Play),
         ("step", Self::Step),
@@ -178,7 +182,7 @@ impl Target {
         }
     }
 
-    /// Returns the controls that perform this instruction.
+    /// Returns the UI elements with which the user can perform this instruction.
     #[must_use]
     pub fn of_command(command: &Instruction) -> Vec<Self> {
         let button = |control: Control| vec![Self::Button(control)];

@@ -34,7 +34,7 @@ fn every_lesson_of_a_track_exists() {
 }
 
 #[test]
-fn the_run_sheets_match_the_tracks() {
+fn the_schedules_in_the_teaching_guide_match_the_tracks() {
     let guide = include_str!("../../../docs/teaching.md");
     let catalog = catalog("en");
     for &track in Track::ALL {
@@ -58,8 +58,8 @@ fn the_run_sheets_match_the_tracks() {
 
 #[test]
 fn the_correct_choice_is_equally_likely_in_every_position() {
-    // For each position: how often it holds the correct choice, and how often chance would put it
-    // there.
+    // For each position, count how often it holds the correct choice and how often it would be
+    // expected to by chance.
     let mut positions = [(0.0, 0.0); lesson::MAX_CHOICES];
     for lesson in catalog("en").lessons() {
         for (index, page) in lesson.pages.iter().enumerate() {

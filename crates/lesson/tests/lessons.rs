@@ -104,16 +104,16 @@ fn every_page_is_short_and_has_a_script_or_highlight_and_an_explanation() {
             let is_static = is_static.then(|| format!("{line}: has no script and no highlight"));
             let is_unexplained = !lesson.is_story && page.explanation().is_empty();
             let missing = is_unexplained.then(|| format!("{line}: no explanation"));
-            let is_bare = page.choices().iter().any(|choice| choice.why.is_empty());
-            let bare = is_bare.then(|| format!("{line}: a choice has no feedback"));
-            [long, is_static, missing, bare].into_iter().flatten()
+            let lacks_feedback = page.choices().iter().any(|choice| choice.why.is_empty());
+            let no_feedback = lacks_feedback.then(|| format!("{line}: a choice has no feedback"));
+            [long, is_static, missing, no_feedback].into_iter().flatten()
         };
         lesson.pages.iter().enumerate().flat_map(page).collect()
     }));
 }
 
-/// Challenges are exempt because each sets up its own cluster, and stories because they have no
-/// time to say so.
+/// Pages with a goal are exempt because they always set up their own cluster. Stories are exempt
+/// because their pages are too brief to mention the reset.
 #[test]
 fn a_page_that_resets_the_cluster_says_so() {
     let phrases = ["new cluster", "новый кластер", "новом кластере", "新集群"];
@@ -155,7 +155,7 @@ fn count_sentences(block: &Block) -> usize {
         }
         Block::Code(_) => 1,
         Block::Quote(blocks) => blocks.iter().map(count_sentences).sum(),
-        // A choice's explanation is read only after it has been selected.
+        // Choices do not count, because their feedback is shown only after one has been selected.
         Block::Choices(_) => 0,
     }
 }
@@ -225,7 +225,8 @@ fn exists(target: &Target, cluster: &Cluster) -> bool {
     }
 }
 
-/// The text must match the cluster when the page opens, and the explanation when it ends.
+/// The elements that a page's text highlights must exist when the page opens. Those that its
+/// explanation highlights must exist when the page ends.
 #[test]
 fn highlighted_targets_exist_when_they_are_shown() {
     assert_none(&problems(|lesson| {
@@ -499,8 +500,8 @@ fn a_page_has_text_notes_and_commands() {
     assert_eq!(first.targets().len(), 1);
     assert_eq!(first.notes.len(), 1);
     assert!(matches!(&first.body[..], [Block::Heading(_), Block::Paragraph(_)]), "{first:?}");
-    let shown: Vec<String> = second.body.iter().map(text_of).collect();
-    assert_eq!(shown, ["<b>no markup</b>", "---"]);
+    let texts: Vec<String> = second.body.iter().map(text_of).collect();
+    assert_eq!(texts, ["<b>no markup</b>", "---"]);
 }
 
 #[test]
@@ -510,10 +511,10 @@ fn an_explanation_is_separate_from_the_text_and_the_speaker_notes() {
         let text = format!("{FRONT}\nWho wins, [S1](#S1)?\n\n{quotes}\n\n???\n\nPoll the class.\n");
         let lesson = read("t", &text).expect("the lesson is valid");
         let page = &lesson.pages[0];
-        let shown = |blocks: &[Block]| blocks.iter().map(text_of).collect::<Vec<_>>();
-        assert_eq!(shown(&page.body), ["Who wins, S1?", "A quote."]);
-        assert_eq!(shown(page.explanation()), ["S2 wins."]);
-        assert_eq!(shown(page.speaker_notes()), ["Poll the class."]);
+        let texts = |blocks: &[Block]| blocks.iter().map(text_of).collect::<Vec<_>>();
+        assert_eq!(texts(&page.body), ["Who wins, S1?", "A quote."]);
+        assert_eq!(texts(page.explanation()), ["S2 wins."]);
+        assert_eq!(texts(page.speaker_notes()), ["Poll the class."]);
         let targets = [page.targets(), page.explanation_targets()].concat();
         assert_eq!(targets.iter().map(Target::to_string).collect::<Vec<_>>(), ["S1", "S2"]);
     }

@@ -1,4 +1,5 @@
-//! Checks the questions and correct answers for each kind of input that reaches a seat.
+//! Checks the quiz questions and their correct answers for each kind of input to a seat, which is a
+//! server that the reader plays.
 
 use std::rc::Rc;
 
@@ -184,7 +185,8 @@ fn a_candidate_is_asked_for_its_role() {
     );
 }
 
-/// A way to accept whichever rule a turn cites, for cases in which it does not matter.
+/// An extension for cases in which the cited rule does not matter. It copies the rule from the turn
+/// into the expected case.
 trait AnyRule {
     fn with_rule_of(self, turn: &Turn) -> Self;
 }
@@ -264,7 +266,7 @@ fn a_deposed_leader_is_asked_for_its_term_and_role() {
 }
 
 #[test]
-fn an_append_reply_asks_for_the_follower_s_progress() {
+fn an_append_reply_asks_for_match_index_and_next_index() {
     let mut harness = with_leader(&three_servers(1, None, &[1]));
     harness.apply(test_support::request("x"));
     let success = turn(&mut harness, 3, 1, accepted(2, 2));
@@ -317,7 +319,7 @@ fn a_snapshot_asks_for_the_log() {
 }
 
 #[test]
-fn a_snapshot_reply_asks_for_the_follower_s_progress() {
+fn a_snapshot_reply_asks_for_match_index_and_next_index() {
     let old = compacted(1, &[1, 1], 2, simple(&[1, 2, 3]));
     let mut harness =
         with_leader(&[old, persistent_state(1, None, &[1, 1]), persistent_state(1, None, &[])]);
@@ -440,7 +442,7 @@ fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
     let turn = turn_for(&harness, &test_support::request("x")).expect("S1 is asked");
     assert_eq!((turn.server(), turn.call()), (s(1), &Call::Request(test_support::value("x"))));
     let Answer::Log(log) = turn.questions()[1].right.clone() else { panic!("the answer is a log") };
-    assert_eq!((log.last(), log.to_string_of_last()), (at(2, 2), "x@2".to_owned()));
+    assert_eq!((log.last(), log.last_entry_text()), (at(2, 2), "x@2".to_owned()));
     let correct_answers: Vec<(Topic, Answer, Rule)> = turn
         .questions()
         .iter()
@@ -465,13 +467,13 @@ fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
     assert!(choices.len() > 2 && choices.contains(&Answer::Log(current)), "{choices:?}");
 }
 
-/// A way to print a log's last entry.
+/// An extension that formats a log's last entry.
 trait LastEntry {
-    fn to_string_of_last(&self) -> String;
+    fn last_entry_text(&self) -> String;
 }
 
 impl LastEntry for Log {
-    fn to_string_of_last(&self) -> String {
+    fn last_entry_text(&self) -> String {
         self.entries().last().map(ToString::to_string).unwrap_or_default()
     }
 }

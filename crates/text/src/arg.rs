@@ -1,4 +1,4 @@
-//! Arguments for texts.
+//! The values that are substituted for the variables in a localized text.
 
 use std::fmt;
 

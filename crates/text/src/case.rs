@@ -4,7 +4,8 @@
 /// The offset from an uppercase letter to its lowercase form, for A to Z and А to Я.
 const BASIC_OFFSET: u32 = 0x20;
 
-/// The same offset for Ѐ to Џ, which includes the Russian Ё.
+/// The offset from an uppercase letter to its lowercase form, for Ѐ to Џ, which includes the
+/// Russian Ё.
 const EXTENDED_OFFSET: u32 = 0x50;
 
 /// Lowercases an ASCII or Cyrillic letter. Any other character is returned unchanged.

@@ -1,4 +1,5 @@
-//! Text keys: compile-time indexes for the names in `static/texts/en`.
+//! Keys, which identify localized texts. A key is the index of a text's name among all names in
+//! `static/texts/en`, and is looked up at compile time.
 
 use std::fmt;
 
@@ -71,7 +72,7 @@ impl Key {
     }
 }
 
-// A key is a `u16`.
+// Every key must fit in a `u16`.
 const _: () = assert!(COUNT <= u16::MAX as usize);
 
 /// Compares two byte strings like `<`, which is not available in a `const fn`.

@@ -28,8 +28,8 @@ macro_rules! catalog {
 ///    `static/install/offline.js`. Both run before the WebAssembly has loaded.
 /// 4. Add size limits for its three generated files to `xtask/budget.txt`.
 ///
-/// A language with uppercase letters outside ASCII and Cyrillic also needs them in
-/// [`small`](crate::small), and a test fails until it has them.
+/// A language with uppercase letters outside ASCII and Cyrillic also needs support for them in
+/// the lowercasing function [`small`](crate::small). A test fails until that is added.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
     /// English.

@@ -1,8 +1,8 @@
 //! The page's text catalog and its localization.
 //!
 //! Each language has a directory of Fluent files in `static/texts`. Fluent lets a translator
-//! reorder a sentence and choose plural forms by the rules of the language. Any text that a
-//! language lacks falls back to English.
+//! reorder a sentence and choose plural forms by the rules of the language. A text that has no
+//! translation falls back to English.
 //!
 //! The page's binary contains neither the texts nor a Fluent parser. At build time each catalog,
 //! English included, is compiled to two tables (see `table.rs`). One is downloaded alongside the

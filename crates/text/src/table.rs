@@ -1,9 +1,11 @@
-//! The compiled form of a catalog, which is generated at build time and downloaded by the page.
+//! Tables: the compiled form of a language's Fluent catalog. They are generated at build time and
+//! downloaded by the page.
 //!
-//! A table is plain text, so any web server compresses it and the browser decodes it. The first
-//! line gives the format, the fingerprint of the keys and the language. The second lists the
-//! variable names. One pattern per key follows, in key order. Literal text is stored as is, and
-//! everything else starts with a control character that no text may contain:
+//! A table is plain text, so any web server can compress it and the browser can decode it. The
+//! first line gives the format, the fingerprint of the keys and the language. The second line lists
+//! the variable names. The rest has one pattern (a text with placeholders) per key, in key order.
+//! Literal text is stored as is, and every other element starts with a control character that no
+//! text may contain:
 //!
 //! | Character | Followed by | Meaning |
 //! | --- | --- | --- |
@@ -11,9 +13,9 @@
 //! | [`ARG`] | A name index | The value of that variable |
 //! | [`CHOICE`] | A name index, the default variant's index, the variants, [`END`] | The variant that matches the variable, or else the default |
 //!
-//! A variant is its key (a decimal number, a word or a plural category), [`END`] and a pattern. An
-//! index is a single character, counting from [`FIRST_NUMBER`]. References to other texts are
-//! inlined.
+//! A variant consists of its key (a decimal number, a word or a plural category), [`END`] and a
+//! pattern. An index `n` is encoded as the single character [`FIRST_NUMBER`] + `n`. References to
+//! other texts are inlined.
 //!
 //! A table is validated once when it is loaded. After that, texts are formatted directly from it
 //! without building a syntax tree.
@@ -50,7 +52,8 @@ pub enum TableError {
     Format,
     /// The table was built for another version of the page, with different keys.
     Stale,
-    /// The language is unsupported, or differs from that of the texts being completed.
+    /// The language is not supported, or the deferred table is in a different language than the
+    /// initial one.
     UnknownLanguage(String),
     /// The text with this index is malformed. Trailing data is reported as one more text.
     Broken(usize),
@@ -199,7 +202,8 @@ impl<'a> Cursor<'a> {
         (self.character()? == END).then_some(key)
     }
 
-    /// Skips a pattern. Returns `None` if it is truncated or invalid.
+    /// Skips a pattern. Returns `None` if it is truncated or invalid. `names` is the number of
+    /// variable names, and `depth` is the remaining nesting depth allowed for selectors.
     fn skip(&mut self, names: usize, depth: usize) -> Option<()> {
         while let Some(part) = self.part()? {
             match part {

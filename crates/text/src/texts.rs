@@ -1,4 +1,4 @@
-//! The texts of one language.
+//! [`Texts`]: looks up and formats the localized texts of one language.
 
 use std::fmt;
 use std::sync::OnceLock;
@@ -8,7 +8,8 @@ use super::keys::Key;
 use super::language::Language;
 use super::table::{TableError, TextTable};
 
-/// The texts of one language, ready for formatting. Two values are equal if their languages are.
+/// The texts of one language, ready for formatting. Two `Texts` compare equal if they are in the
+/// same language.
 pub struct Texts {
     initial: TextTable,
     /// The deferred texts, once they have been loaded.
@@ -36,7 +37,8 @@ impl Texts {
         if deferred.lang != self.initial.lang {
             return Err(TableError::UnknownLanguage(deferred.lang));
         }
-        // A second call passes the same table, so it can be ignored.
+        // `set` fails if the table is already loaded. That is harmless, because it is the same
+        // table.
         let _ = self.deferred.set(deferred);
         Ok(())
     }

@@ -3,13 +3,14 @@
 /// The first full-width character. Chinese characters and punctuation come after it.
 const FIRST_WIDE: char = '\u{2e80}';
 
-/// Returns the width of a text in letters. A Chinese character counts as two.
+/// Returns the display width of a text in columns. A Chinese character takes two columns, and any
+/// other character takes one.
 #[must_use]
 pub fn letters(text: &str) -> usize {
     text.chars().map(width).sum()
 }
 
-/// Truncates a text to a width of at most `max` letters, adding an ellipsis if it was cut.
+/// Truncates a text to at most `max` columns, adding an ellipsis if anything was removed.
 #[must_use]
 pub fn shortened(text: &str, max: usize) -> String {
     if letters(text) <= max {

@@ -1,4 +1,5 @@
-//! All lessons of a language.
+//! [`Catalog`]: all lessons of one language. A lesson is identified by its slug, such as
+//! `split-vote`.
 
 use std::rc::Rc;
 
@@ -41,7 +42,8 @@ impl Catalog {
         Self { glossary, ..self }
     }
 
-    /// Returns this catalog with redirects for retired lessons.
+    /// Returns this catalog with redirects for retired lessons. A retired lesson is one that has
+    /// been removed, but that old links may still name.
     #[must_use]
     pub fn with_redirects(self, redirects: Redirects) -> Self {
         Self { redirects, ..self }
@@ -87,14 +89,16 @@ impl Catalog {
         self.lessons.iter().find(|lesson| lesson.slug == slug)
     }
 
-    /// Returns the lesson and the page index that replace a retired lesson.
+    /// If `slug` names a retired lesson, returns the lesson that replaced it and the index of the
+    /// page where its content now starts.
     #[must_use]
     pub fn replacement(&self, slug: &str) -> Option<(&Rc<Lesson>, usize)> {
         let redirect = self.redirects.get(slug)?;
         Some((self.get(&redirect.to)?, redirect.page))
     }
 
-    /// Returns the slug of the lesson that replaces a retired one, and any other slug unchanged.
+    /// If `slug` names a retired lesson, returns the slug of its replacement. Otherwise returns
+    /// `slug`.
     #[must_use]
     pub fn current_slug<'a>(&'a self, slug: &'a str) -> &'a str {
         self.redirects.get(slug).map_or(slug, |redirect| &redirect.to)
@@ -120,7 +124,7 @@ impl Catalog {
         self.lessons.get(index.checked_sub(1)?)
     }
 
-    /// Iterates over all learner questions in course order.
+    /// Iterates over all learner questions in course order, each with the lesson that answers it.
     pub fn answers(&self) -> impl Iterator<Item = AnswerPlace> {
         self.lessons.iter().flat_map(|lesson| {
             let answer = |question: &LearnerQuestion| AnswerPlace {

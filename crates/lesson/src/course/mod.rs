@@ -1,4 +1,5 @@
-//! Collections of lessons: the catalog, tracks, workshop plans, reading progress and search.
+//! Collections of lessons: the catalog, the built-in tracks, teachers' own lesson plans, reading
+//! progress and search.
 
 pub(crate) mod catalog;
 pub(crate) mod plan;

@@ -1,4 +1,5 @@
-//! Lesson plans: the lessons of a workshop in teaching order.
+//! Lesson plans. A plan lists the lessons of a workshop in teaching order, each by its slug (its
+//! ID).
 
 use std::rc::Rc;
 
@@ -25,8 +26,8 @@ pub struct LeftOut {
 }
 
 impl Plan {
-    /// Parses a plan, and also returns the slugs that had to be dropped. A retired lesson is
-    /// replaced by its successor.
+    /// Parses a plan, and also returns the slugs that had to be dropped. The slug of a lesson that
+    /// has been removed is replaced according to the catalog's redirects.
     #[must_use]
     pub fn read(text: &str, catalog: &Catalog) -> (Self, LeftOut) {
         let mut names = Vec::new();
@@ -144,8 +145,8 @@ impl Curriculum {
         self.catalog.get(self.plan.slugs.get(index)?)
     }
 
-    /// Returns the progress through the plan at this page index of a lesson, or `None` if the
-    /// lesson is not in the plan.
+    /// Returns the progress through the plan for a reader who is on page index `page` of the lesson
+    /// `slug`. Returns `None` if the lesson is not in the plan.
     #[must_use]
     pub fn progress(&self, slug: &str, page: usize) -> Option<PlanProgress> {
         let index = self.plan.index(slug)?;

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use super::catalog::Catalog;
 use crate::lesson::Lesson;
 
-/// The maximum number of finished lessons remembered, which is more than the course has.
+/// The maximum number of finished lessons that are remembered. The course has fewer lessons than
+/// this.
 pub const MAX_READ: usize = 200;
 
 /// The lessons that the reader has finished, oldest first. The text form is `problem,terms`.
@@ -28,7 +29,8 @@ impl ReadLessons {
         self.slugs.join(",")
     }
 
-    /// Returns this progress with each retired lesson counted as the lesson that replaced it.
+    /// Returns a copy in which each lesson that has been removed from the course is replaced by the
+    /// lesson that it redirects to.
     #[must_use]
     pub fn redirected(&self, catalog: &Catalog) -> Self {
         self.slugs

@@ -1,28 +1,31 @@
-//! The words of a search query. They are stemmed, because people rarely type the exact form that a
-//! lesson uses.
+//! Parsing and matching of lesson search queries. The words of a query are stemmed, because people
+//! rarely type the exact form that a lesson uses.
 
 use text::in_small_letters;
 
-/// The start of the Chinese characters, which are written without spaces between words.
+/// The lowest code point that is treated as Chinese. Chinese is written without spaces between
+/// words.
 const FIRST_CHINESE: char = '\u{2e80}';
 
-/// The characters that separate words. A period does not, because section numbers contain it.
+/// The characters that separate words. The period is not among them, because it occurs in section
+/// numbers such as 5.4.
 const PUNCTUATION: &str = "?!,:;()\"“”«»？！，。：；、（）";
 
-/// The words of a question that say nothing about its topic.
+/// Common English and Russian words that are ignored, because they say nothing about a query's
+/// topic.
 const STOP_WORDS: &str = "a after an and are as at be before by can do does for happen happens \
     how i if in is it its may my of on or raft should that the to we what when which why will with \
     would you \
     а в если зачем и из как какой когда ли на нужен нужна нужно от по почему при с у что это";
 
-/// The number of letters of a word that an approximate match compares.
+/// The number of leading letters that an approximate match compares.
 const APPROXIMATE_LETTERS: usize = 5;
 
 /// A parsed query.
 pub(super) struct Query {
     /// The stems of all words.
-    all: Vec<String>,
-    /// The stems without stop words, unless the query has nothing else.
+    all_stems: Vec<String>,
+    /// The stems of all words except stop words. If the query has only stop words, they are kept.
     pub(super) stems: Vec<String>,
 }
 
@@ -31,10 +34,10 @@ impl Query {
         let text = normalize(text);
         let words = || words_of(&text);
         let is_significant = |word: &&str| !STOP_WORDS.split(' ').any(|stop| stop == *word);
-        let all: Vec<_> = words().map(|word| stem(word).to_owned()).collect();
+        let all_stems: Vec<_> = words().map(|word| stem(word).to_owned()).collect();
         let stems: Vec<_> =
             words().filter(is_significant).map(|word| stem(word).to_owned()).collect();
-        Self { stems: if stems.is_empty() { all.clone() } else { stems }, all }
+        Self { stems: if stems.is_empty() { all_stems.clone() } else { stems }, all_stems }
     }
 
     /// Returns a more tolerant query, with shorter stems and with Chinese phrases split into
@@ -51,24 +54,24 @@ impl Query {
                 }
             }
         }
-        Self { all: self.all.clone(), stems }
+        Self { all_stems: self.all_stems.clone(), stems }
     }
 
-    /// Returns the number of words that occur in a normalized text.
+    /// Returns how many of the query's words occur in a normalized text.
     pub(super) fn count_in(&self, text: &str) -> usize {
         self.stems.iter().filter(|word| has_prefix(text, word)).count()
     }
 
-    /// Returns whether all words occur in a normalized text.
+    /// Returns whether all of the query's words occur in a normalized text.
     pub(super) fn occurs_in(&self, text: &str) -> bool {
         self.stems.iter().all(|word| has_prefix(text, word))
     }
 
-    /// Returns whether a normalized text consists of exactly these words, in any inflection.
+    /// Returns whether a normalized text consists of exactly the query's words, in any inflection.
     pub(super) fn matches_exactly(&self, text: &str) -> bool {
         let words: Vec<&str> = words_of(text).map(stem).collect();
-        words.len() == self.all.len()
-            && words.iter().zip(&self.all).all(|(word, query)| is_same_word(word, query))
+        words.len() == self.all_stems.len()
+            && words.iter().zip(&self.all_stems).all(|(word, query)| is_same_word(word, query))
     }
 }
 
@@ -104,8 +107,8 @@ fn stem(word: &str) -> &str {
     word.char_indices().rev().nth(ending).map_or(word, |(at, last)| &word[..at + last.len_utf8()])
 }
 
-/// Returns whether two stems belong to the same word. A Russian ending can be longer than the part
-/// that [`stem`] removes.
+/// Returns whether two stems belong to the same word. Russian stems may differ by up to two
+/// trailing letters, because an ending can be longer than the part that [`stem`] removes.
 fn is_same_word(word: &str, other: &str) -> bool {
     let (short, long) = if word.len() < other.len() { (word, other) } else { (other, word) };
     let extra = long.strip_prefix(short).map(|ending| ending.chars().count());
@@ -116,8 +119,8 @@ fn is_russian(letter: char) -> bool {
     ('а'..='я').contains(&letter)
 }
 
-/// Returns whether a word in `text` starts with `word`. Chinese has no word boundaries, so it
-/// matches anywhere.
+/// Returns whether a word in `text` starts with `word`. A Chinese `word` matches anywhere, because
+/// Chinese has no word boundaries.
 pub(super) fn has_prefix(text: &str, word: &str) -> bool {
     let is_word_char = |before: char| before.is_ascii_alphanumeric() || is_russian(before);
     let is_chinese = word.starts_with(|first| first >= FIRST_CHINESE);

@@ -1,5 +1,6 @@
-//! Full-text search over the glossary and over the lessons' titles, keywords, questions, rules,
-//! text and explanations.
+//! Full-text search over the glossary and the lessons. It covers each lesson's title, keywords,
+//! learner questions, text and explanations, and the names of the Raft rules that the lesson
+//! disables.
 
 use std::rc::Rc;
 
@@ -13,8 +14,8 @@ use crate::format::glossary::{Glossary, GlossaryEntry};
 use crate::lesson::{Lesson, Page};
 use crate::markdown::{Block, Link, plain_text};
 
-/// The score of a match, by where it occurs. A title says what a lesson is about, whereas the text
-/// mentions many other things.
+/// The score of a match, depending on where it occurs. A title scores high because it says what the
+/// lesson is about, whereas the body mentions many other things.
 const TITLE: u32 = 50;
 const KEYWORD: u32 = 60;
 const QUESTION: u32 = 20;
@@ -59,7 +60,7 @@ struct IndexedLesson {
     passages: Vec<Passage>,
 }
 
-/// A piece of a lesson's text, with the score of a match in it.
+/// A piece of a lesson's text, and the score that a match in it earns.
 #[derive(Debug)]
 struct Passage {
     page: usize,
@@ -85,7 +86,8 @@ impl LessonIndex {
     }
 
     /// Returns the lessons that contain all words of the query, best match first, each with its
-    /// best page. If there are none, returns those with a page that has most of the words.
+    /// best page. If there are none, returns the lessons in which one passage approximately matches
+    /// most of the words.
     #[must_use]
     pub fn lessons(&self, query: &str) -> Vec<FoundPage> {
         let query = Query::parse(query);
@@ -188,11 +190,12 @@ fn passages(
     let questions = lesson.questions.iter();
     passages.extend(questions.map(|question| passage(question.page, QUESTION, &question.text)));
     for (nth, page) in lesson.pages.iter().enumerate() {
-        let rules = broken_rules(page).into_iter();
+        let rules = disabled_rules(page).into_iter();
         passages.extend(rules.map(|rule| passage(nth, RULE, &rule_name(rule))));
         passages.push(passage(nth, BODY, &plain_text(&page.body)));
         passages.push(passage(nth, BODY, &plain_text(page.explanation())));
-        // A reader sees the speaker notes only in a lesson without explanations.
+        // Index the speaker notes only if the lesson has no explanations, because a reader does not
+        // see them otherwise.
         if !lesson.has_explanations() {
             passages.push(passage(nth, NOTES, &plain_text(&page.notes)));
         }
@@ -204,7 +207,7 @@ fn passages(
 }
 
 /// Returns the rules that a page disables or asks the reader to disable.
-fn broken_rules(page: &Page) -> Vec<BreakableRule> {
+fn disabled_rules(page: &Page) -> Vec<BreakableRule> {
     let rule = |command: &Command| match command {
         Command::Break(rule) => Some(*rule),
         _ => None,

@@ -1,14 +1,14 @@
-//! The tracks: ready-made paths through the course.
+//! Tracks: built-in lesson plans for workshops of different lengths.
 
 use super::catalog::Catalog;
 use super::plan::Plan;
 
-/// A ready-made path through the course.
+/// A built-in selection of lessons, in teaching order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Track {
     /// The 15-minute overview.
     Overview,
-    /// The 45-minute track, which reaches Figure 8.
+    /// The 45-minute track, which ends with Figure 8 of the paper.
     Core,
     /// The 90-minute lecture.
     Lecture,
@@ -73,7 +73,7 @@ impl Track {
         }
     }
 
-    /// Returns the track as a plan, without the lessons that the catalog lacks.
+    /// Returns the track as a plan, omitting any lesson that is not in the catalog.
     #[must_use]
     pub fn plan(self, catalog: &Catalog) -> Plan {
         Plan::read(&self.slugs().join(","), catalog).0

@@ -1,11 +1,11 @@
-//! The packed format: parsed lessons, serialized with one element per line.
+//! The packed format: a compact serialization of parsed lessons, with one element per line.
 //!
 //! The page's binary has no Markdown parser. The built-in lessons are packed at build time. A
 //! user's lesson file is packed by a separate WebAssembly module, which is downloaded when such a
 //! file is opened.
 //!
 //! The first line gives the format and the number of bytes that follow, so that a truncated text or
-//! another version is detected. Every other line is a one-character tag followed by its content.
+//! another version is detected. Each following line is a one-character tag followed by its content.
 //! [`CLOSE`] ends the element that was opened last. Within the content, a line break is escaped as
 //! `\n` and a backslash as `\\`.
 
@@ -179,7 +179,8 @@ pub(crate) fn unpack_course(
     lines.end().map(|()| Unpacked { lessons, glossary: Glossary::new(entries), redirects })
 }
 
-/// Parses the Markdown of a page and packs the result, or the error, for [`unpack_text`].
+/// Parses the Markdown of a lesson page and packs either the result or the error. [`unpack_text`]
+/// reverses this.
 #[must_use]
 pub fn pack_text(markdown: &str) -> String {
     let mut packer = Packer::default();

@@ -13,7 +13,8 @@ const PAGE_SEPARATOR: &str = "---";
 /// The line that starts the speaker notes.
 const NOTES_SEPARATOR: &str = "???";
 
-/// Returns whether a text looks like a lesson rather than a script, which never starts with `---`.
+/// Returns whether a text looks like a lesson rather than a script. A lesson starts with `---`, and
+/// a script never does.
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
     text.trim_start_matches('\u{feff}')
@@ -22,7 +23,7 @@ pub fn is_lesson(text: &str) -> bool {
         .is_some_and(|line| line.trim_end() == PAGE_SEPARATOR)
 }
 
-/// Parses a lesson and names it `slug`.
+/// Parses a lesson file and gives the lesson the ID `slug`.
 ///
 /// # Errors
 ///
@@ -270,6 +271,7 @@ struct Fence<'a> {
     line: usize,
     /// The backticks or tildes that close the block.
     marker: &'a str,
+    /// Whether the block is marked `raft`, and so contains script commands.
     is_raft: bool,
 }
 
@@ -303,7 +305,8 @@ impl<'a> Fence<'a> {
             page.add(line);
             return Ok(());
         }
-        // Leave a blank line in the Markdown, so that error line numbers stay correct.
+        // Replace the script line with a blank line in the Markdown, so that Markdown errors report
+        // the right line numbers.
         page.add("");
         if is_last {
             return Ok(());

@@ -1,10 +1,11 @@
-//! Redirects from the IDs of retired lessons to the lessons that replaced them.
+//! Redirects that keep old links working. Each maps the ID of a retired lesson, which has been
+//! removed from the course, to the lesson that replaced it.
 
 /// The redirects of a course.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Redirects(Vec<Redirect>);
 
-/// The place that a retired lesson's content has moved to.
+/// The new location of a retired lesson's content.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Redirect {
@@ -12,7 +13,7 @@ pub struct Redirect {
     pub from: String,
     /// The ID of the lesson that replaced it.
     pub to: String,
-    /// The index of the page where its content now starts.
+    /// The index of the page where the retired lesson's content now starts.
     pub page: usize,
 }
 

@@ -1,7 +1,8 @@
 //! The subset of Markdown used in lesson pages.
 //!
 //! Raw HTML is treated as plain text, images are rejected, and links may point only to the web, a
-//! lesson, the glossary or the stage. The result is a small tree that contains no markup.
+//! lesson, the glossary or an element of the UI. The result is a small syntax tree that contains no
+//! HTML.
 
 pub(crate) mod explanation;
 mod paper;
@@ -82,8 +83,8 @@ impl Builder {
             Event::SoftBreak if self.is_in_answer() => self.add(Inline::Break),
             Event::SoftBreak => self.add_text(" "),
             Event::HardBreak => self.add(Inline::Break),
-            // The other events come from Markdown extensions, or are horizontal rules, which
-            // separate pages.
+            // Ignore the other events. They come from Markdown extensions that are not enabled, or
+            // are horizontal rules, which lessons use only to separate pages.
             _ => {}
         }
         Ok(())
@@ -132,8 +133,8 @@ impl Builder {
         }
     }
 
-    /// Returns whether the parser is on the first line of a choice. The following lines are its
-    /// explanation.
+    /// Returns whether the parser is on the first line of a choice. That line is the answer, and
+    /// any following lines are its feedback.
     fn is_in_answer(&self) -> bool {
         match self.open.last() {
             Some(OpenElement::Line(SpanKind::Choice(_), line)) => !line.contains(&Inline::Break),
@@ -161,8 +162,8 @@ impl Builder {
         }
         let choices: Option<Vec<PageChoice>> = items.iter().map(choice).collect();
         blocks.pop();
-        let is_alone = !blocks.iter().any(|block| matches!(block, Block::Choices(_)));
-        let choices = choices.filter(|_| is_alone).ok_or(Mistake::ChoicesMixed)?;
+        let is_only_question = !blocks.iter().any(|block| matches!(block, Block::Choices(_)));
+        let choices = choices.filter(|_| is_only_question).ok_or(Mistake::ChoicesMixed)?;
         let is_right = |choice: &PageChoice| choice.is_right;
         if !(2..=MAX_CHOICES).contains(&choices.len()) || !choices.iter().any(is_right) {
             return Err(Mistake::ChoiceCount);
@@ -174,7 +175,8 @@ impl Builder {
         if self.open.is_empty() { Ok(()) } else { Err(Mistake::ChoicesMixed) }
     }
 
-    /// Closes the bare text of a list item, which has no paragraph end event.
+    /// Closes the text of a tight list item. The Markdown parser does not wrap such text in a
+    /// paragraph, so it emits no end event for it.
     fn close_bare_text(&mut self) {
         let is_bare_text = |open: &OpenElement| {
             matches!(open, OpenElement::Line(SpanKind::Paragraph | SpanKind::Choice(_), _))
@@ -235,7 +237,7 @@ impl Builder {
         }
     }
 
-    /// Adds an inline element, opening a paragraph for the bare text of a list item.
+    /// Adds an inline element. If no paragraph is open, as in a tight list item, this opens one.
     fn add(&mut self, part: Inline) {
         match self.open.last_mut() {
             Some(OpenElement::Line(_, line)) => line.push(part),

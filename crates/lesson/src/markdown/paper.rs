@@ -39,9 +39,10 @@ const DISSERTATION: &str =
 /// The chapters of the dissertation that have numbered sections.
 const CHAPTERS: RangeInclusive<u8> = 2..=12;
 
-/// The words before or after a section number that assign it to the dissertation.
+/// The words that mark a section number as referring to the dissertation, when they precede it.
 const DISSERTATION_BEFORE: [&str; 5] =
     ["dissertation", "диссертация", "диссертации", "博士论文", "学位论文"];
+/// The words that mark a section number as referring to the dissertation, when they follow it.
 const DISSERTATION_AFTER: [&str; 2] = [" of the dissertation", " диссертации"];
 
 /// Returns the byte range and URL of each section reference in a text.
@@ -71,7 +72,8 @@ fn names_dissertation(before: &str, after: &str) -> bool {
         || DISSERTATION_AFTER.iter().any(|suffix| after.starts_with(suffix))
 }
 
-/// Returns the URL of a section of the paper or, if it has no such section, of the dissertation.
+/// Returns the URL of a section of the paper. If the paper has no such section, falls back to the
+/// dissertation.
 fn url(section: &str) -> Option<String> {
     if let Some((_, page)) = PAGES.iter().find(|(name, _)| *name == section) {
         return Some(format!("{PAPER}{page}"));

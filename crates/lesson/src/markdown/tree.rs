@@ -1,4 +1,4 @@
-//! The tree of blocks and inline elements that a page's Markdown is parsed into.
+//! The syntax tree of a lesson page's Markdown.
 
 use crate::target::Target;
 
@@ -52,17 +52,18 @@ pub enum Inline {
 pub enum Link {
     /// A URL that starts with `https://` or `http://`.
     Web(String),
-    /// The lesson with this slug, a glossary entry or the election experiment: see
-    /// [`Link::glossary_id`] and [`Link::experiment_settings`].
+    /// The lesson with this slug. This variant also encodes links to a glossary entry and to the
+    /// election experiment: see [`Link::glossary_id`] and [`Link::experiment_settings`].
     Lesson(String),
-    /// An element of the page.
+    /// An element of the UI, which is highlighted while the text is shown.
     Stage(Target),
 }
 
-/// The start of a [`Link::Lesson`] that points to a glossary entry. No slug contains a `#`.
+/// The prefix of a [`Link::Lesson`] that points to a glossary entry. It cannot be confused with a
+/// slug, because no slug contains a `#`.
 const GLOSSARY: &str = "glossary#";
 
-/// The start of a [`Link::Lesson`] that opens the election experiment.
+/// The prefix of a [`Link::Lesson`] that opens the election experiment.
 const EXPERIMENT: &str = "experiment#";
 
 impl Link {
@@ -111,7 +112,7 @@ impl Block {
         }
     }
 
-    /// Appends the targets that this block links to.
+    /// Appends the UI elements that this block links to.
     pub(crate) fn add_targets(&self, targets: &mut Vec<Target>) {
         match self {
             Self::Heading(line) | Self::Paragraph(line) => add_targets(line, targets),

@@ -1,4 +1,5 @@
-//! Builds the questions for a turn and derives the correct answers from the simulation.
+//! Builds the quiz questions for a reader who plays a server. The questions ask how the server
+//! handles one input, and the correct answers are taken from the simulation.
 
 use cluster::{Cluster, Envelope, Event, EventKind, NetworkEvent, Origin, ServerEvent};
 use raft::{
@@ -31,7 +32,8 @@ impl QuestionBuilder<'_> {
     }
 
     /// Returns the possible topics for this input and role, most important first. They do not
-    /// depend on the outcome, so that a question does not give away its answer.
+    /// depend on the outcome, because the choice of questions would otherwise give away the
+    /// answers.
     fn topics(&self) -> Vec<Topic> {
         match self.input {
             Call::Envelope(envelope) => self.message_topics(envelope),
@@ -55,8 +57,8 @@ impl QuestionBuilder<'_> {
             MessageKind::AppendEntries | MessageKind::InstallSnapshot => {
                 vec![Some(Topic::Response), term, role, Some(Topic::Log), Some(Topic::Commit)]
             }
-            // The leader replies to a follower's read only after a majority has confirmed its
-            // leadership.
+            // Do not ask for the reply, because the leader answers a follower's read only after a
+            // majority has confirmed its leadership.
             MessageKind::ReadIndex if is_leader && term.is_none() => {
                 vec![Some(Topic::Role), Some(Topic::Sends)]
             }
@@ -150,12 +152,12 @@ impl QuestionBuilder<'_> {
 
     /// Returns the message kinds to offer as choices.
     fn message_kind_choices(&self) -> Vec<MessageKind> {
-        let specific = match self.input {
+        let input_specific = match self.input {
             Call::Read => MessageKind::ReadIndex,
             Call::Timeout if self.uses_pre_vote() => MessageKind::PreVote,
             _ => MessageKind::RequestVote,
         };
-        vec![MessageKind::RequestVote, MessageKind::AppendEntries, specific]
+        vec![MessageKind::RequestVote, MessageKind::AppendEntries, input_specific]
     }
 
     /// Returns the choices for how the server handles a client.
@@ -172,7 +174,7 @@ impl QuestionBuilder<'_> {
         self.cluster.settings().raft.pre_vote || self.before.role().kind() == RoleKind::PreCandidate
     }
 
-    /// Returns the choices for the server's log afterwards.
+    /// Returns the choices for what the server's log contains after the input.
     fn log_choices(&self) -> Vec<Log> {
         let current = &self.before.persistent().log;
         let mut logs = vec![current.clone()];
@@ -302,7 +304,8 @@ impl QuestionBuilder<'_> {
         })
     }
 
-    /// Returns the rule that determines the answer, whether it made the server act or do nothing.
+    /// Returns the Raft rule that determines the answer. This may be a rule that made the server do
+    /// nothing.
     fn rule(&self, topic: Topic) -> Option<Rule> {
         let sent = || {
             self.sent().find_map(|envelope| match envelope.origin {
@@ -335,8 +338,8 @@ impl QuestionBuilder<'_> {
     }
 }
 
-/// Reads the answer to a topic from a server's state. Returns `None` if the state does not contain
-/// it.
+/// Reads the value that a topic asks about from a server's state. Returns `None` if the state has
+/// no such value.
 fn from_state(server: &Server, topic: Topic) -> Option<Answer> {
     let progress = |peer: ServerId| server.role().as_leader()?.progress.get(peer.slot()).copied();
     Some(match topic {

@@ -3,8 +3,9 @@
 //! A seat is a server that the reader plays. When a message, a client request or an election
 //! timeout reaches it, the reader is asked what the server does.
 //!
-//! This module does not reimplement Raft to find the correct answers. It runs the command on a copy
-//! of the cluster and reads them from the events and from the server's state before and after.
+//! This module does not reimplement Raft to find the correct answers. It delivers the input in a
+//! copy of the cluster, and derives the answers from the resulting events and from the change in
+//! the server's state.
 
 mod builder;
 mod question;

@@ -1,11 +1,12 @@
-//! The inputs that reach a seat, the questions about them, and the possible answers.
+//! The quiz for a seat, which is a server that the reader plays: the inputs that the server can
+//! receive, the questions about them, and the possible answers.
 
 use std::rc::Rc;
 
 use cluster::Envelope;
 use raft::{Log, MessageKind, RoleKind, Rule, ServerId, Value};
 
-/// The maximum number of questions per turn.
+/// The maximum number of questions about one input.
 pub const MAX_QUESTIONS: usize = 4;
 
 /// An input to a server that the reader plays.
@@ -73,7 +74,8 @@ pub enum Receivers {
 /// A way in which a server handles a client's request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Service {
-    /// The client waits while its value is replicated or the leader confirms its leadership.
+    /// The server accepts the request. The client waits while its value is replicated or the leader
+    /// confirms its leadership.
     Take,
     /// The client gets an immediate reply.
     AtOnce,
@@ -107,7 +109,7 @@ pub enum Answer {
 pub struct Question {
     /// The subject of the question.
     pub topic: Topic,
-    /// The current value, if the question asks for the new one.
+    /// The value before the input, if the question asks how a value changes.
     pub present: Option<Answer>,
     /// The answers to choose from, or empty if the answer is a number to be typed.
     pub choices: Vec<Answer>,
@@ -118,8 +120,9 @@ pub struct Question {
 }
 
 impl Question {
-    /// Serializes an answer independently of language, as the index of the choice or as the number
-    /// itself. Returns `None` if the answer does not fit this question.
+    /// Serializes an answer in a language-independent form: the index of the choice or, for a
+    /// numeric question, the number itself. Returns `None` if the answer is not valid for this
+    /// question.
     #[must_use]
     pub fn write_answer(&self, answer: &Answer) -> Option<String> {
         match self.choices.iter().position(|choice| choice == answer) {
@@ -131,7 +134,7 @@ impl Question {
         }
     }
 
-    /// Parses the output of [`Self::write_answer`]. Returns `None` if it does not fit this
+    /// Parses the output of [`Self::write_answer`]. Returns `None` if it is not valid for this
     /// question.
     #[must_use]
     pub fn read_answer(&self, text: &str) -> Option<Answer> {

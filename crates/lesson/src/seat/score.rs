@@ -1,4 +1,5 @@
-//! Scoring for seats.
+//! The reader's quiz score. A seat is a server that the reader plays, and a turn is the set of
+//! questions about one input to that server.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +16,8 @@ pub struct Points {
     pub asked: usize,
 }
 
-/// The maximum number of turns remembered as already scored. The oldest are forgotten first.
+/// The maximum number of scored turns that are remembered in order to avoid scoring one twice. The
+/// oldest are forgotten first.
 pub const MAX_COUNTED: usize = 1_000;
 
 /// The points of each seat. A turn counts only once, even if the reader rewinds and answers again.

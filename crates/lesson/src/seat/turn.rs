@@ -1,4 +1,5 @@
-//! A turn at a seat: the input that arrives, and what Raft does with it.
+//! [`Turn`]: one input to a seat, which is a server that the reader plays, together with the
+//! questions about how Raft handles that input.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
@@ -68,9 +69,9 @@ fn delivered_input(event: &Event) -> Option<(ServerId, Call)> {
 }
 
 impl Turn {
-    /// Creates the turn for the input that this command delivers to one of the seats. If a client
-    /// is redirected, only the first seat gets a turn. Returns `None` if no running seat receives
-    /// an input.
+    /// Creates the turn for the input that this command delivers to one of the seats. If a
+    /// redirected client reaches several seats, only the first gets a turn. Returns `None` if no
+    /// running seat receives an input.
     #[must_use]
     pub fn new(seats: ServerSet, before: &Rc<Cluster>, command: &Command) -> Option<Self> {
         if !may_reach(seats, before, command) {
@@ -170,8 +171,9 @@ impl Turn {
             && self.questions.iter().any(|question| question.right == READ_INDEX)
     }
 
-    /// Grades one answer per question and returns which are correct. If the turn
-    /// [confirms a read](Self::confirms_read), heartbeats count as correct too.
+    /// Grades the answers, one per question, and returns whether each is correct. If the turn
+    /// [confirms a read](Self::confirms_read), answering with heartbeats instead of `ReadIndex`
+    /// also counts as correct.
     #[must_use]
     pub fn marks(&self, answers: &[Answer]) -> Vec<bool> {
         let is_correct = |(nth, question): (usize, &Question)| match answers.get(nth) {
@@ -183,13 +185,13 @@ impl Turn {
         self.questions.iter().enumerate().map(is_correct).collect()
     }
 
-    /// Returns a hash that identifies this turn, however often the reader rewinds and reaches it
-    /// again. Another compiler version may hash differently, in which case a stored turn is counted
-    /// a second time.
+    /// Returns a hash that identifies this turn. It stays the same when the reader rewinds and
+    /// reaches the turn again. Another compiler version may hash differently, in which case a
+    /// stored turn is counted a second time.
     pub(super) fn fingerprint(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         match &self.input {
-            // Another branch can reuse a message ID, so hash the send time too.
+            // Another branch of the timeline can reuse a message ID, so hash the send time too.
             Call::Envelope(envelope) => {
                 (envelope.id, envelope.from, envelope.sent_at, &envelope.message).hash(&mut hasher);
             }

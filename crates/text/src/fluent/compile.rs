@@ -1,4 +1,5 @@
-//! Parses a Fluent catalog and compiles it to tables.
+//! Parses a Fluent catalog and compiles it to tables, the compact format that the page downloads
+//! (see `table.rs`).
 
 use std::fmt;
 use std::sync::LazyLock;
@@ -21,7 +22,7 @@ const MAX_DEPTH: usize = 5;
 /// The reason why a catalog is invalid.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TextError {
-    /// There is no plural rule for this language.
+    /// The language is not supported.
     UnknownLanguage(String),
     /// The file is not valid Fluent.
     Syntax {
@@ -39,7 +40,7 @@ pub enum TextError {
     },
     /// This key is defined twice.
     Twice(String),
-    /// This key is not in the English catalog, so no code can use it.
+    /// This key is unused: it is not in the English catalog, so no code can refer to it.
     Idle(String),
     /// A text references a text that does not exist.
     NoSuchText {
@@ -55,7 +56,8 @@ pub enum TextError {
         /// The name of the unknown argument.
         named: String,
     },
-    /// This text references itself, directly or through other texts.
+    /// The text with this key is part of a reference cycle: it references itself, directly or
+    /// through other texts.
     Circle(String),
 }
 
@@ -126,9 +128,9 @@ pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
     }
     let english = english();
     let mut patterns = english.clone();
-    for (slot, read) in patterns.iter_mut().zip(read(source)?) {
-        if let Some(read) = read {
-            *slot = read;
+    for (slot, translation) in patterns.iter_mut().zip(read(source)?) {
+        if let Some(translation) = translation {
+            *slot = translation;
         }
     }
     check_cycles(&patterns)?;

@@ -1,5 +1,5 @@
-//! The split between the texts needed for the first paint and the deferred ones, which are
-//! downloaded later along with the code that uses them.
+//! Decides which texts are deferred. The page downloads the texts for its first paint at startup,
+//! and the deferred texts later, along with the code that uses them.
 
 /// The key prefixes of deferred texts.
 const DEFERRED_PREFIXES: &[&str] = &[

@@ -1,4 +1,5 @@
-//! Compiles Fluent catalogs to tables. The page itself does not include this module.
+//! Compiles Fluent catalogs to the tables that the page downloads. The page's binary does not
+//! include this module.
 
 pub(crate) mod compile;
 pub(crate) mod deferred;

@@ -1,8 +1,10 @@
-//! Patterns: parsed Fluent texts, and how they are written to a table.
+//! The syntax tree of a Fluent text (a pattern), and its serialization to the table format that
+//! `table.rs` describes.
 //!
 //! The catalogs use a small subset of Fluent: literal text, variables, references to other texts,
-//! and selectors on a number or a word. A full implementation with every language's plural rules
-//! would make the page about a fifth larger. The tests check every text against `fluent-bundle`.
+//! and selectors on a number or a word. A full Fluent implementation with every language's plural
+//! rules would make the page about a fifth larger. The tests check that every text is formatted as
+//! `fluent-bundle` would format it.
 
 use std::collections::BTreeSet;
 
@@ -35,16 +37,17 @@ pub(crate) enum PatternSelector {
     Word(String),
 }
 
-/// Returns the variables used by a pattern and the texts it references, which must have no cycles.
+/// Returns the variables that a pattern uses, directly or through the texts that it references. The
+/// references must not form a cycle.
 pub(crate) fn args<'a>(patterns: &'a [Pattern], pattern: &'a Pattern) -> BTreeSet<&'a str> {
-    let args_of_part = |part: &'a PatternPart| match part {
+    let part_args = |part: &'a PatternPart| match part {
         PatternPart::Literal(_) => BTreeSet::new(),
         PatternPart::Arg(name) | PatternPart::Choice { arg: name, .. } => {
             BTreeSet::from([name.as_str()])
         }
         PatternPart::Text(key) => args(patterns, &patterns[key.index()]),
     };
-    parts(pattern).into_iter().flat_map(args_of_part).collect()
+    parts(pattern).into_iter().flat_map(part_args).collect()
 }
 
 /// Returns all parts of a pattern, including those inside its variants.
@@ -62,10 +65,10 @@ pub(crate) fn parts(pattern: &Pattern) -> Vec<&PatternPart> {
     all
 }
 
-/// Returns how deeply selectors are nested in a pattern and the texts it references, which must
-/// have no cycles.
+/// Returns the maximum nesting depth of selectors in a pattern, including those in the texts that
+/// it references. The references must not form a cycle.
 pub(crate) fn depth(patterns: &[Pattern], pattern: &Pattern) -> usize {
-    let of_part = |part: &PatternPart| match part {
+    let part_depth = |part: &PatternPart| match part {
         PatternPart::Literal(_) | PatternPart::Arg(_) => 0,
         PatternPart::Text(key) => depth(patterns, &patterns[key.index()]),
         PatternPart::Choice { variants, .. } => {
@@ -76,7 +79,7 @@ pub(crate) fn depth(patterns: &[Pattern], pattern: &Pattern) -> usize {
                 .unwrap_or_default()
         }
     };
-    pattern.iter().map(of_part).max().unwrap_or_default()
+    pattern.iter().map(part_depth).max().unwrap_or_default()
 }
 
 /// Writes a table with one pattern per key. Keys for which `is_included` is false get an empty

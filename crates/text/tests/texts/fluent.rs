@@ -15,7 +15,7 @@ fn bundle(lang: &str, source: &str) -> FluentBundle<FluentResource> {
     bundle
 }
 
-fn for_fluent<'a>(args: &[(&'a str, Arg)]) -> FluentArgs<'a> {
+fn to_fluent_args<'a>(args: &[(&'a str, Arg)]) -> FluentArgs<'a> {
     let value = |arg: &Arg| match arg {
         Arg::Number(number) => FluentValue::from(*number),
         Arg::Words(words) => FluentValue::from(words.clone()),
@@ -23,7 +23,11 @@ fn for_fluent<'a>(args: &[(&'a str, Arg)]) -> FluentArgs<'a> {
     args.iter().map(|(name, arg)| (*name, value(arg))).collect()
 }
 
-fn by_fluent(bundle: &FluentBundle<FluentResource>, key: Key, args: &FluentArgs<'_>) -> String {
+fn format_with_fluent(
+    bundle: &FluentBundle<FluentResource>,
+    key: Key,
+    args: &FluentArgs<'_>,
+) -> String {
     let pattern = bundle.get_message(key.name()).and_then(|message| message.value());
     let pattern = pattern.unwrap_or_else(|| panic!("Fluent has no text {key:?}"));
     bundle.format_pattern(pattern, Some(args), &mut Vec::new()).into_owned()
@@ -57,9 +61,13 @@ fn assert_formats_like_fluent(language: Language) {
         let value = |nth: usize| values[(shift + nth * 7) % values.len()].clone();
         let args: Vec<(&str, Arg)> =
             names.iter().enumerate().map(|(nth, name)| (*name, value(nth))).collect();
-        let same = for_fluent(&args);
+        let fluent_args = to_fluent_args(&args);
         for key in Key::all() {
-            assert_eq!(texts.with(key, &args), by_fluent(&fluent, key, &same), "{key:?} {args:?}");
+            assert_eq!(
+                texts.with(key, &args),
+                format_with_fluent(&fluent, key, &fluent_args),
+                "{key:?} {args:?}"
+            );
         }
     }
 }
@@ -90,7 +98,7 @@ refusal-too-many-notes =
             let args = [("most", Arg::Number(number))];
             assert_eq!(
                 texts.with(key, &args),
-                by_fluent(&fluent, key, &for_fluent(&args)),
+                format_with_fluent(&fluent, key, &to_fluent_args(&args)),
                 "{lang} {number}"
             );
         }
@@ -103,7 +111,7 @@ fn missing_arguments_are_shown_as_in_fluent() {
         for key in Key::all() {
             assert_eq!(
                 texts.get(key),
-                by_fluent(&fluent, key, &FluentArgs::new()),
+                format_with_fluent(&fluent, key, &FluentArgs::new()),
                 "{texts:?} {key:?}"
             );
         }

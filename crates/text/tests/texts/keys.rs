@@ -61,7 +61,8 @@ fn a_key_is_found_only_by_its_exact_name() {
     assert_eq!((Key::find(""), Key::find("zzz")), (None, None));
 }
 
-/// These labels are a stable interface, so they are deliberately not a snapshot.
+/// These labels are a stable interface. The test deliberately uses no snapshot, so that
+/// `UPDATE_EXPECT` cannot change them.
 #[test]
 fn the_stable_control_labels_do_not_change() {
     let texts = Texts::english();
@@ -85,7 +86,7 @@ fn the_stable_control_labels_do_not_change() {
 }
 
 #[test]
-fn the_other_main_labels() {
+fn the_other_main_labels_match_their_snapshot() {
     let texts = Texts::english();
     let keys = [
         key!("app-title"),

@@ -43,8 +43,8 @@ fn the_two_tables_together_have_every_text() {
     assert_eq!(missing().count(), 0);
 }
 
-/// The first paint happens before the deferred code is loaded. `src/app/deferred/part.rs` lists
-/// that code.
+/// The first paint happens before the deferred code and texts are loaded. The files in `parts` are
+/// exempt because they are deferred code, which `src/app/deferred/part.rs` lists.
 #[test]
 fn the_first_paint_uses_no_deferred_text() {
     let parts = [
@@ -170,10 +170,10 @@ proptest! {
             let ends = "\u{0}".repeat(ends);
             Texts::from_table(format!("{first}\na b\n{patterns}{ends}"))
         };
-        let Err(TableError::Broken(whole)) = with(0) else { panic!("some texts are missing") };
+        let Err(TableError::Broken(complete_texts)) = with(0) else { panic!("some texts are missing") };
         // Add a terminator for every missing text, plus some for selectors that are still open.
-        let lacking = Key::all().count() - whole;
-        (lacking..lacking + 40).flat_map(with).for_each(|texts| format_all(&texts));
+        let missing = Key::all().count() - complete_texts;
+        (missing..missing + 40).flat_map(with).for_each(|texts| format_all(&texts));
     }
 
     #[test]

@@ -173,9 +173,9 @@ fn variant_problem(
     let is_number = |variant: &&String| variant.bytes().all(|byte| byte.is_ascii_digit());
     if words.is_empty() {
         // The selector is on a number.
-        let counts =
+        let is_plural =
             variants.iter().any(|variant| is_form(&variant)) && !variants.contains("other");
-        let lacks = forms.iter().find(|form| counts && !variants.contains(*form));
+        let lacks = forms.iter().find(|form| is_plural && !variants.contains(*form));
         return lacks.map(|form| format!("has no form [{form}]"));
     }
     let known =
@@ -187,7 +187,7 @@ fn variant_problem(
 }
 
 #[test]
-fn selectors_have_the_english_variants_or_the_language_s_plural_forms() {
+fn selectors_have_the_english_variants_or_all_required_plural_forms() {
     let all = names(ENGLISH);
     for (lang, source) in translations() {
         let forms = plural_forms(lang);
