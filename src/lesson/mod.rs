@@ -148,7 +148,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
             if has_goal { { props.poll.goal.clone() } }
             <Task key={task_key(&reading)} {instruction} />
             if autoplays.is_some() {
-                <StoryTimer {delay_ms} step={task_key(&reading)} introduced={introduced_targets(&reading)} />
+                <StoryTimer {delay_ms} step={task_key(&reading)}
+                    introduced={introduced_targets(&reading)} />
             }
             <Navigation {forward} {has_backward} steps={reading.steps()} {autoplays} />
         </section>

@@ -170,9 +170,9 @@ proptest! {
             let ends = "\u{0}".repeat(ends);
             Texts::from_table(format!("{first}\na b\n{patterns}{ends}"))
         };
-        let Err(TableError::Broken(complete_texts)) = with(0) else { panic!("some texts are missing") };
+        let Err(TableError::Broken(parsed)) = with(0) else { panic!("some texts are missing") };
         // Add a terminator for every missing text, plus some for selectors that are still open.
-        let missing = Key::all().count() - complete_texts;
+        let missing = Key::all().count() - parsed;
         (missing..missing + 40).flat_map(with).for_each(|texts| format_all(&texts));
     }
 
