@@ -1,16 +1,18 @@
-//! Adds `drop` lines to a schedule, so that the messages it never uses do not pile up on the stage.
+//! Tidies a script that the model checker found, by adding `drop` lines for the messages that it
+//! never uses. Otherwise those messages would pile up on screen when the script is played.
 
 use cluster::{Cluster, EnvelopeId, EventKind, NetworkEvent};
 use script::{Instruction, NoteAct, NoteFilter, Runner, Selector};
 
-/// The number of unused messages that justifies an extra step in the middle of a schedule.
+/// The minimum number of unused messages for which a `drop` line is added in the middle of a
+/// script.
 const MIN_BATCH: usize = 5;
 
 /// Returns the script with extra lines that drop the messages it never uses. `start` is the cluster
 /// that the script continues from, if it does not create its own.
 ///
-/// The script is returned unchanged if the drops would affect its outcome, as they do when the goal
-/// is a message in flight.
+/// The script is returned unchanged if the drops would affect its outcome, for example because the
+/// search goal requires a message to be in flight.
 #[must_use]
 pub fn drop_unused_messages(script: &str, start: Option<&Cluster>) -> String {
     let cleaned = || {
@@ -65,8 +67,9 @@ fn runner(start: Option<&Cluster>) -> Runner {
     runner
 }
 
-/// Drops unused messages in batches along the way, and all remaining ones before the last line,
-/// because a cluster accepts no commands after a safety violation.
+/// Inserts `drop` lines that remove unused messages in batches. Any that remain are dropped before
+/// the last line that causes an event, because that line may violate a safety property, after which
+/// the cluster accepts no commands.
 fn insert_drops(script: &str, start: Option<&Cluster>, replay: &Replay) -> Option<String> {
     let mut runner = runner(start);
     let mut lines = script::parse(script).ok()?.lines.into_iter().peekable();
@@ -89,14 +92,15 @@ fn insert_drops(script: &str, start: Option<&Cluster>, replay: &Replay) -> Optio
     Some(cleaned)
 }
 
-/// Returns the selector that matches the most unused messages and no others, if it matches at least
-/// `min_batch`.
+/// Returns the selector that matches the largest number of unused messages without matching any
+/// other message. Returns `None` if that number is below `min_batch`.
 fn largest_batch(runner: &Runner, unused: &[EnvelopeId], min_batch: usize) -> Option<Selector> {
     let in_flight = runner.cluster().network().envelopes().iter();
     let selectors = in_flight.filter(|it| unused.contains(&it.id)).flat_map(|it| {
         let (from, to, kind) = (Some(it.from), Some(it.to), Some(it.message.kind()));
         let matching = |from, to, kind| Selector::Matching(NoteFilter { from, to, kind });
-        // The last of several equally large batches wins, so the most readable selector is last.
+        // `max_by_key` breaks ties in favor of the last item, so list the most readable selector
+        // last.
         [
             Selector::Number(it.id),
             matching(from, None, kind),

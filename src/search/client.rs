@@ -1,4 +1,5 @@
-//! The page's handle on the search worker.
+//! The page's side of the web worker that runs the model checker. It starts and cancels jobs, and
+//! receives their reports.
 
 use gloo_events::EventListener;
 use serde::de::DeserializeOwned;
@@ -9,7 +10,7 @@ use yew::prelude::*;
 use super::protocol::{Job, SearchReport, SearchRequest, SearchStats, decode, encode};
 use crate::ui::entry::SEARCH_WORKER;
 
-/// A component's handle on its search.
+/// The state and controls that [`use_search`] returns to a component.
 pub(super) struct SearchHandle {
     /// The latest report, or `None` before the search starts.
     pub(super) report: Option<SearchReport>,
@@ -74,7 +75,7 @@ impl RunningJob {
             EventListener::new(&worker.clone(), "message", move |event| {
                 let event: &MessageEvent = event.unchecked_ref();
                 match event.data() {
-                    // The worker is ready for the job.
+                    // `null` is the worker's signal that it is ready for the job.
                     data if data.is_null() => drop(worker.post_message(&encode(&job))),
                     data => on_report.emit(decode(&data)),
                 }

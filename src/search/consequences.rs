@@ -1,4 +1,6 @@
-//! Searches for a safety violation that can follow from a server's deviation from Raft.
+//! The panel that shows what can go wrong after a *deviation*: the user, playing a server, sent a
+//! reply that Raft does not allow. It runs the model checker from the resulting state and looks for
+//! a safety violation.
 
 use app_state::{Action, DeviatingReply};
 use search::Model;
@@ -23,8 +25,8 @@ pub struct ConsequencesProps {
 #[component]
 pub fn Consequences(props: &ConsequencesProps) -> Html {
     let shared = use_shared();
-    let DeviatingReply { server, position: place, after } = &props.deviated;
-    let request = use_memo(*place, |_| SearchRequest::from_cluster(after));
+    let DeviatingReply { server, position, after } = &props.deviated;
+    let request = use_memo(*position, |_| SearchRequest::from_cluster(after));
     let SearchHandle { report, start, .. } = use_search(&(*request).clone().unwrap_or_default());
     use_effect_with(request.clone(), move |request| {
         if request.is_some() {
@@ -32,21 +34,22 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
         }
     });
     let closed = use_state(|| None);
-    if *closed == Some(*place) {
+    if *closed == Some(*position) {
         return html! {};
     }
     let close = {
-        let (closed, place) = (closed.setter(), *place);
-        move |_| closed.set(Some(place))
+        let (closed, position) = (closed.setter(), *position);
+        move |_| closed.set(Some(position))
     };
-    let show = |script: &str| {
+    let play_button = |script: &str| {
         let name = shared.text(key!("outlook-show"));
-        // The search started after all pending disk writes had completed.
+        // The search started from a cluster whose pending disk writes had completed, so begin the
+        // script with the lines that complete them.
         let script = search::written_out(after).1 + script;
-        let (shared, place, after) = (shared.clone(), place.1, after.clone());
+        let (shared, position, after) = (shared.clone(), position.1, after.clone());
         let onclick = move |_| {
             let script = drop_unused_messages(&script, Some(&after));
-            shared.dispatch(Action::continue_with_script(place, &script));
+            shared.dispatch(Action::continue_with_script(position, &script));
         };
         html! { <Button class="main" {name} {onclick} /> }
     };
@@ -67,7 +70,7 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
                     (None, true) => AttrValue::default(),
                 } }
             </p>
-            if let Some(SearchReport::Found { script, .. }) = &report { { show(script) } }
+            if let Some(SearchReport::Found { script, .. }) = &report { { play_button(script) } }
             if request.is_some() { <p class="panel-reason">{ bounds(&shared, &model) }</p> }
         </section>
     }
@@ -92,7 +95,7 @@ fn describe_report(shared: &Shared, report: &SearchReport) -> AttrValue {
         }
         SearchReport::Nothing(stats) => nothing_within(stats.depth, stats),
         SearchReport::GaveUp(SearchLimit::States(_) | SearchLimit::Megabytes(_), stats) => {
-            // The last level was not explored completely.
+            // The search stopped partway through its deepest level, so do not count that level.
             nothing_within(stats.depth.saturating_sub(1), stats)
         }
         SearchReport::Failed => shared.text(key!("search-failed")),

@@ -1,4 +1,5 @@
-//! The search goal: any violated property, one of the presets, or custom conditions.
+//! The part of the search form in which the user chooses what the model checker looks for: any
+//! safety violation, a preset such as a split vote, or custom conditions.
 
 use search::GoalPreset;
 use text::{Key, key};

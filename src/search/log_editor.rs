@@ -1,4 +1,5 @@
-//! A clickable editor for logs, which generates the equivalent search conditions.
+//! A clickable grid in which the user draws the logs that the model checker should try to reach. It
+//! edits the text of the search goal, using conditions such as `S1 terms 1 3`.
 
 use raft::{ServerId, ServerSet, Term};
 use script::{Condition, Conditions, Fact, parse_course};
@@ -11,7 +12,8 @@ use crate::ui::shared::use_shared;
 /// The maximum length of a log in the editor.
 const MAX_ENTRIES: usize = 4;
 
-/// The highest term in the editor. One more click removes the entry.
+/// The highest term in the editor. Clicking an entry with this term removes it and all later
+/// entries.
 const HIGHEST_TERM: Term = 4;
 
 /// Properties of [`LogEditor`].
@@ -65,8 +67,8 @@ pub fn LogEditor(props: &LogEditorProps) -> Html {
     }
 }
 
-/// Returns the conditions that must hold together. The result is empty if `until` is invalid or is
-/// a sequence.
+/// Parses `until` as conditions that must hold at the same time. The result is empty if the text is
+/// invalid or contains `then`.
 fn parse_conjunction(until: &str) -> Vec<Condition> {
     match parse_course(until).as_deref() {
         Ok([Conditions(conditions)]) => conditions.clone(),
@@ -87,8 +89,9 @@ fn required_terms(until: &str, server: ServerId) -> Vec<Term> {
     conditions.iter().find_map(|it| terms_of(it, server)).unwrap_or_default().to_vec()
 }
 
-/// Returns the conditions after a click on a cell. Clicking past the end extends the log to that
-/// cell. An empty row leaves the log unconstrained.
+/// Returns the conditions after a click on cell `nth` of a server's row. Clicking past the end of
+/// the log extends the log to that cell. If the row becomes empty, the server's log is left
+/// unconstrained.
 #[must_use]
 pub fn conditions_after_click(until: &str, server: ServerId, nth: usize) -> String {
     let mut terms = required_terms(until, server);

@@ -1,8 +1,8 @@
 //! The model checker on the page. A web worker runs [`Search`](search::Search) and reports its
 //! progress.
 //!
-//! `worker` is the worker's own binary, `client` is the page's handle on it, and `protocol` defines
-//! their messages. The same worker runs the trials of the election experiment.
+//! `worker` is the code that runs in the worker, `client` is the page's side of it, and `protocol`
+//! defines their messages. The same worker runs the trials of the election experiment.
 
 pub mod cleanup;
 pub(crate) mod client;

@@ -1,4 +1,5 @@
-//! The search form, which looks for a schedule that violates a safety property or reaches a goal.
+//! The form for running the model checker, which looks for a schedule of events that violates a
+//! safety property or reaches another goal.
 
 use std::rc::Rc;
 
@@ -34,7 +35,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     let shared = use_shared();
     let chosen = use_state(|| DEFAULT_SERVERS);
     let until = use_state(String::new);
-    // A smaller cluster cannot exhibit the violation.
+    // With fewer servers than this, disabling these rules cannot cause a violation.
     let min_servers = servers_for(props.disabled);
     let servers = (*chosen).max(min_servers);
     let request = SearchRequest {
@@ -62,7 +63,7 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     let choice = |count: usize| {
         let (chosen, until) = (chosen.clone(), until.clone());
         let onclick = move |_| {
-            until.set(for_servers(&until, servers, count));
+            until.set(adapt_to_cluster_size(&until, servers, count));
             chosen.set(count);
         };
         html! {
@@ -100,8 +101,9 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     }
 }
 
-/// Scrolls the nearest overflowing ancestor until the element is visible, or at least its top.
-/// Unlike `scrollIntoView`, this leaves the rest of the page and an embedding page where they are.
+/// Scrolls the nearest overflowing ancestor until the element is visible. If the element is too
+/// tall, its top stays visible. Unlike `scrollIntoView`, this never scrolls the rest of the page,
+/// or a page that embeds it.
 fn scroll_into_view(element: &Element) {
     /// The space to leave for the tabs above the element and for a gap below it, in rem.
     const MARGINS: (f64, f64) = (3.0, 0.5);
@@ -126,18 +128,18 @@ fn paragraphs(shared: &Shared, request: &SearchRequest, report: &SearchReport) -
             if found_nothing {
                 <p>{ explain::sentence(&shared.texts, &request.model().omissions_sentence()) }</p>
             }
-            if let Some(most) = max_messages {
-                <p>{ shared.texts.with(key!("search-most-notes"), &[("most", most.into())]) }</p>
+            if let Some(limit) = max_messages {
+                <p>{ shared.texts.with(key!("search-most-notes"), &[("most", limit.into())]) }</p>
             }
         </>
     }
 }
 
-/// Adapts the conditions to another number of servers. Only a preset's conditions depend on that
-/// number.
-fn for_servers(until: &str, before: usize, now: usize) -> String {
-    let preset = GoalPreset::ALL.into_iter().find(|preset| preset.conditions(before) == until);
-    preset.map_or_else(|| until.to_owned(), |preset| preset.conditions(now))
+/// Adapts the conditions to a change in cluster size. A preset's conditions are regenerated for the
+/// new size, and custom conditions are left unchanged.
+fn adapt_to_cluster_size(until: &str, old_size: usize, new_size: usize) -> String {
+    let preset = GoalPreset::ALL.into_iter().find(|preset| preset.conditions(old_size) == until);
+    preset.map_or_else(|| until.to_owned(), |preset| preset.conditions(new_size))
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -145,7 +147,7 @@ struct FoundProps {
     script: Rc<str>,
 }
 
-/// Renders the schedule that was found, to be played or read.
+/// Renders a button that plays the found schedule, and the schedule's script.
 #[component]
 fn Found(props: &FoundProps) -> Html {
     let shared = use_shared();

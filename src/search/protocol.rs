@@ -1,4 +1,5 @@
-//! The messages between the page and its search worker.
+//! The messages between the page and the web worker that runs the model checker and the election
+//! experiment.
 
 use cluster::history::Run;
 use cluster::{Cluster, Property};
@@ -17,7 +18,8 @@ use wasm_bindgen::{JsCast, JsValue};
 pub(crate) enum Job {
     /// Runs a search and replies with [`SearchReport`]s.
     Search(SearchRequest),
-    /// Runs the experiment whose setup has this text form and replies with [`TrialReport`]s.
+    /// Runs the election experiment and replies with [`TrialReport`]s. The string is the
+    /// experiment's setup in text form.
     Experiment(String),
 }
 
@@ -45,8 +47,8 @@ pub struct SearchRequest {
     pub servers: usize,
     /// The conditions for [`SearchGoal::read`], or empty to search for any safety violation.
     pub until: String,
-    /// The initial state as a share link, or empty for a new cluster. It overrides all other
-    /// fields.
+    /// The initial state as a share link, or empty for a new cluster. If it is set, all other
+    /// fields are ignored.
     pub start: String,
 }
 
@@ -79,8 +81,8 @@ impl SearchRequest {
         }
     }
 
-    /// Returns a request for any violation reachable from `cluster`, or `None` if it cannot be
-    /// searched.
+    /// Returns a request to search for any violation that is reachable from `cluster`. Returns
+    /// `None` if the cluster's state cannot be encoded as a share link.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster) -> Option<Self> {
         let (settings, start) = search::written_out(cluster).0.starting_state().ok()?;
@@ -130,7 +132,7 @@ pub enum SearchReport {
 pub struct SearchStats {
     /// The number of distinct states.
     pub states: usize,
-    /// The length of the longest schedule.
+    /// The length of the longest schedule explored so far, or of the schedule that was found.
     pub depth: usize,
     /// The approximate memory use, in megabytes.
     pub megabytes: usize,

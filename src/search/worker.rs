@@ -1,5 +1,5 @@
-//! The worker for searches and experiments. It has no cancel message: the page terminates the
-//! worker instead.
+//! The web worker that runs the model checker and the election experiment. There is no message for
+//! canceling a job: the page terminates the worker instead.
 
 use experiment::{Error, Setup};
 use gloo_events::EventListener;
@@ -10,7 +10,8 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use super::protocol::{Job, SearchReport, SearchRequest, TrialReport, decode, encode};
 
-/// The number of states between two reports, which takes a few tenths of a second.
+/// The number of states to generate between two progress reports. Generating them takes a few
+/// tenths of a second.
 const STATES_PER_REPORT: u64 = 20_000;
 
 /// The time between two reports of an experiment, in milliseconds.
@@ -33,7 +34,8 @@ pub fn run() {
     });
     // The listener must live as long as the worker.
     listener.forget();
-    // Signal readiness. A request sent any earlier would have been lost.
+    // Tell the page that the worker is ready. A job sent before the listener existed would have
+    // been lost.
     post(&JsValue::NULL);
 }
 

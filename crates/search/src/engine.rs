@@ -1,4 +1,8 @@
-//! The search loop. It is breadth-first, so the first schedule that it finds is a shortest one.
+//! The model checker's main loop. It is breadth-first, so the first schedule that it finds is a
+//! shortest one.
+//!
+//! A *schedule* is a sequence of events, such as timeouts and message deliveries. Each step of the
+//! search is an *action*: one event, or a few related ones, such as an election with its votes.
 
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasherDefault, Hasher};
@@ -26,8 +30,9 @@ use crate::state::SearchState;
 pub struct Search {
     goal: SearchGoal,
     cache: StepCache,
-    /// The initial state, for the search and (in `simulation`) for replaying schedules.
+    /// The initial state of the search.
     start: SearchState,
+    /// The same initial state as a simulated cluster, on which found schedules are replayed.
     simulation: Simulation,
     /// Every state found so far, in order of discovery.
     nodes: Vec<SearchNode>,
@@ -36,15 +41,17 @@ pub struct Search {
     queue: VecDeque<Queued>,
     generated: u64,
     depth: u32,
-    /// The memory used by the parents of the queued states.
+    /// The memory used by the parents of the queued states, in bytes.
     parents_bytes: usize,
     unplayable: u64,
     outcome: Option<Outcome>,
+    /// A reusable buffer for the actions that are enabled in the state being expanded.
     actions: Vec<Action>,
-    /// Whether partial-order reduction is on. It is unsound for goals with several stages and for
-    /// states that hold a full simulation.
+    /// Whether partial-order reduction is on. It is unsound if the goal is a sequence (`A then B`),
+    /// or if each state holds a complete simulated cluster.
     partial_order_reduction: bool,
-    /// Searches of smaller submodels, which run before this one. See [`Model::delays_reads`].
+    /// Searches of restricted versions of the model, which run before the main search. See
+    /// [`Model::delays_reads`].
     first_passes: VecDeque<Self>,
 }
 
@@ -72,7 +79,7 @@ pub struct SearchProgress {
     pub states: usize,
     /// The number of states generated, including duplicates.
     pub generated: u64,
-    /// The length of the longest schedule, in actions.
+    /// The length of the longest schedule explored so far, in actions.
     pub depth: u32,
     /// The number of states that are still to be expanded.
     pub waiting: usize,
@@ -100,14 +107,15 @@ pub enum Outcome {
     /// The model was searched exhaustively and no schedule reaches the goal. [`Model::omissions`]
     /// lists the behavior that the model does not cover.
     Nothing(SearchProgress),
-    /// The search stopped at a limit. No schedule of the model that is shorter than the depth
-    /// reaches the goal.
+    /// The search stopped at a limit. It has only ruled out the schedules that have fewer actions
+    /// than [`SearchProgress::depth`].
     GaveUp(Limit, SearchProgress),
 }
 
 impl Outcome {
     /// Combines this outcome with that of the next search from the same cluster. A found schedule
-    /// takes precedence, then the search that gave up at the smallest depth.
+    /// takes precedence. Otherwise, if either search gave up, the result is the one that gave up at
+    /// the smaller depth.
     #[must_use]
     pub fn together_with(self, next: Self) -> Self {
         match (&self, &next) {
@@ -182,20 +190,20 @@ impl Search {
         Ok(search)
     }
 
-    /// Creates a search of the part of `model` that has at most `terms` terms and delays only read
-    /// messages. Reaching a stale confirmation takes over a dozen actions, which is too deep for
-    /// the full search.
+    /// Creates a search of a restricted `model`, with at most `terms` terms, in which only
+    /// ReadIndex messages and their replies can be delayed. It takes over a dozen actions before a
+    /// reply to an old ReadIndex can confirm a new read, which is too deep for the full search.
     fn for_delayed_reads(mut model: Model, terms: u8) -> Self {
-        // Disk stalls need a full simulation.
+        // Leave out disk stalls: they need a complete simulated cluster in every state.
         model.bounds = Bounds { terms, stalls: 0, ..model.bounds };
         let mut cache = StepCache::for_delayed_reads(model);
         let start = SearchState::start(&mut cache);
         Self::begin(SearchGoal::default(), cache, start, Simulation::new(&model))
     }
 
-    /// Creates searches for any violation that is reachable from this cluster, to be run in order.
-    /// The first one starts no election and sends no client request. Returns `None` if a property
-    /// is already violated.
+    /// Creates searches for any violation that is reachable from this cluster. Run them in order:
+    /// the first is the cheapest, because it starts no election and sends no client request.
+    /// Returns `None` if a property is already violated.
     #[must_use]
     pub fn from_table(cluster: &Cluster) -> Option<Vec<Self>> {
         if cluster.violation().is_some() {
@@ -208,7 +216,8 @@ impl Search {
             Self::begin(SearchGoal::default(), cache, start, simulation)
         };
         let [small, large] = Model::from_table(cluster);
-        // Leases get a separate search without forced elections, which would invalidate any lease.
+        // A forced election would invalidate any lease, so lease reads get a separate search that
+        // does not force elections.
         let lease_model = LeaseClocks::of(cluster).map(|clocks| large.with_leases(clocks));
         Some([small, large].into_iter().chain(lease_model).map(search).collect())
     }
@@ -273,8 +282,8 @@ impl Search {
         &self.cache.model
     }
 
-    /// Returns the progress of the current pass. Only models that [delay
-    /// reads](Model::delays_reads) have more than one.
+    /// Returns the progress of the current pass. A search has several passes only if its model
+    /// [delays reads](Model::delays_reads).
     #[must_use]
     pub fn progress(&self) -> SearchProgress {
         if let Some(pass) = self.first_passes.front() {
@@ -317,8 +326,8 @@ impl Search {
                 Outcome::GaveUp(..) => self.first_passes.clear(),
             }
         }
-        let until = self.generated.saturating_add(budget);
-        while self.outcome.is_none() && self.generated < until {
+        let target = self.generated.saturating_add(budget);
+        while self.outcome.is_none() && self.generated < target {
             match self.queue.pop_front() {
                 Some(next) => self.expand(next),
                 None => self.outcome = Some(Outcome::Nothing(self.progress())),
@@ -376,6 +385,7 @@ impl Search {
         self.check_limits();
     }
 
+    /// Rebuilds a queued state by executing its action on a copy of its parent.
     fn recompute(&mut self, next: &Queued) -> SearchState {
         match &next.from {
             None => self.start.clone(),

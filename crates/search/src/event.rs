@@ -1,4 +1,4 @@
-//! The events that a schedule consists of.
+//! The events that make up a schedule, such as timeouts, message deliveries and crashes.
 
 use raft::{Message, Micros, ServerId, ServerSet, Value};
 
@@ -9,9 +9,9 @@ pub enum Happening {
     Timeout(ServerId),
     /// A leader's heartbeat timer fires.
     Heartbeat(ServerId),
-    /// The oldest matching message is delivered.
+    /// The oldest in-flight message with this sender, receiver and content is delivered.
     Deliver(ServerId, ServerId, Message),
-    /// The oldest matching message is duplicated.
+    /// The oldest in-flight message with this sender, receiver and content is duplicated.
     Duplicate(ServerId, ServerId, Message),
     /// A client sends a request to a leader.
     Request(ServerId, Value),
@@ -29,7 +29,7 @@ pub enum Happening {
     Wipe(ServerId),
     /// This much time passes, during which no message arrives and no election starts.
     Wait(Micros),
-    /// The oldest matching message is dropped.
+    /// The oldest in-flight message with this sender, receiver and content is dropped.
     Drop(ServerId, ServerId, Message),
     /// A server's election timer is set to fire after this much time.
     SetTimer(ServerId, Micros),

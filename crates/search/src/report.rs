@@ -1,4 +1,5 @@
-//! Formats models and outcomes as English text, and schedules as scripts.
+//! Formats the model checker's output: models and outcomes as English text, and schedules as
+//! scripts.
 
 use std::fmt;
 
@@ -84,7 +85,7 @@ impl fmt::Display for Model {
             Grain::SingleEvents => "in single events, at most ",
         })?;
         let bounds = self.bounds;
-        for (nth, (bound, one, more)) in [
+        for (nth, (bound, singular, plural)) in [
             (bounds.terms, "term", "terms"),
             (bounds.requests, "request", "requests"),
             (bounds.crashes, "crash", "crashes"),
@@ -105,7 +106,7 @@ impl fmt::Display for Model {
         .enumerate()
         {
             let comma = if nth == 0 { "" } else { ", " };
-            write!(f, "{comma}{bound} {}", if bound == 1 { one } else { more })?;
+            write!(f, "{comma}{bound} {}", if bound == 1 { singular } else { plural })?;
         }
         Ok(())
     }
@@ -173,12 +174,12 @@ fn describe_schedule(found: &FoundSchedule, model: &Model, goal: &SearchGoal) ->
         true => "A shorter schedule may exist",
         false => "This model has no shorter schedule",
     };
-    let need = match found.needs_every_event {
+    let necessity = match found.needs_every_event {
         true => "all of them necessary",
         false => "some of which may be unnecessary",
     };
     format!(
-        "{result}, after {} {}. {length}. The script has {} events, {need}. Searched {}.",
+        "{result}, after {} {}. {length}. The script has {} events, {necessity}. Searched {}.",
         found.acts.len(),
         step_unit(model),
         found.events.len(),

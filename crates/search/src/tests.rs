@@ -1,5 +1,6 @@
-//! Checks that the reductions are sound, by comparing with a slow textual description of each state
-//! and with searches that have a reduction disabled.
+//! Checks that the model checker's reductions are sound. Fingerprints are compared with a slow but
+//! obviously correct text description of each state, and each reduced search is compared with the
+//! same search without the reduction.
 
 use cluster::Node;
 use proptest::collection::vec;
@@ -128,7 +129,7 @@ fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
             format!(" follows {:?}", leader.map(|it| to[it.slot()]))
         }
         Role::Follower { .. } => " follows".to_string(),
-        Role::PreCandidate(_) => unreachable!("there is no pre-vote"),
+        Role::PreCandidate(_) => unreachable!("these models do not use pre-vote"),
         Role::Candidate(it) => format!(" candidate {}", renamed_set(it.votes, to)),
         Role::Leader(leader) => {
             let others = (0..model.servers).map(at_slot).filter(|&it| it != node.id());
@@ -145,7 +146,7 @@ fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
     }
 }
 
-/// Returns a description that is equal exactly for states that differ only in server names.
+/// Returns a description that two states share if and only if they differ only in server names.
 fn canonical_description(state: &SearchState, model: &Model) -> String {
     let descriptions =
         renamings(model.servers).into_iter().map(|to| description(state, model, &to));
@@ -202,7 +203,8 @@ fn renamed_action(
     }
 }
 
-/// Generates models that together cover every action that needs no full simulation.
+/// Generates models that together cover every action, except those that need a complete simulated
+/// cluster in each state.
 fn models() -> impl Strategy<Value = Model> {
     let bounds = Bounds {
         terms: 4,
@@ -296,8 +298,9 @@ proptest! {
             let Some((action, next)) = random_step(&state, &mut cache, choice) else {
                 break;
             };
-            // If one term had two leaders, their names would decide which one receives a membership
-            // change. That requires a disabled rule.
+            // Renaming preserves the result as long as no term has two leaders. (With two, their
+            // names would decide which one receives a membership change, but that requires a
+            // disabled rule.)
             let same = renamed_action(action, &state, &other, to);
             prop_assert_eq!(same.execute(&mut other, &mut cache, None), ActionResult::Continues);
             state = next;
@@ -415,8 +418,9 @@ fn assert_same_length(text: &str, crashes: u8) {
     assert_eq!(reduced, all, "{text}");
 }
 
-/// With five servers, finding the single-server change bug of 2015 takes two million states. This
-/// test only checks that the model contains the schedule.
+/// With five servers, a search needs two million states to find the bug in single-server membership
+/// changes that Ongaro reported in 2015. To save time, this test only checks that the model allows
+/// the schedule.
 #[test]
 fn the_five_server_model_contains_the_single_server_change_bug() {
     let model = Model::for_rules([BreakableRule::CommitBeforeChange].into_iter().collect(), 5);
@@ -438,9 +442,10 @@ fn symmetric_states_are_counted_once() {
     assert_eq!(search.progress().states, 1 + 1 + 3);
 }
 
-/// The rejection of a ReadIndex from term 1 carries term 2, and reaches the leader of term 2 after
-/// it has been deposed and has started another read. The search must be able to try this, and must
-/// agree with the simulator on whether that read is stale.
+/// A ReadIndex from term 1 is delivered late and rejected, so its reply carries term 2. That reply
+/// reaches the leader of term 2 after the leader has been deposed and has started another read. The
+/// search must be able to try this schedule, and must agree with the simulator on whether the
+/// second read is stale.
 #[test]
 fn a_read_round_can_be_delayed_into_a_later_term() {
     let bounds =

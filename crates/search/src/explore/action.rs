@@ -1,9 +1,9 @@
-//! The actions that are enabled in a search state.
+//! Lists the actions that the model checker can take from a given state.
 //!
 //! An [`Action`] is one step of the search; a [`Happening`](crate::Happening) is one event in the
-//! cluster. With [`Grain::SingleEvents`] every action is one event. Otherwise an action is a short
-//! sequence of related events, and the messages that it does not deliver are lost unless the model
-//! lets them arrive late.
+//! cluster. With [`Grain::SingleEvents`], every action is one event. Otherwise an action is a short
+//! sequence of related events. Any message that it leaves undelivered is lost, unless the model
+//! allows late deliveries.
 
 use std::sync::Arc;
 
@@ -18,8 +18,8 @@ use crate::state::{DigestedEnvelope, SearchState};
 /// One step of the search.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) enum Action {
-    /// The candidate times out `times` times. Exactly the servers in `asked` receive its last
-    /// RequestVote and reply.
+    /// The candidate times out `times` times in a row. Its last RequestVote reaches only the
+    /// servers in `asked`, and they all reply.
     Elect { candidate: ServerId, times: u8, asked: ServerSet },
     /// The leader sends a heartbeat to one follower, and the two exchange messages until there is
     /// nothing left to send.
@@ -54,12 +54,14 @@ pub(crate) enum Action {
     ReadWithLateReplies(ServerId),
     /// A server restarts with an empty disk.
     Wipe(ServerId),
-    /// A client reads from the leader and exactly these servers confirm it, which grants a lease.
+    /// A client reads from the leader, and only the servers in `asked` confirm its leadership. The
+    /// leader acquires a lease if they form a quorum with it.
     Confirm { leader: ServerId, asked: ServerSet },
     /// Time passes until, by this server's clock, every lease that it has granted has expired.
     Wait(ServerId),
-    /// A partial election: the candidate times out and `asked` receive its first request. The
-    /// action ends there, or after the replies if `answered` is set.
+    /// An election that stops halfway: the candidate times out, and the servers in `asked` receive
+    /// its first request (PreVote or RequestVote). Their replies are delivered only if `answered`
+    /// is set.
     PartialElection { candidate: ServerId, asked: ServerSet, answered: bool },
     /// A client reads from `server`. Only the messages to `server` and to `asked` are delivered.
     ReadAmong { server: ServerId, asked: ServerSet },
@@ -75,7 +77,8 @@ pub(crate) enum Action {
     Write(ServerId),
     /// Time advances to the time that the goal requires.
     PassTime,
-    /// A no-op that lets [`crate::goal::arrange`] add the events that the goal still needs.
+    /// Does nothing itself, but gives [`crate::goal::arrange`] a chance to complete the goal by
+    /// dropping or duplicating messages, setting timers or pausing servers.
     Arrange,
 }
 
@@ -129,7 +132,7 @@ fn peers_up(server: &Server, state: &SearchState) -> ServerSet {
     server.peers().iter().filter(|&peer| state.up(peer).is_some()).collect()
 }
 
-/// Adds the partial elections.
+/// Adds the elections that stop halfway, so that their messages are still in flight.
 fn partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     if model.grain != Grain::Acts || state.used.lost_elections == model.bounds.lost_elections {
@@ -205,7 +208,8 @@ fn leases(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
 
 fn faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let may_crash = |server: &Server| {
-        // A crash affects the logs only by letting a leader become a candidate again.
+        // If only the logs matter, crash only leaders. A crash can affect the logs only by letting
+        // a leader become a candidate again.
         state.used.crashes < cache.model.bounds.crashes
             && (!cache.only_logs_matter || server.is_leader())
     };
@@ -252,26 +256,26 @@ fn clients(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     }
 }
 
-/// Returns the leader of the highest term, which receives membership changes as it does in the
-/// simulator.
+/// Returns the leader with the highest term. Like the simulator, the search sends membership
+/// changes to this leader.
 pub(crate) fn newest_leader(state: &SearchState) -> Option<ServerId> {
     let newest_first = |leader: &&Server| (std::cmp::Reverse(leader.current_term()), leader.id());
     state.leaders().min_by_key(newest_first).map(Server::id)
 }
 
-fn subsets(of: ServerSet) -> impl Iterator<Item = ServerSet> {
-    let servers: Vec<ServerId> = of.iter().collect();
+fn subsets(set: ServerSet) -> impl Iterator<Item = ServerSet> {
+    let servers: Vec<ServerId> = set.iter().collect();
     (0..1_u32 << servers.len()).map(move |chosen| {
         let is_chosen = |nth: usize| chosen & (1 << nth) != 0;
         servers.iter().enumerate().filter(|&(nth, _)| is_chosen(nth)).map(|(_, &it)| it).collect()
     })
 }
 
-/// Adds an election for every possible candidate, every set of voters that would form a quorum, and
-/// every term that matters: the highest term among those voters, and the next one.
+/// Adds an election for each combination of a candidate, a set of voters that would form a quorum,
+/// and a term. Only two terms are tried: the highest term among the voters, and the one after it.
 ///
-/// If elections may be lost, the voters need not form a quorum. If only the logs matter, only
-/// minimal quorums are tried.
+/// If the bounds allow another lost election, the voters need not form a quorum. If the goal
+/// depends only on the logs, only minimal quorums are tried.
 fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     let may_be_lost = state.used.lost_elections < model.bounds.lost_elections;
@@ -287,8 +291,8 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
                 server.configuration().has_quorum(voters, model.broken)
             };
             let could_ask_fewer = || {
-                // A leader is always worth asking: it steps down and can then become a candidate
-                // again.
+                // Never leave out a voter that is a leader. The request makes it step down, after
+                // which it can become a candidate again.
                 let leads = |server: &ServerId| state.up(*server).is_some_and(Server::is_leader);
                 let others: ServerSet = asked.iter().filter(|it| !leads(it)).collect();
                 let without = |one| others.iter().filter(|&it| it != one).collect();
@@ -301,8 +305,8 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
             let terms = asked.iter().filter_map(|it| state.up(it)).map(Server::current_term);
             let latest = terms.max().unwrap_or(0);
             let high = (term + 1).max(latest + 1);
-            // If no election is ever lost, every term that some server has reached already has a
-            // leader.
+            // If only the logs matter, no election is ever lost. Every term that some server has
+            // reached then already has a leader, so only a new term can be won.
             let low = if cache.only_logs_matter { high } else { (term + 1).max(latest) };
             for election_term in low..=high.min(cache.last_term) {
                 // Skip elections that would take more than 255 timeouts.
@@ -314,8 +318,8 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
     }
 }
 
-/// Returns whether the server can start an election. Leases rely on no timer firing within the
-/// minimum election timeout after a message from the leader.
+/// Returns whether the server can start an election. With leases, it cannot do so until the minimum
+/// election timeout has passed since it last heard from a leader.
 fn may_time_out(server: &Server, state: &SearchState, model: &Model) -> bool {
     let is_too_soon = model.leases.is_some() && state.honors_lease_until(server.id()).is_some();
     !server.is_leader() && server.may_campaign() && !is_too_soon
@@ -340,8 +344,9 @@ fn late_messages(state: &SearchState, model: &Model, actions: &mut Vec<Action>) 
     }
 }
 
-/// Adds the actions that carry a ReadIndex round over into a later term. One read and one late
-/// delivery are left unused, because the final check for a stale read needs them.
+/// Adds the actions that delay the messages of a ReadIndex round until a later term. They leave
+/// room in the bounds for one more read and one more late delivery, which
+/// [`Action::ReadWithLateReplies`] needs in order to check for a stale read.
 fn delayed_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     if state.used.reads + 1 < model.bounds.reads {
         actions.extend(state.leaders().map(Server::id).map(Action::DelayedRead));
@@ -381,10 +386,10 @@ fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
     let is_first = |nth: usize, envelope: &DigestedEnvelope| {
         !state.envelopes[..nth].iter().any(|earlier| earlier.equals(envelope))
     };
-    let wanted = move |&(nth, envelope): &(usize, &Arc<DigestedEnvelope>)| {
+    let is_deliverable = move |&(nth, envelope): &(usize, &Arc<DigestedEnvelope>)| {
         state.up(envelope.to).is_some() && is_first(nth, envelope)
     };
-    state.envelopes.iter().enumerate().filter(wanted).map(|(nth, _)| nth as u16)
+    state.envelopes.iter().enumerate().filter(is_deliverable).map(|(nth, _)| nth as u16)
 }
 
 impl Action {
@@ -477,26 +482,28 @@ impl Action {
             | Self::Wipe(server)
             | Self::Heartbeat(server) => only(server),
             Self::Confirm { leader, asked } => asked.with(leader),
-            // The receiver of a membership change depends on every server's state. Conservatively
-            // assume that the remaining actions touch every server too.
+            // A membership change goes to the leader with the highest term, so it depends on every
+            // server's state. To be safe, assume the same of the remaining actions.
             _ => state.servers(),
         }
     }
 
-    /// Returns whether this action can be skipped because running it before `last` leads to the
-    /// same state. `before` is the state in which `last` ran.
+    /// Returns whether the search can skip this action after `last`, because running the two in the
+    /// opposite order leads to the same state. `before` is the state in which `last` ran.
     ///
-    /// That is the case if the action has a lower rank, touches a single server that `last` did not
-    /// touch, and is invisible to the safety checker. No state is lost: the swapped order is either
-    /// explored, or is itself skipped in favor of an order that starts with an even lower rank.
-    /// Ranks cannot decrease forever, so some order is explored. Ranks do not depend on server
-    /// names, so this is compatible with symmetry reduction. A skipped action cannot violate a
-    /// property.
+    /// The action is skipped if it has a lower rank than `last`, touches a single server that
+    /// `last` did not touch, and is invisible to the safety checker. The last condition ensures
+    /// that skipping it hides no violation.
+    ///
+    /// No state is lost: the swapped order is either explored, or is itself skipped in favor of an
+    /// order that starts with an even lower rank. Ranks cannot decrease forever, so some order is
+    /// explored. Ranks do not depend on server names, so the rule is compatible with symmetry
+    /// reduction.
     pub(crate) fn commutes_with(self, last: Self, before: &SearchState, model: &Model) -> bool {
         let server = match self {
             Self::Crash(server) | Self::Restart(server) => server,
-            // A timeout alone can elect a leader if the majority rule is disabled or only one
-            // member is left.
+            // If the majority rule is disabled or only one member is left, a timeout alone can
+            // elect a leader, which the safety checker would see.
             Self::Timeout(server)
                 if !model.broken.contains(BreakableRule::Majority) && model.bounds.changes == 0 =>
             {
@@ -508,9 +515,10 @@ impl Action {
     }
 }
 
-/// Returns the servers whose state determines whether a forced election overrides leader
-/// stickiness. It does only if the candidate is a member, and after a membership change any
-/// server's log can affect that.
+/// Returns the servers whose state determines whether a candidate is a member.
+///
+/// A forced election overrides leader stickiness only if the candidate is a member. Until the first
+/// membership change, every server is one. Afterwards, the answer can depend on any server's log.
 fn servers_deciding_membership(state: &SearchState) -> ServerSet {
     if state.used.changes == 0 { ServerSet::default() } else { state.servers() }
 }

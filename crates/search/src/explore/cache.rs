@@ -1,6 +1,9 @@
-//! Steps servers and checks the safety properties, with memoization.
+//! Steps servers and checks the safety properties for the model checker, and caches the results.
 //!
-//! States share as much data as possible: a step allocates only the parts that it changes.
+//! Search states share as much data as possible: a step allocates only the parts that it changes.
+//! The *history* of a state is what the safety checker remembers about the past, such as the leader
+//! of each term. A *full simulation* is a complete simulated cluster, which a state holds only if
+//! the search needs more than the servers, such as timers or disks.
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -42,13 +45,13 @@ type CheckResult = (Arc<CheckerHistory>, Option<Violation>);
 #[derive(Debug)]
 pub(crate) struct StepCache {
     pub(crate) model: Model,
-    /// The goal's conditions, unless the goal is just any violation.
+    /// The monitor for the goal's conditions, or `None` if the goal is any safety violation.
     pub(crate) monitor: Option<GoalMonitor>,
     /// The cluster settings.
     pub(crate) settings: Settings,
     /// The highest term in which an election may start.
     pub(crate) last_term: Term,
-    /// The value of the first client request.
+    /// The ASCII letter that the first client request writes. Later requests use the next letters.
     pub(crate) first_letter: u8,
     /// Whether the messages that were in flight in the initial state can still be delivered.
     pub(crate) has_initial_messages: bool,
@@ -58,8 +61,8 @@ pub(crate) struct StepCache {
     has_simulations: bool,
     /// The optional parts of a server's state that the fingerprint includes.
     tracked: TrackedFields,
-    /// Whether the goal depends only on the logs. All rules are then enabled, so the safety checker
-    /// can be skipped, and an election won by a minimal quorum is as good as any other.
+    /// Whether the goal depends only on the logs and no rule is disabled. The safety checker can
+    /// then be skipped, and only elections won by a minimal quorum need to be tried.
     pub(crate) only_logs_matter: bool,
     pub(crate) required_logs: RequiredLogs,
     /// The messages sent by the current action.
@@ -160,7 +163,8 @@ impl StepCache {
         !self.only_logs_matter || self.required_logs.are_reachable(state, &self.model)
     }
 
-    /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
+    /// Returns how much time must pass before the goal's next conditions can hold, or `None` if
+    /// their time has already passed.
     pub(crate) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
         self.monitor.as_ref().map_or(Some(0), |monitor| monitor.time_to_next(state))
     }
@@ -330,7 +334,8 @@ impl SearchState {
     /// Creates a search state from a cluster: its nodes, in-flight messages and checker history.
     pub(crate) fn from_cluster(cluster: &Cluster, cache: &mut StepCache) -> Self {
         let intern = |node: &Node| {
-            // The replay completes every write at once.
+            // Complete any pending writes, because the replay of a schedule completes every write
+            // at once.
             let mut node = node.clone();
             node.up_mut().into_iter().for_each(|server| server.set_written(Written::EVERYTHING));
             cache.server_state(&node)
@@ -347,9 +352,13 @@ impl SearchState {
         }
     }
 
-    /// Updates this state from its simulation. `uses` identifies the in-flight messages that the
-    /// goal needs.
-    pub(crate) fn update_from_simulation(&mut self, cache: &mut StepCache, uses: &[u64]) {
+    /// Updates this state from its full simulation, if it has one. `message_classes` identifies the
+    /// in-flight messages that the goal needs, and becomes part of the fingerprint.
+    pub(crate) fn update_from_simulation(
+        &mut self,
+        cache: &mut StepCache,
+        message_classes: &[u64],
+    ) {
         let Some(simulation) = &self.simulation else { return };
         let cluster = simulation.cluster();
         for (slot, node) in self.servers.iter_mut().zip(cluster.nodes()) {
@@ -363,7 +372,7 @@ impl SearchState {
         }
         self.envelopes
             .retain(|retained| cluster.network().envelopes().iter().any(|it| retained.matches(it)));
-        self.simulation_digest = hash_of(&(uses, cluster.clients().last_read()));
+        self.simulation_digest = hash_of(&(message_classes, cluster.clients().last_read()));
     }
 
     /// Steps a server and checks the safety properties, as the simulator does. Outgoing messages

@@ -1,7 +1,8 @@
-//! Executes an action on a search state.
+//! Executes one action of the model checker, such as an election or a crash, on a search state.
 //!
-//! Normally the servers are stepped directly through the [`StepCache`]. If the state holds a full
-//! simulation, the same events are applied to that instead.
+//! Normally the servers are stepped directly through the [`StepCache`]. If the search needs more
+//! than the servers, such as timers or disks, each state holds a complete simulated cluster (a
+//! *full simulation*), and the events are applied to that cluster instead.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -28,16 +29,18 @@ type MessageQueue = VecDeque<(ServerId, ServerId, Message)>;
 pub(crate) enum ActionResult {
     /// The schedule can continue from the new state.
     Continues,
-    /// The action leads to no state worth exploring, such as an election lost beyond the bound.
+    /// The action leads to no state worth exploring. For example, an election was lost although the
+    /// bounds allow no more lost elections.
     Skipped,
     /// The goal was reached.
     Reached,
-    /// A property other than the goal was violated, which stops the cluster.
+    /// A safety property was violated without reaching the goal. A violation stops the cluster, so
+    /// the schedule cannot continue.
     Stopped,
 }
 
-/// Returns the request value with this index. If the goal names no values, the index is the number
-/// of earlier requests.
+/// Returns the `nth` value that clients may request. If the goal is any violation, the values are
+/// consecutive letters and `nth` is the number of earlier requests.
 fn value(nth: u8, cache: &StepCache) -> Value {
     if let Some(monitor) = &cache.monitor {
         return monitor.value(nth);
@@ -166,10 +169,10 @@ impl Execution<'_> {
         Ok(ActionResult::Continues)
     }
 
-    /// Probes for a stale read on copies of the servers. The state is left unchanged: a read that
-    /// is not stale need not be part of the schedule.
+    /// Tries a read on copies of the servers, to see whether it returns stale data. The search
+    /// state is left unchanged, because a schedule has no use for a read that is not stale.
     ///
-    /// If `late` is given, those messages are delivered instead of the ones that the read causes.
+    /// If `late` is given, its messages are delivered instead of the messages that the read causes.
     fn probe_read(
         &mut self,
         server: ServerId,
@@ -215,8 +218,8 @@ impl Execution<'_> {
         }
     }
 
-    /// Starts a read and leaves its ReadIndex messages in flight. Skips the action if the leader
-    /// sends none, because it has not committed an entry in its term yet.
+    /// Starts a read and leaves its ReadIndex messages in flight. A leader that has not yet
+    /// committed an entry in its term sends none, in which case the action is skipped.
     fn delay_read(&mut self, leader: ServerId) -> Result<ActionResult, ActionResult> {
         // Count down from `u64::MAX`, so that the ID never collides with one from `probe_read`.
         let id = u64::MAX - u64::from(self.state.used.reads);
@@ -250,6 +253,7 @@ impl Execution<'_> {
         Ok(if lease.is_some() { ActionResult::Continues } else { ActionResult::Skipped })
     }
 
+    /// Waits until every lease that this server has confirmed has expired.
     fn wait_for(&mut self, server: ServerId) -> Result<(), ActionResult> {
         let until = self.state.honors_lease_until(server).ok_or(ActionResult::Skipped)?;
         self.state.used.waits += 1;
@@ -263,8 +267,9 @@ impl Execution<'_> {
         })
     }
 
-    /// Waits until none of `asked` has heard from a leader recently, since they would otherwise
-    /// deny a pre-vote (dissertation §9.6). With leases, that wait is a separate action.
+    /// Waits until no server in `asked` has heard from a leader recently, since such a server would
+    /// deny a pre-vote (dissertation §9.6). Does nothing in a model with leases, where waiting is a
+    /// separate action.
     fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), ActionResult> {
         let silent_at = |id| {
             let server = self.state.up(id)?;
@@ -275,8 +280,8 @@ impl Execution<'_> {
         if span > 0 && self.cache.model.leases.is_none() { self.wait(span) } else { Ok(()) }
     }
 
-    /// Delivers the requests of this kind that were just sent to `asked`, and optionally their
-    /// replies.
+    /// Delivers the requests of this kind that the current action has sent to the servers in
+    /// `asked`. If `answered` is set, delivers their replies too.
     fn deliver_requests(
         &mut self,
         kind: MessageKind,
@@ -308,8 +313,8 @@ impl Execution<'_> {
         self.deliver_requests(kind, asked, answered)
     }
 
-    /// Fires the candidate's election timer until its term has increased by `times`. A denied
-    /// pre-vote can advance the term by more than one.
+    /// Fires the candidate's election timer `times` times. With pre-vote, stops as soon as the term
+    /// has increased by `times`, which can happen early because a denial may carry a higher term.
     fn campaign(
         &mut self,
         candidate: ServerId,
@@ -418,8 +423,8 @@ impl Execution<'_> {
     }
 
     fn crash(&mut self, server: ServerId) -> Result<(), ActionResult> {
-        // If only logs matter, every crash is followed by an election, so the term bound also
-        // limits crashes.
+        // If only the logs matter, crashes are not counted. Only leaders crash then, so the bound
+        // on terms already limits the number of crashes.
         self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
         self.apply_event(Happening::Crash(server), |it| it.change_node(server, Node::crashed))
     }
@@ -486,11 +491,12 @@ impl Execution<'_> {
 
     fn time_out(&mut self, server: ServerId) -> Result<(), ActionResult> {
         if self.cache.has_initial_messages && self.state.used.waits > 0 {
-            // As in the simulation, these messages are overdue and would arrive before any timer
-            // fires, so they are dropped.
+            // After a wait, the messages in flight are overdue, and the simulator would deliver
+            // them before firing any timer. Drop them, as the replay does.
             self.state.envelopes.clear();
         }
-        // As in the simulator, a forced election by a removed server is ignored.
+        // As in the simulator, a removed server cannot force an election. It gets an ordinary
+        // timeout instead.
         let nodes = self.state.servers.iter().map(|it| &it.node);
         let Model { leases, broken, .. } = self.cache.model;
         let forced = leases.is_none() && is_forced_election_heeded(nodes, server, broken);
@@ -516,7 +522,8 @@ impl Execution<'_> {
         self.check(verdict)
     }
 
-    /// Removes and returns the newest message that this action sent on this link.
+    /// Removes and returns the newest undelivered message from `from` to `to` that the current
+    /// action has sent.
     fn take_last(&mut self, from: ServerId, to: ServerId) -> Option<Arc<DigestedEnvelope>> {
         let sent = &mut self.cache.sent;
         let position =
@@ -538,7 +545,8 @@ impl Execution<'_> {
                 let servers = &state.servers;
                 state.envelopes.retain(|envelope| {
                     if is_about_reads(envelope) {
-                        // A stale ReadIndex is kept too, since its rejection may arrive late.
+                        // Keep even a ReadIndex from an earlier term, because its rejection may be
+                        // delivered late.
                         return cache.model.delays_reads();
                     }
                     let receiver = servers[envelope.to.slot()].node.persistent();
@@ -552,7 +560,8 @@ impl Execution<'_> {
             Grain::Acts if cache.has_initial_messages => {}
             Grain::Acts => state.envelopes.clear(),
         }
-        // If a crash can lower a server's term, a stale reply can become current again.
+        // Drop the replies that can no longer have an effect. This is unsound if a crash can lower
+        // a server's term, because a stale reply could then become current again.
         if !cache.model.forgets_terms() && state.simulation.is_none() {
             let (servers, model) = (&state.servers, &cache.model);
             state
@@ -569,6 +578,7 @@ impl Execution<'_> {
         if self.perform(event) { self.check_simulation(true) } else { Err(ActionResult::Skipped) }
     }
 
+    /// Applies an event to the full simulation, and returns whether the simulator accepted it.
     fn perform(&mut self, event: Happening) -> bool {
         let Some(simulation) = self.state.simulation.as_mut().map(Rc::make_mut) else {
             return false;
@@ -604,8 +614,8 @@ impl Execution<'_> {
             .map_or(&[], |simulation| simulation.cluster().network().envelopes())
     }
 
-    fn usage_class(&self, envelope: &Envelope) -> Option<u64> {
-        self.cache.monitor.as_ref()?.usage_class(envelope, self.state.used.reached)
+    fn message_class(&self, envelope: &Envelope) -> Option<u64> {
+        self.cache.monitor.as_ref()?.message_class(envelope, self.state.used.reached)
     }
 
     /// Delivers a message, keeping a copy in flight if the goal may need it.
@@ -613,7 +623,7 @@ impl Execution<'_> {
         let in_flight =
             self.envelopes().iter().find(|it| envelope.matches(it)).ok_or(ActionResult::Skipped)?;
         let DigestedEnvelope { from, to, ref message, .. } = *envelope;
-        if self.usage_class(in_flight).is_some() {
+        if self.message_class(in_flight).is_some() {
             self.perform(Happening::Duplicate(from, to, message.clone()));
         }
         self.simulate(Happening::Deliver(from, to, message.clone()))
@@ -632,17 +642,19 @@ impl Execution<'_> {
         Ok(())
     }
 
-    /// Finishes an action. Drops all messages except those that may still be delivered and one from
-    /// each class that the goal needs (see `GoalMonitor::usage_class`). Then updates the state from
-    /// the simulation.
+    /// Finishes an action on a full simulation. Drops every in-flight message except those that a
+    /// later action may deliver and those that the goal needs. If the goal cannot tell several
+    /// messages apart, one of them is enough. Then updates the search state from the simulation.
     fn sync_simulation(&mut self) {
         if self.state.simulation.is_none() {
             return;
         }
-        let (mut uses, mut lost) = (Vec::new(), Vec::new());
+        let (mut message_classes, mut lost) = (Vec::new(), Vec::new());
         for envelope in self.envelopes() {
-            if let Some(new) = self.usage_class(envelope).filter(|it| !uses.contains(it)) {
-                uses.push(new);
+            if let Some(new) =
+                self.message_class(envelope).filter(|it| !message_classes.contains(it))
+            {
+                message_classes.push(new);
             } else if !self.state.envelopes.iter().any(|retained| retained.matches(envelope)) {
                 lost.push(Happening::Drop(envelope.from, envelope.to, envelope.message.clone()));
             }
@@ -650,8 +662,8 @@ impl Execution<'_> {
         for loss in lost {
             self.perform(loss);
         }
-        uses.sort_unstable();
-        self.state.update_from_simulation(self.cache, &uses);
+        message_classes.sort_unstable();
+        self.state.update_from_simulation(self.cache, &message_classes);
     }
 }
 
@@ -682,25 +694,25 @@ fn carries_entries(envelope: &DigestedEnvelope) -> bool {
 /// drop. This relies on terms never decreasing, and on a follower never becoming candidate or
 /// leader again in the same term.
 fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool {
-    let ours = receiver.persistent().current_term;
+    let receiver_term = receiver.persistent().current_term;
     let role = receiver.server().map(Server::role);
     match envelope.message {
         Message::RequestVoteReply(RequestVoteReply { term, granted }) => {
             let is_uncounted = |candidate: &Candidate| !candidate.votes.contains(envelope.from);
             let counts = granted && role.and_then(Role::as_candidate).is_some_and(is_uncounted);
-            term < ours || (term == ours && !counts)
+            term < receiver_term || (term == receiver_term && !counts)
         }
         Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, .. }) => {
             let counts = match role {
-                // It may become leader before the reply arrives.
+                // The receiver may become leader before the reply arrives.
                 Some(Role::Candidate(_) | Role::PreCandidate(_)) => true,
                 Some(Role::Leader(leader)) => {
                     let Progress { next_index, match_index: known, .. } =
                         leader.progress[envelope.from.slot()];
                     // Any reply may unblock a membership change.
                     let may_unblock = model.bounds.changes > 0;
-                    // A rejection only counts if it is for nextIndex - 1 and nextIndex can still
-                    // decrease. Neither becomes true again once it is false.
+                    // A rejection has an effect only if it is for index nextIndex - 1 and nextIndex
+                    // can still decrease. Once either condition is false, it stays false.
                     let is_current_rejection = || match_index + 1 == next_index;
                     may_unblock
                         || if accepted {
@@ -711,7 +723,7 @@ fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool
                 }
                 Some(Role::Follower { .. }) | None => false,
             };
-            term < ours || (term == ours && !counts)
+            term < receiver_term || (term == receiver_term && !counts)
         }
         _ => false,
     }

@@ -1,4 +1,7 @@
-//! Prunes states from which the logs in the goal are unreachable.
+//! Prunes the search states from which the logs that the goal requires can no longer be reached.
+//!
+//! A goal is a sequence of *stages*, as in `S1 log a@1 then S1 log b@2`, and each stage may require
+//! different logs.
 
 use raft::{Index, Log, Term};
 
@@ -17,9 +20,9 @@ impl RequiredLogs {
 
     /// Returns whether the logs of all remaining stages are still reachable.
     ///
-    /// Only a leader creates entries, in its own term, and logs that share an entry are identical
-    /// up to it (Figure 3). So the leader that creates the next missing entry must hold all earlier
-    /// ones.
+    /// Only a leader creates entries, and only in its own term. Logs that share an entry are
+    /// identical up to that entry (Figure 3). The leader that creates the next missing entry must
+    /// therefore hold all the entries before it.
     pub(crate) fn are_reachable(&self, state: &SearchState, model: &Model) -> bool {
         let remaining = self.0.iter().filter(|(nth, _)| *nth >= usize::from(state.used.reached));
         let mut missing: Vec<(Index, Option<Term>)> = Vec::new();

@@ -1,4 +1,8 @@
-//! Checks search states against the goal.
+//! Checks whether a state of the model checker satisfies the search goal.
+//!
+//! A goal is a sequence of *stages*, written `A then B`, and each stage is a set of conditions that
+//! must hold at the same time. Conditions on messages, timers and the like are checked on a *full
+//! simulation*: a complete simulated cluster that is stored in the search state.
 
 use std::rc::Rc;
 
@@ -27,9 +31,10 @@ pub(crate) struct GoalMonitor {
     server_conditions: Vec<(ServerId, Conditions)>,
     /// The servers that the goal names.
     named: ServerSet,
-    /// For each named server, the first server that the goal treats identically. Only such servers
-    /// are interchangeable.
+    /// For each server that the goal names, the first server that it can be swapped with without
+    /// changing the goal. Servers with the same representative are interchangeable.
     representatives: [Option<ServerId>; MAX_SERVERS],
+    /// The values that clients may request, each with the term that the goal requires for it.
     values: Vec<(Value, Option<Term>)>,
     settings: Settings,
     initial_nodes: Vec<Node>,
@@ -154,11 +159,12 @@ impl GoalMonitor {
         self.stages.iter().take_while(|next| next.all_conditions.hold(cluster)).count() as u16
     }
 
-    /// Advances past the stages that hold or can be arranged, and applies those arrangements.
-    /// Returns whether the whole goal has been reached.
+    /// Advances past each stage that holds, or that can be made to hold by
+    /// [arranging](crate::goal::arrange) messages, timers and pauses. Applies the events that this
+    /// takes. Returns whether the whole goal has been reached.
     ///
-    /// In the middle of an action, messages are dropped only for the last stage, since the action
-    /// may still need them.
+    /// In the middle of an action, no message is dropped, because the rest of the action may still
+    /// deliver it. The exception is the last stage, after which the action ends anyway.
     pub(crate) fn check_simulation(
         &self,
         simulation: &mut Rc<Simulation>,
@@ -168,7 +174,7 @@ impl GoalMonitor {
     ) -> bool {
         while let Some(Stage { all_conditions, .. }) = self.stages.get(usize::from(*reached)) {
             let is_needed_later =
-                |envelope: &Envelope| self.usage_class(envelope, *reached + 1).is_some();
+                |envelope: &Envelope| self.message_class(envelope, *reached + 1).is_some();
             let Some(mut events) =
                 arrangement(all_conditions, simulation.cluster(), is_needed_later)
             else {
@@ -183,7 +189,8 @@ impl GoalMonitor {
             if !all_conditions.hold(arranged.cluster()) {
                 return false;
             }
-            // Resume the paused servers: a running server can do everything that a paused one can.
+            // Resume the servers that were paused for this stage. Nothing is lost, because a
+            // running server can do everything that a paused one can.
             let resumed =
                 all_conditions.0.iter().filter_map(server_to_pause).map(Happening::Resume);
             recorded.extend(events.into_iter().chain(resumed.filter(|it| arranged.perform(it))));
@@ -203,7 +210,7 @@ impl GoalMonitor {
 
     /// Returns the message's equivalence class: two messages are in the same class if the remaining
     /// stages cannot distinguish them. Returns `None` if those stages do not need the message.
-    pub(crate) fn usage_class(&self, envelope: &Envelope, reached: u16) -> Option<u64> {
+    pub(crate) fn message_class(&self, envelope: &Envelope, reached: u16) -> Option<u64> {
         let rest = self.stages.iter().skip(reached.into()).flat_map(|next| &next.all_conditions.0);
         let counting = (0..).zip(rest).filter(|(_, condition)| counts_message(condition, envelope));
         let is_needed = counting.clone().any(|(_, condition)| needs_messages(condition));
@@ -231,14 +238,14 @@ fn only_server(condition: &Condition) -> Option<ServerId> {
     }
 }
 
-/// Returns the values that clients may request, each with its required term: those that the goal
-/// names, and one more if the bound allows further requests.
+/// Returns the values that clients may request, each with its required term, if any. These are the
+/// values that the goal names, plus one other value if the bound allows further requests.
 fn values(goal: &SearchGoal, model: &Model) -> Vec<(Value, Option<Term>)> {
     let entries = goal.entries();
     let mut named: Vec<(Value, Option<Term>)> =
         entries.iter().filter_map(|entry| Some((entry.value?, entry.term))).collect();
     let has_others = usize::from(model.bounds.requests) > named.len();
-    // If a value is allowed in any term, its term-specific items are redundant.
+    // If a value may be requested in any term, there is no need to list it for specific terms.
     let in_any_term: Vec<Value> = named.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     named.retain(|(value, term)| term.is_none() || !in_any_term.contains(value));
     named.sort_unstable();

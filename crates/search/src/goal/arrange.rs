@@ -1,6 +1,6 @@
-//! Satisfies the goal conditions that need no search, because they can be met at any time by
-//! dropping or duplicating messages, setting a timer or pausing a server. This is called
-//! *arranging* a condition, and it happens as soon as the rest of the goal holds.
+//! Satisfies the conditions of a search goal that can be met at any time, simply by dropping or
+//! duplicating messages, setting a timer or pausing a server. This is called *arranging* a
+//! condition. It needs no search, and is done as soon as the goal's other conditions hold.
 
 use cluster::{Cluster, Envelope, NodeState};
 use raft::{Micros, ServerId};
@@ -57,7 +57,7 @@ pub(crate) fn time_until_satisfied(conditions: &Conditions, now: Micros) -> Opti
     Some(smallest_satisfying(&constraints(conditions, time), now)? - now)
 }
 
-/// Returns whether the condition counts this message.
+/// Returns whether the condition is about messages and this message matches it.
 pub(crate) fn counts_message(condition: &Condition, envelope: &Envelope) -> bool {
     let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
         return false;
@@ -81,7 +81,7 @@ pub(crate) fn arrangement(
     let pauses_servers = conditions.0.iter().any(|condition| server_to_pause(condition).is_some());
     let can_be_arranged = |condition: &Condition| match condition.fact {
         Fact::Note(..) | Fact::Notes(..) | Fact::Timer(..) => true,
-        // These conditions ignore paused servers, so a pause can change them.
+        // These conditions ignore paused servers, so pausing a server can make them hold.
         Fact::Leader(_) | Fact::Leaders(_) | Fact::Agreed | Fact::Members(_) => pauses_servers,
         _ => server_to_pause(condition).is_some(),
     };
@@ -135,9 +135,10 @@ fn envelopes(
 
 /// Returns how many copies of each in-flight message should remain.
 ///
-/// The choice is greedy: each round picks the message that helps the most conditions without
-/// exceeding any, and prefers an existing message to a duplicate. Messages that a later stage of
-/// the goal needs win ties, and are kept unless they would break a condition.
+/// The choice is greedy. Each round adds the message that counts toward the most unmet conditions
+/// without exceeding any upper bound, and prefers an existing message to a duplicate. If there is
+/// still a tie, it prefers a message that a later stage of the goal (after `then`) needs. At the
+/// end, all messages that a later stage needs are kept too, unless they would break a condition.
 fn copies_needed(
     conditions: &Conditions,
     cluster: &Cluster,

@@ -1,4 +1,8 @@
-//! Search goals, and the bounds that each goal needs.
+//! The goals that the model checker can search for, and the bounds that each goal needs.
+//!
+//! A goal is a sequence of *stages*, written `A then B`. Each stage is a set of conditions that
+//! must hold at the same time, in the syntax of a script's `expect` line. There, `S1 log a@1` means
+//! that S1's log has one entry, with value `a` and term 1.
 
 pub(crate) mod arrange;
 pub(crate) mod preset;
@@ -25,9 +29,9 @@ pub struct SearchGoal {
 }
 
 impl SearchGoal {
-    /// Parses a goal for a cluster of `servers` servers: conditions in `expect` syntax, or the name
-    /// of a [`GoalPreset`]. Conditions separated by `then` must hold in that order, as in `S1 log
-    /// a@1 then S1 log b@2`.
+    /// Parses a goal for a cluster of `servers` servers. The text is either conditions in `expect`
+    /// syntax or the name of a [`GoalPreset`]. Conditions separated by `then` must hold in that
+    /// order, as in `S1 log a@1 then S1 log b@2`.
     ///
     /// # Errors
     /// Fails if the conditions do not parse or name a server that is not in the cluster.
@@ -71,13 +75,14 @@ impl SearchGoal {
         })
     }
 
-    /// Returns whether checking or reaching the goal requires a full simulation in each state.
+    /// Returns whether each search state must hold a complete simulated cluster, because the goal
+    /// refers to more than the servers' own state (for example, to messages, timers or disks).
     pub(crate) fn needs_simulation(&self) -> bool {
         self.conditions().any(|it| server_to_pause(it).is_some() || needs_simulation(&it.fact))
     }
 
-    /// Returns the maximum number of messages that the search arranges, if the goal counts
-    /// messages.
+    /// Returns the maximum number of messages that the search will put in flight to satisfy the
+    /// goal, or `None` if the goal does not require a number of messages.
     #[must_use]
     pub fn most_notes(&self) -> Option<usize> {
         let counts_messages =
@@ -86,7 +91,8 @@ impl SearchGoal {
     }
 
     /// Returns the number of requests that the goal may need: one per required entry, plus one per
-    /// negated condition on entries, which an extra entry can satisfy.
+    /// negated condition on entries. For example, `not S1 log a@1` can be satisfied by appending
+    /// another entry.
     fn requests(&self) -> usize {
         use Fact::{Applied, Committed, Log, LogText, Read, Terms};
         let mentions_entries = |fact: &Fact| {
@@ -109,7 +115,8 @@ impl SearchGoal {
         let renamed = |word: &str| match word {
             word if word == one => other.clone(),
             word if word == other => one.clone(),
-            // A server named inside a link or a list is never treated as interchangeable.
+            // If either server is named inside a word such as `S1->S2`, treat the goal as
+            // asymmetric.
             word if one != other && (word.contains(&one) || word.contains(&other)) => String::new(),
             word => word.to_owned(),
         };
@@ -129,12 +136,13 @@ impl SearchGoal {
         self.conditions().any(|condition| condition.fact == Fact::Agreed)
     }
 
-    /// Returns whether leases are worth their cost in this search: the goal is a stale read, or it
-    /// is any violation and no disabled rule could cause another one (dissertation §6.4.1).
+    /// Returns whether lease reads (dissertation §6.4.1) are worth the cost of modeling them. They
+    /// are if the goal is a stale read. They are also if the goal is any violation and no safety
+    /// rule is disabled, because a stale read is then the only possible violation.
     #[must_use]
     pub fn depends_on_leases(&self, broken: BrokenRules) -> bool {
-        let is_sound = broken.without(BreakableRule::RandomTimeouts).is_empty();
-        (self.is_any_fall() && is_sound)
+        let has_all_safety_rules = broken.without(BreakableRule::RandomTimeouts).is_empty();
+        (self.is_any_fall() && has_all_safety_rules)
             || self.facts().any(|fact| fact == Fact::Violated(Property::Linearizability))
     }
 
@@ -159,10 +167,10 @@ impl SearchGoal {
 
     /// Returns the required logs, each with the index of the stage that requires it.
     pub(crate) fn logs(&self) -> impl Iterator<Item = (usize, Vec<RequiredEntry>)> {
-        let of_log =
+        let is_log_condition =
             |it: &&Condition| !it.negated && matches!(it.fact, Fact::Log(..) | Fact::Terms(..));
         self.stages.iter().enumerate().flat_map(move |(nth, Conditions(conditions))| {
-            conditions.iter().filter(of_log).map(move |it| (nth, entries_of(&it.fact)))
+            conditions.iter().filter(is_log_condition).map(move |it| (nth, entries_of(&it.fact)))
         })
     }
 
@@ -263,7 +271,8 @@ fn any_entries(count: Index) -> Vec<(Option<Term>, Option<Value>)> {
 fn min_entry_id(field: &Field) -> EntryId {
     match *field {
         Field::Last(id) | Field::Prev(id) => id,
-        // The leader has a different entry at that index, or a longer log.
+        // A conflict implies that the leader's log has a different entry at that index, or is
+        // longer.
         Field::Conflict(id) => {
             EntryId { index: id.index.saturating_add(1), term: id.term.saturating_add(1) }
         }
@@ -308,8 +317,8 @@ fn needs_simulation(fact: &Fact) -> bool {
 }
 
 impl Model {
-    /// Returns a small model in which the goal is likely to be reached if it is reachable. Rules
-    /// that the goal requires to be `broken` are disabled as well.
+    /// Returns a small model that is likely to reach the goal, if any model can. It disables the
+    /// rules in `broken`, and any rule that the goal names in a `broken` condition.
     #[must_use]
     pub fn for_goal(goal: &SearchGoal, broken: BrokenRules, servers: usize) -> Self {
         let broken = goal.facts().fold(broken, |broken, fact| match fact {
@@ -322,7 +331,7 @@ impl Model {
         if goal.is_any_fall() {
             return model;
         }
-        let bounds = with_room_for_simulation(bounds_for(goal, servers), goal);
+        let bounds = raise_bounds_for_simulation(bounds_for(goal, servers), goal);
         let extras = Extras::for_facts(goal.conditions().map(|condition| &condition.fact));
         let involves_rules = !broken.is_empty()
             || goal.conditions().any(|condition| is_about_safety(&condition.fact));
@@ -364,8 +373,9 @@ fn to_bound(count: usize) -> u8 {
     count.min(MAX_BOUND.into()) as u8
 }
 
-/// Raises the bounds to make room for the messages, reads, snapshots and disks in the goal.
-fn with_room_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
+/// Raises the bounds to allow for the messages, reads, snapshots and stalled disks that the goal
+/// refers to.
+fn raise_bounds_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
     use MessageKind::{AppendEntriesReply, PreVote, PreVoteReply, ReadIndex, ReadIndexReply};
     use MessageKind::{InstallSnapshotReply, RequestVote, RequestVoteReply};
     let envelopes = |kinds: &[MessageKind]| {
@@ -374,11 +384,11 @@ fn with_room_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
         wanted.filter(|it| kinds.contains(&kind_in(&it.fact).unwrap_or(RequestVote))).count()
     };
     let capped = |number: u64| number.min(MAX_BOUND.into()) as usize;
-    let (mut reads, mut slow) = (envelopes(&[ReadIndex, ReadIndexReply]), ServerSet::default());
+    let (mut reads, mut stalled) = (envelopes(&[ReadIndex, ReadIndexReply]), ServerSet::default());
     for Condition { fact, .. } in goal.conditions() {
         reads += usize::from(matches!(fact, Fact::Read(_)));
         if let Fact::Written(server, _) = fact {
-            slow.insert(*server);
+            stalled.insert(*server);
         }
         for field in fields_in(fact) {
             if let Field::Round(round) = field {
@@ -386,7 +396,8 @@ fn with_room_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
             }
         }
     }
-    // A log starts after its snapshot, so compacted entries need requests too.
+    // A log condition lists only the entries after the snapshot, so allow extra requests for the
+    // entries in the snapshot.
     let compacted = goal.facts().filter_map(|fact| match fact {
         Fact::Snapshot(_, number) => Some(capped(number.value)),
         _ => None,
@@ -406,7 +417,7 @@ fn with_room_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
         ])),
         unanswered: to_bound(envelopes(&[AppendEntriesReply, InstallSnapshotReply])),
         reads: to_bound(reads),
-        stalls: to_bound(slow.len()),
+        stalls: to_bound(stalled.len()),
         ..bounds
     })
 }
@@ -414,7 +425,7 @@ fn with_room_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
 /// Returns whether a crash, which resets a server's role and commit index, can make this condition
 /// hold. A crash cannot help if the condition is false for a freshly started server, as
 /// `not S1 commit 0` is.
-fn may_follow_crash(Condition { negated, fact }: &Condition) -> bool {
+fn crash_can_satisfy(Condition { negated, fact }: &Condition) -> bool {
     match fact {
         Fact::Applied(_, text) => !negated || !text.is_empty(),
         Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Leaders(number) if *negated => {
@@ -428,11 +439,11 @@ fn may_follow_crash(Condition { negated, fact }: &Condition) -> bool {
     }
 }
 
-/// Returns the number of crashes to allow: one for each later stage that a crash can help, and at
-/// least one if it can help any stage.
+/// Returns the number of crashes to allow. Each stage after the first gets one if a crash can help
+/// to satisfy it. The result is at least 1 if a crash can help in any stage, including the first.
 fn crashes_needed(goal: &SearchGoal) -> usize {
-    let later = goal.stages.iter().skip(1).filter(|it| it.0.iter().any(may_follow_crash));
-    later.count().max(goal.conditions().any(may_follow_crash).into())
+    let later = goal.stages.iter().skip(1).filter(|it| it.0.iter().any(crash_can_satisfy));
+    later.count().max(goal.conditions().any(crash_can_satisfy).into())
 }
 
 /// Returns the bounds needed to reach the goal, with some slack.
@@ -445,7 +456,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         _ => fields_in(&fact).iter().map(|field| min_entry_id(field).term).max(),
     });
     let newest = entries.iter().filter_map(|entry| entry.term).chain(explicit_terms).max();
-    // Count each server that may have lost an election once.
+    // Collect the servers that may have to lose an election, counting each of them once.
     let candidates = goal.facts().filter_map(|fact| match fact {
         Fact::Role(server, RoleKind::Candidate | RoleKind::PreCandidate)
         | Fact::Term(server, _) => Some(server),
@@ -455,7 +466,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let candidates =
         candidates.collect::<ServerSet>().len() + count(|fact| matches!(fact, Fact::Leaderless(_)));
     let longest = entries.iter().map(|entry| entry.index).max().unwrap_or(0);
-    // If the goal needs a server to know of fewer entries than exist, a reply must have been lost.
+    // If a server must know about fewer entries than the logs hold, a reply has to be lost.
     let missed = goal.facts().filter(|fact| match fact {
         Fact::Commit(_, number) | Fact::Match(_, _, number) => number.value < longest,
         Fact::Applied(_, text) | Fact::Committed(text) => (text.chars().count() as u64) < longest,
@@ -467,11 +478,11 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         let lists = conditions.0.iter().flat_map(|condition| members_in(&condition.fact));
         lists.map(|members| changes_to(members, servers)).max()
     };
-    // Entries can be replicated in a later term, and each stage may need another term to undo the
-    // previous one.
+    // Allow one extra term per stage. An entry may have to be replicated in a later term than its
+    // own, and a stage may need a new leader to undo the previous stage.
     let later = goal.stages.len() as Term;
     let terms = newest.unwrap_or(0).saturating_add(later).clamp(3, MAX_BOUND.into()) as u8;
-    // A leader has to crash to become a candidate again, unless another server starts an election.
+    // To become a candidate again, a leader has to crash, unless another server starts an election.
     let reelection_crashes =
         if goal.is_about_logs() { terms.into() } else { usize::from(newest > Some(1)) };
     Bounds {

@@ -1,4 +1,4 @@
-//! Named goals for common questions.
+//! Predefined goals for the model checker, such as a split vote or a lost entry.
 
 /// A named goal.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -55,8 +55,8 @@ impl GoalPreset {
     }
 }
 
-/// Returns the conditions for a split vote. Four or more servers vote in pairs, which are too small
-/// for a majority. In a smaller cluster every server votes for itself.
+/// Returns the conditions for a split vote. With four or more servers, the servers vote in pairs,
+/// so no candidate gets a majority. In a smaller cluster, every server votes for itself.
 fn split_vote(servers: usize) -> String {
     let vote = |server: usize| {
         let candidate = if servers < 4 { server } else { (server - 1) / 2 * 2 + 1 };

@@ -1,4 +1,7 @@
-//! Optional settings and actions, which a model includes only if its goal refers to them.
+//! Optional Raft features, such as pre-vote and snapshots. The model checker enables a feature only
+//! if the search goal refers to it, because each one enlarges the state space.
+//!
+//! A [`Fact`] is one condition of the goal, such as `S1 snapshot 3`.
 
 use raft::{Config, Configuration, Entry, MessageKind, Payload, RoleKind};
 use script::{Fact, Field};
@@ -34,9 +37,9 @@ const NAMES: [(Extra, &str); 9] = [
 pub struct Extras(u16);
 
 impl Extras {
-    /// Returns the extras that are needed for each of these facts to become true or false.
+    /// Returns the extras that the search needs in order to make these facts true or false.
     pub(crate) fn for_facts<'a>(facts: impl Iterator<Item = &'a Fact>) -> Self {
-        Self(facts.flat_map(of_fact).fold(0, |bits, extra| bits | 1 << extra as u16))
+        Self(facts.flat_map(extras_for_fact).fold(0, |bits, extra| bits | 1 << extra as u16))
     }
 
     pub(crate) fn has(self, extra: Extra) -> bool {
@@ -60,7 +63,7 @@ impl Extras {
     }
 }
 
-fn of_fact(fact: &Fact) -> Vec<Extra> {
+fn extras_for_fact(fact: &Fact) -> Vec<Extra> {
     let mut extras = match fact {
         Fact::Role(_, RoleKind::PreCandidate) => vec![Extra::PreVote],
         Fact::Snapshot(..) => vec![Extra::Snapshots],
@@ -70,14 +73,14 @@ fn of_fact(fact: &Fact) -> Vec<Extra> {
         _ => Vec::new(),
     };
     let kind = kind_in(fact);
-    extras.extend(kind.and_then(of_kind));
-    extras.extend(fields_in(fact).iter().filter_map(|field| of_field(field, kind)));
+    extras.extend(kind.and_then(extra_for_kind));
+    extras.extend(fields_in(fact).iter().filter_map(|field| extra_for_field(field, kind)));
     extras.extend(entries_in(fact).any(|it| it.payload == Payload::NoOp).then_some(Extra::NoOp));
     extras.extend(members_in(fact).any(|it| !it.learners().is_empty()).then_some(Extra::Learners));
     extras
 }
 
-fn of_kind(kind: MessageKind) -> Option<Extra> {
+fn extra_for_kind(kind: MessageKind) -> Option<Extra> {
     match kind {
         MessageKind::PreVote | MessageKind::PreVoteReply => Some(Extra::PreVote),
         MessageKind::InstallSnapshot | MessageKind::InstallSnapshotReply => Some(Extra::Snapshots),
@@ -86,7 +89,7 @@ fn of_kind(kind: MessageKind) -> Option<Extra> {
     }
 }
 
-fn of_field(field: &Field, kind: Option<MessageKind>) -> Option<Extra> {
+fn extra_for_field(field: &Field, kind: Option<MessageKind>) -> Option<Extra> {
     match field {
         Field::Conflict(_) | Field::End(_) => Some(Extra::BackUpByTerms),
         Field::Offset(count) | Field::Received(count) if count.value > 0 => {

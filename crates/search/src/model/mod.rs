@@ -1,4 +1,5 @@
-//! The model to search: the cluster size, the disabled rules and the bounds.
+//! The model that the model checker explores: the cluster size, the disabled Raft rules, and the
+//! bounds on how often each kind of event may occur.
 
 pub(crate) mod extras;
 pub(crate) mod omissions;
@@ -16,8 +17,8 @@ pub const MIN_SEARCH_SERVERS: usize = 2;
 /// The largest cluster that can be searched. Larger ones have too many schedules.
 pub const MAX_SEARCH_SERVERS: usize = 5;
 
-/// The cluster size that is enough to find a violation for most disabled rules. See [`servers_for`]
-/// for the exception.
+/// The default cluster size. It is large enough to find a violation for almost every disabled rule;
+/// see [`servers_for`] for the exception.
 pub const DEFAULT_SERVERS: usize = 3;
 
 /// Returns the cluster size needed to show the effect of disabling these rules.
@@ -33,7 +34,7 @@ pub const MAX_BOUND: u8 = 26;
 /// The default limit on the number of distinct states.
 pub const DEFAULT_MAX_STATES: usize = 4_000_000;
 
-/// The default memory limit, in bytes. It fits in a WebAssembly worker alongside the page.
+/// The default memory limit, in bytes. A WebAssembly worker can use this much alongside the page.
 pub const DEFAULT_MAX_BYTES: usize = 400 << 20;
 
 /// The state limit for a search from an existing cluster. It is low because a user is waiting.
@@ -43,19 +44,22 @@ pub const MAX_STATES_FROM_CLUSTER: usize = 150_000;
 /// while the search waits for a retry.
 pub(crate) const CLIENT_RETRY_US: Micros = 1_000;
 
-/// The message latency in models with client retries. It is longer than clients ever wait.
+/// The message latency in models with client retries. It is long enough that no message arrives
+/// while the search waits for a retry.
 pub(crate) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
 
-/// The write latency in models with disk stalls. Scripts complete the writes explicitly.
+/// The write latency in models with disk stalls. The script of a schedule completes each write
+/// explicitly rather than waiting this long.
 const WRITE_US: Micros = 10_000;
 
 /// The granularity of a search step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Grain {
-    /// An action: a short sequence of related events, such as an election with its votes.
+    /// Each step is an action: a short sequence of related events, such as an election with its
+    /// votes.
     #[default]
     Acts,
-    /// A single event, such as a message delivery or a timeout.
+    /// Each step is a single event, such as a message delivery or a timeout.
     SingleEvents,
 }
 
@@ -66,7 +70,7 @@ pub struct Bounds {
     pub terms: u8,
     /// Client requests.
     pub requests: u8,
-    /// Crashes. Each may be followed by a restart.
+    /// Crashes. Restarts are not counted.
     pub crashes: u8,
     /// Deliveries of delayed messages. Applies only to [`Grain::Acts`], because a single-event
     /// search can delay any message.
@@ -75,8 +79,8 @@ pub struct Bounds {
     pub repeats: u8,
     /// Membership changes (§6), to any subset of the servers.
     pub changes: u8,
-    /// Heartbeats. Applies only to [`Grain::SingleEvents`], because actions send as many as they
-    /// need.
+    /// Heartbeats. Applies only to [`Grain::SingleEvents`], because an action sends as many
+    /// heartbeats as it needs.
     pub heartbeats: u8,
     /// Duplicated messages. Applies only to [`Grain::SingleEvents`].
     pub duplicates: u8,
@@ -93,7 +97,8 @@ pub struct Bounds {
     pub waits: u8,
     /// Client reads.
     pub reads: u8,
-    /// Disk stalls. A stalled disk completes no writes until it recovers, and a crash loses them.
+    /// Disk stalls. A stalled disk completes no writes until it recovers, and a crash loses its
+    /// pending writes.
     pub stalls: u8,
 }
 
@@ -152,7 +157,8 @@ pub struct LeaseClocks {
 }
 
 impl LeaseClocks {
-    /// Returns the slowest and the fastest clock in this cluster, or `None` if lease reads are off.
+    /// Returns the drifts of the slowest and the fastest clock in this cluster, or `None` if lease
+    /// reads are off.
     #[must_use]
     pub fn of(cluster: &Cluster) -> Option<Self> {
         let Settings { raft, clocks, .. } = cluster.settings();
@@ -220,8 +226,9 @@ impl fmt::Display for ModelError {
 impl std::error::Error for ModelError {}
 
 impl Model {
-    /// Returns a small model that shows the effect of disabling these rules, given at least
-    /// [`servers_for`] servers. With no rule disabled, a search of it must find nothing.
+    /// Returns a small model that shows the effect of disabling these rules, provided that it has
+    /// at least [`servers_for`] servers. If no rule is disabled, searching the model must find no
+    /// violation.
     #[must_use]
     pub fn for_rules(broken: BrokenRules, servers: usize) -> Self {
         let bounds = broken.iter().map(|rule| bounds_for(rule, servers)).reduce(Bounds::max);
@@ -244,7 +251,8 @@ impl Model {
     pub fn from_table(cluster: &Cluster) -> [Self; 2] {
         let settings = cluster.settings();
         let small = Bounds::default();
-        // The search cannot allocate sessions, so it sends no requests if clients retry.
+        // Retrying clients need sessions, which the search cannot allocate in an existing cluster.
+        // In that case it sends no requests.
         let requests = u8::from(settings.client_retry_us.is_none());
         let large = Bounds { terms: 2, requests, ..Bounds::default() };
         [small, large].map(|bounds| Self {
@@ -259,8 +267,8 @@ impl Model {
         })
     }
 
-    /// Returns this model with one event per step. Heartbeats become separate events, so at least
-    /// one is allowed.
+    /// Returns this model with one event per step. Heartbeats then count against their own bound,
+    /// so that bound is raised to at least 1.
     #[must_use]
     pub fn in_single_events(mut self) -> Self {
         self.grain = Grain::SingleEvents;
@@ -268,8 +276,9 @@ impl Model {
         self
     }
 
-    /// Returns this model with lease reads using these clocks. Elections are then never forced, so
-    /// every election after the first may have to wait for a lease to expire.
+    /// Returns this model with lease reads enabled and with these clock drifts. The search then
+    /// never forces an election, so it allows one wait for a lease to expire in each term after the
+    /// first.
     #[must_use]
     pub fn with_leases(mut self, clocks: LeaseClocks) -> Self {
         self.leases = Some(clocks);
@@ -306,9 +315,9 @@ impl Model {
 
     /// Returns whether actions may delay ReadIndex messages and their replies across terms.
     ///
-    /// Such a model is usually too large to exhaust, so a search first tries the part of it in
-    /// which only those messages are delayed. A schedule found there may not be the shortest in the
-    /// model.
+    /// Such a model is usually too large to search exhaustively, so the search first tries a
+    /// restricted model in which no other message is delayed. A schedule found that way may not be
+    /// the shortest in the full model.
     #[must_use]
     pub fn delays_reads(&self) -> bool {
         self.grain == Grain::Acts && self.bounds.reads > 0 && self.bounds.late > 0
@@ -326,7 +335,7 @@ impl Model {
             && !self.extras.has(Extra::NoOp)
     }
 
-    /// Returns whether the model has actions that need a full simulation.
+    /// Returns whether the model has actions that need a complete simulated cluster in each state.
     pub(crate) fn needs_simulation(&self) -> bool {
         self.bounds.reads > 0 || self.bounds.stalls > 0 || self.extras.has(Extra::Learners)
     }
@@ -353,8 +362,8 @@ impl Model {
         self.bounds.repeats > 0
     }
 
-    /// Returns whether a follower's known leader matters: for redirecting clients, ignoring removed
-    /// servers, answering pre-votes or serving reads.
+    /// Returns whether it matters which leader a follower knows of. A follower uses that knowledge
+    /// to redirect clients, ignore removed servers, answer pre-votes and serve reads.
     pub(crate) fn depends_on_known_leaders(&self) -> bool {
         self.has_sessions()
             || self.bounds.changes > 0
@@ -362,8 +371,8 @@ impl Model {
             || self.extras.has(Extra::FollowerReads)
     }
 
-    /// Returns whether the membership changes one server at a time, which is the only case in which
-    /// the `commit-before-change` rule matters.
+    /// Returns whether the membership changes one server at a time. The model uses such changes if
+    /// `commit-before-change` is disabled, because that rule has no effect under joint consensus.
     fn has_single_server_changes(&self) -> bool {
         self.broken.contains(BreakableRule::CommitBeforeChange)
             && !self.broken.contains(BreakableRule::JointConsensus)
@@ -385,7 +394,7 @@ impl Model {
         if !waits_long && !self.has_sessions() {
             return settings;
         }
-        // No message may arrive on its own while the clock runs.
+        // Make the latency so long that no message arrives by itself while the search waits.
         let latency = if waits_long { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
         Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
     }
@@ -401,8 +410,8 @@ impl Model {
 /// Returns the bounds needed to show the effect of disabling one rule, with some slack.
 fn bounds_for(rule: BreakableRule, servers: usize) -> Bounds {
     let bounds = Bounds { terms: 3, requests: 2, ..Bounds::default() };
-    // Any two majorities share a server. In a cluster of even size they share two, and both must
-    // misbehave.
+    // Any two majorities share at least one server. In a cluster of even size they share at least
+    // two, and the fault has to affect both.
     let overlap = if servers.is_multiple_of(2) { 2 } else { 1 };
     match rule {
         BreakableRule::StepDownOnNewerTerm

@@ -1,4 +1,5 @@
-//! The behavior that a model leaves out. A search cannot rule out violations that depend on it.
+//! Lists the behavior that a model leaves out, such as crashes or duplicated messages. A search
+//! cannot rule out violations that depend on such behavior.
 
 use std::fmt;
 
@@ -17,8 +18,9 @@ pub struct Omission {
     english: &'static str,
 }
 
-/// An omission: the test for whether a model has it, its name, its catalog key and its English
-/// text. The text is repeated here so that the search worker does not need the catalog.
+/// A row of [`OMISSIONS`]: a function that returns whether a model omits the behavior, then the
+/// omission's name, catalog key and English text. The text is repeated here so that the search
+/// worker does not need the catalog.
 type Row = (fn(&Model) -> bool, &'static str, Key, &'static str);
 
 const OMISSIONS: &[Row] = &[

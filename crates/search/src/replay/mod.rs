@@ -1,4 +1,9 @@
-//! Replays a schedule in the simulator, with messages held, and records it as a script.
+//! Replays a schedule (a sequence of events from the model checker) in the simulator, and records
+//! it as a script.
+//!
+//! The cluster runs in hold mode, in which messages stay in flight until a command delivers them. A
+//! search goal is a sequence of *stages*, written `A then B`, and the script gets an `expect` line
+//! for each stage.
 
 pub(crate) mod shrink;
 
@@ -15,17 +20,17 @@ use crate::event::Happening;
 use crate::goal::SearchGoal;
 use crate::model::{CLIENT_RETRY_US, Model};
 
-/// The total time that may pass while waiting for client retries. No server timer fires and no
-/// message arrives within it.
+/// The total time that may pass while waiting for client retries. It is short enough that no server
+/// timer fires and no message arrives.
 const MAX_WAIT_US: Micros = 40_000;
 
-/// The time after which servers are paused during a wait, so that their heartbeats do not fill the
-/// network.
+/// The latest time up to which servers keep running during a wait. For a wait that ends later, they
+/// are paused, so that their heartbeats do not fill the network.
 const MAX_UNPAUSED_US: Micros = 1_000_000;
 
-/// Returns this cluster with all pending writes completed, and the script lines that complete them.
-/// Call it before converting a cluster to a starting state, which would lose the replies that are
-/// waiting for those writes.
+/// Returns a copy of the cluster with all pending disk writes completed, and the script lines that
+/// complete them. Call it before converting a cluster to a starting state. Otherwise the conversion
+/// would lose the replies that are waiting for those writes.
 #[must_use]
 pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
     let mut simulation = Simulation::with_cluster(cluster.clone());
@@ -51,7 +56,8 @@ pub(crate) struct Simulation {
     lines: Vec<Line>,
     /// The number of goal stages reached.
     reached: usize,
-    /// Whether to avoid forced elections, which would invalidate any lease.
+    /// Whether the model has lease reads. Elections are then never forced, because a forced
+    /// election would invalidate any lease.
     respects_leases: bool,
     /// Whether the script creates its own cluster.
     creates_cluster: bool,
@@ -64,7 +70,7 @@ pub(crate) struct Simulation {
 }
 
 impl Simulation {
-    /// Creates a fresh cluster of the model, with its rules disabled and its messages held.
+    /// Creates a fresh cluster for the model, in hold mode and with the model's rules disabled.
     ///
     /// # Panics
     /// Panics if the model is invalid.
@@ -89,15 +95,15 @@ impl Simulation {
         Self { setup: Vec::new(), ..Self::new(model) }
     }
 
-    /// Creates a simulation from an existing cluster, with messages held, all servers resumed and
-    /// random duplication off. Partitions can stay, because explicit deliveries ignore them.
+    /// Creates a simulation from an existing cluster. It switches to hold mode, resumes all servers
+    /// and turns off random duplication. Partitions stay, because explicit deliveries ignore them.
     pub(crate) fn from_cluster(cluster: &Cluster, model: &Model) -> Self {
         let mut simulation =
             Self { respects_leases: model.leases.is_some(), ..Self::with_cluster(cluster.clone()) };
         let resumed = cluster.servers().iter().map(Command::Resume);
         simulation.prepare([Command::Hold].into_iter().chain(resumed));
         let settings = cluster.settings();
-        // Changing the settings would end every lease.
+        // With leases, leave duplication on, because changing the settings would end every lease.
         if settings.duplication_percent > 0 && !simulation.respects_leases {
             let no_duplication = Settings { duplication_percent: 0, ..*settings };
             simulation.prepare([Command::Set(no_duplication)].into_iter());
@@ -182,10 +188,10 @@ impl Simulation {
         self.reached == goal.stages().len()
     }
 
-    /// Applies an event and returns whether it was possible. If it was not, nothing has changed,
-    /// except that a client may have waited.
+    /// Applies an event and returns whether it was possible. An impossible event changes nothing,
+    /// except that time may have passed while a client waited.
     pub(crate) fn perform(&mut self, event: &Happening) -> bool {
-        let is_applied = self.begin(event);
+        let is_applied = self.apply_event(event);
         self.finish_writes();
         is_applied
     }
@@ -202,7 +208,8 @@ impl Simulation {
         std::mem::replace(&mut self.stalled, stalled) != stalled
     }
 
-    fn begin(&mut self, event: &Happening) -> bool {
+    /// Applies an event, but does not complete the disk writes that it causes.
+    fn apply_event(&mut self, event: &Happening) -> bool {
         match *event {
             Happening::Timeout(server) if self.respects_leases => {
                 self.expire_election_timer(server)
@@ -289,7 +296,7 @@ impl Simulation {
     /// Advances the clock, postponing election timers that would fire in the meantime.
     fn wait(&mut self, span: Micros) -> bool {
         let until = self.cluster.now().saturating_add(span);
-        // Retrying clients cannot be paused and would fill the logs of running servers.
+        // A client cannot be paused, so during a long wait its retries would fill the logs.
         let has_pending_requests = self.has_sessions() && self.cluster.clients().waiting() > 0;
         if until > MAX_TIME_US || (has_pending_requests && span > MAX_UNPAUSED_US) {
             return false;
@@ -357,8 +364,8 @@ impl Simulation {
         )
     }
 
-    /// Returns a selector for this message: oldest or newest of its kind if possible, otherwise its
-    /// number.
+    /// Returns a script selector for this message. If it is the oldest or the newest message that
+    /// matches `filter`, the selector uses the filter. Otherwise it uses the message's number.
     fn selector(&self, id: EnvelopeId, filter: NoteFilter) -> Selector {
         let mut matching =
             self.cluster.network().envelopes().iter().filter(|envelope| filter.fits(envelope));

@@ -1,4 +1,5 @@
-//! Shrinks a schedule that reaches a goal until every event is necessary.
+//! Shrinks a schedule that the model checker found, by removing events until every remaining one is
+//! needed to reach the goal.
 
 use cluster::Violation;
 
@@ -7,8 +8,8 @@ use crate::goal::SearchGoal;
 use crate::model::Model;
 use crate::replay::Simulation;
 
-/// The number of events that may be replayed to shrink one schedule. The cost is cubic in the
-/// schedule's length.
+/// The total number of events that may be replayed while shrinking one schedule. Without a limit,
+/// the cost would be cubic in the schedule's length.
 const MAX_TRIED_EVENTS: usize = 300_000;
 
 /// The result of replaying a schedule.
@@ -46,6 +47,8 @@ pub(crate) fn play_from(
     }
 }
 
+/// Replays a schedule until it reaches the goal or violates a property. Returns the resulting
+/// simulation and the events that could be applied.
 pub(crate) fn perform(
     start: &Simulation,
     goal: &SearchGoal,
@@ -119,8 +122,8 @@ fn without_unnecessary(
     schedule
 }
 
-/// Removes a duplication together with a later delivery or drop. If the goal counts messages,
-/// neither can be removed alone.
+/// Tries to remove a duplication together with a later delivery or drop. If the goal requires an
+/// exact number of messages, neither event can be removed by itself.
 fn without_duplication(
     budget: &mut ReplayBudget<'_>,
     schedule: &[Happening],

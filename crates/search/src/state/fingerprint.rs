@@ -18,12 +18,14 @@
 //! A follower's known leader is included only if clients are redirected, the membership changes or
 //! the goal refers to it. Goals that only concern logs need even less: see [`of_logs`].
 //!
-//! Servers are interchangeable unless the goal distinguishes them. Each server's data is split into
-//! a part that contains no server IDs (`ServerState::local`) and, for each server, a part that
-//! refers to that server (`ServerState::about`). The servers are sorted by their own data, refined
-//! by what they record about each other, and digested in that order. If servers tie, every order of
-//! them is tried and the smallest digest is used. Different states therefore share a fingerprint
-//! only by hash collision, which happens about once in 40 million searches of a million states.
+//! Servers are interchangeable unless the goal distinguishes them. Each server's data is split in
+//! two: `ServerState::local` covers the data that contains no server IDs, and `ServerState::about`
+//! has one digest per server for the data that refers to that server. The servers are sorted by a
+//! key that combines their local data with what they record about each other, and are digested in
+//! that order. If some servers tie, every order of them is tried and the smallest digest is used.
+//!
+//! Different states therefore share a fingerprint only by hash collision. With a million states per
+//! search, that happens about once in 40 million searches.
 
 use std::hash::{BuildHasher, Hash};
 
@@ -104,7 +106,8 @@ pub(crate) fn of_node(node: &Node, tracked: TrackedFields) -> (u64, ServerDigest
     }
     if let Some(clocks) = tracked.clocks {
         let leader = node.up().and_then(|server| server.role().as_leader());
-        // Pending reads contain server names, but none is pending between two actions.
+        // A pending read would put server names into `local`, but no read is pending between two
+        // actions.
         let lease = leader.map(|leader| (leader.lease, leader.read_round, &leader.reads));
         local = mix(local, hash_of(&(clocks.of(node.id()), lease)));
     }
@@ -135,8 +138,8 @@ pub(crate) fn of_node(node: &Node, tracked: TrackedFields) -> (u64, ServerDigest
     (local, about)
 }
 
-/// Adds work in progress to a node's digests: a stalled disk, and pending reads, snapshots and
-/// leadership transfers.
+/// Mixes a node's unfinished work into its digests: the contents of a stalled disk, and any pending
+/// reads, snapshots and leadership transfers.
 pub(crate) fn add_in_progress(
     (local, about): &mut (u64, ServerDigests),
     node: &Node,
@@ -162,7 +165,8 @@ pub(crate) fn add_in_progress(
 }
 
 /// Returns the digests of a node for goals that only concern logs. Commit indexes and votes are
-/// omitted, since every term that any server has seen already has a leader.
+/// omitted. Votes do not matter because such a search has no lost elections, so every term that any
+/// server has seen already has a leader.
 pub(crate) fn of_logs(node: &Node) -> (u64, ServerDigests) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
@@ -217,8 +221,8 @@ fn add_role(role: &Role, id: ServerId, tracks_leaders: bool, about: &mut ServerD
     }
 }
 
-/// Returns the digests of a message: one for the data that contains no server IDs and, if it names
-/// any, one per server.
+/// Returns the digests of a message: one for the data that contains no server IDs, and one per
+/// server if the message names any servers.
 pub(crate) fn of_message(message: &Message) -> (u64, Option<ServerDigests>) {
     let Message::AppendEntries(AppendEntries { term, prev, entries, commit }) = message else {
         return (hash_of(message), None);
@@ -234,18 +238,18 @@ pub(crate) fn of_message(message: &Message) -> (u64, Option<ServerDigests>) {
     (content, about)
 }
 
-/// Returns a digest of a server's state that includes the names, for use as a cache key.
+/// Returns a digest of a server's state that depends on server names, for use as a cache key.
 pub(crate) fn with_names(id: ServerId, local: u64, about: &ServerDigests) -> u64 {
     about.iter().fold(mix(local, id.number() as u64), |digest, &about| mix(digest, about))
 }
 
-/// Returns a digest of the checker's history that includes the names, for use as a cache key.
+/// Returns a digest of the checker's history that depends on server names, for use as a cache key.
 pub(crate) fn of_named_history(safety: &Safety, local: u64, about: &ServerDigests) -> u64 {
     let named = about.iter().fold(local, |digest, &about| mix(digest, about));
     safety.log_digests().fold(named, |digest, (len, last)| mix(digest, mix(len as u64, last)))
 }
 
-/// Returns a digest of a server input, including the names in it.
+/// Returns a digest of a server input that depends on server names.
 pub(crate) fn of_input(input: Input<'_>) -> u64 {
     match input {
         Input::Receive { from, message } => mix(hash_of(message), from.number() as u64),
@@ -282,7 +286,8 @@ pub(crate) fn of_history(safety: &Safety, model: &Model) -> (u64, ServerDigests)
     for (term, leader, chain) in safety.elected() {
         about[leader.slot()] = mix(about[leader.slot()], term);
         local = mix(local, term);
-        // If no entry names a server, the last digest of the chain covers the whole log.
+        // `chain` is a hash chain over the leader's log. If no entry names a server, its last
+        // digest is enough, because it covers the whole log.
         let from = if has_names { 0 } else { chain.len().saturating_sub(1) };
         local = mix(local, chain.len() as u64);
         chain.iter_from(from).for_each(|link| add_link(&mut local, &mut about, link));

@@ -1,4 +1,8 @@
-//! A search state: the servers, the in-flight messages and the safety checker's history.
+//! A state of the model checker: the servers, the in-flight messages, and the safety checker's
+//! history (what it remembers about past elections and commits).
+//!
+//! Each part carries precomputed digests. They are combined into a *fingerprint*, a 64-bit hash by
+//! which the search recognizes states that it has already seen.
 
 pub(crate) mod fingerprint;
 mod symmetry;
@@ -23,7 +27,7 @@ pub(crate) struct ServerState {
     pub(crate) node: Node,
     /// A digest of the data that contains no server IDs.
     pub(crate) local: u64,
-    /// For each server, a digest of what this server records about it.
+    /// For each server ID, a digest of what this server records about that server.
     pub(crate) about: ServerDigests,
 }
 
@@ -37,7 +41,8 @@ pub(crate) struct DigestedEnvelope {
     pub(crate) content: u64,
     /// For each server, a digest of what the message says about it. `None` if it names no server.
     pub(crate) about: Option<Box<ServerDigests>>,
-    /// A digest of the message as an input to its receiver, including names.
+    /// A digest of the sender and the message, including any server names. It is the cache key for
+    /// delivering the message.
     pub(crate) input: u64,
 }
 
@@ -109,11 +114,11 @@ pub(crate) struct SearchState {
     pub(crate) used: Usage,
     /// The virtual time. It advances only when an action waits.
     pub(crate) now: Micros,
-    /// The full simulation, if the goal or the model needs more than the servers. The other fields
-    /// are updated from it after each action.
+    /// A complete simulated cluster, if the goal or the model needs more than the servers. The
+    /// other fields are updated from it after each action.
     pub(crate) simulation: Option<Rc<Simulation>>,
-    /// A digest of the rest of the simulation that matters to the goal: messages and the last read
-    /// result.
+    /// A digest of the other parts of the simulation that matter to the goal: the in-flight
+    /// messages and the result of the last read.
     pub(crate) simulation_digest: u64,
 }
 
@@ -135,7 +140,7 @@ impl SearchState {
     }
 
     /// Returns the time until which this server may neither vote nor start an election, because a
-    /// leader's lease may depend on it.
+    /// leader may still hold a lease that the server confirmed.
     pub(crate) fn honors_lease_until(&self, server: ServerId) -> Option<Micros> {
         self.up(server)?.owes_lease_until(self.now)
     }
@@ -163,6 +168,6 @@ impl SearchState {
 /// The approximate size of a full simulation in bytes, excluding its servers.
 const SIMULATION_BYTES: usize = 4_096;
 
-/// The average heap memory that a state owns exclusively, in bytes. It comes from the few server
-/// states and histories that the cache has evicted.
+/// The average heap memory that a state does not share with any other, in bytes. It consists of the
+/// few server states and histories that the cache has evicted.
 const STATE_HEAP_BYTES: usize = 320;

@@ -1,12 +1,16 @@
-//! Symmetry reduction: states that differ only in server names get the same fingerprint.
+//! Symmetry reduction: search states that differ only in server names get the same fingerprint (a
+//! 64-bit digest), so the model checker explores only one of them.
+//!
+//! Each server gets a *color*, a digest that does not depend on server names. The state is then
+//! digested with the servers sorted by color.
 
 use raft::MAX_SERVERS;
 
 use crate::state::fingerprint::{ServerDigests, hash_of, mix};
 use crate::state::{SearchState, ServerState};
 
-/// The maximum number of orders to try for tied servers. Beyond it, symmetric states may be counted
-/// separately.
+/// The maximum number of orders to try for servers that have the same color. If there are more,
+/// only one order is used, so symmetric states may be counted separately.
 const MAX_ORDERS: usize = 120;
 
 impl SearchState {
@@ -40,6 +44,8 @@ impl SearchState {
         colors
     }
 
+    /// Runs one round of color refinement: mixes into each server's color the colors of the other
+    /// servers, what they record about each other, and the messages between them.
     fn refined(&self, colors: &ServerDigests) -> ServerDigests {
         let mut refined = *colors;
         for (one, server_state) in self.servers.iter().enumerate() {

@@ -1,5 +1,5 @@
-//! Checks that the solution in each challenge is a shortest one. Its length is the par that readers
-//! are compared with.
+//! Checks that the sample solution of each challenge in the lessons is as short as possible. Its
+//! length is the *par* (as in golf) against which readers' solutions are scored.
 
 use cluster::{Cluster, Command};
 use lesson::Page;
@@ -34,25 +34,26 @@ fn commands(cluster: &Cluster) -> impl Iterator<Item = Command> {
         .chain(server_commands)
 }
 
-/// Returns whether the goal is reachable in `steps` steps, by trying everything that the page
-/// allows.
-fn is_within(steps: u64, cluster: &Cluster, page: &Page, done: ActCounts) -> bool {
-    if page.limits().is_some_and(|limits| limits.exceeded_by(&done).is_some()) {
+/// Returns whether the goal is reachable in `steps` steps, by trying every command that the lesson
+/// page allows.
+fn is_reachable_in(steps: u64, cluster: &Cluster, page: &Page, counts: ActCounts) -> bool {
+    if page.limits().is_some_and(|limits| limits.exceeded_by(&counts).is_some()) {
         return false;
     }
     if steps == 0 {
         return page.goal().is_some_and(|(_, goal)| goal.hold(cluster));
     }
     commands(cluster).any(|command| {
-        let (mut next, mut done) = (cluster.clone(), done);
-        let is_done = next.apply(&command, &mut Vec::new()).is_ok();
-        done.count(&command);
-        done.count_arrivals(cluster, &next);
-        is_done && is_within(steps - 1, &next, page, done)
+        let (mut next, mut counts) = (cluster.clone(), counts);
+        let is_applied = next.apply(&command, &mut Vec::new()).is_ok();
+        counts.count(&command);
+        counts.count_arrivals(cluster, &next);
+        is_applied && is_reachable_in(steps - 1, &next, page, counts)
     })
 }
 
-/// Returns the length of the page's solution and that of the shortest solution found.
+/// Returns the lengths of the page's sample solution and of the shortest solution found, or `None`
+/// if the page has no goal.
 fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     let (nth, goal) = page.goal()?;
     for line in &page.lines[..nth] {
@@ -61,10 +62,10 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     let cluster = runner.cluster();
     if cluster.nodes().iter().any(|node| node.persistent().current_term > 0) {
         // A `Search` for a goal can only start from a fresh cluster, so use brute force.
-        let written = page.steps_to_goal()?;
+        let sample = page.steps_to_goal()?;
         let fewer =
-            (0..written).find(|&steps| is_within(steps, cluster, page, ActCounts::default()));
-        return Some((written, fewer.unwrap_or(written)));
+            (0..sample).find(|&steps| is_reachable_in(steps, cluster, page, ActCounts::default()));
+        return Some((sample, fewer.unwrap_or(sample)));
     }
     let (servers, broken) = (cluster.nodes().len(), cluster.settings().raft.broken);
     let goal = SearchGoal::read(&goal.to_string(), servers).expect("the goal parses");
@@ -77,12 +78,12 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
 }
 
 #[test]
-fn every_written_solution_is_a_shortest_one() {
+fn every_sample_solution_is_a_shortest_one() {
     let mut runner = Runner::new();
     let pages = ["challenges", "saboteur"].into_iter().flat_map(pages);
     let pars: Vec<_> = pages.filter_map(|page| par(&page, &mut runner)).collect();
     assert!(pars.len() >= 21, "{pars:?}");
-    assert!(pars.iter().all(|(written, found)| written <= found), "{pars:?}");
+    assert!(pars.iter().all(|(sample, found)| sample <= found), "{pars:?}");
 }
 
 #[test]
@@ -96,7 +97,8 @@ fn brute_force_tries_crashes_restarts_duplicates_and_reads() {
     ] {
         let start = "cluster 3\nhold\ntimeout S1\nsettle\nrequest \"a\"\nsettle";
         let mut page = pages("challenges").remove(0);
-        page.lines = script::parse(&format!("{start}\n{task}")).expect("it parses").lines.into();
+        page.lines =
+            script::parse(&format!("{start}\n{task}")).expect("the script parses").lines.into();
         assert_eq!(par(&page, &mut Runner::new()), Some((2, steps)), "{task}");
     }
 }

@@ -1,4 +1,5 @@
-//! Searches that start from a cluster in which a server has deviated from Raft.
+//! Tests of searches that start from an existing cluster, typically after `deviate` has made a
+//! server send a reply that Raft does not allow.
 
 use cluster::{Cluster, Property};
 use script::{Runner, lines};
@@ -41,7 +42,7 @@ fn counterexample(cluster: &Cluster) -> FoundSchedule {
 const TWO_CANDIDATES: &str = "cluster 5\nhold\ntimeout S1 S2\ndeliver S1->S3\n";
 
 #[test]
-fn a_second_vote_can_make_a_second_leader() {
+fn a_second_vote_can_elect_a_second_leader() {
     let after =
         cluster_after(None, &format!("{TWO_CANDIDATES}deviate S3 granted\ndeliver S2->S3\n"));
     let found = counterexample(&after);
@@ -50,7 +51,7 @@ fn a_second_vote_can_make_a_second_leader() {
         Property::ElectionSafety
     );
     let end = cluster_after(Some(&after), &found.script);
-    assert!(end.violation().is_some(), "it can be played from there:\n{}", found.script);
+    assert!(end.violation().is_some(), "the script should cause a violation:\n{}", found.script);
 }
 
 #[test]
@@ -77,8 +78,8 @@ fn a_wrongly_denied_vote_is_safe() {
     assert!(!matches!(outcome(&after), Outcome::Found(_)));
 }
 
-/// Returns the property that can be violated after this script. Like the page, it searches from a
-/// starting state, which has different random numbers.
+/// Returns the property that can be violated after this script. Like the web page, it searches from
+/// an exported copy of the cluster's state, which gets different random numbers.
 fn violated_after(script: &str) -> Property {
     let after = cluster_after(None, script);
     let (written, lines) = written_out(&after);
@@ -136,7 +137,7 @@ fn a_cluster_with_a_violation_is_not_searched() {
 }
 
 #[test]
-fn combined_outcomes_report_the_smallest_depth_given_up_at() {
+fn combining_outcomes_keeps_the_search_that_gave_up_earliest() {
     let at = |depth| SearchProgress {
         states: 9,
         generated: 9,

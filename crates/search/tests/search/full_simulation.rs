@@ -1,4 +1,5 @@
-//! Goals that need a full simulation in each state. Every schedule found is also run as a script.
+//! Tests of search goals that need a complete simulated cluster in each state, such as goals about
+//! messages, timers or disks. Every schedule found is also run as a script.
 
 use expect_test::expect;
 use raft::{BreakableRule, BrokenRules, MessageKind};
@@ -18,13 +19,13 @@ fn assert_action_counts(goals: &[(&str, usize)]) {
 
 #[test]
 fn every_documented_condition_is_found() {
-    let shown = include_str!("../../../../docs/scripts.md").split("```raft-syntax").skip(1);
-    let shown = shown.filter_map(|block| block.split("```").next()).flat_map(str::lines);
-    let shown: Vec<_> =
-        shown.filter_map(|it| it.strip_prefix("expect ")?.split('#').next()).collect();
-    assert!(shown.len() > 30);
-    // A conjunction is not a separate kind of condition.
-    for text in shown.into_iter().filter(|text| !text.contains(" and ")) {
+    let examples = include_str!("../../../../docs/scripts.md").split("```raft-syntax").skip(1);
+    let examples = examples.filter_map(|block| block.split("```").next()).flat_map(str::lines);
+    let examples: Vec<_> =
+        examples.filter_map(|it| it.strip_prefix("expect ")?.split('#').next()).collect();
+    assert!(examples.len() > 30);
+    // Skip the examples that merely combine other conditions with `and`.
+    for text in examples.into_iter().filter(|text| !text.contains(" and ")) {
         let needs_fault = text.starts_with("violated");
         found(text, needs_fault.then_some(BreakableRule::VoteOnce).into_iter().collect(), 3);
     }
@@ -104,7 +105,7 @@ fn a_crash_loses_the_writes_of_a_stalled_disk() {
 
 /// Figure 2: a server persists its state before it replies.
 #[test]
-fn slow_disks_and_crashes_break_no_property() {
+fn slow_disks_and_crashes_violate_no_property() {
     let bounds = Bounds { terms: 2, requests: 1, crashes: 1, stalls: 1, ..Bounds::default() };
     let outcome = outcome_of(Model { bounds, ..correct_model() });
     assert!(matches!(outcome, Outcome::Nothing(it) if it.unplayable == 0), "{outcome:?}");
@@ -133,7 +134,7 @@ fn impossible_times_and_messages_are_not_found() {
     }
 }
 
-/// The script of every schedule found must reach the goal too.
+/// Each schedule that is found must also reach the goal when it is run as a script.
 #[test]
 fn any_two_kinds_of_condition_can_be_combined() {
     let kinds = [
@@ -152,8 +153,9 @@ fn any_two_kinds_of_condition_can_be_combined() {
     for (one, other) in kinds.into_iter().flat_map(|one| kinds.map(|other| (one, other))) {
         for text in [format!("{one} and {other}"), format!("{one} then {other}")] {
             let (goal, model, outcome) = search_for(&text, BrokenRules::default(), 3);
-            let is_played = matches!(&outcome, Outcome::Found(it) if it.progress.unplayable == 0);
-            assert!(is_played, "{}", outcome.describe(&model, &goal));
+            let is_replayable =
+                matches!(&outcome, Outcome::Found(it) if it.progress.unplayable == 0);
+            assert!(is_replayable, "{}", outcome.describe(&model, &goal));
         }
     }
 }

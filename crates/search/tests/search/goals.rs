@@ -1,4 +1,5 @@
-//! Searches for conditions: a found schedule makes them hold, and impossible ones are not found.
+//! Tests of searching for a goal. A found schedule must reach the goal, and an impossible goal must
+//! not be found.
 
 use expect_test::expect;
 use raft::{BreakableRule, BrokenRules};
@@ -20,7 +21,8 @@ pub fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoa
 pub fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
     let (goal, model, outcome) = search_for(text, broken, servers);
     let Outcome::Found(found) = &outcome else { panic!("{}", outcome.describe(&model, &goal)) };
-    let last = parse(&found.script).expect("the script parses").lines.pop().expect("it has lines");
+    let last =
+        parse(&found.script).expect("the script parses").lines.pop().expect("the script has lines");
     let Instruction::Expect(conditions) = last.command else { panic!("{}", found.script) };
     assert!(goal.to_string().ends_with(&conditions.to_string()), "{}", found.script);
     assert_plays(&found.script);
@@ -65,7 +67,7 @@ fn a_goal_that_holds_initially_needs_no_action() {
 }
 
 #[test]
-fn every_preset_is_found_among_three_to_five_servers() {
+fn every_preset_is_found_with_three_to_five_servers() {
     for (preset, actions) in [
         (GoalPreset::SplitVote, [3, 2, 3]),
         (GoalPreset::TwoLeaders, [2, 2, 2]),
@@ -101,8 +103,9 @@ fn two_leaders_need_two_terms() {
 
 #[test]
 fn a_lost_reply_keeps_the_leader_from_committing() {
-    let both_have_it = "S1 log a@1 and S2 log a@1 and S1 commit 0 and S2 commit 0 and leaders 2";
-    let found = found_with_all_rules(both_have_it, 3);
+    let replicated_but_uncommitted =
+        "S1 log a@1 and S2 log a@1 and S1 commit 0 and S2 commit 0 and leaders 2";
+    let found = found_with_all_rules(replicated_but_uncommitted, 3);
     assert!(found.acts.iter().any(|action| action.ends_with("not answered")), "{:?}", found.acts);
 }
 
@@ -127,7 +130,7 @@ fn impossible_goals_are_not_found() {
 
 #[test]
 fn a_search_for_a_condition_gives_up_at_its_limit() {
-    let goal = SearchGoal::read("S1 leader and S1 follower", 3).expect("this can be searched");
+    let goal = SearchGoal::read("S1 leader and S1 follower", 3).expect("the goal parses");
     let model = Model { max_states: 50, ..Model::for_goal(&goal, BrokenRules::default(), 3) };
     let mut search = Search::until(goal.clone(), model).expect("the model is valid");
     let outcome = search.advance(u64::MAX).expect("the search ends");
@@ -185,6 +188,6 @@ fn a_server_crashes_if_the_goal_needs_it_to_lose_state() {
 }
 
 #[test]
-fn a_log_outgrows_a_negated_condition() {
+fn extra_entries_satisfy_negated_log_conditions() {
     found_with_all_rules("not S1 log empty and not S1 terms 1 and S1 term 1", 3);
 }

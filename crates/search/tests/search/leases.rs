@@ -1,4 +1,5 @@
-//! Lease reads are only as safe as the clocks (dissertation §6.4.1).
+//! Tests of searches with lease reads, which are safe only if the clocks do not drift (dissertation
+//! §6.4.1).
 
 use cluster::{Cluster, Property, SettingsError};
 use raft::{BreakableRule, BrokenRules};
@@ -7,14 +8,14 @@ use search::{Bounds, LeaseClocks, Model, ModelError, Outcome, SearchGoal};
 
 use super::{correct_model, found, outcome_of};
 
-/// Returns a model in which a second leader can commit unnoticed by the first, and a voter can
-/// crash.
+/// Returns a model in which a second leader can commit without the first one noticing, and in which
+/// a voter can crash. The arguments are the clock drifts of S1 and of the other servers.
 fn model(first: i8, others: i8) -> Model {
     let bounds = Bounds { terms: 2, requests: 2, crashes: 1, ..Bounds::default() };
     Model { bounds, ..correct_model() }.with_leases(LeaseClocks { first, others })
 }
 
-fn played(script: &str) -> Result<Cluster, script::Error> {
+fn run_script(script: &str) -> Result<Cluster, script::Error> {
     let mut runner = Runner::new();
     for line in lines(script) {
         runner.run_line(&line?, &mut Vec::new())?;
@@ -27,11 +28,11 @@ fn clock_drift_causes_a_stale_read() {
     for (first, others) in [(0, 1), (-50, 0), (10, 0)] {
         let (goal, clocks) = (SearchGoal::default(), LeaseClocks { first, others });
         let script = found(Model::for_leases(&goal, BrokenRules::default(), 3, clocks)).script;
-        let end = played(&script).unwrap_or_else(|error| panic!("{error}\n{script}"));
+        let end = run_script(&script).unwrap_or_else(|error| panic!("{error}\n{script}"));
         assert_eq!(end.violation().map(|it| it.property()), Some(Property::Linearizability));
         assert!(script.contains("set lease on"), "{script}");
-        assert!(!script.contains("\ntimeout"), "a forced election needs no drift:\n{script}");
-        assert!(script.contains("\nrun 1"), "nor does a timer that runs out too soon:\n{script}");
+        assert!(!script.contains("\ntimeout"), "the script must not force an election:\n{script}");
+        assert!(script.contains("\nrun 1"), "the script must wait out the lease:\n{script}");
     }
 }
 
@@ -51,7 +52,7 @@ fn an_invalid_clock_is_rejected() {
 
 #[test]
 fn lease_clocks_are_the_slowest_and_fastest_of_a_cluster() {
-    let clocks = |script: &str| LeaseClocks::of(&played(script).expect("it runs"));
+    let clocks = |script: &str| LeaseClocks::of(&run_script(script).expect("the script runs"));
     let drifting = "cluster 7\nset clock S2 +5% S6 -10% S7 +20%\n";
     assert_eq!(clocks(drifting), None);
     let with_leases = clocks(&format!("{drifting}set lease on"));
@@ -59,17 +60,17 @@ fn lease_clocks_are_the_slowest_and_fastest_of_a_cluster() {
 }
 
 #[test]
-fn a_goal_knows_whether_it_depends_on_leases() {
+fn only_goals_about_stale_reads_depend_on_leases() {
     let broken = BrokenRules::from_iter([BreakableRule::VoteOnce]);
     assert!(SearchGoal::default().depends_on_leases(BrokenRules::default()));
     assert!(!SearchGoal::default().depends_on_leases(broken));
-    for (text, does) in [
+    for (text, expected) in [
         ("violated linearizability", true),
         ("S1 leader then violated linearizability", true),
         ("not violated linearizability", false),
         ("violated election-safety", false),
     ] {
         let goal = SearchGoal::read(text, 3).unwrap_or_else(|error| panic!("{text}: {error}"));
-        assert_eq!(goal.depends_on_leases(broken), does, "{text}");
+        assert_eq!(goal.depends_on_leases(broken), expected, "{text}");
     }
 }

@@ -1,4 +1,4 @@
-//! The limits of a search, and how they are reported.
+//! Tests of the model checker's limits and of how they are reported.
 
 use expect_test::expect;
 use search::{Bounds, Limit, Model, ModelError, Outcome, Search, SearchGoal};
@@ -9,7 +9,7 @@ use super::{correct_model, outcome_of, summary};
 fn a_search_reports_its_state_limit() {
     let model = Model { max_states: 500, ..correct_model() };
     let Outcome::GaveUp(limit, progress) = outcome_of(model) else {
-        panic!("there are more states than that")
+        panic!("the search should exceed the state limit")
     };
     assert_eq!(limit, Limit::States(500));
     assert!((501..600).contains(&progress.states), "{progress}");
@@ -21,7 +21,7 @@ fn a_search_reports_its_memory_limit() {
     let model = Model { max_bytes: 1 << 20, ..correct_model() };
     let outcome = outcome_of(model);
     let Outcome::GaveUp(limit, progress) = &outcome else {
-        panic!("it takes more memory than that")
+        panic!("the search should exceed the memory limit")
     };
     assert_eq!(*limit, Limit::Bytes(1 << 20));
     assert!(progress.bytes > 1 << 20 && progress.bytes < 2 << 20, "{progress}");
@@ -48,7 +48,7 @@ fn an_invalid_model_is_rejected() {
 }
 
 #[test]
-fn omissions_follow_the_model() {
+fn omissions_depend_on_the_model() {
     let omits = |model: Model, name: &str| model.omissions().iter().any(|it| it.name() == name);
     let plain = correct_model();
     let with = |bounds| Model { bounds, ..plain };
@@ -66,7 +66,8 @@ fn omissions_follow_the_model() {
     expect!["Not searched: schedules beyond the bounds; other interleavings of the events within an action; delayed messages; duplicated messages; lost elections; lost replies; reads; disk loss; slow disks; client retries; membership changes; leases; pre-vote; no-op entries; snapshots; leadership transfer; backing up by terms; pipelining; RPC retries and check quorum; liveness."].assert_eq(&plain.omissions_sentence().to_string());
 }
 
-/// The passes that delay only reads find nothing here, so the full search has to follow them.
+/// The preliminary passes, which delay only ReadIndex messages, find nothing here. The full search
+/// must then run after them.
 #[test]
 fn a_search_with_delayed_reads_still_covers_the_whole_model() {
     let bounds =

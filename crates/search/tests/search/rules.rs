@@ -1,4 +1,5 @@
-//! The property that is violated when each rule is disabled.
+//! Disables each Raft rule in turn, and checks which safety property the model checker finds
+//! violated.
 
 use cluster::{Event, EventKind, Mode, Property};
 use expect_test::expect;
@@ -46,7 +47,7 @@ fn assert_violates(rule: BreakableRule, servers: usize, property: Property, acti
 }
 
 #[test]
-fn not_stepping_down_gives_a_term_two_leaders() {
+fn not_stepping_down_elects_two_leaders_in_one_term() {
     let rule = BreakableRule::StepDownOnNewerTerm;
     assert_violates(rule, 3, Property::ElectionSafety, 2);
 }
@@ -67,7 +68,7 @@ fn an_unpersisted_log_loses_a_committed_entry() {
     assert_violates(BreakableRule::PersistLog, 3, Property::LeaderCompleteness, 6);
 }
 
-/// An empty disk violates safety even with every rule enabled.
+/// Losing a disk violates safety even with every rule enabled.
 #[test]
 fn a_wiped_disk_loses_a_committed_entry() {
     let mut model = Model::for_rules(Default::default(), DEFAULT_SERVERS);
@@ -102,14 +103,14 @@ fn a_candidate_with_a_stale_log_loses_a_committed_entry() {
 }
 
 #[test]
-fn an_old_entry_that_is_counted_is_lost_with_three_servers() {
+fn committing_an_old_term_entry_is_unsafe_with_three_servers() {
     let rule = BreakableRule::CurrentTermCommit;
     assert_violates(rule, 3, Property::LeaderCompleteness, 7);
 }
 
 /// Figure 8.
 #[test]
-fn an_old_entry_that_is_counted_is_lost_with_five_servers() {
+fn committing_an_old_term_entry_is_unsafe_with_five_servers() {
     let rule = BreakableRule::CurrentTermCommit;
     assert_violates(rule, 5, Property::LeaderCompleteness, 8);
 }
@@ -120,7 +121,8 @@ fn old_and_new_configurations_form_disjoint_majorities() {
     assert_violates(BreakableRule::JointConsensus, 5, Property::LeaderCompleteness, 3);
 }
 
-/// The bug in single-server changes that Ongaro reported in 2015, with two removals.
+/// The bug in single-server membership changes that Ongaro reported in 2015, here triggered by two
+/// removals.
 #[test]
 fn concurrent_single_server_changes_lose_a_committed_entry() {
     let rule = BreakableRule::CommitBeforeChange;
@@ -158,7 +160,7 @@ fn fixed_timeouts_are_safe_and_the_outcome_explains_why() {
 #[test]
 fn every_rule_is_needed_with_four_and_five_servers() {
     let rules = BreakableRule::ALL.into_iter().filter(|&it| it != BreakableRule::RandomTimeouts);
-    // This case would take half a minute, so `src/tests.rs` follows its schedule instead.
+    // Skip the case that would take half a minute. `src/tests.rs` checks its schedule directly.
     let is_quick = |case: &_| *case != (BreakableRule::CommitBeforeChange, 5);
     for (rule, servers) in rules.flat_map(|rule| [(rule, 4), (rule, 5)]).filter(is_quick) {
         let model = model_with(rule, servers);
@@ -167,7 +169,7 @@ fn every_rule_is_needed_with_four_and_five_servers() {
 }
 
 #[test]
-fn every_rule_has_its_test() {
+fn every_rule_has_a_test() {
     let tested = include_str!("rules.rs");
     for rule in BreakableRule::ALL {
         assert!(tested.contains(&format!("BreakableRule::{rule:?}")), "{rule:?}");
@@ -175,7 +177,7 @@ fn every_rule_has_its_test() {
 }
 
 #[test]
-fn two_broken_rules_are_searched_together() {
+fn two_disabled_rules_are_searched_together() {
     let rules = [BreakableRule::RandomTimeouts, BreakableRule::SessionDedup];
     let model = Model::for_rules(rules.into_iter().collect(), DEFAULT_SERVERS);
     assert!(!model.is_about_liveness_only());
@@ -185,7 +187,7 @@ fn two_broken_rules_are_searched_together() {
 }
 
 #[test]
-fn single_events_find_it_too() {
+fn a_single_event_search_finds_a_double_vote() {
     let mut model = model_of(BreakableRule::VoteOnce).in_single_events();
     model.bounds.terms = 1;
     model.bounds.requests = 0;

@@ -1,4 +1,4 @@
-//! A found schedule is as short as the search claims.
+//! Checks that the schedules that the model checker finds are as short as it claims.
 
 use cluster::Violation;
 use raft::BreakableRule;
@@ -6,7 +6,7 @@ use search::{Model, Outcome, Search, SearchGoal, play};
 
 use super::{found, model_of};
 
-/// Without any one of the events, the property is not violated.
+/// Removing any single event from a counterexample makes the violation disappear.
 #[test]
 fn every_event_is_needed() {
     let rules = BreakableRule::ALL.into_iter().filter(|&it| it != BreakableRule::RandomTimeouts);
