@@ -1,4 +1,4 @@
-//! Exports a run as a script.
+//! Exports a run (the settings and timed commands that define a simulation) as a script.
 
 use std::fmt::Write;
 
@@ -12,9 +12,9 @@ use crate::codec::script_line;
 
 /// Returns a script that reproduces the run.
 ///
-/// A [`Runner`] produces the same events from it as [`Run::play`], with two exceptions: it reports
-/// the rules that are disabled from the start, and it reports settings that changed together one at
-/// a time.
+/// Executing the script with a [`Runner`] produces the same events as [`Run::play`], with two
+/// exceptions. The runner emits an event for each rule that is disabled from the start. And if
+/// several settings changed together, it emits one event for each.
 ///
 /// # Errors
 /// Fails if the script would exceed a limit of the language, if a command cannot be expressed in
@@ -24,7 +24,7 @@ pub fn to_script(run: &Run) -> Result<String, Error> {
         return Err(Error { line: 1, sentence: Sentence::of(key!("error-goes-on")) });
     }
     let mut writer = ScriptWriter::new(&run.settings)?;
-    writer.force_boot = is_unreachable(run);
+    writer.force_boot = starts_from_unreachable_state(run);
     for action in &run.acts {
         writer.step_to(action.after)?;
         writer.wait_for(action.at)?;
@@ -34,9 +34,9 @@ pub fn to_script(run: &Run) -> Result<String, Error> {
     script::parse(&writer.text).map(|_| writer.text)
 }
 
-/// Returns whether the servers boot into a state that Raft cannot reach. A script needs `boot!` for
-/// such a state.
-fn is_unreachable(run: &Run) -> bool {
+/// Returns whether the run's initial server states are ones that Raft cannot reach. The script must
+/// then use `boot!`, which skips the reachability check.
+fn starts_from_unreachable_state(run: &Run) -> bool {
     let Ok(mut cluster) = Cluster::new(run.settings) else { return false };
     let boots = run.acts.iter().filter(|action| matches!(action.command, Command::Boot(..)));
     let results = boots.map(|action| cluster.apply(&action.command, &mut Vec::new()));
@@ -48,6 +48,7 @@ struct ScriptWriter {
     text: String,
     lines: usize,
     runner: Runner,
+    /// The number of steps of the run that the script has covered so far.
     position: u64,
     /// Whether to write `boot!` instead of `boot`.
     force_boot: bool,
@@ -104,11 +105,12 @@ impl ScriptWriter {
 
     fn push_action(&mut self, action: &Act) -> Result<(), Error> {
         let cluster = self.runner.cluster();
-        let is_set =
+        let changes_settings =
             matches!(action.command, Command::Set(_) | Command::Break(_) | Command::Mend(_));
-        let needs_separator = is_set && cluster.steps() == 0 && cluster.now() == 0;
+        let needs_separator = changes_settings && cluster.steps() == 0 && cluster.now() == 0;
         let settings = *cluster.settings();
-        // Without `run 0ms`, the line would become part of the initial settings.
+        // Start the clock with `run 0ms`. Otherwise the change would become part of the initial
+        // settings.
         if needs_separator {
             self.push(&script::Instruction::Run(0))?;
         }

@@ -1,4 +1,4 @@
-//! Saves and opens runs as links, files, scripts and browser storage.
+//! Saves and opens *runs* (recorded simulations) as links, files, scripts and browser storage.
 //!
 //! Every format holds the inputs of a [`Run`](cluster::history::Run), not its events, so opening a
 //! run replays it. The inputs are the settings and the *actions* ([`Act`](cluster::history::Act)):

@@ -1,7 +1,9 @@
-//! The line format in which a room streams a growing run: a header, then one line per action.
+//! The line-based format in which a workshop room streams its run (the shared simulation) to the
+//! participants. A header with the settings comes first, followed by one line per *action*: a
+//! command with the point at which it was issued.
 //!
-//! The format is part of room protocol 1. It has no rules version, because the room sends its own
-//! checksum with every update.
+//! The format is part of room protocol 1. Unlike a saved run, it does not record the version of the
+//! simulator's rules, because the room sends its own checksum with every update.
 
 use cluster::history::{Act, Run};
 use cluster::{Command, Mode, Settings};
@@ -17,7 +19,7 @@ use crate::saved::{Saved, Shown, View};
 /// contains it.
 const SEPARATOR: &str = "; ";
 
-/// Returns the header of a run: a link fragment with its settings and starting state.
+/// Returns the header for a run: a link fragment that holds the run's settings and starting state.
 ///
 /// # Errors
 /// Fails if the link would be too long.
@@ -42,7 +44,8 @@ pub struct ActLines {
 }
 
 impl ActLines {
-    /// Continues after `actions` in a run whose initial settings are `settings`.
+    /// Creates a codec for the actions that come after `actions`, in a run whose initial settings
+    /// are `settings`.
     #[must_use]
     pub fn behind(settings: Settings, actions: &[Act]) -> Self {
         let settings =
@@ -50,17 +53,17 @@ impl ActLines {
         Self { settings }
     }
 
-    /// Returns the next action as a line: the number of moments before it, its virtual time in
-    /// microseconds, and its command. Returns `None` if the script language cannot express the
-    /// command.
+    /// Returns the next action as a line: the number of simulation steps before it, its virtual
+    /// time in microseconds, and its command. Returns `None` if the script language cannot express
+    /// the command.
     pub fn write(&mut self, action: &Act) -> Option<String> {
         let command = self.write_command(&action.command)?;
         self.settings = settings_after(self.settings, &action.command);
         Some(format!("{} {} {command}", action.after, action.at))
     }
 
-    /// Returns the text of a possible next command, or `None` if the script language cannot express
-    /// it.
+    /// Formats a command under the current settings, without advancing the codec. Returns `None` if
+    /// the script language cannot express the command.
     #[must_use]
     pub fn write_command(&self, command: &Command) -> Option<String> {
         let lines = script_line::to_lines(command, &self.settings)?;
@@ -81,7 +84,7 @@ impl ActLines {
         Ok(Act { after, at, command })
     }
 
-    /// Parses the text of a possible next command.
+    /// Parses a command under the current settings, without advancing the codec.
     ///
     /// # Errors
     /// Fails if the text is not a valid command.

@@ -1,11 +1,13 @@
-//! Share links: a run encoded in the fragment of the page's URL.
+//! Share links: a run (a recorded simulation) encoded in the fragment of the page's URL.
 //!
 //! A fragment is `#r`, the format version, a dot and unpadded base64url. The encoded bytes are the
 //! length of the body, the body, and a CRC-32 of everything from the `r` on. The CRC detects a link
 //! that was damaged in transit; it does not protect against a crafted one.
 //!
-//! The body holds the run, its display state, its bookmarks and its name. Version 2 added the
-//! starting state. Version 3 appends the rules version and the outcome checksum.
+//! The body holds the run, its display state, its bookmarks and its name. Version 2 added an
+//! optional cluster state to start from. Version 3 added the *stamp*, which lets a later release
+//! detect that its replay differs: the version of the simulator's rules, and a checksum of the
+//! final state.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -33,12 +35,12 @@ const FRESH_ONLY: u64 = 1;
 /// The maximum length of a fragment.
 pub const MAX_LINK_CHARS: usize = 32_000;
 
-/// The maximum number of moments in a linked run. The page replays them all before it shows
-/// anything.
+/// The maximum number of moments (simulation steps) in a linked run. The page replays them all
+/// before it shows anything.
 pub const MAX_LINK_MOMENTS: u64 = 200_000;
 
-/// The maximum work of replaying a linked run, measured in events. Events that hold a lot of memory
-/// count as several.
+/// The limit on the work of replaying a linked run, measured in events. An event that holds a lot
+/// of memory counts as several.
 pub const MAX_LINK_WORK: usize = 2_000_000;
 
 /// The reason why a link cannot be created or opened.
@@ -54,7 +56,7 @@ pub enum LinkError {
     Altered,
     /// The link is longer than [`MAX_LINK_CHARS`].
     TooLong,
-    /// The run has more than [`MAX_LINK_MOMENTS`].
+    /// The run has more than [`MAX_LINK_MOMENTS`] simulation steps.
     TooManyMoments,
     /// Replaying the run takes more than [`MAX_LINK_WORK`].
     TooMuchWork,
@@ -132,8 +134,8 @@ pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
     encode(saved, VERSION, Some(&end))
 }
 
-/// Encodes a run in the oldest version that can hold it, without a rules version. Room protocol 1
-/// requires this.
+/// Encodes a run in the oldest format version that can hold it, and therefore without a stamp. Room
+/// protocol 1 requires this.
 pub(crate) fn to_unstamped_fragment(saved: &Saved) -> Result<String, LinkError> {
     validate(&saved.run)?;
     encode(saved, if saved.run.start.is_some() { UNSTAMPED } else { FRESH_ONLY }, None)
@@ -173,7 +175,7 @@ pub fn open(fragment: &str) -> Result<Opened, LinkError> {
 /// Works like [`open`], but discards the warning.
 ///
 /// # Errors
-/// Fails where [`open`] does, and also if a command would have to be skipped.
+/// Fails in the same cases as [`open`], and also if a command would have to be skipped.
 pub fn from_fragment(fragment: &str) -> Result<Saved, LinkError> {
     open(fragment)?.into_complete().map_err(LinkError::Run)
 }
@@ -188,7 +190,7 @@ fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
     let bookmarks = codec::read_bookmarks(bytes, run.moments)?;
     let name = codec::read_name(bytes)?.map(Into::into);
     let stamp = match version {
-        // Rules versions 1 and 2 both wrote `r1`.
+        // Format version 1 was written under both rules versions 1 and 2.
         FRESH_ONLY => Stamp::UNKNOWN,
         UNSTAMPED => Stamp::RULES_2,
         _ => Stamp::read(bytes)?,

@@ -1,4 +1,5 @@
-//! A saved run, together with its display state.
+//! The contents of a link or a run file: a *run* (the settings and timed commands that define a
+//! simulation), together with its display state, bookmarks and name.
 
 use std::rc::Rc;
 
@@ -14,7 +15,7 @@ pub const MAX_NAME_BYTES: usize = 200;
 pub struct Saved {
     /// The run.
     pub run: Run,
-    /// The moment and the view that were shown.
+    /// The position and the view that were on screen.
     pub shown: Shown,
     /// The bookmarks, sorted by position.
     pub bookmarks: Vec<Bookmark>,
@@ -24,11 +25,12 @@ pub struct Saved {
 
 /// The position and view in which a run was shown.
 ///
-/// The time need not be consistent with the position. The page goes to the position and then
-/// advances the clock only as far as it can without another moment happening.
+/// The time need not be consistent with the position. The page seeks to the position, and then
+/// advances the clock toward the time but stops before the next event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shown {
-    /// The number of moments that had happened, at most the length of the run.
+    /// The position: the number of simulation steps (moments) that had happened. It is at most the
+    /// length of the run.
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
@@ -41,7 +43,7 @@ pub struct Shown {
 /// A view of the cluster on the page.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum View {
-    /// The stage: server cards with messages between them.
+    /// The main view, in which messages travel between server cards.
     #[default]
     Table,
     /// A sequence diagram: a line per server and an arrow per message.
@@ -75,7 +77,8 @@ pub(crate) fn truncate_name(name: &str) -> String {
     name[..end].to_string() + ELLIPSIS
 }
 
-/// Sorts bookmarks by position and keeps only the first one at each position, as a branch requires.
+/// Sorts bookmarks by position and keeps only the first at each position, because a run allows only
+/// one bookmark per position.
 pub(crate) fn sort_bookmarks(bookmarks: Vec<Bookmark>) -> Vec<Bookmark> {
     let mut ordered: Vec<Bookmark> = Vec::new();
     for bookmark in bookmarks {

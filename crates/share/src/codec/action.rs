@@ -1,7 +1,9 @@
-//! The binary encoding of actions, the timed commands of a run.
+//! The binary encoding of *actions*: the commands of a recorded simulation, each with the point at
+//! which it was issued.
 //!
-//! An action consists of the distance from the previous action (in moments and in microseconds),
-//! one byte that combines the kind of command with its server, and the command's arguments.
+//! An action is encoded in three parts: its distance from the previous action, both in simulation
+//! steps (*moments*) and in microseconds; one byte that combines the kind of command with its
+//! server; and the command's arguments.
 
 use cluster::history::{Act, MAX_MOMENTS};
 use cluster::{Command, EnvelopeId, MAX_TIME_US, Settings};
@@ -40,7 +42,9 @@ command_kinds! {
 /// An encoder and decoder for a sequence of actions. Each action is stored as a delta from the
 /// previous one.
 pub(crate) struct ActionCodec {
+    /// The number of moments before the previous action.
     after: u64,
+    /// The time of the previous action.
     at: Micros,
     /// The id of the last message that a command referred to.
     message: u64,
@@ -57,7 +61,8 @@ impl ActionCodec {
         let moments =
             action.after.checked_sub(self.after).filter(|_| action.after <= MAX_MOMENTS)?;
         let time = action.at.checked_sub(self.at)?;
-        // The low bit says whether time has passed. It often has not while the clock is paused.
+        // The low bit says whether any time has passed since the previous action. While the clock
+        // is paused, usually none has, and the time can be omitted.
         out.number(moments << 1 | u64::from(time > 0));
         if time > 0 {
             out.number(time);

@@ -1,4 +1,6 @@
-//! Binary primitives, and the checksummed text frame around them.
+//! The building blocks of the binary formats for links and browser storage: a writer and a reader
+//! for numbers and byte strings, and the *frame*, which wraps the bytes in checksummed base64url
+//! text.
 //!
 //! Numbers are unsigned LEB128: seven bits per byte, least significant first, with the high bit set
 //! on every byte but the last.
@@ -158,8 +160,9 @@ pub(crate) enum FrameError {
     Corrupt,
 }
 
-/// Frames `body` as text: a letter for the format, the version and a dot, followed by the base64url
-/// encoding of the body's length, the body and a CRC-32 of everything before it.
+/// Wraps `body` in a text frame. The frame starts with the letter `kind`, the version and a dot, as
+/// in `r3.`. The rest is the base64url encoding of three parts: the body's length, the body, and a
+/// CRC-32 of everything before the CRC.
 pub(crate) fn encode_frame(kind: char, version: u64, body: &[u8]) -> String {
     let prefix = format!("{kind}{version}.");
     let mut framed = ByteWriter::default();

@@ -1,4 +1,4 @@
-//! The binary encoding of a message in flight and of the reason attached to a rejection.
+//! The binary encoding of Raft messages, and of the reason why a server rejected a request.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! The encodings that links, files and browser storage are built from.
+//! The encodings shared by links, run files and browser storage.
 //!
 //! Saved data must stay readable, so these encodings can be extended but never changed.
 

@@ -1,4 +1,8 @@
-//! The binary encoding of a run, its display state, its bookmarks and its name.
+//! The binary encoding of a *run* (the settings and timed commands that define a simulation), and
+//! of its display state, bookmarks and name.
+//!
+//! A *moment* is one step of the simulation, and a *position* is the number of moments before a
+//! point in the run.
 
 use std::rc::Rc;
 

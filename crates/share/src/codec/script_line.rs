@@ -1,4 +1,5 @@
-//! Conversion between commands and lines of the script language.
+//! Converts between cluster commands and lines of the script language, for the formats that store
+//! commands as text.
 
 use cluster::{Command, Settings};
 use script::{Selector, Sentence, copy, parse_line};
@@ -6,8 +7,9 @@ use text::key;
 
 use super::settings::settings_after;
 
-/// Returns the script lines for a command, or `None` if the language cannot express it. There is
-/// one line, unless several settings change together.
+/// Returns the script lines for a command, or `None` if the language cannot express it. `before`
+/// holds the settings before the command. The result is a single line, except that a command that
+/// changes several settings gets one `set` line for each.
 pub(crate) fn to_lines(command: &Command, before: &Settings) -> Option<Vec<script::Instruction>> {
     let lines = copy::lines_with_settings(command, before, 0);
     let printed: Vec<String> = lines.iter().map(script::Instruction::to_string).collect();
@@ -48,8 +50,8 @@ pub(crate) fn from_lines<'a>(
     settings.map(Command::Set).ok_or_else(no_command)
 }
 
-/// Returns the command of a line that issues exactly one command and does not advance the
-/// simulation.
+/// Returns the cluster command that a line issues. Returns `None` if the line issues several
+/// commands or none, or if it advances the simulation.
 fn command_of(line: &script::Instruction) -> Option<Command> {
     match line {
         script::Instruction::Apply { commands, .. } => {

@@ -1,4 +1,5 @@
-//! The binary encoding of settings, as differences from a fixed baseline.
+//! The binary encoding of a cluster's settings. Only the differences from a fixed baseline are
+//! stored.
 
 use cluster::{ClockDrifts, Command, Settings};
 use raft::{BreakableRule, BrokenRules, Config, MAX_SERVERS, ServerId, ServerSet};
@@ -25,8 +26,8 @@ pub(crate) const RULES: [BreakableRule; 15] = [
     BreakableRule::CommitBeforeChange,
 ];
 
-/// Returns the baseline that all formats store differences from. Unlike [`Settings::default`], it
-/// must never change.
+/// Returns the baseline settings, against which every format stores its differences. Unlike
+/// [`Settings::default`], the baseline must never change.
 pub(crate) fn baseline_settings() -> Settings {
     Settings {
         servers: 5,
@@ -60,7 +61,8 @@ pub(crate) fn baseline_settings() -> Settings {
     }
 }
 
-/// Returns the settings in effect after `command`.
+/// Returns the settings in effect after `command`. `Command::Set` cannot change the number of
+/// servers, the seed or the disabled rules.
 pub(crate) fn settings_after(before: Settings, command: &Command) -> Settings {
     let broken = before.raft.broken;
     let with_broken = |settings: Settings, broken| Settings {

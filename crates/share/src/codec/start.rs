@@ -1,8 +1,10 @@
-//! The binary encoding of a starting state.
+//! The binary encoding of a *starting state*: a complete copy of a cluster, from which a saved run
+//! starts instead of starting with fresh servers.
 //!
-//! A log or state machine is stored as the length of the prefix that it shares with the previous
-//! one, followed by the rest. Rules are stored by name, and other enums by tags that must never
-//! change. Every writer destructures its type in full, so a new field does not compile until it is
+//! Servers tend to have similar logs and state machines. Each log or state machine is therefore
+//! stored as the length of the prefix that it shares with the previous one, followed by the rest.
+//! Rules are stored by name, and other enums by tags that must never change. Every writer
+//! destructures its type in full, so adding a field causes a compile error until the field is
 //! handled here.
 
 use cluster::{
@@ -23,14 +25,15 @@ use super::values::{
     read_value, write_configuration, write_entry, write_id, write_machine, write_server,
 };
 
-/// A flag in the mode byte: the set of servers that have deviated from Raft follows.
+/// A flag in the mode byte. If it is set, the byte is followed by the set of servers that have
+/// deviated from Raft.
 const HAS_DEVIATORS: u8 = 2;
 
 /// The lowest leader tag whose encoding includes the pipelined entries in flight.
 const TAG_PIPELINED: u8 = 7;
 
-/// The lowest leader tag whose encoding also includes the set of followers with
-/// [`Progress::doubted`] set.
+/// The lowest leader tag whose encoding also lists the followers that have lost acknowledged
+/// entries ([`Progress::doubted`]).
 const TAG_DOUBTED: u8 = 9;
 
 /// The leader tag whose encoding also includes the start time of the lease.
@@ -64,7 +67,7 @@ pub(crate) fn write_start(out: &mut ByteWriter, state: &StartingState) {
         account: record,
     } = state;
     out.number(*now);
-    // The set is omitted when it is empty, which keeps the encoding readable by older releases.
+    // Omit an empty set of deviating servers, so that older releases can still read the state.
     let has_deviators = !deviators.is_empty();
     out.byte(u8::from(*mode == Mode::Hold) | if has_deviators { HAS_DEVIATORS } else { 0 });
     if has_deviators {
@@ -184,12 +187,12 @@ fn read_node(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Startin
 /// the same indexes, and the remaining entries.
 fn write_log(out: &mut ByteWriter, base: &mut DeltaBase, log: &Log) {
     write_id(out, log.start());
-    let is_known = |(id, entry): &(EntryId, &Entry)| base.log.get(id.index) == Some(*entry);
-    let known = log.iter().take_while(is_known).count();
-    out.number(known as u64);
-    out.number((log.entries().len() - known) as u64);
+    let is_shared = |(id, entry): &(EntryId, &Entry)| base.log.get(id.index) == Some(*entry);
+    let shared = log.iter().take_while(is_shared).count();
+    out.number(shared as u64);
+    out.number((log.entries().len() - shared) as u64);
     let mut term = log.start().term;
-    for entry in log.entries().skip(known) {
+    for entry in log.entries().skip(shared) {
         write_entry(out, &mut term, entry);
     }
     base.log = log.clone();
@@ -197,10 +200,10 @@ fn write_log(out: &mut ByteWriter, base: &mut DeltaBase, log: &Log) {
 
 fn read_log(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Log> {
     let start = read_id(bytes)?;
-    let (known, new) = (bytes.number_up_to(MAX_INDEX)?, bytes.count(MAX_ITEMS)?);
+    let (shared, new) = (bytes.number_up_to(MAX_INDEX)?, bytes.count(MAX_ITEMS)?);
     let first = start.index.checked_add(1)?;
-    let known = (0..known).map(|nth| base.log.get(first.checked_add(nth)?).copied());
-    let mut entries = known.collect::<Option<Vec<Entry>>>()?;
+    let prefix = (0..shared).map(|nth| base.log.get(first.checked_add(nth)?).copied());
+    let mut entries = prefix.collect::<Option<Vec<Entry>>>()?;
     let mut term = start.term;
     for _ in 0..new {
         entries.push(read_entry(bytes, &mut term)?);
@@ -209,7 +212,8 @@ fn read_log(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Log> {
     Some(base.log.clone())
 }
 
-/// Writes a server's volatile state. Pending reads are dropped because their clients have given up.
+/// Writes a server's volatile state. Pending reads are omitted, because a starting state has no
+/// clients waiting for them.
 fn write_volatile(out: &mut ByteWriter, base: &mut DeltaBase, volatile: &Volatile) {
     let Volatile {
         commit_index,
@@ -312,8 +316,11 @@ fn read_entries_in_flight(bytes: &mut ByteReader<'_>) -> Option<EntriesUnderWay>
     Some(EntriesUnderWay { follower, prev: bytes.number()?, last: bytes.number()? })
 }
 
-/// Writes a leader. Its tag says which optional parts follow, so older releases can read any leader
-/// that has none of the newer parts. Pending reads are dropped because their clients have given up.
+/// Writes a leader's state. The tag says which optional parts follow, so an older release can read
+/// any leader that has none of the newer parts. Tags 6, 8 and 10 are the same as 3, 7 and 9, except
+/// that the leader has given up its lease.
+///
+/// Pending reads are omitted, because a starting state has no clients waiting for them.
 fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     let Leader {
         votes,
@@ -432,7 +439,7 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
 /// Reads the check-quorum state. The outer `None` means that the input is malformed.
 ///
 /// Tag 1 is an older encoding that records only which followers had replied since the last check.
-/// They count as responsive until the next check.
+/// Those followers are treated as responsive until the next check.
 fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> {
     let mut answered_at = [0; MAX_SERVERS];
     let watch = match bytes.byte()? {
@@ -453,7 +460,8 @@ fn read_quorum_watch(bytes: &mut ByteReader<'_>) -> Option<Option<QuorumWatch>> 
     Some(Some(watch))
 }
 
-/// The fates of a message, indexed by their codes. The order must never change.
+/// The possible outcomes of a message in flight, indexed by their codes. The order must never
+/// change.
 const FATES: [Fate; 3] = [Fate::Arrives, Fate::LostByChance, Fate::LostAtWall];
 
 fn write_envelope(out: &mut ByteWriter, base: &mut DeltaBase, envelope: &Envelope) {
@@ -526,6 +534,8 @@ fn read_split_vote(bytes: &mut ByteReader<'_>) -> Option<SplitVote> {
     Some(SplitVote { term, candidates, first_caller: first_requester })
 }
 
+/// Writes what the safety checker remembers: the leader of each term, and the committed and applied
+/// entries.
 fn write_safety_record(out: &mut ByteWriter, record: &SafetyAccount) {
     let SafetyAccount { elected, committed, committed_in, applied } = record;
     out.number(elected.len() as u64);

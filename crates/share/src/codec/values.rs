@@ -11,7 +11,7 @@ use super::bytes::{ByteReader, ByteWriter};
 /// The maximum number of items in a log, a state machine or a similar list.
 pub(crate) const MAX_ITEMS: usize = MAX_INDEX as usize;
 
-/// The modes, indexed by their codes. The order must never change.
+/// The clock modes (running and paused), indexed by their codes. The order must never change.
 pub(crate) const MODES: [Mode; 2] = [Mode::Flow, Mode::Hold];
 
 pub(crate) fn write_mode(out: &mut ByteWriter, mode: Mode) {
@@ -125,10 +125,10 @@ pub(crate) fn write_machine(
     machine: &StateMachine,
 ) {
     let pairs = machine.values().zip(before.values());
-    let known = pairs.take_while(|(value, known)| value == known).count();
-    out.number(known as u64);
-    out.number((machine.values().len() - known) as u64);
-    machine.values().skip(known).for_each(|value| out.bytes(value.as_str().as_bytes()));
+    let shared = pairs.take_while(|(value, previous)| value == previous).count();
+    out.number(shared as u64);
+    out.number((machine.values().len() - shared) as u64);
+    machine.values().skip(shared).for_each(|value| out.bytes(value.as_str().as_bytes()));
     write_sessions(out, machine);
     *before = machine.clone();
 }
@@ -137,9 +137,9 @@ pub(crate) fn read_machine(
     bytes: &mut ByteReader<'_>,
     before: &mut StateMachine,
 ) -> Option<StateMachine> {
-    let known = bytes.count(before.values().len())?;
+    let shared = bytes.count(before.values().len())?;
     let new = bytes.count(MAX_ITEMS)?;
-    let mut values: Vec<Value> = before.values().take(known).copied().collect();
+    let mut values: Vec<Value> = before.values().take(shared).copied().collect();
     for _ in 0..new {
         values.push(read_value(bytes)?);
     }

@@ -1,4 +1,5 @@
-//! Errors in run files.
+//! The errors that can occur when reading or writing a run file, the JSON form of a saved
+//! simulation.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -14,7 +15,8 @@ use crate::replay::ReplayError;
 /// An error in a file, printed as `path: message`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FileError {
-    /// The path of the offending value, such as `acts[3].do`. It is empty for the whole file.
+    /// The JSON path of the offending value, such as `acts[3].do`. It is empty if the error
+    /// concerns the whole file.
     pub place: String,
     /// The description of the error.
     pub sentence: Sentence,

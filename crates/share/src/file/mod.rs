@@ -1,4 +1,4 @@
-//! Run files: JSON that people and other programs can read and write.
+//! Run files: saved simulations as JSON, which people and other programs can read and write.
 //!
 //! `docs/run-format.md` describes the format. Commands are lines of the script language.
 

@@ -1,4 +1,8 @@
-//! Reads and validates run files.
+//! Reads and validates run files, the JSON form of a saved simulation (see `docs/run-format.md`).
+//!
+//! A file lists the settings and the *actions*, which are commands with the point at which each was
+//! issued. Positions are counted in *moments* (simulation steps), which the file calls events. The
+//! *rules version* identifies the simulator's behavior at the time of saving.
 
 use std::rc::Rc;
 
@@ -20,7 +24,8 @@ use crate::codec::start::read_start;
 use crate::replay::{self, Opened, Stamp};
 use crate::saved::{MAX_NAME_BYTES, Saved, Shown, View, sort_bookmarks};
 
-/// Rarely used settings that files saved under rules version 1 always list.
+/// Settings that a hand-written file rarely lists, but that every file saved under rules version 1
+/// does.
 const RULES_1_SETTINGS: [&str; 4] = ["max-entries", "snapshot-chunk", "client-retry", "broken"];
 
 /// Checks whether a file can be opened at all. Returns an error message if it is empty or is not
@@ -39,8 +44,8 @@ pub fn reason_to_refuse(text: &str) -> Option<Sentence> {
 /// the user.
 ///
 /// # Errors
-/// Returns the first error in the file, with its path. A run that no release could have recorded is
-/// an error too.
+/// Returns the first error in the file, with its JSON path. Also fails if the run could not have
+/// been recorded by any release.
 pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(FileError::too_large());
@@ -55,7 +60,7 @@ pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
 /// Works like [`open`], but discards the warning.
 ///
 /// # Errors
-/// Fails where [`open`] does, and also if a command would have to be skipped.
+/// Fails in the same cases as [`open`], and also if a command would have to be skipped.
 pub fn from_json(bytes: &[u8]) -> Result<Saved, FileError> {
     open(bytes)?.into_complete().map_err(FileError::from_run_error)
 }
@@ -169,8 +174,9 @@ impl JsonNode<'_> {
         let checksum = self.field("outcome_checksum")?.map(|node| node.checksum()).transpose()?;
         let settings = self.required("settings")?.fields()?;
         let has = |name| settings.contains_key(name);
-        // Every release writes out all the settings of rules version 1, and only later ones add
-        // `leader-stickiness`. A hand-written file usually leaves most settings out.
+        // A file saved under rules version 1 lists every setting that existed then. A file saved by
+        // a later release also lists `leader-stickiness`. A hand-written file usually leaves most
+        // settings out, so its version stays unknown.
         let rules = match self.field("rules_version")? {
             Some(version) => Some(version.number(u32::MAX.into())?),
             None if has("leader-stickiness") => Stamp::RULES_2.rules,

@@ -1,4 +1,4 @@
-//! Writes run files.
+//! Writes run files, the JSON form of a saved simulation (see `docs/run-format.md`).
 
 use cluster::Settings;
 use cluster::history::{Bookmark, MAX_BOOKMARKS, Run};

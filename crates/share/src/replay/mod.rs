@@ -1,8 +1,12 @@
-//! Checks a saved run against its recording, and adapts it if the rules have changed since.
+//! Checks that a saved run still replays as it was recorded, and adapts the run if the simulator's
+//! rules have changed since it was saved.
 //!
-//! A run with an outcome checksum is replayed and compared with it. An older run has only its event
-//! counts and times as evidence, and is also tried with the settings that imitate earlier rules. If
-//! no exact replay is possible, [`retime`](mod@retime) keeps as many commands as it can.
+//! A run is stored as settings and timed commands, so a change to the rules can change its outcome.
+//! A recent run records a checksum of its final state, and the replay is compared with that
+//! checksum. A *legacy* run has no checksum. It can only be compared with the event counts and
+//! times of its commands and *waypoints* (bookmarks and other saved positions), and it is also
+//! tried with settings that imitate the earlier rules. If no exact replay is possible,
+//! [`retime`](mod@retime) keeps as many commands as it can.
 //!
 //! Opening a run replays it at most four times, each time within the caller's work limit.
 
@@ -42,7 +46,7 @@ impl Opened {
         self.warning.as_ref().map(ReplayWarning::sentence)
     }
 
-    /// Returns the run if it has all its commands, or else the error of the first skipped one.
+    /// Returns the run if no command was skipped, or else the error for the first skipped command.
     pub(crate) fn into_complete(self) -> Result<Saved, RunError> {
         match self.warning.as_ref().and_then(|warning| warning.skipped.first()) {
             Some(skipped) => Err(RunError::Act(skipped.number, skipped.refusal)),
@@ -76,7 +80,8 @@ pub(crate) fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>) {
 /// from the recording. `waypoints` is sorted by position.
 ///
 /// # Errors
-/// Fails if the run takes too much work, or if it has an error that no change of rules explains.
+/// Fails if the replay exceeds `max_work`, or if the run has an error that cannot be due to a
+/// change in the rules.
 pub(crate) fn reconcile(
     run: &mut Run,
     waypoints: &mut [Waypoint<'_>],
@@ -97,9 +102,11 @@ pub(crate) fn reconcile(
         None => stamp.rules != Some(RULES_VERSION),
     };
 
-    // Under rules version 1, servers granted votes to members even while they had a leader. Use
-    // whichever setting agrees with the recording for longer. If the evidence cannot decide between
-    // two different outcomes, warn, and turn stickiness off only for a known version 1 run.
+    // Under rules version 1, a server granted votes to other members even while it had a leader,
+    // which is close to `leader-stickiness off`. Replay a legacy run with that setting too, and use
+    // whichever replay agrees with the recording for longer. If they agree equally long but end
+    // differently, warn the user. In a tie, turn stickiness off only if the run is known to be from
+    // version 1.
     let mut adapted = run.clone();
     let mut stickiness_off = false;
     if stamp.is_legacy() && (!trial.matches_recording() || stamp.rules != Stamp::RULES_2.rules) {
@@ -148,8 +155,8 @@ fn is_recoverable(error: ReplayError, trial: &Trial, stamp: Stamp) -> bool {
     if stamp.checksum.is_some() {
         return true;
     }
-    // These rejections depend only on earlier commands and not on the rules. The one exception is a
-    // server that a failed disk write has crashed.
+    // These rejections follow from the earlier commands alone, whatever the rules. (A server that
+    // crashed because of a failed disk write is the one exception.)
     let is_user_error = matches!(
         rejection,
         Refusal::Settings(_)

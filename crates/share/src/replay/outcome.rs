@@ -1,4 +1,5 @@
-//! The outcome checksum, which summarizes the final state of a run.
+//! The outcome checksum: a checksum of a simulation's final state. It is saved with the run, so
+//! that a later replay can tell whether it ended the same way.
 
 use cluster::{Cluster, Node, NodeState};
 use raft::{Persistent, RoleKind};
@@ -8,9 +9,10 @@ use crate::codec::values::{write_id, write_payload};
 
 /// Returns the checksum that a saved run records for its final state.
 ///
-/// It is the CRC-32 of a canonical description that `docs/run-format.md` specifies. Unlike
-/// [`Cluster::checksum`], it is the same in every release and on every platform. **The description
-/// must never change**, or every run saved so far would be reported as different.
+/// It is the CRC-32 of a canonical encoding of the cluster, specified in `docs/run-format.md`.
+/// Unlike [`Cluster::checksum`], it is the same in every release and on every platform. **The
+/// encoding must never change**, or every run saved so far would be reported as replaying
+/// differently.
 ///
 /// The cost is linear in the size of the logs and does not depend on the number of events.
 #[must_use]
@@ -23,7 +25,7 @@ pub fn outcome_checksum(cluster: &Cluster) -> u32 {
     out.number(cluster.violation().is_some().into());
     out.number(cluster.nodes().len() as u64);
     for node in cluster.nodes() {
-        describe_server(&mut out, node);
+        write_server_state(&mut out, node);
     }
     let in_flight = cluster.network().envelopes();
     out.number(in_flight.len() as u64);
@@ -37,7 +39,7 @@ pub fn outcome_checksum(cluster: &Cluster) -> u32 {
     crc32(&[&out.into_bytes()])
 }
 
-fn describe_server(out: &mut ByteWriter, node: &Node) {
+fn write_server_state(out: &mut ByteWriter, node: &Node) {
     out.number(match node.state() {
         NodeState::Up => 0,
         NodeState::Paused => 1,

@@ -1,10 +1,14 @@
-//! Best-effort replay of a run whose commands no longer fit their recorded event counts.
+//! Best-effort replay of a saved run that no longer replays exactly, usually because the
+//! simulator's rules have changed.
+//!
+//! A run records each command with its time and its *position*, the number of simulation steps
+//! (*moments*) before it. Under different rules, the time and the position may no longer agree.
 //!
 //! While the clock runs, each command is issued at its recorded time, however many events precede
-//! it. While the clock is paused, it is issued after its recorded number of steps. If the cluster
-//! rejects a command, the replay waits briefly for it to become valid (for example, until a leader
-//! is elected) and delays all later commands by the same amount. Failing that, it skips the
-//! command.
+//! it. While the clock is paused, each command is issued after its recorded number of steps. If the
+//! cluster rejects a command, the replay waits briefly for the command to become valid (for
+//! example, until a leader is elected) and delays all later commands by the same amount. If waiting
+//! does not help, the command is skipped.
 //!
 //! Message ids shift when the events change, so a command selects the message with the nearest id.
 
@@ -20,8 +24,9 @@ use crate::codec::script_line;
 /// How long a rejected command waits, as a multiple of the longest election timeout.
 const MAX_WAIT_TIMEOUTS: u64 = 4;
 
-/// Returns a run that issues the same commands under the current rules, and the commands that it
-/// had to skip. Moves `waypoints`, which is sorted by position, to their positions in the new run.
+/// Returns a run that issues the same commands under the current rules, and the commands that had
+/// to be skipped. Also updates `waypoints` (bookmarks and other saved positions) to refer to the
+/// new run. They must be sorted by position.
 pub(super) fn retime(
     run: &Run,
     waypoints: &mut [Waypoint<'_>],
@@ -66,7 +71,8 @@ pub(super) fn retime(
             }
         }
     }
-    // A change of mode belongs to the next moment, so a run cannot end with one.
+    // Pausing or resuming the clock is recorded as part of the next moment, so a run cannot end
+    // with such a command. Add one more moment if possible, and otherwise drop the command.
     let is_dangling = |action: &Act, end| action.after == end && is_mode_change(&action.command);
     if retimed.acts.last().is_some_and(|action| is_dangling(action, player.position)) {
         player.step()?;
@@ -85,7 +91,8 @@ fn is_mode_change(command: &Command) -> bool {
     matches!(command, Command::Hold | Command::Flow)
 }
 
-/// A position in the new run, and the corresponding position in the recording.
+/// The state of the replay: the cluster, its position in the new run, and the corresponding
+/// position in the recording.
 #[derive(Clone)]
 struct Player {
     cluster: Cluster,
@@ -101,7 +108,8 @@ struct Player {
 }
 
 impl Player {
-    /// Advances to a recorded position: by time if it is known and the clock runs, else by count.
+    /// Advances to a recorded position. If the clock is running and the position's time `at` is
+    /// known, advances to that time. Otherwise takes the recorded number of steps.
     fn advance(&mut self, recorded_position: u64, at: Option<Micros>) -> Result<(), ReplayError> {
         let by_count = self.position + recorded_position.saturating_sub(self.recorded_position);
         self.recorded_position = self.recorded_position.max(recorded_position);
@@ -128,7 +136,8 @@ impl Player {
     /// Moves the clock to `at`, unless an event is due first.
     fn idle_until(&mut self, at: Micros) {
         if is_idle_until(&self.cluster, at) {
-            // The command is rejected, harmlessly, if that time has passed or the run has stopped.
+            // If that time has passed or the run has stopped, the cluster rejects the command,
+            // which is harmless.
             let _ = self.cluster.apply(&Command::Run(at), &mut Vec::new());
         }
     }
@@ -150,8 +159,9 @@ impl Player {
             Ok(action) => return Ok(Ok(action)),
             Err(rejection) => rejection,
         };
-        // Waiting would deliver messages that the user was holding, or would let the command pick
-        // an unrelated message that happens to get the same id.
+        // Do not wait in these two cases. While the clock is paused, waiting would deliver messages
+        // that the user was holding back. And if the message is missing, an unrelated message could
+        // get its id in the meantime.
         if self.cluster.mode() == Mode::Hold || matches!(rejection, Refusal::NoSuchEnvelope(_)) {
             return Ok(Err(rejection));
         }
@@ -168,8 +178,8 @@ impl Player {
         Ok(Err(rejection))
     }
 
-    /// Redirects a command that names a message to the one in flight with the nearest id, assuming
-    /// the same id shift as for the previous such command.
+    /// If the command names a message, redirects it to the in-flight message with the nearest id.
+    /// The recorded id is first adjusted by the shift that the previous such command needed.
     fn with_nearest_message(&mut self, command: &Command) -> Command {
         let mut command = command.clone();
         if let Command::Deliver(id) | Command::Drop(id) | Command::Duplicate(id) = &mut command {

@@ -1,4 +1,5 @@
-//! The rules version and outcome checksum that are saved with a run.
+//! The *stamp* that is saved with a run: the version of the simulator's rules and a checksum of the
+//! final state. It lets a later release detect that its replay differs from the recording.
 
 use cluster::Cluster;
 

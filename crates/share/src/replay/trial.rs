@@ -1,4 +1,7 @@
-//! Exact replay within a work limit, compared with the times that a saved run records.
+//! Replays a saved run exactly as it was recorded, within a work limit, and checks the replay
+//! against the recorded times.
+//!
+//! A *position* in a run is the number of simulation steps before that point.
 
 use cluster::history::{Bookmark, Run, RunError};
 use cluster::{Cluster, Command, Mode};
@@ -16,10 +19,11 @@ pub(crate) enum ReplayError {
     TooMuchWork,
 }
 
-/// The recorded position and time of a bookmark, a fork or the moment that was shown.
+/// A saved position in a run, with its time: a bookmark, the point where a branch forked, or the
+/// point that was on screen.
 ///
-/// A waypoint is evidence of how the original run went, and it has to move if the run is retimed.
-/// A time of 0 means that the time is unknown.
+/// A waypoint is evidence of how the original run went. If the run's commands have to be retimed,
+/// its waypoints move too. A time of 0 means that the time is unknown.
 pub(crate) struct Waypoint<'a> {
     pub(crate) position: &'a mut u64,
     pub(crate) at: &'a mut Micros,

@@ -1,4 +1,5 @@
-//! The warning for a replay that may differ from its recording.
+//! The warning that the user sees when the replay of a saved run may differ from the original,
+//! usually because the simulator's rules have changed since it was saved.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -7,7 +8,8 @@ use cluster::Refusal;
 use script::Sentence;
 use text::key;
 
-/// The number of skipped commands that a warning quotes. It always gives their total.
+/// The maximum number of skipped commands that a warning quotes. The warning always states how many
+/// were skipped in total.
 const MAX_QUOTED: usize = 10;
 
 /// A description of how and why a replay may differ from the run that was saved.
@@ -38,11 +40,13 @@ pub enum Cause {
 /// How close a replay is to its recording.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fidelity {
-    /// The recorded event counts and times match, but they do not prove that the outcome does.
+    /// The recorded event counts and times match, but that does not prove that the outcome is the
+    /// same.
     MayDiffer,
     /// Every command runs as recorded, but the checksum or a recorded time does not match.
     Differs,
-    /// The commands do not fit their recorded event counts, so they were replayed by time.
+    /// The commands could not be issued after their recorded numbers of events, so they were issued
+    /// at their recorded times instead.
     Retimed,
 }
 

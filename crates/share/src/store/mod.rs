@@ -1,4 +1,9 @@
-//! Browser storage: all branches of a session, encoded as one string.
+//! Encodes the user's session as one string, for browser storage.
+//!
+//! A session has one or more *branches*. Each is a complete run (a recorded simulation), and a new
+//! one forks off when the user rewinds and does something different. The length of a run is counted
+//! in *moments*, or simulation steps. A session also includes lesson progress and the *seats*,
+//! which are the servers that the learner plays.
 //!
 //! The page saves often, so the encoding is compact and saving never replays a run.
 
@@ -37,17 +42,18 @@ const FRESH_ONLY: u64 = 2;
 /// The last version without seats and lesson progress.
 const RUNS_ONLY: u64 = 1;
 
-/// The maximum size of the text: less than half of a site's usual storage quota.
+/// The maximum size of the encoded session. It is less than half of a site's usual storage quota.
 pub const MAX_STORE_BYTES: usize = 2_000_000;
 
 /// The space available for branches, after allowing for base64 overhead and the other fields.
 const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
 
 /// The total number of moments that [`open`] replays in branches other than the current one. The
-/// page restores no more than this.
+/// page applies the same limit when it restores them.
 const MAX_OTHER_MOMENTS: u64 = 500_000;
 
-/// The work that [`open`] allows per moment of a branch, several times what a typical moment takes.
+/// The replay work, measured in events, that [`open`] allows per moment of a branch. It is several
+/// times what a typical moment takes.
 const WORK_PER_MOMENT: u64 = 20;
 
 /// The work that [`open`] allows for the current branch, whatever its length.
@@ -96,7 +102,8 @@ pub struct StoreText {
 }
 
 impl StoreText {
-    /// Returns a warning if any branch was left out. `current_id` is the current branch.
+    /// Returns a warning if any branch was left out. `current_id` identifies the current branch,
+    /// whose loss gets a different warning.
     #[must_use]
     pub fn trouble(&self, current_id: BranchId) -> Option<Sentence> {
         let others = self.left_out.iter().filter(|id| **id != current_id).count();
@@ -199,7 +206,8 @@ impl OpenedStore {
 /// [`OpenedStore::notice`] to the user.
 ///
 /// A branch that is invalid or too expensive to check is returned as it was saved, with a warning
-/// if it was recorded under other rules. Restoring an invalid branch reports its error.
+/// if it was recorded under another rules version. If it is invalid, the error is reported later,
+/// when the branch is restored.
 ///
 /// # Errors
 /// Fails if the text is too large, damaged or from a newer release.
@@ -233,8 +241,8 @@ pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
 }
 
 impl Stored {
-    /// Encodes the session. `history` is the history that it was taken from, and supplies the final
-    /// state of each branch for its outcome checksum.
+    /// Encodes the session. `history` must be the history that the session was taken from. It
+    /// supplies the final state of each branch, from which the outcome checksum is computed.
     ///
     /// If space runs out, the oldest unnamed branches are left out first, then the oldest named
     /// ones. A branch that is too large by itself is always left out. If that is the current
@@ -274,7 +282,7 @@ impl Stored {
         }
         let retained: Vec<&StoredBranch> = branches.iter().map(|(branch, _)| *branch).collect();
         let (current_id, shown, seats) =
-            self.choose_shown(&retained).ok_or(StoreError::TooLarge)?;
+            self.choose_reopen_position(&retained).ok_or(StoreError::TooLarge)?;
         let mut out = ByteWriter::default();
         out.number(current_id.0.into());
         codec::write_display_state(&mut out, &shown);
@@ -285,10 +293,14 @@ impl Stored {
         Ok(StoreText { text: encode_frame(KIND, VERSION, &out.into_bytes()), left_out })
     }
 
-    /// Chooses the branch and position to show from the branches that are saved: the current
-    /// branch, else the point where it forked, else the end of the newest branch. An open question
-    /// is dropped along with its branch. Returns `None` if no branch is saved.
-    fn choose_shown(&self, retained: &[&StoredBranch]) -> Option<(BranchId, Shown, StoredSeats)> {
+    /// Chooses the branch and position at which the session will reopen, given the branches that
+    /// fit. The first choice is the current branch, then the point where it forked, then the end of
+    /// the newest branch. If the current branch did not fit, its unanswered question is dropped
+    /// too. Returns `None` if `retained` is empty.
+    fn choose_reopen_position(
+        &self,
+        retained: &[&StoredBranch],
+    ) -> Option<(BranchId, Shown, StoredSeats)> {
         let branch_of = |id: BranchId| retained.iter().find(|branch| branch.id == id);
         if branch_of(self.here).is_some() {
             return Some((self.here, self.shown, self.seats.clone()));
@@ -300,8 +312,8 @@ impl Stored {
             return Some((fork.branch, shown, seats));
         }
         let latest = retained.iter().max_by_key(|branch| branch.id)?;
-        // The time at the end is unknown here. A time of 0 shows the state just after the last
-        // moment.
+        // The time at the end of the branch is unknown here. A time of 0 makes the page show the
+        // state just after the last moment.
         let shown = Shown { place: latest.run.moments, at: 0, mode: Mode::Flow, ..self.shown };
         Some((latest.id, shown, seats))
     }
@@ -320,7 +332,7 @@ impl Stored {
         Self::decode(text).map(|(stored, _)| stored)
     }
 
-    /// Returns the session and the stamp of each of its branches.
+    /// Returns the session, and the rules version and outcome checksum of each of its branches.
     fn decode(text: &str) -> Result<(Self, Vec<Stamp>), StoreError> {
         if text.len() > MAX_STORE_BYTES {
             return Err(StoreError::TooLarge);

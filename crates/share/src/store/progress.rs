@@ -27,22 +27,23 @@ pub struct StoredReading {
     pub slug: Rc<str>,
     /// Whether the learner has left the lesson to experiment freely.
     pub shut: bool,
-    /// The position after each step. The last one is the current position.
+    /// The position after each step that the learner took in the lesson. The last one is the
+    /// current position.
     pub turns: Vec<StoredTurn>,
     /// The answers to the lesson's questions.
     pub answers: Answers,
 }
 
-/// A position in a lesson, with the corresponding position in the run.
+/// A position in a lesson, with the corresponding position in the simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoredTurn {
     /// The page, counted from 0.
     pub page: usize,
     /// The number of script lines on that page that had been executed.
     pub line: usize,
-    /// The branch that was shown.
+    /// The branch of the timeline that was shown.
     pub branch: BranchId,
-    /// The number of moments that had happened.
+    /// The number of simulation steps (moments) that had happened.
     pub place: u64,
     /// The virtual time, in microseconds.
     pub at: Micros,

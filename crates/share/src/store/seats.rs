@@ -1,5 +1,5 @@
-//! The seats (servers played by the learner), their scores and the open question, as saved in
-//! browser storage.
+//! Saves the *seats* in browser storage. A seat is a server that the learner plays: the simulation
+//! stops to ask what the server should do, and the answers are scored.
 
 use std::collections::BTreeMap;
 
@@ -12,14 +12,14 @@ use crate::codec::bytes::{ByteReader, ByteWriter};
 use crate::codec::settings::baseline_settings;
 use crate::codec::values::{read_server, write_server};
 
-/// The maximum size of the encoded command that a question is about.
+/// The maximum encoded size of the command that is waiting for the learner's answer.
 const MAX_PENDING_BYTES: usize = 1_000;
 
 /// The highest score accepted from storage.
 const MAX_POINTS: usize = 1_000_000;
 
-/// The code of `Command::Step`. A step is not an action, so it uses a byte that no encoded action
-/// starts with.
+/// The code for `Command::Step`. [`ActionCodec`] has no encoding for steps, so this is a byte that
+/// none of its encoded commands starts with.
 const STEP: u8 = 0xff;
 
 /// The servers that the learner plays, and their scores.
@@ -44,7 +44,8 @@ impl StoredSeats {
         }
         out.number(self.score.counted().len() as u64);
         self.score.counted().iter().for_each(|turn| out.number(*turn));
-        // If the command has no encoding, the question is asked again when it next comes up.
+        // If the command cannot be encoded, save none. The question will be asked again when the
+        // simulation next reaches it.
         let pending = self.asked.as_ref().and_then(encode_command);
         out.bytes(&pending.unwrap_or_default());
     }

@@ -98,8 +98,8 @@ fn rules_1_records() -> Vec<Value> {
     fixture("rules-1/saved.jsonl").lines().map(parse).collect()
 }
 
-/// Opens one of the two reconstructed runs in every form in which it exists.
-fn open_every_form(name: &str) -> Vec<(Run, ReplayWarning)> {
+/// Opens one of the two reconstructed runs in every format that it was saved in.
+fn open_reconstructed_run(name: &str) -> Vec<(Run, ReplayWarning)> {
     let records = rules_1_records();
     let record = records.iter().find(|record| record["name"] == name).expect("the run exists");
     let json = fixture(&format!("rules-1/{name}.json"));
@@ -110,7 +110,7 @@ fn open_every_form(name: &str) -> Vec<(Run, ReplayWarning)> {
 
 #[test]
 fn a_rules_1_run_opens_with_the_settings_that_reproduce_it() {
-    for (run, warning) in open_every_form("refused-today") {
+    for (run, warning) in open_reconstructed_run("refused-today") {
         let counts: Vec<_> = run.acts.iter().map(|action| (action.after, action.at)).collect();
         assert_eq!(counts, [(12, 286_857), (297, 2_286_857), (306, 2_344_108)]);
         let end = end_of(&run);
@@ -123,15 +123,15 @@ fn a_rules_1_run_opens_with_the_settings_that_reproduce_it() {
 
 #[test]
 fn a_rules_1_run_that_cannot_be_reproduced_opens_with_a_warning() {
-    for (run, warning) in open_every_form("another-story-today") {
+    for (run, warning) in open_reconstructed_run("another-story-today") {
         assert_eq!((run.acts.len(), run.moments), (5, 184));
         assert_eq!((warning.cause, warning.fidelity), (Cause::EarlierRules, Fidelity::Differs));
     }
 }
 
 #[test]
-fn the_warnings_say_what_happened() {
-    let warning_of = |name| open_every_form(name).remove(0).1.to_string();
+fn rules_1_warnings_explain_the_difference() {
+    let warning_of = |name| open_reconstructed_run(name).remove(0).1.to_string();
     let warnings = ["refused-today", "another-story-today"].map(warning_of);
     expect![[r#"
         this run was recorded under earlier rules, so the replay may differ from the original; it was opened with `leader-stickiness off` to match the recording more closely

@@ -1,4 +1,4 @@
-//! Tests of run files.
+//! Tests of run files, the JSON form of a saved simulation.
 
 use cluster::history::{Act, Run, RunError};
 use cluster::{Command, Mode, Refusal, Settings};
@@ -28,7 +28,7 @@ proptest! {
 }
 
 /// Returns a file in which a single server crashes and restarts.
-fn small() -> Value {
+fn minimal_file() -> Value {
     json!({
         "format": "raft-workshop-run",
         "version": 1,
@@ -47,7 +47,7 @@ fn opened(file: &Value) -> Result<Saved, FileError> {
 
 /// Returns the error for a file that has `value` at this JSON pointer.
 fn error_with(pointer: &str, value: Value) -> FileError {
-    let mut file = small();
+    let mut file = minimal_file();
     let (parent, name) = pointer.rsplit_once('/').expect("a pointer has a slash");
     match file.pointer_mut(parent).expect("the JSON pointer is valid") {
         Value::Object(fields) => drop(fields.insert(name.to_string(), value)),
@@ -64,7 +64,7 @@ fn a_minimal_file_opens() {
     let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
     let run = Run { settings, start: None, acts: actions, moments: 2 };
     let expected = Saved { run, shown, bookmarks: Vec::new(), name: None };
-    assert_eq!(opened(&small()), Ok(expected));
+    assert_eq!(opened(&minimal_file()), Ok(expected));
 }
 
 #[test]
@@ -183,7 +183,7 @@ fn an_invalid_setting_or_command_is_reported_with_its_path() {
 
 #[test]
 fn an_event_that_cannot_happen_is_reported_with_its_number() {
-    let mut file = small();
+    let mut file = minimal_file();
     file["acts"] = json!([{"after": 0, "at_us": 10, "do": "crash S1"}]);
     let sentence = RunError::Moment(2, Refusal::NothingCanHappen).into();
     assert_eq!(opened(&file), Err(FileError { place: "events".into(), sentence }));
@@ -203,19 +203,20 @@ fn invalid_json_and_oversized_files_are_rejected() {
 
 #[test]
 fn a_byte_order_mark_and_unknown_fields_are_ignored() {
-    let mut file = small();
+    let mut file = minimal_file();
     file["remark"] = json!("made by hand");
     file["acts"][0]["why"] = json!(["for fun"]);
     let text = format!("\u{feff}{file}");
-    assert_eq!(from_json(text.as_bytes()), Ok(opened(&small()).expect("it opens")));
+    assert_eq!(from_json(text.as_bytes()), Ok(opened(&minimal_file()).expect("the file opens")));
 }
 
 #[test]
 fn a_long_name_is_truncated() {
-    let mut saved = opened(&small()).expect("it opens");
+    let mut saved = opened(&minimal_file()).expect("the file opens");
     saved.name = Some("é".repeat(150).into());
     let text = to_json(&saved).expect("a short run can be saved");
-    let name = from_json(text.as_bytes()).expect("it opens").name.expect("it has a name");
+    let name =
+        from_json(text.as_bytes()).expect("the file opens").name.expect("the run has a name");
     assert!(name.ends_with("é…") && name.len() <= MAX_NAME_BYTES, "{name}");
 }
 

@@ -1,4 +1,4 @@
-//! Tests of the line format that rooms use.
+//! Tests of the line-based format in which a workshop room streams its simulation.
 
 use cluster::Settings;
 use cluster::history::Run;
@@ -13,13 +13,13 @@ proptest! {
 
     #[test]
     fn lines_round_trip(run in runs(0..80)) {
-        let beginning = write_beginning(&run).expect("the header fits in a link");
-        prop_assert!(beginning.starts_with("#r1."), "room protocol 1 has no stamp");
-        let mut read_back = read_beginning(&beginning).expect("the output parses");
+        let header = write_beginning(&run).expect("the header fits in a link");
+        prop_assert!(header.starts_with("#r1."), "room protocol 1 requires an r1 header");
+        let mut read_back = read_beginning(&header).expect("the output parses");
         let mut writer = ActLines::behind(run.settings, &[]);
         let mut reader = ActLines::behind(read_back.settings, &[]);
         for action in &run.acts {
-            let line = writer.write(action).expect("the act has a script line");
+            let line = writer.write(action).expect("the action has a script line");
             prop_assert!(!line.contains('\n'), "{}", line);
             read_back.acts.push(reader.read(&line).expect("the output parses"));
         }

@@ -1,4 +1,4 @@
-//! Tests of share links.
+//! Tests of share links, which encode a recorded simulation (a *run*) in a URL fragment.
 
 use cluster::history::{Act, Bookmark, Run, RunError};
 use cluster::{ClockDrifts, Command, EnvelopeId, Mode, Refusal, Settings};
@@ -69,7 +69,7 @@ proptest! {
     }
 }
 
-/// A link and a function that builds its content.
+/// A link, and a function that builds the value that it should decode to.
 type Link = (&'static str, fn() -> Saved);
 
 /// Links written in version 1. They must always open, so never change them.
@@ -190,7 +190,8 @@ fn version_1_links_still_open() {
     assert_eq!(write_beginning(&saved().run).as_deref(), Ok(empty), "rooms still write version 1");
 }
 
-/// The encoding is frozen: a new version gets a new test, and these links must keep opening.
+/// The encoding is frozen. If you add a format version, add a new test for it: these links must
+/// keep opening.
 #[test]
 fn version_3_links_are_encoded_as_specified() {
     let links =
@@ -233,18 +234,21 @@ fn a_command_without_a_byte_code_round_trips() {
 }
 
 #[test]
-fn a_presenters_links_are_short() {
+fn links_to_a_typical_presentation_are_short() {
     let mut lengths: Vec<usize> = (1..=20)
         .map(|seed| {
             let run = presentation_run(200, seed);
             let shown = shown_at_the_end(&run);
             let saved = Saved { shown, ..bare(run) };
-            to_fragment(&saved).expect("such a run has a link").len()
+            to_fragment(&saved).expect("the run fits in a link").len()
         })
         .collect();
     lengths.sort_unstable();
     let (shortest, longest) = (lengths[0], lengths[lengths.len() - 1]);
-    println!("200 acts: {shortest} to {longest} characters, median {}", lengths[lengths.len() / 2]);
+    println!(
+        "200 actions: {shortest} to {longest} characters, median {}",
+        lengths[lengths.len() / 2]
+    );
     assert!(longest < 2_000, "{longest} characters");
 }
 

@@ -1,4 +1,5 @@
-//! Tests of the outcome checksum, of replay warnings and of best-effort replay.
+//! Tests of reopening a saved simulation: the checksum of its final state, the warnings when a
+//! replay differs, and the best-effort replay when an exact one is impossible.
 
 use cluster::history::{BranchId, History, Run};
 use cluster::{Command, Refusal};
@@ -22,7 +23,7 @@ fn checksum_after(script: &str) -> u32 {
     outcome_checksum(runner.cluster())
 }
 
-/// Spells out the description in `docs/run-format.md`, byte by byte.
+/// Builds the checksum's input byte by byte, as `docs/run-format.md` specifies it.
 #[test]
 fn the_checksum_follows_its_specification() {
     let script =
@@ -39,8 +40,8 @@ fn the_checksum_follows_its_specification() {
     assert_eq!(checksum_after(script), crc_32(&description.concat()));
 }
 
-/// If this fails, either the description changed, which it must not, or the simulator did, which
-/// calls for a new rules version. See `docs/compatibility.md`.
+/// If this test fails, either the checksum's encoding has changed, which is not allowed, or the
+/// simulator's behavior has, which requires a new rules version. See `docs/compatibility.md`.
 #[test]
 fn the_checksum_is_pinned() {
     let script = "cluster 3\nset no-op on\nset snapshot-at 3\nset client-retry 300ms\nuntil leader\n\
@@ -66,7 +67,7 @@ fn verdict(opened: &Opened) -> Option<(Cause, Fidelity)> {
 }
 
 #[test]
-fn a_file_with_another_outcome_opens_with_a_warning() {
+fn a_file_with_a_different_outcome_opens_with_a_warning() {
     let saved = presentation();
     let mut json = json_of(&saved);
     assert_eq!(json["rules_version"], RULES_VERSION);
@@ -87,17 +88,18 @@ fn a_file_with_another_outcome_opens_with_a_warning() {
 }
 
 #[test]
-fn a_changed_value_is_noticed_although_counts_and_times_match() {
+fn a_changed_value_is_detected_even_if_counts_and_times_match() {
     let mut json = json_of(&open(&with_leader(json!([request(20, "a")]), 60)).saved);
     json["acts"][0]["do"] = "request \"b\"".into();
     assert_eq!(verdict(&open(&json)), Some((Cause::Modified, Fidelity::Differs)));
 }
 
 #[test]
-fn a_link_with_another_outcome_opens_with_a_warning() {
+fn a_link_with_a_different_outcome_opens_with_a_warning() {
     let saved = presentation();
     let mut body = body(&link::to_fragment(&saved).expect("the run is short"));
-    // The checksum comes last, and every byte of it but the final one has its high bit set.
+    // The checksum is the last field. Flip a bit in its second-to-last byte, which keeps the LEB128
+    // encoding valid.
     let index = body.len() - 2;
     body[index] ^= 1;
     let opened = link::open(&framed("r3.", &body)).expect("the link opens");
@@ -105,7 +107,8 @@ fn a_link_with_another_outcome_opens_with_a_warning() {
     assert_eq!(opened.saved, saved);
 }
 
-/// Returns a session with one branch per run, the last of which is current, and its history.
+/// Returns a session with one branch per run, together with its history. The last branch is the
+/// current one.
 fn session(runs: &[Run]) -> (Stored, History) {
     let mut history = History::of_kept((BranchId(1), None), &runs[0], None, Vec::new());
     let history = history.as_mut().expect("the run replays");
@@ -122,7 +125,7 @@ fn session(runs: &[Run]) -> (Stored, History) {
 }
 
 #[test]
-fn stored_branches_with_other_outcomes_open_with_a_warning() {
+fn stored_branches_with_different_outcomes_open_with_a_warning() {
     let runs = [1, 2, 3].map(|seed| presentation_run(8, seed));
     let (stored, history) = session(&runs);
     let reopen = |history: &History| {
@@ -212,7 +215,7 @@ fn a_command_that_stays_invalid_is_skipped_and_reported() {
     expect!["this run was recorded under earlier rules and cannot be replayed exactly; 1 of its commands had to be skipped: `timeout S9`"].assert_eq(&warning.to_string());
 
     let error = file::from_json(json.to_string().as_bytes());
-    assert_eq!(error.expect_err("this function cannot warn").place, "acts[0].do");
+    assert_eq!(error.expect_err("from_json rejects skipped commands").place, "acts[0].do");
 }
 
 #[test]
@@ -233,7 +236,7 @@ fn commands_for_a_missing_message_select_the_nearest_one_in_flight() {
 }
 
 #[test]
-fn an_error_that_no_change_of_rules_explains_is_reported() {
+fn an_error_unrelated_to_rule_changes_is_reported() {
     let mut restart = request(20, "a");
     restart["do"] = "restart S2".into();
     let unordered = json!([
@@ -248,7 +251,7 @@ fn an_error_that_no_change_of_rules_explains_is_reported() {
 
 #[test]
 fn replaying_by_time_is_bounded() {
-    // The run has few events, but its one command is a day away.
+    // The run has few events, but its only command is issued after a day of virtual time.
     let run = Run { acts: Vec::new(), moments: 30, ..presentation().run };
     let mut saved = Saved { shown: shown_at_the_end(&run), run, bookmarks: Vec::new(), name: None };
     let at = cluster::MAX_TIME_US;
@@ -267,7 +270,8 @@ proptest! {
         prop_assert_eq!(open(&json_of(&saved)), Opened { saved: saved.clone(), warning: None });
     }
 
-    /// Another seed changes every timeout and latency, which is worse than any change of rules.
+    /// Changing the seed changes every timeout and latency, which disrupts a replay more than any
+    /// change to the rules would.
     #[test]
     fn every_command_is_replayed_or_reported(saved in saved(0..80), seed in any::<u64>()) {
         let mut json = json_of(&saved);

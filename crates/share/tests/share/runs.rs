@@ -1,4 +1,5 @@
-//! Generators of test runs: random ones, and ones that resemble a presentation.
+//! Generates recorded simulations (*runs*) for tests: random ones, and ones that resemble a
+//! presentation. A *moment* is one recorded step of a run.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -106,11 +107,11 @@ pub fn continued_runs(lengths: std::ops::Range<usize>) -> impl Strategy<Value = 
     runs.prop_filter("a property was violated", |run| run.start.is_some())
 }
 
-/// Generates runs with the steps in `with` inserted at random positions.
-fn recorded(lengths: std::ops::Range<usize>, with: Vec<RunStep>) -> impl Strategy<Value = Run> {
+/// Generates runs with the steps in `extra` inserted at random positions.
+fn recorded(lengths: std::ops::Range<usize>, extra: Vec<RunStep>) -> impl Strategy<Value = Run> {
     let actions = schedule::schedules(lengths);
-    let others = vec((any::<proptest::sample::Index>(), other()), 0..12);
-    let positions = vec(any::<proptest::sample::Index>(), with.len());
+    let others = vec((any::<proptest::sample::Index>(), extra_step()), 0..12);
+    let positions = vec(any::<proptest::sample::Index>(), extra.len());
     let broken = vec(rule(), 0..2).prop_map(|rules| rules.into_iter().collect());
     (actions, others, broken, option::of(persistent()), 0..3_u8, positions).prop_map(
         move |(schedule, others, broken, persistent, first, positions)| {
@@ -118,7 +119,7 @@ fn recorded(lengths: std::ops::Range<usize>, with: Vec<RunStep>) -> impl Strateg
             let mut recorder = Recorder::new(Settings { raft, ..schedule.settings });
             let mut steps: Vec<RunStep> =
                 schedule.actions.into_iter().map(RunStep::Action).collect();
-            for (at, step) in others.into_iter().chain(positions.into_iter().zip(with.clone())) {
+            for (at, step) in others.into_iter().chain(positions.into_iter().zip(extra.clone())) {
                 steps.insert(at.index(steps.len() + 1), step);
             }
             if let Some(persistent) = persistent {
@@ -165,7 +166,7 @@ impl RunStep {
     }
 }
 
-fn other() -> impl Strategy<Value = RunStep> {
+fn extra_step() -> impl Strategy<Value = RunStep> {
     let server = || (1..=9_usize).prop_map(s);
     prop_oneof![
         3 => (server(), server(), message())
@@ -339,7 +340,7 @@ pub fn presentation_run(actions: usize, seed: u64) -> Run {
     while recorder.run().acts.len() < actions {
         recorder.run_for(20_000 + random.roll(400_000));
         if random.roll(8) == 0 {
-            present_by_hand(&mut recorder, &mut random);
+            deliver_messages_manually(&mut recorder, &mut random);
             continue;
         }
         let cluster = &recorder.cluster;
@@ -375,7 +376,7 @@ pub fn presentation_run(actions: usize, seed: u64) -> Run {
     run
 }
 
-fn present_by_hand(recorder: &mut Recorder, random: &mut Lcg) {
+fn deliver_messages_manually(recorder: &mut Recorder, random: &mut Lcg) {
     recorder.apply(&Command::Hold);
     for _ in 0..3 + random.roll(8) {
         let messages = recorder.cluster.network().envelopes();

@@ -1,4 +1,4 @@
-//! Tests of exporting a run as a script.
+//! Tests of exporting a recorded simulation (a *run*) as a script.
 
 use cluster::history::{Act, Run};
 use cluster::{Cluster, Command, Event, EventKind, OperatorEvent, Refusal, Settings};
@@ -13,7 +13,7 @@ use super::runs::{Recorder, events_of, runs};
 use super::{cases, key_of};
 
 /// Runs a script and returns the final cluster and all events.
-fn played(script: &str) -> (Cluster, Vec<Event>) {
+fn run_script(script: &str) -> (Cluster, Vec<Event>) {
     let mut runner = Runner::new();
     let mut events = Vec::new();
     for line in &parse(script).expect("the exported script parses").lines {
@@ -36,7 +36,7 @@ proptest! {
     #[test]
     fn the_script_reproduces_the_run(run in runs(0..80)) {
         let script = to_script(&run).expect("a short run can be exported");
-        let (cluster, events) = played(&script);
+        let (cluster, events) = run_script(&script);
         // Unlike the run, the script reports the rules that are disabled from the start.
         let broken = run.settings.raft.broken.iter().count();
         prop_assert!(events[..broken].iter().all(|event| matches!(event.kind, EventKind::Operator(OperatorEvent::Broken(_)))));
@@ -59,10 +59,10 @@ fn changes_before_the_first_event_stay_out_of_the_preamble() {
     recorder.run_for(400_000);
     let run = recorder.run();
     let script = to_script(&run).expect("a short run can be exported");
-    let begins =
+    let preamble =
         "cluster 5\nseed 1\nrun 0ms\nset check-quorum on\nrun 0ms\nbreak random-timeouts\n";
-    assert!(script.starts_with(begins), "{script}");
-    let (_, events) = played(&script);
+    assert!(script.starts_with(preamble), "{script}");
+    let (_, events) = run_script(&script);
     assert_eq!(transcript::text(&events), transcript::text(&events_of(&run)));
 }
 
@@ -76,7 +76,7 @@ fn initially_disabled_rules_are_in_the_preamble() {
 }
 
 #[test]
-fn many_steps_and_long_waits_are_several_lines() {
+fn long_steps_and_waits_are_split_into_several_lines() {
     let mut run =
         Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 250_000 };
     let script = to_script(&run).expect("the steps fit in a script");

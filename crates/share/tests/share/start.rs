@@ -1,4 +1,5 @@
-//! Tests of saving a run that starts from a state captured in another run.
+//! Tests of saving a run (a recorded simulation) that starts from a state captured in another run,
+//! rather than from a fresh cluster.
 
 use cluster::history::{BranchId, Run, RunError};
 use cluster::{Mode, StartError};
@@ -49,9 +50,9 @@ proptest! {
         let linked = from_fragment(&fragment).expect("a link opens");
         prop_assert_eq!(&linked, &saved);
         let header = write_beginning(&saved.run).expect("the header fits in a link");
-        prop_assert!(header.starts_with("#r2."), "room protocol 1 has no stamp");
+        prop_assert!(header.starts_with("#r2."), "room protocol 1 requires an r2 header");
         prop_assert_eq!(read_beginning(&header), Ok(saved.run.unplayed()));
-        let file = to_json(&saved).expect("it can be saved");
+        let file = to_json(&saved).expect("the run can be saved");
         prop_assert_eq!(from_json(file.as_bytes()), Ok(saved.clone()));
         let stored = stored(saved.run.clone());
         let encoded = stored.to_text().expect("the session can be stored").text;
@@ -65,12 +66,12 @@ fn a_lease_keeps_its_remaining_time() {
     let mut runner = script::Runner::new();
     let text = "cluster 3\nset lease on\nuntil leader\nrequest \"a\"\nrun 1s\nread\nrun 100ms";
     for line in script::lines(text) {
-        runner.run_line(&line.expect("the line parses"), &mut Vec::new()).expect("it runs");
+        runner.run_line(&line.expect("the line parses"), &mut Vec::new()).expect("the line runs");
     }
     let (settings, start) = runner.cluster().starting_state().expect("no property is violated");
     let run = Run { settings, start: Some(start.into()), acts: Vec::new(), moments: 0 };
     let linked = from_fragment(&to_fragment(&saved(run)).expect("a short run has a link"))
-        .expect("it opens");
+        .expect("the link opens");
     let cluster = linked.run.play(|_, _| {}).expect("the starting state is valid");
     let ends_at = cluster.leaders().find_map(|leader| leader.lease_ends_at(cluster.now()));
     assert_eq!(ends_at, Some(cluster.now() + 50_000));
@@ -84,7 +85,7 @@ fn a_starting_state_cannot_be_exported_as_a_script() {
 
 #[test]
 fn an_invalid_starting_state_in_a_file_is_reported() {
-    let text = to_json(&saved(continued())).expect("it can be saved");
+    let text = to_json(&saved(continued())).expect("the run can be saved");
     let start =
         text.lines().find(|line| line.contains("\"start\"")).expect("the run has a starting state");
     assert!(text.contains("\"version\": 2"), "{text}");

@@ -1,4 +1,5 @@
-//! Tests of browser storage.
+//! Tests of saving a session in browser storage. A session holds the branches of the timeline, the
+//! lesson progress, and the *seats* (the servers that the learner plays).
 
 use cluster::history::{Act, BranchId, Fork, Run};
 use cluster::{Command, EnvelopeId, Mode, Settings};
@@ -111,12 +112,12 @@ proptest! {
 }
 
 /// Returns a run that takes a lot of space because it forges this many large messages.
-fn large(messages: u64) -> Run {
+fn large_run(messages: u64) -> Run {
     let terms: Vec<u64> = vec![1; 250];
     let Message::AppendEntries(AppendEntries { entries, .. }) =
         append_entries(1, at(0, 0), &terms, 0)
     else {
-        unreachable!("append_entries makes an AppendEntries");
+        unreachable!("append_entries returns an AppendEntries");
     };
     let forge = |after| {
         let message = Message::AppendEntries(AppendEntries {
@@ -135,7 +136,7 @@ fn large(messages: u64) -> Run {
     }
 }
 
-fn stored_of(branches: Vec<StoredBranch>, current: u32) -> Stored {
+fn session_with(branches: Vec<StoredBranch>, current: u32) -> Stored {
     let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
     Stored {
         branches,
@@ -158,28 +159,28 @@ fn plain(id: u32, name: Option<&str>, run: Run) -> StoredBranch {
 
 #[test]
 fn the_oldest_unnamed_branches_are_left_out_first() {
-    let run = large(200);
+    let run = large_run(200);
     let branches = vec![
         plain(1, Some("first"), run.clone()),
         plain(2, None, run.clone()),
         plain(3, None, run.clone()),
         plain(4, None, run.clone()),
     ];
-    let encoded = stored_of(branches.clone(), 2).to_text().expect("some branches fit");
+    let encoded = session_with(branches.clone(), 2).to_text().expect("some branches fit");
     assert!(encoded.text.len() <= MAX_STORE_BYTES);
     assert_eq!(encoded.left_out, [BranchId(3)]);
     let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
-    let [first, second, _, fourth] = branches.try_into().expect("there are four");
-    assert_eq!(again, stored_of(vec![first, second, fourth], 2));
+    let [first, second, _, fourth] = branches.try_into().expect("there are four branches");
+    assert_eq!(again, session_with(vec![first, second, fourth], 2));
 }
 
 #[test]
 fn small_branches_are_saved_when_the_current_one_is_too_large() {
     let fork = |branch, position| Some(Fork { branch: BranchId(branch), place: position, at: 0 });
-    let mut long = plain(3, None, large(900));
+    let mut long = plain(3, None, large_run(900));
     long.fork = fork(1, 1);
-    let branches = vec![plain(1, Some("small"), large(2)), plain(2, None, large(1)), long];
-    let encoded = stored_of(branches.clone(), 3).to_text().expect("the other branches fit");
+    let branches = vec![plain(1, Some("small"), large_run(2)), plain(2, None, large_run(1)), long];
+    let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
     let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
     assert_eq!((again.here, again.shown.place), (BranchId(1), 1), "the fork point");
@@ -187,16 +188,16 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
     let warning = encoded.trouble(BranchId(3)).expect("there is a warning");
     assert_eq!(key_of(&warning), key!("store-shown-left-out"));
 
-    let orphan = plain(3, None, large(900));
+    let orphan = plain(3, None, large_run(900));
     let branches = vec![branches[0].clone(), branches[1].clone(), orphan];
-    let encoded = stored_of(branches.clone(), 3).to_text().expect("the other branches fit");
+    let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
     let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
     assert_eq!((again.here, again.shown.place), (BranchId(2), 1), "the end of the newest branch");
 
-    let encoded = stored_of(branches.clone(), 2).to_text().expect("the small branches fit");
+    let encoded = session_with(branches.clone(), 2).to_text().expect("the small branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
     assert_eq!(Stored::from_text(&encoded.text).map(|it| it.here), Ok(BranchId(2)));
-    assert_eq!(stored_of(vec![branches[2].clone()], 3).to_text(), Err(StoreError::TooLarge));
+    assert_eq!(session_with(vec![branches[2].clone()], 3).to_text(), Err(StoreError::TooLarge));
 }
 
 #[test]
@@ -220,7 +221,7 @@ fn version_1_opens_without_seats_or_a_lesson() {
     assert_eq!((stored.seats, stored.reading), (StoredSeats::default(), None));
 }
 
-/// The second step of the lesson `two-notes`, in storage version 3.
+/// A session at the second step of the lesson `two-notes`, in storage version 3.
 const VERSION_3: &str = "s3.hwECAQABAgsBAAADKgAAAAAAAFgCAAADAQAAAAEEAAAWYm9vdCBTMSB0ZXJtIDEgbG9nIGFAMQAAFmJvb3QgUzIgdGVybSAxIGxvZyBhQDEAABZib290IFMzIHRlcm0gMSBsb2cgYUAxACQAAAAAAAEJdHdvLW5vdGVzAAIABgIAAAEACgIBAAH2cUrM";
 
 #[test]
@@ -235,8 +236,8 @@ fn version_3_opens_without_answers() {
 fn the_largest_score_takes_little_space() {
     let points = (1..=9).map(|seat| (s(seat), Points { right: 4_000, asked: 9_000 })).collect();
     let score = Score::of_kept(points, vec![u64::MAX; MAX_COUNTED]);
-    let branches = vec![plain(1, None, large(1))];
-    let alone = stored_of(branches, 1);
+    let branches = vec![plain(1, None, large_run(1))];
+    let alone = session_with(branches, 1);
     let seats = StoredSeats { taken: servers(&[1, 9]), score, asked: Some(Command::Step) };
     let seated = Stored { seats, ..alone.clone() };
     let len = |stored: &Stored| stored.to_text().expect("the session can be stored").text.len();
