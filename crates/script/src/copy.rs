@@ -1,4 +1,5 @@
-//! Converts the commands of a run into a script that replays it.
+//! Converts the commands of a recorded simulation (a *run*) into a script that replays it. The page
+//! uses this for "copy as script".
 
 use cluster::{Cluster, Command, EnvelopeId, Settings};
 use raft::Micros;
@@ -6,7 +7,7 @@ use raft::Micros;
 use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
 
 /// Returns the lines that create a cluster with these settings: its size, its seed, and every
-/// setting that differs from a new [`Runner`](super::Runner)'s.
+/// setting that differs from the default.
 #[must_use]
 pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     let first = [Instruction::Cluster(settings.servers), Instruction::Seed(settings.seed)];
@@ -18,8 +19,8 @@ pub fn preamble(settings: &Settings) -> Vec<Instruction> {
 /// order after the [`preamble`] reproduces the run.
 ///
 /// If a setting or rule changes before the first event, put `run 0ms` before the change. Until the
-/// clock has started, a script's `set`, `break` and `mend` re-randomize the election timeouts,
-/// whereas [`Command::Set`] does not.
+/// clock has started, the script commands `set`, `break` and `mend` choose new random election
+/// timeouts, whereas [`Command::Set`] does not.
 #[must_use]
 pub fn lines(command: &Command, before: &Cluster) -> Vec<Instruction> {
     lines_with_settings(command, before.settings(), before.now())

@@ -1,9 +1,10 @@
 //! Translatable error messages.
 //!
-//! A [`Sentence`] holds a catalog key and its arguments. The page renders it in the user's
-//! language. With the `english` feature it also implements `Display`, using `static/texts/en`.
-//! Errors from `raft` and `cluster` use their own `Display` there, because those crates have no
-//! catalog and transcripts contain their text.
+//! A [`Sentence`] holds a key into the translation catalog, and the arguments for that message. The
+//! page renders it in the user's language. With the `english` feature, it also implements
+//! `Display`, using `static/texts/en`. That implementation prints errors from `raft` and `cluster`
+//! with their own `Display`, because those crates have no catalog and their text appears in
+//! transcripts.
 
 #[cfg(feature = "english")]
 use std::{fmt, sync::OnceLock};

@@ -99,8 +99,8 @@ impl Switch {
         }
     }
 
-    /// Returns the switch's value, or `None` if it is off. A switch without a value returns 1 while
-    /// it is on.
+    /// Returns the switch's value, or `None` if it is off. For a plain on/off switch, the value is
+    /// 1 while it is on.
     #[must_use]
     pub fn value(self, settings: &Settings) -> Option<u64> {
         let on = |on: bool| on.then_some(1);

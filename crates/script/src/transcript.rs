@@ -1,4 +1,5 @@
-//! Text transcripts: one line per event, with its time and the rule that caused it.
+//! Formats simulation events as a text transcript: one line per event, with its time and the Raft
+//! rule that caused it.
 //!
 //! The wording is a stable interface and must not change. Messages are printed in script syntax.
 
@@ -350,8 +351,8 @@ fn effect(effect: &Effect) -> String {
     }
 }
 
-/// Describes a send by a standalone server. In a cluster, sends are reported as numbered envelopes
-/// instead.
+/// Describes a message sent by a standalone server. A cluster reports its messages as network
+/// events instead, which include a message number.
 fn sent_message(message: &Message, to: raft::ServerId) -> String {
     format!("sends {to} {}", MessageText(message))
 }

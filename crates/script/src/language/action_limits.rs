@@ -1,4 +1,5 @@
-//! Limits on the actions that a reader may use to reach a lesson's goal.
+//! The `limit` instruction. When a lesson asks the reader to reach a goal, it can limit how often
+//! they use each kind of action, as in `limit crash 2 forge 0`.
 
 use std::fmt;
 
@@ -31,7 +32,8 @@ pub enum ActKind {
     Cut,
     /// A membership change is requested.
     Members,
-    /// Any other action, except repairs and commands that only advance the run.
+    /// Any other action. Repairs, such as restarting a server, and commands that only advance the
+    /// simulation are never counted.
     Other,
 }
 

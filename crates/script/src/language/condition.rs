@@ -1,4 +1,5 @@
-//! Conditions on a cluster, and descriptions of its actual state for error messages.
+//! The conditions in a script's `expect`, `until` and `goal` lines, such as `S1 term 3`. This
+//! module evaluates them, and describes the cluster's actual state when one fails.
 
 use std::rc::Rc;
 
@@ -66,15 +67,16 @@ pub enum Fact {
     Next(ServerId, ServerId, Number),
     /// The term has ended without a leader.
     Leaderless(Number),
-    /// The number of in-flight messages that match the filter.
+    /// The number of in-flight messages that match the filter. Scripts call a message a `note`.
     Notes(NoteFilter, Number),
-    /// Some in-flight message matches the filter and has all these fields.
+    /// At least one in-flight message matches the filter and has all these fields.
     Note(NoteFilter, Vec<Field>),
     /// The virtual time.
     Time(Number),
     /// The time left on the server's election timer.
     Timer(ServerId, Number),
-    /// The leader's configuration or, if there is no leader, that of the most up-to-date log.
+    /// The leader's configuration or, if there is no leader, the configuration in the most
+    /// up-to-date log.
     Members(Configuration),
     /// The configuration in the server's log.
     MembersOf(ServerId, Configuration),
@@ -411,7 +413,7 @@ fn server_sentence<const N: usize>(
     Sentence::Text(key, [("server", server.into())].into_iter().chain(parts).collect())
 }
 
-/// Describes a server with the role or state that `label` selects.
+/// Describes a server by its role or state. `label` returns the catalog key for that role or state.
 fn describe_server(cluster: &Cluster, id: ServerId, label: impl Fn(&Node) -> Key) -> Sentence {
     match cluster.node(id) {
         Some(node) => {
@@ -492,8 +494,8 @@ fn time_left(cluster: &Cluster, server: ServerId) -> Option<Micros> {
 
 /// Returns whether any term that satisfies `number` has ended without a leader.
 ///
-/// The scan starts at the highest term that a majority has moved past and goes down. It ends
-/// quickly, because such a term is leaderless unless it had a leader or still has a candidate.
+/// The scan goes downward from the highest term that a majority has moved past. It ends quickly,
+/// because it only continues past a term that had a leader or still has a candidate.
 fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
     let mut terms: Vec<Term> =
         cluster.nodes().iter().map(|node| node.persistent().current_term).collect();
@@ -638,7 +640,8 @@ fn entries_text(log: &Log) -> SentencePart {
     if entries.len() == 0 {
         return Sentence::of(key!("actual-empty")).into();
     }
-    // An entry takes at least three characters, so any further entries would be cut off anyway.
+    // Each entry prints as at least three characters, so entries beyond this many would be cut off
+    // anyway.
     let texts: Vec<String> =
         entries.take(MAX_QUOTED_CHARS).map(|entry| entry.to_string()).collect();
     truncated(&texts.join(" ")).into()

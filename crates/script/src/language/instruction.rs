@@ -1,4 +1,7 @@
 //! The parsed form of a script line.
+//!
+//! In *hold mode*, the clock is paused and messages stay in flight until a line delivers them.
+//! `boot` lines give servers their initial persistent state.
 
 use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
@@ -31,7 +34,8 @@ pub enum Instruction {
         /// The commands, at least one.
         commands: Vec<Command>,
     },
-    /// Starts a server from this persistent state without checking that Raft can reach it.
+    /// Starts a server from this persistent state, without checking that Raft could produce such a
+    /// state (`boot!`).
     BootAnyway(ServerId, Persistent),
     /// Delivers, drops or duplicates messages.
     Notes(NoteAct, Selector),
@@ -42,8 +46,8 @@ pub enum Instruction {
     Trouble(Option<u8>),
     /// Forces a split vote and runs until its term has ended.
     ///
-    /// `split-vote begin` (`Command::SplitVote`) only sets it up. That form is used to copy a split
-    /// vote that the user stepped through.
+    /// The line `split-vote begin` (`Command::SplitVote`) only sets up the split vote. That form
+    /// appears when a session in which the user stepped through a split vote is copied as a script.
     SplitVote,
     /// Asks the leader to add these members.
     Add(ServerSet),
@@ -56,10 +60,11 @@ pub enum Instruction {
     Goal(Conditions),
     /// Limits the actions that the reader may use to reach the next goal.
     Limit(ActLimits),
-    /// Lets the reader of a lesson play these servers: messages to them wait for the reader's
-    /// decision. It has no effect outside a lesson.
+    /// Lets the reader of a lesson play these servers: each message to them waits until the reader
+    /// decides how to respond. The instruction has no effect outside a lesson.
     Ask(ServerSet),
-    /// Asks the reader of a lesson to perform this instruction. Elsewhere it is simply executed.
+    /// Asks the reader of a lesson to perform this instruction. Outside a lesson, the instruction
+    /// is simply executed.
     You(Box<Self>),
 }
 
@@ -86,7 +91,8 @@ impl Instruction {
         Self::Apply { commands: servers.iter().map(|server| command(*server)).collect() }
     }
 
-    /// Returns whether the instruction only configures the cluster, without advancing the run.
+    /// Returns whether the instruction is only setup: it configures the cluster without advancing
+    /// the simulation.
     #[must_use]
     pub fn sets_the_stage(&self) -> bool {
         match self {
@@ -102,8 +108,8 @@ impl Instruction {
         }
     }
 
-    /// Returns whether the instruction starts the run, so that the booted state must be checked
-    /// first.
+    /// Returns whether the instruction starts the simulation. Before such an instruction, the
+    /// runner checks that Raft can reach the state given by the `boot` lines.
     #[must_use]
     pub fn begins(&self) -> bool {
         let is_setup = |command: &Command| {
@@ -200,7 +206,7 @@ pub enum Setting {
     Clock(ClockRates),
     /// Whether a leader backs up by a whole term after a rejection, rather than by one entry.
     BackUpByTerms(bool),
-    /// The maximum number of `AppendEntries` with entries in flight to one follower.
+    /// The maximum number of non-empty `AppendEntries` in flight to one follower.
     Pipeline(usize),
     /// Whether the membership changes one server at a time, rather than by joint consensus.
     SingleServerChanges(bool),
@@ -272,8 +278,8 @@ impl Setting {
         ]
     }
 
-    /// Returns whether transcripts omit this setting when they list the settings. Newer settings
-    /// are omitted while they are off, so that older transcripts stay unchanged.
+    /// Returns whether this setting is left out when a transcript or a run file lists the settings.
+    /// Newer settings are left out while they are off, so that older transcripts stay unchanged.
     #[must_use]
     pub fn goes_without_saying(self) -> bool {
         match self {

@@ -1,4 +1,4 @@
-//! The syntax tree of the language, how it prints, and how conditions are evaluated.
+//! The script language's syntax tree, with the code that prints it and evaluates its conditions.
 
 pub(crate) mod action_limits;
 pub(crate) mod condition;

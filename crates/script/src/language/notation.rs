@@ -1,5 +1,7 @@
-//! The notation for numbers, durations and messages. Commands, conditions and transcripts share it,
-//! so text from a transcript can be pasted into a script.
+//! The script notation for numbers, durations and messages. Commands, conditions and transcripts
+//! share it, so text from a transcript can be pasted into a script.
+//!
+//! The script language calls a message a *note*, as in [`NoteFilter`].
 
 use std::fmt;
 
@@ -62,7 +64,7 @@ pub struct Number {
 }
 
 impl Number {
-    /// Returns the condition of being equal to `value`.
+    /// Returns a `Number` that matches only `value`.
     #[must_use]
     pub fn exactly(value: u64) -> Self {
         Self { comparison: Comparison::Equal, value }
@@ -165,7 +167,7 @@ pub enum Field {
     Received(Number),
     /// The snapshot is complete.
     Done,
-    /// The number of a round of leadership confirmation.
+    /// The number of the ReadIndex round in which the leader confirms its leadership.
     Round(Number),
     /// The sender is a follower that will serve the read itself.
     Follower,
@@ -305,7 +307,7 @@ impl Field {
         expected.iter().all(|expected| actual.iter().any(|actual| expected.is_satisfied_by(actual)))
     }
 
-    /// Returns whether the actual field satisfies this one.
+    /// Returns whether `actual`, a field of a real message, satisfies this expected field.
     fn is_satisfied_by(&self, actual: &Self) -> bool {
         match (self, actual) {
             (Self::Term(expected), Self::Term(found))

@@ -1,4 +1,8 @@
-//! Executes scripts.
+//! The interpreter that executes script lines on a simulated cluster.
+//!
+//! Scripts are untrusted, so every line is charged against a *work* limit, measured in events.
+//! `boot` lines give servers their initial persistent state. In *hold mode*, the clock is paused
+//! and messages stay in flight until a line delivers them.
 
 use std::ops::ControlFlow;
 use std::rc::Rc;
@@ -20,7 +24,7 @@ use crate::runner::sink::{EarlyExit, EventSink, Listener};
 use crate::runner::statement::{Error, Statement};
 use crate::sentence::{Sentence, SentencePart};
 
-/// The number of items that can be examined for the cost of one event.
+/// The number of entries or messages that can be examined for the same cost as one event.
 const ITEMS_PER_EVENT: usize = 64;
 
 /// The number of entries in a message that cost as much as one event.
@@ -36,7 +40,7 @@ pub struct Runner {
     /// The initial states from `boot` lines. A setting that is changed before the first event
     /// rebuilds the cluster, and these states are then applied again.
     boots: Vec<(ServerId, Persistent)>,
-    /// Whether `boot!` has disabled the reachability check.
+    /// Whether a `boot!` line has disabled the check that Raft can reach the initial state.
     skips_reachability_check: bool,
     /// Whether the clock has been started, even by `run 0ms`.
     started: bool,
@@ -243,13 +247,14 @@ impl Runner {
         servers.iter().next().filter(|&it| servers.len() == 1 && learners.contains(it))
     }
 
-    /// Returns the members that `add` and `remove` start from. During a change, that is the new
-    /// configuration.
+    /// Returns the membership that `add` and `remove` modify. During a membership change, that is
+    /// the new configuration.
     fn current_members(&self) -> ServerSet {
         let configuration = self.cluster.configuration();
         configuration.new_members().unwrap_or(configuration.old())
     }
 
+    /// Adds to the work done, and fails if the total exceeds the limit.
     fn charge(&mut self, work: usize) -> Result<(), Sentence> {
         self.work_done = self.work_done.saturating_add(work);
         if self.work_done <= self.limit {
@@ -259,8 +264,8 @@ impl Runner {
     }
 
     /// Checks that Raft can reach the initial state given by the `boot` lines. The first line that
-    /// starts the run does this automatically, so call it only if a script may end right after its
-    /// `boot` lines.
+    /// starts the simulation runs this check automatically, so you only need to call it for a
+    /// script that may end right after its `boot` lines.
     ///
     /// # Errors
     /// Returns the Raft invariant that the booted state violates.
@@ -332,8 +337,8 @@ impl Runner {
         Ok(self.rebuild(settings)?)
     }
 
-    /// Disables or restores a rule. Like a setting, it rebuilds the cluster before the first event,
-    /// because one of the rules controls whether timeouts are randomized.
+    /// Disables or restores a rule. Before the first event, this rebuilds the cluster just as
+    /// [`Self::set`] does, because one of the rules controls whether timeouts are randomized.
     fn toggle_rule(
         &mut self,
         command: &cluster::Command,
@@ -546,7 +551,8 @@ impl Runner {
         envelopes.filter(move |envelope| filter.fits(envelope))
     }
 
-    /// Delivers the selected messages, skipping blocked ones. Fails if all of them are blocked.
+    /// Delivers the selected messages, skipping any that cannot be delivered yet. Fails if none of
+    /// them can be delivered.
     fn deliver(
         &mut self,
         selector: &Selector,
@@ -579,7 +585,7 @@ impl Runner {
             let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
             let oldest =
                 self.envelopes(NoteFilter::default()).find(ready).map(|envelope| envelope.id);
-            // Once no message is left, a pending write may release another one.
+            // Once no message is left, complete a pending disk write, which may release a reply.
             let is_up = |server: &ServerId| self.cluster.node(*server).is_some_and(Node::is_up);
             let writes = || self.cluster.writing().find(is_up).map(cluster::Command::FinishWrite);
             let next = oldest.map(cluster::Command::Deliver).or_else(writes);

@@ -1,4 +1,4 @@
-//! The interpreter.
+//! The script interpreter.
 
 pub(crate) mod execute;
 pub(crate) mod sink;

@@ -1,4 +1,5 @@
-//! The destination of a line's events, and the reasons why a line can end early.
+//! Collects the events that a script line produces, and defines the reasons why a line can end
+//! early.
 
 use std::ops::ControlFlow;
 
@@ -6,8 +7,8 @@ use cluster::{Cluster, Event};
 
 use crate::sentence::Sentence;
 
-/// The number of events per batch: large enough to amortize the call, small enough to use little
-/// memory.
+/// The number of events per batch: enough to amortize the cost of calling the listener, but few
+/// enough to use little memory.
 const BATCH_EVENTS: usize = 1_000;
 
 /// A callback that receives each batch of events, with the cluster's state after them. Returning

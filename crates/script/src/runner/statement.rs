@@ -17,8 +17,9 @@ pub struct Script {
 
 /// An instruction with its line number.
 ///
-/// A statement holds pointers to the functions that execute it. Code that only passes statements
-/// around, such as the page's initial bundle, therefore does not link in the interpreter.
+/// A statement holds pointers to the functions that execute it, so the interpreter is linked only
+/// into binaries that create statements. This keeps it out of the page's initial download, which
+/// merely passes statements around.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Statement {
     /// The line number, starting at 1.
@@ -58,14 +59,16 @@ impl Statement {
         Self { number, command, interpreter }
     }
 
-    /// Creates a statement that is only for inspection. Running it does nothing.
+    /// Creates a statement that can be inspected but does nothing when it is run. Unlike
+    /// [`Self::new`], this does not link in the interpreter.
     #[must_use]
     pub fn to_read(number: usize, command: Instruction) -> Self {
         let interpreter = Interpreter { run: |_, _, _| Ok(()), check_reachable: |_| Ok(()) };
         Self { number, command, interpreter }
     }
 
-    /// Checks that the state booted so far is reachable. See [`Runner::check_table`].
+    /// Checks that Raft can reach the state given by the `boot` lines so far. See
+    /// [`Runner::check_table`].
     ///
     /// # Errors
     /// Returns the Raft invariant that the booted state violates.

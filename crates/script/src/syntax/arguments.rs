@@ -1,4 +1,5 @@
-//! Parsers for the arguments of a line: servers, messages, values, persistent state and conditions.
+//! Parsers for the arguments of a script line: servers, settings, messages, values, persistent
+//! state and conditions.
 
 use std::sync::Arc;
 
@@ -18,6 +19,7 @@ use crate::language::notation::{Comparison, Field, NoteFilter, Number};
 use crate::sentence::Sentence;
 use crate::syntax::cursor::{AND, Cursor, ENTRY_DESCRIPTION, out_of_range, unknown};
 
+/// Parses one or more servers into a set.
 pub(crate) fn set(cursor: &mut Cursor<'_>) -> Result<ServerSet, Sentence> {
     Ok(cursor.servers()?.into_iter().collect())
 }
@@ -175,7 +177,8 @@ fn entries(cursor: &mut Cursor<'_>) -> Result<Vec<raft::Entry>, Sentence> {
     cursor.entries()
 }
 
-pub(crate) fn named_server(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+/// Parses a server if a word comes next, and returns `None` otherwise.
+pub(crate) fn optional_server(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
     let is_named = !cursor.peek().is_empty() && !cursor.is_at_end_of_clause();
     is_named.then(|| cursor.server()).transpose()
 }
@@ -256,7 +259,7 @@ fn fields(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Vec<Field>, Sent
     let mut fields: Vec<Field> = Vec::new();
     while !cursor.is_at_end_of_clause() {
         let field = field(cursor, kind)?;
-        if fields.iter().any(|actual| actual.name() == field.name()) {
+        if fields.iter().any(|earlier| earlier.name() == field.name()) {
             return Err(duplicate_field(field.name()));
         }
         fields.push(field);
@@ -328,8 +331,8 @@ fn values(cursor: &mut Cursor<'_>) -> Result<Vec<Value>, Sentence> {
     Ok(values)
 }
 
-/// The fields of a forged message. Omitted fields are zero, empty or false, but the term and the
-/// result of a reply are required.
+/// The fields of a message that a `forge` line injects. The term is required, and so is the result
+/// if the message is a reply. Any other field defaults to zero, empty or false.
 #[derive(Default)]
 struct MessageFields {
     term: Term,
@@ -383,11 +386,12 @@ impl MessageFields {
         Ok(message)
     }
 
-    /// Returns whether the reply is positive. `yes` is the keyword to suggest if the result is
-    /// missing.
-    fn answer(&self, yes: &str) -> Result<bool, Sentence> {
-        let none = || Sentence::with(key!("error-note-without-answer"), [("yes", yes.into())]);
-        self.answer.ok_or_else(none)
+    /// Returns whether the reply is positive. If the line gave no result, the error suggests
+    /// `keyword`, which is `granted` or `accepted`.
+    fn answer(&self, keyword: &str) -> Result<bool, Sentence> {
+        let missing =
+            || Sentence::with(key!("error-note-without-answer"), [("yes", keyword.into())]);
+        self.answer.ok_or_else(missing)
     }
 }
 
@@ -462,7 +466,7 @@ type FactParser = fn(&mut Cursor<'_>) -> Result<Fact, Sentence>;
 
 /// The conditions that do not start with a server.
 const FACTS: [(&str, FactParser); 13] = [
-    ("leader", |cursor| named_server(cursor).map(Fact::Leader)),
+    ("leader", |cursor| optional_server(cursor).map(Fact::Leader)),
     ("leaders", |cursor| cursor.number().map(Fact::Leaders)),
     ("agreed", |_| Ok(Fact::Agreed)),
     ("committed", |cursor| text(cursor).map(Fact::Committed)),
@@ -486,8 +490,8 @@ fn property(cursor: &mut Cursor<'_>) -> Result<Property, Sentence> {
     cursor.one_of(key!("error-what-property"), &known)
 }
 
-/// Parses `S1 S2 S3`, or `S1 S2 / S2 S3` for C-old,new, optionally followed by learners as in `+
-/// S4`.
+/// Parses `S1 S2 S3`, or `S1 S2 / S2 S3` for a joint configuration. Learners may follow, as in
+/// `+ S4`.
 fn listed_members(cursor: &mut Cursor<'_>) -> Result<Configuration, Sentence> {
     let old = set(cursor)?;
     let voters = if cursor.eat_symbol("/") {

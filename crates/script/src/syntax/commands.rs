@@ -1,4 +1,5 @@
-//! The single declaration of every [`Command`]: its keyword, parser, printer, button and labels.
+//! Declares the script keyword, parser, printer, button and labels of every [`Command`], all in one
+//! place.
 //!
 //! Scripts, lessons, links, files, undo and the page's buttons all use these declarations. The
 //! `cluster` crate defines what each command does.
@@ -15,7 +16,7 @@ use crate::language::notation::{MessageText, Span};
 use crate::language::print::{Groups, PersistentText};
 use crate::sentence::{Sentence, SentencePart};
 use crate::syntax::arguments::{
-    forged_message, groups, link, named_server, persistent, rule, selector, set, value,
+    forged_message, groups, link, optional_server, persistent, rule, selector, set, value,
 };
 use crate::syntax::cursor::Cursor;
 
@@ -31,7 +32,7 @@ pub enum ButtonPlace {
     More(ServerId),
     /// On the message that the command applies to.
     Note,
-    /// In the toolbar below the stage.
+    /// In the toolbar below the drawing of the cluster.
     Bar,
     /// In the network partition panel.
     Split,
@@ -43,7 +44,8 @@ pub enum ButtonPlace {
     Rules,
 }
 
-/// Builds a placeholder name and its value from `server` or `server = to`.
+/// Builds a pair of a placeholder's name and value. `server = to` gives the placeholder `server`
+/// the value of `to`, and plain `server` is short for `server = server`.
 macro_rules! part {
     ($placeholder:ident) => {
         part!($placeholder = $placeholder)
@@ -65,8 +67,8 @@ macro_rules! part {
 /// - `undo`, `task`: the texts for undoing the command and for asking a reader to perform it.
 /// - `with`: the values of the placeholders in those texts.
 ///
-/// A command that has no button ends after `print`. Share links store commands as script lines, so
-/// a new command needs no link encoding.
+/// If a command has no button, its declaration ends after `print`. Share links can store any
+/// command as a script line, so a new command needs no link encoding.
 macro_rules! commands {
     ($($command:pat => {
         name: $name:expr, read: $read:expr, print: ($($print:expr),+),
@@ -96,7 +98,8 @@ macro_rules! commands {
             f.write_str(name(command))?;
             match *command {
                 $($command => write!(f, $($print),+),)*
-                // This shares its keyword with the settings, so `set` parses it.
+                // `SetDisk` shares the keyword `set` with the settings, so it is parsed along with
+                // them and has no declaration here.
                 Command::SetDisk(server, None) => write!(f, " disk {server} off"),
                 Command::SetDisk(server, Some((min, max))) => {
                     write!(f, " disk {server} {}..{}", Span(min), Span(max))
@@ -229,13 +232,13 @@ commands! {
         button: Sheet(server), key!("server-resume"),
         undo: key!("did-resume"), task: key!("task-resume"), with: (server),
     }
-    Command::Split(ref sides) => {
+    Command::Split(ref partition) => {
         name: "split",
         read: |cursor| apply(Command::Split(groups(cursor)?)),
-        print: (" {}", Groups(sides)),
+        print: (" {}", Groups(partition)),
         button: ButtonPlace::Split, key!("button-split"),
         undo: key!("did-split"), task: key!("task-split"),
-        with: (groups = Groups(sides).to_string()),
+        with: (groups = Groups(partition).to_string()),
     }
     Command::Cut(from, to) => {
         name: "cut", read: |cursor| on_link(cursor, Command::Cut), print: (" {from}->{to}"),
@@ -354,7 +357,8 @@ commands! {
     }
 }
 
-/// Returns the command's label in the undo history. The label is worded to follow a colon.
+/// Returns the command's label in the undo history. The label is a phrase that the page shows after
+/// a colon.
 #[must_use]
 pub fn undo_words(command: &Command) -> Sentence {
     Sentence::Text(undo_key(command), parts(command))
@@ -383,7 +387,8 @@ fn join_servers(servers: impl Iterator<Item = ServerId>) -> String {
     servers.map(|server| server.to_string()).collect::<Vec<_>>().join(", ")
 }
 
-/// The keywords of `deviate`. If a deviation has several, the first one is printed.
+/// The keywords of `deviate`, which makes a server's next reply disobey Raft. If a deviation has
+/// several keywords, the first one is printed.
 const DEVIATIONS: [(&str, Deviation); 4] = [
     ("granted", Deviation::Yes),
     ("accepted", Deviation::Yes),
@@ -405,7 +410,7 @@ fn boot(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
 }
 
 fn request(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
-    apply(Command::Request(named_server(cursor)?, value(cursor)?))
+    apply(Command::Request(optional_server(cursor)?, value(cursor)?))
 }
 
 fn forge(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
@@ -416,7 +421,7 @@ fn forge(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
 /// Parses the rest of `read`, `read S2` or `read S2 follower`. In the last form, S2 serves the read
 /// itself.
 fn read(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
-    let server = named_server(cursor)?;
+    let server = optional_server(cursor)?;
     match server.filter(|_| cursor.eat_word("follower")) {
         Some(server) => apply(Command::ReadHere(server)),
         None => apply(Command::Read(server)),

@@ -1,4 +1,4 @@
-//! A cursor over the tokens of a line, and the syntax errors that it reports.
+//! A cursor over the tokens of a script line, and the syntax errors that it reports.
 
 use std::fmt::Display;
 use std::ops::RangeInclusive;
@@ -64,8 +64,8 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes the text that [`Cursor::peek`] or [`Cursor::peek_item`] returned.
-    pub(crate) fn skip(&mut self, seen: &str) {
-        self.rest = self.rest[seen.len()..].trim_start();
+    pub(crate) fn skip(&mut self, token: &str) {
+        self.rest = self.rest[token.len()..].trim_start();
     }
 
     /// Consumes this word if it comes next.

@@ -1,4 +1,4 @@
-//! Parses and prints instructions.
+//! Parses and prints instructions, the parsed form of script lines.
 //!
 //! To add an instruction, add a row to [`VERBS`] and an arm to its `Display`. The printed line must
 //! parse back to the same instruction. Cluster commands are declared in [`commands`] instead.
@@ -45,7 +45,8 @@ const VERBS: &[(&str, Parser)] = &[
 
 pub(crate) fn command(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     let mut verbs = [COMMANDS, VERBS].concat();
-    // An error lists the valid keywords, and each should appear once.
+    // Several commands can share a keyword. Remove the repeats, because an error message lists the
+    // valid keywords.
     verbs.dedup_by_key(|(name, _)| *name);
     cursor.one_of(key!("error-what-command"), &verbs)?(cursor)
 }
@@ -120,7 +121,7 @@ impl fmt::Display for Instruction {
             Self::BootAnyway(server, persistent) => {
                 write!(f, "boot! {server}{}", PersistentText(persistent))
             }
-            Self::Notes(instruction, selector) => write!(f, "{} {selector}", instruction.word()),
+            Self::Notes(operation, selector) => write!(f, "{} {selector}", operation.word()),
             Self::Settle => write!(f, "settle"),
             Self::Trouble(None) => write!(f, "trouble off"),
             Self::Trouble(Some(percent)) => write!(f, "trouble {percent}%"),

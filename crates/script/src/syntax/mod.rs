@@ -1,4 +1,4 @@
-//! The parser, and the keyword of every instruction and command.
+//! The script parser, including the keywords of all instructions and commands.
 
 mod arguments;
 pub mod commands;

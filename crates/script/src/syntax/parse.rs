@@ -21,7 +21,8 @@ pub fn parse(text: &str) -> Result<Script, Error> {
     lines(text).collect::<Result<_, _>>().map(|lines| Script { lines })
 }
 
-/// Checks the syntax of a script. Unlike [`parse`], it does not link in the runner.
+/// Checks the syntax of a script. Unlike [`parse`], it does not link the interpreter into the
+/// binary.
 ///
 /// # Errors
 /// Returns the error of the first line that does not parse.
@@ -103,7 +104,8 @@ const TOKEN_ERRORS: [Key; 7] = [
 ];
 
 impl Error {
-    /// Returns the bytes of `line` to highlight for this error, given the text of its line.
+    /// Returns the byte range to highlight for this error. `line` is the text of the line on which
+    /// the error occurred.
     ///
     /// The range covers the offending token if there is one, and is empty if a token is missing at
     /// the end of the line. Otherwise it covers the whole instruction.
@@ -117,7 +119,8 @@ impl Error {
         };
         let is_at_token = matches!(&error, Sentence::Text(key, _) if TOKEN_ERRORS.contains(key));
         if error != self.sentence {
-            // The line is not script code; it may be the text of a lesson.
+            // Parsing the line gives a different error, so the line is not script code (it may be a
+            // lesson's prose). Highlight all of it.
             let end = line.trim_end().len();
             return end - line.trim().len()..end;
         }

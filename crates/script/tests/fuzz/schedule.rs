@@ -1,4 +1,4 @@
-//! Interprets random bytes as commands to a cluster.
+//! Fuzzes the simulator by interpreting random bytes as commands to a cluster.
 
 use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Refusal, Settings};
 use proptest::collection::vec;
@@ -64,8 +64,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Returns a command that respects Raft's fault model, so no forged messages, booted states or
-    /// disabled rules.
+    /// Returns a command that stays within Raft's fault model. It never forges a message, sets a
+    /// server's initial state or disables a rule.
     fn command(&mut self, cluster: &Cluster) -> Command {
         match self.number(28) {
             0..=3 => Command::Step,
@@ -115,7 +115,8 @@ proptest! {
             let done = cluster.apply(&command, &mut events);
             prop_assert_eq!(cluster.violation(), None, "after {:?}", command);
             prop_assert!(cluster.network().envelopes().len() <= MAX_ENVELOPES);
-            // A run of half a second can only hit this limit through a livelock.
+            // A `Run` command lasts at most half a second, so only a livelock could exceed the
+            // event limit.
             prop_assert_ne!(done, Err(Refusal::TooManyEvents), "{:?}", command);
             if done.is_err() {
                 prop_assert!(events.is_empty(), "rejected {:?} emitted {:?}", command, events);

@@ -1,4 +1,4 @@
-//! Interprets random bytes as scripts.
+//! Fuzzes the script parser and runner with random bytes and mutated scripts.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -11,7 +11,7 @@ use script::{Runner, parse_line};
 use super::cases;
 
 /// The number of events after which a script is cut short.
-const ENOUGH_EVENTS: usize = 3_000;
+const MAX_EVENTS: usize = 3_000;
 
 /// Parses, prints, reparses and runs each line of a script. Invalid lines are skipped.
 fn play(text: &[u8]) -> Result<(), TestCaseError> {
@@ -24,7 +24,7 @@ fn play(text: &[u8]) -> Result<(), TestCaseError> {
         prop_assert_eq!(again, Ok(Some(line.command.clone())), "printed as {}", printed);
         // Continue after an error, since a later line may still panic.
         let _ = runner.run_line(&line, &mut events);
-        if events.len() > ENOUGH_EVENTS {
+        if events.len() > MAX_EVENTS {
             break;
         }
     }
@@ -38,11 +38,11 @@ fn scripts() -> &'static [String] {
         let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts");
         let texts: Vec<String> = files_under(&dir)
             .iter()
-            .filter(|path| path.extension().is_some_and(|ending| ending == "raft"))
+            .filter(|path| path.extension().is_some_and(|extension| extension == "raft"))
             .map(|path| std::fs::read_to_string(path).expect("a golden script can be read"))
             .map(|golden| test_support::golden::with_output(&golden, |_, _| Vec::new()))
             .collect();
-        assert!(texts.len() > 20, "the golden scripts are there");
+        assert!(texts.len() > 20, "too few golden scripts were found");
         texts
     })
 }

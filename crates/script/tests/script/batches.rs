@@ -1,4 +1,4 @@
-//! The events of a long line are streamed in batches.
+//! Tests that the events of a long-running script line are streamed in batches.
 
 use std::ops::ControlFlow;
 
@@ -7,7 +7,7 @@ use expect_test::expect;
 use script::{Runner, Statement, lines};
 
 fn line(text: &str) -> Statement {
-    lines(text).next().expect("there is a line").expect("it parses")
+    lines(text).next().expect("there is a line").expect("the line parses")
 }
 
 /// Returns all events of a line, the number of batches and the size of the largest.
@@ -28,7 +28,7 @@ fn streaming_produces_the_same_events() {
     for text in ["run 20s", "until time >= 9s", "step 5000", "crash S1 S2"] {
         let (mut whole, mut batched) = (Runner::new(), Runner::new());
         let mut events = Vec::new();
-        whole.run_line(&line(text), &mut events).expect("it runs");
+        whole.run_line(&line(text), &mut events).expect("the line runs");
         let (received, batches, largest) = in_batches(&mut batched, text);
         assert_eq!(received, events, "{text}");
         assert_eq!(batched.cluster(), whole.cluster(), "{text}");

@@ -25,11 +25,11 @@ fn exists(reference: &str) -> bool {
 }
 
 #[test]
-fn every_claim_is_tested_where_the_table_says() {
+fn every_test_named_in_the_table_exists() {
     let named_tests = named_tests();
-    assert!(named_tests.len() > 120, "the table was found: {} references", named_tests.len());
+    assert!(named_tests.len() > 120, "only {} references were found", named_tests.len());
     let missing: Vec<_> = named_tests.iter().filter(|reference| !exists(reference)).collect();
-    assert!(missing.is_empty(), "not there: {missing:?}");
+    assert!(missing.is_empty(), "missing tests: {missing:?}");
 }
 
 /// Every claim names its test, or has a dash if it is deliberately not covered.
@@ -39,6 +39,6 @@ fn every_claim_names_a_test() {
         .expect("the table can be read");
     for row in table.lines().filter(|line| line.starts_with("| ")).skip(2) {
         let reference = row.trim_end_matches([' ', '|']).rsplit('|').next().unwrap_or_default();
-        assert!(reference.contains('`') || reference.contains('—'), "nothing covers {row}");
+        assert!(reference.contains('`') || reference.contains('—'), "no test covers {row}");
     }
 }

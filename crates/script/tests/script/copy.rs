@@ -1,4 +1,4 @@
-//! A run that is copied as a script must replay identically.
+//! Tests that a simulation replays identically after its commands are copied as a script.
 
 use cluster::{Cluster, Command, EnvelopeId, Event, Settings};
 use proptest::collection::vec;
@@ -90,7 +90,7 @@ fn any_command() -> impl Strategy<Value = Command> {
         option::of(server()).prop_map(Command::Read),
         group().prop_map(Command::ChangeMembers),
         (select(LearnerChange::ALL.to_vec()), server())
-            .prop_map(|(change, of)| Command::ChangeLearner(change, of)),
+            .prop_map(|(change, server)| Command::ChangeLearner(change, server)),
         server().prop_map(Command::TakeSnapshot),
         (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
         rule().prop_map(Command::Break),
@@ -112,7 +112,8 @@ proptest! {
         let mut cluster = Cluster::new(settings).expect("the settings are valid");
         let mut original: Vec<Event> = Vec::new();
         let mut script = copy::preamble(&settings);
-        // Start the clock first, or a `set` line would redraw the timers of the copy.
+        // Start the clock first. Otherwise a `set` line would choose new election timeouts in the
+        // copy.
         let first = Command::Run(1);
         for command in std::iter::once(first).chain(commands) {
             let command = match command {
@@ -127,7 +128,7 @@ proptest! {
         let text: String = script.iter().map(|command| format!("{command}\n")).collect();
         let mut runner = Runner::new();
         let mut replayed = Vec::new();
-        for line in &parse(&text).expect("what is printed parses").lines {
+        for line in &parse(&text).expect("the printed script parses").lines {
             runner.run_line(line, &mut replayed).unwrap_or_else(|error| panic!("{error}\n{text}"));
         }
         prop_assert_eq!(runner.cluster(), &cluster, "{}", text);

@@ -1,4 +1,4 @@
-//! Syntax errors: their messages and the text that they highlight.
+//! Tests of syntax errors in scripts: their messages and the text that they highlight.
 
 use expect_test::expect_file;
 use script::{Instruction, Runner, parse};

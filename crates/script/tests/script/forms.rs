@@ -1,4 +1,4 @@
-//! Every form of the language parses and prints as written.
+//! Tests that every form of the script language parses, and prints exactly as it was written.
 
 use expect_test::expect;
 use script::{Script, Sentence, SentencePart, parse, parse_line};
@@ -235,7 +235,7 @@ fn reference_lines() -> Vec<&'static str> {
     blocks.filter_map(|block| block.split("```").next()).flat_map(str::lines).collect()
 }
 
-/// The parser lists the valid keywords when it meets an unknown one, so the list is always current.
+/// The keywords come from the parser's error for an unknown keyword, so they are always up to date.
 #[test]
 fn the_reference_mentions_every_keyword() {
     let words: Vec<&str> =
@@ -269,13 +269,17 @@ fn valid_keywords(error: &Sentence) -> Option<&str> {
 }
 
 #[test]
-fn every_form_of_the_reference_prints_as_it_is_written() {
+fn every_example_in_the_reference_prints_as_written() {
     let lines = reference_lines();
     assert!(lines.len() > 70, "the reference has {} lines", lines.len());
     for line in lines {
         let printed = printed(line);
-        let rest = line.strip_prefix(&printed).unwrap_or_else(|| panic!("{line} is {printed}"));
-        assert!(rest.is_empty() || rest.trim_start().starts_with('#'), "{line} is {printed}");
+        let rest =
+            line.strip_prefix(&printed).unwrap_or_else(|| panic!("{line} prints as {printed}"));
+        assert!(
+            rest.is_empty() || rest.trim_start().starts_with('#'),
+            "{line} prints as {printed}"
+        );
     }
 }
 
@@ -296,7 +300,7 @@ fn alternative_spellings_print_in_canonical_form() {
 #[test]
 fn blank_lines_and_comments_count_toward_line_numbers() {
     let Script { lines } =
-        parse("\u{feff}# one\r\n\r\n \t \r\nhold # four\n\nflow").expect("parses");
+        parse("\u{feff}# one\r\n\r\n \t \r\nhold # four\n\nflow").expect("the script parses");
     let lines: Vec<_> = lines.iter().map(|line| (line.number, line.command.to_string())).collect();
     assert_eq!(lines, [(4, "hold".to_string()), (6, "flow".to_string())]);
 }

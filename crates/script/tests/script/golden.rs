@@ -37,7 +37,7 @@ use raft::{Effect, Reason, Rule};
 use script::{Runner, Statement, transcript};
 use test_support::golden::{ERROR, OUTPUT, check, with_output};
 
-/// The topic whose scripts must end with an error.
+/// The directory of the scripts that must end with an error.
 const ERRORS: &str = "errors";
 
 /// Returns the topics, which are the directories in `tests/scripts/`.
@@ -45,7 +45,7 @@ fn topics() -> Vec<String> {
     let entries = fs::read_dir(scripts_dir()).expect("the scripts can be read");
     let names = entries.map(|entry| entry.expect("the scripts can be read").file_name());
     let names: BTreeSet<String> = names.filter_map(|name| name.into_string().ok()).collect();
-    assert!(names.contains(ERRORS) && names.len() > 10, "the topics are there: {names:?}");
+    assert!(names.contains(ERRORS) && names.len() > 10, "topic directories are missing: {names:?}");
     names.into_iter().collect()
 }
 
@@ -62,7 +62,7 @@ fn scripts_of(topic: &str) -> Vec<PathBuf> {
     let dir = scripts_dir().join(topic);
     let files = fs::read_dir(&dir).unwrap_or_else(|error| panic!("{}: {error}", dir.display()));
     let paths = files.map(|file| file.expect("the directory can be read").path());
-    let is_script = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "raft");
+    let is_script = |path: &PathBuf| path.extension().is_some_and(|it| it == "raft");
     let scripts: BTreeSet<PathBuf> = paths.filter(is_script).collect();
     scripts.into_iter().collect()
 }
@@ -76,7 +76,7 @@ const WITH_TIMERS: &str = "# With election timers.";
 /// The maximum length of a case. Longer ones do not get reviewed properly.
 const MAX_LINES: usize = 100;
 
-/// A case in progress.
+/// The state of a golden script while it runs.
 struct Case {
     runner: Runner,
     with_timers: bool,
@@ -91,7 +91,7 @@ struct Case {
 struct Played {
     /// The expected contents of the file.
     text: String,
-    /// The events that it shows.
+    /// The events that appear in the output.
     shown: Vec<Event>,
     /// Whether it ended with an error.
     failed: bool,
@@ -180,15 +180,15 @@ fn every_case_matches_its_golden_output() {
 }
 
 #[test]
-fn every_case_states_its_point_and_expects_something() {
+fn every_case_has_a_description_and_an_expect_line() {
     for topic in topics() {
         let scripts = scripts_of(&topic);
         assert!(!scripts.is_empty(), "{topic} has no case");
         for path in scripts {
             let script = fs::read_to_string(&path).expect("the script can be read");
-            assert!(script.starts_with("# "), "{} does not state its point", path.display());
+            assert!(script.starts_with("# "), "{} has no description", path.display());
             let expects = script.lines().any(|line| line.starts_with("expect "));
-            assert!(expects || topic == ERRORS, "{} expects nothing", path.display());
+            assert!(expects || topic == ERRORS, "{} has no `expect` line", path.display());
         }
     }
 }
@@ -197,7 +197,7 @@ fn every_case_states_its_point_and_expects_something() {
 fn no_case_is_too_long_to_be_reviewed() {
     for path in scripts() {
         let lines = fs::read_to_string(&path).expect("the script can be read").lines().count();
-        assert!(lines <= MAX_LINES, "{} has {lines} lines: mute some of it", path.display());
+        assert!(lines <= MAX_LINES, "{} has {lines} lines: mute some output", path.display());
     }
 }
 
@@ -223,7 +223,7 @@ fn every_rule_is_shown_in_some_case() {
         })
         .collect();
     let missing: Vec<Rule> = Rule::ALL.into_iter().filter(|rule| !fired.contains(rule)).collect();
-    assert!(missing.is_empty(), "no case shows these: {missing:?}");
+    assert!(missing.is_empty(), "no case shows these rules: {missing:?}");
 }
 
 /// Returns the name of a reason's variant. Add any new variant to `REASONS` too.

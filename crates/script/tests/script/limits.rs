@@ -1,4 +1,5 @@
-//! No input makes a script panic or hang, and an exceeded limit is named in the error.
+//! Tests that no script can cause a panic or a hang, and that the error for an exceeded limit names
+//! the limit.
 
 use std::fmt::Write;
 
@@ -64,7 +65,7 @@ fn line_length_is_limited() {
 
 #[test]
 fn quoted_input_is_escaped_and_truncated() {
-    let error = |line: &str| parse(line).expect_err("it is not a command").sentence.to_string();
+    let error = |line: &str| parse(line).expect_err("the line is invalid").sentence.to_string();
     assert!(error("ho\0ld").contains("`ho\\0ld`"));
     assert!(error("\u{1b}[31m").contains("`\\u{1b}[31m`"));
     let long = error(&"é".repeat(2_000));
@@ -108,7 +109,8 @@ fn waiting_for_an_expensive_condition_terminates() {
     let log: String = (0..900).map(|_| " a@1").collect();
     let mut script = "cluster 9\nset heartbeat 1ms\nset latency 0ms\n".to_string();
     for server in 1..=9 {
-        writeln!(script, "boot S{server} term 1 log{log}").expect("writing to memory");
+        writeln!(script, "boot S{server} term 1 log{log}")
+            .expect("writing to a string cannot fail");
     }
     script += "until agreed\n";
     (0..1_000).for_each(|_| script += "until not agreed\n");
@@ -123,7 +125,8 @@ fn many_expensive_expectations_fit_the_work_limit() {
     let log: String = (0..900).map(|_| " a@1").collect();
     let mut script = "cluster 9\n".to_string();
     for server in 1..=9 {
-        writeln!(script, "boot S{server} term 1 log{log}").expect("writing to memory");
+        writeln!(script, "boot S{server} term 1 log{log}")
+            .expect("writing to a string cannot fail");
     }
     script += &format!("expect S1 terms{}\n", " 1".repeat(900)).repeat(300);
     assert!(play(&script).is_ok());
@@ -228,13 +231,13 @@ proptest! {
     })]
 
     #[test]
-    fn no_text_panics(text in "\\PC{0,60}", bytes in vec(any::<u8>(), 0..200)) {
+    fn arbitrary_text_never_panics(text in "\\PC{0,60}", bytes in vec(any::<u8>(), 0..200)) {
         let _ = parse(&text);
         let _ = lines(&String::from_utf8_lossy(&bytes)).count();
     }
 
     #[test]
-    fn no_text_that_looks_like_a_script_panics(
+    fn corrupted_scripts_never_panic(
         words in vec(proptest::sample::select(LINES.to_vec()), 1..6),
         cut in 0..60_usize,
         noise in "[ \"#@>=<|*S0-9a-z.\\-\n]{0,10}",
@@ -254,7 +257,9 @@ proptest! {
     })]
 
     #[test]
-    fn no_sequence_of_lines_panics(script in vec(proptest::sample::select(LINES.to_vec()), 1..40)) {
+    fn random_sequences_of_lines_never_panic(
+        script in vec(proptest::sample::select(LINES.to_vec()), 1..40),
+    ) {
         let Script { lines } = parse(&script.join("\n")).expect("the lines parse");
         let mut runner = Runner::new();
         let mut events = Vec::new();

@@ -1,4 +1,4 @@
-//! Checks that every comparison printed in a transcript is true.
+//! Checks that every comparison in a transcript, such as `stale term 1 < 2`, is true.
 
 use proptest::prelude::*;
 use script::transcript;

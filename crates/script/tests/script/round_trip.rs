@@ -1,5 +1,5 @@
-//! Every instruction prints as a line that parses back to it, and its labels have no unfilled
-//! placeholder.
+//! Tests that every script instruction prints as a line that parses back to the same instruction,
+//! and that its button, undo and task labels have no unfilled placeholder.
 
 use std::sync::Arc;
 
@@ -225,7 +225,7 @@ fn fact() -> impl Strategy<Value = Fact> {
         (server(), role).prop_map(|(server, role)| Fact::Role(server, role)),
         (server(), state).prop_map(|(server, state)| Fact::State(server, state)),
         (server(), number()).prop_map(|(server, number)| Fact::Term(server, number)),
-        (server(), option::of(server())).prop_map(|(server, of)| Fact::Voted(server, of)),
+        (server(), option::of(server())).prop_map(|(server, vote)| Fact::Voted(server, vote)),
         (server(), text()).prop_map(|(server, text)| Fact::LogText(server, text)),
         (server(), vec(entry(), 0..4)).prop_map(|(server, log)| Fact::Log(server, log)),
         (server(), vec(any::<u64>(), 0..4)).prop_map(|(server, terms)| Fact::Terms(server, terms)),
@@ -241,7 +241,7 @@ fn fact() -> impl Strategy<Value = Fact> {
         number().prop_map(Fact::Time),
         (server(), number()).prop_map(|(server, number)| Fact::Timer(server, number)),
         configuration().prop_map(Fact::Members),
-        (server(), configuration()).prop_map(|(server, of)| Fact::MembersOf(server, of)),
+        (server(), configuration()).prop_map(|(id, members)| Fact::MembersOf(id, members)),
         (server(), number()).prop_map(|(server, number)| Fact::Snapshot(server, number)),
         text().prop_map(Fact::Read),
         rule().prop_map(Fact::Broken),
@@ -265,7 +265,7 @@ fn cluster_command() -> impl Strategy<Value = Command> {
         (server(), persistent()).prop_map(|(server, persistent)| Command::Boot(server, persistent)),
         (server(), any::<u64>()).prop_map(|(server, time)| Command::SetTimer(server, time)),
         server().prop_map(Command::Heartbeat),
-        (option::of(server()), value()).prop_map(|(of, value)| Command::Request(of, value)),
+        (option::of(server()), value()).prop_map(|(to, value)| Command::Request(to, value)),
         (server(), server(), message()).prop_map(|(a, b, message)| Command::Forge(a, b, message)),
         vec(group(), 1..4).prop_map(Command::Split),
         (server(), server()).prop_map(|(from, to)| Command::Cut(from, to)),
@@ -273,7 +273,7 @@ fn cluster_command() -> impl Strategy<Value = Command> {
         option::of(server()).prop_map(Command::Read),
         server().prop_map(Command::ReadHere),
         group().prop_map(Command::ChangeMembers),
-        (learner_change(), server()).prop_map(|(change, of)| Command::ChangeLearner(change, of)),
+        (learner_change(), server()).prop_map(|(change, id)| Command::ChangeLearner(change, id)),
         (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
         (server(), select(vec![Deviation::Yes, Deviation::No, Deviation::Silence]))
             .prop_map(|(server, how)| Command::Deviate(server, how)),
@@ -301,9 +301,8 @@ fn to_each() -> impl Strategy<Value = Instruction> {
 }
 
 fn message_operation() -> impl Strategy<Value = Instruction> {
-    (select(NoteAct::ALL.to_vec()), selector()).prop_map(|(cluster_command, message_operation)| {
-        Instruction::Notes(cluster_command, message_operation)
-    })
+    (select(NoteAct::ALL.to_vec()), selector())
+        .prop_map(|(operation, selector)| Instruction::Notes(operation, selector))
 }
 
 pub fn command() -> impl Strategy<Value = Instruction> {
@@ -350,7 +349,7 @@ proptest! {
     fn every_placeholder_in_a_label_is_filled(
         line in prop_oneof![cluster_command().prop_map(Instruction::apply), to_each()],
     ) {
-        let Instruction::Apply { commands, .. } = &line else { panic!("{line} is a command") };
+        let Instruction::Apply { commands, .. } = &line else { panic!("{line} is not a command") };
         let (button, task) = (button_words(&commands[0]), task_words(commands));
         prop_assert_eq!(button.is_some(), task.is_some(), "{}", line);
         for label in [Some(undo_words(&commands[0])), button, task].into_iter().flatten() {

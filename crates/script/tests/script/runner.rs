@@ -1,4 +1,4 @@
-//! Effects of script lines that a transcript does not show well.
+//! Tests of the script runner, for effects that the golden transcripts do not show well.
 
 use cluster::{Cluster, Event, EventKind, Mode, OperatorEvent, Property, Refusal, ServerEvent};
 use expect_test::{expect, expect_file};
@@ -46,9 +46,9 @@ fn before_the_first_event_the_order_of_lines_does_not_matter() {
 }
 
 #[test]
-fn the_seed_decides_the_run() {
+fn the_seed_determines_the_run() {
     let run = |seed: u64| {
-        let (_, events) = play(&format!("seed {seed}\nrun 2s")).expect("it runs");
+        let (_, events) = play(&format!("seed {seed}\nrun 2s")).expect("the script runs");
         events
     };
     assert_eq!(run(42), run(42));
@@ -93,13 +93,13 @@ fn a_setting_after_the_start_is_an_event_and_keeps_the_timers() {
 
 #[test]
 fn settings_before_the_first_event_are_not_events() {
-    let (_, events) = play("set heartbeat 20ms\nseed 3\nboot S1 term 2").expect("it runs");
+    let (_, events) = play("set heartbeat 20ms\nseed 3\nboot S1 term 2").expect("the script runs");
     assert_eq!(events.len(), 1);
     assert!(matches!(events[0].kind, EventKind::Operator(OperatorEvent::Booted(_))));
 }
 
 #[test]
-fn run_and_until_let_the_clock_run_in_hold_for_that_line_only() {
+fn run_and_until_restore_hold_mode_afterwards() {
     let cluster = cluster_after("hold\nuntil leader\nrun 10ms");
     assert_eq!(cluster.mode(), Mode::Hold);
     let flow = cluster_after("until leader\nrun 10ms");
@@ -110,7 +110,7 @@ fn run_and_until_let_the_clock_run_in_hold_for_that_line_only() {
 
 #[test]
 fn until_stops_at_the_event_that_satisfies_it() {
-    let (runner, events) = play("timer S2 50ms\nuntil S2 candidate").expect("it runs");
+    let (runner, events) = play("timer S2 50ms\nuntil S2 candidate").expect("the script runs");
     let last = events
         .iter()
         .rfind(|event| matches!(event.kind, EventKind::Server(ServerEvent::TimedOut(..))));
@@ -119,13 +119,13 @@ fn until_stops_at_the_event_that_satisfies_it() {
 }
 
 #[test]
-fn until_does_nothing_when_it_holds_already() {
-    let (runner, events) = play("crash S1\nuntil S1 crashed").expect("it runs");
+fn until_does_nothing_if_the_condition_already_holds() {
+    let (runner, events) = play("crash S1\nuntil S1 crashed").expect("the script runs");
     assert_eq!((runner.cluster().now(), events.len()), (0, 1));
 }
 
 #[test]
-fn until_knows_that_time_passes_between_events() {
+fn until_can_stop_between_events() {
     assert_eq!(cluster_after("until time >= 12345us").now(), 12_345);
     assert_eq!(cluster_after("until time = 12345us").now(), 12_345);
     assert_eq!(cluster_after("until not time <= 5ms").now(), 5_001);
@@ -137,7 +137,7 @@ fn until_knows_that_time_passes_between_events() {
 }
 
 #[test]
-fn a_run_takes_exactly_its_time() {
+fn run_advances_the_clock_by_exactly_its_duration() {
     assert_eq!(cluster_after("run 100ms\nrun 3us").now(), 100_003);
 }
 

@@ -1,4 +1,4 @@
-//! Forced split votes, for every cluster size and from many states.
+//! Tests of the `split-vote` instruction, for every cluster size and from many states.
 
 use cluster::Cluster;
 use script::{Runner, parse};
@@ -40,7 +40,7 @@ const STATES: [&str; 7] = [
 ];
 
 #[test]
-fn from_every_state_with_every_size() {
+fn a_split_vote_works_from_every_state_and_cluster_size() {
     for servers in 2..=9 {
         for state in STATES {
             for mode in ["flow", "hold"] {
@@ -51,7 +51,7 @@ fn from_every_state_with_every_size() {
 }
 
 #[test]
-fn with_the_largest_minority_crashed() {
+fn a_split_vote_works_with_the_largest_minority_crashed() {
     for servers in 3..=9_usize {
         let minority = (servers - 1) / 2;
         let crashed: String = (1..=minority).map(|server| format!(" S{server}")).collect();
@@ -64,7 +64,7 @@ fn with_the_largest_minority_crashed() {
 }
 
 #[test]
-fn twice_in_a_row() {
+fn a_split_vote_works_twice_in_a_row() {
     for servers in 2..=9 {
         check(&format!("cluster {servers}\nhold\nsplit-vote\nflow\nsplit-vote"));
     }
