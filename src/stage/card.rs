@@ -1,4 +1,5 @@
-//! A server card: the name inside the election timer, then the role, the term and the vote.
+//! The card that represents a server in the drawing of the cluster. It shows the server's name
+//! inside a ring for the election timer, followed by the role, the term and the vote.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ use crate::ui::shared::use_shared;
 pub struct CardContent<'a> {
     /// The server's name.
     pub name: &'a str,
-    /// Its role or condition, in a word or two.
+    /// Its role, or a status such as "crashed", in a word or two.
     pub status: String,
     /// Its term, if known.
     pub term: Option<Term>,
@@ -69,16 +70,18 @@ pub struct ServerCardProps {
     pub server: Rc<ServerView>,
     /// The card's position and size.
     pub rect: Rect,
-    /// The labels on its edge, such as its player or the configurations that it belongs to.
+    /// The labels on the card's edge, such as the name of the person playing this server or the
+    /// configurations that the server belongs to.
     #[prop_or_default]
     pub tags: Vec<AttrValue>,
     /// Whether the user plays this server.
     #[prop_or_default]
     pub is_taken: bool,
-    /// Whether it acted in the latest step, or is waiting for the user to answer for it.
+    /// Whether the card is highlighted, because the server acted in the latest step or is waiting
+    /// for the user's decision.
     #[prop_or_default]
     pub is_focused: bool,
-    /// Whether it is waiting for the user to answer for it.
+    /// Whether the run is waiting for the user to decide what this server does.
     #[prop_or_default]
     pub is_asked: bool,
     /// Whether its menu is open, or `None` if the user may not act on it.
@@ -143,7 +146,7 @@ pub fn label(texts: &Texts, server: &ServerView) -> String {
     texts.with(key!("sheet-label"), &args)
 }
 
-/// Returns a server's role or condition, in a word or two.
+/// Returns a server's role, or a status such as "crashed", in a word or two.
 #[must_use]
 pub fn status(texts: &Texts, server: &ServerView) -> String {
     let is_follower = server.role == RoleKind::Follower;
@@ -157,7 +160,7 @@ pub fn status(texts: &Texts, server: &ServerView) -> String {
     })
 }
 
-/// Returns a symbol for a server's role or condition, for lists that have no room for the word.
+/// Returns a symbol for a server's role or status, for lists that have no room for the word.
 #[must_use]
 pub fn symbol(server: &ServerView) -> &'static str {
     match (server.state, server.role) {
@@ -168,7 +171,7 @@ pub fn symbol(server: &ServerView) -> &'static str {
     }
 }
 
-/// Renders the votes that a server has received or, for a follower, the one that it has cast.
+/// Renders the votes that a server has received or, for a follower, whom it voted for.
 fn footer(texts: &Texts, server: &ServerView) -> Html {
     let line = |key: Key, arg: text::Arg| {
         let class = classes!("card-vote", server.unwritten.vote.then_some("unwritten"));
@@ -186,7 +189,7 @@ fn footer(texts: &Texts, server: &ServerView) -> Html {
     }
 }
 
-/// Renders one circle per voter, and a bar after the one that completes a majority.
+/// Renders one circle per voter, with a bar after the circle that completes a majority.
 pub(super) fn vote_tally(texts: &Texts, votes: Votes, needed: usize) -> Html {
     let args =
         [("count", votes.granted.into()), ("all", votes.voters.into()), ("needed", needed.into())];

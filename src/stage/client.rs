@@ -1,4 +1,5 @@
-//! The clients in the corner of the stage, with their pending requests and the latest reply.
+//! The box that represents the clients, in a corner of the stage (the drawing of the cluster). It
+//! lists their pending requests and the latest reply.
 
 use std::rc::Rc;
 
@@ -18,7 +19,8 @@ pub(super) const MAX_LISTED: usize = 2;
 pub struct ClientProps {
     /// The latest request or reply, if it is recent.
     pub latest: Option<ClientActivity>,
-    /// The oldest pending requests, each with its server and its value unless it is a read.
+    /// The oldest pending requests, as the target server and the value to append. The value is
+    /// `None` for a read.
     pub pending: Vec<(ServerId, Option<Value>)>,
     /// The total number of pending requests.
     pub waiting: usize,
@@ -26,7 +28,7 @@ pub struct ClientProps {
     pub layout: Rc<Layout>,
 }
 
-/// Renders the clients. A new request or reply travels between them and its server.
+/// Renders the clients. A new request or reply is animated between the clients and the server.
 #[component]
 pub fn Client(props: &ClientProps) -> Html {
     let shared = use_shared();
@@ -39,7 +41,7 @@ pub fn Client(props: &ClientProps) -> Html {
         html! { <li class="client-pending">{ texts.with(key, &args) }</li> }
     };
     let more = props.waiting - props.pending.len();
-    let reply = props.latest.as_ref().filter(|event| event.message.is_answer());
+    let reply = props.latest.as_ref().filter(|event| event.message.is_reply());
     html! {
         <>
             <section class="client" aria-label={shared.text(key!("client-label"))}
@@ -67,7 +69,7 @@ fn moving_label(texts: &Texts, layout: &Layout, event: &ClientActivity) -> Html 
     let style = format!("--client--x: {:.0}px; --client--y: {:.0}px", server.x, server.y);
     html! {
         <span key={format!("{}-{}", event.key.0, event.key.1)} {style}
-            class={classes!(event.message.is_answer().then_some("reply"))}>{ describe(texts, event) }</span>
+            class={classes!(event.message.is_reply().then_some("reply"))}>{ describe(texts, event) }</span>
     }
 }
 

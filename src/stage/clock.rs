@@ -1,4 +1,4 @@
-//! The frame loop, which turns real time into virtual time.
+//! The animation frame loop, which advances the simulation's virtual time as real time passes.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -17,10 +17,11 @@ use crate::ui::shared::{Shared, Store};
 /// becomes visible.
 const MAX_GAP_MS: f64 = 100.0;
 
-/// The minimum and maximum real duration of a step that advances the clock to the next event.
+/// The shortest and longest animation, in real time, for a step that advances the clock to the next
+/// event.
 const STEP_MS: (f64, f64) = (150.0, 1200.0);
 
-/// The real duration of a step that delivers a message.
+/// The length of the animation, in real time, for a step that delivers a message.
 const DELIVERY_MS: f64 = 550.0;
 
 /// Runs the page's frame loop and returns its painter.
@@ -40,9 +41,9 @@ pub fn use_painter(
     {
         let (painter, clock, shared) = (painter.clone(), clock.clone(), shared.clone());
         use_effect_with((), move |()| {
-            let own = Painter::clone(&painter);
+            let frame_painter = Painter::clone(&painter);
             let mut frame_clock =
-                FrameClock { clock, shared, painter: own, animation: None, last: None };
+                FrameClock { clock, shared, painter: frame_painter, animation: None, last: None };
             let frames = Frames::new(move |at| {
                 let state = latest.borrow().clone();
                 frame_clock.frame(&state, at);
@@ -66,7 +67,7 @@ struct FrameClock {
     painter: Painter,
     /// The number of the current animation, and the real time at which it began.
     animation: Option<(u64, f64)>,
-    /// The real time of the last frame, if something moved in it.
+    /// The real time of the last frame, or `None` if nothing was moving then.
     last: Option<f64>,
 }
 
@@ -96,7 +97,8 @@ impl FrameClock {
         let now = state.cluster().now() as f64;
         let due = state.timeline().due().map_or(f64::MAX, |at| at as f64);
         let clock = self.clock.get().max(now);
-        // If the last frame could not run all its events, the clock waits for them.
+        // If an event is overdue, the last frame could not run all its events. Continue from the
+        // cluster's time, so that the clock on screen does not get ahead of the simulation.
         let start = if due <= clock { now } else { clock };
         let pace = state.pace();
         let mut time = start + gap * 1000.0 / f64::from(pace.slowdown);
@@ -104,7 +106,7 @@ impl FrameClock {
             // Do not fast-forward past the next event, which may be worth watching.
             time = time.min(due.max(start));
         }
-        // A page in a room does not run ahead of the presenter.
+        // In a shared room, a participant's clock must not run ahead of the presenter's.
         let time =
             state.room().presenter_time().map_or(time, |until| time.min(until as f64).max(now));
         self.clock.set(time);
@@ -114,15 +116,16 @@ impl FrameClock {
         time
     }
 
-    /// Animates a step: the clock runs up to it, and its message moves to the receiver.
+    /// Animates a single step. The clock advances to the time of the step and, if the step delivers
+    /// a message, the message moves to its receiver.
     fn animate(&mut self, state: &AppState, animation: &StepAnimation, at: f64) -> Instant {
         let now = state.cluster().now() as f64;
         self.clock.set(now);
-        let began = match self.animation {
-            Some((number, began)) if number == animation.number => began,
+        let started_at = match self.animation {
+            Some((number, started_at)) if number == animation.number => started_at,
             _ => at,
         };
-        self.animation = Some((animation.number, began));
+        self.animation = Some((animation.number, started_at));
         let message = animation.message.or_else(|| match state.cluster().next()? {
             (at, Next::Envelope(message)) if at == animation.until => Some(message),
             _ => None,
@@ -134,7 +137,7 @@ impl FrameClock {
                 (span / 1000.0 * f64::from(state.playback().slowdown())).clamp(STEP_MS.0, STEP_MS.1)
             }
         };
-        let progress = ((at - began) / length).min(1.0);
+        let progress = ((at - started_at) / length).min(1.0);
         if progress >= 1.0 {
             self.shared.finish_step(animation.number);
         }

@@ -1,4 +1,4 @@
-//! The notation for a log entry that all views share: its value, with its term as a subscript.
+//! Renders a log entry the same way in every view: as its value, with its term as a subscript.
 
 use raft::{Payload, Term};
 use yew::prelude::*;
@@ -11,7 +11,7 @@ const MAX_CHARS: usize = 3;
 /// Renders an entry. If the value is unknown, `value` is empty and only the term is shown.
 pub fn entry(value: &str, term: Option<Term>, class: Classes) -> Html {
     let length = value.chars().count();
-    let shown: String = match length {
+    let label: String = match length {
         ..=MAX_CHARS => value.to_owned(),
         _ => value.chars().take(MAX_CHARS - 1).chain(['…']).collect(),
     };
@@ -23,7 +23,7 @@ pub fn entry(value: &str, term: Option<Term>, class: Classes) -> Html {
     };
     html! {
         <span class={classes!("entry", term_class(term.unwrap_or(0)), size, class)} aria-hidden="true">
-            <b>{ shown }</b><sub>{ term_text }</sub>
+            <b>{ label }</b><sub>{ term_text }</sub>
         </span>
     }
 }

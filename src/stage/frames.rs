@@ -6,10 +6,11 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 
-/// A function that is called in the next animation frame on request, until it is dropped.
+/// A paint callback that runs once in the next animation frame after each [`Frames::request`].
+/// Dropping this value cancels the pending frame.
 pub(super) struct Frames {
     paint: Closure<dyn FnMut(f64)>,
-    /// The browser's handle of the pending frame.
+    /// The browser's request ID for the pending frame.
     requested: Rc<Cell<Option<i32>>>,
 }
 

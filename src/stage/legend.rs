@@ -1,4 +1,4 @@
-//! The legend, which explains every symbol on the stage and in the log table.
+//! The legend, which explains every symbol in the drawing of the cluster and in the log table.
 
 use layout::Votes;
 use text::{Key, key};

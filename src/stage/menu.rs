@@ -1,4 +1,5 @@
-//! The menu that a click on a server card opens: the server's details and labelled actions.
+//! The menu that opens when the user clicks a server's card. It shows the server's Raft variables
+//! and buttons for actions such as crashing the server.
 
 use std::rc::Rc;
 
@@ -46,7 +47,8 @@ impl ServerAction {
         Self::More,
     ];
 
-    /// Returns the command that the action executes, unless that depends on the page's state.
+    /// Returns the cluster command for this action. Returns `None` for `Request`, whose value
+    /// depends on the page's state, and for `More`, which only opens a panel.
     fn command(self, server: ServerId) -> Option<Command> {
         Some(match self {
             Self::Crash => Command::Crash(server),
@@ -74,8 +76,9 @@ impl ServerAction {
 
     /// Renders the action's button, which also closes the menu.
     pub(super) fn button(self, shared: &Shared, cluster: &Cluster, server: ServerId) -> Html {
-        let (target, name, action, checked): (_, _, Action, _) = match self.command(server) {
-            // Lessons refer to these buttons by their script commands.
+        let (target, name, action, command_to_check): (_, _, Action, _) = match self.command(server)
+        {
+            // Name the button after its script command, which is how lessons refer to it.
             Some(command) => (
                 script::commands::name(&command),
                 shared.command_label(&command),
@@ -93,7 +96,7 @@ impl ServerAction {
                 ("more", shared.text(key!("server-more")), open.into(), None)
             }
         };
-        let rejection = checked.and_then(|command| cluster.check(&command).err());
+        let rejection = command_to_check.and_then(|command| cluster.check(&command).err());
         let reason = rejection.map(|it| AttrValue::from(explain::rejection(&shared.texts, &it)));
         html! {
             <Button key={target} {name} {reason} action={format!("{server}-{target}")}
@@ -107,7 +110,8 @@ impl ServerAction {
 fn close_and_dispatch(shared: &Shared, server: ServerId, action: Action) -> Callback<MouseEvent> {
     let shared = shared.clone();
     Callback::from(move |event: MouseEvent| {
-        // The menu is about to close, so move a keyboard user's focus back to the card.
+        // A click count of 0 means that the button was activated by keyboard. The menu is about to
+        // close, so move the focus back to the card.
         if event.detail() == 0 {
             focus::first(&format!("[data-server={server}] .card-open"));
         }
@@ -123,7 +127,7 @@ pub struct ServerMenuProps {
     pub cluster: Rc<Cluster>,
     /// The server.
     pub server: ServerId,
-    /// Whether the user plays it.
+    /// Whether the user is playing this server, making its decisions by hand.
     pub is_taken: bool,
 }
 
@@ -182,15 +186,17 @@ fn use_anchor(shared: &Shared, server: ServerId, card: Option<Rect>) -> NodeRef 
         if let (Some(menu), Some(card)) = (menu.cast::<HtmlElement>(), card) {
             position_menu(&menu, card);
         }
-        // A card has the focus only if the keyboard opened the menu. After a click, Space must
-        // still pause the clock instead of pressing the first button.
+        // Move the focus into the menu only if it was opened by keyboard, in which case the card
+        // has the focus. After a mouse click, Space must still pause the clock instead of pressing
+        // the menu's first button.
         if browser::focused().is_some_and(|it| it.class_list().contains("card-open")) {
             focus::first(".server-menu button:not([disabled])");
         }
         let dismiss = move |event: &Event| {
             let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
-            let own = target.and_then(|it| it.closest(".server-menu, .card-open").ok().flatten());
-            if own.is_none() {
+            let menu_or_card =
+                target.and_then(|it| it.closest(".server-menu, .card-open").ok().flatten());
+            if menu_or_card.is_none() {
                 shared.dispatch(UiAction::SelectServer(None));
             }
         };
@@ -200,19 +206,22 @@ fn use_anchor(shared: &Shared, server: ServerId, card: Option<Rect>) -> NodeRef 
     element
 }
 
-/// Puts the menu below the card, or above it if there is more room, and inside the window.
+/// Places the menu below the card, or above it if there is more room there. The menu is kept inside
+/// the window.
 fn position_menu(menu: &HtmlElement, card: Rect) -> Option<()> {
     let stage = menu.parent_element()?.get_bounding_client_rect();
     let page = menu.owner_document()?.document_element()?.get_bounding_client_rect();
     let size = menu.get_bounding_client_rect();
-    let within =
+    let clamp_to_window =
         |at: f64, size: f64, available: f64| at.min(available - size - MARGIN_PX).max(MARGIN_PX);
     let (x, y) = (stage.left() + card.center.x, stage.top() + card.center.y);
     let offset = card.height / 2.0 + MARGIN_PX;
     let goes_above = card.center.y > stage.height() / 2.0 && y - offset > size.height();
     let top = if goes_above { y - offset - size.height() } else { y + offset };
-    let left = within(x - size.width() / 2.0, size.width(), page.width());
-    let style =
-        format!("left: {left:.0}px; top: {:.0}px", within(top, size.height(), page.height()));
+    let left = clamp_to_window(x - size.width() / 2.0, size.width(), page.width());
+    let style = format!(
+        "left: {left:.0}px; top: {:.0}px",
+        clamp_to_window(top, size.height(), page.height())
+    );
     menu.set_attribute("style", &style).ok()
 }

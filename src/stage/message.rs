@@ -1,4 +1,4 @@
-//! A message in flight, as a card or as a dot.
+//! Renders an in-flight message, either as a labeled card or as a small dot.
 
 use std::rc::Rc;
 
@@ -21,17 +21,17 @@ const MAX_ENTRIES: usize = 3;
 /// The symbol for a heartbeat. The variation selector prevents emoji rendering.
 pub(super) const HEARTBEAT: &str = "♥\u{fe0e}";
 
-/// A message with its texts, which are formatted only once.
+/// A message and its localized labels, cached so that they are formatted only once.
 #[derive(PartialEq, Debug)]
 pub struct LabeledMessage {
     /// The message.
     pub envelope: Rc<Envelope>,
-    /// Its texts.
+    /// Its labels.
     pub label: MessageLabel,
 }
 
 impl LabeledMessage {
-    /// Formats a message's texts.
+    /// Formats a message's labels.
     #[must_use]
     pub fn new(texts: &Texts, envelope: &Rc<Envelope>) -> Self {
         Self { envelope: envelope.clone(), label: explain::message_label(texts, envelope) }
@@ -42,13 +42,14 @@ impl LabeledMessage {
     pub fn size(&self) -> (f64, f64) {
         let MessageLabel { title, short, .. } = &self.label;
         let entries = self.entries().len().min(MAX_ENTRIES + 1) as f64;
-        let second = if entries > 0.0 { entries * 1.7 } else { letters(short) as f64 * 0.41 };
+        let second_line_width =
+            if entries > 0.0 { entries * 1.7 } else { letters(short) as f64 * 0.41 };
         let height = match () {
             () if entries > 0.0 => 3.2,
             () if short.is_empty() => 1.7,
             () => 2.6,
         };
-        (second.max(letters(title) as f64 * 0.5) + 1.3, height)
+        (second_line_width.max(letters(title) as f64 * 0.5) + 1.3, height)
     }
 
     fn entries(&self) -> &[Entry] {
@@ -65,7 +66,8 @@ pub fn outcome_class(outcome: Option<bool>) -> Option<&'static str> {
     outcome.map(|is_positive| if is_positive { "reply positive" } else { "reply negative" })
 }
 
-/// Renders the inside of a card: the RPC's name, and below it the entries or else one detail.
+/// Renders the inside of a card: the RPC's name and, below it, the log entries that the message
+/// carries. If there are none, `detail` is shown instead.
 pub fn card_content(
     title: &str,
     detail: &str,
@@ -94,13 +96,14 @@ pub struct MessageViewProps {
     pub message: Rc<LabeledMessage>,
     /// Its shape, or `None` if it moves too fast for any text to be readable.
     pub form: Option<Form>,
-    /// Whether Step delivers it.
+    /// Whether the Step button will deliver this message next.
     #[prop_or_default]
     pub is_next: bool,
     /// Whether it is selected.
     #[prop_or_default]
     pub is_selected: bool,
-    /// Whether the Tab key reaches it. The arrow keys reach the others.
+    /// Whether the Tab key stops at this message. Only one message is a tab stop, and the others
+    /// are reached with the arrow keys.
     #[prop_or_default]
     pub is_tab_stop: bool,
     /// Whether it cannot be delivered yet.
@@ -112,17 +115,17 @@ pub struct MessageViewProps {
     /// The reason why it cannot be delivered.
     #[prop_or_default]
     pub deliver_rejection: Option<AttrValue>,
-    /// The classes that keep its buttons on the stage.
+    /// The CSS classes that shift its buttons away from a nearby edge, so that they stay visible.
     #[prop_or_default]
     pub edge_classes: Classes,
 }
 
-/// Renders a message. The painter positions it.
+/// Renders a message. Its position is set in every frame by the [`Painter`](super::paint::Painter).
 #[component]
 pub fn MessageView(props: &MessageViewProps) -> Html {
     let shared = use_shared();
     let Envelope { id, from, to, ref message, origin, .. } = *props.message.envelope;
-    let MessageLabel { title, short, is_positive: consent, label, .. } = &props.message.label;
+    let MessageLabel { title, short, is_positive, label, .. } = &props.message.label;
     let entries = props.message.entries();
     let (class, content) = match props.form {
         Some(Form::Card) => {
@@ -132,7 +135,7 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
         Some(Form::Dot) if matches!(message, Message::AppendEntries(_)) && entries.is_empty() => {
             ("as-dot", HEARTBEAT.into())
         }
-        Some(Form::Dot) => ("as-dot", explain::short_name(message.kind(), *consent).into()),
+        Some(Form::Dot) => ("as-dot", explain::short_name(message.kind(), *is_positive).into()),
         None => ("as-speck", html! {}),
     };
     let tag = match () {
@@ -144,7 +147,7 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
     let is_forced = matches!(message, Message::RequestVote(request) if request.forced);
     let select = shared.callback::<()>(UiAction::SelectMessage(Some(id)));
     html! {
-        <article class={classes!("message", class, outcome_class(*consent), term_class(message.term()),
+        <article class={classes!("message", class, outcome_class(*is_positive), term_class(message.term()),
                 props.is_selected.then_some("selected"), props.edge_classes.clone())}
             tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-label={label.clone()}
             data-note={id.0.to_string()} data-kind={message.kind().name()}

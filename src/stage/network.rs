@@ -1,4 +1,5 @@
-//! The layers behind the cards: the links with their faults, and the arrows of the messages.
+//! Draws the network behind the server cards: the links between servers, cut links, partitions, and
+//! the arrows along which messages travel.
 
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// The number of servers above which idle links would only be clutter.
+/// Idle links are drawn only for clusters of up to this many servers. With more, they are clutter.
 const MAX_LINKED: usize = 5;
 
 /// The number of voters on one side of a partition.
@@ -26,7 +27,7 @@ pub struct SideVotes {
 pub struct NetworkProps {
     /// The arrangement of the servers.
     pub layout: Rc<Layout>,
-    /// The voters in each of the layout's groups.
+    /// The voter count for each side of the partition, in the order of the layout's groups.
     #[prop_or_default]
     pub votes: Vec<SideVotes>,
     /// The links that are cut.
@@ -77,14 +78,14 @@ pub fn Network(props: &NetworkProps) -> Html {
             { for layout.groups.iter().zip(&props.votes).map(group) }
             <svg class="stage-layer" aria-hidden="true">
                 { links(layout) }
-                { for layout.cracks().iter().map(|crack| html! { <path class="crack" d={path(crack)} /> }) }
+                { for layout.partition_lines().iter().map(|line| html! { <path class="crack" d={path(line)} /> }) }
                 { for props.cuts.iter().map(|link| cut(layout, *link)) }
             </svg>
         </>
     }
 }
 
-/// Renders a faint line between every two servers that are on the same side.
+/// Renders a faint line between every two servers that are not separated by a partition.
 pub fn links(layout: &Layout) -> Html {
     let count = if layout.cards.len() <= MAX_LINKED { layout.cards.len() } else { 0 };
     let servers = || (1..=count).filter_map(ServerId::new);

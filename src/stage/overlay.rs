@@ -1,5 +1,5 @@
-//! The controls on top of the stage: the open server's menu, shortcuts on the cards, and the
-//! legend.
+//! The controls layered over the stage (the drawing of the cluster): a server's menu while it is
+//! open, shortcut buttons on the server cards, and the legend.
 
 use std::rc::Rc;
 
@@ -21,7 +21,7 @@ pub struct OverlayProps {
     cluster: Rc<Cluster>,
     /// The server whose menu is open.
     open: Option<ServerId>,
-    /// The servers that the user plays.
+    /// The servers that the user plays, making their decisions by hand.
     seats: ServerSet,
     /// The lesson that the user is following.
     reading: Option<Rc<Reading>>,
@@ -65,8 +65,9 @@ pub fn Overlay(props: &OverlayProps) -> Html {
     }
 }
 
-/// Returns the targets of the lesson's task and of its text. The text's targets are left out once
-/// all steps of the page have run, because a shortcut would only repeat an action.
+/// Returns the page elements that the lesson points at, either in its current task or in its text.
+/// Once all steps of the lesson page have run, the elements from the text are left out, because a
+/// shortcut for them would only repeat a completed action.
 fn targets(reading: &Reading) -> Vec<Target> {
     let mut targets = reading.requested_action().map(Target::of_command).unwrap_or_default();
     let (done, steps) = reading.steps();
@@ -77,8 +78,8 @@ fn targets(reading: &Reading) -> Vec<Target> {
     targets
 }
 
-/// Returns the actions that a card offers without its menu: Restart or Resume, and the lesson's
-/// targets.
+/// Returns the actions that appear directly on a server's card, outside its menu: Restart or
+/// Resume, and any action that the lesson points at.
 fn shortcuts(node: &Node, targets: &[Target]) -> Vec<ServerAction> {
     let is_target = |action: ServerAction| {
         targets.iter().any(|target| match target {

@@ -1,7 +1,7 @@
 //! Positions the messages, the election timers and the timeline's cursor in every frame.
 //!
-//! Yew renders only when an event is due. Between events only positions change, and they are
-//! written directly to the DOM.
+//! Yew re-renders only when a simulation event occurs. Between events only positions change, so
+//! this module writes them directly to the DOM.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,7 +23,8 @@ pub struct FrameInput {
     pub cluster: Rc<Cluster>,
     /// The messages, in the order of their elements.
     pub traffic: Rc<Traffic>,
-    /// The virtual time between two updates of the timers, which all move in the same frame.
+    /// The virtual time between two updates of the election timers. All timers are updated in the
+    /// same frame.
     pub timer_grid_us: Micros,
     /// Whether the clock is running.
     pub is_playing: bool,
@@ -40,7 +41,7 @@ pub struct TimelineScale {
     pub width: f64,
     /// The cursor's position, or `None` if it follows the clock.
     pub cursor: Option<f64>,
-    /// The callback for when the clock leaves the window.
+    /// The callback that runs when the clock passes the right edge of the window.
     pub onleave: Callback<()>,
 }
 
@@ -68,7 +69,8 @@ struct Canvas {
     root: Option<Element>,
     /// Each message's element with its last transform.
     messages: Vec<(HtmlElement, String)>,
-    /// Each server's timer with its last length, if it has a timer.
+    /// Each server's timer arc with the length last written to it, or `None` if the server has no
+    /// timer.
     timers: Vec<Option<(Element, Option<u64>)>>,
     /// The time to which the timers were last moved.
     timers_at: Option<Micros>,
@@ -92,7 +94,8 @@ impl Painter {
     }
 
     /// Looks up the timeline's cursor after a render, and repaints before the browser displays the
-    /// result. `stopped_at` is the time if the clock is stopped.
+    /// result. `stopped_at` is the virtual time at which the clock is stopped, or `None` if it is
+    /// moving.
     pub(super) fn collect(&self, stopped_at: Option<Micros>) {
         self.update(|canvas| {
             if let Some(time) = stopped_at {
@@ -132,7 +135,8 @@ impl Canvas {
         let previous = std::mem::take(&mut self.timers);
         let timer = |(slot, card): (usize, Element)| {
             let arc = card.query_selector(".timer-left").ok()??;
-            // Writing the same value again would still repaint the card.
+            // If the element is unchanged, remember its length so that the same value is not
+            // written again. Even a redundant write makes the browser repaint the card.
             let same = previous.get(slot).and_then(Option::as_ref).filter(|(old, _)| *old == arc);
             Some((arc, same.and_then(|(_, length)| *length)))
         };
@@ -162,11 +166,12 @@ impl Canvas {
             }
         }
         let timer_now = if input.is_playing { now - now % input.timer_grid_us.max(1) } else { now };
-        let are_due = self.timers_at.replace(timer_now) != Some(timer_now) || !input.is_playing;
+        let timers_are_due =
+            self.timers_at.replace(timer_now) != Some(timer_now) || !input.is_playing;
         for (timer, node) in self.timers.iter_mut().zip(input.cluster.nodes()) {
             let countdown = node.server().and_then(|server| server.role().election_timer());
             if let (Some((arc, length)), Some(countdown)) = (timer, countdown)
-                && (length.is_none() || (are_due && !input.is_scrubbing_fast))
+                && (length.is_none() || (timers_are_due && !input.is_scrubbing_fast))
             {
                 move_timer(arc, length, countdown, timer_now);
             }
@@ -244,7 +249,8 @@ pub fn use_frame_input(painter: &Painter, input: FrameInput) {
     use_effect_with((), move |()| move || painter.update(|canvas| canvas.input = None));
 }
 
-/// Moves the cursor along this timeline once it has been rendered.
+/// Passes the timeline's scale to the painter after rendering, so that the painter can position the
+/// cursor.
 #[hook]
 pub fn use_timeline_scale(painter: &Painter, scale: TimelineScale) {
     let painter = painter.clone();

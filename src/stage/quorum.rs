@@ -1,4 +1,5 @@
-//! The vote counts for a cluster whose configuration is changing, or does not include every server.
+//! Shows progress toward each required majority. These counts appear during a membership change, or
+//! when some servers are not voters.
 
 use layout::{Quorum, QuorumKind};
 use raft::ServerId;

@@ -1,4 +1,5 @@
-//! The stage component, which assembles the servers, the messages and the clients.
+//! The stage component, which is the main drawing of the cluster. It assembles the server cards,
+//! the in-flight messages and the clients.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -27,12 +28,12 @@ use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::space::use_space;
 
-/// The virtual time and the number of steps for which a lost message stays marked while the clock
-/// runs.
+/// While the clock runs, the cross for a lost message stays visible until this much virtual time or
+/// this many steps have passed, whichever comes first.
 const LOST_US: Micros = 8_000;
 const LOST_STEPS: usize = 12;
 
-/// The number of messages on a paused stage above which the idle links are hidden.
+/// While the clock is stopped, idle links are hidden if more than this many messages are in flight.
 const BUSY_THRESHOLD: usize = 4;
 
 /// The number of steps that are searched for the clients' latest request or reply.
@@ -43,10 +44,10 @@ const CLIENT_STEPS: usize = 24;
 const TIMER_STEP_US: Micros = 40_000;
 const FAST_TIMER_STEP_US: Micros = 200_000;
 
-/// The names of the people who play each server in a room, S1 first.
+/// The names of the participants who play each server in a shared room, starting with S1.
 pub type Players = Rc<Vec<AttrValue>>;
 
-/// The properties of [`Stage`] that do not follow from the app state.
+/// The properties of [`Stage`] that are not derived from the app state.
 #[derive(Clone, PartialEq, Default)]
 pub struct StageOptions {
     /// Whether the stage uses the larger text of the projector view.
@@ -61,13 +62,13 @@ pub struct StageOptions {
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     cluster: Rc<Cluster>,
-    /// The recent moments, oldest first.
+    /// The most recent simulation steps, oldest first.
     past: Rc<VecDeque<Rc<Moment>>>,
     is_playing: bool,
-    /// Whether messages are animated. It is off if the user prefers reduced motion.
+    /// Whether messages are animated. This is false if the user prefers reduced motion.
     animates: bool,
     is_scrubbing: bool,
-    /// Whether the effects of the latest step are marked.
+    /// Whether to highlight the effects of the latest step.
     marks_latest: bool,
     /// Whether there is time to read a message before it arrives.
     is_readable: bool,
@@ -76,9 +77,9 @@ pub struct StageProps {
     open: Option<ServerId>,
     selected: Option<EnvelopeId>,
     next: Option<EnvelopeId>,
-    /// The servers that the user plays.
+    /// The servers that the user plays, making their decisions by hand.
     seats: ServerSet,
-    /// The server for which the user is being asked to answer.
+    /// The server that is waiting for the user to decide what it does.
     asked: Option<ServerId>,
     options: StageOptions,
     painter: Painter,
@@ -155,8 +156,8 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Returns a click handler that clears the selected message, whose buttons may cover a card. A
-/// phone has no Escape key.
+/// Returns a handler that deselects the message when the user clicks the background. The selected
+/// message's buttons may cover a server card, and a phone has no Escape key to dismiss them.
 fn deselect_on_background(shared: &Shared) -> Callback<MouseEvent> {
     let shared = shared.clone();
     Callback::from(move |event: MouseEvent| {
@@ -171,13 +172,14 @@ fn deselect_on_background(shared: &Shared) -> Callback<MouseEvent> {
 #[derive(Default)]
 struct MessageCache {
     traffic: Rc<Traffic>,
-    /// The texts of each flight.
+    /// The labels of each message, in the same order as the messages in `traffic`.
     labeled: Vec<Rc<LabeledMessage>>,
 }
 
 impl MessageCache {
     fn update(&mut self, props: &StageProps, texts: &Texts, layout: &Layout) {
-        // During fast scrubbing, each message would be visible for only one frame.
+        // Draw no messages while the user drags quickly along the timeline, because each would be
+        // visible for only one frame.
         if props.is_scrubbing && !props.is_readable {
             *self = Self::default();
             return;
@@ -235,9 +237,9 @@ impl StageProps {
         }
     }
 
-    /// Returns whether the clock is stopped right after a step of this server.
+    /// Returns whether the clock is stopped right after a step in which this server acted.
     fn has_just_acted(&self, server: ServerId) -> bool {
-        let concerns = |event: &Event| match &event.kind {
+        let involves_server = |event: &Event| match &event.kind {
             EventKind::Server(ServerEvent::Acted(id, _))
             | EventKind::Operator(OperatorEvent::Crashed(id) | OperatorEvent::Restarted(id)) => {
                 *id == server
@@ -245,7 +247,7 @@ impl StageProps {
             _ => false,
         };
         let latest = self.past.back().filter(|_| !self.is_playing && self.marks_latest);
-        latest.is_some_and(|moment| moment.events.iter().any(concerns))
+        latest.is_some_and(|moment| moment.events.iter().any(involves_server))
     }
 
     fn message(
@@ -278,7 +280,8 @@ impl StageProps {
         }
     }
 
-    /// Renders one arrow per lane, as prominent as the most prominent message on it.
+    /// Renders one arrow per lane (the path from one server to another). If several messages share
+    /// a lane, the most prominent message determines the arrow's style.
     fn arrows(&self, layout: &Layout, messages: Vec<(&Flight, &Rc<LabeledMessage>)>) -> Html {
         let rank = |flight: &Flight| {
             let is_marked = [self.next, self.selected].contains(&Some(flight.envelope.id));

@@ -1,4 +1,5 @@
-//! The timeline's axis, term bands and event markers.
+//! Renders the timeline's contents: the axis, a colored band for each term, and the markers for
+//! notable events such as crashes and elections.
 
 use std::fmt::Write;
 use std::rc::Rc;
@@ -56,11 +57,12 @@ pub(super) fn TimelineAxis(props: &TimelineAxisProps) -> Html {
     }
 }
 
-/// Renders a term as its election, followed by the time with a leader. Labels must fit to the left
-/// of `end`, where the run ends.
+/// Renders a term's band in two parts: the election, then the period with a leader. Labels must fit
+/// to the left of `end`, where the run ends.
 fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
     let part = |class: &'static str, from: f64, to: f64, labels: &[String]| {
-        let label = strip.fitting(labels, end.min(to) - from - BAND_PADDING_EM * strip.font);
+        let label =
+            strip.first_that_fits(labels, end.min(to) - from - BAND_PADDING_EM * strip.font);
         html! {
             if to > from {
                 <span {class} style={format!("width: {:.1}px", to - from)}>
@@ -81,7 +83,8 @@ fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
     }
 }
 
-/// Returns the possible labels of a band's election and of its time with a leader, longest first.
+/// Returns the candidate labels for the two parts of a band, the election and the period with a
+/// leader. Each list is ordered from longest to shortest.
 fn band_labels(shared: &Shared, band: &Band) -> (Vec<String>, Vec<String>) {
     let (first, last) = (*band.terms.start(), *band.terms.end());
     if band.is_merged() {
@@ -107,7 +110,7 @@ fn band_labels(shared: &Shared, band: &Band) -> (Vec<String>, Vec<String>) {
 pub(super) struct MarksProps {
     pub(super) shapes: Rc<TimelineLayout>,
     pub(super) strip: Strip,
-    /// The current position, if it is in the past. Later markers are dimmed.
+    /// The current position, or `None` if that is the end of the run. Later markers are dimmed.
     pub(super) past: Option<u64>,
 }
 
@@ -116,12 +119,12 @@ pub(super) struct MarksProps {
 pub(super) fn Marks(props: &MarksProps) -> Html {
     let shared = use_shared();
     let group = use_node_ref();
-    let chosen = use_state(|| 0_usize);
+    let focus_index = use_state(|| 0_usize);
     let shapes = &props.shapes;
     let count = shapes.markers.len() + shapes.flags.len();
-    let focused = (*chosen).min(count.saturating_sub(1));
+    let focused = (*focus_index).min(count.saturating_sub(1));
     let onkeydown = {
-        let (group, chosen) = (group.clone(), chosen.clone());
+        let (group, focus_index) = (group.clone(), focus_index.clone());
         Callback::from(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowLeft" => focused.saturating_sub(1),
@@ -132,15 +135,15 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
             };
             event.prevent_default();
             let next = next.min(count.saturating_sub(1));
-            chosen.set(next);
+            focus_index.set(next);
             focus(&group, next);
         })
     };
     let later = |position: u64| props.past.is_some_and(|past| position > past).then_some("later");
     let tab = |nth: usize| if nth == focused { "0" } else { "-1" };
     let onfocus = |nth: usize| {
-        let chosen = chosen.clone();
-        Callback::from(move |_: FocusEvent| chosen.set(nth))
+        let focus_index = focus_index.clone();
+        Callback::from(move |_: FocusEvent| focus_index.set(nth))
     };
     let at = |x: f64| format!("left: {x:.1}px; --tape--share: {:.3}", x / props.strip.width);
     let marker = |(nth, marker): (usize, &MarkGroup)| {
@@ -247,7 +250,8 @@ fn class(kind: MarkKind) -> Option<&'static str> {
         MarkKind::Violated(_) | MarkKind::Crashed(_) | MarkKind::Split(_) | MarkKind::Cut(..) => {
             Some("harm")
         }
-        // The bands and the logs already show these, so they appear only on demand.
+        // The term bands and the log table already show these events, so their markers appear only
+        // while the user interacts with the timeline.
         MarkKind::Elected(..) | MarkKind::Asked(_) | MarkKind::Committed(..) => Some("routine"),
         _ => None,
     }

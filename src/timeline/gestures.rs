@@ -1,5 +1,5 @@
-//! Gestures on the timeline. One finger or the mouse scrubs, and two fingers or the wheel pan and
-//! zoom.
+//! Pointer gestures on the timeline's strip. Dragging with one finger or the mouse scrubs through
+//! the run. Two fingers or the mouse wheel pan and zoom.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use crate::ui::shared::{Shared, use_shared};
 
-/// The distance in pixels that separates a tap from a drag.
+/// A pointer that moves more than this many pixels is dragging rather than tapping.
 const DRAG_PX: f64 = 5.0;
 
 /// The zoom rate per pixel of wheel movement.
@@ -29,7 +29,7 @@ const LINE_PX: f64 = 18.0;
 
 /// The visible span of the run.
 #[derive(Clone, Copy)]
-pub(super) struct ShownSpan {
+pub(super) struct VisibleSpan {
     pub(super) unit: TimelineUnit,
     pub(super) window: TimelineWindow,
     /// The width of the strip, in pixels.
@@ -63,7 +63,7 @@ struct Gesture {
     view: Rc<RefCell<TimelineView>>,
     redraw: Callback<()>,
     shared: Shared,
-    shown: Cell<ShownSpan>,
+    visible: Cell<VisibleSpan>,
     pointers: RefCell<Vec<Pointer>>,
     /// The strip's left edge at the start of the gesture. Measuring it on every move would force a
     /// second layout per frame.
@@ -80,7 +80,7 @@ pub(super) fn use_gestures(
     strip: &NodeRef,
     view: &Rc<RefCell<TimelineView>>,
     redraw: &Callback<()>,
-    shown: ShownSpan,
+    visible: VisibleSpan,
 ) -> Gestures {
     let shared = use_shared();
     let gesture = use_memo((), |()| Gesture {
@@ -88,7 +88,7 @@ pub(super) fn use_gestures(
         view: view.clone(),
         redraw: redraw.clone(),
         shared,
-        shown: Cell::new(shown),
+        visible: Cell::new(visible),
         pointers: RefCell::default(),
         left: Cell::default(),
         pending_seek: Cell::default(),
@@ -96,7 +96,7 @@ pub(super) fn use_gestures(
     });
     {
         let gesture = gesture.clone();
-        use_effect(move || gesture.shown.set(shown));
+        use_effect(move || gesture.visible.set(visible));
     }
     let callbacks = use_memo((), |()| {
         let on = |handler: fn(&Rc<Gesture>, &PointerEvent)| {
@@ -133,7 +133,8 @@ impl Gesture {
             return;
         }
         let mut pointers = self.pointers.borrow_mut();
-        // A pointer that was released outside the strip sends no event until it returns.
+        // If this pointer was last released outside the strip, we missed that event and still have
+        // a stale entry for it.
         pointers.retain(|pointer| pointer.id != event.pointer_id());
         if pointers.is_empty() {
             self.measure();
@@ -142,8 +143,8 @@ impl Gesture {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let on_mark =
             target.is_some_and(|target| target.closest("button").is_ok_and(|it| it.is_some()));
-        let alone = pointers.is_empty();
-        let is_scrubbing = alone && !on_mark;
+        let is_only_pointer = pointers.is_empty();
+        let is_scrubbing = is_only_pointer && !on_mark;
         pointers.push(Pointer { id: event.pointer_id(), x, start_x: x, is_scrubbing });
         if is_scrubbing {
             self.capture(event.pointer_id());
@@ -181,7 +182,7 @@ impl Gesture {
 
     /// Pans and zooms so that the positions under both fingers stay under them.
     fn pinch(&self, before: [f64; 2], after: [f64; 2]) {
-        let ShownSpan { window, width, now, end, .. } = self.shown.get();
+        let VisibleSpan { window, width, now, end, .. } = self.visible.get();
         let distance = |[a, b]: [f64; 2]| (a - b).abs().max(1.0);
         let middle = |[a, b]: [f64; 2]| (a + b) / 2.0;
         let around = window.time(middle(before), width);
@@ -199,7 +200,7 @@ impl Gesture {
         if event.shift_key() && pan == 0.0 {
             (pan, zoom) = (zoom, 0.0);
         }
-        let ShownSpan { window, width, now, end, .. } = self.shown.get();
+        let VisibleSpan { window, width, now, end, .. } = self.visible.get();
         self.measure();
         let around = window.time(self.x(event.client_x()), width);
         let mut view = self.view.borrow_mut();
@@ -212,17 +213,18 @@ impl Gesture {
         self.store_window(end);
     }
 
-    /// Stores the new window, which the next move starts from.
+    /// Stores the new window and requests a redraw. The next pointer event may arrive before that
+    /// redraw, and must start from the new window.
     fn store_window(&self, end: Micros) {
         let window = self.view.borrow().window(end);
-        self.shown.set(ShownSpan { window, end, ..self.shown.get() });
+        self.visible.set(VisibleSpan { window, end, ..self.visible.get() });
         self.redraw.emit(());
     }
 
     /// Queues a seek to this position for the next frame, so that there is at most one seek per
     /// frame.
     fn queue_seek(self: &Rc<Self>, x: f64) {
-        let ShownSpan { unit, window, width, .. } = self.shown.get();
+        let VisibleSpan { unit, window, width, .. } = self.visible.get();
         let position = window.time(x, width).min(window.to - 1);
         let action = match unit {
             TimelineUnit::Time => TravelAction::SeekTime(position),
@@ -259,8 +261,8 @@ impl Gesture {
     fn keep_scrubbing(self: &Rc<Self>) {
         self.shared.dispatch(UiAction::Scrub(true));
         let gesture = self.clone();
-        let idle_timer = move || gesture.shared.dispatch(UiAction::Scrub(false));
-        self.idle_timer.set(Some(Timeout::new(IDLE_MS, idle_timer)));
+        let stop_scrubbing = move || gesture.shared.dispatch(UiAction::Scrub(false));
+        self.idle_timer.set(Some(Timeout::new(IDLE_MS, stop_scrubbing)));
     }
 
     /// Captures the pointer, so that scrubbing continues outside the strip.

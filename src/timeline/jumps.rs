@@ -1,4 +1,5 @@
-//! The buttons that jump to the previous or next event of a kind.
+//! The timeline buttons that jump to the previous or next event of a selected kind, such as an
+//! election or a commit.
 
 use std::rc::Rc;
 
@@ -22,7 +23,7 @@ pub(super) struct JumpsProps {
     pub(super) server: ServerId,
 }
 
-/// Renders the two buttons and the choice of event.
+/// Renders the two buttons and the drop-down that selects the kind of event.
 #[component]
 pub(super) fn Jumps(props: &JumpsProps) -> Html {
     let shared = use_shared();
@@ -71,8 +72,9 @@ pub(super) fn Jumps(props: &JumpsProps) -> Html {
     }
 }
 
-/// Returns whether a jump may have a target. Finding a server's events needs a replay, so for them
-/// this checks only for the ends of the run.
+/// Returns whether there may be an event to jump to. Finding a particular server's events would
+/// require a replay, so in that case this only checks whether the run continues in the given
+/// direction.
 fn may_have_target(props: &JumpsProps, wanted: Goal, forward: bool) -> bool {
     match wanted {
         Goal::EventOf(_) if forward => props.position < props.branch.len(),

@@ -1,8 +1,8 @@
-//! The timeline at the bottom of the page, which shows the terms and seeks to any moment of the
-//! run.
+//! The timeline at the bottom of the page, which shows the terms and lets the user seek to any
+//! point in the run.
 //!
 //! Visually it is a strip of bands and markers. For assistive technology it is a slider with a row
-//! of event buttons. The frame loop positions its cursor.
+//! of event buttons. The cursor is moved in every frame by the [`Painter`], without re-rendering.
 
 mod axis;
 mod gestures;
@@ -25,7 +25,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use self::axis::{Marks, TimelineAxis};
-use self::gestures::{ShownSpan, use_gestures};
+use self::gestures::{VisibleSpan, use_gestures};
 use self::jumps::Jumps;
 use crate::stage::paint::{Painter, TimelineScale, use_timeline_scale};
 use crate::ui::button::Button;
@@ -34,7 +34,7 @@ use crate::ui::latest::use_frozen_unless;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::space::use_space;
 
-/// The distance that Page Up and Page Down seek.
+/// How far Page Up and Page Down seek, in virtual time.
 const SECOND_US: Micros = 1_000_000;
 
 /// The span that the "Last second" button zooms to: one second, or a hundred events.
@@ -60,16 +60,17 @@ pub struct TimelineProps {
     pub branch: Rc<Branch>,
     /// All branches.
     pub history: Rc<History>,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// The cluster at this position.
     pub cluster: Rc<Cluster>,
     /// Whether the clock is running.
     pub playing: bool,
-    /// Whether the user is scrubbing. The buttons are not updated meanwhile.
+    /// Whether the user is dragging along the timeline. The buttons are not re-rendered during a
+    /// drag.
     pub scrubbing: bool,
-    /// Whether the axis counts events by default. This is needed while no time passes, because all
-    /// events would have the same position.
+    /// Whether the axis counts events instead of time by default. No time passes while messages are
+    /// delivered by hand, so a time axis would put all events at the same position.
     pub by_events: bool,
     /// The server whose events can be jumped to.
     pub server: ServerId,
@@ -131,8 +132,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let node = use_node_ref();
     let strip = use_strip(&node);
     let opened = use_tools_open();
-    let chosen = use_state_eq(|| None::<bool>);
-    let by_events = chosen.unwrap_or(props.by_events);
+    let by_events_override = use_state_eq(|| None::<bool>);
+    let by_events = by_events_override.unwrap_or(props.by_events);
     let unit = if by_events { TimelineUnit::Events } else { TimelineUnit::Time };
     let now = props.now(unit, &shared);
     let end = props.end(unit).max(now);
@@ -142,8 +143,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let cursor = by_events.then(|| window.x(now, width));
     let scale = TimelineScale { window, width, cursor, onleave: zoom.redraw.clone() };
     use_timeline_scale(&props.painter, scale);
-    let shown = ShownSpan { unit, window, width, now, end };
-    let gestures = use_gestures(&node, &zoom.view, &zoom.redraw, shown);
+    let visible = VisibleSpan { unit, window, width, now, end };
+    let gestures = use_gestures(&node, &zoom.view, &zoom.redraw, visible);
     let onkeydown = use_slider_keys(props, &shared);
     let toggle = {
         let opened = opened.clone();
@@ -151,7 +152,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     };
     let is_live = props.is_live();
     let recorded_until = if is_live { width } else { window.x(props.end(unit), width) };
-    let switch = Callback::from(move |_: MouseEvent| chosen.set(Some(!by_events)));
+    let switch = Callback::from(move |_: MouseEvent| by_events_override.set(Some(!by_events)));
     let buttons = use_frozen_unless(!props.scrubbing, || {
         html! { <>
             <span class="tape-more">
@@ -199,7 +200,8 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// Returns whether the tools are open. Escape closes them, wherever the focus is.
+/// Returns whether the timeline's extra controls (jumps, bookmarks and zoom) are expanded. Escape
+/// closes them, wherever the focus is.
 #[hook]
 fn use_tools_open() -> UseStateHandle<bool> {
     let opened = use_state_eq(|| false);
@@ -234,36 +236,36 @@ fn use_zoom(unit: TimelineUnit, now: Micros, end: Micros, playing: bool) -> Zoom
     let view = use_memo((), |()| RefCell::new(TimelineView::default()));
     let force_update = use_force_update();
     let redraw = use_callback((), move |(), ()| force_update.force_update());
-    let shown = view.borrow().on_axis(unit).following(now, playing);
+    let visible = view.borrow().with_unit(unit).following(now, playing);
     {
         let view = view.clone();
-        use_effect(move || *view.borrow_mut() = shown);
+        use_effect(move || *view.borrow_mut() = visible);
     }
-    Zoom { unit, view, window: shown.window(end), now, end, redraw }
+    Zoom { unit, view, window: visible.window(end), now, end, redraw }
 }
 
 impl Zoom {
     fn buttons(&self, shared: &Shared) -> Html {
         let is_whole = self.window == TimelineWindow::whole(self.end);
-        let is_closest = self.window.span() <= MIN_SPAN_US;
+        let is_fully_zoomed_in = self.window.span() <= MIN_SPAN_US;
         let last = match self.unit {
             TimelineUnit::Time => key!("tape-last-second"),
             TimelineUnit::Events => key!("tape-last-events"),
         };
-        let widest = is_whole.then(|| shared.text(key!("tape-widest")));
+        let zoom_out_disabled_reason = is_whole.then(|| shared.text(key!("tape-widest")));
         html! {
             <span class="tape-zoom">
                 <Button name={shared.text(key!("tape-zoom-out"))} icon={Icon::Minus} compact=true
-                    reason={widest.clone()}
+                    reason={zoom_out_disabled_reason.clone()}
                     onclick={self.click_handler(|view, now, end| view.zoom(ZOOM, now, now, end))} />
                 <Button name={shared.text(key!("tape-zoom-in"))} icon={Icon::Plus} compact=true
-                    reason={is_closest.then(|| shared.text(key!("tape-closest")))}
+                    reason={is_fully_zoomed_in.then(|| shared.text(key!("tape-closest")))}
                     onclick={self.click_handler(|view, now, end| view.zoom(1.0 / ZOOM, now, now, end))} />
                 <Button name={shared.text(last)}
                     onclick={self.click_handler(|view, now, _| {
                         view.show_last(RECENT_SPAN_US, now)
                     })} />
-                <Button name={shared.text(key!("tape-whole-run"))} reason={widest}
+                <Button name={shared.text(key!("tape-whole-run"))} reason={zoom_out_disabled_reason}
                     onclick={self.click_handler(|view, _, _| view.show_whole())} />
             </span>
         }
@@ -329,7 +331,7 @@ fn use_slider_keys(props: &TimelineProps, shared: &Shared) -> Callback<KeyboardE
 fn use_shapes(
     texts: &Rc<Texts>,
     props: &TimelineProps,
-    shown: (TimelineUnit, TimelineWindow),
+    visible: (TimelineUnit, TimelineWindow),
     strip: Strip,
 ) -> Rc<TimelineLayout> {
     let branch = props.branch.clone();
@@ -337,7 +339,7 @@ fn use_shapes(
     let forks = ForkPoint::all(texts, &props.history);
     let inputs = (branch.id(), branch.fork(), newest, branch.bookmarks().to_vec(), forks);
     use_memo(
-        (texts.clone(), inputs, shown, strip),
+        (texts.clone(), inputs, visible, strip),
         move |(texts, inputs, (unit, window), strip)| {
             let run = TimelineRun { branch: &branch, forks: &inputs.4, unit: *unit };
             TimelineLayout::new(texts, run, *window, *strip)

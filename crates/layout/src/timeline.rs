@@ -202,7 +202,7 @@ pub struct TimelineView {
 impl TimelineView {
     /// Sets the unit of the axis. Changing it resets the view to the whole run.
     #[must_use]
-    pub fn on_axis(self, unit: TimelineUnit) -> Self {
+    pub fn with_unit(self, unit: TimelineUnit) -> Self {
         if self.unit == unit { self } else { Self { unit, ..Self::default() } }
     }
 
@@ -276,7 +276,7 @@ impl Strip {
 
     /// Returns the first of these texts that fits in `available` pixels. Texts are never truncated.
     #[must_use]
-    pub fn fitting(&self, texts: &[String], available: f64) -> Option<String> {
+    pub fn first_that_fits(&self, texts: &[String], available: f64) -> Option<String> {
         texts.iter().find(|text| self.text_width(text) <= available).cloned()
     }
 
@@ -646,7 +646,7 @@ fn flags(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<Fla
             1 => flag.name.to_string(),
             count => format!("{} +{}", flag.name, count - 1),
         };
-        flag.text = strip.fitting(&[text], end - flag.x - strip.marker);
+        flag.text = strip.first_that_fits(&[text], end - flag.x - strip.marker);
     }
     flags
 }

@@ -1,4 +1,5 @@
-//! Tests of the geometry of the stage, the timeline, the log table, the diagrams and the props.
+//! Tests the geometry of the stage (the drawing of the cluster), the timeline, the log table, the
+//! diagrams and the printed props for the role-play game.
 
 mod shapes {
     mod diagram;

@@ -257,10 +257,10 @@ impl Drawing<'_> {
         {
             let lane = self.geometry.lane(server) + self.geometry.band();
             let clients = self.geometry.clients() - font * 0.15;
-            let (from, to) = if message.is_answer() { (lane, clients) } else { (clients, lane) };
+            let (from, to) = if message.is_reply() { (lane, clients) } else { (clients, lane) };
             let (start, end) = (Point { x: from, y }, Point { x: to, y });
             let failed = matches!(message, ClientRpc::Unanswered | ClientRpc::NoLeader);
-            let color = match message.is_answer() {
+            let color = match message.is_reply() {
                 _ if failed => Color::Error,
                 true => Color::Success,
                 false => Color::Text,
@@ -268,8 +268,8 @@ impl Drawing<'_> {
             let stroke = Stroke::new(color, font * 0.1).dashed(font * 0.2, font * 0.25);
             shapes.push(Shape::Line(vec![start, end], stroke));
             shapes.push(self.grid().pen().arrowhead(start, end, color));
-            let offset = if message.is_answer() { -font } else { font };
-            let side = if message.is_answer() { Side::Left } else { Side::Right };
+            let offset = if message.is_reply() { -font } else { font };
+            let side = if message.is_reply() { Side::Left } else { Side::Right };
             let text =
                 self.grid().first_that_fits(self.client_labels(&message), pitch - font * 2.0);
             let at = Point { x: to + offset, y: self.grid().y(row.position()) };

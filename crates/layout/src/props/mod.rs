@@ -108,7 +108,7 @@ pub struct Area {
 pub enum PropKind {
     /// The rules, one page per game.
     Rules,
-    /// ID cards, which the players draw at random to find out which server they play.
+    /// Lots (ID cards), which the players draw at random to find out which server they play.
     Lots,
     /// Signs that a player turns to show follower, candidate or leader.
     Signs,

@@ -45,7 +45,7 @@ pub struct ClientActivity {
 impl ClientRpc {
     /// Returns whether this is a reply to the client rather than a request.
     #[must_use]
-    pub fn is_answer(&self) -> bool {
+    pub fn is_reply(&self) -> bool {
         !matches!(self, Self::Request(_) | Self::Retry(..) | Self::Read)
     }
 

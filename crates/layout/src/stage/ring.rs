@@ -191,8 +191,8 @@ impl Layout {
 
     /// Returns a zigzag line for each gap between two groups in a row.
     #[must_use]
-    pub fn cracks(&self) -> Vec<Vec<Point>> {
-        let crack = |pair: &[Group]| {
+    pub fn partition_lines(&self) -> Vec<Vec<Point>> {
+        let zigzag = |pair: &[Group]| {
             let (left, right) = (pair[0].area, pair[1].area);
             let top = right.corner().moved(-GROUP_GAP_EM * self.em / 2.0, 0.0);
             let teeth = (right.height / (self.em * 1.6)).ceil().max(2.0);
@@ -202,7 +202,7 @@ impl Layout {
             };
             (left.center.x < right.center.x).then(|| (0..=teeth as u32).map(tooth).collect())
         };
-        self.groups.windows(2).filter_map(crack).collect()
+        self.groups.windows(2).filter_map(zigzag).collect()
     }
 }
 

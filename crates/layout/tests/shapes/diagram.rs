@@ -1,5 +1,5 @@
-//! The space-time diagram: where arrows and symbols are drawn, and that any range of rows matches
-//! the full diagram.
+//! Tests the space-time diagram: arrows and symbols are drawn in the right places, and any range of
+//! rows looks the same as in the full diagram.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -36,14 +36,14 @@ impl RecordedRun {
         Self { history, cluster, position: 0 }
     }
 
-    fn held(servers: usize) -> Self {
+    fn in_hold_mode(servers: usize) -> Self {
         let mut run = Self::of(servers);
-        run.mode(&Command::Hold);
+        run.set_mode(&Command::Hold);
         run
     }
 
-    /// Applies a mode change, which is not recorded as a moment.
-    fn mode(&mut self, command: &Command) {
+    /// Applies a mode change, which is not recorded as a step and so gets no row.
+    fn set_mode(&mut self, command: &Command) {
         let mut cluster = Cluster::clone(&self.cluster);
         cluster.apply(command, &mut Vec::new()).expect("a mode change is always accepted");
         self.cluster = Rc::new(cluster);
@@ -54,8 +54,8 @@ impl RecordedRun {
     fn apply(&mut self, command: Command) -> u64 {
         let (before, mut events) = (self.cluster.clone(), Vec::new());
         let mut after = Cluster::clone(&before);
-        if let Err(refusal) = after.apply(&command, &mut events) {
-            panic!("{command:?} was rejected: {refusal}");
+        if let Err(rejection) = after.apply(&command, &mut events) {
+            panic!("{command:?} was rejected: {rejection}");
         }
         let after = Rc::new(after);
         let recorded = self.history.record(self.position, &before, &command, &after, &events);
@@ -88,8 +88,8 @@ impl RecordedRun {
     }
 
     fn rows(&self, range: Range<u64>) -> Vec<Row> {
-        let around = range.start.saturating_sub(REACH)..range.end + REACH;
-        RowCache::default().rows(self.branch(), around)
+        let context_rows = range.start.saturating_sub(REACH)..range.end + REACH;
+        RowCache::default().rows(self.branch(), context_rows)
     }
 
     fn arrows(&self, range: Range<u64>) -> Vec<Arrow> {
@@ -166,7 +166,7 @@ fn vertical_lines(shapes: &[Shape], wanted: Color) -> Vec<(Point, Point)> {
 
 #[test]
 fn an_arrow_runs_from_the_send_row_to_the_delivery_row() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     let timeout = run.apply(Command::Timeout(s(1)));
     let (to_2, to_3) = (run.message(1, 2), run.message(1, 3));
     let received = run.apply(Command::Deliver(to_2));
@@ -207,7 +207,7 @@ fn an_arrow_runs_from_the_send_row_to_the_delivery_row() {
 
 #[test]
 fn a_lost_message_ends_in_a_cross_with_the_cause() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     run.apply(Command::Timeout(s(1)));
     let (to_2, to_3) = (run.message(1, 2), run.message(1, 3));
     let dropped = run.apply(Command::Drop(to_2));
@@ -241,7 +241,7 @@ fn a_lost_message_ends_in_a_cross_with_the_cause() {
 
 #[test]
 fn a_duplicate_starts_in_the_row_that_created_it() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     run.apply(Command::Timeout(s(1)));
     let original = run.message(1, 2);
     let copied = run.apply(Command::Duplicate(original));
@@ -255,7 +255,7 @@ fn a_duplicate_starts_in_the_row_that_created_it() {
 
 #[test]
 fn a_forged_message_is_labeled_as_forged() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     run.apply(Command::Timeout(s(1)));
     let forged = run.apply(Command::Forge(s(2), s(1), granted(1)));
     let message = run.message(2, 1);
@@ -275,7 +275,7 @@ fn a_forged_message_is_labeled_as_forged() {
 
 #[test]
 fn symbols_mark_notable_server_events() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     let timeout = run.apply(Command::Timeout(s(1)));
     assert_eq!(
         run.lane_symbols(timeout),
@@ -285,17 +285,17 @@ fn symbols_mark_notable_server_events() {
             (s(1), LaneSymbol::Voted(s(1)))
         ]
     );
-    let votes = run.apply(Command::Deliver(run.message(1, 2)));
-    assert_eq!(run.lane_symbols(votes), [(s(2), LaneSymbol::Voted(s(1)))]);
-    let leads = run.apply(Command::Deliver(run.message(2, 1)));
-    assert_eq!(run.lane_symbols(leads), [(s(1), LaneSymbol::Elected(1))]);
+    let vote_row = run.apply(Command::Deliver(run.message(1, 2)));
+    assert_eq!(run.lane_symbols(vote_row), [(s(2), LaneSymbol::Voted(s(1)))]);
+    let elected_row = run.apply(Command::Deliver(run.message(2, 1)));
+    assert_eq!(run.lane_symbols(elected_row), [(s(1), LaneSymbol::Elected(1))]);
     run.apply(request("x"));
     run.apply(Command::Drop(run.message(1, 2)));
     run.apply(Command::Deliver(run.message(1, 2)));
-    let commits = run.apply(Command::Deliver(run.message(2, 1)));
-    assert_eq!(run.lane_symbols(commits), [(s(1), LaneSymbol::Committed(1))]);
-    let crashes = run.apply(Command::Crash(s(1)));
-    assert_eq!(run.lane_symbols(crashes), [(s(1), LaneSymbol::Crashed)]);
+    let commit_row = run.apply(Command::Deliver(run.message(2, 1)));
+    assert_eq!(run.lane_symbols(commit_row), [(s(1), LaneSymbol::Committed(1))]);
+    let crash_row = run.apply(Command::Crash(s(1)));
+    assert_eq!(run.lane_symbols(crash_row), [(s(1), LaneSymbol::Crashed)]);
     assert_labels(
         &run.all_shapes(),
         expect![[r#"
@@ -320,7 +320,7 @@ fn symbols_mark_notable_server_events() {
 
 #[test]
 fn each_role_has_a_distinct_lane_width_or_pattern() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     run.apply(Command::Timeout(s(1)));
     run.apply(Command::Deliver(run.message(1, 2)));
     run.apply(Command::Deliver(run.message(2, 1)));
@@ -341,12 +341,12 @@ fn each_role_has_a_distinct_lane_width_or_pattern() {
         .collect();
     let kinds: BTreeSet<String> = styles.iter().map(|style| format!("{style:?}")).collect();
     assert_eq!(styles.len(), 5, "follower, candidate, leader, paused, crashed: {styles:?}");
-    assert_eq!(kinds.len(), 5, "all look different: {styles:?}");
+    assert_eq!(kinds.len(), 5, "every lane style is distinct: {styles:?}");
 }
 
 #[test]
 fn a_partition_is_drawn_between_adjacent_lanes_until_it_heals() {
-    let mut run = RecordedRun::held(5);
+    let mut run = RecordedRun::in_hold_mode(5);
     run.apply(Command::Timeout(s(1)));
     let split = run.apply(Command::Split(vec![servers(&[1, 2])]));
     run.apply(Command::Timeout(s(4)));
@@ -398,7 +398,7 @@ fn any_range_of_rows_matches_the_full_diagram() {
     assert!(len > 4 * BLOCK_ROWS, "{len}");
     let whole = run.all_arrows();
     let row = geometry(5).row;
-    let height = |shape: &Shape| match shape {
+    let label_y = |shape: &Shape| match shape {
         Shape::Label { at, .. } => at.y,
         _ => f64::NAN,
     };
@@ -412,12 +412,12 @@ fn any_range_of_rows_matches_the_full_diagram() {
             _ => false,
         };
         let begins_here = |arrow: &&Arrow| arrow.start.is_some_and(|start| range.contains(&start));
-        let here = whole.iter().filter(|arrow| ends_here(arrow) || begins_here(arrow));
-        assert!(here.into_iter().all(|arrow| part.contains(arrow)), "rows {range:?}");
+        let in_range = whole.iter().filter(|arrow| ends_here(arrow) || begins_here(arrow));
+        assert!(in_range.into_iter().all(|arrow| part.contains(arrow)), "rows {range:?}");
 
         let top = first as f64 * row;
         let within = |shape: &&Shape| {
-            let y = height(shape);
+            let y = label_y(shape);
             y >= top && y < top + (range.end - first) as f64 * row
         };
         let wanted: Vec<String> = all_shapes
@@ -436,10 +436,10 @@ fn any_range_of_rows_matches_the_full_diagram() {
 #[test]
 fn a_very_long_arrow_is_drawn_as_two_stubs() {
     let mut run = long_run();
-    let far = run.all_arrows().into_iter().filter(|arrow| arrow.end == End::Far).count();
-    let late = run.all_arrows().into_iter().filter(|arrow| arrow.start.is_none()).count();
-    assert!(far > 0, "messages waited while S3 was paused");
-    assert!(late > 0, "they were delivered when S3 resumed");
+    let without_end = run.all_arrows().into_iter().filter(|arrow| arrow.end == End::Far).count();
+    let without_start = run.all_arrows().into_iter().filter(|arrow| arrow.start.is_none()).count();
+    assert!(without_end > 0, "messages waited while S3 was paused");
+    assert!(without_start > 0, "they were delivered when S3 resumed");
     // A recent message to a paused server is still drawn as in flight.
     run.apply(Command::Pause(s(4)));
     run.steps(40);
@@ -562,7 +562,7 @@ fn an_exported_picture_is_self_contained_xml() {
 
 #[test]
 fn user_input_is_escaped() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     run.apply(Command::Timeout(s(1)));
     run.apply(Command::Deliver(run.message(1, 2)));
     run.apply(Command::Deliver(run.message(2, 1)));
@@ -598,8 +598,8 @@ fn the_palettes_match_the_stylesheet() {
         page.split_once("prefers-color-scheme: dark").expect("the stylesheet has a dark theme");
     use layout::diagram::DARK;
     let names = |color: Color| PAGE.color(color).trim_start_matches("var(").trim_end_matches(')');
-    let inks = [Color::Text, Color::Muted, Color::Grid, Color::Error, Color::Success];
-    for color in inks.into_iter().chain((0..=6).map(Color::Term)) {
+    let colors = [Color::Text, Color::Muted, Color::Grid, Color::Error, Color::Success];
+    for color in colors.into_iter().chain((0..=6).map(Color::Term)) {
         for (css, palette) in [(light, LIGHT), (dark, DARK)] {
             let rule = format!("{}: {};", names(color), palette.color(color));
             assert!(css.contains(&rule), "{rule}");
@@ -645,7 +645,7 @@ fn a_run_of_any_length_can_be_scrolled_through() {
 
 #[test]
 fn a_safety_violation_is_labeled() {
-    let mut run = RecordedRun::held(3);
+    let mut run = RecordedRun::in_hold_mode(3);
     for server in [1, 2] {
         run.apply(Command::Timeout(s(server)));
     }

@@ -1,4 +1,5 @@
-//! The log table: its window, its cells and the marks for recent changes.
+//! Tests the log table: its window (the range of visible indexes), its cells, and the highlighting
+//! of recent changes.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -14,13 +15,13 @@ use test_support::{
 
 type Past = VecDeque<Rc<Moment>>;
 
-/// Returns the end of the table, without any marks for recent changes.
+/// Returns the table scrolled to the end of the logs, with no recent changes highlighted.
 fn table(sim: &TestCluster, columns: usize) -> Logs {
     let window = LogWindow::new(None, columns, Logs::longest(&sim.cluster));
     Logs::new(&sim.cluster, window, &Past::new(), false)
 }
 
-/// Returns the first columns of the table after the moments in `past`.
+/// Returns the table scrolled to index 1, highlighting the changes made by the steps in `past`.
 fn table_after(sim: &TestCluster, past: &Past, is_playing: bool) -> Logs {
     Logs::new(
         &sim.cluster,
@@ -30,7 +31,7 @@ fn table_after(sim: &TestCluster, past: &Past, is_playing: bool) -> Logs {
     )
 }
 
-/// Applies a command and appends its moment to `past`.
+/// Applies a command and appends the resulting step to `past`.
 fn record(sim: &mut TestCluster, past: &mut Past, command: Command) {
     let (before, first) = (Rc::new(sim.cluster.clone()), sim.events.len());
     sim.apply(command);
@@ -59,7 +60,7 @@ fn conflicts(logs: &Logs) -> Vec<Index> {
     logs.columns.iter().filter(|column| column.conflict).map(|column| column.index).collect()
 }
 
-/// Returns a cluster with held messages that S1 leads.
+/// Returns a cluster led by S1, in which messages are delivered only by hand.
 fn with_leader(servers: usize) -> TestCluster {
     let mut sim = TestCluster::in_hold_mode(servers);
     sim.elect_manually(1);
@@ -74,7 +75,7 @@ fn a_window_shows_the_end_and_the_next_free_index() {
         let window = LogWindow::new(None, columns, longest);
         assert_eq!((window.first, window.is_at_end()), (first, true), "{longest}, {columns}");
         assert_eq!((window.earlier(), window.later()), (first - 1, 0));
-        assert!(window.indexes().contains(&(longest + 1)), "where the next entry goes");
+        assert!(window.indexes().contains(&(longest + 1)), "the next free index is visible");
         assert_eq!(window.indexes().count(), columns);
     }
 }
@@ -88,7 +89,7 @@ fn a_window_counts_the_entries_before_and_after_it() {
 
 /// The window never moves past the logs, whatever index is requested.
 #[test]
-fn a_window_stays_on_the_logs() {
+fn a_window_never_scrolls_past_the_logs() {
     for requested in [0, 1, 17, 999, 1_001, Index::MAX] {
         for (columns, longest) in [(0, 0), (1, 1), (20, 5), (20, 1_000), (3, 10_000)] {
             let window = LogWindow::new(Some(requested), columns, longest);
@@ -131,13 +132,16 @@ fn each_row_uses_its_own_commit_and_applied_index() {
     sim.apply(request("x"));
     sim.deliver(1, 2);
     sim.deliver(2, 1);
-    let known = |sim: &TestCluster, number: usize| {
+    let commit_and_applied = |sim: &TestCluster, number: usize| {
         let logs = table(sim, 8);
         (entry(&logs, number, 1).is_committed, logs.rows[number - 1].applied)
     };
-    assert_eq!((known(&sim, 1), known(&sim, 2)), ((true, Some(1)), (false, Some(0))));
+    assert_eq!(
+        (commit_and_applied(&sim, 1), commit_and_applied(&sim, 2)),
+        ((true, Some(1)), (false, Some(0)))
+    );
     sim.crash(&[1]);
-    assert_eq!(known(&sim, 1), (false, None), "both indexes are volatile");
+    assert_eq!(commit_and_applied(&sim, 1), (false, None), "both indexes are volatile");
 }
 
 #[test]
@@ -162,7 +166,7 @@ fn only_the_latest_append_or_commit_is_marked_while_paused() {
 }
 
 #[test]
-fn marks_outlast_other_steps_and_then_expire_while_playing() {
+fn highlights_survive_later_steps_and_then_expire_while_playing() {
     let (mut sim, mut past) = (with_leader(3), Past::new());
     sim.apply(Command::Flow);
     record(&mut sim, &mut past, request("x"));
@@ -199,8 +203,9 @@ fn an_overwritten_entry_and_the_truncated_ones_after_it_are_marked() {
     }
 }
 
-/// Returns a cluster in which S1, the leader of term 1, has two entries that it cannot commit,
-/// while the other side of a partition has elected S3, which appended a conflicting entry.
+/// Returns a partitioned cluster. On the minority side, S1 is the leader of term 1 and has two
+/// entries that it cannot commit. The majority has elected S3, which has appended a conflicting
+/// entry.
 fn partitioned() -> TestCluster {
     let mut sim = with_leader(5);
     sim.apply(Command::Split(vec![servers(&[1, 2]), servers(&[3, 4, 5])]));

@@ -60,12 +60,12 @@ fn contrast(a: Color, b: Color) -> f64 {
 fn all_text_has_enough_contrast_in_both_themes() {
     let (light, dark) =
         PAGE.split_once("prefers-color-scheme: dark").expect("the stylesheet has a dark theme");
-    let mut poor = Vec::new();
+    let mut failures = Vec::new();
     for (name, theme) in [("light", Theme::read(light)), ("dark", Theme::read(dark))] {
         let mut check = |text: &str, surface: &str, color: Color, minimum: f64| {
             let contrast = contrast(theme.color(text), color);
             if contrast < minimum {
-                poor.push(format!("{name}: {text} on {surface}: {contrast:.2}"));
+                failures.push(format!("{name}: {text} on {surface}: {contrast:.2}"));
             }
         };
         for text in ["ink", "soft", "ok", "no"] {
@@ -90,7 +90,7 @@ fn all_text_has_enough_contrast_in_both_themes() {
             check("soft", "a reply", theme.mix(kind, 0.1, "note"), TEXT);
         }
     }
-    assert!(poor.is_empty(), "{poor:#?}");
+    assert!(failures.is_empty(), "{failures:#?}");
 }
 
 /// In the dark theme, surfaces that are closer to the viewer are lighter.

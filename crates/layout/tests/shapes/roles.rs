@@ -1,4 +1,5 @@
-//! The role diagram and a server's most recent transition.
+//! Tests the state diagram of server roles (Figure 4 of the paper) and the search for a server's
+//! most recent role change.
 
 use cluster::{Cluster, Command, Event, Settings};
 use layout::{Roles, Transition, last_transition};
@@ -44,7 +45,7 @@ impl Recording {
 }
 
 #[test]
-fn the_last_transition_follows_the_server_s_role() {
+fn the_last_transition_tracks_each_role_change() {
     let mut recording = Recording::of(TestCluster::in_hold_mode(3));
     assert_eq!(recording.last_transition_of(1), None);
     recording.apply(Command::Timeout(s(1)));

@@ -1,4 +1,4 @@
-//! The timeline's terms, icons, ticks and bookmarks, for short and very long runs.
+//! Tests the timeline's term bands, icons, ticks and bookmarks, for short and very long runs.
 
 use std::rc::Rc;
 use std::time::Instant;
@@ -79,11 +79,11 @@ impl RecordedRun {
 
     fn bookmark(&mut self, moment_index: u64, at: Micros, name: &str) {
         let bookmark = Bookmark { place: moment_index, at, name: name.into() };
-        let here = self.history.branch().id();
-        assert!(self.history.bookmark(here, moment_index, Some(bookmark)).is_some());
+        let branch = self.history.branch().id();
+        assert!(self.history.bookmark(branch, moment_index, Some(bookmark)).is_some());
     }
 
-    fn time_of(&self, wanted: impl Fn(MarkKind) -> bool) -> f64 {
+    fn x_of_mark(&self, wanted: impl Fn(MarkKind) -> bool) -> f64 {
         let mark = self.branch().marks().find(|mark| wanted(mark.kind)).expect("the mark exists");
         self.whole().x(mark.at, PROJECTOR.width)
     }
@@ -113,8 +113,11 @@ fn a_band_marks_when_its_leader_was_elected() {
     assert_eq!(band.terms, 1..=1);
     assert_eq!(band.leaders, ServerSet::from_iter([leader]));
     assert!(!band.is_over);
-    assert!(is_near(band.from, recorded.time_of(|kind| matches!(kind, MarkKind::Stood(..)))));
-    assert!(is_near(band.elected, recorded.time_of(|kind| matches!(kind, MarkKind::Elected(..)))));
+    assert!(is_near(band.from, recorded.x_of_mark(|kind| matches!(kind, MarkKind::Stood(..)))));
+    assert!(is_near(
+        band.elected,
+        recorded.x_of_mark(|kind| matches!(kind, MarkKind::Elected(..)))
+    ));
     assert!(is_near(band.to, PROJECTOR.width), "the term is still running");
 }
 
@@ -182,7 +185,7 @@ fn overlapping_icons_merge_into_the_most_important() {
     recorded.apply(&request("c"));
     let timeline = recorded.timeline();
     let crash = timeline.markers.iter().find(|marker| marker.mark.kind == MarkKind::Crashed(s(5)));
-    let crash = crash.expect("the crash is on top");
+    let crash = crash.expect("the group shows the crash icon");
     assert!(crash.count >= 4, "{crash:?}");
     assert_eq!(crash.until, recorded.cluster.now());
 
@@ -317,7 +320,7 @@ fn zooming_keeps_the_point_under_the_pointer_fixed() {
 }
 
 /// Updates the view for this time and returns its window.
-fn at(view: &mut TimelineView, now: Micros, end: Micros, playing: bool) -> TimelineWindow {
+fn window_at(view: &mut TimelineView, now: Micros, end: Micros, playing: bool) -> TimelineWindow {
     *view = view.following(now, playing);
     view.window(end)
 }
@@ -325,21 +328,21 @@ fn at(view: &mut TimelineView, now: Micros, end: Micros, playing: bool) -> Timel
 #[test]
 fn the_window_follows_the_time_unless_the_user_panned_away() {
     let (mut view, end) = (TimelineView::default(), 10_000_000);
-    assert_eq!(at(&mut view, 0, end, true), TimelineWindow::whole(end));
+    assert_eq!(window_at(&mut view, 0, end, true), TimelineWindow::whole(end));
     view.show_last(1_000_000, 5_000_000);
-    let first = at(&mut view, 5_000_000, end, true);
-    assert_eq!(at(&mut view, 5_100_000, end, true), first, "the window stays still");
-    let next = at(&mut view, first.to, end, true);
+    let first = window_at(&mut view, 5_000_000, end, true);
+    assert_eq!(window_at(&mut view, 5_100_000, end, true), first, "the window does not move");
+    let next = window_at(&mut view, first.to, end, true);
     assert!(next.from > first.from && next.contains(first.to));
-    assert!(at(&mut view, 2_000_000, end, false).contains(2_000_000));
+    assert!(window_at(&mut view, 2_000_000, end, false).contains(2_000_000));
 
     view.pan(3.0, 2_000_000, end);
-    let away = at(&mut view, 2_000_000, end, false);
+    let away = window_at(&mut view, 2_000_000, end, false);
     assert!(!away.contains(2_000_000));
-    assert_eq!(at(&mut view, 2_400_000, end, true), away, "playback does not move it back");
-    assert!(at(&mut view, 1_000_000, end, false).contains(1_000_000), "a jump moves it");
+    assert_eq!(window_at(&mut view, 2_400_000, end, true), away, "playback does not move it back");
+    assert!(window_at(&mut view, 1_000_000, end, false).contains(1_000_000), "a jump moves it");
     view.show_whole();
-    assert_eq!(at(&mut view, 1_000_000, end, false), TimelineWindow::whole(end));
+    assert_eq!(window_at(&mut view, 1_000_000, end, false), TimelineWindow::whole(end));
 }
 
 /// Generates a simulation step, a client request or a fault.
@@ -392,13 +395,14 @@ fn check(recorded: &RecordedRun, unit: TimelineUnit, window: TimelineWindow, str
     assert!(timeline.markers.windows(2).all(|pair| pair[1].x - pair[0].x >= strip.marker - 1e-6));
     assert!(timeline.markers.iter().all(|marker| inside(marker.x - strip.marker / 2.0)));
     assert!(timeline.markers.iter().all(|marker| inside(marker.x + strip.marker / 2.0)));
-    let bands = |kind: MarkKind| {
+    let has_no_icon = |kind: MarkKind| {
         matches!(kind, MarkKind::Term(_) | MarkKind::Stood(..) | MarkKind::Refused(_))
     };
     let position = |mark: &&Mark| unit.position(mark.place, mark.at);
-    let marks = recorded.branch().marks().filter(|mark| !bands(mark.kind));
-    let there = marks.filter(|mark| (window.from..=window.to).contains(&position(mark))).count();
-    assert_eq!(timeline.markers.iter().map(|marker| marker.count).sum::<usize>(), there);
+    let marks = recorded.branch().marks().filter(|mark| !has_no_icon(mark.kind));
+    let in_window =
+        marks.filter(|mark| (window.from..=window.to).contains(&position(mark))).count();
+    assert_eq!(timeline.markers.iter().map(|marker| marker.count).sum::<usize>(), in_window);
 
     for band in &timeline.bands {
         assert!(inside(band.from) && inside(band.to), "{band:?}");
@@ -437,10 +441,10 @@ fn a_very_long_run_is_laid_out_quickly_with_few_shapes() {
     ] {
         let start = Instant::now();
         let timeline = TimelineLayout::new(&texts, recorded.branch(), window, PROJECTOR);
-        let laid_out = start.elapsed();
-        println!("{marks} marks, {name}: {laid_out:?}; made in {build_time:?}");
+        let layout_time = start.elapsed();
+        println!("{marks} marks, {name}: {layout_time:?}; run built in {build_time:?}");
         assert!(timeline.markers.len() <= (PROJECTOR.width / PROJECTOR.marker) as usize + 1);
         assert!(timeline.strokes.len() <= (PROJECTOR.width / 3.0) as usize + 1);
-        assert!(laid_out * 50 < build_time, "{name}: {laid_out:?} of {build_time:?}");
+        assert!(layout_time * 50 < build_time, "{name}: {layout_time:?} of {build_time:?}");
     }
 }

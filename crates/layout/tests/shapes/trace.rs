@@ -1,4 +1,5 @@
-//! Diagrams of traces, in which anything unreported is drawn as unknown.
+//! Tests the space-time diagrams of other Raft implementations' traces. Anything that a trace does
+//! not report must be drawn dotted or dashed.
 
 use std::ops::Range;
 
@@ -22,11 +23,11 @@ fn geometry() -> Geometry {
     Geometry::of_trace(1_000.0, 20.0, 3, 5)
 }
 
-fn drawn<T>(trace: &str, range: Range<u64>, draw: impl Fn(&TraceDrawing<'_>) -> T) -> T {
-    drawn_in(&geometry(), trace, range, draw)
+fn render<T>(trace: &str, range: Range<u64>, draw: impl Fn(&TraceDrawing<'_>) -> T) -> T {
+    render_with(&geometry(), trace, range, draw)
 }
 
-fn drawn_in<T>(
+fn render_with<T>(
     geometry: &Geometry,
     trace: &str,
     range: Range<u64>,
@@ -65,7 +66,7 @@ fn arrow(shapes: &[Shape], line: u64) -> Option<DrawnArrow> {
 
 #[test]
 fn an_arrow_is_dashed_if_one_end_is_unreported() {
-    let shapes = drawn(TRACE, 0..5, draw_trace);
+    let shapes = render(TRACE, 0..5, draw_trace);
     let (ends, stroke, has_head) = arrow(&shapes, 3).expect("it was received");
     assert_eq!((ends, stroke.dash, has_head), ([(0, 2.0), (1, 3.0)], None, true));
     assert_eq!(arrow(&shapes, 2), None, "it is drawn once");
@@ -79,7 +80,7 @@ fn an_arrow_is_dashed_if_one_end_is_unreported() {
 
 #[test]
 fn a_range_includes_the_arrows_that_cross_it() {
-    let shapes = drawn(TRACE, 3..4, draw_trace);
+    let shapes = render(TRACE, 3..4, draw_trace);
     let (ends, ..) = arrow(&shapes, 3).expect("it ends here");
     assert_eq!(ends, [(0, -1.0), (1, 0.0)]);
     assert!(arrow(&shapes, 1).is_some(), "the stub reaches into the range");
@@ -87,7 +88,7 @@ fn a_range_includes_the_arrows_that_cross_it() {
 
 #[test]
 fn an_unreported_lane_is_dotted_and_a_violation_is_highlighted() {
-    let shapes = drawn(TRACE, 0..5, draw_trace);
+    let shapes = render(TRACE, 0..5, draw_trace);
     let x = geometry().slot(2);
     let lanes: Vec<&Stroke> = shapes
         .iter()
@@ -112,7 +113,7 @@ fn labels_stay_inside_the_diagram() {
     let trace = TRACE.to_owned() + &trace.concat();
     for width in [320.0, 360.0, 390.0, 844.0] {
         let geometry = Geometry::of_trace(width, 16.0, 3, 8);
-        for shape in drawn_in(&geometry, &trace, 0..8, draw_trace) {
+        for shape in render_with(&geometry, &trace, 0..8, draw_trace) {
             if let Shape::Label { at, side: Side::Right, text, size, .. } = shape {
                 let end = at.x + text::letters(&text) as f64 * size * 0.5;
                 assert!(end <= width - size * 0.5, "“{text}” ends at {end} of {width}");
@@ -124,14 +125,14 @@ fn labels_stay_inside_the_diagram() {
 #[test]
 fn untrusted_server_names_are_escaped() {
     let trace = r#"{"server":"<u>&","event":"restart"}"#;
-    let svg = drawn(trace, 0..1, trace_strip);
+    let svg = render(trace, 0..1, trace_strip);
     assert!(svg.contains("&lt;u&gt;&amp;") && !svg.contains("<u>"), "{svg}");
 }
 
 #[test]
 fn a_lost_message_ends_in_a_cross_before_its_receiver() {
     let lost = r#"{"server":1,"event":"drop","to":3,"message":{"type":"RequestVote","term":1}}"#;
-    let shapes = drawn(&(TRACE.to_owned() + lost), 0..6, draw_trace);
+    let shapes = render(&(TRACE.to_owned() + lost), 0..6, draw_trace);
     let ([start, end], stroke, _) = arrow(&shapes, 5).expect("it was lost");
     assert_eq!((start, end.1, stroke.dash, arrow(&shapes, 1)), ((0, 1.0), 5.0, None, None));
     let is_cross = |part: &Shape| matches!(part, Shape::Line(points, stroke) if stroke.color == Color::Error && points[1].x < geometry().slot(2));
@@ -146,7 +147,7 @@ fn a_lost_message_ends_in_a_cross_before_its_receiver() {
 fn vector_clock_events_have_labels_and_arrows() {
     let log = "b {\"a\":1,\"b\":1} gets <it>\na {\"a\":1} sends\n";
     let (ends, _, has_head) =
-        arrow(&drawn(log, 0..2, draw_trace), 1).expect("a's event precedes b's");
+        arrow(&render(log, 0..2, draw_trace), 1).expect("a's event precedes b's");
     assert_eq!((ends, has_head), ([(0, 0.0), (1, 1.0)], true));
-    assert!(drawn(log, 0..2, trace_strip).contains("gets &lt;it&gt;"));
+    assert!(render(log, 0..2, trace_strip).contains("gets &lt;it&gt;"));
 }

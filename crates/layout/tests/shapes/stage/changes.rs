@@ -1,4 +1,4 @@
-//! The quorums of a membership change, snapshots and clients.
+//! Tests how membership changes, snapshots and client requests are displayed.
 
 use cluster::Command;
 use layout::{ClientRpc, Membership, QuorumKind, ServerView, client_activity, quorums};
@@ -42,7 +42,7 @@ fn quorums_count_votes_during_an_election() {
 /// Figure 10: three servers become five in one step. S1 and S2 still have the old configuration
 /// when S1 and S5 start elections.
 #[test]
-fn rival_candidates_each_count_by_their_own_configuration() {
+fn rival_candidates_count_votes_under_their_own_configurations() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(3);
     sim.settle();

@@ -1,4 +1,5 @@
-//! Fixtures: stage sizes, partitions and random runs.
+//! Fixtures for testing the stage (the drawing of the cluster): screen sizes, partitions and random
+//! runs.
 
 use cluster::{Cluster, Command, Settings};
 use layout::{Point, Rect, Space};
@@ -7,7 +8,8 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use test_support::{s, servers, value};
 
-/// The stage on a 1920×1080 screen. Like the others, it is what `shell.css` leaves of the window.
+/// The stage on a 1920×1080 screen. All these sizes are the space that remains once `shell.css` has
+/// laid out the rest of the page.
 pub const PROJECTOR: Space = Space { width: 1286.0, height: 814.0, rem: 20.0, is_touch: false };
 
 /// The stage in a 1280×720 window.
@@ -22,12 +24,13 @@ pub const PHONE: Space = Space { width: 393.0, height: 320.0, rem: 16.1, is_touc
 /// The stage on that phone, above a lesson or a panel.
 pub const PHONE_WITH_PANEL: Space = Space { height: 204.0, ..PHONE };
 
-/// The stage on an 844×390 phone.
+/// The stage on an 844×390 phone in landscape orientation.
 pub const SIDEWAYS: Space = Space { width: 490.0, height: 250.0, rem: 14.0, is_touch: true };
 
 pub const STAGES: [Space; 6] = [PROJECTOR, LAPTOP, TABLET, PHONE, PHONE_WITH_PANEL, SIDEWAYS];
 
-/// Returns every sequence of side sizes for this many servers, starting with no partition.
+/// Returns every way to partition `count` servers into groups of consecutive IDs. The first item is
+/// empty, which means no partition.
 pub fn partitions(count: usize) -> impl Iterator<Item = Vec<ServerSet>> {
     (0..1_usize << (count - 1)).map(move |borders| {
         let numbers: Vec<usize> = (1..=count).collect();

@@ -1,4 +1,5 @@
-//! The lanes between the cards, and the links that are cut.
+//! Tests the lanes along which messages travel between server cards, including lanes that a
+//! partition or a cut link blocks.
 
 use cluster::Command;
 use layout::{CutLink, Layout, Point, Rect, cut_links};

@@ -1,4 +1,4 @@
-//! The positions and sizes of the server cards, with and without a partition.
+//! Tests the positions and sizes of the server cards, with and without a partition.
 
 use cluster::Command;
 use layout::{Layout, Point, Rect, Space, sides};
@@ -74,9 +74,9 @@ fn the_ring_goes_clockwise_from_the_top() {
     assert!([fifth, fourth, first, third, second].map(|it| it.x).is_sorted());
 }
 
-/// A hidden stage measures zero, and a stage that is being resized can have any size.
+/// A hidden stage has a size of zero, and a stage that is being resized can have any size.
 #[test]
-fn a_stage_without_room_still_has_finite_geometry() {
+fn a_zero_sized_stage_still_has_finite_geometry() {
     let is_finite = |point: &Point| point.x.is_finite() && point.y.is_finite();
     for (width, height, rem) in
         [(0.0, 0.0, 16.0), (0.0, 500.0, 16.0), (500.0, 0.0, 16.0), (0.0, 0.0, 0.0)]
@@ -89,7 +89,7 @@ fn a_stage_without_room_still_has_finite_geometry() {
                     "{layout:?}"
                 );
             }
-            assert!(layout.em > 0.0 && layout.cracks().iter().flatten().all(is_finite));
+            assert!(layout.em > 0.0 && layout.partition_lines().iter().flatten().all(is_finite));
             for (from, to) in links(layout.cards.len()) {
                 let lanes = [layout.lane(from, to), layout.blocked_lane(from, to)];
                 let mut points = lanes.iter().flat_map(|lane| lane.arrowhead(layout.em));
@@ -100,14 +100,16 @@ fn a_stage_without_room_still_has_finite_geometry() {
 }
 
 #[test]
-fn a_crack_runs_between_neighboring_groups() {
+fn a_partition_line_runs_between_neighboring_groups() {
     let sides = [servers(&[1, 2]), servers(&[3, 4, 5])];
     let layout = Layout::new(LAPTOP, 5, &sides, false);
     let (left, right) = (layout.groups[0].area, layout.groups[1].area);
-    let [crack] = &layout.cracks()[..] else { panic!("two sides have one crack") };
+    let [line] = &layout.partition_lines()[..] else {
+        panic!("expected one line between the two sides")
+    };
     let gap = left.corner().x + left.width..right.corner().x;
-    assert!(crack.iter().all(|point| gap.contains(&point.x)), "{crack:?}");
-    assert!(Layout::new(LAPTOP, 5, &[], false).cracks().is_empty());
+    assert!(line.iter().all(|point| gap.contains(&point.x)), "{line:?}");
+    assert!(Layout::new(LAPTOP, 5, &[], false).partition_lines().is_empty());
 }
 
 #[test]
@@ -119,5 +121,5 @@ fn every_server_of_a_partitioned_cluster_is_on_one_side() {
     sim.apply(Command::ChangeMembers(servers(&[1, 2, 3, 4])));
     let mut all: Vec<_> = sides(&sim.cluster).iter().flat_map(|side| side.iter()).collect();
     all.sort_unstable();
-    assert_eq!(all, [1, 2, 3, 4].map(s), "including the one that joined later");
+    assert_eq!(all, [1, 2, 3, 4].map(s), "S4 is on a side although it joined later");
 }

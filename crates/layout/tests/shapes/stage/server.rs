@@ -1,4 +1,4 @@
-//! The contents of a server card.
+//! Tests the state that a server's card displays.
 
 use cluster::{Command, NodeState, Settings};
 use layout::{ServerView, Unwritten, Votes};
@@ -66,7 +66,7 @@ fn a_candidate_counts_the_replies_that_have_arrived() {
 }
 
 #[test]
-fn joint_consensus_has_no_single_number_of_votes_that_wins() {
+fn joint_consensus_has_no_single_vote_threshold() {
     let mut sim = TestCluster::in_hold_mode(5);
     sim.elect_manually(1);
     sim.apply(Command::ChangeMembers(servers(&[1, 2, 3])));

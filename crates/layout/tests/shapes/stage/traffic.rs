@@ -1,4 +1,5 @@
-//! The position and the form of the messages, in flight and at rest.
+//! Tests where each message is drawn and whether it is a card or a dot. Messages fly along their
+//! lanes while the clock runs, and rest in place while it is stopped.
 
 use cluster::{Cluster, Command, EnvelopeId, Settings};
 use layout::{Flight, Form, Layout, Point, Rect, Scene, Space, Traffic, sides};
@@ -53,7 +54,7 @@ impl Stage {
         self.marked.contains(&Some(flight.envelope.id))
     }
 
-    /// Returns the earlier and the current flight of each message that is on both stages.
+    /// Pairs the earlier and the current [`Flight`] of each message that is on both stages.
     fn pairs<'a>(&'a self, earlier: &'a Self) -> impl Iterator<Item = (&'a Flight, &'a Flight)> {
         self.flights().iter().filter_map(|flight| {
             let old = earlier.flights().iter().find(|it| it.envelope.id == flight.envelope.id)?;
@@ -62,8 +63,8 @@ impl Stage {
     }
 }
 
-/// Passes the stage before and after each step of some random runs to `check`. While the messages
-/// rest, the oldest and the newest one are marked.
+/// Performs several random runs, and calls `check` with the stage before and after each step. If
+/// `is_resting` is set, the oldest message is marked as next and the newest as selected.
 fn for_random_steps(is_resting: bool, mut check: impl FnMut(&Stage, &Stage, &Cluster)) {
     let mut flights = 0;
     let runs = [(PROJECTOR, 5), (PROJECTOR, 9), (LAPTOP, 3), (LAPTOP, 7), (PHONE, 3), (PHONE, 5)];
@@ -107,7 +108,7 @@ fn a_flying_message_keeps_its_form_and_only_moves_forward() {
     for_random_steps(false, |earlier, stage, _| {
         for (old, new) in stage.pairs(earlier) {
             assert_eq!(old.form, new.form, "{new:?}");
-            // A fault can shorten its lane or make it wait.
+            // Skip a message if a fault has just changed its lane or whether it is blocked.
             if (old.lane, old.waits) == (new.lane, new.waits) {
                 assert!(new.progress(stage.now) >= old.progress(earlier.now), "{old:?} → {new:?}");
             }
@@ -213,7 +214,7 @@ fn a_message_flies_from_one_end_of_its_lane_to_the_other() {
 }
 
 #[test]
-fn a_resting_message_flies_on_from_where_it_rested() {
+fn a_resting_message_resumes_from_the_same_position() {
     let (mut sim, mut stage) = (TestCluster::of(5), Stage::new(LAPTOP, true));
     sim.apply(Command::Timeout(s(1)));
     sim.run(2_000);
