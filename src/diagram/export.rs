@@ -1,4 +1,4 @@
-//! Exports the diagram as an image for slides.
+//! Exports the space-time diagram as an SVG or PNG image for slides.
 
 use std::ops::Range;
 
@@ -34,11 +34,11 @@ const MAX_CANVAS_AREA: f64 = 4096.0 * 4096.0;
 /// Properties of [`Export`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct ExportProps {
-    /// The run.
+    /// The run to export.
     pub run: DiagramRun,
     /// The visible rows.
     pub view: Range<u64>,
-    /// The layout on the page.
+    /// The diagram's geometry on the page.
     pub geometry: Geometry,
     /// The row cache.
     pub cache: SharedRowCache,
@@ -55,10 +55,10 @@ enum ImageFormat {
 pub fn Export(props: &ExportProps) -> Html {
     let shared = use_shared();
     let dark = use_state_eq(browser::is_dark);
-    let whole = use_state_eq(|| false);
+    let whole_run = use_state_eq(|| false);
     let has_failed = use_state_eq(|| false);
     let len = props.run.0.len();
-    let range = if *whole { 0..len.min(MAX_PICTURE_ROWS) } else { props.view.clone() };
+    let range = if *whole_run { 0..len.min(MAX_PICTURE_ROWS) } else { props.view.clone() };
     let choice = |state: &UseStateHandle<bool>, value: bool, key: Key| {
         let setter = state.setter();
         html! {
@@ -73,7 +73,7 @@ pub fn Export(props: &ExportProps) -> Html {
             has_failed.set(false);
             let svg = render_svg(&shared, &props, range.clone(), dark);
             let name = format!("raft-{}-{}", range.start, range.end);
-            let failed = {
+            let on_error = {
                 let has_failed = has_failed.clone();
                 move || has_failed.set(true)
             };
@@ -81,10 +81,10 @@ pub fn Export(props: &ExportProps) -> Html {
                 ImageFormat::Svg => {
                     download::save_text(&svg, "image/svg+xml", &format!("{name}.svg"))
                 }
-                ImageFormat::Png => save_png(&svg, format!("{name}.png"), failed.clone()),
+                ImageFormat::Png => save_png(&svg, format!("{name}.png"), on_error.clone()),
             };
             if saved.is_err() {
-                failed();
+                on_error();
             }
         })
     };
@@ -97,10 +97,10 @@ pub fn Export(props: &ExportProps) -> Html {
                 { choice(&dark, true, key!("diagram-dark")) }
             </div>
             <div class="panel-row" role="group" aria-label={shared.text(key!("diagram-range"))}>
-                { choice(&whole, false, key!("diagram-in-view")) }
-                { choice(&whole, true, key!("diagram-whole")) }
+                { choice(&whole_run, false, key!("diagram-in-view")) }
+                { choice(&whole_run, true, key!("diagram-whole")) }
             </div>
-            if *whole && len > MAX_PICTURE_ROWS {
+            if *whole_run && len > MAX_PICTURE_ROWS {
                 <p>{ shared.texts.with(key!("diagram-too-long"), &args) }</p>
             }
             <div class="panel-row">
@@ -118,8 +118,8 @@ pub fn Export(props: &ExportProps) -> Html {
 
 fn render_svg(shared: &Shared, props: &ExportProps, range: Range<u64>, dark: bool) -> String {
     let branch = &props.run.0;
-    let around = range.start.saturating_sub(REACH)..range.end + REACH;
-    let rows = props.cache.0.borrow_mut().rows(branch, around);
+    let context_rows = range.start.saturating_sub(REACH)..range.end + REACH;
+    let rows = props.cache.0.borrow_mut().rows(branch, context_rows);
     let servers = branch.tip().nodes().len();
     let geometry = Geometry::new(WIDTH, REM, servers);
     let args = [
@@ -151,18 +151,18 @@ fn render_svg(shared: &Shared, props: &ExportProps, range: Range<u64>, dark: boo
 }
 
 /// Rasterizes the SVG in the browser and downloads the result.
-fn save_png(svg: &str, name: String, failed: impl Fn() + Clone + 'static) -> Result<(), JsValue> {
+fn save_png(svg: &str, name: String, on_error: impl Fn() + Clone + 'static) -> Result<(), JsValue> {
     let image = HtmlImageElement::new()?;
     let on_load = {
-        let (image, failed) = (image.clone(), failed.clone());
+        let (image, on_error) = (image.clone(), on_error.clone());
         Closure::once_into_js(move || {
-            if rasterize(&image, name, failed.clone()).is_err() {
-                failed();
+            if rasterize(&image, name, on_error.clone()).is_err() {
+                on_error();
             }
         })
     };
     image.set_onload(Some(on_load.unchecked_ref()));
-    image.set_onerror(Some(Closure::once_into_js(failed).unchecked_ref()));
+    image.set_onerror(Some(Closure::once_into_js(on_error).unchecked_ref()));
     // The Content Security Policy allows `data:` images but not `blob:` images.
     let data = String::from(encode_uri_component(svg));
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{data}"));
@@ -179,7 +179,7 @@ fn png_scale(width: f64, height: f64) -> f64 {
 fn rasterize(
     image: &HtmlImageElement,
     name: String,
-    failed: impl Fn() + 'static,
+    on_error: impl Fn() + 'static,
 ) -> Result<(), JsValue> {
     let (width, height) = (f64::from(image.natural_width()), f64::from(image.natural_height()));
     let scale = png_scale(width, height);
@@ -199,7 +199,7 @@ fn rasterize(
     )?;
     let done = Closure::once_into_js(move |blob: Option<Blob>| {
         if blob.is_none_or(|blob| download::save(&blob, &name).is_err()) {
-            failed();
+            on_error();
         }
     });
     canvas.to_blob(done.unchecked_ref())

@@ -1,4 +1,5 @@
-//! The headers of the lanes: each server and its state at the current position in the run.
+//! The column headers of the space-time diagram. Above each server's lane, they show the server's
+//! name and its state at the current position in the run.
 
 use std::rc::Rc;
 
@@ -18,13 +19,13 @@ pub struct LaneHeadersProps {
     pub run: DiagramRun,
     /// The positions of the lanes.
     pub geometry: Geometry,
-    /// The left edge of the run, in pixels.
+    /// The left edge of this run's diagram, in pixels. Two runs may be drawn side by side.
     pub left: f64,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// Whether to show the branch's name.
     pub named: bool,
-    /// The cluster at this position, if it is known.
+    /// The cluster at this position. If it is `None`, the run is replayed to compute it.
     pub cluster: Option<Rc<Cluster>>,
 }
 

@@ -1,4 +1,4 @@
-//! The diagram's legend.
+//! The legend of the space-time diagram.
 
 use layout::diagram::{Sample, sample};
 use text::{Key, Texts, key};
@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// The symbols and the text keys of their descriptions.
+/// The symbols, each with the catalog key of its description.
 const SYMBOLS: [(Sample, Key); 17] = [
     (Sample::Follower, key!("role-follower")),
     (Sample::PreCandidate, key!("role-pre-candidate")),

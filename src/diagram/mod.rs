@@ -1,7 +1,8 @@
 //! The space-time diagram and its toolbar. Each server has a lane, and time runs downward.
 //!
-//! Rows are grouped into strips, which are rendered once. Only the visible strips and one more at
-//! either end are in the DOM.
+//! Each row is one simulation step. Consecutive rows are grouped into strips, and a strip's SVG is
+//! rendered once and reused while it stays in view. Only the visible strips and one more at either
+//! end are in the DOM.
 
 mod export;
 mod lane_headers;
@@ -39,7 +40,7 @@ use tooltip::Tooltip;
 pub struct DiagramProps {
     /// All branches.
     pub history: Rc<History>,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// The cluster at this position.
     pub cluster: Rc<Cluster>,
@@ -110,7 +111,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     }
 }
 
-/// Returns a callback that seeks to just after a row. It ignores the rows of a compared branch.
+/// Returns a callback that seeks to just after a row. It does nothing while the diagram shows only
+/// the comparison branch instead of the current one.
 fn seek_callback(shared: &Shared, runs: &Runs) -> Callback<u64> {
     let is_current = runs.primary().0.id() == runs.current.0.id();
     let (shared, len) = (shared.clone(), if is_current { runs.current.0.len() } else { 0 });
@@ -171,11 +173,11 @@ fn render_strips(
     let visible = window.strips.range(window.extent, runs.len());
     let strip = |nth: usize, run: &DiagramRun, index: u64| {
         let is_navigable = nth == 0;
-        let within = focus.filter(|row| is_navigable && row / STRIP_ROWS == index);
+        let focus_in_strip = focus.filter(|row| is_navigable && row / STRIP_ROWS == index);
         html! {
             <Strip key={format!("{nth}-{index}")} run={run.clone()} {index} {geometry}
                 left={geometry.width * nth as f64} top={window.y(index * STRIP_ROWS)}
-                focus={within} {is_navigable} cache={cache.clone()} />
+                focus={focus_in_strip} {is_navigable} cache={cache.clone()} />
         }
     };
     let strips_of_run = |(nth, run)| visible.clone().map(move |index| strip(nth, run, index));

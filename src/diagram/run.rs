@@ -1,4 +1,5 @@
-//! The run that the diagram shows, and the element under the pointer.
+//! Types shared by the components of the space-time diagram: the run being drawn, which is one
+//! branch of the history, and the row or arrow that the user points at.
 
 use std::rc::Rc;
 
@@ -9,7 +10,8 @@ use cluster::history::{Branch, BranchId};
 #[derive(Clone, Debug)]
 pub struct DiagramRun(pub Rc<Branch>);
 
-/// A branch's id and fork point. While both are unchanged, the branch only grows.
+/// A branch's ID and fork position. As long as both stay the same, the branch can only grow at its
+/// end, so rows that were computed earlier remain valid.
 pub type RunKey = (BranchId, Option<u64>);
 
 impl DiagramRun {

@@ -1,4 +1,5 @@
-//! Selects the runs to draw: the current branch and, optionally, one to compare it with.
+//! Selects the runs that the space-time diagram draws: the history's current branch and,
+//! optionally, a second branch for comparison.
 
 use std::rc::Rc;
 
@@ -22,7 +23,7 @@ pub(super) struct Runs {
     pub(super) difference: Option<Difference>,
     /// The runs to draw, from left to right.
     pub(super) shown: Vec<DiagramRun>,
-    /// Whether only one of the two fits, so that the user has to switch between them.
+    /// Whether there is room for only one of the two runs, so the user has to switch between them.
     pub(super) can_swap: bool,
     /// The callback that selects the branch to compare with.
     pub(super) compare: Callback<Option<BranchId>>,
@@ -33,10 +34,10 @@ pub(super) struct Runs {
 /// Returns the current branch and the one that the user has chosen for comparison.
 #[hook]
 pub(super) fn use_runs(history: &History, space: Space) -> Runs {
-    let chosen = use_state_eq(|| None::<BranchId>);
+    let compared_id = use_state_eq(|| None::<BranchId>);
     let swapped = use_state_eq(|| false);
     let current = DiagramRun(history.branch().clone());
-    let other = chosen.and_then(|id| history.get(id)).cloned().map(DiagramRun);
+    let other = compared_id.and_then(|id| history.get(id)).cloned().map(DiagramRun);
     let other = other.filter(|run| run.0.id() != current.0.id());
     let difference = use_difference(history, &current, other.as_ref());
     let side_by_side = space.width >= space.rem * TWO_RUNS_REM;
@@ -47,7 +48,7 @@ pub(super) fn use_runs(history: &History, space: Space) -> Runs {
         Some(_) => vec![current.clone()],
     };
     let can_swap = other.is_some() && !side_by_side;
-    let compare = Callback::from(move |id| chosen.set(id));
+    let compare = Callback::from(move |id| compared_id.set(id));
     let swap = Callback::from(move |()| swapped.set(!*swapped));
     Runs { current, other, difference, shown, can_swap, compare, swap }
 }
@@ -74,8 +75,9 @@ impl Runs {
 /// A cached comparison: the key and length of each run, and their first difference.
 type CachedDifference = (RunKey, u64, RunKey, u64, Difference);
 
-/// Returns the first difference between two runs. The result is cached, because runs only grow and
-/// so a difference never moves.
+/// Returns the first difference between two runs. The result is cached. Runs only grow, so a
+/// difference in a row that both runs have is final. Any other result is recomputed when a run
+/// grows.
 #[hook]
 fn use_difference(
     history: &History,

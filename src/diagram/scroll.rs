@@ -1,4 +1,5 @@
-//! Virtual scrolling: tracks the visible rows and keeps the current position in view.
+//! Virtual scrolling for the space-time diagram. It tracks which rows are visible and keeps the
+//! run's current position in view. Rows are rendered in fixed-size groups called strips.
 
 use std::cell::RefCell;
 use std::ops::Range;
@@ -15,7 +16,8 @@ pub const STRIP_ROWS: u64 = 32;
 /// The number of rows rendered beyond each edge of the viewport.
 const MARGIN_ROWS: u64 = 12;
 
-/// The view scrolls when the current row is below this fraction of its height.
+/// Auto-scrolling starts when the current row is more than this fraction of the way down the
+/// viewport.
 const FOLLOW_THRESHOLD: f64 = 0.85;
 
 /// The first and last strip that are rendered.
@@ -39,7 +41,7 @@ struct ScrollState {
     extent: Extent,
     /// The topmost visible row.
     top_row: u64,
-    /// The last known scroll position. Any other position means that the user has scrolled.
+    /// The last known `scrollTop`. If the element reports a different value, the user has scrolled.
     scroll_top: i32,
 }
 
@@ -57,12 +59,12 @@ pub struct ScrollWindow {
     row: f64,
 }
 
-/// The length of a run and the position in it.
+/// The length of a run, the current position in it, and whether the view follows that position.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ScrollPosition {
     /// The number of rows.
     pub len: u64,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// Whether the view scrolls with the current position.
     pub follows: bool,
@@ -139,14 +141,16 @@ impl ScrollWindow {
         }
     }
 
-    /// Returns whether the user has scrolled. Clamping because the run got shorter does not count.
+    /// Returns whether the user has scrolled. The browser also changes `scrollTop` when the content
+    /// gets shorter, which does not count.
     fn has_user_scrolled(&self, element: &HtmlElement) -> bool {
         let end = element.scroll_height() - element.client_height();
         (element.scroll_top() - self.scroll.borrow().scroll_top.min(end)).abs() > 2
     }
 
     fn follow(&self, position: u64) {
-        // Scroll events arrive late, so do not override a scroll that has not been reported yet.
+        // The user may have scrolled even though the scroll event has not arrived yet. In that
+        // case, leave the position alone.
         let Some(element) = self.element().filter(|it| !self.has_user_scrolled(it)) else { return };
         let (y, top) = (self.y(position), f64::from(element.scroll_top()));
         if y > top + self.height * FOLLOW_THRESHOLD {

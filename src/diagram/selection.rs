@@ -1,5 +1,5 @@
-//! Tracks the focused row and the element under the pointer. Rows have no listeners of their own;
-//! the target is computed from the pointer position.
+//! Tracks the space-time diagram's focused row and the row or arrow under the pointer. Rows have no
+//! event listeners of their own. Instead, the row is computed from the pointer's coordinates.
 
 use cluster::EnvelopeId;
 use web_sys::Element;
@@ -15,14 +15,14 @@ pub(crate) struct Selection {
     hovered: UseStateHandle<Option<Target>>,
 }
 
-/// The rows' pointer event handlers.
+/// The pointer event handlers for the diagram's scroll area.
 pub(crate) struct PointerCallbacks {
     pub(crate) onmousemove: Callback<MouseEvent>,
     pub(crate) onmouseleave: Callback<MouseEvent>,
     pub(crate) onclick: Callback<MouseEvent>,
 }
 
-/// The rows' focus and keyboard event handlers.
+/// The focus and keyboard event handlers for the diagram's scroll area.
 pub(crate) struct KeyCallbacks {
     pub(crate) onfocus: Callback<FocusEvent>,
     pub(crate) onblur: Callback<FocusEvent>,
@@ -41,13 +41,14 @@ impl Selection {
         *self.focus
     }
 
-    /// Returns the element to describe in a run of `len` rows: the one under the pointer, or else
-    /// the focused row.
+    /// Returns what the tooltip should describe: the row or arrow under the pointer, or else the
+    /// focused row. Returns `None` if that row is past the end of a run of `len` rows.
     pub(crate) fn tooltip_target(&self, len: u64) -> Option<Target> {
         self.hovered.or(self.focus.map(Target::Row)).filter(|it| it.row() < len)
     }
 
-    /// Returns the pointer handlers. Hovering describes an element, and clicking seeks to its row.
+    /// Returns the pointer handlers. Hovering shows a tooltip, and clicking seeks to the clicked
+    /// row.
     pub(crate) fn pointer_callbacks(
         &self,
         window: &ScrollWindow,
@@ -130,6 +131,6 @@ impl Selection {
 /// Returns the message whose arrow is under the pointer.
 fn message_under(event: &MouseEvent) -> Option<EnvelopeId> {
     let target = event.target_dyn_into::<Element>()?;
-    let envelope = target.closest("[data-arrow]").ok()??;
-    envelope.get_attribute("data-arrow")?.parse().ok().map(EnvelopeId)
+    let arrow = target.closest("[data-arrow]").ok()??;
+    arrow.get_attribute("data-arrow")?.parse().ok().map(EnvelopeId)
 }

@@ -1,4 +1,5 @@
-//! A group of consecutive rows: their SVG, and their labels for screen readers.
+//! A strip is a group of consecutive rows of the space-time diagram that are rendered together, as
+//! one SVG element plus a label per row for screen readers.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -44,7 +45,8 @@ pub struct StripProps {
 }
 
 impl StripProps {
-    /// Returns the strip's rows, and the length of the prefix of the run that they depend on.
+    /// Returns the strip's row range, and the end of the rows that affect its drawing. Later rows
+    /// matter because an arrow that starts in the strip can end up to [`REACH`] rows below it.
     fn range(&self) -> (std::ops::Range<u64>, u64) {
         let (first, len) = (self.index * STRIP_ROWS, self.run.0.len());
         let end = (first + STRIP_ROWS).min(len);
@@ -89,10 +91,10 @@ pub fn Strip(props: &StripProps) -> Html {
                     geometry,
                     texts,
                 };
-                let within =
+                let labeled_rows =
                     rows.iter().filter(|row| *is_navigable && range.contains(&row.position()));
                 let labels: Vec<(u64, AttrValue)> =
-                    within.map(|row| (row.position(), label(&shared, row).into())).collect();
+                    labeled_rows.map(|row| (row.position(), label(&shared, row).into())).collect();
                 (AttrValue::from(strip(&drawing)), labels)
             }
         },

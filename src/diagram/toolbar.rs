@@ -1,4 +1,4 @@
-//! The diagram's toolbar: auto-scrolling, comparison, legend and export.
+//! The toolbar of the space-time diagram: auto-scrolling, branch comparison, legend and export.
 
 use std::ops::Range;
 
@@ -29,9 +29,9 @@ pub struct ToolbarProps {
     pub difference: Option<Difference>,
     /// Whether the view scrolls with the current position.
     pub follows: bool,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the run, as a number of simulation steps.
     pub position: u64,
-    /// Whether only one of the two runs fits, so that the user has to switch between them.
+    /// Whether there is room for only one of the two runs, so the user has to switch between them.
     pub can_swap: bool,
     /// The callback that selects the branch to compare with.
     pub on_compare: Callback<Option<BranchId>>,
@@ -105,7 +105,7 @@ fn compare(shared: &Shared, props: &ToolbarProps) -> Html {
     if props.runs.len() < 2 {
         return html! {};
     }
-    let chosen = props.other.as_ref().map(|run| run.0.id());
+    let compared_id = props.other.as_ref().map(|run| run.0.id());
     let onchange = {
         let on_compare = props.on_compare.clone();
         Callback::from(move |event: Event| {
@@ -118,7 +118,7 @@ fn compare(shared: &Shared, props: &ToolbarProps) -> Html {
     let option = |run: &DiagramRun| {
         let id = run.0.id();
         html! {
-            <option key={id.0} value={id.0.to_string()} selected={chosen == Some(id)}>
+            <option key={id.0} value={id.0.to_string()} selected={compared_id == Some(id)}>
                 { explain::branch_name(&shared.texts, &run.0) }
             </option>
         }
@@ -128,7 +128,7 @@ fn compare(shared: &Shared, props: &ToolbarProps) -> Html {
             <label class="diagram-compare">
                 <span>{ shared.text(key!("diagram-compare")) }</span>
                 <select {onchange}>
-                    <option key="none" value="" selected={chosen.is_none()}>
+                    <option key="none" value="" selected={compared_id.is_none()}>
                         { shared.text(key!("diagram-no-run")) }
                     </option>
                     { for others.map(option) }

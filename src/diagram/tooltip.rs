@@ -1,4 +1,4 @@
-//! The tooltip that describes the row or arrow under the pointer.
+//! The space-time diagram's tooltip, which describes the row or message arrow under the pointer.
 
 use explain::Explanation;
 use layout::diagram::{Arrow, End, REACH, Row, arrows};
@@ -20,7 +20,8 @@ pub struct TooltipProps {
     pub top: f64,
     /// The row height.
     pub row: f64,
-    /// The space to the right of the run.
+    /// The width to the right of this run's diagram, in pixels. It is 0 unless a second run is
+    /// drawn there.
     pub right: f64,
     /// Whether the tooltip is placed above the row.
     pub above: bool,

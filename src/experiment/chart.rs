@@ -1,5 +1,6 @@
-//! The interactive chart. The pointer or the arrow keys pick a trial, and a click or Enter opens
-//! it.
+//! The interactive chart of the election experiment. It plots the cumulative distribution of
+//! downtime for each series (the trials of one setup). The user picks a trial with the pointer or
+//! the arrow keys, and opens it with a click or Enter.
 
 use std::rc::Rc;
 
@@ -23,7 +24,8 @@ pub(super) struct ChartProps {
     pub(super) onopen: Callback<(Setup, u32)>,
 }
 
-/// A trial in the chart: the slot of its series, and its rank there.
+/// Identifies a trial in the chart by its series' [`Series::slot`] and its rank, which is its index
+/// when the series is sorted by downtime.
 type Cursor = (usize, usize);
 
 /// Renders the chart.
@@ -68,8 +70,9 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
             <div class={classes!("experiment-chart", tip.is_some().then_some("pointing"))} ref={node}
                 {onmousemove} {onclick} onmouseleave={hide.reform(|_| ())} onfocusout={hide.reform(|_| ())}>
                 <div>{ Html::from_html_unchecked((*drawing).clone()) }</div>
-                // A bare `Option` has no node while it is `None`, so the slider would be recreated,
-                // and lose the focus, when the tooltip appears.
+                // Use `if let` rather than a bare `Option`, which has no node while it is `None`.
+                // Otherwise Yew would recreate the slider when the tooltip appears, and the slider
+                // would lose the focus.
                 if let Some(slider) = slider { { slider } }
                 if let Some(tip) = tip { { tip } }
             </div>
@@ -131,7 +134,8 @@ fn slider(
 fn tooltip(shared: &Shared, plot: &Plot, series: &Series, rank: usize) -> Option<Html> {
     let trial = series.results.trials().get(rank)?;
     let (x, y) = plot.point(series, rank);
-    // The label slides with the point, so that it never leaves the chart.
+    // The further right the point is, the further left the label is shifted, so that the label
+    // never leaves the chart.
     let style =
         format!("--x: {}px; --y: {}px; --shift: {}%", px(x), px(y), px(-100.0 * x / plot.width));
     Some(html! {

@@ -1,4 +1,5 @@
-//! The link to an experiment, and its results as SVG and CSV files.
+//! The election experiment's export buttons, which copy a link to the experiment or save its
+//! results as an SVG or CSV file.
 
 use std::rc::Rc;
 
@@ -20,7 +21,7 @@ pub(super) const URL_PARAMETER: &str = "experiment";
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ExportsProps {
     pub(super) series: Vec<Rc<Series>>,
-    /// The setup that the link runs.
+    /// The setup to encode in the link.
     pub(super) setup: Setup,
 }
 

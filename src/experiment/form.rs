@@ -1,4 +1,4 @@
-//! The settings, the presets and the progress bar.
+//! The election experiment's form: the settings, the presets and the progress bar.
 
 use experiment::{Error, Logs, Parameter, VARYING_RANDOMNESS, VARYING_TIMEOUT};
 use text::key;
@@ -62,7 +62,8 @@ fn field(shared: &Shared, lab: &Lab, parameter: Parameter) -> Html {
         session::update(|lab| lab.set_field(parameter, text));
     };
     let is_invalid = lab.failure() == Some(&Failure::Setup(Error::Invalid(parameter)));
-    // A phone's numeric keyboard has no dash for a range.
+    // Request a phone's numeric keypad only for plain numbers. A range needs a dash, which the
+    // keypad lacks.
     let is_count = matches!(parameter, Parameter::Servers | Parameter::Trials | Parameter::Seed);
     html! {
         <label>

@@ -1,4 +1,5 @@
-//! The state of the experiment view: the form and the series of trials that have been run.
+//! The state of the election experiment's view: the form's contents and the results so far. The
+//! results are grouped into series, each of which holds the trials of one setup.
 
 use std::rc::Rc;
 
@@ -6,7 +7,7 @@ use experiment::{Error, Parameter, Published, Results, Setup};
 
 use crate::search::protocol::TrialReport;
 
-/// The maximum number of series. A new series beyond it replaces the oldest one.
+/// The maximum number of series. Adding one more removes the oldest.
 const MAX_SERIES: usize = 12;
 
 /// The trials of one setup, shown as one curve and one table row.
@@ -16,7 +17,8 @@ pub(super) struct Series {
     pub(super) results: Results,
     /// Whether more trials are coming.
     pub(super) is_pending: bool,
-    /// The index of the series' letter and color, which it keeps when others are removed.
+    /// The index that determines the series' letter and color. It does not change when other series
+    /// are removed.
     pub(super) slot: usize,
 }
 
@@ -31,8 +33,9 @@ impl Series {
         self.results.trials().len() == self.setup.trials as usize
     }
 
-    /// Returns the height of the curve at this many trials, from 0 to 1. For a running series it is
-    /// relative to the planned number of trials, so that the curve grows.
+    /// Converts a number of trials to a height on the chart, from 0 to 1. While the series is
+    /// running, the height is relative to the planned number of trials, so the curve grows as
+    /// results arrive.
     pub(super) fn cumulative_fraction(&self, trials: usize) -> f64 {
         let done = self.results.trials().len().max(1);
         trials as f64 / if self.is_pending { f64::from(self.setup.trials) } else { done as f64 }
@@ -98,7 +101,7 @@ impl Lab {
     /// Runs the settings in the form.
     pub(super) fn run_form(&mut self) {
         let read = |setup: Setup, parameter| {
-            // Many languages write a decimal comma.
+            // Accept a decimal comma, which many languages use.
             setup.with(parameter, &self.field(parameter).replace(',', "."))
         };
         self.run(Parameter::ALL.into_iter().try_fold(Setup::FIGURE_16, read));
@@ -109,35 +112,36 @@ impl Lab {
         self.run(query.parse());
     }
 
-    /// Runs these curves of Figure 16.
+    /// Queues one series for each of the given curves from Figure 16 of the paper.
     pub(super) fn run_preset(&mut self, rows: &[Published]) {
         for row in rows {
-            // Without randomness every trial runs to the time limit. The paper also ran fewer
-            // trials for this case.
+            // With a fixed timeout, every trial runs to the time limit, so run fewer trials. The
+            // paper did the same.
             let is_fixed = row.timeout.min_us == row.timeout.max_us;
             let trials = if is_fixed { 100 } else { Setup::FIGURE_16.trials };
             self.run(Ok(Setup { timeout: row.timeout, trials, ..Setup::FIGURE_16 }));
         }
     }
 
-    /// Queues a series. One with the same setup starts again, unless it is still pending.
+    /// Queues a series. If a series with the same setup exists, it is restarted, unless it is still
+    /// pending.
     fn run(&mut self, setup: Result<Setup, Error>) {
         let setup = match setup {
             Ok(setup) => setup,
             Err(error) => return self.failure = Some(Failure::Setup(error)),
         };
         self.select(setup);
-        let earlier = self.series.iter().find(|it| it.setup == setup).cloned();
-        if earlier.as_ref().is_some_and(|it| it.is_pending) {
+        let existing = self.series.iter().find(|it| it.setup == setup).cloned();
+        if existing.as_ref().is_some_and(|it| it.is_pending) {
             return;
         }
         self.remove(setup);
         if self.series.len() == MAX_SERIES {
             self.series.remove(0);
         }
-        let free = (0..MAX_SERIES).find(|slot| self.series.iter().all(|it| it.slot != *slot));
-        let slot = earlier.map(|it| it.slot).or(free).unwrap_or_default();
-        // Appending keeps the running series first among the pending ones.
+        let free_slot = (0..MAX_SERIES).find(|slot| self.series.iter().all(|it| it.slot != *slot));
+        let slot = existing.map(|it| it.slot).or(free_slot).unwrap_or_default();
+        // The worker runs the first pending series, so add the new one at the end.
         self.series.push(Rc::new(Series {
             setup,
             results: Results::default(),
@@ -156,8 +160,8 @@ impl Lab {
                 series.is_pending = !series.is_complete();
             }
             TrialReport::NetworkFull => {
-                // Discard the earlier trials: they did not overload the network, so they are a
-                // biased sample.
+                // Discard the whole series. The results so far include only trials that did not
+                // overload the network, which makes them a biased sample.
                 self.remove(setup);
                 self.failure = Some(Failure::Setup(Error::NetworkFull));
             }
@@ -168,7 +172,7 @@ impl Lab {
         }
     }
 
-    /// Stops all pending series and keeps the trials that have ended.
+    /// Stops all pending series and keeps the results so far.
     pub(super) fn cancel(&mut self) {
         self.series.retain(|it| !it.results.trials().is_empty());
         for series in self.series.iter_mut().filter(|it| it.is_pending) {

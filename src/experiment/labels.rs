@@ -1,4 +1,4 @@
-//! The localized text for settings, durations and results.
+//! Localized text for the election experiment's settings, durations and results.
 
 use experiment::{Error, Interval, Logs, Millis, Parameter, Setup, Trial};
 use raft::Micros;
@@ -38,7 +38,8 @@ pub(super) fn millis(texts: &Texts, us: Micros) -> String {
     decimal(texts, &Millis((us + step / 2) / step * step).to_string())
 }
 
-/// Returns a duration with its unit. Only whole seconds are shown as seconds.
+/// Returns a duration with its unit. A whole number of seconds is shown in seconds, and anything
+/// else in milliseconds.
 pub(super) fn duration(texts: &Texts, us: Micros) -> String {
     if us.is_multiple_of(1_000_000) {
         return texts.with(key!("experiment-seconds"), &[("value", (us / 1_000_000).into())]);
@@ -83,8 +84,8 @@ pub(super) fn describe(
     parameters.map(describe).collect::<Vec<_>>().join(" · ")
 }
 
-/// Returns a series' downtime at a percentile in milliseconds, or a lower bound if that trial is
-/// unfinished.
+/// Returns a series' downtime at a percentile in milliseconds. If the trial at that percentile hit
+/// the time limit, returns the limit as a lower bound.
 pub(super) fn percentile(texts: &Texts, series: &Series, percent: usize) -> String {
     match series.results.percentile(percent).map(|trial| trial.downtime_us) {
         Some(Some(us)) => millis(texts, us),

@@ -1,7 +1,7 @@
-//! A link in a lesson that opens the experiment.
+//! A link, for use in lessons, that opens the election experiment.
 //!
 //! The presenter's window renders lessons too. To keep the experiment's code out of that binary,
-//! the link only stores a request, which the view reads when it opens.
+//! the link only stores a request, which the experiment's view reads when it opens.
 
 use std::cell::Cell;
 
@@ -29,7 +29,8 @@ pub struct ExperimentLinkProps {
 }
 
 /// Renders a link that opens the experiment and runs it, while the lesson stays on its current
-/// page. In a window without a stage, it is plain text.
+/// page. The presenter's window cannot show the experiment, so there the link is rendered as plain
+/// text.
 #[component]
 pub fn ExperimentLink(props: &ExperimentLinkProps) -> Html {
     let Some(shared) = use_context::<Shared>() else { return props.children.clone() };

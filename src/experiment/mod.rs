@@ -1,6 +1,8 @@
-//! The election experiment: a form, a chart of the downtime and a table of results.
+//! The view for the paper's election experiment (Figure 16), which measures how long a cluster is
+//! without a leader after a crash. It has a form, a chart of the downtime and a table of results.
 //!
-//! `lab` is the state, and `session` keeps it and the worker alive while the view is closed.
+//! The `lab` module defines the state. The `session` module keeps that state and the web worker
+//! that runs the trials alive while the view is closed.
 
 mod chart;
 mod export;
@@ -32,7 +34,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Renders the experiment on top of the stage.
+/// Renders the experiment in front of the stage, where the cluster is drawn.
 #[component]
 pub fn ExperimentView() -> Html {
     let shared = use_shared();
@@ -41,7 +43,7 @@ pub fn ExperimentView() -> Html {
     {
         let node = node.clone();
         use_effect_with((), move |()| {
-            // The button that opened the view is hidden now.
+            // Move the focus here, because the view now covers the button that opened it.
             let _ = node.cast::<web_sys::HtmlElement>().map(|view| view.focus());
             if let Some(query) = link::take_request().or_else(query_in_url) {
                 session::update(|lab| lab.run_link(&query));
@@ -76,23 +78,23 @@ pub fn ExperimentView() -> Html {
     }
 }
 
-/// Returns the parameters that only the experiment reads. The cluster on the stage shares the
-/// others.
-fn own_parameters() -> impl Iterator<Item = &'static str> {
-    let own = |it: &Parameter| !matches!(it, Parameter::Servers | Parameter::Seed);
-    Parameter::ALL.into_iter().filter(own).map(Parameter::name)
+/// Returns the names of the URL parameters that only the experiment reads. `servers` and `seed` are
+/// left out because they also configure the page's main cluster.
+fn experiment_only_parameters() -> impl Iterator<Item = &'static str> {
+    let is_experiment_only = |it: &Parameter| !matches!(it, Parameter::Servers | Parameter::Seed);
+    Parameter::ALL.into_iter().filter(is_experiment_only).map(Parameter::name)
 }
 
-/// Returns the settings that the URL asks to run, if any.
+/// Returns the experiment settings in the page's URL as a query string, if there are any.
 fn query_in_url() -> Option<String> {
     let has = |name| browser::query_param(name).is_some();
     let pair = |it: Parameter| Some(format!("{}={}&", it.name(), browser::query_param(it.name())?));
-    let is_requested = has(export::URL_PARAMETER) && own_parameters().any(has);
+    let is_requested = has(export::URL_PARAMETER) && experiment_only_parameters().any(has);
     is_requested.then(|| Parameter::ALL.into_iter().filter_map(pair).collect())
 }
 
 fn clear_url() {
-    for name in own_parameters().chain([export::URL_PARAMETER]) {
+    for name in experiment_only_parameters().chain([export::URL_PARAMETER]) {
         browser::set_query_param(name, None);
     }
 }

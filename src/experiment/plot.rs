@@ -1,5 +1,6 @@
-//! The geometry of the chart: downtime on a logarithmic x axis, and the fraction of trials on the y
-//! axis.
+//! The geometry of the election experiment's chart: downtime on a logarithmic x axis, and the
+//! cumulative fraction of trials on the y axis. A trial's rank is its index when the trials of its
+//! series are sorted by downtime.
 
 use std::rc::Rc;
 
@@ -15,12 +16,13 @@ pub(super) struct Plot {
     pub(super) height: f64,
     /// The font size, which determines the margins.
     pub(super) font: f64,
-    /// The ticks of the x axis. There are at least two, and the axis spans exactly these.
+    /// The ticks of the x axis. There are at least two, and the axis runs from the first to the
+    /// last.
     pub(super) ticks: Vec<Micros>,
 }
 
 impl Plot {
-    /// Creates axes that fit all series and the paper's values for them.
+    /// Creates axes that fit all series and the corresponding results from the paper.
     pub(super) fn new(series: &[Rc<Series>], width: f64, height: f64, font: f64) -> Self {
         let extremes = |series: &Rc<Series>| {
             let measured = [0, 100].map(|percent| series.results.percentile(percent));
@@ -72,7 +74,8 @@ impl Plot {
         (self.x(us.unwrap_or(series.setup.limit_us())), self.y(fraction))
     }
 
-    /// Returns the series and the rank of the trial nearest to a position, if one is within reach.
+    /// Returns the series and the rank of the trial nearest to a position, if that trial is close
+    /// enough to be picked.
     pub(super) fn nearest<'a>(
         &self,
         series: &'a [Rc<Series>],
@@ -88,7 +91,8 @@ impl Plot {
     }
 }
 
-/// Returns about `count` evenly spaced ranks of a series, and all of its sparse tail.
+/// Samples a series for drawing. Returns about `count` evenly spaced ranks, plus every rank in the
+/// slow tail, where the points are far apart.
 pub(super) fn ranks(series: &Series, count: usize) -> impl Iterator<Item = usize> + use<> {
     let finished = series.results.finished().len();
     let (tail, end) =

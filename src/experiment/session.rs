@@ -1,5 +1,6 @@
-//! The tab's [`Lab`] and its worker. They outlive the view, so that the results are still there
-//! after the user has looked at a trial or at the next page of a lesson.
+//! Holds the election experiment's state ([`Lab`]) and the web worker that runs its trials. Both
+//! outlive the view, so that the results are still there after the user has looked at a trial or at
+//! the next page of a lesson.
 
 use std::cell::RefCell;
 
@@ -41,7 +42,7 @@ pub(super) fn update(change: impl FnOnce(&mut Lab)) {
         session.sync_worker();
         session.view.clone()
     });
-    // Rendering reads the session, so it must not be borrowed here.
+    // Rendering borrows the session, so re-render only after the mutable borrow has ended.
     view.inspect(|view| view.force_update());
 }
 

@@ -1,7 +1,8 @@
-//! Draws the chart as SVG, for the page and for export.
+//! Draws the election experiment's chart as SVG, for the page and for export.
 //!
-//! The attributes hold the colors of the light theme, so that an exported file needs no stylesheet.
-//! On the page, the classes override them. Coordinates are rounded to whole pixels.
+//! The light theme's colors are written into the SVG attributes, so that an exported file needs no
+//! stylesheet. On the page, CSS classes override those colors. Coordinates are rounded to whole
+//! pixels.
 
 use std::rc::Rc;
 
@@ -29,7 +30,7 @@ fn color(series: &Series) -> &'static str {
     COLORS[COLOR_ORDER[series.slot % COLORS.len()]]
 }
 
-/// Returns the chart for the page, with the series in this slot emphasized.
+/// Returns the chart for the page, emphasizing the series whose [`Series::slot`] is `selected`.
 pub(super) fn chart(
     texts: &Texts,
     plot: &Plot,

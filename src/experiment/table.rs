@@ -1,4 +1,5 @@
-//! The table of results, which is also the chart's legend, and the buttons for the selected series.
+//! The election experiment's table of results, with the buttons for the selected series. Each row
+//! is one series (the trials of one setup), so the table doubles as the chart's legend.
 
 use std::rc::Rc;
 
@@ -100,7 +101,8 @@ fn rows(shared: &Shared, series: &Series, is_selected: bool) -> Html {
     }
 }
 
-/// Describes a series' unusual settings, its unfinished trials and its cancellation.
+/// Returns the remarks on a series: which settings differ from the paper's, whether it was
+/// cancelled, and how many trials hit the time limit.
 fn remarks(shared: &Shared, series: &Series) -> String {
     let (texts, results) = (&shared.texts, &series.results);
     let args = [

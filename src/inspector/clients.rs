@@ -1,4 +1,4 @@
-//! The tab that lists the clients' requests and their states.
+//! The inspector tab that lists the clients' requests and their states.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use crate::ui::shared::{Shared, use_shared};
 pub struct ClientsProps {
     /// The run.
     pub branch: Rc<Branch>,
-    /// The recent moments, oldest first.
+    /// The most recent simulation steps, oldest first.
     pub past: Rc<VecDeque<Rc<Moment>>>,
     /// The number of requests that are pending.
     pub waiting: usize,

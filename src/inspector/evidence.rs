@@ -1,6 +1,8 @@
-//! The evidence for a sentence in the history. It highlights the deciding values on the stage,
-//! fills in the condition from Figure 2, and offers a what-if branch in which the deciding rule is
-//! toggled.
+//! The details that appear when the user selects an explanation in the History tab.
+//!
+//! They highlight the values that decided the outcome, and quote the condition from Figure 2 of the
+//! paper with those values filled in. A "what if" button starts a new branch of the run in which
+//! the deciding rule is disabled, or restored if it was disabled.
 
 use std::rc::Rc;
 
@@ -20,9 +22,9 @@ use crate::ui::shared::{Shared, use_shared};
 pub struct EvidenceProps {
     /// The run.
     pub branch: Rc<Branch>,
-    /// The position just after the moment that the sentence describes.
+    /// The position in the run just after the step that is explained.
     pub position: u64,
-    /// The sentence.
+    /// The selected explanation.
     pub explanation: Explanation,
 }
 
@@ -34,7 +36,7 @@ impl PartialEq for EvidenceProps {
     }
 }
 
-/// Renders the values and the condition that decided a moment.
+/// Renders the values and the condition that decided the outcome of a step.
 #[component]
 pub fn Evidence(props: &EvidenceProps) -> Html {
     let shared = use_shared();
@@ -65,7 +67,8 @@ pub fn Evidence(props: &EvidenceProps) -> Html {
 
 /// Renders the button that starts a branch with the rule toggled.
 fn what_if(shared: &Shared, position: u64, rule: BreakableRule, is_disabled: bool) -> Html {
-    // Most rules forbid something, but these two require something.
+    // Most rules forbid an action, but these two require one. That decides whether the button asks
+    // "What if it had?" or "What if it had not?".
     let is_requirement =
         matches!(rule, BreakableRule::StepDownOnNewerTerm | BreakableRule::JointConsensus);
     let question =

@@ -1,4 +1,5 @@
-//! The history, which explains each event and cites the rule behind it.
+//! The inspector's History tab, which explains each event in the run and cites the Raft rule that
+//! caused it.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -28,9 +29,9 @@ const TOPICS: [(Option<HistoryTopic>, Key); 4] = [
 pub struct HistoryProps {
     /// The run.
     pub branch: Rc<Branch>,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the run, as a number of simulation steps.
     pub position: u64,
-    /// The recent moments, oldest first.
+    /// The most recent simulation steps, oldest first.
     pub past: Rc<VecDeque<Rc<Moment>>>,
     /// Whether playback is slow enough to explain every step.
     pub readable: bool,
@@ -62,11 +63,12 @@ pub fn HistorySection(props: &HistoryProps) -> Html {
 }
 
 /// Renders the explanations, newest first. Routine heartbeats between them are collapsed into a
-/// count. The list is not a live region, because the narration line announces what happens.
+/// count. The list is not an ARIA live region, because screen readers already announce the
+/// narration line.
 #[component]
 pub fn History(props: &HistoryProps) -> Html {
     let shared = use_shared();
-    let reasons = use_memo(shared.texts.clone(), |_| RefCell::new(HistoryCache::default()));
+    let cache = use_memo(shared.texts.clone(), |_| RefCell::new(HistoryCache::default()));
     let topic = use_state_eq(|| 0_usize);
     let chosen = use_state_eq(|| None::<(u64, usize)>);
     // Seeking to another position clears the selection.
@@ -79,7 +81,7 @@ pub fn History(props: &HistoryProps) -> Html {
         readable: props.readable,
         with_later: selected.is_some() && props.position < props.branch.len(),
     };
-    let lines = reasons.borrow_mut().lines(&shared.texts, &query);
+    let lines = cache.borrow_mut().lines(&shared.texts, &query);
     html! {
         <>
             { topics(&shared, &topic) }
@@ -89,7 +91,7 @@ pub fn History(props: &HistoryProps) -> Html {
             <div class="why-lines" role="log" aria-live="off" tabindex="0"
                 aria-label={shared.text(key!("why-title"))}>
                 <ol onkeydown={Callback::from(move_focus)}>{ for lines.iter().enumerate().map(|(nth, line)| match line {
-                    HistoryItem::Entry(reason) => explanation_item(&shared, props, reason, nth == 0, &chosen),
+                    HistoryItem::Entry(entry) => explanation_item(&shared, props, entry, nth == 0, &chosen),
                     folded => folded_item(&shared, folded, lines[..nth].last()),
                 }) }</ol>
                 if lines.is_empty() {
@@ -119,18 +121,18 @@ fn topics(shared: &Shared, chosen: &UseStateHandle<usize>) -> Html {
     }
 }
 
-/// Renders an explanation that links to its moment. Only the first is a tab stop, and the arrow
-/// keys reach the others.
+/// Renders an explanation as a button that seeks to its step. Only the first explanation is a tab
+/// stop. The others are reached with the arrow keys.
 fn explanation_item(
     shared: &Shared,
     props: &HistoryProps,
-    reason: &HistoryEntry,
+    entry: &HistoryEntry,
     is_first: bool,
     chosen: &UseStateHandle<Option<(u64, usize)>>,
 ) -> Html {
-    let line = &reason.explanation;
-    let entry_id = (reason.position, reason.nth);
-    let is_selected = **chosen == Some(entry_id) && reason.position == props.position;
+    let line = &entry.explanation;
+    let entry_id = (entry.position, entry.nth);
+    let is_selected = **chosen == Some(entry_id) && entry.position == props.position;
     let onclick = {
         let (shared, chosen) = (shared.clone(), chosen.clone());
         Callback::from(move |_: MouseEvent| {
@@ -138,13 +140,13 @@ fn explanation_item(
             chosen.set((!is_selected).then_some(entry_id));
         })
     };
-    let tense = match reason.tense {
+    let tense = match entry.tense {
         Tense::Now => Some("now"),
         Tense::Earlier => None,
         Tense::Later => Some("later"),
     };
     html! {
-        <li key={format!("{}-{}", reason.position, reason.nth)} class={classes!("why-line", tense)}>
+        <li key={format!("{}-{}", entry.position, entry.nth)} class={classes!("why-line", tense)}>
             <button type="button" class="why-go" tabindex={if is_first { "0" } else { "-1" }}
                 aria-expanded={is_selected.to_string()} {onclick}>
                 <small>{ explain::time(&shared.texts, line.at) }{ if line.section.is_empty() { "" } else { " · " } }
@@ -152,7 +154,7 @@ fn explanation_item(
                 <span>{ &line.text }</span>
             </button>
             if is_selected {
-                <Evidence branch={props.branch.clone()} position={reason.position}
+                <Evidence branch={props.branch.clone()} position={entry.position}
                     explanation={line.clone()} />
             }
         </li>
@@ -187,7 +189,7 @@ fn folded_item(shared: &Shared, line: &HistoryItem, above: Option<&HistoryItem>)
         return html! {};
     };
     let item_key = match above {
-        Some(HistoryItem::Entry(reason)) => format!("before-{}", reason.position),
+        Some(HistoryItem::Entry(entry)) => format!("before-{}", entry.position),
         _ => "first".to_owned(),
     };
     let key = match committed {

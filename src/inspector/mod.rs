@@ -1,4 +1,5 @@
-//! The inspector next to the stage: the last step, the history and the clients, one tab each.
+//! The inspector panel next to the drawing of the cluster. It has three tabs: the last step, the
+//! history of events and the client requests.
 
 pub mod clients;
 pub mod evidence;
@@ -52,7 +53,8 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
         });
     }
     let waiting = state.cluster().clients().waiting();
-    // Every tab is a tab stop, because the arrow keys step through the run.
+    // Tab lists usually switch with the arrow keys, but here those keys step through the run. So
+    // every tab is reachable with the Tab key instead.
     let tab = |(nth, (tab, name, label)): (usize, (Tab, &str, Key))| {
         let (is_open, open) = (nth == *open, open.clone());
         html! {
@@ -66,7 +68,7 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
             </button>
         }
     };
-    let (shown, name, _) = TABS[*open];
+    let (open_tab, name, _) = TABS[*open];
     let (branch, past) = (state.history().branch().clone(), state.past().clone());
     html! {
         <section class="why" data-inspector={name} aria-label={shared.text(key!("step-inspector"))}>
@@ -75,7 +77,7 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
             </div>
             <div class="step-panel" id="step-panel" role="tabpanel" tabindex="0"
                 aria-labelledby={format!("step-tab-{name}")}>
-                { match shown {
+                { match open_tab {
                     Tab::Step => step(state),
                     Tab::History => html! {
                         <History {branch} {past} position={state.position()} readable={state.is_readable()} />

@@ -1,4 +1,4 @@
-//! The tab that shows the details of the last step or of the selected message.
+//! The inspector tab that shows the details of the last simulation step or of the selected message.
 
 use std::rc::Rc;
 
@@ -17,7 +17,8 @@ enum Subject {
     Nothing,
     InFlight(Rc<Envelope>),
     Step(Rc<Moment>),
-    /// The step that ends at this position, which is too old to be in memory and must be replayed.
+    /// A step that is too old to be in memory and must be replayed, given as its branch and the
+    /// position just after it.
     Earlier(Rc<Branch>, u64),
 }
 
@@ -41,7 +42,8 @@ impl Subject {
         if let Some(envelope) = selected.and_then(|id| state.cluster().network().envelope(id)) {
             return Self::InFlight(envelope.clone());
         }
-        // While the clock runs, heartbeats would replace each other faster than anyone reads.
+        // While the clock runs, skip routine steps such as heartbeats, which would replace each
+        // other too quickly to be read.
         let is_running = state.is_playing() && !state.timeline().is_scrubbing();
         let is_shown = |moment: &&Rc<Moment>| !is_running || !explain::is_routine(&moment.events);
         if let Some(moment) = state.past().iter().rev().find(is_shown) {

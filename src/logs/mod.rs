@@ -1,5 +1,6 @@
-//! The log table: all logs, aligned by index. It is always next to the stage, and the Logs view
-//! shows it larger and with more columns.
+//! The log table, which shows all servers' logs aligned by index. A small version is always next to
+//! the stage (the drawing of the cluster). The Logs view replaces the stage with a larger version
+//! that has more columns.
 
 mod row;
 pub mod table;
@@ -21,16 +22,16 @@ use self::window::{Bar, Scroller};
 use crate::ui::shared::use_shared;
 use crate::ui::space::use_space;
 
-/// The number of columns that the table has even if the logs are shorter.
+/// The minimum number of entry columns, even if the logs are shorter.
 const MIN_COLUMNS: f64 = 6.0;
 
 /// The widths of the table's parts, in rem. They must match `logs.css`.
 struct Widths {
-    /// The padding and the column of names.
+    /// The padding plus the column of server names.
     fixed: f64,
-    /// A column after the entries.
+    /// One of the extra columns after the entries, such as `commitIndex`.
     extra: f64,
-    /// The narrowest column of entries.
+    /// The minimum width of an entry column.
     entry: f64,
 }
 
@@ -42,7 +43,7 @@ const LARGE: Widths = Widths { fixed: 10.0, extra: 6.0, entry: 2.8 };
 pub struct LogsProps {
     /// The cluster.
     pub cluster: Rc<Cluster>,
-    /// The recent moments, oldest first.
+    /// The most recent simulation steps, oldest first.
     #[prop_or_default]
     pub past: Rc<VecDeque<Rc<Moment>>>,
     /// Whether the clock is running.
@@ -110,8 +111,8 @@ pub fn Logs(props: &LogsProps) -> Html {
     }
 }
 
-/// Returns the detail and the number of entry columns for a table of this width in rem. If space is
-/// short, the extra columns are dropped first.
+/// Returns the level of detail and the number of entry columns for a table of this width in rem. If
+/// space is short, the extra columns are dropped first.
 fn fit(width: f64, longest: Index, is_large: bool) -> (Detail, usize) {
     let is_wide = is_large && width > 60.0;
     let Widths { fixed, extra, entry } = if is_wide { LARGE } else { SMALL };

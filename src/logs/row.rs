@@ -13,7 +13,7 @@ use crate::stage::entry::{entry, short_value};
 use crate::ui::names::term_class;
 use crate::ui::shared::use_shared;
 
-/// The number of characters that the state machine's column holds.
+/// The number of characters that fit in the state machine column.
 const STATE_MACHINE_CHARS: usize = 7;
 
 /// The amount of state that the table shows after the entries.
@@ -83,7 +83,8 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
     }
 }
 
-/// Renders a server's role and term, with the attributes that its card would have.
+/// Renders a server's role and term. The Logs view hides the server cards, so this element also
+/// carries the `data-*` attributes that are normally on the card.
 fn card_substitute(texts: &Texts, server: &ServerView) -> Html {
     html! {
         <small data-server={server.id.to_string()} data-role={server.role.name()}

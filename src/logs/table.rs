@@ -45,7 +45,7 @@ pub fn cell(index: u64, description: Option<String>, content: Html) -> Html {
     }
 }
 
-/// Renders an index at which a log has no entry.
+/// Renders the placeholder for an index at which a log has no entry.
 pub fn gap() -> Html {
     html! { <span class="entry gap"></span> }
 }

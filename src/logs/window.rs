@@ -1,4 +1,5 @@
-//! The controls that scroll the Logs view.
+//! The controls that scroll the log table horizontally. The window is the range of log indexes that
+//! is currently visible.
 
 use layout::LogWindow;
 use raft::Index;
@@ -104,7 +105,7 @@ pub(super) struct ScrollerProps {
 pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
-    // Track the position here, because input events can outpace rendering.
+    // Keep a mutable copy of the window, because several input events can arrive between renders.
     let window = use_latest(&props.window);
     let scroll_to = {
         let (window, scroll_to) = (window.clone(), props.scroll_to.clone());
@@ -162,7 +163,7 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
             _ => *last_x.borrow_mut() = None,
         }
     });
-    // Dragging must not take the focus, or a presenter's arrow keys would no longer step.
+    // A drag must not focus the table, or the arrow keys would stop stepping through the run.
     html! {
         <div class="logs-scroll" ref={node} role="region" tabindex="0" aria-label={shared.text(key!("logs-scroll"))}
             {onkeydown} {onwheel} {onpointerdown} {onpointermove}
@@ -172,7 +173,8 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     }
 }
 
-/// Returns the first index after a key press, where the inner `None` means the end of the logs.
+/// Returns the first visible index after a key press. `Some(None)` means that the window follows
+/// the end of the logs, and `None` means that the key does not scroll.
 fn first_index_after_key(window: LogWindow, key: &str) -> Option<Option<Index>> {
     match key {
         "ArrowLeft" => Some(window.moved(-1)),

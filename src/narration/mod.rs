@@ -1,4 +1,6 @@
-//! The narration line under the stage.
+//! The narration line under the drawing of the cluster, which describes the latest event in a
+//! sentence. While the clock runs, a [`Pacer`] picks the events to narrate and keeps each sentence
+//! on screen long enough to be read.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -15,7 +17,7 @@ use crate::ui::shared::use_shared;
 /// The delay added to the timer, so that it cannot fire before the line is due to change.
 const TIMER_SLACK_MS: u64 = 20;
 
-/// The length above which a line is set in smaller type to fit two rows.
+/// A narration with more characters than this uses a smaller font, so that it fits on two lines.
 const LONG_LINE: usize = 125;
 
 /// Renders the narration line.
@@ -28,14 +30,15 @@ pub fn narration(state: &AppState) -> Html {
 struct LineProps {
     past: Rc<VecDeque<Rc<Moment>>>,
     cluster: Rc<Cluster>,
-    /// Whether the clock is running. Otherwise the line describes exactly the step on screen.
+    /// Whether the clock is running. When it is stopped, the line always describes the step on
+    /// screen.
     is_running: bool,
 }
 
 impl PartialEq for LineProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.past, &other.past) && self.is_running == other.is_running
-            // Before the first step, only the cluster distinguishes two runs.
+            // Before the first step `past` is empty, so compare the clusters to tell runs apart.
             && (!self.past.is_empty() || Rc::ptr_eq(&self.cluster, &other.cluster))
     }
 }

@@ -1,11 +1,11 @@
-//! Durations and ranges of durations, as users write them.
+//! Parses and formats the experiment's durations and duration ranges, such as `150ms..300ms`.
 
 use std::fmt;
 
 use raft::Micros;
 use script::Span;
 
-/// A duration in microseconds that displays exactly in milliseconds, such as `2.5`.
+/// A duration in microseconds that is displayed in milliseconds without rounding, such as `2.5`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Millis(pub Micros);
 
@@ -52,7 +52,7 @@ impl Interval {
     }
 }
 
-/// Displays the range in the notation of scripts: `150ms..300ms`.
+/// Displays the range in script syntax: `150ms..300ms`.
 impl fmt::Display for Interval {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.min_us == self.max_us {

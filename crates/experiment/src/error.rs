@@ -1,4 +1,4 @@
-//! The parameters of an experiment, their limits, and the errors that enforce them.
+//! The parameters of the election experiment, their limits, and the errors for invalid values.
 
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -18,7 +18,7 @@ pub enum Parameter {
     Servers,
     /// The latency of a disk write.
     Disk,
-    /// Whether the logs are equal.
+    /// Whether the followers' logs are equal when the leader crashes.
     Logs,
     /// The number of trials.
     Trials,
@@ -56,8 +56,8 @@ impl Parameter {
     #[must_use]
     pub fn limits(self) -> RangeInclusive<u64> {
         match self {
-            // The heartbeat interval is half the timeout, and a whole trial must fit in one `run`
-            // line of a script.
+            // The lower limit keeps the heartbeat interval, which is half the timeout, valid. The
+            // upper limit lets a whole trial fit in a single `run` command of a script.
             Self::Timeout => 2 * MIN_PERIOD_US..=30_000_000,
             Self::Latency | Self::Disk => 0..=MAX_LATENCY_US,
             // A smaller cluster has no majority once its leader has crashed.

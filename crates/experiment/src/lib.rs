@@ -2,8 +2,8 @@
 //! measure how long the cluster is without one.
 //!
 //! Every trial is an ordinary run of a [`cluster::Cluster`], so it can be replayed as a
-//! [script](Setup::script) or [on the stage](Setup::replay). A trial depends only on the [`Setup`]
-//! and its number, so trials can run in any order and on any number of threads.
+//! [script](Setup::script) or [in the visualizer](Setup::replay). A trial depends only on the
+//! [`Setup`] and its number, so trials can run in any order and on any number of threads.
 //!
 //! ```
 //! use experiment::{Results, Setup};

@@ -1,5 +1,5 @@
-//! The published measurements behind Figure 16, for comparison only. No result is derived from
-//! them.
+//! The published measurements behind Figure 16 of the Raft paper. They are only displayed for
+//! comparison, and the experiment's results are not computed from them.
 //!
 //! The values are computed from Diego Ongaro's measurements, as published in the repository
 //! `heidihoward/ocaml-raft-data` under the MIT license.

@@ -1,4 +1,5 @@
-//! The distribution of downtime over many trials.
+//! The results of the election experiment: the distribution of downtime over many trials. Downtime
+//! is the time from the leader's crash until every running server follows a new leader.
 
 use raft::Micros;
 
@@ -11,8 +12,8 @@ pub const CSV_HEADER: &str = "trial,downtime_ms,finished,terms,split_votes,crash
     timeout_min_ms,timeout_max_ms,latency_min_ms,latency_max_ms,disk_min_ms,disk_max_ms,\
     servers,logs,seed\n";
 
-/// A set of trials, ordered by downtime. An unfinished trial ranks above every finished one, so
-/// it is never left out of a percentile.
+/// A set of trials, ordered by downtime. A trial that hit the time limit is called unfinished. It
+/// ranks above every finished trial, so it still counts toward the percentiles.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Results {
     trials: Vec<Trial>,
@@ -51,8 +52,8 @@ impl Results {
         split as f64 / self.trials.len().max(1) as f64
     }
 
-    /// Returns one CSV row per trial, in the order of their numbers. The downtime of an unfinished
-    /// trial is empty.
+    /// Returns one CSV row per trial, ordered by trial number. The downtime column is empty for an
+    /// unfinished trial.
     #[must_use]
     pub fn csv_rows(&self, setup: &Setup) -> String {
         let ranges = [setup.timeout, setup.latency, setup.disk];
@@ -70,8 +71,8 @@ impl Results {
     }
 }
 
-/// Sorts trials by a key and then by number. The key is a function pointer so that the page
-/// contains the sorting code only once.
+/// Sorts trials by a key and then by number. The key is a function pointer rather than a generic,
+/// so that the WebAssembly binary contains only one copy of the sorting code.
 fn sort(trials: &mut [Trial], key: fn(&Trial) -> Micros) {
     trials.sort_unstable_by_key(|trial| (key(trial), trial.number));
 }

@@ -1,4 +1,5 @@
-//! The settings of an experiment.
+//! The settings of the election experiment, which repeatedly crashes a leader and measures the
+//! downtime.
 
 use std::fmt;
 use std::str::FromStr;
@@ -51,7 +52,7 @@ pub struct Setup {
     pub logs: Logs,
     /// The number of trials.
     pub trials: u32,
-    /// The seed from which every trial derives its own.
+    /// The seed from which each trial's seed is derived.
     pub seed: u64,
 }
 
@@ -66,7 +67,8 @@ impl Default for Setup {
 
 impl Setup {
     /// The setup of the paper's Figure 16. The paper gives only the sum of the network and disk
-    /// latencies, so these two are fitted to its medians; see `docs/experiment.md`.
+    /// latencies, so the two values here were fitted to the paper's median downtimes. See
+    /// `docs/experiment.md`.
     pub const FIGURE_16: Self = Self {
         timeout: Interval::ms(150, 300),
         latency: Interval { min_us: 500, max_us: 500 },
@@ -153,8 +155,8 @@ impl Setup {
             election_timeout_min_us: self.timeout.min_us,
             election_timeout_max_us: self.timeout.max_us,
             heartbeat_us: self.timeout.min_us / 2,
-            // The network loses no messages, so a shorter interval would only add retries to the
-            // crashed leader.
+            // The network loses no messages, so a shorter interval would only resend more requests
+            // to the crashed leader.
             retry_us: self.timeout.max_us,
             leader_stickiness: false,
             ..Config::default()

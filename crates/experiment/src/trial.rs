@@ -1,4 +1,5 @@
-//! One trial: elect S1, crash it, and run the cluster until it follows a new leader.
+//! One trial of the election experiment: elect S1, crash it, and run the cluster until every
+//! remaining server follows a new leader.
 
 use cluster::history::{Act, Run};
 use cluster::{Cluster, Command, Event, EventKind, NetworkEvent, Node, ServerEvent};
@@ -34,7 +35,7 @@ pub struct Trial {
 pub struct Replay {
     /// The run, up to the end of the trial.
     pub run: Run,
-    /// The number of moments up to and including the crash.
+    /// The number of simulation steps up to and including the crash.
     pub crash_position: u64,
     /// The trial's result.
     pub trial: Trial,
@@ -103,7 +104,7 @@ impl Simulation {
     fn play(setup: &Setup, number: u32) -> Result<(Self, Trial), Error> {
         setup.validate()?;
         let random = mix(mix(setup.seed) ^ u64::from(number));
-        // A 48-bit seed is exact in JSON and in spreadsheets.
+        // Use only 48 bits, so that JSON parsers and spreadsheets do not round the seed.
         let settings = setup.settings(random >> 16);
         let cluster = Cluster::new(settings).expect("a valid setup has valid settings");
         let mut simulation = Self { cluster, actions: Vec::new(), moments: 0, events: Vec::new() };
@@ -135,7 +136,8 @@ impl Simulation {
         self.actions.push(action);
     }
 
-    /// Gives S1 and S2 the longest log, and each further server one entry less.
+    /// Gives S1 and S2 the longest log, and each subsequent server one entry fewer than the
+    /// previous one.
     fn boot_unequal_logs(&mut self, leader: ServerId) {
         let values = ["a", "b", "c", "d", "e", "f", "g", "h"].map(Value::new);
         let entry = |value| Entry { term: 1, payload: Payload::Value(value) };
@@ -177,7 +179,8 @@ impl Simulation {
         let mut found_leader = false;
         loop {
             let next = self.cluster.next().map_or(Micros::MAX, |(at, _)| at);
-            // Finish all simultaneous events first, as a script's `run` does.
+            // Stop only after all events at the current time have run. A script's `run` command
+            // does the same, so the trial's script ends in the same state.
             let now = self.cluster.now();
             if next > now && std::mem::take(&mut found_leader) && follows_one_leader(&self.cluster)
             {

@@ -1,5 +1,6 @@
-//! Checks the experiment against the dissertation's formula and the paper's measurements, and that
-//! every trial can be replayed. All runs are seeded, so the results never vary.
+//! Compares the election experiment with the dissertation's split vote formula and the paper's
+//! measurements, and checks that trials can be replayed. All runs are seeded, so the results never
+//! vary.
 
 use cluster::{Cluster, Node};
 use experiment::{Error, Interval, Logs, PUBLISHED, Parameter, Published, Results, Setup, Trial};
@@ -13,8 +14,9 @@ fn parse(query: &str) -> Setup {
     query.parse().unwrap_or_else(|error| panic!("{query}: {error}"))
 }
 
-/// Returns the split-vote rate that chapter 9 of the dissertation derives for `up` of `servers`
-/// servers and a fixed latency `l`, given as a fraction of the timeout range.
+/// Returns the split-vote rate that chapter 9 of the dissertation derives for a cluster of
+/// `servers` servers, of which `up` are running. `l` is a fixed latency, as a fraction of the
+/// timeout range.
 fn predicted_split_vote_rate(up: i32, servers: i32, l: f64) -> f64 {
     let choose = |k: i32| (0..k).map(|i| f64::from(up - i) / f64::from(i + 1)).product::<f64>();
     (up - servers / 2..=up).map(|k| choose(k) * l.powi(k) * (1.0 - l).powi(up - k)).sum()
@@ -129,14 +131,14 @@ fn at_the_crash_the_logs_differ_and_only_the_two_longest_can_win() {
 }
 
 #[test]
-fn a_term_lost_by_a_server_that_cannot_win_is_not_a_split_vote() {
+fn a_failed_election_by_an_ineligible_candidate_is_not_a_split_vote() {
     let results = run(parse("latency=0&disk=0&trials=100"));
     assert!(results.trials().iter().any(|trial| trial.terms > 1));
     assert_eq!(results.split_vote_rate(), 0.0);
 }
 
 #[test]
-fn a_setup_survives_its_text_form() {
+fn a_setup_round_trips_through_its_query_string() {
     let query = "timeout=12.5-24&latency=0.25&servers=7&disk=0&logs=equal&trials=10&seed=99";
     let setup = parse(query);
     assert_eq!(setup.timeout, Interval { min_us: 12_500, max_us: 24_000 });

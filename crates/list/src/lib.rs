@@ -214,7 +214,8 @@ mod tests {
         (0..len).collect()
     }
 
-    /// Asserts that the list behaves like one of exactly these items, however it was built.
+    /// Asserts that the list contains exactly `items`, and that it equals a list built directly
+    /// from them.
     fn assert_items(list: &List<usize>, items: &[usize]) {
         assert!(list.iter().eq(items));
         assert!(list.iter().rev().eq(items.iter().rev()));
