@@ -1,4 +1,4 @@
-//! Computes the answers by simulating elections and checking Raft's guarantees.
+//! Computes the answers to exam questions by simulating elections and checking Raft's guarantees.
 
 use std::cmp::Reverse;
 
@@ -50,8 +50,9 @@ pub(super) fn next_elections(simulation: &Simulation) -> Result<Vec<Election>, S
 /// Returns the index up to which all possible winners of the next election have the same log. Those
 /// entries can never be overwritten.
 ///
-/// If any server has an entry at the next index, also returns a possible winner that lacks the
-/// [most replicated](most_replicated) one, preferably a winner with a conflicting entry.
+/// Also returns a witness that the next index is not safe: a possible winner that lacks the [most
+/// replicated](most_replicated) entry at that index. A winner with a conflicting entry is preferred
+/// over one with a shorter log. There is no witness if every log ends before that index.
 pub(super) fn safe_up_to(logs: &[Vec<Term>], winners: ServerSet) -> (Index, Option<ServerId>) {
     let entry = |server: ServerId, index: usize| logs[server.slot()].get(index).copied();
     let agree = |index: &usize| {

@@ -15,8 +15,9 @@
 //! ```
 //!
 //! The first questions are curated. The rest are generated randomly with the question's number as
-//! the seed, so everyone gets the same questions. Some answers are far more common among them than
-//! others, so [`next_number`] and [`ExamPlan`] select questions with balanced answers.
+//! the seed, so everyone gets the same questions. Among the generated questions, some answers are
+//! far more common than others, so [`next_number`] and [`ExamPlan`] select questions with balanced
+//! answers.
 
 mod attempt;
 mod judge;

@@ -48,7 +48,7 @@ impl ExamPlan {
     /// and their order does not matter.
     ///
     /// # Errors
-    /// Returns the first invalid parameter.
+    /// Returns an error for the first invalid parameter.
     pub fn parse([topics, questions, seed]: [&str; 3]) -> Result<Self, PlanError> {
         let names: Vec<&str> = topics.split(',').map(str::trim).collect();
         if !names.iter().all(|name| Topic::ALL.iter().any(|topic| topic.name() == *name)) {

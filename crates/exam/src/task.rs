@@ -53,8 +53,8 @@ pub enum Why {
 pub struct Task {
     /// The question asked.
     pub question: ExamQuestion,
-    /// The figure of the paper that shows these logs, if any. It reveals that they can occur, so
-    /// show it only with the answer.
+    /// The figure of the paper that shows these logs, if any. Naming the figure gives away that the
+    /// logs can occur, so show it only with the answer.
     pub figure: Option<&'static str>,
     /// The current term of all servers.
     pub term: Term,
@@ -85,7 +85,8 @@ impl Task {
         }
     }
 
-    /// Returns whether the learner may select several choices. At least one is always correct.
+    /// Returns whether the learner may select several choices. Even then, at least one choice is
+    /// correct.
     #[must_use]
     pub fn takes_several(&self) -> bool {
         matches!(self.answer, ExamAnswer::Servers(_))
@@ -102,17 +103,18 @@ impl Task {
         choices.filter(|(_, choice)| is_correct(*choice)).map(|(nth, _)| nth).collect()
     }
 
-    /// Returns, for an [`ExamQuestion::IsSafe`] question, the most replicated entry at the first
-    /// index that is not safe, and the servers that have it. Returns `None` if every entry is safe.
+    /// Finds the first index that is not safe in an [`ExamQuestion::IsSafe`] question. Returns the
+    /// most replicated entry at that index and the servers that have it, or `None` if every entry
+    /// is safe.
     #[must_use]
     pub fn first_unsafe_entry(&self) -> Option<(EntryId, ServerSet)> {
         let ExamAnswer::UpTo(safe) = self.answer else { return None };
         most_replicated(&self.logs, safe + 1)
     }
 
-    /// Splits the script into the history and the last part, which is replayed for the learner. The
-    /// last part starts at the client's request if the question is about one, and otherwise at the
-    /// last term in which a log changed.
+    /// Splits the script into the history and the last part, which is replayed for the learner. If
+    /// the question is about a client request, the last part starts at that request. Otherwise it
+    /// starts at the last term in which a log changed.
     #[must_use]
     pub fn split_script(&self) -> Option<(&str, &str)> {
         self.script.as_ref()?.split_once(LAST_PART)

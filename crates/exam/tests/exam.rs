@@ -56,7 +56,7 @@ fn reachable_logs_are_never_reported_as_impossible() {
 }
 
 #[test]
-fn in_figure_8_c_it_is_s5_that_overwrites_the_majoritys_entry() {
+fn in_figure_8_c_s5_can_overwrite_an_entry_that_is_on_a_majority() {
     let task = exam::task(9).expect("a curated question");
     assert_eq!((task.figure, task.answer), (Some("8 (c)"), ExamAnswer::UpTo(1)));
     let entry = EntryId { index: 2, term: 2 };
@@ -76,7 +76,7 @@ fn the_server_that_overwrites_an_entry_can_win_and_lacks_it() {
 }
 
 #[test]
-fn a_replay_starts_at_the_last_election_that_matters_or_at_the_request() {
+fn a_replay_starts_at_the_last_relevant_election_or_at_the_request() {
     for task in all().filter(|task| task.script.is_some()) {
         let (_, last_part) = task.split_script().expect("every script has a last part");
         let is_request = matches!(task.question, ExamQuestion::IsAnswered(_));
@@ -101,7 +101,7 @@ fn assert_balanced(tasks: impl Iterator<Item = Task>) {
             ExamQuestion::CanArise => ("logs", 60),
             ExamQuestion::IsSafe => ("safety", 45),
             ExamQuestion::IsAnswered(copies) => {
-                assert!(!copies.led_again, "its answer is always no");
+                assert!(!copies.led_again, "questions with a restarted leader are never selected");
                 ("clients", 60)
             }
         };
@@ -200,14 +200,14 @@ fn the_correct_answer_is_among_the_choices() {
         let choices = task.choices();
         let chosen = task.right_choices();
         assert!(!chosen.is_empty(), "an empty answer cannot be submitted");
-        let named = chosen.iter().map(|nth| choices[usize::from(*nth)]);
-        let servers = named.clone().filter_map(|choice| match choice {
+        let correct_choices = chosen.iter().map(|nth| choices[usize::from(*nth)]);
+        let servers = correct_choices.clone().filter_map(|choice| match choice {
             ExamAnswer::Servers(server) => server.iter().next(),
             _ => None,
         });
         let answer = match task.answer {
             ExamAnswer::Servers(_) => Some(ExamAnswer::Servers(servers.collect())),
-            _ => named.clone().next().filter(|_| chosen.len() == 1),
+            _ => correct_choices.clone().next().filter(|_| chosen.len() == 1),
         };
         assert_eq!(answer, Some(task.answer), "{choices:?}");
     }

@@ -1,4 +1,5 @@
-//! The five games: their initial states and the requests that clients make in them.
+//! The five role-play games, in which each participant acts as a Raft server. This module defines
+//! their initial states and the requests that clients make in them.
 
 use cluster::{Command, Settings};
 use raft::{Config, Server, ServerId, ServerSet, Value};
@@ -61,8 +62,9 @@ impl Game {
         Settings { servers, seed, raft, ..Settings::default() }
     }
 
-    /// Returns the commands that prepare the game. The first list is played until no message is in
-    /// flight, and the messages of the second are left for the players.
+    /// Returns two lists of commands that prepare the game. The first list is executed and all
+    /// resulting messages are delivered. The second is executed next, and its messages stay in
+    /// flight for the players to handle.
     pub(crate) fn setup(self) -> (Vec<Command>, Vec<Command>) {
         let leader = first_server();
         let elect = Command::Timeout(leader);
@@ -80,18 +82,19 @@ impl Game {
         }
     }
 
-    /// Returns the sender whose messages in term 1 must reach `receiver` first, if the game
-    /// prescribes an order.
+    /// Returns the sender whose messages in term 1 must reach `receiver` before any others, if the
+    /// game prescribes an order. In the split-vote game, S4 must hear from S2 first, so that each
+    /// candidate gets two votes.
     pub(crate) fn nearest_sender(self, receiver: ServerId) -> Option<ServerId> {
         (self == Self::SplitVote && receiver == server(4)).then(|| server(2))
     }
 
-    /// Returns the voters that the group has to change to, if any.
+    /// Returns the target configuration if the game is about a membership change.
     pub(crate) fn target_members(self) -> Option<ServerSet> {
         (self == Self::Membership).then(|| ServerSet::first(self.servers()))
     }
 
-    /// Returns the next command that clients have for this leader, if any.
+    /// Returns the next command that a client sends to this leader, if any.
     pub(crate) fn next_request(self, leader: &Server) -> Option<Value> {
         let commands: &[&str] = match self {
             Self::Replication => &["R", "A", "F", "T"],

@@ -1,4 +1,4 @@
-//! Decides which input each server has to handle next.
+//! Decides which input each server in a role-play game has to handle next.
 //!
 //! People are far slower than Raft's timeouts, so the virtual clock never advances. A leader is
 //! asked for heartbeats only when a follower needs one, and an election timer runs only while no
@@ -39,7 +39,7 @@ impl Input {
     }
 }
 
-/// Returns the messages that wait for a server, in the order in which it handles them.
+/// Returns a server's unhandled messages, in the order in which it must handle them.
 pub(crate) fn inbox(game: Game, cluster: &Cluster, id: ServerId) -> Vec<&Rc<Envelope>> {
     let mut inbox: Vec<_> = cluster.network().envelopes().iter().filter(|it| it.to == id).collect();
     let nearest = game.nearest_sender(id);
@@ -80,13 +80,14 @@ fn leader_input(game: Game, cluster: &Cluster, leader: &Server) -> Option<Input>
         let progress = leader.role().as_leader().map(|it| it.progress[follower.id().slot()]);
         is_committed || progress.is_some_and(|it| it.match_index == log.last_index())
     };
-    let is_due = is_idle && !followers().all(|it| follows(it, leader) && is_acknowledged(it));
+    let is_due = is_idle && !followers().all(|it| is_caught_up(it, leader) && is_acknowledged(it));
     is_due.then_some(Input::Heartbeat)
 }
 
-/// Returns whether a server knows the leader and has its entries and its `commitIndex`. The server
-/// may have further, uncommitted entries, which only a conflict would remove (§5.3).
-pub(crate) fn follows(server: &Server, leader: &Server) -> bool {
+/// Returns whether a server has caught up: it knows the leader, and has the leader's entries and
+/// `commitIndex`. The server may also have extra uncommitted entries, because only a conflict would
+/// remove them (§5.3).
+pub(crate) fn is_caught_up(server: &Server, leader: &Server) -> bool {
     let last = leader.persistent().log.last();
     server.current_term() == leader.current_term()
         && (server.id() == leader.id() || server.known_leader() == Some(leader.id()))
@@ -94,7 +95,7 @@ pub(crate) fn follows(server: &Server, leader: &Server) -> bool {
         && server.volatile().commit_index == leader.volatile().commit_index
 }
 
-/// Iterates over the running servers on this server's side of the network, including itself.
+/// Iterates over the running servers on this server's side of any partition, including itself.
 pub(crate) fn reachable(cluster: &Cluster, id: ServerId) -> impl Iterator<Item = &Server> + Clone {
     let running = cluster.nodes().iter().filter_map(Node::up);
     running.filter(move |other| !cluster.network().is_cut(id, other.id()))
@@ -104,8 +105,9 @@ fn has_traffic(cluster: &Cluster, id: ServerId) -> bool {
     cluster.network().envelopes().iter().any(|it| it.from == id || it.to == id)
 }
 
-/// Returns whether the simulator should let a server's election timer expire. It leaves the
-/// election to the `played` servers unless none of them has a log that is sure to win.
+/// Returns whether the simulator should start an election on server `id`, which has no player. Only
+/// the reachable server with the most up-to-date log campaigns, and only if it can reach a quorum.
+/// On a tie, the election is left to one of the `played` servers.
 pub(crate) fn should_campaign(cluster: &Cluster, id: ServerId, played: ServerSet) -> bool {
     let side = reachable(cluster, id);
     let freshness = |server: &Server| {

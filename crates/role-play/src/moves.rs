@@ -1,4 +1,5 @@
-//! The moves that pages post to the room's journal.
+//! The moves of the role-play games. Each is appended to the room's journal, so that every member
+//! applies the same moves in the same order.
 
 use room::{ParticipantId, RoomAct};
 use serde::{Deserialize, Serialize};
@@ -28,12 +29,12 @@ pub enum Move {
     Fault {
         /// The affected group.
         group: usize,
-        /// The change.
+        /// The fault to inject or repair.
         fault: Fault,
     },
-    /// The presenter lets the simulator replace a player until they join again.
+    /// The presenter lets the simulator take over from a player until that player rejoins.
     Away(ParticipantId),
-    /// A participant takes a seat in the current round, or returns to their own.
+    /// A participant takes a seat in the current round, or returns to the seat that they had.
     Join,
     /// A player performs their server's task.
     Play {
@@ -54,7 +55,7 @@ pub enum Fault {
     Crash(usize),
     /// Restarts the server with this number.
     Restart(usize),
-    /// Cuts the leader, or else S1, off from the other servers.
+    /// Partitions the leader from the other servers. If there is no leader, partitions S1.
     Partition,
     /// Removes the partition.
     Heal,

@@ -1,4 +1,5 @@
-//! The questions about an input. Their correct answers come from running the simulation.
+//! The questions that a player is asked when their server handles an input, such as "Do you grant
+//! this vote?". The correct answers come from running the simulation.
 
 use cluster::{Cluster, Envelope, Event, EventKind, NetworkEvent};
 use raft::{
@@ -13,21 +14,21 @@ use crate::inputs::Input;
 pub enum Topic {
     /// Whether to grant a vote.
     GrantVote,
-    /// The voter's `currentTerm` and `votedFor` afterwards.
+    /// The voter's `currentTerm` and `votedFor` after a `RequestVote`.
     RecordVote,
     /// A new candidate's `currentTerm` and `votedFor`.
     StartElection,
     /// A candidate's role after a `RequestVote` reply.
     CountVotes,
-    /// A candidate's or leader's role after it hears from another leader or a later term.
+    /// A candidate's or leader's role after it hears from another leader or sees a higher term.
     StepDown,
     /// The leader's log after a client request.
     AppendCommand,
     /// Whether to accept an `AppendEntries`.
     AcceptEntries,
-    /// The follower's log afterwards.
+    /// The follower's log after an `AppendEntries`.
     StoreEntries,
-    /// The follower's `commitIndex` afterwards.
+    /// The follower's `commitIndex` after an `AppendEntries`.
     FollowCommit,
     /// The leader's `commitIndex` after a successful reply.
     AdvanceCommit,
@@ -86,7 +87,8 @@ impl Decision {
     }
 }
 
-/// The features that make two inputs alike, so that the second can be treated as routine.
+/// A summary of how a server handles an input. Once a player has handled one input correctly, later
+/// inputs with an equal summary can be treated as routine and need no questions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Situation {
     topics: Vec<Topic>,
@@ -98,8 +100,8 @@ pub(crate) struct Situation {
     truncates: bool,
 }
 
-/// Returns the questions about an input and its situation, or `None` if the server cannot handle
-/// it.
+/// Simulates an input on a copy of the cluster, and returns the questions to ask along with the
+/// input's [`Situation`]. Returns `None` if the server cannot handle the input.
 pub(crate) fn examine(
     cluster: &Cluster,
     id: ServerId,
@@ -127,7 +129,8 @@ pub(crate) fn examine(
     Some((questions, situation))
 }
 
-/// Returns whether the reply that these events send grants or accepts its request.
+/// Finds the RPC reply that is sent in these events, and returns whether it is positive. Returns
+/// `None` if no reply is sent.
 pub(crate) fn reply_in(events: &[Event]) -> Option<bool> {
     events.iter().find_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Sent(envelope)) => match &envelope.message {
@@ -139,7 +142,7 @@ pub(crate) fn reply_in(events: &[Event]) -> Option<bool> {
     })
 }
 
-/// Builds a question from choices that may repeat. Returns `None` if only one is left.
+/// Builds a question, removing duplicate choices. Returns `None` if only one choice remains.
 fn ask(
     topic: Topic,
     offered: impl IntoIterator<Item = Choice>,
@@ -171,14 +174,18 @@ impl Step<'_> {
         match input {
             Input::Message(envelope) => self.about_message(envelope),
             Input::Timeout => {
-                let own = Some(self.before.id());
-                let offered = [(term, own), (term + 1, None), (term + 1, own)];
+                let own_vote = Some(self.before.id());
+                let offered = [(term, own_vote), (term + 1, None), (term + 1, own_vote)];
                 vec![self.term_and_vote(Topic::StartElection, &offered)]
             }
             Input::Request(value) => {
                 let log = &self.before.persistent().log;
-                let with = |term| extended(log, &[Entry { term, payload: Payload::Value(*value) }]);
-                vec![self.log(Topic::AppendCommand, vec![log.clone(), with(term), with(term + 1)])]
+                let appended =
+                    |term| extended(log, &[Entry { term, payload: Payload::Value(*value) }]);
+                vec![self.log(
+                    Topic::AppendCommand,
+                    vec![log.clone(), appended(term), appended(term + 1)],
+                )]
             }
             Input::Heartbeat | Input::ChangeMembers(_) => Vec::new(),
         }
@@ -216,13 +223,13 @@ impl Step<'_> {
         let logs = [log, &truncated].map(|log| extended(log, &request.entries));
         let is_follower = self.before.role().kind() == RoleKind::Follower;
         let configuration = self.configuration(&request.entries);
-        let stores = self.log(Topic::StoreEntries, [vec![log.clone()], logs.into()].concat());
+        let log_question = self.log(Topic::StoreEntries, [vec![log.clone()], logs.into()].concat());
         let commits = request.commit > self.before.volatile().commit_index;
         let last = request.commit.max(request.prev.index + request.entries.len() as u64);
         vec![
             self.reply(Topic::AcceptEntries),
             self.role(Topic::StepDown).filter(|_| !is_follower),
-            configuration.or(stores.filter(|_| !request.entries.is_empty())),
+            configuration.or(log_question.filter(|_| !request.entries.is_empty())),
             self.commit(Topic::FollowCommit, last).filter(|_| commits),
         ]
     }
@@ -262,7 +269,7 @@ impl Step<'_> {
             |server: &Server| Some(server.role().as_leader()?.progress[follower.slot()].next_index);
         let (before, after) = (next_index(self.before)?, next_index(self.after)?);
         let offered = (before.saturating_sub(1)..=before + 1).map(Choice::Index);
-        // The leader ignores a repeated rejection.
+        // Ask nothing if `nextIndex` is unchanged, which means that the rejection was a duplicate.
         ask(Topic::BackUp, offered, Choice::Index(after)).filter(|_| before != after)
     }
 

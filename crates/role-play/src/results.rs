@@ -30,7 +30,7 @@ impl Tally {
         self.right += usize::from(is_right);
     }
 
-    /// Returns the share of correct answers in percent, rounded down.
+    /// Returns the percentage of correct answers, rounded down.
     #[must_use]
     pub fn percent(self) -> usize {
         100 * self.right / self.answered.max(1)
@@ -42,7 +42,7 @@ impl Tally {
         self.answered - self.right
     }
 
-    fn compare_share(self, other: Self) -> Ordering {
+    fn compare_accuracy(self, other: Self) -> Ordering {
         let product = |a: usize, b: usize| a as u64 * b as u64;
         product(self.right, other.answered).cmp(&product(other.right, self.answered))
     }
@@ -53,9 +53,10 @@ impl Tally {
 pub struct Standing {
     /// The participant.
     pub player: ParticipantId,
-    /// The rank, from 1. Equal shares of correct answers have equal ranks.
+    /// The rank, from 1. Participants with the same proportion of correct answers have the same
+    /// rank.
     pub rank: usize,
-    /// Their answers in games, polls and lessons.
+    /// The participant's answers in games, polls and lessons.
     pub tally: Tally,
 }
 
@@ -63,8 +64,9 @@ fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
     play.rounds().iter().flat_map(|round| &round.groups).flat_map(|group| group.decisions())
 }
 
-/// Ranks the participants who have answered anything by their share of correct answers, since some
-/// servers are asked far more often than others.
+/// Ranks the participants by their proportion of correct answers. Counting correct answers would be
+/// unfair, because some servers get far more questions than others. Participants with no answers
+/// are omitted.
 #[must_use]
 pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
     let mut tallies: BTreeMap<ParticipantId, Tally> = BTreeMap::new();
@@ -75,9 +77,9 @@ pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
         tallies.entry(decision.player).and_modify(|tally| tally.add(decision.is_right()));
     }
     let mut tallies: Vec<_> = tallies.into_iter().filter(|(_, it)| it.answered > 0).collect();
-    tallies.sort_by(|(_, one), (_, other)| other.compare_share(*one));
+    tallies.sort_by(|(_, one), (_, other)| other.compare_accuracy(*one));
     let standing = |&(player, tally): &(ParticipantId, Tally)| {
-        let ahead = tallies.partition_point(|(_, other)| other.compare_share(tally).is_gt());
+        let ahead = tallies.partition_point(|(_, other)| other.compare_accuracy(tally).is_gt());
         Standing { player, rank: ahead + 1, tally }
     };
     tallies.iter().map(standing).collect()
@@ -92,7 +94,7 @@ pub enum Subject {
     Poll(RoomQuestion),
 }
 
-/// Returns the questions that anyone answered wrongly, those with the most wrong answers first.
+/// Returns every question that got a wrong answer, starting with the most frequently missed.
 #[must_use]
 pub fn most_missed(journal: &Journal, play: &RolePlay) -> Vec<(Subject, Tally)> {
     let mut topics: BTreeMap<Topic, Tally> = BTreeMap::new();

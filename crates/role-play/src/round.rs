@@ -1,4 +1,5 @@
-//! The rounds of a room, computed from its journal.
+//! The rounds of role-play in a room. They are computed from the room's journal, the replicated
+//! list of posts that holds every move.
 
 use std::rc::Rc;
 
@@ -51,7 +52,7 @@ impl RolePlay {
         }
     }
 
-    /// Applies a move by a participant or, for `None`, by the presenter.
+    /// Applies a move. `by` is the participant who made it, or `None` for the presenter.
     pub fn apply(&mut self, by: Option<ParticipantId>, next: Move) {
         if let (None, Move::Start { game, seed, players, uncorrected }) = (by, &next) {
             if self.can_start() && (1..=MAX_PARTICIPANTS).contains(&players.len()) {
@@ -83,8 +84,8 @@ impl RolePlay {
 }
 
 impl Round {
-    /// Deals the players into groups at random. Each player gets their own server, except that a
-    /// single extra player shares one instead of forming a group alone.
+    /// Assigns the players to groups at random. Each player normally gets their own server. If
+    /// exactly one player is left over, they share a server instead of forming a group alone.
     fn new(
         index: usize,
         game: Game,

@@ -1,4 +1,4 @@
-//! Plays the games with many concurrent players.
+//! Tests the role-play games by playing them with many concurrent players.
 
 use cluster::{Command, Property};
 use rand_pcg::Pcg32;
@@ -9,7 +9,8 @@ use role_play::{
 };
 use room::{Journal, ParticipantId, Room, RoomAct, RoomEntry};
 
-/// A room whose moves pass through its journal, as they do between pages.
+/// A simulated class in a room. Its moves pass through the room's journal, as they do in
+/// production.
 struct Class {
     room: Room,
     journal: Journal,
@@ -65,8 +66,8 @@ impl Class {
         self.post(Some(task.player), Move::Play { round: 0, task: task.id, answers });
     }
 
-    /// Lets a random half of the waiting players act on what they saw at the same moment. Returns
-    /// `false` if nobody has a task.
+    /// Lets a random half of the waiting players act concurrently, so that none of them sees the
+    /// others' moves first. Returns `false` if nobody has a task.
     fn step(&mut self, guess_percent: usize) -> bool {
         let mut tasks = self.tasks();
         tasks.sort_by_cached_key(|_| self.random.next_u32());
@@ -87,7 +88,7 @@ impl Class {
 }
 
 #[test]
-fn everybody_decides_something_in_every_game_for_any_class_size() {
+fn every_player_answers_a_question_in_every_game_for_any_class_size() {
     for (game, people) in
         Game::ALL.into_iter().flat_map(|game| (1..=16).chain([31, 60]).map(move |n| (game, n)))
     {
@@ -110,7 +111,7 @@ fn logs(group: &Group) -> Vec<String> {
 }
 
 #[test]
-fn each_game_shows_what_it_is_about() {
+fn each_game_demonstrates_its_scenario() {
     for seed in 0..20 {
         let [word, election, split, rollback, membership] = Game::ALL.map(|game| {
             let mut class = Class::start(game, 1 + seed % game.servers() as u32, seed, false);
@@ -164,7 +165,7 @@ fn groups_recover_from_any_faults_and_absences() {
 }
 
 #[test]
-fn uncorrected_games_always_end_and_replay() {
+fn games_with_uncorrected_replies_always_end_and_can_be_replayed() {
     for (game, seed) in Game::ALL.into_iter().flat_map(|game| (0..30).map(move |n| (game, n))) {
         let mut class = Class::start(game, 4, seed, true);
         class.finish(40);
@@ -208,7 +209,8 @@ fn a_second_vote_is_corrected_or_elects_two_leaders() {
 #[test]
 fn a_wrong_reply_counts_as_one_mistake() {
     let mut class = Class::start(Game::SplitVote, 4, 1, false);
-    let task = class.tasks().into_iter().find(|it| it.questions.len() > 1).expect("S3 has a vote");
+    let task =
+        class.tasks().into_iter().find(|it| it.questions.len() > 1).expect("S3 is asked to vote");
     let wrong = |it: &Question| it.choices.iter().position(|choice| *choice != it.right);
     let answers = task.questions.iter().filter_map(wrong).map(|nth| nth as u8).collect();
     class.post(Some(task.player), Move::Play { round: 0, task: task.id, answers });
@@ -282,7 +284,7 @@ fn the_ranking_uses_the_share_of_correct_answers() {
 }
 
 #[test]
-fn the_csv_keeps_names_as_text() {
+fn the_csv_escapes_formulas_and_quotes() {
     let rows = [["=1+1", " @x", "Аня, \"李\""].map(str::to_owned)];
     assert_eq!(results::csv(&rows, ','), "\u{FEFF}\"'=1+1\",\"' @x\",\"Аня, \"\"李\"\"\"\r\n");
 }

@@ -1,18 +1,18 @@
 //! Rooms, in which many people share one simulation.
 //!
-//! A room is a replicated log. A page submits an action ([`RoomAct`]). The host validates it,
-//! appends it as a numbered [`RoomEntry`], persists it and broadcasts it. [`Room`] is the state
-//! machine that the host and every page compute from those entries. A page that joins late gets a
-//! snapshot of the [`Room`] instead of the whole log.
+//! A room is a replicated log. A *page*, which is one member's browser tab, submits an action
+//! ([`RoomAct`]). The host validates it, appends it as a numbered [`RoomEntry`], persists it and
+//! broadcasts it. [`Room`] is the state machine that the host and every page compute from those
+//! entries. A page that joins late gets a snapshot of the [`Room`] instead of the whole log.
 //!
-//! The host never runs Raft; it treats a run as opaque text. One presenter page, the *conductor*,
-//! writes the runs, and every other page replays them in its own simulator. A room has one or more
-//! clusters, each with its own run. The protocol calls them *tables*. A participant who plays a
-//! server has a *seat*. Their requests ([`Wish`]) are queued in the room until the conductor
-//! executes them.
+//! The host never runs Raft. It stores each *run*, the recorded commands of a simulation, as opaque
+//! text. One of the presenter's pages, the *conductor*, publishes the runs, and every other page
+//! replays them in its own simulator. A room has one or more clusters, which the protocol calls
+//! *tables*, and each has its own run. A participant who plays a server has a *seat*. Requests from
+//! a seat ([`Wish`]) are queued in the room until the conductor executes them.
 //!
-//! A [`Journal`] accompanies the room. It stores the posts from which the role-play games are
-//! computed, and the answers that were scored.
+//! Each room also has a [`Journal`]. It stores the scored answers and the *posts*, which are short
+//! texts that record the moves of the role-play games.
 //!
 //! The crate does no I/O. [`RoomHost`] is the host's side of the protocol and [`Client`] is a
 //! page's side. [`Watchdog`] detects a dead connection. `docs/room-protocol.md` describes the wire

@@ -1,4 +1,7 @@
-//! Size and rate limits. Exceeding one returns an error to the page.
+//! The size and rate limits of rooms. A page (browser tab) that exceeds one gets an error.
+//!
+//! A *seat* is a server that a participant plays. A *post* is a text in the room's journal, such as
+//! a move in a role-play game.
 
 /// The maximum number of participants in a room.
 pub const MAX_PARTICIPANTS: usize = 2_000;
@@ -21,14 +24,15 @@ pub const MAX_PRESENTER_ACTS_A_SECOND: u32 = 100;
 /// The number of wrong codes that one address may send in a burst.
 pub const MAX_TRIES_AT_ONCE: u64 = 100;
 
-/// The milliseconds it takes an address to regain one attempt.
+/// The time in milliseconds after which an address may send one more wrong code.
 pub const TRY_COST_MS: u64 = 1_000;
 
 /// The maximum number of actions in a room. Playback progress does not count.
 pub const MAX_ACTS_IN_ROOM: u64 = 100_000;
 
-/// The maximum number of actions by one participant. They stop counting against the room when the
-/// participant leaves or is removed, so one person cannot fill a room permanently.
+/// The maximum number of actions by one participant. When a participant leaves or is removed, their
+/// actions no longer count toward [`MAX_ACTS_IN_ROOM`], so one person cannot exhaust that limit
+/// permanently.
 pub const MAX_ACTS_EACH: u64 = 5_000;
 
 /// The maximum number of servers in a cluster.
@@ -40,10 +44,10 @@ pub const MAX_NAME_CHARS: usize = 40;
 /// The maximum number of clusters in a room.
 pub const MAX_TABLES: usize = 12;
 
-/// The maximum size of one cluster's run as text.
+/// The maximum size of one cluster's run (its initial state and commands) as text.
 pub const MAX_RUN_BYTES: usize = 1 << 20;
 
-/// The maximum size of an answer at a seat.
+/// The maximum size of an answer that a participant gives on behalf of their server.
 pub const MAX_ANSWER_BYTES: usize = 400;
 
 /// The maximum number of pending seat requests in a cluster.

@@ -1,4 +1,5 @@
-//! The wire protocol between pages and the host: one JSON value per WebSocket text message.
+//! The wire protocol between pages (the members' browser tabs) and a room's host: one JSON value
+//! per WebSocket text message.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,8 +14,8 @@ use crate::model::token::RoomToken;
 pub const PROTOCOL: u32 = 1;
 
 /// The query parameter of the WebSocket URL with which a page asks for heartbeats. Heartbeats are
-/// opt-in because older pages fail on unknown messages. The opt-in is part of the URL because older
-/// hosts fail on unknown messages too.
+/// opt-in because older pages fail on unknown messages. The page opts in through the URL rather
+/// than with a message, because older hosts also fail on unknown messages.
 pub const HEARTBEAT_QUERY: &str = "heartbeat=1";
 
 /// The query parameter of the WebSocket URL with which a page asks for snapshots to include the
@@ -117,9 +118,11 @@ impl ToHost {
         if text.len() > MAX_MESSAGE_BYTES {
             return Err(HostTrouble::Refused(RoomRefusal::TooLong));
         }
-        let is_other = |version| version != PROTOCOL;
+        let is_unsupported = |version| version != PROTOCOL;
         match serde_json::from_str(text) {
-            Ok(Self::Open { version, .. } | Self::Enter { version, .. }) if is_other(version) => {
+            Ok(Self::Open { version, .. } | Self::Enter { version, .. })
+                if is_unsupported(version) =>
+            {
                 Err(HostTrouble::Version)
             }
             // Only the host may write these actions.
@@ -127,7 +130,7 @@ impl ToHost {
                 Err(HostTrouble::Unreadable)
             }
             Ok(message) => Ok(message),
-            Err(_) if version_of(text).is_some_and(is_other) => Err(HostTrouble::Version),
+            Err(_) if version_of(text).is_some_and(is_unsupported) => Err(HostTrouble::Version),
             Err(_) => Err(HostTrouble::Unreadable),
         }
     }
@@ -155,11 +158,11 @@ pub enum FromHost {
         last_id: u64,
         /// The number of the room's last entry.
         number: u64,
-        /// The host's public URL, such as `http://192.168.0.7:8080/`. Empty if the page should use
-        /// its own.
+        /// The host's public URL, such as `http://192.168.0.7:8080/`. If it is empty, the page
+        /// should use the URL that it was loaded from.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         address: String,
-        /// The number of hours after which the empty room expires.
+        /// The number of hours for which the host keeps the room once it is empty.
         kept_hours: u32,
     },
     /// The entries after the page's last one, in order.
@@ -167,7 +170,8 @@ pub enum FromHost {
     /// A snapshot that replaces the page's copy of the room. The host sends one whenever a page is
     /// too far out of date.
     Short(Box<Room>),
-    /// Confirms that an action is durable. Its entry precedes this message.
+    /// Confirms that an action is durable. The host sends the action's log entry before this
+    /// message.
     Accepted {
         /// The action's id.
         id: u64,
@@ -199,7 +203,7 @@ pub enum HostTrouble {
     /// Another page has entered with the same token. The replaced page must not reconnect
     /// automatically.
     Elsewhere,
-    /// The page may not be in the room, or its message was too long.
+    /// The page is not allowed in the room, or its message was too long.
     Refused(RoomRefusal),
     /// The host has reached its room limit.
     TooManyRooms,

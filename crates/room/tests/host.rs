@@ -1,4 +1,4 @@
-//! Tests hosts and pages over simulated connections and a simulated disk.
+//! Tests room hosts and their pages (browser tabs) over simulated connections and a simulated disk.
 
 #[path = "host/limits.rs"]
 mod limits;
@@ -131,7 +131,7 @@ fn a_slow_page_blocks_no_one_and_catches_up_in_one_message() {
 fn pages_on_other_hosts_count_as_connected() {
     let mut sim = Simulation::with_hosts(2);
     let presenter = sim.open(1);
-    let elsewhere = sim.enter(2, "Anna");
+    let remote_page = sim.enter(2, "Anna");
     let presence = |message: &FromHost| match message {
         FromHost::Here(presence) => Some(presence.clone()),
         _ => None,
@@ -147,7 +147,7 @@ fn pages_on_other_hosts_count_as_connected() {
     // Reconnecting to another host replaces the first connection.
     let again = sim.enter(2, "Anna");
     sim.wait(1_000);
-    assert_eq!(received(&mut sim, &elsewhere, host_error), HostTrouble::Elsewhere);
+    assert_eq!(received(&mut sim, &remote_page, host_error), HostTrouble::Elsewhere);
     assert!(!sim.is_closed(&again));
 }
 

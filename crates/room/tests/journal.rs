@@ -1,4 +1,5 @@
-//! Tests the journal across snapshots, restarts and clients that do not know about it.
+//! Tests a room's journal, its list of posts and scored answers, across snapshots and restarts, and
+//! with older clients that do not support it.
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
@@ -148,7 +149,7 @@ fn posts_are_bounded() {
     assert_eq!(network.post(0, &longest), None);
     assert_eq!(network.post(1, &longest[..=MAX_POST_BYTES]), Some(RoomRefusal::TooLong));
     while network.post(1, "play").is_none() {
-        assert_eq!(network.post(0, &longest), None, "the presenter has a reserve");
+        assert_eq!(network.post(0, &longest), None, "the presenter's limit is higher");
     }
     assert_eq!(network.post(1, "play"), Some(RoomRefusal::Full));
     assert_eq!((0..20).find_map(|_| network.post(0, &longest)), Some(RoomRefusal::Full));

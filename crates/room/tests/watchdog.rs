@@ -1,4 +1,5 @@
-//! Tests the deadlines with which a page detects a dead connection.
+//! Tests the deadlines that a page (browser tab) uses to detect a dead connection to its room's
+//! host.
 
 use room::{Client, FromHost, HEARTBEAT, HostTrouble, RoomAct, RoomToken, ToHost, Watchdog};
 
@@ -29,12 +30,12 @@ fn established() -> Watchdog {
     watchdog
 }
 
-/// Returns the second in which a deadline expires if no message arrives.
+/// Returns the number of seconds until a deadline expires if no message arrives.
 fn expiry_in_silence(watchdog: &mut Watchdog) -> Option<u32> {
     (1..1_000).find(|_| watchdog.tick())
 }
 
-/// Returns the second in which a deadline expires if only heartbeats arrive.
+/// Returns the number of seconds until a deadline expires if only heartbeats arrive.
 fn expiry_with_heartbeats(watchdog: &mut Watchdog) -> Option<u32> {
     (1..1_000).find(|second| {
         if second % 3 == 0 {

@@ -1,7 +1,8 @@
 //! Selects generated questions so that guessing the most common answer does not pay off.
 //!
-//! The answers of each topic fall into a few classes. A selection first draws the class, and then
-//! scans the question numbers for one whose answer is in it.
+//! Each topic's answers fall into a few classes, such as "yes" and "no". To select a question, this
+//! module first picks a class at random, and then scans the question numbers until it finds a
+//! question whose answer is in that class.
 
 use super::curated::CHOSEN;
 use super::random::{Generator, random, topic_of};
@@ -23,11 +24,13 @@ fn classes(topic: Topic) -> usize {
 /// Returns the class of a question's answer, or `None` if the question is never selected.
 fn class_of(task: &Task) -> Option<usize> {
     match (task.question, task.answer) {
-        // After a restart the answer is always no, whatever the other numbers are.
+        // If the leader has restarted, the client never gets a reply, however many followers store
+        // the entry. That makes the question too easy.
         (ExamQuestion::IsAnswered(copies), _) if copies.led_again => None,
         (_, ExamAnswer::Is(yes)) => Some(usize::from(yes)),
         (_, ExamAnswer::UpTo(index)) => Some(index.checked_sub(1)?.min(2) as usize),
-        // Two, three or four winners. "All of them" is a single answer, and too easy to guess.
+        // The class depends on the number of possible winners, starting at two. Questions in which
+        // every server can win are skipped, because that answer is too easy to guess.
         (_, ExamAnswer::Servers(winners)) if winners.len() == task.logs.len() => None,
         (_, ExamAnswer::Servers(winners)) => winners.len().checked_sub(2),
     }
@@ -44,8 +47,9 @@ fn find(from: u64, (topic, class): (Topic, usize), taken: &[(u64, Task)]) -> Opt
     tasks.find(|(_, task)| class_of(task) == Some(class) && is_new(task))
 }
 
-/// Returns the number of the question to practice after this one: the next curated question, or
-/// else a later generated one. Over a sequence of calls, topics and answers are balanced.
+/// Returns the number of the question to practice after question `number`: the next curated
+/// question, or else a later generated one. Over a sequence of calls, topics and answers are
+/// balanced.
 #[must_use]
 pub fn next_number(number: u64) -> u64 {
     let next = number.wrapping_add(1);
@@ -69,7 +73,8 @@ pub(crate) fn select(topics: &[Topic], count: usize, seed: u64) -> Vec<(u64, Tas
     for _ in 0..count {
         let nth = deal(&mut topic_deck, topics.len(), &mut generator);
         let (topic, classes) = (topics[nth], classes(topics[nth]));
-        // Each class is in the deck twice, so that one answer does not reveal the next.
+        // Each class is in the deck twice, so that a learner cannot deduce the next answer from the
+        // previous one.
         let class = deal(&mut class_decks[nth], 2 * classes, &mut generator) % classes;
         let from = CHOSEN + generator.below(1_000_000_000) as u64;
         selected.extend(find(from, (topic, class), &selected));

@@ -32,7 +32,7 @@ enum Curated {
     AfterLeaders(Option<&'static str>, ExamQuestion, usize, &'static str),
     /// Logs that cannot occur.
     Impossible(&'static [&'static [Term]]),
-    /// A partly replicated request.
+    /// A question about a client request that is only partly replicated.
     Request(Copies),
 }
 use Curated::{AfterLeaders, Impossible, Request};

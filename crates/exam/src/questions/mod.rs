@@ -1,4 +1,5 @@
-//! The sources of questions: a curated list, a random generator, and a balanced selection from it.
+//! The sources of questions: a curated list, a random generator, and a balanced selection of
+//! generated questions.
 
 pub(crate) mod balanced;
 pub(crate) mod curated;

@@ -83,7 +83,8 @@ impl Generator {
         *log.get_mut(index)? = 1 + self.below(term as usize) as Term;
         let task = Task::impossible(term, logs)
             .filter(|task| task.logs.iter().all(|log| log.is_sorted()))?;
-        // Two leaders in one term are easy to spot, so prefer logs that are ruled out by the votes.
+        // Logs that imply two leaders in one term are easy to spot, so keep only one in eight. This
+        // favors logs that imply an election that could not have been won.
         let is_obvious =
             matches!(task.why, Why::Forbidden(Forbidden::Table(Unreachable::TwoLeaders(_))));
         (!is_obvious || self.below(8) == 0).then_some(task)
@@ -91,7 +92,7 @@ impl Generator {
 
     fn partial_replication(&mut self) -> Option<Task> {
         let servers = self.servers();
-        // Stay near a majority, so that the answer is not obvious.
+        // Store the entry on a majority, so that the answer depends on the acknowledgments.
         let stored = servers / 2 + self.below(servers.div_ceil(2));
         let (confirmed, led_again) = (self.below(stored + 1), self.below(4) == 0);
         Task::about_replication(Copies { servers, stored, confirmed, led_again })

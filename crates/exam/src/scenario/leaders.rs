@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use raft::{Index, MAX_SERVERS, ServerId, ServerSet};
 
-/// One leader's term of office: it is elected, appends entries and replicates part of its log.
+/// One leader's term: the server is elected, appends entries and replicates part of its log.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Reign {
     /// The leader of the term.

@@ -45,7 +45,7 @@ pub(crate) struct Simulation {
     requests: usize,
     /// The offset in `script` of the timeout that started the last election.
     last_election: usize,
-    /// The offset in `script` of the last part. See [`LAST_PART`].
+    /// The offset in `script` at which the scenario's last part begins. See [`LAST_PART`].
     last_part: usize,
 }
 
@@ -94,7 +94,7 @@ impl Simulation {
         format!("{history}{LAST_PART}{last_part}expect {}\n", logs.join(" and "))
     }
 
-    /// Marks the next line as the start of the last part.
+    /// Marks the next script line as the start of the part that is replayed for the learner.
     pub(crate) fn begin_last_part(&mut self) {
         self.last_part = self.script.len();
     }
@@ -163,7 +163,8 @@ impl Simulation {
         self.cluster().node(server).map_or(0, |node| node.persistent().current_term)
     }
 
-    /// Sends the leader a client request for the next letter and drops the resulting messages.
+    /// Sends the leader a client request whose value is the next letter of the alphabet, and drops
+    /// the resulting messages.
     pub(crate) fn request(&mut self, leader: ServerId) -> Result<(), Sentence> {
         let value = &VALUES[self.requests % VALUES.len()..][..1];
         self.requests += 1;

@@ -1,4 +1,8 @@
-//! One group of players and its cluster.
+//! One group of players in a role-play game, and the cluster whose servers they play.
+//!
+//! Each server has a *seat*, which lists its players. A *task* is the server's next input, together
+//! with the questions that the player must answer about it. Once a player has mastered a situation,
+//! further tasks of that kind are *routine* and have no questions.
 
 mod recording;
 mod seat;
@@ -16,15 +20,16 @@ use room::ParticipantId;
 use self::recording::Recording;
 pub use self::seat::{Feedback, Seat, Task};
 use crate::game::{Game, first_server};
-use crate::inputs::{Input, follows, inbox, next_input, should_campaign};
+use crate::inputs::{Input, inbox, is_caught_up, next_input, should_campaign};
 use crate::moves::Fault;
 use crate::question::{Choice, Decision, Question, Situation, examine, reply_in};
 
-/// The shortest election timeout of a player, and the width of the random range above it, in
+/// The minimum election timeout for a player, and the maximum random time added to it, in
 /// milliseconds.
 const TIMEOUT_MS: (u32, u32) = (4_000, 8_000);
 
-/// The number of consecutive heartbeat rounds that change nothing, after which a group is stuck.
+/// The maximum number of consecutive heartbeat rounds without progress. After one more, the group
+/// is considered stuck.
 const MAX_FUTILE_HEARTBEATS: u32 = 3;
 
 /// The outcome of a group's game.
@@ -42,6 +47,7 @@ pub enum Outcome {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Group {
     game: Game,
+    /// Whether wrong replies are sent instead of being corrected.
     uncorrected: bool,
     recording: Recording,
     /// The number of commands that prepared the game.
@@ -50,11 +56,11 @@ pub struct Group {
     outcome: Option<Outcome>,
     decisions: Vec<Decision>,
     feedback: BTreeMap<ParticipantId, Rc<Feedback>>,
-    /// The situations that each player has handled correctly, once per success.
+    /// The situations that players have handled correctly. A pair is repeated for every success.
     mastered: Vec<(ParticipantId, Situation)>,
     /// The id of the latest task.
     last_task: u32,
-    /// Whether the game's own partition is still in place.
+    /// Whether the network partition that the game starts with is still in place.
     is_split_by_game: bool,
     futile_heartbeats: u32,
     random: Pcg32,
@@ -93,7 +99,7 @@ impl Group {
         &self.recording.cluster
     }
 
-    /// Returns the commands executed so far. Each is one moment of the [run](Self::run).
+    /// Returns the commands executed so far. Each is one step of the [run](Self::run).
     #[must_use]
     pub fn commands(&self) -> &[Command] {
         &self.recording.commands
@@ -105,7 +111,7 @@ impl Group {
         self.setup_len
     }
 
-    /// Returns the run so far, for replaying it on the stage.
+    /// Returns the game so far as a recorded run, which the visualizer can replay.
     #[must_use]
     pub fn run(&self) -> Run {
         self.recording.run()
@@ -141,7 +147,7 @@ impl Group {
         self.feedback.get(&player)
     }
 
-    /// Returns the messages that wait for a server, in the order in which it handles them.
+    /// Returns a server's unhandled messages, in the order in which it must handle them.
     #[must_use]
     pub fn inbox(&self, server: ServerId) -> Vec<&Rc<Envelope>> {
         inbox(self.game, self.cluster(), server)
@@ -152,8 +158,8 @@ impl Group {
         self.cluster().network().envelopes().iter().filter(move |it| it.from == server)
     }
 
-    /// Returns whether the presenter can partition or heal the network. They cannot while the
-    /// game's own partition is in place.
+    /// Returns whether the presenter can partition or heal the network. This is not allowed while
+    /// the game's initial partition is in place.
     #[must_use]
     pub fn allows_partitions(&self) -> bool {
         !self.is_split_by_game
@@ -166,7 +172,7 @@ impl Group {
         }
     }
 
-    /// Seats a latecomer.
+    /// Seats a player who joins after the game has started.
     pub(crate) fn join(&mut self, player: ParticipantId) {
         self.seat(player);
         self.advance();
@@ -214,7 +220,8 @@ impl Group {
         let before = self.cluster().clone();
         let deviation = decisions.first().and_then(|it| self.deviation(it, &task.input));
         let took_effect = deviation.is_some();
-        // A wrong reply makes the answers that follow it wrong too, so it counts as one mistake.
+        // If the player chose the wrong reply, their remaining answers are based on that error.
+        // Discard those answers, so that the error counts only once.
         if decisions
             .first()
             .is_some_and(|it| matches!(it.given, Choice::Reply(_)) && !it.is_right())
@@ -223,7 +230,8 @@ impl Group {
         }
         if let Some(deviation) = deviation {
             self.recording.execute(deviation);
-            // The player may reply correctly to the next heartbeat.
+            // The group is not stuck yet, because the player may answer the next heartbeat
+            // correctly.
             self.futile_heartbeats = 0;
         }
         let events = self.perform(server, &task.input)?;
@@ -250,8 +258,9 @@ impl Group {
         Some(())
     }
 
-    /// Returns the command that makes a server send a wrong reply, if wrong replies take effect and
-    /// the simulator can produce this one.
+    /// Returns the command that makes a server send the player's wrong reply. Returns `None` if the
+    /// reply is correct, if this round corrects wrong replies, or if the simulator cannot produce
+    /// that reply.
     fn deviation(&self, decision: &Decision, input: &Input) -> Option<Command> {
         let Choice::Reply(reply) = decision.given else { return None };
         if !self.uncorrected || decision.is_right() {
@@ -265,7 +274,7 @@ impl Group {
         (reply_in(&events) == Some(reply)).then_some(command)
     }
 
-    /// Gives an input to a server, and tracks whether heartbeats still achieve anything.
+    /// Gives an input to a server, and counts the heartbeat rounds that make no progress.
     fn perform(&mut self, server: ServerId, input: &Input) -> Option<Vec<cluster::Event>> {
         let before = progress(self.cluster());
         let events = self.recording.execute(input.command(server))?;
@@ -285,8 +294,8 @@ impl Group {
     }
 
     /// Returns the questions that a player has to answer about an input. There are none once the
-    /// player has mastered the situation, which takes two correct answers for a request and one for
-    /// any other input.
+    /// player has mastered the situation, which takes two correct answers for an RPC request and
+    /// one for any other input.
     fn questions(
         &self,
         server: ServerId,
@@ -300,7 +309,8 @@ impl Group {
         Some((if is_routine { Vec::new() } else { questions }, situation))
     }
 
-    /// Lets the simulator play until only players can act, then hands out their tasks.
+    /// Simulates the servers that have no player until none of them can act, and then assigns the
+    /// players their tasks.
     fn advance(&mut self) {
         while self.outcome.is_none() {
             self.outcome = self.evaluate_outcome();
@@ -313,7 +323,8 @@ impl Group {
         }
     }
 
-    /// Performs one task of a server without a player. Returns whether there was one.
+    /// Handles one input for a server that has no player. Returns `false` if no such server can
+    /// act.
     fn play_unattended(&mut self) -> bool {
         let played = self.seats.iter().filter(|seat| seat.player().is_some());
         let played: ServerSet = played.map(|seat| seat.server).collect();
@@ -325,8 +336,8 @@ impl Group {
         next.is_some_and(|(server, input)| self.perform(server, &input).is_some())
     }
 
-    /// Removes the game's own partition once both sides have appended their entries. Returns
-    /// whether it did.
+    /// Heals the game's initial partition once both sides have appended their entries. Returns
+    /// whether it healed the partition.
     fn heal_if_diverged(&mut self) -> bool {
         let cluster = self.cluster();
         let is_diverged = self.is_split_by_game
@@ -340,11 +351,12 @@ impl Group {
         let seat = &self.seats[slot];
         let (server, player) = (seat.server, seat.player().filter(|_| self.outcome.is_none())?);
         let input = next_input(self.game, self.cluster(), server)?;
-        // A message that arrives must not replace a question that the leader is answering.
+        // A leader keeps its client request or heartbeat task even if a message arrives meanwhile,
+        // so that the question does not change while the player is answering it.
         let is_current = |task: &&Rc<Task>| {
-            let stays = matches!(task.input, Input::Request(_) | Input::Heartbeat)
+            let is_leader_task = matches!(task.input, Input::Request(_) | Input::Heartbeat)
                 && self.cluster().node(server).is_some_and(Node::is_leader);
-            task.player == player && (stays || task.input == input)
+            task.player == player && (is_leader_task || task.input == input)
         };
         if let Some(task) = seat.task.as_ref().filter(is_current) {
             return Some(task.clone());
@@ -356,8 +368,8 @@ impl Group {
         Some(Rc::new(Task { id: self.last_task, player, input, questions, delay_ms, situation }))
     }
 
-    /// Returns the outcome if the game is over. Every game's goal includes that all running servers
-    /// agree with the leader, so that no player is left out.
+    /// Returns the outcome if the game is over. No game is won until all running servers have
+    /// caught up with the leader, so that every player gets to take part.
     fn evaluate_outcome(&self) -> Option<Outcome> {
         let cluster = self.cluster();
         let has_reached_goal = |leader: &Server| {
@@ -365,7 +377,7 @@ impl Group {
                 && is_committed(leader)
                 && self.game.next_request(leader).is_none()
                 && self.game.target_members().is_none_or(|it| leader.configuration().old() == it)
-                && cluster.nodes().iter().filter_map(Node::up).all(|it| follows(it, leader))
+                && cluster.nodes().iter().filter_map(Node::up).all(|it| is_caught_up(it, leader))
         };
         if cluster.violation().is_some() {
             Some(Outcome::Violated)
@@ -382,11 +394,12 @@ fn is_committed(leader: &Server) -> bool {
     leader.volatile().commit_index == leader.persistent().log.last_index()
 }
 
-/// Returns the parts of the servers' states that change as long as the cluster makes progress.
+/// Returns the parts of the servers' states that indicate progress. If two results are equal, the
+/// cluster made no progress in between.
 fn progress(cluster: &Cluster) -> impl PartialEq + use<> {
-    let of_server = |server: &Server| {
+    let server_progress = |server: &Server| {
         let commit_index = server.volatile().commit_index;
         (server.persistent().clone(), commit_index, server.known_leader())
     };
-    cluster.nodes().iter().filter_map(Node::up).map(of_server).collect::<Vec<_>>()
+    cluster.nodes().iter().filter_map(Node::up).map(server_progress).collect::<Vec<_>>()
 }

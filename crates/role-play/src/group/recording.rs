@@ -6,7 +6,8 @@ use cluster::{Cluster, Command, Event, Fate, Node, Settings};
 /// The number of commands after which a group's game is abandoned. A game takes about 100.
 const MAX_COMMANDS: usize = 2_000;
 
-/// A cluster in hold mode whose clock never advances.
+/// A cluster and its command history. Messages are held until they are explicitly delivered, and
+/// the clock never advances.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Recording {
     pub(super) cluster: Cluster,
@@ -16,7 +17,9 @@ pub(super) struct Recording {
 impl Recording {
     pub(super) fn new(settings: Settings) -> Self {
         let mut cluster = Cluster::new(settings).expect("the games have valid settings");
-        cluster.apply(&Command::Hold, &mut Vec::new()).expect("holding cannot fail");
+        cluster
+            .apply(&Command::Hold, &mut Vec::new())
+            .expect("a new cluster accepts the hold command");
         Self { cluster, commands: Vec::new() }
     }
 

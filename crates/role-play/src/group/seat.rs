@@ -1,4 +1,4 @@
-//! A server's players and its current task.
+//! A seat in a role-play game: one server, the people who play it, and their current task.
 
 use std::rc::Rc;
 
@@ -14,13 +14,14 @@ use crate::question::{Decision, Question, Situation};
 pub struct Seat {
     /// The server.
     pub server: ServerId,
-    /// Its players, who take turns.
+    /// The server's players, who take turns.
     pub players: Vec<ParticipantId>,
-    /// The players who are absent. A partner or the simulator plays for them.
+    /// The players who are absent. Another of the server's players takes their turns, or the
+    /// simulator does if none is left.
     pub away: Vec<ParticipantId>,
     /// The task that is waiting for a player.
     pub task: Option<Rc<Task>>,
-    /// The number of tasks with questions that have been performed.
+    /// The number of turns taken so far. Only a task with questions counts as a turn.
     pub(super) turns: usize,
 }
 
@@ -37,17 +38,18 @@ impl Seat {
     }
 }
 
-/// An input that waits for a player.
+/// A server's next input, which one of its players must handle.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Task {
     /// A number that is unique within the group, so that a late or repeated move is ignored.
     pub id: u32,
-    /// The player who has to perform it.
+    /// The player whose turn it is.
     pub player: ParticipantId,
-    /// The input.
+    /// The input to handle.
     pub input: Input,
-    /// The questions to answer. A routine task has none, and also handles the routine messages that
-    /// follow it in the inbox.
+    /// The questions to answer. There are none if the task is routine, such as a situation that the
+    /// player has already mastered. Performing a routine task also handles any routine messages
+    /// that are next in the inbox.
     pub questions: Vec<Question>,
     /// For a timeout, the randomized time for which the player has to wait, in milliseconds.
     pub delay_ms: u32,
@@ -67,6 +69,6 @@ pub struct Feedback {
     pub took_effect: bool,
     /// The cluster before the task.
     pub before: Cluster,
-    /// The events of the task.
+    /// The events that the task caused.
     pub events: Vec<Event>,
 }

@@ -1,5 +1,9 @@
 //! The client side of the protocol: a page's copy of the room and its queue of actions.
 //!
+//! A *page* is a browser tab that is connected to the room. It belongs to a participant or to the
+//! presenter. The presenter can have several pages, and one of them, the *conductor*, runs the
+//! simulation for everyone.
+//!
 //! This module does no I/O. The caller owns the socket, passes incoming messages to
 //! [`Client::hear`] and sends whatever [`Client::next_message`] returns.
 
@@ -18,8 +22,8 @@ use crate::protocol::{FromHost, FullSnapshot, HostTrouble, PROTOCOL, ToHost};
 /// outage.
 const MAX_QUEUED: usize = 50;
 
-/// How long the conductor may be disconnected before another presenter page takes over. A page
-/// reload takes less.
+/// How long the conductor may be disconnected before another presenter page takes over. This is
+/// long enough for the conductor to reload its page.
 const MAX_ABSENCE_MS: u64 = 10_000;
 
 /// A page's protocol state, including its copy of the room.
@@ -45,20 +49,21 @@ pub struct Client {
     absent_since: Option<u64>,
     /// The host's public URL, or empty.
     address: String,
-    /// The number of hours after which the empty room expires, or 0 before the welcome.
+    /// The number of hours for which the host keeps the room once it is empty. It is 0 until the
+    /// host has welcomed this page.
     retention_hours: u32,
     /// Whether the host has ever admitted this page.
     is_member: bool,
     /// Whether the host has admitted this page on the current connection.
     is_admitted: bool,
-    /// The number of the room's last entry at the time of the welcome.
+    /// The number of the room's last log entry when the host welcomed this page.
     welcome_number: u64,
-    /// The id of the last action that was answered.
+    /// The id of the last action that the host has accepted or rejected.
     last_id: u64,
     /// The queued actions. The first is in flight if `is_sent` is set.
     queue: VecDeque<RoomAct>,
     is_sent: bool,
-    /// Whether the first action has been sent on any connection.
+    /// Whether the first action in the queue has been sent on this connection or an earlier one.
     was_sent: bool,
 }
 
@@ -210,7 +215,8 @@ impl Client {
             } => {
                 (self.welcome_number, self.retention_hours) = (number, kept_hours);
                 (self.code, self.participant_id, self.address) = (room, participant_id, address);
-                // If the reply to an action was lost, resend it under the same id.
+                // If the host processed the pending action but its reply was lost, keep `last_id`.
+                // The action is then resent under the same id, and the host repeats its reply.
                 let is_unanswered = self.was_sent && last_id == self.last_id + 1;
                 if !is_unanswered {
                     // Rejections are not persisted, so a restarted host can report an older id.
@@ -253,7 +259,7 @@ impl Client {
         }
     }
 
-    /// Removes and returns the action that the host has answered.
+    /// Removes and returns the action in flight, provided that the host's reply `id` refers to it.
     fn complete(&mut self, id: u64) -> Option<RoomAct> {
         if id != self.last_id + 1 {
             return None;
@@ -281,13 +287,14 @@ impl Client {
         self.token
     }
 
-    /// Returns the host's public URL, or an empty string if the page should use its own.
+    /// Returns the host's public URL, for use in join links. If it is empty, the page should use
+    /// the URL that it was loaded from.
     #[must_use]
     pub fn address(&self) -> &str {
         &self.address
     }
 
-    /// Returns the number of hours after which the empty room expires.
+    /// Returns the number of hours for which the host keeps the room once it is empty.
     #[must_use]
     pub fn kept_hours(&self) -> u32 {
         self.retention_hours

@@ -6,22 +6,24 @@
 
 use crate::protocol::{FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostTrouble, ToHost};
 
-/// The ticks allowed for the socket to open, and then for the host to welcome the page.
+/// The number of ticks allowed for the socket to open. The host then gets as many again to send its
+/// welcome message.
 const CONNECT_TICKS: u32 = 8;
 
-/// The ticks allowed between messages from a host that sends heartbeats.
+/// The number of ticks allowed between messages from a host that sends heartbeats.
 const SILENCE_TICKS: u32 = 7;
 
-/// The ticks allowed for the reply to an action.
+/// The number of ticks allowed for the reply to an action.
 const REPLY_TICKS: u32 = 10;
 
-/// The limit on [`Watchdog::slow_downloads`].
+/// The maximum number of times that the deadlines are doubled. See [`Watchdog::slow_downloads`].
 const MAX_DOUBLINGS: u32 = 4;
 
 /// The delay before the first reconnection attempt, and the longest delay.
 const RETRY_DELAY_MS: (u32, u32) = (300, 3_000);
 
-/// Longer messages are updates to the room, which the watchdog does not need to parse.
+/// The maximum size of a message that the watchdog parses. Any longer message is an update to the
+/// room, and is passed on unparsed.
 const MAX_CONTROL_BYTES: usize = 1 << 10;
 
 /// Decides when a page should abandon its connection and when it should try a new one.
@@ -33,9 +35,10 @@ pub struct Watchdog {
     connection: Connection,
     /// The number of consecutive failed connections.
     failures: u32,
-    /// The number of consecutive connections that timed out right after the welcome. A browser
-    /// reports no progress while it downloads a snapshot, so each of these doubles the deadlines.
-    /// Otherwise a page on a slow link could never join a large room.
+    /// The number of consecutive connections that timed out right after the welcome message, when
+    /// the room's snapshot may still have been downloading. A browser reports no progress during
+    /// that download, so each such timeout doubles the deadlines. Otherwise a page on a slow link
+    /// could never join a large room.
     slow_downloads: u32,
 }
 
@@ -45,8 +48,8 @@ struct Connection {
     phase: Phase,
     /// Whether the page is joining a room, as opposed to opening one.
     is_joining: bool,
-    /// The time of the last message. Set only once a heartbeat has arrived, since older hosts send
-    /// none.
+    /// The time at which the last message arrived. It stays `None` until the first heartbeat,
+    /// because older hosts send no heartbeats and their silence does not indicate a failure.
     last_received_ms: Option<u64>,
     silent_ticks: u32,
     /// The ticks spent waiting for the welcome, or for the reply to the action in flight.
@@ -85,8 +88,9 @@ impl Watchdog {
     /// Records a message from the host and returns whether to pass it to the
     /// [`Client`](crate::Client).
     ///
-    /// Heartbeats are not passed on. Neither is a rate-limit error while joining: the host closes
-    /// the connection after it, and the page retries as it does after any disconnection.
+    /// Returns `false` for a heartbeat, and for a rate-limit error while the page is joining a
+    /// room. The host closes the connection after that error, and the page then retries as it does
+    /// after any disconnection.
     pub fn received(&mut self, now_ms: u64, text: &str) -> bool {
         let connection = &mut self.connection;
         let is_heartbeat = text == HEARTBEAT;
@@ -112,7 +116,7 @@ impl Watchdog {
         true
     }
 
-    /// Advances the deadlines. Returns `true` if one has expired, in which case the caller must
+    /// Counts one tick. Returns `true` if a deadline has expired, in which case the caller must
     /// close the connection.
     pub fn tick(&mut self) -> bool {
         let connection = &mut self.connection;
@@ -151,7 +155,7 @@ impl Watchdog {
         delay - (f64::from(delay / 2) * jitter.clamp(0.0, 1.0)) as u32
     }
 
-    /// Records that the page is in its room again.
+    /// Records that the page has rejoined its room, which resets the retry delay.
     pub fn recovered(&mut self) {
         self.failures = 0;
     }

@@ -1,4 +1,5 @@
-//! A room and the pages connected to it, on this host and on others.
+//! A room that a host is serving, and the pages (browser tabs) that are connected to it through
+//! this host or another one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
@@ -9,7 +10,8 @@ use super::stored_room::{Member, Recipient, StoredRoom};
 
 pub const HOUR_MS: u64 = 3_600_000;
 
-/// The free queue slots required to send an update. The margin leaves space for replies.
+/// The number of free slots that a page's outgoing queue needs before an update is sent. The spare
+/// slots are reserved for replies.
 const SPACE_FOR_UPDATE: usize = 3;
 
 /// The time after which a silent host, and every page on it, counts as disconnected.
@@ -19,15 +21,15 @@ const HOST_TIMEOUT_MS: u64 = 5_000;
 #[derive(Clone, Debug)]
 pub struct RoomPage {
     pub member: Member,
-    /// The network that it connected from.
+    /// The network that the page connected from.
     pub network: IpAddr,
-    /// The Unix time in milliseconds at which it entered.
+    /// The Unix time in milliseconds at which the page entered the room.
     pub since_ms: u64,
-    /// The number of the last entry sent to it.
+    /// The number of the last log entry sent to the page.
     pub seen: u64,
 }
 
-/// Another host's report on a room.
+/// Another host's report of who is connected to a room.
 #[derive(Clone, Debug)]
 struct HostReport {
     at_ms: u64,
@@ -38,10 +40,11 @@ struct HostReport {
 /// A room and its connected pages.
 #[derive(Clone, Debug)]
 pub struct LiveRoom {
-    /// Copy-on-write, so that cloning the host before a write is cheap.
+    /// The room's persistent state. It is copy-on-write, so that the host can be cloned cheaply
+    /// before each write to the store.
     stored: Arc<StoredRoom>,
     pub pages: BTreeMap<PageId, RoomPage>,
-    /// The latest report of each other host.
+    /// The latest report from each of the other hosts, keyed by host id.
     remote: BTreeMap<u64, HostReport>,
     /// The Unix time in milliseconds at which a page was last connected.
     pub last_occupied_ms: u64,
@@ -71,7 +74,8 @@ impl LiveRoom {
         Arc::make_mut(&mut self.stored)
     }
 
-    /// Applies a snapshot of size `bytes` from another host. Pages stay connected.
+    /// Adopts a snapshot that another host wrote, if it is newer than the local state. `bytes` is
+    /// the snapshot's serialized size. Pages stay connected.
     pub fn catch_up(&mut self, stored: StoredRoom, bytes: usize) {
         if stored.room().number > self.stored.room().number {
             self.stored = Arc::new(stored);
@@ -96,26 +100,27 @@ impl LiveRoom {
         local.chain(self.remote.values().flat_map(|report| report.pages.keys())).copied().collect()
     }
 
-    /// Records which members are connected to another host. Removes and returns the local pages
-    /// that a newer connection there has replaced.
+    /// Records which members are connected to another host. If a member has connected to that host
+    /// more recently than to this one, removes the member's local page. Returns the removed pages.
     pub fn record_remote_pages(
         &mut self,
         now_ms: u64,
         host: u64,
         pages: BTreeMap<Member, u64>,
     ) -> Vec<PageId> {
-        let is_older = |page: &RoomPage| {
+        let is_replaced = |page: &RoomPage| {
             pages.get(&page.member).is_some_and(|since_ms| *since_ms > page.since_ms)
         };
-        let older = self.pages.extract_if(.., |_, page| is_older(page)).map(|(id, _)| id).collect();
+        let replaced =
+            self.pages.extract_if(.., |_, page| is_replaced(page)).map(|(id, _)| id).collect();
         if pages.is_empty() {
             self.presence_changed |= self.remote.remove(&host).is_some();
-            return older;
+            return replaced;
         }
         self.last_occupied_ms = now_ms;
-        let before = self.remote.insert(host, HostReport { at_ms: now_ms, pages: pages.clone() });
-        self.presence_changed |= before.is_none_or(|before| before.pages != pages);
-        older
+        let previous = self.remote.insert(host, HostReport { at_ms: now_ms, pages: pages.clone() });
+        self.presence_changed |= previous.is_none_or(|report| report.pages != pages);
+        replaced
     }
 
     /// Drops the reports of hosts that have gone silent.

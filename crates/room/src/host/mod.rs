@@ -1,5 +1,6 @@
-//! The room host as a deterministic state machine. The caller supplies time, randomness and
-//! connections; the host returns the records to persist and the messages to send.
+//! The room host as a deterministic state machine. A host orders the actions that pages (browser
+//! tabs) submit to their rooms. The caller supplies time, randomness and connections; the host
+//! returns the records to persist and the messages to send.
 //!
 //! The caller runs a loop: pass every pending message to [`RoomHost::hear`], persist the records
 //! from [`RoomHost::take_unkept`], and only then call [`RoomHost::tell`] to send the replies.
@@ -52,7 +53,8 @@ pub struct PageMessage {
 /// The host's configuration, which is sent to every page that enters a room.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct HostFacts {
-    /// The host's public URL, or empty if pages should use their own.
+    /// The host's public URL, for use in join links. If it is empty, each page uses the URL that it
+    /// was loaded from.
     pub address: String,
     /// The number of hours after which an empty room expires.
     pub kept_hours: u32,
@@ -65,9 +67,9 @@ pub struct RoomHost {
     rooms: BTreeMap<String, LiveRoom>,
     /// The room code of each page that has entered a room.
     page_rooms: BTreeMap<PageId, String>,
-    /// The budget of wrong codes for each network.
+    /// The rate limit on wrong room codes, per network.
     wrong_codes: BTreeMap<IpAddr, RateLimit>,
-    /// The budget of new rooms for each network.
+    /// The rate limit on opening rooms, per network.
     new_rooms: BTreeMap<IpAddr, RateLimit>,
     /// The codes of stored rooms that could not be loaded. They are not reused.
     set_aside: BTreeSet<String>,
@@ -75,8 +77,8 @@ pub struct RoomHost {
     replies: Vec<(PageId, FromHost)>,
 }
 
-/// The cost of opening a room, in attempts. It allows a burst of 50 rooms, then one every 2
-/// seconds.
+/// The rate-limit cost of opening a room, where a wrong room code costs 1. It allows a burst of 50
+/// rooms, then one every 2 seconds.
 const OPEN_ROOM_COST: u64 = 2;
 
 impl RoomHost {
@@ -107,8 +109,9 @@ impl RoomHost {
             stored.restore(record, text.len());
         }
         self.set_aside.remove(code);
-        let latest = now_ms.saturating_sub(self.retention_ms()) + HOUR_MS;
-        let last_occupied_ms = stored.last_ms().max(latest);
+        // Treat the room as occupied recently enough that it has at least an hour left.
+        let grace_ms = now_ms.saturating_sub(self.retention_ms()) + HOUR_MS;
+        let last_occupied_ms = stored.last_ms().max(grace_ms);
         match self.rooms.get_mut(code) {
             Some(room) => room.catch_up(stored, snapshot.len()),
             None => {
@@ -141,8 +144,8 @@ impl RoomHost {
         self.unload(code, HostTrouble::Refused(RoomRefusal::Over));
     }
 
-    /// Stops serving a room whose records cannot be read, and reserves its code so that they are
-    /// not overwritten. Returns `false` if the room was already set aside.
+    /// Stops serving a room whose records cannot be read, and reserves its code so that no new room
+    /// overwrites them. Returns `false` if the room was already set aside.
     pub fn set_aside(&mut self, code: &str) -> bool {
         self.unload(code, HostTrouble::NoRoom);
         self.set_aside.insert(code.to_owned())
@@ -260,8 +263,8 @@ impl RoomHost {
         mem::take(&mut self.unsaved)
     }
 
-    /// Sends the pending replies and updates. A page whose queue is full gets its updates later, in
-    /// one message.
+    /// Sends the pending replies and updates. If a page's queue is full, its updates are sent
+    /// later, merged into one message.
     pub fn tell(&mut self, queues: &mut impl PageQueues) {
         for (page, message) in mem::take(&mut self.replies) {
             if matches!(message, FromHost::Accepted { .. }) {
@@ -294,10 +297,10 @@ impl RoomHost {
         token: RoomToken,
         random: u64,
     ) -> Result<String, HostTrouble> {
-        let is_own = |room: &LiveRoom| {
+        let is_opened_by_sender = |room: &LiveRoom| {
             !room.stored().room().over && room.stored().member_with(token) == Some(None)
         };
-        if let Some((code, _)) = self.rooms.iter().find(|(_, room)| is_own(room)) {
+        if let Some((code, _)) = self.rooms.iter().find(|(_, room)| is_opened_by_sender(room)) {
             return Ok(code.clone());
         }
         if self.rooms.len() >= MAX_ROOMS {
@@ -333,9 +336,10 @@ impl RoomHost {
                 Err(HostTrouble::Refused(RoomRefusal::SentOut))
             };
         }
-        // The rate limit applies to correct codes too, because a guesser could otherwise ignore the
-        // errors and keep trying. A room that already has a page on this network is exempt, so that
-        // typos cannot lock out a class that shares one address.
+        // Once a network exceeds the rate limit, even correct codes are rejected. Otherwise an
+        // attacker could ignore the errors and keep guessing. The limit does not apply if the room
+        // already has a page on the same network, so that typos cannot lock out a class that shares
+        // one IP address.
         let has_neighbor =
             |room: &LiveRoom| room.pages.values().any(|page| page.network == network);
         if !self.rooms.get(code).is_some_and(has_neighbor) {
@@ -420,7 +424,7 @@ impl RoomHost {
     }
 }
 
-/// Charges a network's budget for this many attempts.
+/// Counts `attempts` against a network's rate limit, and fails if that exceeds the limit.
 fn charge_attempts(limit: &mut RateLimit, now_ms: u64, attempts: u64) -> Result<(), HostTrouble> {
     let is_allowed = limit.spend(now_ms, attempts * TRY_COST_MS, MAX_TRIES_AT_ONCE * TRY_COST_MS);
     if is_allowed { Ok(()) } else { Err(HostTrouble::TooManyTries) }

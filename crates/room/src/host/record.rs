@@ -47,7 +47,7 @@ impl ToKeep {
 pub struct StoredEntry {
     /// The entry as it is broadcast.
     pub entry: RoomEntry,
-    /// The id that the sender gave the action.
+    /// The sequence number that the sender gave the action, which is used to detect retries.
     pub id: u64,
     /// A new member's token, or the secret of an invitation.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,4 +1,7 @@
 //! The persistent state of one room, and a cache of its recent entries.
+//!
+//! A room is a log of actions. Its members are the participants and the presenter's pages (browser
+//! tabs). The journal holds the role-play moves and the scored answers.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -29,11 +32,12 @@ pub enum Recipient {
     Presenter,
 }
 
-/// The burst size of the action rate limit: a member may use this many milliseconds' worth of
-/// actions at once.
+/// The burst size of the action rate limit, expressed as a duration. At 20 actions per second, a
+/// member may send 60 actions at once.
 const BURST_MS: u64 = 3_000;
 
-/// The number of member records at which the records of departed members are dropped.
+/// The maximum number of member records. When it is reached, the records of everyone who has left
+/// are dropped.
 const MAX_MEMBER_RECORDS: usize = 2 * MAX_PARTICIPANTS;
 
 /// The minimum size of the log, in bytes, before it is compacted into a snapshot.
@@ -125,7 +129,8 @@ impl StoredRoom {
         self.push(entry, bytes);
     }
 
-    /// Records an entry's token as the current invitation or as a new member's token.
+    /// Stores the token that accompanies an entry. It is either a new invitation secret or the
+    /// token of a member who has just joined.
     fn record_token(&mut self, entry: &RoomEntry, token: Option<RoomToken>) {
         match (&entry.act, entry.by, token) {
             (RoomAct::Invite(_), ..) => self.invitation = token,
@@ -150,7 +155,7 @@ impl StoredRoom {
         self.last_ms
     }
 
-    /// Looks up the holder of a token.
+    /// Returns the member that a token identifies, or `None` if the token is unknown.
     pub fn member_with(&self, token: RoomToken) -> Option<Member> {
         if self.presenter.token == token {
             return Some(None);
@@ -191,9 +196,11 @@ impl StoredRoom {
         Ok((newcomer, StoredEntry { entry, id: 0, token: Some(token) }))
     }
 
-    /// Validates an action and returns its outcome, with the entry that the caller must append if
-    /// it is new and accepted. A retry gets the original outcome. An action older than the member's
-    /// last one gets `None`.
+    /// Validates an action and returns its outcome. If the action is new and accepted, also returns
+    /// the log entry that the caller must append.
+    ///
+    /// A retry of the member's last action returns the original outcome. A retry of any earlier
+    /// action returns `None`.
     pub fn submit(
         &mut self,
         now_ms: u64,
@@ -249,7 +256,8 @@ impl StoredRoom {
         self.recent.push_back((entry, bytes));
     }
 
-    /// Returns whether the entries since the last snapshot have outgrown it.
+    /// Returns whether the entries since the last snapshot take up more space than the snapshot
+    /// itself, so that the log should be compacted.
     pub fn needs_snapshot(&self) -> bool {
         self.bytes_since_snapshot > self.snapshot_bytes.max(MIN_SNAPSHOT_BYTES)
     }
@@ -265,13 +273,14 @@ impl StoredRoom {
         }
     }
 
-    /// Clears the cached updates, which could otherwise grow to one per page.
+    /// Clears the cache of serialized updates, which could otherwise grow to hold one update per
+    /// page.
     pub fn clear_updates(&mut self) {
         self.updates.clear();
     }
 
-    /// Returns the serialized update for a page that has `seen` entries: the later entries, or a
-    /// snapshot if they are no longer cached.
+    /// Returns the serialized update for a page whose last entry is number `seen`. The update
+    /// contains the entries that the page is missing, or a snapshot if those are no longer cached.
     pub fn update_after(&mut self, seen: u64, recipient: Recipient) -> Arc<str> {
         let (room, journal, recent) = (&self.room, &self.journal, &self.recent);
         let updates = self.updates.entry((seen, recipient)).or_insert_with(|| {

@@ -1,4 +1,8 @@
 //! The actions that make up a room's log.
+//!
+//! A *page* is a member's browser tab. The *conductor* is the presenter page that runs the
+//! simulation and publishes each cluster's *run*, the commands executed so far. A participant who
+//! plays a server has a *seat*, and is asked what that server should do.
 
 use std::collections::BTreeSet;
 
@@ -57,7 +61,8 @@ pub enum RoomAct {
     Leave,
     /// Takes a free seat.
     Sit(RoomSeat),
-    /// Reports that the participant's checksum differs from the conductor's.
+    /// Reports that the participant's simulation has diverged: its checksum differs from the
+    /// conductor's.
     Differ,
     /// Answers the question that the participant's server is being asked.
     Answer {
@@ -86,7 +91,7 @@ pub enum RoomAct {
     Invite(Option<RoomToken>),
     /// Publishes a cluster's current position and any changes to its run.
     Show(ShownTable),
-    /// Puts the cluster with this index on the presenter's stage.
+    /// Selects the cluster, by index, that the presenter's screen shows.
     Stage(u8),
     /// Locks or unlocks the room for new participants.
     Lock(bool),
@@ -94,9 +99,9 @@ pub enum RoomAct {
     Remove(ParticipantId),
     /// Assigns seats; `None` unseats a participant. Participants not listed keep their seats.
     Seat(Vec<(ParticipantId, Option<RoomSeat>)>),
-    /// Sets the rules for answering at a seat.
+    /// Sets the rules for how seated participants answer.
     Answering(Answering),
-    /// Records whether each participant's answer at a seat was correct.
+    /// Records whether each listed participant answered correctly for their server.
     Score(Vec<(ParticipantId, bool)>),
     /// Starts a poll.
     Ask(Poll),
@@ -111,7 +116,7 @@ pub enum RoomAct {
     End,
 }
 
-/// The `place` that marks a [`RoomAct::Answer`] as a post. No run is this long.
+/// The `place` that marks a [`RoomAct::Answer`] as a post. No real run reaches this position.
 const POST_POSITION: u64 = u32::MAX as u64;
 
 impl RoomAct {
@@ -156,7 +161,7 @@ pub struct ShownTable {
     /// The changes to the run, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit: Option<RunEdit>,
-    /// The position in the run, counted in moments.
+    /// The position in the run, counted in moments (simulation steps).
     pub place: u64,
     /// The virtual time in microseconds.
     pub at_us: u64,
@@ -166,20 +171,22 @@ pub struct ShownTable {
     /// Whether messages are held for manual delivery.
     #[serde(default)]
     pub holds: bool,
-    /// Whether playback resumes once the pending seat has answered or messages are released.
+    /// Whether playback resumes automatically once the awaited answer arrives or the held messages
+    /// are released.
     #[serde(default)]
     pub resumes: bool,
     /// The open lesson, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lesson: Option<Box<ShownLesson>>,
-    /// The server whose seat must answer, a space, and the pending command as a script line. Empty
-    /// if no answer is pending.
+    /// The question that the run is waiting on, or an empty string if there is none. It consists of
+    /// the server whose player must answer, a space, and the pending command as a script line.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub waits: String,
     /// The checksum of the cluster's state. Empty while a long run is being sent in parts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub checksum: String,
-    /// The number of the last entry whose seat requests the conductor has processed.
+    /// The number of the log entry up to which the conductor has processed the participants'
+    /// requests.
     #[serde(default)]
     pub dealt_with: u64,
 }
@@ -217,7 +224,7 @@ impl ShownLesson {
     }
 }
 
-/// The rules for answering at a seat.
+/// The rules for how participants answer on behalf of their servers.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Answering {
@@ -225,7 +232,8 @@ pub struct Answering {
     pub happens: bool,
     /// The rule for a seat that several people share.
     pub together: SeatedTogether,
-    /// The seconds after which Raft answers instead, or 0 for no limit.
+    /// The time limit in seconds, or 0 for no limit. When it expires, the server does what Raft
+    /// prescribes.
     pub limit_s: u16,
     /// Whether the presenter hides the scoreboard.
     #[serde(default)]
@@ -258,7 +266,7 @@ pub enum RoomQuestion {
     Exam(u64),
 }
 
-/// A question put to the room, with the form of its answers.
+/// A multiple-choice question that the whole room votes on.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Poll {

@@ -1,4 +1,7 @@
-//! The part of a room's history that outlives its log: posts and scored answers.
+//! The journal: the part of a room's history that survives log compaction.
+//!
+//! It holds the scored answers and the *posts*, which are short texts that record the moves of the
+//! role-play games.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -31,7 +34,8 @@ pub struct Post {
     pub text: String,
 }
 
-/// A poll or a question at a lesson's seat, with the answers that were scored.
+/// A question and its scored answers. It is either a poll or a question to the participants who
+/// play a server (a seat).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ScoredQuestion {
@@ -39,7 +43,8 @@ pub struct ScoredQuestion {
     pub question: Option<RoomQuestion>,
     /// The poll's correct choices.
     pub right: BTreeSet<u8>,
-    /// Each participant's choices, and whether the answer was correct. A seat has no choices.
+    /// Each participant's choices, and whether the answer was correct. The choices are empty for a
+    /// question at a seat.
     pub answers: Vec<(ParticipantId, BTreeSet<u8>, bool)>,
 }
 
@@ -80,8 +85,9 @@ impl Journal {
         }
     }
 
-    /// Checks that the journal has space if the action is a post. The presenter has a reserve, and
-    /// can therefore still stop a game that has filled it.
+    /// Checks that the journal can accept the action, if it is a post. Participants cannot post
+    /// until the presenter has. The presenter's size limit is higher, so that they can still stop a
+    /// game that has filled the journal.
     pub(crate) fn check(&self, is_presenter: bool, action: &RoomAct) -> Result<(), RoomRefusal> {
         let limit = if is_presenter { MAX_PRESENTER_JOURNAL_BYTES } else { MAX_JOURNAL_BYTES };
         match action.as_post() {
@@ -91,7 +97,7 @@ impl Journal {
         }
     }
 
-    /// Returns the journal as participants receive it, without everyone's answers.
+    /// Returns the journal as participants receive it, which omits the scored answers.
     pub(crate) fn for_participants(&self) -> Self {
         Self { scored: Arc::default(), ..self.clone() }
     }

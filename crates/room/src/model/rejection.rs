@@ -1,4 +1,4 @@
-//! The reasons for rejecting an action.
+//! The reasons why a room's host rejects an action.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,13 +8,13 @@ use serde::{Deserialize, Serialize};
 pub enum RoomRefusal {
     /// The action requires a presenter page.
     OnlyPresenter,
-    /// Another presenter page is the conductor.
+    /// The action requires the conductor, the one presenter page that runs the simulation.
     NotConducting,
     /// The invitation has been used or revoked.
     NotInvited,
     /// The action requires a participant.
     OnlyParticipant,
-    /// The action requires a seat.
+    /// The action requires a seat, and the participant is not playing a server.
     NoSeat,
     /// The seat is not available.
     SeatTaken,

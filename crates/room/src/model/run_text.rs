@@ -1,4 +1,7 @@
 //! A cluster's run as text, and edits to it.
+//!
+//! A *run* is a recorded simulation: an initial state and the commands applied to it. Its length is
+//! counted in *moments*, or simulation steps.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +20,7 @@ pub struct RunText {
     pub moments: u64,
 }
 
-/// The changes to a run since the previous entry about it.
+/// The changes to a run since it was last published.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RunEdit {

@@ -1,4 +1,8 @@
 //! The room state machine, which the host and every page compute from the log.
+//!
+//! A *page* is a member's browser tab. The *conductor* is the presenter page that runs the
+//! simulation and publishes each cluster's *run*, the commands executed so far. A participant who
+//! plays a server has a *seat*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,13 +39,13 @@ pub struct Room {
     /// The presenter pages besides the one that opened the room.
     #[serde(default)]
     pub leading: BTreeSet<ParticipantId>,
-    /// The presenter page that writes the runs. `None` is the page that opened the room.
+    /// The presenter page that publishes the runs. `None` is the page that opened the room.
     #[serde(default)]
     pub conductor: Option<ParticipantId>,
-    /// The index of the cluster on the presenter's stage.
+    /// The index of the cluster that the presenter's screen shows.
     #[serde(default)]
     pub stage: u8,
-    /// The rules for answering at a seat.
+    /// The rules for how seated participants answer.
     pub answering: Answering,
     /// The room's clusters.
     pub tables: Vec<RoomTable>,
@@ -81,9 +85,10 @@ pub struct Participant {
 pub struct RoomTable {
     /// The cluster's run.
     pub run: RunText,
-    /// The state that the conductor last published, without its edit.
+    /// The state that the conductor last published. Its `edit` is always `None`, because edits are
+    /// applied to `run`.
     pub shown: ShownTable,
-    /// The number of the last entry about this cluster.
+    /// The number of the last log entry that updated this cluster.
     pub number: u64,
     /// The seat requests that the conductor has not processed yet.
     pub wishes: Vec<Wish>,
@@ -117,8 +122,9 @@ impl Room {
     }
 
     /// Returns whether a participant may take a seat. The seat must be free, and moving must not
-    /// leave another server without a player. The cluster must already have a player: only the
-    /// presenter may seat the first one, because from then on the cluster waits for its players.
+    /// leave another server without a player. The cluster must also have at least one player
+    /// already. Only the presenter may seat the first player, because a cluster with players pauses
+    /// to wait for their answers.
     #[must_use]
     pub fn can_take(&self, member: ParticipantId, seat: RoomSeat) -> bool {
         let players = |seat: RoomSeat| self.seats_at(seat.table).filter(|it| *it == seat).count();
@@ -165,7 +171,8 @@ impl Room {
         if self.over {
             return Err(RoomRefusal::Over);
         }
-        // The presenter can still run and end a full room.
+        // The action limit does not apply to the presenter, who must be able to run and end the
+        // room.
         let is_presenter = self.is_led_by(by);
         if !is_presenter && self.acts >= MAX_ACTS_IN_ROOM {
             return Err(RoomRefusal::Full);
@@ -405,7 +412,8 @@ impl Room {
         self.acts = self.acts.saturating_sub(actions);
         self.votes.remove(&id);
         self.leading.remove(&id);
-        // The role falls back to the page that opened the room, which cannot be removed.
+        // If the conductor is removed, the page that opened the room takes over. That page cannot
+        // be removed.
         self.conductor.take_if(|conductor| *conductor == id);
         for cluster in &mut self.tables {
             cluster.wishes.retain(|request| request.by != id);

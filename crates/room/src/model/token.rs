@@ -1,4 +1,4 @@
-//! The secret token that identifies a page to the host.
+//! The secret token that identifies a page (a member's browser tab) to a room's host.
 
 use std::fmt;
 
@@ -6,8 +6,9 @@ use serde::{Deserialize, Serialize};
 
 /// A secret that identifies a member across connections.
 ///
-/// The page generates it at random before its first message, so a lost reply never creates a member
-/// that no page can claim. It is serialized as 32 hexadecimal digits.
+/// The page generates the token at random before it sends its first message. If the host's reply is
+/// lost, the page retries with the same token and is recognized as the same member. The token is
+/// serialized as 32 hexadecimal digits.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct RoomToken(u128);

@@ -1,4 +1,4 @@
-//! Exceeding a limit returns the matching error and changes nothing.
+//! Tests that exceeding a room limit returns the matching error and changes nothing.
 
 use room::limits::{
     MAX_ACTS_A_SECOND, MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES,
@@ -30,16 +30,16 @@ fn guessing_codes_is_rate_limited() {
     sim.open(1);
     sim.wait(3_600_000);
     for n in 0..MAX_TRIES_AT_ONCE {
-        let tried = sim.enter_room("222222", n.into(), "");
+        let guesser = sim.enter_room("222222", n.into(), "");
         // Entering with a correct code does not earn extra guesses.
         sim.enter(1_000 + u128::from(n), "");
-        assert_eq!(received(&mut sim, &tried, host_error), HostTrouble::NoRoom);
+        assert_eq!(received(&mut sim, &guesser, host_error), HostTrouble::NoRoom);
     }
-    let tried = sim.enter_room("222222", 0, "");
-    assert_eq!(received(&mut sim, &tried, host_error), HostTrouble::TooManyTries);
+    let guesser = sim.enter_room("222222", 0, "");
+    assert_eq!(received(&mut sim, &guesser, host_error), HostTrouble::TooManyTries);
     sim.wait(TRY_COST_MS);
-    let tried = sim.enter_room("222222", 0, "");
-    assert_eq!(received(&mut sim, &tried, host_error), HostTrouble::NoRoom);
+    let guesser = sim.enter_room("222222", 0, "");
+    assert_eq!(received(&mut sim, &guesser, host_error), HostTrouble::NoRoom);
 }
 
 /// Sends wrong codes from the current address until the host rate-limits it.
@@ -81,7 +81,7 @@ fn a_rate_limited_address_cannot_discover_rooms_on_other_networks() {
 
 /// A hundred people who share an address and try a locked room can join once it is unlocked.
 #[test]
-fn a_correct_code_is_never_charged() {
+fn a_correct_code_does_not_count_toward_the_rate_limit() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
     submit(&mut sim, &presenter, 1, RoomAct::Lock(true)).expect("the action is accepted");
@@ -211,7 +211,7 @@ fn actions_are_rate_limited() {
     sim.open(1);
     let anna = sim.enter(2, "Anna");
     let mut id = 0;
-    let mut accepted_of = |sim: &mut Simulation, count| {
+    let mut count_accepted = |sim: &mut Simulation, count| {
         let tries = (0..count).filter(|_| {
             id += 1;
             let outcome = submit(sim, &anna, id, rename("A"));
@@ -221,9 +221,9 @@ fn actions_are_rate_limited() {
         tries.count()
     };
     // Use up the burst allowance.
-    accepted_of(&mut sim, 100);
+    count_accepted(&mut sim, 100);
     sim.wait(1_000);
-    assert_eq!(accepted_of(&mut sim, 100), MAX_ACTS_A_SECOND as usize);
+    assert_eq!(count_accepted(&mut sim, 100), MAX_ACTS_A_SECOND as usize);
 }
 
 #[test]
@@ -295,7 +295,7 @@ fn seat_requests_are_limited() {
     let presenter = sim.open(1);
     let anna = sim.enter(2, "Anna");
     let seat = RoomSeat { table: 0, server: 1 };
-    submit(&mut sim, &presenter, 1, show(0, 0, &[])).expect("the table is created");
+    submit(&mut sim, &presenter, 1, show(0, 0, &[])).expect("the cluster is created");
     let seats = RoomAct::Seat(vec![(ParticipantId(1), Some(seat))]);
     submit(&mut sim, &presenter, 2, seats).expect("the seating is accepted");
     for id in 1..=MAX_WISHES_EACH as u64 {

@@ -1,4 +1,5 @@
-//! Tests a presenter with two pages: a laptop at the projector and a tablet.
+//! Tests a presenter with two pages: a laptop at the projector and a tablet. Only one of them at a
+//! time is the *conductor*, which runs the simulation.
 
 use room::{Client, FromHost, HostTrouble, ParticipantId, Room, RoomAct, RoomRefusal, ToHost};
 
@@ -91,7 +92,7 @@ fn a_participant_cannot_perform_presenter_actions() {
 }
 
 #[test]
-fn removing_the_conductor_returns_the_role_to_the_first_page() {
+fn removing_the_conductor_makes_the_first_page_the_conductor() {
     let (mut sim, laptop, tablet) = laptop_and_tablet(1);
     submit(&mut sim, &tablet, 1, RoomAct::Conduct).expect("the action is accepted");
     submit(&mut sim, &laptop, 2, RoomAct::Remove(ParticipantId(1)))

@@ -1,5 +1,5 @@
-//! Random schedules in which pages reconnect, messages are lost, hosts write concurrently and a
-//! host can crash between any two steps.
+//! Tests the room protocol with random schedules in which pages (browser tabs) reconnect, messages
+//! are lost, hosts write concurrently and a host can crash between any two steps.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -130,7 +130,7 @@ impl World {
             Step::Submit(index) => self.submit(index),
             Step::Arrive(index) => self.arrive(index),
             Step::Read(index, count) => (0..count).for_each(|_| {
-                self.take(index);
+                self.read_message(index);
             }),
             Step::Persist => self.sim.persist(),
             Step::Broadcast => {
@@ -187,7 +187,7 @@ impl World {
     }
 
     /// Reads one message. Returns `false` if there was none.
-    fn take(&mut self, index: usize) -> bool {
+    fn read_message(&mut self, index: usize) -> bool {
         let Some(message) =
             self.pages[index].connection.and_then(|connection| self.sim.next(connection))
         else {
@@ -217,7 +217,7 @@ impl World {
             }
             self.sim.wait(1_000);
             for index in 0..PAGES {
-                while self.take(index) {
+                while self.read_message(index) {
                     is_quiet = false;
                 }
             }
@@ -237,15 +237,15 @@ impl World {
                     "page {index}: {number} was lost"
                 );
                 let count = self.log.values().filter(|entry| *entry == action).count();
-                let is_one_of_many = *action == RoomAct::Conduct;
+                let may_repeat = *action == RoomAct::Conduct;
                 assert!(
-                    is_one_of_many || count <= 1,
-                    "page {index}: {number} counts {count} times"
+                    may_repeat || count <= 1,
+                    "page {index}: entry {number} was applied {count} times"
                 );
             }
-            let happened = |action| self.log.values().any(|entry| entry == action);
+            let was_applied = |action| self.log.values().any(|entry| entry == action);
             assert!(
-                !page.rejected.iter().any(happened),
+                !page.rejected.iter().any(was_applied),
                 "page {index}: a rejected action was applied"
             );
         }

@@ -1,4 +1,5 @@
-//! A simulated environment for hosts: message queues, a disk, a clock and a total order of writes.
+//! A simulated environment for room hosts: message queues, a disk, a clock and a total order of
+//! writes.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -17,7 +18,7 @@ const QUEUE: usize = 6;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Connection(pub PageId);
 
-/// Each page's unread messages, and whether the page is to be disconnected after them.
+/// Each page's unread messages, and whether the page will be disconnected once it has read them.
 #[derive(Default)]
 pub struct Queues(BTreeMap<PageId, (VecDeque<Arc<str>>, bool)>);
 
@@ -169,7 +170,8 @@ impl Simulation {
         Connection(page)
     }
 
-    /// Connects a page that opens a room, or reopens its own.
+    /// Connects a page that opens a room. If its token has already opened one, it rejoins that
+    /// room.
     pub fn open(&mut self, number: u128) -> Connection {
         let page = self.connect();
         self.send(&page, ToHost::Open { version: PROTOCOL, token: token(number) });

@@ -1,5 +1,6 @@
-//! Untrusted input: arbitrary text and corrupted messages. Malformed input gets an error and has no
-//! other effect. Input that still parses can do only what a page may do.
+//! Tests the room host with untrusted input: arbitrary text and corrupted messages. Malformed input
+//! gets an error and has no other effect. Input that still parses is subject to the same permission
+//! checks as any other message.
 
 use proptest::prelude::*;
 use proptest::sample::Index;

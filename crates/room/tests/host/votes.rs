@@ -1,4 +1,4 @@
-//! Polls count each participant once, using their last vote before the reveal.
+//! Tests that polls count each participant once, using their last vote before the reveal.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,7 +60,8 @@ fn a_vote_on_the_previous_question_is_rejected() {
     assert_eq!(submit(&mut room, Some(1), vote(&[0])), Err(RoomRefusal::TooLate));
 }
 
-/// A voter and their choices. `None` is the presenter, who reveals the choices as the answer.
+/// A voter and their choices. If the voter is `None`, the presenter reveals these choices as the
+/// correct answer instead.
 type Ballot = (Option<u32>, BTreeSet<u8>);
 
 fn ballots(people: u32) -> impl Strategy<Value = Vec<Ballot>> {
