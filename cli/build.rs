@@ -1,6 +1,6 @@
-//! Embeds the web page in release binaries, and builds it first unless `dist/` is up to date.
+//! Embeds the web page in release binaries. If `dist/` is not up to date, builds the page first.
 //!
-//! The decisions are in `static_site::build`, where they are tested.
+//! Most of the logic is in `static_site::build`, where it can be tested.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -35,10 +35,11 @@ fn write_file_list() -> io::Result<()> {
     fs::write(out.join("page.rs"), format!("&[{files}]"))
 }
 
-/// Builds the page below `out` and returns its directory.
+/// Builds the page in a subdirectory of `out` and returns its directory.
 fn build(root: &Path, out: &Path) -> io::Result<PathBuf> {
     let page = out.join("dist");
-    // Cargo parses our standard output, and shows standard error if the script fails.
+    // Redirect the build's output to standard error. Cargo would parse standard output as
+    // directives, and it shows standard error if this script fails.
     let status = embed::build_command(root, &out.join("t"), &page).stdout(io::stderr()).status()?;
     if !status.success() {
         return Err(io::Error::other("its build failed; see the error above"));
@@ -46,7 +47,8 @@ fn build(root: &Path, out: &Path) -> io::Result<PathBuf> {
     Ok(page)
 }
 
-/// Returns the list items for the page in `page`, and makes Cargo watch the page's sources.
+/// Returns the Rust source of the file list's items for the built page in directory `page`. Also
+/// tells Cargo to rerun this script when the page's sources change.
 fn include(root: &Path, page: &Path, out: &Path) -> io::Result<String> {
     for source in stamp::sources(root)? {
         println!("cargo::rerun-if-changed={}", source.display());
@@ -54,7 +56,8 @@ fn include(root: &Path, page: &Path, out: &Path) -> io::Result<String> {
     let stamp = Stamp::read(page).ok_or_else(|| io::Error::other("its build is incomplete"))?;
     if !stamp.is_optimized() {
         println!("cargo::warning={UNOPTIMIZED}");
-        // Installing Node.js usually changes PATH.
+        // The optimizer needs Node.js. Installing it usually changes PATH, so rebuild when that
+        // happens.
         println!("cargo::rerun-if-env-changed=PATH");
     }
     embed::copy(page, &out.join("embedded"))

@@ -1,6 +1,6 @@
-//! Measures the latency from an action to its last follower, and the host's CPU and memory use. The
-//! baseline is a relay that only rebroadcasts messages of the same size to the same number of
-//! clients.
+//! Benchmarks the room host. Measures how long an action takes to reach every follower (a browser
+//! that watches the room), and the host's CPU and memory use. The baseline is a relay that only
+//! rebroadcasts messages of the same size to the same number of clients.
 //!
 //! The clients run in this process and share the machine with the server, so the latencies include
 //! both. Compare figures only within one run.
@@ -26,7 +26,7 @@ type Outcome<T> = Result<T, Box<dyn std::error::Error + Send + Sync>>;
 type Socket = WebSocketStream<MaybeTlsStream<TcpStream>>;
 
 /// The number of actions measured, across all rooms.
-const ACTS: usize = 200;
+const ACTIONS: usize = 200;
 
 /// The time between actions, which is about how often a cluster changes at a tenth of real speed.
 const PAUSE: Duration = Duration::from_millis(100);
@@ -184,7 +184,7 @@ async fn measure(
     let start = Instant::now();
     let mut pace = time::interval(PAUSE / rooms.min(10) as u32);
     let mut delays = Vec::new();
-    for act in 0..ACTS {
+    for act in 0..ACTIONS {
         pace.tick().await;
         let text = if is_host {
             let question = RoomQuestion::Page { lesson: marker(act), page: 0 };

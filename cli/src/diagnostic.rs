@@ -9,7 +9,7 @@ use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 pub fn excerpt(source: &str, number: usize, span: impl Fn(&str) -> Range<usize>) -> Option<String> {
     let source = source.strip_prefix('\u{feff}').unwrap_or(source);
     let line = source.lines().nth(number.checked_sub(1)?)?;
-    // A line over the limit was never parsed, and may be megabytes long.
+    // A line that exceeds the length limit was never parsed, and may be too long to print.
     if line.trim().is_empty() || line.len() > script::MAX_LINE_BYTES {
         return None;
     }

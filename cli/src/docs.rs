@@ -35,7 +35,7 @@ fn run_script(location: &str, script: &str, format: Format) -> String {
 }
 
 /// The languages that this file does not check. `raft-syntax` is checked by the tests of `script`,
-/// and the proxy configurations and the iframe by the browser tests.
+/// and the browser tests check the proxy configurations and the iframe example.
 const UNCHECKED: &[&str] = &[
     "text",
     "console",
@@ -86,7 +86,7 @@ fn every_code_block_is_valid() {
 }
 
 /// Checks a JSON block as room messages, a trace, a saved run or a transcript line, depending on
-/// its page and content.
+/// its content and on which docs page it is in.
 fn check_json(location: &str, text: &str) {
     if location.contains("room-protocol") {
         let is_message = |line: &str| {
@@ -132,8 +132,8 @@ fn check_trace(location: &str, reader: TraceReader, (name, trace): (&str, &str))
         .unwrap_or_else(|it| panic!("{location}: {it:?}"));
 }
 
-/// Checks that a command line parses. It may also ask for help, or only name the program or a
-/// subcommand.
+/// Checks that a command line parses. Also accepts a request for help, and the bare name of the
+/// program or of a subcommand.
 fn check_command_line(location: &str, arguments: &[String]) {
     let words = ["raft-workshop"].into_iter().chain(arguments.iter().map(String::as_str));
     let Err(error) = Cli::try_parse_from(words) else { return };
@@ -177,13 +177,13 @@ fn every_help_example_parses() {
 
 #[test]
 #[should_panic(expected = "here:1: error: unexpected argument '--trase'")]
-fn a_wrong_option_is_found() {
+fn an_unknown_option_is_detected() {
     check_command_line("here:1", &["play", "FILE", "--trase", "OUT"].map(str::to_owned));
 }
 
 #[test]
 #[should_panic(expected = "here:1: error: invalid value 'gravity'")]
-fn a_wrong_value_is_found() {
+fn an_invalid_value_is_detected() {
     check_command_line("here:1", &["search", "--break", "gravity"].map(str::to_owned));
 }
 

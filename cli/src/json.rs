@@ -8,8 +8,8 @@ use raft::{Configuration, Effect, EntryId, Reason, ServerId, ServerSet, Tally, T
 use script::{Field, Setting, transcript};
 use serde_json::{Map, Value, json};
 
-/// Formats an event as one line of JSON. The result is a string because writing a `Value` directly
-/// to a closed pipe panics.
+/// Formats an event as one line of JSON. Returns a string rather than a `Value`, because `Value`'s
+/// `Display` implementation panics if it writes to a closed pipe.
 pub fn event(event: &Event) -> String {
     let (name, fields) = describe(&event.kind);
     let mut object = Map::new();

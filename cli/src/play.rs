@@ -112,7 +112,7 @@ impl<'a> PlaySource<'a> {
         Ok(())
     }
 
-    /// Prints an error with its source line, in which `span` selects the part to underline.
+    /// Prints an error and its source line. `span` selects the part of the line to underline.
     fn report(
         &self,
         line: usize,

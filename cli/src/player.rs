@@ -15,9 +15,10 @@ use trace::Tracer;
 use crate::json;
 use crate::output::{Format, print_diagnostic};
 
-/// The work limit for a script, measured in events. It is far above the page's
-/// [`script::MAX_EVENTS_PER_SCRIPT`], because the page opens untrusted scripts and keeps every
-/// event. Nine servers produce about 70 million events in a day, the longest possible run.
+/// The maximum number of events that a script may produce. The web page's limit,
+/// [`script::MAX_EVENTS_PER_SCRIPT`], is far lower, because the page opens untrusted scripts and
+/// keeps every event in memory. For comparison, the longest possible run is one simulated day, in
+/// which nine servers produce about 70 million events.
 const MAX_EVENTS: usize = 1_000_000_000;
 
 /// The reason why a run ended early.
@@ -36,7 +37,8 @@ pub enum Stop {
 }
 
 impl Stop {
-    /// Converts a failed write of the transcript. A closed pipe, as with `| head`, is not an error.
+    /// Converts an error from writing the transcript. A closed pipe, as with `| head`, is not an
+    /// error.
     fn from_transcript_error(error: io::Error) -> Self {
         match error.kind() {
             ErrorKind::BrokenPipe => Self::PipeClosed,
@@ -44,8 +46,8 @@ impl Stop {
         }
     }
 
-    /// Converts a failed write of the trace. A partial trace is useless, so even a closed pipe is
-    /// an error.
+    /// Converts an error from writing the trace. A partial trace is useless, so even a closed pipe
+    /// is an error.
     fn from_trace_error(error: io::Error) -> Self {
         Self::WriteFailed(anyhow!(error).context("cannot write the trace"))
     }
@@ -113,7 +115,8 @@ pub struct Outputs<'a> {
     pub tracing: Option<Tracing<'a>>,
 }
 
-/// Runs a script or a lesson. In a lesson, the reader's steps are performed automatically.
+/// Runs a script or a lesson. In a lesson, the steps that ask the user to act are performed
+/// automatically.
 ///
 /// # Errors
 /// Stops at the first line that fails to parse, execute or be traced, or when the output cannot be
@@ -131,7 +134,8 @@ pub fn play(script: &str, mut outputs: Outputs<'_>) -> Result<(), Stop> {
             if written.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         });
         written?;
-        // The listener only stops a line after a write error, which was returned above.
+        // The `ControlFlow` can be ignored: the callback breaks only after a write error, and that
+        // error was returned above.
         let _ = result.map_err(Stop::AtLine)?;
         outputs.end(&line, runner.cluster())?;
         lease_warning.check(runner.cluster());
@@ -261,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_error_ends_the_run_with_its_line() {
+    fn the_first_error_ends_the_run_and_reports_its_line() {
         let (transcript, error) = run_script("crash S2\nexpect S2 up\nno such line\n");
         assert_eq!(transcript, "     0.000ms  S2 crashes\n");
         expect!["2: expected S2 up, but S2 is crashed"].assert_eq(&error.unwrap_or_default());
@@ -271,7 +275,7 @@ mod tests {
     fn an_unreachable_booted_state_is_reported_at_the_end_of_a_script() {
         let boots = "cluster 3\nboot S1 term 2 log a@2\nboot S2 term 2 log a@1 b@2\n";
         let (_, error) = run_script(boots);
-        let error = error.expect("term 2 had one leader");
+        let error = error.expect("these logs imply two leaders in term 2");
         expect!["3: Raft cannot reach this state: the entries of term 2 start at two different positions, but a term has at most one leader (Election Safety); use `boot!` to start from it anyway"].assert_eq(&error);
         assert_eq!(run_script(&boots.replace("boot S1", "boot! S1")).1, None);
     }
@@ -290,12 +294,12 @@ mod tests {
     }
 
     #[test]
-    fn a_saved_run_gives_the_transcript_of_its_script() {
+    fn a_saved_run_and_its_script_have_the_same_transcript() {
         let file = r#"
             {"format": "raft-workshop-run", "version": 1, "settings": {"servers": 3},
              "acts": [{"after": 0, "at_us": 90001, "do": "crash S2"}], "events": 9}"#;
-        let run = share::file::from_json(file.as_bytes()).expect("it opens").run;
-        let script = share::to_script(&run).expect("it can be copied");
+        let run = share::file::from_json(file.as_bytes()).expect("the saved run is valid").run;
+        let script = share::to_script(&run).expect("the run converts to a script");
         assert!(script.contains("\ncrash S2\n"), "{script}");
         assert_eq!(run_saved(file), run_script(&script));
     }
@@ -310,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn the_readers_steps_in_a_lesson_are_performed() {
+    fn user_steps_in_a_lesson_are_performed_automatically() {
         let front = "---\ntitle: T\nsummary: S\nminutes: 1\norder: 1\n---\n\n";
         let page = "Crash *S2*.\n\n```raft\nyou crash S2\n```\n\n---\n\nSo?\n\n";
         let lesson = format!("{front}{page}```raft\nexpect S2 up\n```\n");
@@ -339,7 +343,7 @@ mod tests {
     #[test]
     fn an_untraceable_line_is_reported() {
         let (_, error) = trace_script("cluster 3\nset max-entries 2\n");
-        let error = error.expect("more than one entry cannot be traced");
+        let error = error.expect("max-entries above 1 cannot be traced");
         expect!["2: cannot trace this run: raft.tla sends one entry at a time, but max-entries is 2; set it to 1 at the start of the script"].assert_eq(&error);
         assert_eq!(run_script("cluster 3\nset max-entries 2\n"), (String::new(), None));
     }

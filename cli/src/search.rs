@@ -23,14 +23,14 @@ const STATES_PER_LINE: u64 = 250_000;
 
 /// The default number of requests when reads can be delayed. A leader serves reads only after it
 /// has committed an entry, so a stale read takes three requests: one in each of two terms, plus the
-/// write that the read misses.
+/// write that the stale read fails to see.
 const REQUESTS_FOR_DELAYED_READS: u8 = 3;
 
 /// Search for a schedule that violates a safety property or reaches a goal
 ///
 /// Explores the schedules of a small cluster, shortest first, and prints the first match as a
 /// script. Progress and the result go to standard error. If nothing is found, the result lists the
-/// behavior that was not searched. See docs/search.md.
+/// kinds of behavior that the search did not cover. See docs/search.md.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, args_override_self = true, allow_negative_numbers = true)]
 pub struct SearchArguments {
@@ -60,8 +60,8 @@ pub struct SearchArguments {
     /// Give up after using this much memory, in megabytes [default: 400]
     #[arg(long = "max-memory-mb", alias = "max-mb", value_name = "N", value_parser = at_least_one())]
     max_mb: Option<usize>,
-    /// Write the script to this file instead of standard output; falls back to standard output on
-    /// error
+    /// Write the script to this file instead of standard output; if the file cannot be written,
+    /// print the script anyway
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// The output format: text prints the script, json prints the whole result
@@ -396,7 +396,7 @@ mod tests {
     }
 
     #[test]
-    fn flags_override_the_defaults_for_the_rules() {
+    fn flags_override_the_default_bounds_of_the_disabled_rules() {
         let model = model(&["--terms", "7", "--break", "vote-once,majority", "--servers", "4"])
             .expect("the arguments are valid");
         assert_eq!((model.bounds.terms, model.servers), (7, 4));
@@ -406,15 +406,15 @@ mod tests {
 
     #[test]
     fn the_break_flag_can_be_repeated() {
-        let model =
-            model(&["--break", "vote-once", "--break", "majority"]).expect("both are rules");
+        let model = model(&["--break", "vote-once", "--break", "majority"])
+            .expect("both rule names are valid");
         assert_eq!(model.broken.iter().count(), 2);
         let in_quotes = super::tests::model(&["--break", "vote-once, majority"]);
-        assert_eq!(in_quotes.expect("both are rules").broken, model.broken);
+        assert_eq!(in_quotes.expect("both rule names are valid").broken, model.broken);
     }
 
     #[test]
-    fn heartbeats_can_be_ruled_out_in_single_events() {
+    fn a_heartbeat_bound_of_zero_applies_to_a_single_event_search() {
         for arguments in
             [["--heartbeats", "0", "--single-events"], ["--single-events", "--heartbeats", "0"]]
         {

@@ -1,4 +1,5 @@
-//! Plays the run files that earlier releases saved.
+//! Checks that runs saved by earlier releases still play. Each run records the *rules version* of
+//! the simulator that produced it, which is what `rules_1` and `rules_2` refer to.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -50,7 +51,7 @@ fn rules_2_runs_keep_their_elections_commits_and_replies() {
         let (events, stderr) = play(&fixture(&format!("rules-2/{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("rules-2/{name}.story")));
         let lines = lines.expect("the fixture exists");
-        let parse = |line| serde_json::from_str(line).expect("a story line is JSON");
+        let parse = |line| serde_json::from_str(line).expect("each fixture line is JSON");
         let expected: Vec<Value> = lines.lines().map(parse).collect();
         assert_eq!(events.iter().filter_map(key_event).collect::<Vec<_>>(), expected, "{name}");
         assert_eq!(stderr, "", "{name}");
@@ -60,7 +61,8 @@ fn rules_2_runs_keep_their_elections_commits_and_replies() {
 #[test]
 fn rules_2_runs_affected_by_a_corrected_rule_play_with_a_warning() {
     let dir = fs::read_dir(fixture("rules-2/corrected")).expect("the folder exists");
-    let paths: Vec<PathBuf> = dir.map(|entry| entry.expect("it is readable").path()).collect();
+    let paths: Vec<PathBuf> =
+        dir.map(|entry| entry.expect("the folder is readable").path()).collect();
     assert_eq!(paths.len(), 4);
     for path in paths {
         assert!(mentions_earlier_rules(&play(&path).1), "{}", path.display());

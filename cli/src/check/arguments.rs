@@ -14,9 +14,9 @@ use crate::output::Format;
 ///
 /// A trace has one JSON object per line, with a server, an event and any state that you choose to
 /// log (see docs/trace-format.md). The ordinary logs of etcd, hashicorp/raft (Consul, Vault, Nomad)
-/// and TiKV are recognized too, and so are the traces of `raft-workshop trace`, etcd-io/raft and
-/// CCF. A missing field is never reported as a violation. The result lists the rules that
-/// could not be checked.
+/// and TiKV are recognized too, as are traces from `raft-workshop trace`, etcd-io/raft and CCF. A
+/// missing field is never reported as a violation. The result lists the rules that could not be
+/// checked.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArguments {

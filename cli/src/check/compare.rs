@@ -65,8 +65,9 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
     Ok(ExitCode::from(u8::from(!differences.is_empty())))
 }
 
-/// Returns the line number and description of both sides. If the descriptions are equal, returns
-/// the raw lines instead.
+/// Returns the line number and description of a difference in each of the two traces. If the two
+/// descriptions read the same, they would hide the difference, so the raw lines are returned
+/// instead.
 fn describe_sides(
     descriptions: [(Option<ObservedMoment>, String); 2],
     traces: [&[u8]; 2],

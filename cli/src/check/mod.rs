@@ -92,8 +92,8 @@ pub fn describe_violation(violation: &TraceBreach, texts: &Texts) -> String {
     format!("{sentence} ({}; lesson {})", rule.section, rule.lesson)
 }
 
-/// Returns the JSON record of a violation. It names the file and the run only if the trace has
-/// several files or named runs.
+/// Returns the JSON record of a violation. It includes the file name only if several files are
+/// checked, and the run's name only if the run has one.
 fn violation_json(
     arguments: &CheckArguments,
     finding: &TraceFinding,

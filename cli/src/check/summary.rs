@@ -1,4 +1,5 @@
-//! The end of a check's output: warnings, runs, coverage and the verdict.
+//! The summary that `raft-workshop check` prints last: warnings, the runs found in the trace, the
+//! rules that could be checked, and the verdict.
 
 use observed::{RaftRule, TraceOutcome, TraceRun, TraceWarning};
 use serde_json::{Value, json};

@@ -1,4 +1,5 @@
-//! Runs trials on all cores, with a progress line on a terminal.
+//! Runs the election experiment's trials on all cores, and shows a progress line if standard error
+//! is a terminal.
 
 use std::io::{self, IsTerminal, Write};
 use std::num::NonZero;
@@ -15,7 +16,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_millis(100);
 /// Runs every trial of the setup.
 ///
 /// # Errors
-/// Fails as soon as one trial does.
+/// Fails as soon as any trial fails.
 pub(super) fn run_trials(setup: &Setup) -> Result<Results, Error> {
     let threads = thread::available_parallelism().map_or(1, NonZero::get);
     let next = &AtomicU32::new(1);

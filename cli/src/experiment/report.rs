@@ -51,7 +51,7 @@ fn row(setup: &Setup, results: &Results) -> [String; 6] {
     ]
 }
 
-/// Returns the object that `docs/experiment.md` describes.
+/// Returns the results as JSON, in the format described in `docs/experiment.md`.
 pub(super) fn json(setup: &Setup, results: &Results) -> Value {
     let range = |range: Interval| [ms(range.min_us), ms(range.max_us)];
     let number = |percent| results.percentile(percent).map(|trial| trial.number);

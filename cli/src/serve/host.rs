@@ -1,8 +1,9 @@
-//! The thread that runs the room host.
+//! The thread that runs the room host, which orders and stores the actions of every connected page
+//! (browser tab).
 //!
-//! It takes every input that has queued up, persists their effects in one write and only then sends
-//! the replies. Many actions therefore share one disk sync, and none is acknowledged before it is
-//! durable.
+//! The thread takes every input that has queued up, persists their effects in one write and only
+//! then sends the replies. Many actions therefore share one disk sync, and none is acknowledged
+//! before it is durable.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -24,7 +25,7 @@ use crate::output::print_diagnostic;
 /// The capacity of each page's outgoing queue. A page whose queue is full catches up later.
 const PAGE_QUEUE_CAPACITY: usize = 16;
 
-/// The capacity of the host's input queue, and so the largest batch.
+/// The capacity of the host's input queue, which is also the maximum batch size.
 const INPUT_CAPACITY: usize = 1_024;
 
 const TICK_INTERVAL: Duration = Duration::from_secs(1);
@@ -35,10 +36,11 @@ const CONFLICT_TIMEOUT: Duration = Duration::from_secs(20);
 /// The delay before each attempt to reload the rooms after a store failure.
 const RELOAD_DELAY: Duration = Duration::from_millis(500);
 
-/// How often to retry the first load from a shared store, which a leader election can interrupt.
+/// The number of times to retry the first load from a shared store. A leader election in NATS can
+/// make the load fail temporarily.
 const STARTUP_RETRIES: u32 = 10;
 
-/// The connections' interface to the host thread.
+/// The handle through which connections talk to the host thread.
 #[derive(Clone)]
 pub struct HostHandle {
     inputs: mpsc::Sender<Input>,
@@ -129,7 +131,7 @@ struct HostThread {
     inputs: mpsc::Receiver<Input>,
     queues: Queues,
     outage: watch::Sender<Option<Outage>>,
-    /// The number of rooms in the last log line.
+    /// The number of rooms that was last logged.
     logged_rooms: usize,
 }
 
@@ -156,7 +158,8 @@ impl HostThread {
     }
 
     async fn process(&mut self, batch: &[Input]) -> Result<()> {
-        // A page may be arriving from a host that is ahead of this one.
+        // A connecting page may have been on another host and seen newer entries, so read the other
+        // hosts' writes first.
         if batch.iter().any(is_greeting) {
             self.store.catch_up(&mut self.host).await?;
         }
@@ -229,7 +232,8 @@ impl HostThread {
         print_diagnostic(format_args!("rooms are available again"));
     }
 
-    /// Logs the number of rooms when it changes. Names and codes of live rooms are never logged.
+    /// Logs the number of rooms when it changes. Participants' names and the codes of live rooms
+    /// are never logged.
     fn log_counts(&mut self) {
         let (rooms, pages) = self.host.counts();
         if rooms != self.logged_rooms {

@@ -1,7 +1,8 @@
 //! `raft-workshop serve`: a web server for the app and its rooms.
 //!
-//! [`net`] serves the static files and one WebSocket per page. [`host`] runs the `room` crate's
-//! state machine on its own thread, and [`store`] persists the rooms to a file or to NATS.
+//! [`net`] serves the static files and one WebSocket per page (browser tab). [`host`] runs the
+//! `room` crate's state machine on its own thread, and [`store`] persists the rooms to a file or to
+//! NATS.
 
 mod clock;
 mod host;
@@ -112,7 +113,8 @@ async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
     let scheme = if tls.is_some() { "https" } else { "http" };
     let detected = || arguments.lan.then(lan::local_address).flatten().map(PublicAddress::from);
     let public_url = arguments.address.clone().or_else(detected).map(|it| it.url(scheme, port));
-    // With a certificate or a load balancer, people use a host name that we cannot detect.
+    // With a certificate or a load balancer, people connect through a host name that we cannot
+    // detect, so links must not use the detected IP address.
     let has_host_name = tls.is_some() || arguments.nats.is_some();
     let link_url = public_url.clone().filter(|_| arguments.address.is_some() || !has_host_name);
     let (store, store_name) = open_store(arguments).await?;
@@ -122,7 +124,7 @@ async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
     let mut banner = banner(arguments, &local_url, public_url.as_deref(), site.has_page());
     banner.push(format!("Rooms are stored in {store_name}."));
     if arguments.open {
-        // A certificate is valid only for the public name.
+        // With TLS, open the public URL, because the certificate is not valid for 127.0.0.1.
         let url = link_url.as_ref().filter(|_| tls.is_some()).unwrap_or(&local_url);
         banner.extend(static_site::open_in_browser(url).err().map(|error| {
             format!("Cannot open a browser: {error}. Open the address above yourself.")

@@ -7,8 +7,8 @@ use anyhow::{Context, Result};
 
 const FILE_NAME: &str = "raft-workshop.rooms";
 
-/// Returns the store in the current directory if it exists or can be created, and otherwise the one
-/// in the user's data directory.
+/// Returns the default path of the store file. The file is in the current directory if it already
+/// exists there or can be created there. Otherwise it is in the user's data directory.
 ///
 /// # Errors
 /// Fails if neither directory is writable.
@@ -24,7 +24,8 @@ pub fn default_path() -> Result<PathBuf> {
     Ok(dir.join(FILE_NAME))
 }
 
-/// Tries to create a file, because permission bits do not reveal ACLs or a read-only mount.
+/// Checks whether the current directory is writable by creating a file in it. Permission bits would
+/// not reveal ACLs or a read-only mount.
 fn is_current_directory_writable() -> bool {
     let probe = format!(".{FILE_NAME}-{}", process::id());
     let is_writable = fs::File::create_new(&probe).is_ok();

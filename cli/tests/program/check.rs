@@ -1,4 +1,4 @@
-//! `raft-workshop check`.
+//! Tests `raft-workshop check`.
 
 use std::fs;
 use std::path::Path;
@@ -68,7 +68,7 @@ fn violations_are_reported_with_their_lines() {
 }
 
 #[test]
-fn the_output_of_trace_has_no_violations() {
+fn exported_traces_have_no_violations() {
     let script = b"cluster 3\nset max-entries 1\nuntil leader\nrequest \"a\"\nrun 1s\ncrash leader\nrun 2s\n";
     let traced = run_cli_with_input(&["trace", "-"], script);
     let output = run_cli_with_input(&["check", "-"], traced.out.as_bytes());
@@ -95,7 +95,7 @@ fn unreadable_input_is_an_error() {
     "#]].assert_eq(&(unknown.err + &empty.err));
 }
 
-/// Runs each example whose toolchain is installed. Rust always is.
+/// Runs each example whose toolchain is installed. The Rust example always runs.
 #[test]
 fn the_examples_write_valid_traces() {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/trace");
@@ -104,10 +104,10 @@ fn the_examples_write_valid_traces() {
         let program = file(&format!("{source}-program"), b"");
         let status =
             Command::new(compiler).args([&example(source), "-o", &program]).status().ok()?;
-        assert!(status.success(), "{source} is compiled");
+        assert!(status.success(), "{source} failed to compile");
         Some(vec![program])
     };
-    let rust = compiled("rustc", "trace.rs").expect("there is a compiler for Rust");
+    let rust = compiled("rustc", "trace.rs").expect("rustc is installed");
     let cpp = compiled("g++", "trace.cpp").unwrap_or_default();
     let mut count = 0;
     for command_line in [
@@ -200,9 +200,10 @@ fn several_files_are_read_with_patterns_under_either_flag() {
     }
 }
 
-/// Builds `examples/trace/golab` with `trace.go`, and checks it without a bug and with each bug.
+/// Builds the Go lab in `examples/trace/golab` with the tracing helper `trace.go`. Checks the lab's
+/// trace once with no bug enabled, and once for each of its bugs.
 #[test]
-fn the_go_file_traces_a_lab_and_exposes_its_bugs() {
+fn traces_from_the_go_lab_expose_its_bugs() {
     let (source, lab) =
         (Path::new(env!("CARGO_MANIFEST_DIR")).join("../examples/trace"), temp_dir().join("golab"));
     fs::create_dir_all(&lab).expect("the directory is writable");

@@ -1,7 +1,9 @@
+//! Tests shell completions, `--help` and `--version`.
+
 use super::binary::run_cli;
 
 #[test]
-fn every_shell_gets_a_script_that_knows_commands_and_options() {
+fn every_shell_completes_commands_and_options() {
     for shell in ["bash", "zsh", "fish", "elvish", "powershell"] {
         let output = run_cli(&["completions", shell]);
         assert_eq!((output.code, output.err.as_str()), (Some(0), ""), "{shell}");
@@ -18,7 +20,7 @@ fn every_shell_gets_a_script_that_knows_commands_and_options() {
 
 #[cfg(unix)]
 #[test]
-fn bash_completes_an_option_of_a_command() {
+fn bash_completes_a_subcommand_option() {
     let script = run_cli(&["completions", "bash"]).out
         + "COMP_WORDS=(raft-workshop play --f) COMP_CWORD=2
            _raft__workshop raft-workshop --f play

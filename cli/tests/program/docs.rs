@@ -11,7 +11,8 @@ use std::{env, fs};
 use test_support::docs::{CodeBlock, blocks};
 use test_support::programs::{Nats, TempDir, start_host};
 
-/// The commands that cannot run in a test, and why. The tests of `xtask` check its arguments.
+/// The commands that cannot run in a test, and why. The arguments of `cargo xtask` commands are
+/// checked by the `xtask` crate's own tests.
 const NOT_RUN: &[(&str, &str)] = &[
     ("cargo xtask", "apart from `play` and `search`, its tasks build, test or measure everything"),
     ("cargo install", "it builds a release and installs it for the user"),
@@ -19,7 +20,8 @@ const NOT_RUN: &[(&str, &str)] = &[
     ("cargo test", "it would run this test"),
 ];
 
-/// The name of an example file, its page, and a test that finds its block. The first match is used.
+/// An example file: its name, the docs page that contains it, and a predicate that identifies its
+/// code block. The first matching block is used.
 type ExampleFile = (&'static str, &'static str, fn(&CodeBlock) -> bool);
 
 const FILES: &[ExampleFile] = &[
@@ -36,9 +38,9 @@ fn is_patterns(block: &CodeBlock) -> bool {
     ["patterns", "words"].contains(&&*block.language)
 }
 
-/// A shell function that replaces Cargo, which would rebuild the binary while other tests run it.
-/// These tests have no access to other packages' binaries, but the lab is small and has no
-/// dependencies.
+/// A shell function that stands in for Cargo, because the real Cargo would rebuild the binary while
+/// other tests run it. It compiles the lab directly with `rustc`. These tests have no access to
+/// other packages' binaries, and the lab is small and has no dependencies.
 const CARGO: &str = r#"cargo() {
     case "$*" in
         "xtask play "* | "xtask search "*) shift; raft-workshop "$@" ;;
@@ -65,7 +67,7 @@ fn dir_with_files(blocks: &[CodeBlock]) -> TempDir {
     for &(name, page, is_file) in FILES {
         let block = blocks.iter().find(|it| it.page() == page && is_file(it));
         let block = block.unwrap_or_else(|| panic!("{page} has no block for {name}"));
-        fs::write(dir.0.join(name), &block.text).expect("the folder can be written to");
+        fs::write(dir.0.join(name), &block.text).expect("the folder is writable");
     }
     let other_vote = r#"sed '2s/"votedFor":1/"votedFor":3/' run.jsonl > earlier.jsonl"#;
     run(&dir, "earlier.jsonl", other_vote, 0);
@@ -87,7 +89,8 @@ fn is_runnable(line: &str) -> bool {
 }
 
 fn expected_code(page: &str, line: &str) -> i32 {
-    // These examples exist to show a finding: the lab has a bug, and so have the two example logs.
+    // These examples are meant to report a problem: the lab has a bug, and so have the two example
+    // logs.
     let finds_something = match page {
         "lab.md" => line.starts_with("raft-workshop check "),
         "trace-format.md" => {
@@ -137,7 +140,8 @@ fn run(dir: &TempDir, location: &str, line: &str, code: i32) {
 
 /// Returns a shell for this line, with the built binary on its `PATH`.
 fn shell(dir: &TempDir, line: &str) -> Command {
-    let built = Path::new(env!("CARGO_BIN_EXE_raft-workshop")).parent().expect("it is in a folder");
+    let built =
+        Path::new(env!("CARGO_BIN_EXE_raft-workshop")).parent().expect("the path has a parent");
     let mut command = Command::new("sh");
     command.arg("-c").arg(format!("{CARGO}\n{line}")).current_dir(&dir.0);
     command.env("PATH", format!("{}:{}", built.display(), env::var("PATH").unwrap_or_default()));

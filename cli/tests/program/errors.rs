@@ -1,4 +1,4 @@
-//! Error messages and their exit codes.
+//! Tests the CLI's error messages and their exit codes.
 
 use std::process::Stdio;
 
@@ -73,7 +73,7 @@ fn unreadable_files_are_reported() {
 }
 
 #[test]
-fn missing_files_of_a_host_are_reported() {
+fn serve_reports_missing_and_invalid_files() {
     let with_tls = |file| ["serve", "--port", "0", "--cert", file, "--key", file];
     let invalid = file("invalid.pem", b"hello");
     let errors =
@@ -96,10 +96,10 @@ fn failed_reads_and_writes_are_reported() {
     let output = run_cli(&["play", "/proc/self/mem"]);
     assert_eq!(output.code, Some(2));
     expect!["error: cannot read /proc/self/mem"].assert_eq(without_os_error(&output.err));
-    let full = std::fs::OpenOptions::new().write(true).open("/dev/full").expect("Linux has it");
+    let full = std::fs::OpenOptions::new().write(true).open("/dev/full").expect("/dev/full exists");
     let script = file("full.raft", b"run 1s\n");
     let mut command = program(&["play", &script]);
-    let output = command.stdout(full).stderr(Stdio::piped()).output().expect("it starts");
+    let output = command.stdout(full).stderr(Stdio::piped()).output().expect("the program starts");
     assert_eq!(output.status.code(), Some(2));
     expect!["error: cannot write the transcript"]
         .assert_eq(without_os_error(&String::from_utf8_lossy(&output.stderr)));
@@ -113,11 +113,11 @@ fn arguments_need_not_be_utf8() {
 
     let path = temp_dir().join(OsStr::from_bytes(b"not-utf8-\xff.raft"));
     std::fs::write(&path, "expect leader\n").expect("the temporary directory is writable");
-    let output = program(&["play"]).arg(&path).output().expect("it starts");
+    let output = program(&["play"]).arg(&path).output().expect("the program starts");
     assert_eq!(output.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&output.stderr).contains(".raft:1: "));
     let output = program(&["search", "--break"]).arg(OsStr::from_bytes(b"\xff")).output();
-    let output = output.expect("it starts");
+    let output = output.expect("the program starts");
     assert_eq!(output.status.code(), Some(2));
     assert!(output.stderr.starts_with(b"error: "));
 }

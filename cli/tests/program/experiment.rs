@@ -1,4 +1,4 @@
-//! The `experiment` command.
+//! Tests `raft-workshop experiment`.
 
 use expect_test::expect;
 use experiment::{Results, Setup};
@@ -47,7 +47,7 @@ fn the_default_output_is_a_table_with_the_papers_values() {
 }
 
 #[test]
-fn all_cores_give_the_same_result_as_one() {
+fn parallel_and_sequential_trials_give_the_same_result() {
     let setup: Setup = "timeout=150-155&trials=200&seed=3".parse().expect("the setup is valid");
     let results: Results = (1..=200).filter_map(|number| setup.trial(number).ok()).collect();
     let expected = experiment::CSV_HEADER.to_owned() + &results.csv_rows(&setup);

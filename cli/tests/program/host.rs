@@ -1,4 +1,5 @@
-//! Test helpers: a running `raft-workshop serve`, and pages connected to it over WebSockets.
+//! Test helpers: a running `raft-workshop serve`, and simulated pages (browser tabs) connected to
+//! it over WebSockets.
 
 #![allow(dead_code, reason = "the `program` and `rooms` test targets each use a part of this file")]
 
@@ -16,7 +17,8 @@ use tungstenite::{Message, WebSocket};
 
 const BINARY: &str = env!("CARGO_BIN_EXE_raft-workshop");
 
-/// Far longer than any step should take, even on a heavily loaded machine.
+/// The timeout for each step of a test. It is far longer than any step should take, even on a
+/// heavily loaded machine.
 pub const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Polls until `probe` returns a value.
@@ -50,7 +52,7 @@ impl Process {
             for line in stderr.lines().map_while(Result::ok) {
                 // The test harness shows this only on failure.
                 println!("[{id}] {line}");
-                writer.lock().expect("no thread panics with the log").extend([&line, "\n"]);
+                writer.lock().expect("the log's mutex is not poisoned").extend([&line, "\n"]);
             }
         });
         Self { child, log }
@@ -58,7 +60,7 @@ impl Process {
 
     /// Returns the standard error so far.
     pub fn log(&self) -> String {
-        self.log.lock().expect("no thread panics with the log").clone()
+        self.log.lock().expect("the log's mutex is not poisoned").clone()
     }
 
     /// Kills the process with SIGKILL.
@@ -214,8 +216,8 @@ impl Page {
         let _ = self.socket.send(Message::text(text));
     }
 
-    /// Returns the next message, or `None` once the host has closed the connection. Like a page
-    /// that knows only the original protocol, it fails on any unknown message.
+    /// Returns the next message, or `None` once the host has closed the connection. Like an old
+    /// page that supports no protocol extensions, this panics on any unknown message.
     pub fn receive(&mut self) -> Option<FromHost> {
         let start = Instant::now();
         loop {

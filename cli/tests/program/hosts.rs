@@ -59,7 +59,7 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     let code = presenter.code();
     let (mut anna, mut boris) =
         (Follower::join(&first, &code, 2), Follower::join(&second, &code, 3));
-    // The second host admits Boris although the room was opened only just now on the first.
+    // The second host must admit Boris even though the room has only just been opened on the first.
     anna.follow(&first, 2);
     boris.follow(&second, 2);
     let mut carl = second.connect();

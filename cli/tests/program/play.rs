@@ -1,4 +1,4 @@
-//! `raft-workshop play`.
+//! Tests `raft-workshop play`.
 
 use serde_json::Value;
 
@@ -44,9 +44,9 @@ fn json_and_text_transcripts_agree() {
     let objects = objects(script);
     assert_eq!(objects.len(), text.lines().count());
     for (object, line) in objects.iter().zip(text.lines()) {
-        let at = object["at_us"].as_u64().expect("there is a time");
+        let at = object["at_us"].as_u64().expect("`at_us` is a number");
         let time = format!("{}.{:03}ms", at / 1_000, at % 1_000);
-        let description = object["text"].as_str().expect("there is a text");
+        let description = object["text"].as_str().expect("`text` is a string");
         assert_eq!(format!("{time:>12}  {description}"), line);
         assert!(object["step"].is_u64() && object["event"].is_string(), "{object}");
     }
@@ -60,7 +60,7 @@ fn json_events_have_the_documented_fields() {
     let objects = objects(b"cluster 3\nhold\ntimeout S1\ndeliver S1->S2\ndrop S1->S3\n");
     let find_event = |name: &str| {
         let found = objects.iter().find(|object| object["event"] == name);
-        found.unwrap_or_else(|| panic!("there is no {name}")).clone()
+        found.unwrap_or_else(|| panic!("no {name} event")).clone()
     };
     let message = serde_json::json!({
         "number": 1, "from": "S1", "to": "S2", "kind": "RequestVote", "term": 1,
@@ -76,7 +76,7 @@ fn json_events_have_the_documented_fields() {
 
 #[test]
 fn every_json_event_name_is_documented() {
-    let described = include_str!("../../../docs/transcript-json.md");
+    let docs = include_str!("../../../docs/transcript-json.md");
     // Names appear in the source as `("became-leader", …)` and as `"name": "log-behind"`.
     let code = include_str!("../../src/json.rs");
     let after = |opening| code.split(opening).skip(1).filter_map(|rest: &str| rest.split_once('"'));
@@ -85,7 +85,7 @@ fn every_json_event_name_is_documented() {
     let names = events.chain(reasons);
     let mut count = 0;
     for name in names {
-        assert!(described.contains(&format!("`{name}`")), "`{name}` is not described");
+        assert!(docs.contains(&format!("`{name}`")), "`{name}` is not documented");
         count += 1;
     }
     assert!(count > 60, "{count} names were found");

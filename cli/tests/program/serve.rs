@@ -155,7 +155,7 @@ fn a_second_host_cannot_open_the_same_file() {
 }
 
 #[test]
-fn the_public_address_reaches_the_page_and_its_rooms() {
+fn the_public_address_is_sent_in_http_responses_and_in_the_welcome() {
     let url = "https://raft.example.org/";
     let host = Host::start("address", &["--address", url]);
     assert!(host.get("/").contains(&format!("raft-workshop-address: {url}\r\n")));
@@ -184,7 +184,7 @@ fn rooms_are_stored_in_the_current_directory_by_default() {
         let entries = fs::read_dir(&dir.0).expect("the folder exists");
         entries.flatten().map(|entry| entry.file_name()).collect()
     };
-    // The second host finds the file of the first.
+    // The second host reuses the file that the first one created.
     for _ in 0..2 {
         serve_in(&current.0, &data.0);
         assert_eq!(names(&current), ["raft-workshop.rooms"]);
@@ -203,7 +203,7 @@ fn a_read_only_directory_falls_back_to_the_data_directory() {
 
 #[cfg(unix)]
 #[test]
-fn open_passes_the_address_to_the_browser() {
+fn the_open_flag_passes_the_address_to_the_browser() {
     let dir = TempDir::new("open");
     let mut command = program(&["serve", "--port", "0", "--open"]);
     // This "browser" creates a directory for each part of the URL.

@@ -1,4 +1,4 @@
-//! A long run streams its output, and needs no more memory than a short one.
+//! Tests that a long run streams its output, and needs no more memory than a short one.
 
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Stdio};
@@ -19,13 +19,13 @@ fn start(name: &str, arguments: &[&str]) -> Child {
 }
 
 #[test]
-fn the_first_lines_come_long_before_the_end() {
+fn output_starts_before_the_run_ends() {
     let mut child = start("first-lines.raft", &[]);
     let out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
     let lines: Vec<String> = out.lines().take(50).map_while(Result::ok).collect();
     assert_eq!(lines.len(), 50);
     assert!(child.try_wait().is_ok_and(|ended| ended.is_none()), "the run should still be going");
-    child.kill().and_then(|()| child.wait()).expect("it can be stopped");
+    child.kill().and_then(|()| child.wait()).expect("the process can be killed");
 }
 
 #[test]
@@ -34,13 +34,13 @@ fn a_closed_pipe_ends_the_run_silently() {
         let mut child = start("unread.raft", arguments);
         let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
         let mut line = String::new();
-        out.read_line(&mut line).expect("there is a line");
+        out.read_line(&mut line).expect("the program prints a line");
         drop(out);
         // The full run would take hours, so exiting at all shows that it noticed the closed pipe.
-        let status = child.wait().expect("it ends");
+        let status = child.wait().expect("the program exits");
         let mut stderr = String::new();
         let mut err = child.stderr.take().expect("standard error is a pipe");
-        err.read_to_string(&mut stderr).expect("it is text");
+        err.read_to_string(&mut stderr).expect("standard error is UTF-8");
         assert_eq!((status.code(), stderr.as_str()), (Some(0), ""));
     }
 }
@@ -51,11 +51,11 @@ fn a_partial_trace_is_an_error() {
     let script = file("half-read.raft", &[b"set max-entries 1\n", LONG].concat());
     let mut command = program(&["trace", &script]);
     let mut child =
-        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it starts");
+        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
     let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
-    out.read_line(&mut String::new()).expect("there is a line");
+    out.read_line(&mut String::new()).expect("the program prints a line");
     drop(out);
-    let output = child.wait_with_output().expect("it ends");
+    let output = child.wait_with_output().expect("the program exits");
     let stderr = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(2), "{stderr}");
     expect!["error: cannot write the trace"]
@@ -74,14 +74,15 @@ fn memory_does_not_grow_over_a_million_events() {
         peak_kb(child.id())
     };
     let (early, late) = (peak_after(10_000), peak_after(1_000_000));
-    child.kill().and_then(|()| child.wait()).expect("it can be stopped");
+    child.kill().and_then(|()| child.wait()).expect("the process can be killed");
     assert!(late < early + 2_000, "{early} kB at first, then {late} kB");
 }
 
 /// Returns the peak resident memory of a process, in kB.
 #[cfg(target_os = "linux")]
 fn peak_kb(id: u32) -> u64 {
-    let status = std::fs::read_to_string(format!("/proc/{id}/status")).expect("it is running");
+    let status =
+        std::fs::read_to_string(format!("/proc/{id}/status")).expect("the process is alive");
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
     let peak = peak.and_then(|peak| peak.trim().strip_suffix(" kB")?.parse().ok());
     peak.expect("Linux reports VmHWM")

@@ -1,4 +1,4 @@
-//! `raft-workshop trace` and `play --trace`.
+//! Tests `raft-workshop trace` and `play --trace`.
 
 use std::fs;
 use std::path::Path;
@@ -14,8 +14,11 @@ const SCRIPT: &[u8] = b"cluster 3\nset max-entries 1\ntimeout S1\n";
 fn a_trace_is_json_lines() {
     let output = run_cli_with_input(&["trace", "-"], SCRIPT);
     assert_eq!((output.code, output.err.as_str()), (Some(0), ""));
-    let lines: Vec<Value> =
-        output.out.lines().map(|line| serde_json::from_str(line).expect("it is JSON")).collect();
+    let lines: Vec<Value> = output
+        .out
+        .lines()
+        .map(|line| serde_json::from_str(line).expect("each line is JSON"))
+        .collect();
     assert_eq!(
         lines.iter().map(|line| &line["e"]).collect::<Vec<_>>(),
         ["Timeout", "Send", "Send"]
@@ -31,7 +34,7 @@ fn play_and_trace_write_the_same_trace() {
     assert_eq!(output.out, run_cli(&["play", &script]).out);
     let output = run_cli(&["trace", &script, "--out", &traced]);
     assert_eq!((output.code, output.out.as_str()), (Some(0), ""), "{}", output.err);
-    let read = |path: &str| fs::read_to_string(path).expect("it has been written");
+    let read = |path: &str| fs::read_to_string(path).expect("the trace file exists");
     assert_eq!(read(&played), read(&traced));
     assert_eq!(read(&played), run_cli(&["trace", &script]).out);
 }

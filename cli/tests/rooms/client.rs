@@ -1,4 +1,4 @@
-//! A participant that reconnects and retries as the web app does.
+//! A test client for rooms that reconnects and retries as the web app does.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -10,7 +10,7 @@ use crate::host::{Host, Page, TIMEOUT, token};
 
 pub struct Member {
     pub client: Client,
-    /// The entries received individually, by number.
+    /// The entries that arrived as updates rather than in a snapshot, by number.
     pub log: BTreeMap<u64, RoomEntry>,
     address: String,
     page: Option<Page>,
@@ -89,8 +89,8 @@ impl Member {
     }
 }
 
-/// Returns an action that keeps `keep` commands of the first table's run and appends one of 50 KB.
-/// The text is not ASCII, so that a fragment boundary can fall inside a character.
+/// Returns an action that keeps `keep` commands of the first cluster's run and appends a 50 KB
+/// command. The text is not ASCII, so that a fragment boundary can fall inside a character.
 pub fn large_edit(keep: usize) -> RoomAct {
     let commands = vec!["任期a".repeat(50_000 / 7)];
     let edit = Some(RunEdit { beginning: None, keep, acts: commands, moments: 0 });

@@ -1,4 +1,4 @@
-//! Two hosts on a three-node NATS cluster.
+//! Tests room hosts that share a three-node NATS cluster.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -11,7 +11,8 @@ use crate::host::{Host, ask, eventually};
 
 const WRITERS: u8 = 20;
 
-/// Enough for the hosts to take a snapshot and purge the stream while the writers are active.
+/// The number of actions per writer. It is large enough that the hosts take a snapshot and purge
+/// the stream while the writers are still active.
 const ACTIONS_EACH: u64 = 50;
 
 /// Starts two hosts that initially connect to different servers.
@@ -27,7 +28,7 @@ fn write(writer: &mut Member) -> Vec<(u64, RoomAct)> {
 }
 
 #[test]
-fn concurrent_writers_lose_and_duplicate_nothing() {
+fn concurrent_actions_are_neither_lost_nor_duplicated() {
     let servers = Server::cluster();
     let hosts = two_hosts(&servers);
     let mut presenter = Member::presenter(&hosts[0]);
@@ -74,7 +75,8 @@ fn followers_keep_up_when_any_one_server_is_killed() {
         for _ in 0..3 {
             last += 1;
             assert_eq!(presenter.submit(&ask(last)), last);
-            // Rejoining writes nothing, so no write conflict forces the second host to catch up.
+            // Rejoining writes nothing, so this checks that the second host catches up even without
+            // a write conflict.
             let visitor = Member::participant(&hosts[1], &code, 3);
             assert_eq!(visitor.client.room().exam_number(), Some(last), "the room is stale");
             follower.follow(last);

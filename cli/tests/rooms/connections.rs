@@ -1,4 +1,4 @@
-//! Heartbeats, timeouts, size limits and memory use of connections.
+//! Tests the room host's connections: heartbeats, timeouts, size limits and memory use.
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -71,7 +71,7 @@ fn wrong_codes_do_not_lock_out_others_at_the_same_address() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_late_joiner_does_not_keep_a_copy_of_the_snapshot() {
+fn the_host_keeps_no_snapshot_copy_per_connection() {
     const JOINERS: u8 = 60;
     let host = Host::start("memory", &[]);
     let resident_kb = || -> u64 {

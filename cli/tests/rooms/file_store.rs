@@ -1,4 +1,5 @@
-//! The store file: migration, privacy, damaged records and a full disk.
+//! Tests the file in which a host stores its rooms: migration, privacy, damaged records and a full
+//! disk.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,5 @@
-//! The NATS stream on a single server: credentials, migration, retention and damaged records.
+//! Tests the NATS room store on a single server: credentials, migration, retention and damaged
+//! records.
 
 use expect_test::expect;
 use room::{FromHost, HostTrouble, Room, RoomAct, ToHost};

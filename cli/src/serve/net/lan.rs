@@ -6,8 +6,8 @@ use std::str::FromStr;
 
 use qrcodegen::{QrCode, QrCodeEcc};
 
-/// A public address and one from each private range. The route to one of them reveals the local
-/// interface.
+/// The destinations whose routes are looked up to find this machine's address: one public address,
+/// and one in each private range.
 const ROUTE_PROBES: [Ipv4Addr; 4] = [
     Ipv4Addr::new(192, 0, 2, 1),
     Ipv4Addr::new(192, 168, 0, 1),
@@ -83,7 +83,7 @@ pub fn qr_code(address: &str) -> String {
     for y in range.clone().step_by(2) {
         lines += "\x1b[30;107m";
         for x in range.clone() {
-            // Each line of text holds two rows. Modules outside the code are light.
+            // Each line of text holds two rows of QR modules. Modules in the border are white.
             lines.push(match (code.get_module(x, y), code.get_module(x, y + 1)) {
                 (true, true) => '█',
                 (true, false) => '▀',

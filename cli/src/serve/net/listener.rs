@@ -1,7 +1,7 @@
 //! Accepts connections and routes their HTTP requests.
 //!
-//! This drives hyper directly because `axum::serve` sets no timer, which disables hyper's timeout
-//! for idle connections.
+//! This drives hyper directly because `axum::serve` gives hyper no timer, and without one hyper
+//! never times out idle connections.
 
 use std::convert::Infallible;
 use std::net::IpAddr;

@@ -1,4 +1,4 @@
-//! Relays messages between one page's WebSocket and the host.
+//! Relays messages between the room host and the WebSocket of one page (browser tab).
 //!
 //! This uses tungstenite directly because axum's wrapper cannot send a message in fragments.
 
@@ -46,8 +46,8 @@ const WRITE_TIMEOUT: Duration = READ_TIMEOUT;
 const LINGER: Duration = Duration::from_secs(5);
 
 /// The size of the read buffer and of outgoing fragments. tungstenite copies each frame into a
-/// per-connection buffer that never shrinks, so sending a snapshot as one frame would cost its full
-/// size for as long as the page stays connected.
+/// per-connection buffer that never shrinks, so sending a snapshot as one frame would tie up that
+/// much memory for as long as the page stays connected.
 const BUFFER_BYTES: usize = 4 << 10;
 
 /// Answers a WebSocket handshake and starts relaying the connection's messages.
@@ -107,7 +107,7 @@ struct Connection {
 
 impl Connection {
     async fn run(mut self, outgoing: mpsc::Receiver<Arc<str>>) {
-        // A failed write leaves no way to send a reason.
+        // If a write failed, the socket is unusable and no close reason can be sent.
         let reason = self.relay(outgoing).await.unwrap_or_default();
         self.host.disconnect(self.page).await;
         let _ = time::timeout(LINGER, self.close(reason)).await;
@@ -189,10 +189,11 @@ impl Connection {
     }
 
     /// Sends the close frame, then discards input until the page closes its side. Closing a socket
-    /// that has unread input resets the connection, which can destroy the reason in transit.
+    /// that has unread input resets the connection, and the page might then never receive the close
+    /// reason.
     async fn close(mut self, reason: Option<CloseFrame>) -> io::Result<()> {
-        // This fails if the page closed first, in which case the flush sends the reply to its
-        // frame.
+        // `close` fails if the page sent its close frame first. In that case, `flush` sends our
+        // reply to that frame.
         let _ = self.socket.close(reason).await;
         let _ = self.socket.flush().await;
         let stream = self.socket.get_mut();

@@ -1,4 +1,4 @@
-//! Failure handling that both stores share.
+//! Failure handling that the file store and the NATS store share.
 
 use std::io::{self, ErrorKind};
 
@@ -7,7 +7,7 @@ use room::{Outage, RoomHost};
 
 use crate::output::print_diagnostic;
 
-/// Returns the outage to report to pages for a store error.
+/// Returns the outage to report to connected browsers for a store error.
 pub fn classify(error: &anyhow::Error) -> Outage {
     let is_full = error.chain().any(|cause| {
         is_disk_full(cause.downcast_ref()) || cause.downcast_ref().is_some_and(is_stream_full)
@@ -33,8 +33,8 @@ pub fn is_stream_full(error: &jetstream::Error) -> bool {
     .contains(&error.error_code())
 }
 
-/// Stops serving an unreadable room and logs it. The parse error is left out because it can quote a
-/// name or a token.
+/// Stops serving an unreadable room and logs a warning. The warning omits the parse error, which
+/// could quote a participant's name or token.
 pub fn set_aside(host: &mut RoomHost, code: &str) {
     if host.set_aside(code) {
         print_diagnostic(format_args!(

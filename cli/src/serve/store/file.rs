@@ -1,4 +1,4 @@
-//! The single-host store: one redb database file.
+//! The room store for a single host: one redb database file.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind};
@@ -27,21 +27,22 @@ const META: TableDefinition<&str, u64> = TableDefinition::new("meta");
 /// The [`META`] key of the file format.
 const FORMAT_KEY: &str = "format";
 
-/// The [`META`] key that is present while the file's free pages may hold a deleted room.
+/// The [`META`] key that marks the file for a rewrite, because its free pages may still contain
+/// data from a deleted room.
 const NEEDS_ERASE_KEY: &str = "needs-erase";
 
 /// A scratch table for [`check_writable`].
 const PROBE: TableDefinition<(), &[u8]> = TableDefinition::new("probe");
 
-/// The size of the test write. It is several times the largest action, so that the host does not
-/// resume only to fail again at once.
+/// The size of the test write that is made after a failure. It is several times the size of the
+/// largest action, so that the host does not resume on a nearly full disk and fail again at once.
 const PROBE_BYTES: usize = 256 << 10;
 
 /// The cache can be small because the host keeps every room in memory.
 const CACHE_BYTES: usize = 8 << 20;
 
-/// Rewriting the file blocks the host, so each rewrite is followed by a pause this many times as
-/// long.
+/// The pause between two rewrites of the file, as a multiple of the last rewrite's duration.
+/// Rewriting blocks the host, so it must take only a small fraction of the time.
 const ERASE_PAUSE_FACTOR: u32 = 10;
 
 const ERASE_RETRY_DELAY: Duration = Duration::from_secs(60);
@@ -50,7 +51,8 @@ const ERASE_RETRY_DELAY: Duration = Duration::from_secs(60);
 pub struct FileStore {
     /// The file's path with symbolic links resolved, so that a rewrite replaces the file itself.
     path: PathBuf,
-    /// `None` after a failed write. redb rejects all further use of a handle after an I/O error.
+    /// The open database, or `None` after a failed write, because redb rejects all further use of a
+    /// handle after an I/O error.
     database: Option<Database>,
     needs_erase: bool,
     next_erase: Instant,
@@ -98,8 +100,9 @@ impl FileStore {
         Ok(())
     }
 
-    /// Removes the remains of deleted rooms from the file. redb frees pages without overwriting
-    /// them, so this copies the live rooms to a new file and renames it over the old one.
+    /// Erases the leftover data of deleted rooms from the file. redb frees pages without
+    /// overwriting them, so this copies the live rooms to a new file and renames it over the old
+    /// one.
     pub fn erase_deleted_rooms(&mut self) {
         let start = Instant::now();
         let is_due = self.needs_erase && start >= self.next_erase;
@@ -146,7 +149,8 @@ fn open_database(path: &Path) -> Result<Database> {
     Database::builder().set_cache_size(CACHE_BYTES).create(path).map_err(convert_error)
 }
 
-/// Brings a database to the current format. Returns whether it may hold remains of deleted rooms.
+/// Brings a database to the current format. Returns whether it may still contain data from deleted
+/// rooms.
 fn migrate(database: &Database, path: &Path) -> Result<bool> {
     let transaction = database.begin_write().map_err(convert_error)?;
     let has_tables = transaction.list_tables().map_err(convert_error)?.next().is_some();
@@ -244,8 +248,8 @@ fn check_writable(database: &Database) -> Result<(), redb::Error> {
 }
 
 /// Copies a database to `temporary` and renames that to `path`. A crash at any point leaves a
-/// complete file at `path`. The copy is locked before it is renamed, so no other host can take it
-/// over.
+/// complete file at `path`. The copy is locked before it is renamed, so no other host can open it
+/// in between.
 fn rewrite(source: &Database, temporary: &Path, path: &Path) -> Result<Database> {
     match fs::remove_file(temporary) {
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
@@ -258,7 +262,7 @@ fn rewrite(source: &Database, temporary: &Path, path: &Path) -> Result<Database>
     Ok(copy)
 }
 
-/// Copies the records without parsing them, which preserves rooms that were set aside.
+/// Copies the records without parsing them, so that unreadable rooms are preserved too.
 fn copy_rooms(source: &Database, target: &Database) -> Result<(), redb::Error> {
     let (source, transaction) = (source.begin_read()?, target.begin_write()?);
     initialize(&transaction, false)?;

@@ -42,8 +42,8 @@ impl Store {
         matches!(self, Self::Nats(_))
     }
 
-    /// Builds a host from the stored rooms, setting aside any that are unreadable. This is also how
-    /// the store recovers after another method has failed.
+    /// Builds a host from the stored rooms, skipping any that are unreadable. Call it again to
+    /// recover after any other method has failed.
     ///
     /// # Errors
     /// Fails if the store as a whole is unavailable.
@@ -115,8 +115,8 @@ impl Store {
         }
     }
 
-    /// Erases obsolete records and reports this host's pages to the other hosts. Call it once a
-    /// second.
+    /// Erases obsolete records and reports this host's connected browsers to the other hosts. Call
+    /// it once a second.
     pub async fn maintain(&mut self, host: &RoomHost) {
         match self {
             Self::File(store) => store.erase_deleted_rooms(),

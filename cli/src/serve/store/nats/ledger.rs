@@ -1,4 +1,5 @@
-//! The stream's message format, and the rule that decides which messages take effect.
+//! The format of the messages that store rooms in a JetStream stream, and the rule that decides
+//! which messages take effect.
 //!
 //! Each room has its own subject. A message is a header line followed by a body:
 //!
@@ -7,22 +8,23 @@
 //! {"entry":{"number":5,...},"id":2}
 //! ```
 //!
-//! The header gives the format, the kind of message and its *base*: the stream sequence of the last
-//! winning message that the writer knew for that room, or 0 for a new room. A message *wins* if no
-//! other message has won since its base. Every host reads the same stream in the same order, so all
-//! of them agree on the winners and ignore the rest.
+//! The header gives the format, the kind of message and its *base*: the sequence number of the
+//! room's last winning message as far as the writer knew, or 0 for a new room. A message *wins*,
+//! and takes effect, if no other message for the room has won since its base. This is a
+//! compare-and-swap that the readers evaluate. Every host reads the same stream in the same order,
+//! so all of them agree on the winners and ignore the rest.
 //!
-//! JetStream's own features cannot do this job. A 2.9 cluster checks
+//! JetStream's own features cannot do this job. A NATS 2.9 cluster checks
 //! `Nats-Expected-Last-Subject-Sequence` before replication, so two concurrent writes can both
 //! pass. A losing message with `Nats-Rollup` would then delete the winner.
 //!
-//! Instead of rollups, hosts purge the messages before a snapshot once it has won. A reader can
-//! therefore miss messages, but the next one that it sees for that room is always a winning
-//! snapshot or end marker. That is why those two kinds also win when their base is unknown to the
-//! reader.
+//! Instead of using rollups, hosts wait until a snapshot has won and then purge the messages before
+//! it. A slow reader can therefore miss messages, but the next message that it sees for that room
+//! is always a winning snapshot or end marker. For that reason, a snapshot or end marker also wins
+//! if its base is newer than the last winner that the reader saw.
 //!
-//! Format 1 messages have no header line and always win. A rollup is a snapshot, an empty rollup is
-//! an end marker, and anything else is entries.
+//! Format 1 messages have no header line and always win. In that format, an empty message is an end
+//! marker, any other rollup is a snapshot, and the remaining messages hold log entries.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -76,8 +78,9 @@ impl fmt::Debug for Change {
 }
 
 impl Change {
-    /// Packs one room's records into changes with bodies of at most `max_bytes`. A larger snapshot
-    /// is skipped, which is safe because the entries that it would replace remain in the stream.
+    /// Packs one room's records into changes with bodies of at most `max_bytes`. A snapshot that
+    /// exceeds this size is skipped, which is safe because the entries that it would replace remain
+    /// in the stream.
     pub fn pack(records: &[&ToKeep], max_bytes: usize) -> Vec<Self> {
         let mut changes: Vec<Self> = Vec::new();
         for record in records {
@@ -153,7 +156,8 @@ struct RoomHead {
     is_live: bool,
     /// The time of the last snapshot or end marker.
     since_ms: u64,
-    /// The sequence below which the room's messages are obsolete, until they have been purged.
+    /// The sequence below which the room's messages are obsolete. It is cleared once their purge
+    /// has been scheduled.
     purge_below: Option<u64>,
 }
 
@@ -205,8 +209,9 @@ impl Ledger {
     }
 
     /// Returns the rooms that have obsolete messages, each with the sequence to purge below.
-    /// `position` is the last sequence read. A live room is purged only if `is_loaded`, since the
-    /// older messages of an unreadable room may be the only way to recover it.
+    /// `position` is the last sequence read. A live room is purged only if `is_loaded` returns
+    /// `true` for it, because the older messages of an unreadable room may be the only way to
+    /// recover it.
     pub fn take_purges(
         &mut self,
         now_ms: u64,
@@ -274,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reader_that_a_purge_overtakes_agrees_on_the_later_winners() {
+    fn a_reader_that_misses_purged_messages_agrees_on_the_later_winners() {
         for read_before_purge in 0..=6 {
             let mut ledger = Ledger::default();
             winners(&mut ledger, &RACE[..read_before_purge]);
@@ -301,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn an_ended_room_eventually_leaves_nothing() {
+    fn an_ended_room_is_eventually_purged_completely() {
         let mut ledger = Ledger::default();
         winners(&mut ledger, &RACE);
         assert_eq!(ledger.take_purges(1_000, 11, |_| false), [(CODE.to_owned(), 10)]);

@@ -1,12 +1,14 @@
-//! The multi-host store: one NATS JetStream stream that every host appends to and reads.
+//! The room store for several hosts: one NATS JetStream stream that every host appends to and
+//! reads.
 //!
-//! A host writes optimistically, then reads the stream up to its own message to learn whether it
-//! won; [`ledger`] has the rule. Only then does it acknowledge the actions.
+//! A host writes optimistically, then reads the stream up to its own message to learn whether that
+//! message *won*, meaning that no other host wrote to the room first. The exact rule is in
+//! [`ledger`]. The host acknowledges actions only after their message has won.
 //!
 //! Hosts fetch messages by sequence from the stream's leader rather than through a consumer,
-//! because a consumer can die silently with its server. A writer announces each message over core
-//! NATS so that the others fetch it at once. Every host also checks the stream's last sequence once
-//! a second, which covers lost announcements and detects an unavailable stream.
+//! because a consumer can stop without any error when its server crashes. A writer announces each
+//! message over core NATS so that the others fetch it at once. Every host also checks the stream's
+//! last sequence once a second, which covers lost announcements and detects an unavailable stream.
 
 mod ledger;
 mod setup;
@@ -30,7 +32,8 @@ use super::failure::set_aside;
 use crate::output::print_diagnostic;
 use crate::serve::clock::now_ms;
 
-/// The subject prefix on which hosts list their connected pages. The host's id follows it.
+/// The subject prefix on which hosts list their connected pages (browser tabs). The host's id
+/// follows it.
 const PRESENCE_SUBJECTS: &str = "raft-workshop.pages.";
 
 /// The subject on which hosts announce the sequence of each message that they append.
@@ -80,7 +83,7 @@ struct Update {
     change: Option<Change>,
 }
 
-/// The unwritten part of a batch for one room.
+/// The changes to one room that a batch has yet to write.
 struct Write<'a> {
     code: &'a str,
     base: u64,
@@ -120,7 +123,8 @@ impl NatsStore {
         while self.position() < last
             && let Some((sequence, code, verdict)) = self.read_next().await?
         {
-            // Rereading would find the same gap, so the room is set aside.
+            // Unlike in `read_through`, a gap is not an error here, because reloading would find
+            // the same gap. The host stops serving that room instead.
             self.enqueue(sequence, code, verdict);
             self.apply_pending(host);
         }
@@ -140,25 +144,26 @@ impl NatsStore {
             writes.push(Write { code, base: self.ledger.base(code), changes });
         }
         let mut own_sequences = Vec::new();
-        // A base must be a known winner, so each round writes at most one message per room.
+        // Each message names its predecessor as its base, and that predecessor must be known to
+        // have won. Each round therefore writes at most one message per room.
         loop {
             writes.retain(|write| !write.changes.is_empty());
             if writes.is_empty() {
-                // The host already reflects its own writes.
+                // The host has already applied its own writes.
                 self.pending.retain(|update| !own_sequences.contains(&update.sequence));
                 return Ok(true);
             }
             let sequences = try_join_all(writes.iter().map(|write| self.append(write))).await?;
             let last = sequences.iter().copied().max().unwrap_or_default();
             ensure!(last > self.position(), "the NATS stream was reset");
-            // The periodic check covers a lost announcement.
+            // If this announcement is lost, the other hosts' periodic check finds the message.
             let _ = self.client.publish(APPENDED_SUBJECT, last.to_string().into()).await;
             self.read_through(last).await?;
             for (write, sequence) in writes.iter_mut().zip(sequences) {
                 let change = write.changes.pop_front();
-                let is_own =
+                let is_this_write =
                     |update: &Update| update.sequence == sequence && update.change == change;
-                if !self.pending.iter().any(is_own) {
+                if !self.pending.iter().any(is_this_write) {
                     return Ok(false);
                 }
                 write.base = sequence;
@@ -198,7 +203,7 @@ impl NatsStore {
                     let pages = String::from_utf8_lossy(&message.payload).into_owned();
                     host.map(|host| Event::Presence { host, pages })
                 }
-                // The client has shut down, which the next request reports.
+                // The client has shut down, and the next request will report the error.
                 else => std::future::pending().await,
             };
             if let Some(event) = event {
@@ -298,14 +303,14 @@ impl NatsStore {
         if !purges.is_empty() {
             tokio::spawn(purge(self.stream.clone(), purges));
         }
-        // A lost report is repeated a second later.
+        // Errors are ignored, because the next report follows in a second.
         let subject = format!("{PRESENCE_SUBJECTS}{}", self.id);
         let _ = self.client.publish(subject, host.pages_here().into()).await;
     }
 }
 
-/// Deletes each room's messages below a sequence. Purging is idempotent, so every host does it, and
-/// the next load finds whatever is left.
+/// Deletes each room's messages below a sequence. Purging is idempotent, so every host does it. If
+/// a purge fails, it is scheduled again the next time that a host loads the stream.
 async fn purge(stream: Stream, purges: Vec<(String, u64)>) {
     for (code, below) in purges {
         for attempt in 1..=PURGE_ATTEMPTS {

@@ -25,14 +25,15 @@ const DESCRIPTION: &str = "Raft Workshop rooms, format ";
 
 const REPLICAS: usize = 3;
 
-/// A backstop for streams that no host maintains any more. It exceeds the largest `--keep` plus the
-/// age of a live room's snapshot.
+/// The age at which NATS deletes a message, which cleans up streams that no host maintains any
+/// more. Live rooms are unaffected: this exceeds the largest `--keep` plus the maximum age of a
+/// snapshot.
 const MAX_AGE: Duration = Duration::from_secs(400 * 24 * 3_600);
 
 /// The size at which the stream rejects new messages. It never discards old ones to make space.
 const MAX_BYTES: i64 = 1 << 30;
 
-/// The client gives up on a server after two unanswered pings.
+/// The time between pings. The client gives up on a NATS server after two unanswered pings.
 const PING_INTERVAL: Duration = Duration::from_secs(3);
 
 /// How long to wait at startup for a cluster to elect its leaders.
@@ -130,7 +131,7 @@ async fn get_or_create(jetstream: &Context) -> Result<Stream, CreateStreamError>
         {
             config.num_replicas = 1;
         } else if lacks_space(&error) && config.max_bytes > 0 {
-            // The server's own, smaller limit applies instead.
+            // Remove the stream's size limit, so that the server's smaller limit applies.
             config.max_bytes = -1;
         } else {
             return result;
