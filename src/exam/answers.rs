@@ -14,10 +14,11 @@ use crate::ui::shared::{Shared, use_shared};
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct AnswersProps {
     pub(crate) task: Rc<Task>,
-    /// The submitted choices, if the answer can still be changed.
+    /// The choices that the user has submitted and may still change.
     #[prop_or_default]
     pub(crate) chosen: Option<BTreeSet<u8>>,
-    /// The reason why answering is closed. When it is set, the correct choices are marked.
+    /// The reason why the question can no longer be answered. When it is set, the correct choices
+    /// are marked.
     #[prop_or_default]
     pub(crate) settled: Option<AttrValue>,
     /// The callback that receives the selected indexes into [`Task::choices`].

@@ -1,5 +1,5 @@
-//! Taking an exam of fixed length. The answers can be changed until the learner finishes, and only
-//! then are they graded.
+//! The screens for taking a fixed-length exam. The learner can change their answers until they
+//! finish the exam, and only then are the answers graded.
 
 use std::rc::Rc;
 
@@ -32,7 +32,7 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
         plan.questions().into_iter().map(|(_, task)| Rc::new(task)).collect()
     });
     let total = tasks.len();
-    // The position after the last question is the page that asks to finish the exam.
+    // A position one past the last question shows the page that confirms finishing the exam.
     let state = use_state_eq(|| {
         let attempt = load_attempt(&plan, total);
         let position = (0..total).find(|it| attempt.answer(*it).is_none()).unwrap_or(total);

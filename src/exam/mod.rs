@@ -1,8 +1,9 @@
-//! The exam about logs: which states can occur, who can win an election, and which entries are
-//! safe. The answers are computed by running real servers.
+//! The exam, a quiz about Raft logs: which states can occur, who can win an election, and which
+//! entries are safe. The answers are computed by running the Raft implementation.
 //!
-//! A single user either takes an exam of fixed length or practices without a limit. Rooms reuse the
-//! components that show one question.
+//! A single user either takes an exam of fixed length or practices with an endless series of
+//! questions. In a room, where a whole audience answers together, the components that show one
+//! question are reused.
 
 mod answers;
 mod attempt;
@@ -58,7 +59,7 @@ impl Screen {
     /// shows the error.
     fn take_from_url() -> Option<Self> {
         let params = ExamPlan::PARAMETERS.map(browser::query_param);
-        // A seed without the other parameters configures the cluster, not an exam.
+        // `seed` is also the cluster's URL parameter, so it does not request an exam on its own.
         if params[..2].iter().all(Option::is_none) {
             return storage::question_in_url().map(|_| Self::Practice);
         }
@@ -71,7 +72,7 @@ impl Screen {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct OwnExamProps {
+pub(crate) struct SoloExamProps {
     /// The progress through the practice questions.
     pub(crate) score: ExamScore,
     pub(crate) onscore: Callback<ExamScore>,
@@ -79,10 +80,10 @@ pub(crate) struct OwnExamProps {
 
 /// Renders the exam for a single user.
 #[component]
-pub(crate) fn OwnExam(props: &OwnExamProps) -> Html {
+pub(crate) fn SoloExam(props: &SoloExamProps) -> Html {
     let shared = use_shared();
     let screen = use_state_eq(|| None::<Screen>);
-    let OwnExamProps { score, onscore } = props.clone();
+    let SoloExamProps { score, onscore } = props.clone();
     let show = {
         let screen = screen.setter();
         Callback::from(move |next: Screen| {
@@ -97,9 +98,10 @@ pub(crate) fn OwnExam(props: &OwnExamProps) -> Html {
             show.emit(screen.unwrap_or_else(Screen::setup));
         });
     }
-    let practiced = screen.as_ref().map(|it| (*it == Screen::Practice).then_some(score.number));
-    use_effect_with(practiced, |practiced| {
-        if let Some(number) = practiced {
+    let practice_number =
+        screen.as_ref().map(|it| (*it == Screen::Practice).then_some(score.number));
+    use_effect_with(practice_number, |practice_number| {
+        if let Some(number) = practice_number {
             let number = number.map(|number| number.saturating_add(1).to_string());
             browser::set_query_param(PARAM, Some(number.unwrap_or_default()));
         }

@@ -10,8 +10,8 @@ use super::question::{explanation, question};
 use crate::ui::browser;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Returns a callback that prints some content instead of the page, and the markup that holds the
-/// content. The caller must render that markup, which is invisible on the screen.
+/// Prints arbitrary content instead of the page. Returns the hidden markup that holds the content,
+/// which the caller must render, and the callback that starts printing.
 #[hook]
 pub(super) fn use_printing() -> (Html, Callback<Html>) {
     let content = use_state(|| None::<Html>);
@@ -19,7 +19,7 @@ pub(super) fn use_printing() -> (Html, Callback<Html>) {
         let content = content.setter();
         Callback::from(move |next| {
             content.set(Some(next));
-            // Open the dialog once the content has been rendered.
+            // Open the print dialog once the content has been rendered.
             Timeout::new(0, browser::print).forget();
         })
     };
@@ -58,7 +58,7 @@ pub(super) fn title(shared: &Shared, position: usize) -> String {
 /// Properties of [`ExamPaper`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ExamPaperProps {
-    /// The exam.
+    /// The exam to print.
     pub plan: ExamPlan,
     /// Whether to append the answer key, which starts on a new page.
     pub with_key: bool,

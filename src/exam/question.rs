@@ -29,15 +29,15 @@ pub(crate) struct ExamPageProps {
     pub(crate) children: Html,
 }
 
-/// Renders the exam on top of the stage.
+/// Renders the exam on top of the cluster view.
 #[component]
 pub(crate) fn ExamPage(props: &ExamPageProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     {
         let node = node.clone();
-        // An answer removes the button that had the focus, which would reset the focus to the top
-        // of the page.
+        // Answering removes the focused button. Focus this panel instead, or keyboard navigation
+        // would restart at the top of the page.
         use_effect(move || {
             if let Some(page) = node.cast::<HtmlElement>().filter(|_| browser::focused().is_none())
             {
@@ -103,8 +103,8 @@ pub(crate) struct NextButtonsProps {
     pub(crate) onnext: Callback<MouseEvent>,
 }
 
-/// Renders the buttons that go to the next question or replay the run that produced this question's
-/// logs.
+/// Renders the buttons for going to the next question and for replaying the scenario that produced
+/// this question's logs.
 #[component]
 pub(crate) fn NextButtons(props: &NextButtonsProps) -> Html {
     let shared = use_shared();
@@ -128,10 +128,11 @@ pub(super) fn replay_button(shared: &Shared, task: &Rc<Task>) -> Html {
     html! { if task.script.is_some() { <Button name={shared.text(key!("exam-play"))} {onclick} /> } }
 }
 
-/// Returns the actions that close the exam and load a question's scenario on the stage. They also
-/// play the scenario's earlier history, so that the next step starts the part worth watching.
+/// Returns the actions that close the exam and load a question's scenario into the simulator. The
+/// actions also fast-forward through the scenario's earlier history, so that the user's next step
+/// begins the part that the question is about.
 ///
-/// The history is played without animation, and `animates` is the setting to restore afterwards.
+/// Animation is turned off while fast-forwarding, and is then set to `animates`.
 #[must_use]
 pub fn replay_actions(task: &Task, animates: bool) -> Vec<Action> {
     let Some((history, last_part)) = task.split_script() else { return Vec::new() };
@@ -163,7 +164,7 @@ pub(crate) fn Verdict(props: &VerdictProps) -> Html {
     }
 }
 
-/// States whether an answer was correct, along with the correct one.
+/// Returns a sentence that says whether the learner was right and gives the correct answer.
 pub(super) fn verdict(shared: &Shared, task: &Task, is_right: bool) -> String {
     let key = if is_right { key!("exam-right") } else { key!("exam-wrong") };
     shared.texts.with(key, &[("answer", name(shared, task.answer).into())])

@@ -1,5 +1,5 @@
-//! The end of an exam: the score and every question with its explanation, on the screen, on paper
-//! and as a text file.
+//! The review of a finished exam: the score, and every question with its explanation. It can be
+//! shown on screen, printed or saved as a text file.
 
 use std::rc::Rc;
 

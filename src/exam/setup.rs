@@ -1,4 +1,5 @@
-//! The form that defines an exam, and starts, links to or prints it.
+//! The form for setting up an exam. From it, the user can start the exam, copy its link or print
+//! it.
 
 use std::rc::Rc;
 

@@ -9,11 +9,11 @@ use crate::ui::browser;
 /// question.
 pub(super) const PARAM: &str = "exam";
 
-/// The storage key of the practice score, and the prefix of the key of each attempt.
+/// The storage key of the practice score. Each exam attempt's key starts with it too.
 const STORAGE_KEY: &str = "raft-workshop-exam";
 
-/// Returns the score, which is `None` until it has been loaded, and a callback that saves a new
-/// one. While the component is mounted, reloading the page opens the exam again.
+/// Returns the practice score and a callback that saves a new score. The score is `None` until it
+/// has been loaded. While the component is mounted, reloading the page opens the exam again.
 #[hook]
 pub(crate) fn use_score() -> (Option<ExamScore>, Callback<ExamScore>) {
     let score = use_state_eq(|| None::<ExamScore>);
@@ -40,14 +40,15 @@ pub(super) fn question_in_url() -> Option<u64> {
     browser::query_param(PARAM)?.parse::<u64>().ok()?.checked_sub(1)
 }
 
-/// Returns the saved score, moved to the question that the URL requests.
+/// Returns the saved score. If the URL requests a question, that question becomes the current one.
 fn initial_score() -> ExamScore {
     let score: ExamScore = load(STORAGE_KEY).and_then(|it| it.parse().ok()).unwrap_or_default();
     let requested = question_in_url().filter(|number| *number != score.number);
     requested.map_or(score, |number| score.at(number))
 }
 
-/// Returns the saved attempt at an exam with this many questions, or a new one.
+/// Returns the saved attempt at an exam, or a new attempt if none is saved. `questions` is the
+/// exam's length.
 pub(super) fn load_attempt(plan: &ExamPlan, questions: usize) -> Attempt {
     let saved = load(&format!("{STORAGE_KEY}:{plan}"));
     saved.and_then(|it| Attempt::parse(&it, questions)).unwrap_or_else(|| Attempt::new(questions))
@@ -63,7 +64,7 @@ fn load(key: &str) -> Option<String> {
 
 fn save(key: &str, value: &str) {
     if let Some(storage) = browser::local_storage() {
-        // If storage is full, the value lasts until the exam is closed.
+        // If storage is full, the value is kept only in memory, until the exam is closed.
         let _ = storage.set_item(key, value);
     }
 }

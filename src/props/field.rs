@@ -1,9 +1,10 @@
-//! The fields that players fill in by hand: boxes, circles and rows of cells.
+//! The blank fields on the printed role-play materials, which players fill in by hand: boxes,
+//! circles and rows of cells.
 
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-/// Renders a box with its label above and its name from Figure 2 below.
+/// Renders a box with its label above and its variable name from the paper's Figure 2 below.
 pub(super) fn field(texts: &Texts, label: Key, name: &str) -> Html {
     html! {
         <div class="props-field">
@@ -14,7 +15,7 @@ pub(super) fn field(texts: &Texts, label: Key, name: &str) -> Html {
     }
 }
 
-/// Renders a blank for a server's number, with its name from Figure 2 if it has one.
+/// Renders a blank for a server's number, with the field's name from Figure 2 if it has one.
 pub(super) fn server(texts: &Texts, label: Key, name: Option<&str>) -> Html {
     html! {
         <span class="props-server">

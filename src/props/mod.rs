@@ -1,7 +1,8 @@
-//! The print view for the paper game's props.
+//! The print view for the *props*: the rules, signs, state sheets and message forms with which a
+//! group acts out Raft using pen and paper.
 //!
-//! It covers the whole page and is independent of the run, which pauses meanwhile.
-//! [`layout::props`] decides what goes where on the paper.
+//! The view covers the whole page, and the simulation is paused while it is open. [`layout::props`]
+//! decides what goes where on the paper.
 
 mod field;
 mod note;
@@ -31,7 +32,7 @@ const PAGES_AT_ONCE: usize = 3;
 /// Properties of [`PrintView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PrintViewProps {
-    /// The texts.
+    /// The localized texts.
     pub texts: Rc<Texts>,
     /// The callback that closes the view.
     #[prop_or_default]
@@ -48,21 +49,21 @@ pub struct PrintViewProps {
 pub fn PrintView(props: &PrintViewProps) -> Html {
     let texts = &props.texts;
     let node = use_node_ref();
-    let order = use_state(|| PrintJob::new(props.players, Paper::A4));
+    let job = use_state(|| PrintJob::new(props.players, Paper::A4));
     {
-        let (node, order) = (node.clone(), order.clone());
+        let (node, job) = (node.clone(), job.clone());
         use_effect_with((), move |()| {
             if browser::prefers_letter() {
-                order.set(PrintJob::clone(&order).on(Paper::Letter));
+                job.set(PrintJob::clone(&job).on(Paper::Letter));
             }
             if let Some(view) = node.cast::<HtmlElement>() {
-                // A failure to take the focus is harmless.
+                // It is harmless if focusing fails.
                 let _ = view.focus();
             }
         });
     }
-    let paper = use_select_value(order.paper().name());
-    let pages = order.pages();
+    let paper = use_select_value(job.paper().name());
+    let pages = job.pages();
     let rendered = use_rendered_pages(pages.len(), props.all_at_once);
     let print = {
         let rendered = rendered.clone();
@@ -72,11 +73,11 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
         })
     };
     let empty_reason = pages.is_empty().then(|| texts.get(key!("props-nothing")));
-    let intro = [("paper", texts.get(paper_key(order.paper())).into())];
+    let intro = [("paper", texts.get(paper_key(job.paper())).into())];
     html! {
         <section class="props" aria-labelledby="props-title" tabindex="-1" ref={node}>
-            // The name comes from a closed set, so no user input reaches the stylesheet.
-            <style>{ format!("@page {{ size: {}; margin: 0 }}", order.paper().name()) }</style>
+            // The paper name is one of a few constants, so no user input reaches the stylesheet.
+            <style>{ format!("@page {{ size: {}; margin: 0 }}", job.paper().name()) }</style>
             <div class="props-controls">
                 <div class="panel-top">
                     <h2 id="props-title">{ texts.get(key!("props-title")) }</h2>
@@ -84,11 +85,11 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
                         onclick={props.onclose.reform(|_| ())} />
                 </div>
                 <p>{ texts.with(key!("props-intro"), &intro) }</p>
-                { players(texts, &order) }
-                { papers(texts, &order, paper) }
+                { players(texts, &job) }
+                { papers(texts, &job, paper) }
                 <fieldset class="props-kinds">
                     <legend>{ texts.get(key!("props-what")) }</legend>
-                    { for PropKind::ALL.into_iter().map(|kind| choice(texts, &order, kind)) }
+                    { for PropKind::ALL.into_iter().map(|kind| choice(texts, &job, kind)) }
                 </fieldset>
                 <div class="props-print">
                     <Button class="main" name={texts.get(key!("props-print"))} reason={empty_reason}
@@ -104,7 +105,7 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
                         ("what", texts.get(kind_key(page.kind)).into()),
                     ];
                     html! {
-                        <PaperPage texts={texts.clone()} page={page.clone()} players={order.players()}
+                        <PaperPage texts={texts.clone()} page={page.clone()} players={job.players()}
                             blank={nth >= *rendered}
                             label={texts.with(key!("props-page"), &args)} />
                     }
@@ -114,8 +115,8 @@ pub fn PrintView(props: &PrintViewProps) -> Html {
     }
 }
 
-/// Returns the number of pages to render; the rest stay blank. It grows by one batch per paint, and
-/// covers all pages before printing.
+/// Returns the number of pages to render. The remaining pages stay blank. The number grows by one
+/// batch at a time to keep the view responsive, and jumps to include all pages before printing.
 #[hook]
 fn use_rendered_pages(pages: usize, all_at_once: bool) -> UseStateHandle<usize> {
     let rendered = use_state(|| if all_at_once { usize::MAX } else { 1 });
@@ -139,14 +140,14 @@ fn use_rendered_pages(pages: usize, all_at_once: bool) -> UseStateHandle<usize> 
     rendered
 }
 
-fn players(texts: &Texts, order: &UseStateHandle<PrintJob>) -> Html {
+fn players(texts: &Texts, job: &UseStateHandle<PrintJob>) -> Html {
     let option = |players: usize| {
-        let selected = players == order.players();
+        let selected = players == job.players();
         html! { <option value={players.to_string()} {selected}>{ players }</option> }
     };
-    let onchange = change_handler(order, |order, players| {
-        let players = players.parse().unwrap_or_else(|_| order.players());
-        order.for_players(players)
+    let onchange = change_handler(job, |job, players| {
+        let players = players.parse().unwrap_or_else(|_| job.players());
+        job.for_players(players)
     });
     html! {
         <label class="field">
@@ -156,17 +157,17 @@ fn players(texts: &Texts, order: &UseStateHandle<PrintJob>) -> Html {
     }
 }
 
-fn papers(texts: &Texts, order: &UseStateHandle<PrintJob>, field: NodeRef) -> Html {
+fn papers(texts: &Texts, job: &UseStateHandle<PrintJob>, field: NodeRef) -> Html {
     let option = |paper: Paper| {
-        let selected = paper == order.paper();
+        let selected = paper == job.paper();
         html! {
             <option value={paper.name()} {selected}>{ texts.get(paper_key(paper)) }</option>
         }
     };
-    let onchange = change_handler(order, |order, name| {
+    let onchange = change_handler(job, |job, name| {
         let paper = Paper::ALL.into_iter().find(|paper| paper.name() == name);
-        let paper = paper.unwrap_or_else(|| order.paper());
-        order.on(paper)
+        let paper = paper.unwrap_or_else(|| job.paper());
+        job.on(paper)
     });
     html! {
         <label class="field">
@@ -177,16 +178,16 @@ fn papers(texts: &Texts, order: &UseStateHandle<PrintJob>, field: NodeRef) -> Ht
 }
 
 /// Renders the checkbox and page count for one kind of prop.
-fn choice(texts: &Texts, order: &UseStateHandle<PrintJob>, kind: PropKind) -> Html {
-    let onchange = click_handler(order, move |order| order.toggled(kind));
-    let (pages, pieces) = (order.pages_of(kind), order.pieces_of(kind));
+fn choice(texts: &Texts, job: &UseStateHandle<PrintJob>, kind: PropKind) -> Html {
+    let onchange = click_handler(job, move |job| job.toggled(kind));
+    let (pages, pieces) = (job.pages_of(kind), job.pieces_of(kind));
     let count = texts.with(key!("props-sheets-of-paper"), &[("pages", pages.into())]);
-    // Rules have one piece per page, so the count would be redundant.
+    // Each game's rules fill a page, so the number of pieces would only repeat the page count.
     let pieces = (kind != PropKind::Rules)
         .then(|| texts.with(key!("props-pieces"), &[("pieces", pieces.into())]));
     let args = [("what", texts.get(kind_key(kind)).into())];
     let count_button = |key: Key, icon: Icon, pages: usize, reason: Option<String>| {
-        let onclick = click_handler(order, move |order| order.with_pages(kind, pages));
+        let onclick = click_handler(job, move |job| job.with_pages(kind, pages));
         html! {
             <Button class="icon-button" compact=true {icon} {reason} {onclick}
                 name={texts.with(key, &args)} />
@@ -199,10 +200,10 @@ fn choice(texts: &Texts, order: &UseStateHandle<PrintJob>, kind: PropKind) -> Ht
     html! {
         <div class="props-kind">
             <label>
-                <input type="checkbox" checked={order.has(kind)} {onchange} />
+                <input type="checkbox" checked={job.has(kind)} {onchange} />
                 <span>{ texts.get(kind_key(kind)) }</span>
             </label>
-            if order.has(kind) {
+            if job.has(kind) {
                 if kind.allows_spares() {
                     { count_button(key!("props-fewer"), Icon::Minus, fewer_pages, fewest) }
                     { count_button(key!("props-more"), Icon::Plus, pages + 1, most) }
@@ -213,24 +214,24 @@ fn choice(texts: &Texts, order: &UseStateHandle<PrintJob>, kind: PropKind) -> Ht
     }
 }
 
-/// Returns a click handler that changes the print order.
+/// Returns a click handler that changes the print job.
 fn click_handler<E: 'static>(
-    order: &UseStateHandle<PrintJob>,
+    job: &UseStateHandle<PrintJob>,
     change: impl Fn(PrintJob) -> PrintJob + 'static,
 ) -> Callback<E> {
-    let order = order.clone();
-    Callback::from(move |_| order.set(change(PrintJob::clone(&order))))
+    let job = job.clone();
+    Callback::from(move |_| job.set(change(PrintJob::clone(&job))))
 }
 
-/// Returns a change handler that applies the selected value to the print order.
+/// Returns a change handler that applies the selected value to the print job.
 fn change_handler(
-    order: &UseStateHandle<PrintJob>,
+    job: &UseStateHandle<PrintJob>,
     choose: impl Fn(PrintJob, &str) -> PrintJob + 'static,
 ) -> Callback<Event> {
-    let order = order.clone();
+    let job = job.clone();
     Callback::from(move |event: Event| {
         let field: HtmlSelectElement = event.target_unchecked_into();
-        order.set(choose(PrintJob::clone(&order), &field.value()));
+        job.set(choose(PrintJob::clone(&job), &field.value()));
     })
 }
 

@@ -1,5 +1,5 @@
-//! The paper notes that represent messages, with blanks for the sender, the receiver and the
-//! arguments of Figure 2.
+//! The printed *notes* of the pen-and-paper role-play. A note is a message: a form with blanks for
+//! the sender, the receiver and the RPC's fields from Figure 2.
 
 use raft::{MessageKind, RoleKind};
 use text::{Key, Texts, key};
@@ -78,7 +78,8 @@ pub(super) fn append_entries_reply(texts: &Texts) -> Html {
     note(texts, kind, RoleKind::Leader, key!("props-append-entries-reply-says"), fields)
 }
 
-/// Renders a note that a server in `role` sends, or the reply to it.
+/// Renders the note for a request or its reply. `role` is the role of the server that sends the
+/// request, and determines the note's style.
 fn note(texts: &Texts, kind: MessageKind, role: RoleKind, description: Key, fields: Html) -> Html {
     let reply = kind.is_reply().then_some("reply");
     let sender = match kind {

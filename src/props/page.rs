@@ -1,4 +1,4 @@
-//! A printed page with its pieces and cut marks.
+//! One printed page of role-play materials, with the pieces to cut out and their cut marks.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ pub(super) struct PaperPageProps {
     pub(super) players: usize,
     /// Whether to leave the page empty for now.
     pub(super) blank: bool,
-    /// Its label for screen readers.
+    /// The page's label for screen readers.
     pub(super) label: AttrValue,
 }
 

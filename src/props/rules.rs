@@ -1,4 +1,4 @@
-//! The printed rules of the games and the help card.
+//! The printed rules of the pen-and-paper role-play games, and the help card for the players.
 
 use layout::props::{
     Cast, GAMES, PICTURE, Picture, PictureArrow, SEAT, Seat, picture, rules_font_size,
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::sign::role_shape;
 
-/// The text keys of a game. List texts have one line per item.
+/// The catalog keys of a game's texts. A text that is shown as a list has one item per line.
 struct GameKeys {
     title: Key,
     goal: Key,
@@ -109,7 +109,8 @@ pub(super) fn rules(texts: &Texts, number: usize, cast: Cast) -> Html {
     }
 }
 
-/// Returns the arguments for the texts: the players and the sizes of their majorities.
+/// Returns the values of the placeholders in the rules: the servers involved and the majority
+/// sizes.
 fn args(texts: &Texts, cast: Cast) -> [(&'static str, Arg); 8] {
     let servers = |set| explain::servers(texts, set).into();
     let (all, old, new) = (cast.all(), cast.old_members(), cast.new_members());
@@ -133,7 +134,7 @@ fn items(lines: &str) -> Html {
     lines.lines().map(|line| html! { <li>{ line }</li> }).collect()
 }
 
-/// Renders the help card that explains how to handle each note.
+/// Renders the help card that explains how to handle each kind of message.
 pub(super) fn help(texts: &Texts) -> Html {
     let column = |role: RoleKind, title: &str, steps: Key| {
         html! {

@@ -1,5 +1,5 @@
-//! A server's paper sheet, with its persistent state above the dashed line and its volatile state
-//! below.
+//! The printed sheet on which a role-play participant records their server's state. Persistent
+//! state is above the dashed line, and volatile state is below it.
 
 use layout::props::Cast;
 use text::{Key, Texts, key};
@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::field::boxes;
 
-/// The number of terms that fit, starting with term 0.
+/// The number of terms that fit on the sheet, starting with term 0.
 const TERMS: usize = 10;
 
-/// The number of log entries that fit.
+/// The number of log entries that fit on the sheet.
 const ENTRIES: usize = 12;
 
 /// The number of boxes for the commit index.
@@ -77,8 +77,8 @@ fn cells(count: usize) -> Html {
     (0..count).map(|_| html! { <td></td> }).collect()
 }
 
-/// Renders a row of terms. The first cell is filled in, because a server starts in term 0 without a
-/// vote.
+/// Renders a row with one cell per term. The first cell is prefilled with `initial`, because a
+/// server starts in term 0 without a vote.
 fn term_cells(initial: &'static str) -> Html {
     html! { <><td>{ initial }</td>{ cells(TERMS - 1) }</> }
 }

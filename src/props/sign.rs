@@ -1,4 +1,5 @@
-//! The signs in front of a player: the server's name and its current role.
+//! The printed signs that stand in front of each role-play participant, and show their server's
+//! name and current role.
 
 use raft::{RoleKind, ServerId};
 use text::{Texts, key};
@@ -24,8 +25,8 @@ pub(super) fn role_shape(role: RoleKind) -> Html {
     }
 }
 
-/// Renders a server ID card, which players draw by lot. It folds into a name tent with the ID on
-/// both sides.
+/// Renders a server ID card, or *lot*. Players draw these cards at random to get their servers. The
+/// card folds into a name tent with the ID on both sides.
 pub(super) fn lot(texts: &Texts, server: ServerId) -> Html {
     let side = html! {
         <div class="props-side">
@@ -42,7 +43,8 @@ pub(super) fn lot(texts: &Texts, server: ServerId) -> Html {
     }
 }
 
-/// Renders a sign with one face per role, which folds into a prism that the player turns.
+/// Renders a sign that folds into a triangular prism with one role on each face. The player turns
+/// it to show their current role.
 pub(super) fn sign(texts: &Texts) -> Html {
     let face = |role: RoleKind| {
         html! {

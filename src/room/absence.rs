@@ -1,20 +1,21 @@
-//! Detects players who have left a game, so that their groups do not wait for them forever.
+//! Detects players who have left a role-play game, so that their groups do not wait for them
+//! forever.
 
 use std::collections::BTreeMap;
 
 use role_play::Round;
 use room::{Client, ParticipantId};
 
-/// The time for which a group waits for a disconnected player, in milliseconds. It is long enough
-/// for a reload.
+/// How long a group waits for a disconnected player, in milliseconds. This is long enough for the
+/// player to reload their page.
 const MAX_ABSENCE_MS: u64 = 30_000;
 
-/// The disconnected players, and the time since which each has been missing.
+/// The disconnected players, each with the time at which their absence was first noticed.
 #[derive(Default)]
 pub(super) struct Absences(BTreeMap<ParticipantId, u64>);
 
 impl Absences {
-    /// Returns a player who has been removed or disconnected for too long, if any.
+    /// Returns a player who has left the room or has been disconnected for too long, if any.
     pub(super) fn overdue(
         &mut self,
         client: &Client,

@@ -1,5 +1,5 @@
-//! The badge on the presenter's page: the room's code for latecomers, and whom the room is waiting
-//! for.
+//! A small badge on the presenter's page. It shows the room's code for latecomers, and the players
+//! whose answers are still pending.
 
 use app_state::{AppState, Panel, UiAction};
 use room::Client;
@@ -23,7 +23,8 @@ pub struct RoomBadgeProps {
     pub state: AppState,
 }
 
-/// Renders the badge in a room, or else the offer to resume the room of a closed tab.
+/// Renders the badge if this page is presenting a room. Otherwise offers to resume the room that a
+/// closed tab was presenting, if there is one.
 #[component]
 pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
     let shared = use_shared();
@@ -48,8 +49,9 @@ pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
     }
 }
 
-/// Returns the status of the watched group or of the lesson's groups, and the number of
-/// disconnected participants.
+/// Returns the badge's status lines. They describe the role-play group that the presenter is
+/// watching or, if there is none, the lesson groups that are waiting for an answer. A last line
+/// counts the disconnected participants.
 fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
     let line = |nth: usize, status: String| format!("{} · {status}", group_name(shared, nth));
     let mut lines: Vec<String> = match room.watched() {

@@ -24,7 +24,7 @@ pub(super) fn Confirm(props: &ConfirmProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     use_effect_with(node.clone(), |node| {
-        // A failure to take the focus is harmless.
+        // It is harmless if focusing fails.
         let _ = node.cast::<HtmlElement>().map(|element| element.focus());
     });
     html! {

@@ -1,4 +1,5 @@
-//! The WebSocket connection to the room host. [`Watchdog`] decides when it is dead and when to retry.
+//! The WebSocket connection to the room host. [`Watchdog`] decides when the connection is dead and
+//! when to retry.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -46,7 +47,8 @@ impl Connection {
     pub(super) fn connect(&mut self, on_event: &Callback<ConnectionEvent>) {
         self.close();
         let Some(socket) = socket_url().and_then(|url| WebSocket::new(&url).ok()) else {
-            // Report this later, because the caller may still be borrowing its state.
+            // Report the failure asynchronously, because the caller may still hold a borrow that
+            // the event handler needs.
             let on_event = on_event.clone();
             self.retry = Some(Timeout::new(0, move || on_event.emit(ConnectionEvent::Closed)));
             return;
@@ -107,8 +109,8 @@ impl Connection {
         self.outage.set(None);
     }
 
-    /// Closes the connection and schedules [`ConnectionEvent::Reconnect`], with exponential backoff. The event
-    /// comes early if the page becomes visible.
+    /// Closes the connection and schedules [`ConnectionEvent::Reconnect`], with exponential
+    /// backoff. The event is emitted early if the page becomes visible.
     pub(super) fn retry_later(&mut self, on_event: &Callback<ConnectionEvent>) {
         self.close();
         let delay_ms = self.watchdog.borrow_mut().failed(js_sys::Math::random());
@@ -155,7 +157,8 @@ fn when_visible(
     }))
 }
 
-/// Reads a `CloseEvent`'s code by reflection, because a new binding would add to the first download.
+/// Reads a `CloseEvent`'s code by reflection, because a typed binding would increase the size of
+/// the initial download.
 fn close_code(event: &Event) -> Option<u16> {
     Some(js_sys::Reflect::get(event, &"code".into()).ok()?.as_f64()? as u16)
 }

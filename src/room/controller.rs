@@ -1,7 +1,12 @@
-//! The page's membership in a room: the connection, and its link to the app state.
+//! Connects this page to a room, a session that a presenter shares with an audience, and keeps the
+//! room and the app state synchronized.
+//!
+//! The *conductor* is the one presenter page that runs the simulation, and all other pages mirror
+//! it. Participants can be split into *groups*, each with its own cluster. The *stage* is the main
+//! cluster view, which shows one group at a time.
 
-// Cycle of 4 files: the presenter's and the participant's logic both work on `RoomController`, which also
-// holds their state and uses their labels.
+// Cycle of 4 files: `presenting` and `following` both operate on `RoomController`, which holds
+// their state, and `labels` uses its error type.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -33,12 +38,12 @@ use crate::ui::browser::{query_param, set_query_param};
 use crate::ui::latest::use_latest;
 use crate::ui::shared::Shared;
 
-/// The polling interval for synchronizing page and room, in milliseconds. Clocks and answer time
-/// limits advance without any event.
+/// The polling interval for synchronizing page and room, in milliseconds. Polling is needed because
+/// clocks and answer time limits advance without triggering any event.
 const CLOCK_MS: u32 = 200;
 
-/// The time for which a presenter sees that an action came too late, in milliseconds. It is short
-/// because the audience may see it too.
+/// How long to show the warning that an action was rejected because another presenter page had
+/// taken over, in milliseconds. It is short because the audience may see it too.
 const TOO_LATE_MS: u32 = 8_000;
 
 /// The context that gives access to the page's room.
@@ -97,7 +102,7 @@ pub(super) struct RoomController {
     resumable: Option<String>,
     /// The reason why the last action was rejected.
     rejection: Option<RoomRefusal>,
-    /// The timer that clears `rejection` when it is shown on the stage.
+    /// The timer that clears `rejection`, if the rejection is shown as a warning on the stage.
     rejection_timer: Option<Timeout>,
     error: Option<RoomError>,
     /// The code of the room that the URL or the user asked to join.
@@ -149,8 +154,8 @@ impl RoomState {
         }
     }
 
-    /// Returns the names of the other players of each server in the displayed group, starting with
-    /// S1.
+    /// Returns the player names to show on the displayed group's servers, starting with S1. This
+    /// page's own user is omitted.
     #[must_use]
     pub fn players(&self, shared: &Shared) -> Vec<AttrValue> {
         if let (Some(client), Some((round, nth))) = (self.client(), self.watched()) {
@@ -166,7 +171,8 @@ impl RoomState {
         self.players_at(group, shared)
     }
 
-    /// Returns the names of the other players of each server in a group, starting with S1.
+    /// Returns the player names to show on a group's servers, starting with S1. A shared server
+    /// gets a label such as "Anna +2". This page's own user is omitted.
     pub(super) fn players_at(&self, group: usize, shared: &Shared) -> Vec<AttrValue> {
         let Some(client) = self.client() else {
             return Vec::new();
@@ -228,8 +234,8 @@ impl RoomState {
         Some((controller.play.rounds().get(watch.round)?.clone(), watch.group))
     }
 
-    /// Puts a group's game on the stage. This frees the servers that participants play in lessons,
-    /// since the stage would otherwise wait for their answers.
+    /// Puts a group's game on the stage. Also removes participants from the servers that they play
+    /// in lessons, because the stage would otherwise pause for their answers.
     pub(super) fn watch(&self, shared: &Shared, round: &Round, group: usize) {
         let seated = |client: Ref<'_, Client>| -> Vec<_> {
             let seated = client.room().participants.iter().filter(|(_, it)| it.seat.is_some());
@@ -286,16 +292,17 @@ impl RoomState {
         self.controller.0.borrow().invited.clone()
     }
 
-    /// Returns a warning that the room is out of sync, which the presenter must see in every view.
+    /// Returns a warning if this page is out of sync with the room. Every view must show it to the
+    /// presenter.
     #[must_use]
     pub fn warning(&self) -> Option<Key> {
         let is_disconnected =
             self.is_disconnected() && self.client().is_some_and(|client| client.is_presenter());
         let cannot_be_followed = || self.controller.0.borrow().presenting.cannot_be_followed();
-        let is_late = || self.rejection() == Some(RoomRefusal::NotConducting);
+        let was_superseded = || self.rejection() == Some(RoomRefusal::NotConducting);
         match is_disconnected {
             true => self.controller.0.borrow().connection.outage().or(Some(key!("room-lost"))),
-            false if is_late() => Some(key!("room-not-conducting")),
+            false if was_superseded() => Some(key!("room-not-conducting")),
             false if self.controller.0.borrow().presenting.differs() => Some(key!("room-differs")),
             false => cannot_be_followed().then(|| key!("room-untold")),
         }
@@ -315,7 +322,7 @@ impl RoomState {
         self.is_guest() && self.client().is_some_and(|it| is_trying(it.room(), state))
     }
 
-    /// Returns the reason why the room's run cannot be shown.
+    /// Returns the reason why the presenter's simulation cannot be replayed on this page.
     #[must_use]
     pub fn replay_error(&self) -> Option<Sentence> {
         self.controller.0.borrow().following.error.as_ref().map(MirrorError::sentence)
@@ -413,7 +420,8 @@ impl RoomController {
         self.client.as_ref().is_some_and(|client| client.room().over)
     }
 
-    /// Keeps the stage in step with the watched group.
+    /// Copies the watched group's new moves to the stage, and stops watching once the stage shows
+    /// something else.
     fn follow_watched(&mut self, shared: &Shared, state: &AppState) {
         self.watch.take_if(|watch| !watch.follow(&self.play, shared, state));
     }
@@ -530,7 +538,8 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
             if matches!(action, RoomAct::Answer { .. }) && action.as_post().is_none() {
                 inner.following.discard_answer();
             }
-            // The next update resends the state, so only lost commands need to be reported.
+            // The next update resends the cluster's state, so a rejected update needs reporting
+            // only if it contained new commands that are now lost.
             if let RoomAct::Show(shown) = action {
                 let is_lost = reason == RoomRefusal::NotConducting
                     && shown.edit.is_some_and(|edit| !edit.acts.is_empty());
@@ -560,8 +569,8 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
     notify_change(controller);
 }
 
-/// Saves the results of a room that has ended. The presenter stays connected, which keeps the room
-/// on the host for phones that wake up later.
+/// Saves the results of a room that has ended. The presenter stays connected so that the host keeps
+/// the room, and phones that wake up later can still fetch the results.
 fn finish(client: &Client, connection: &mut Connection) {
     save_membership(None);
     save_ended_room(Some(client));
@@ -570,7 +579,7 @@ fn finish(client: &Client, connection: &mut Connection) {
     }
 }
 
-/// Returns to the room that the URL or the tab's storage names, if any.
+/// Rejoins the room that is named in the URL or saved in the tab's storage, if any.
 fn restore(controller: &Rc<RefCell<RoomController>>) {
     if let Some(client) = client_from_presenter_link(fresh_token()) {
         enter(controller, client);
@@ -685,7 +694,8 @@ fn sync(controller: &Rc<RefCell<RoomController>>, shared: &Shared, state: &AppSt
             true => !controller.presenting.conducts() && !state.room().is_standby(),
             false => controller.following.is_new() && state.playback().prompt().is_some(),
         };
-        // Drop the queued actions once the user has been shown that the connection is lost.
+        // If the user acted while this page was on standby, the action waits for the page to become
+        // the conductor. Drop such actions once the user has been told that the connection is lost.
         if state.room().wants_to_conduct() && controller.connection.is_reconnecting() {
             shared.dispatch(RunAction::Mirror(state.clone().without_queued_actions().into()));
         } else if is_new {

@@ -27,10 +27,10 @@ pub(super) fn Devices() -> Html {
         let (state, id) = (state.clone(), *id);
         let name = shared.texts.with(key!("room-device"), &[("number", (nth + 2).into())]);
         let remove = shared.texts.with(key!("room-remove"), &[("name", name.clone().into())]);
-        let is_here = client.here().contains(&id);
+        let is_connected = client.here().contains(&id);
         let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAct::Remove(id)));
         html! {
-            <li key={id.0} class={(!is_here).then_some("away")}>
+            <li key={id.0} class={(!is_connected).then_some("away")}>
                 <span>{ name }</span>
                 <Button name={remove} icon={Icon::Cross} compact=true {onclick} />
             </li>
@@ -67,8 +67,8 @@ struct PresenterLinkProps {
     onclose: Callback<()>,
 }
 
-/// Renders the link that admits another device. It may be visible on the projector, so it is small,
-/// valid only while it is shown, and usable only once.
+/// Renders the link that admits another device. The audience might see the link on the projector,
+/// so it is shown small, works only once, and expires when it is hidden.
 #[component]
 fn PresenterLink(props: &PresenterLinkProps) -> Html {
     let shared = use_shared();
@@ -80,9 +80,9 @@ fn PresenterLink(props: &PresenterLinkProps) -> Html {
         move || state.ask(RoomAct::Invite(None))
     });
     {
-        let (first, onclose) = (use_state(|| props.devices), props.onclose.clone());
+        let (initial, onclose) = (use_state(|| props.devices), props.onclose.clone());
         use_effect_with(props.devices, move |&devices| {
-            if devices != *first {
+            if devices != *initial {
                 onclose.emit(());
             }
         });

@@ -1,5 +1,5 @@
-//! The exam in a room. Participants answer on their phones, and the presenter's pages show the
-//! number of answers and then the solution.
+//! The exam as a live quiz for a room. Participants answer on their phones, and the presenter's
+//! pages show the number of answers and then the solution.
 //!
 //! The room's log holds only the question number, from which every page derives the question and
 //! its answer.
@@ -13,11 +13,12 @@ use yew::prelude::*;
 
 use super::controller::RoomState;
 use super::question::{RoomAnswers, own_vote};
-use crate::exam::{Answers, ExamPage, NextButtons, OwnExam, Verdict, name, question, use_score};
+use crate::exam::{Answers, ExamPage, NextButtons, SoloExam, Verdict, name, question, use_score};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// Renders the exam for the room on a presenter's page, and otherwise for the user alone.
+/// Renders the room's shared exam if this page is presenting a room, and the single-user exam
+/// otherwise.
 #[component]
 pub fn ExamSheet() -> Html {
     let room = use_context::<RoomState>().unwrap_or_default();
@@ -27,7 +28,7 @@ pub fn ExamSheet() -> Html {
         let onnext = onscore.reform(move |number| score.at(number));
         return html! { <PresentedExam {next} {onnext} /> };
     }
-    html! { <OwnExam {score} {onscore} /> }
+    html! { <SoloExam {score} {onscore} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -63,7 +64,8 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
         });
     }
     {
-        // Move past a question once its answer is revealed.
+        // Once a question's answer is revealed, record the following question as the next one to
+        // ask.
         let onnext = props.onnext.clone();
         let next = asked.map(|number| number + u64::from(revealed));
         use_effect_with(next, move |next| next.iter().for_each(|next| onnext.emit(*next)));

@@ -12,7 +12,7 @@ use super::labels::name_in;
 use crate::lesson::Library;
 use crate::ui::shared::Shared;
 
-/// Returns the lesson or exam that a poll belongs to, and its position there.
+/// Returns the lesson or exam that a poll belongs to, and the poll's page or question number in it.
 pub(super) fn poll_name(
     shared: &Shared,
     library: &Library,
@@ -33,7 +33,7 @@ pub(super) fn poll_name(
     }
 }
 
-/// Lists some of a poll's choices by the numbers that they had on screen.
+/// Formats a set of poll choices as the numbers that they had on screen, such as `#1 #3`.
 fn numbered(library: &Library, question: Option<&RoomQuestion>, choices: &BTreeSet<u8>) -> String {
     let order = match (question, &library.catalog) {
         (Some(RoomQuestion::Page { lesson, page }), Some(catalog)) => {

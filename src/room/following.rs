@@ -1,5 +1,8 @@
-//! A participant's side of a room: mirrors the presenter's run and submits the answers given at its
-//! seat.
+//! Keeps a participant's page in sync with the room. It mirrors the presenter's simulation, and
+//! submits the answers that the participant gives for the server that they play (their *seat*).
+//!
+//! A *challenge* is a lesson page with a goal that each participant tries to reach on their own.
+//! Mirroring is suspended while they try.
 
 use std::rc::Rc;
 
@@ -16,20 +19,20 @@ use crate::ui::shared::Shared;
 #[derive(Default)]
 pub(super) struct Following {
     follower: RunFollower,
-    /// The number of the last mirrored update, and the seat at that time.
-    shown: Option<(u64, Option<RoomSeat>)>,
-    /// The latest verdict whose answers have been sent.
+    /// The number of the last mirrored update, and the participant's seat at that time.
+    mirrored: Option<(u64, Option<RoomSeat>)>,
+    /// The most recent graded answers that were sent to the room.
     sent: Option<Rc<Verdict>>,
     /// Whether the participant is attempting the room's challenge.
     is_trying: bool,
-    /// The reason why the run cannot be shown.
+    /// The reason why the presenter's simulation cannot be replayed.
     pub(super) error: Option<MirrorError>,
 }
 
 impl Following {
     /// Returns whether no update has been mirrored yet.
     pub(super) fn is_new(&self) -> bool {
-        self.shown.is_none()
+        self.mirrored.is_none()
     }
 
     /// Returns the status of the last checksum mismatch with the presenter.
@@ -39,7 +42,7 @@ impl Following {
 
     /// Returns to following the presenter.
     pub(super) fn go_live(&mut self) {
-        self.shown = None;
+        self.mirrored = None;
     }
 
     /// Discards an answer that the host rejected, and shows the presenter's state again.
@@ -48,7 +51,8 @@ impl Following {
         self.go_live();
     }
 
-    /// Submits a new answer, or else mirrors the latest update.
+    /// Submits the participant's new answer if there is one, and otherwise mirrors the latest
+    /// update.
     pub(super) fn sync(controller: &mut RoomController, shared: &Shared, state: &AppState) {
         let (Some(you), Some(client)) = (controller.you(), &controller.client) else {
             return;
@@ -69,7 +73,8 @@ impl Following {
         let Some(group) = room.tables.get(usize::from(group)) else {
             return;
         };
-        // Answers given after leaving the presenter's run do not count for the room.
+        // A participant who has stopped following the presenter is exploring on their own, and
+        // their answers are not sent to the room.
         let is_asked = seat.is_some() && state.room().presenter_time().is_some();
         if let Some(verdict) = state.seats().verdict().filter(|_| is_asked)
             && !following.sent.as_ref().is_some_and(|sent| Rc::ptr_eq(sent, verdict))
@@ -80,11 +85,11 @@ impl Following {
             return controller.ask(RoomAct::Answer { place, answers: serialize_answers(verdict) });
         }
         let update = Some((group.number, seat));
-        let is_away = following.shown.is_some() && state.room().presenter_time().is_none();
-        if is_away || following.shown == update {
+        let is_exploring = following.mirrored.is_some() && state.room().presenter_time().is_none();
+        if is_exploring || following.mirrored == update {
             return;
         }
-        following.shown = update;
+        following.mirrored = update;
         let server = seat.and_then(|seat| ServerId::new(seat.server.into()));
         let had_differed = following.divergence().is_some();
         match following.follower.follow(state, group, server) {
@@ -100,19 +105,19 @@ impl Following {
     }
 }
 
-/// Returns whether the participant has the page of the room's challenge open and its solution is
-/// still hidden.
+/// Returns whether the participant is attempting the room's challenge: its lesson page is open, and
+/// the presenter has not revealed the solution.
 pub(super) fn is_trying(room: &Room, state: &AppState) -> bool {
     let asked = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
-    let tried = state.lessons().open_reading().map(question_id);
-    asked.is_some_and(|poll| Some(&poll.question) == tried.as_ref())
+    let open_question = state.lessons().open_reading().map(question_id);
+    asked.is_some_and(|poll| Some(&poll.question) == open_question.as_ref())
 }
 
 /// Returns the vote that reports a solved challenge, unless it has already been cast.
 fn solved_vote(room: &Room, you: ParticipantId, state: &AppState) -> Option<RoomAct> {
     let question = room.poll.as_ref()?.question.clone();
-    let has_found = state.lessons().reading().is_some_and(Reading::is_solved_unaided);
-    let is_new = has_found && !room.votes.contains_key(&you);
+    let is_solved = state.lessons().reading().is_some_and(Reading::is_solved_unaided);
+    let is_new = is_solved && !room.votes.contains_key(&you);
     is_new.then(|| RoomAct::Vote { question, chosen: [0].into() })
 }
 

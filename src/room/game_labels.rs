@@ -1,4 +1,4 @@
-//! The wording of the games, their questions and their answers.
+//! The localized text of the role-play games, their questions and their answers.
 
 use raft::Configuration;
 use role_play::results::Tally;

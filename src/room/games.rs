@@ -1,4 +1,5 @@
-//! The presenter's view of the role-play: the controls, and a card for each group.
+//! The presenter's view of the role-play games, in which participants act as Raft servers. It has
+//! the controls for the round and a card for each group of players.
 
 use cluster::{Cluster, Node};
 use role_play::{Fault, Game, Group, Input, Move, Round, Seat};
@@ -17,13 +18,14 @@ use crate::ui::icon::Icon;
 use crate::ui::names::role_symbol;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Starts a game with everyone who is connected or, for `None`, ends the current one.
-fn move_on(room: &RoomState, game: Option<Game>) {
+/// Starts `game` with everyone who is connected. If `game` is `None`, ends the current game.
+fn switch_game(room: &RoomState, game: Option<Game>) {
     let start = |game| {
         let client = room.client()?;
         let everyone = client.room().participants.keys().copied();
-        let (here, away): (Vec<_>, Vec<_>) = everyone.partition(|id| client.here().contains(id));
-        let players = if here.is_empty() { away } else { here };
+        let (connected, offline): (Vec<_>, Vec<_>) =
+            everyone.partition(|id| client.here().contains(id));
+        let players = if connected.is_empty() { offline } else { connected };
         let uncorrected = client.room().answering.happens;
         Some(Move::Start { game, seed: fresh_seed() as u32, players, uncorrected })
     };
@@ -31,12 +33,12 @@ fn move_on(room: &RoomState, game: Option<Game>) {
     room.ask(next.into());
 }
 
-/// Renders the buttons that start the games, and the groups of the latest one.
+/// Renders the buttons that start the games, and a card for each group in the current game.
 #[component]
 pub(super) fn Games() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    // The step that awaits confirmation, as an argument for `move_on`.
+    // The `switch_game` argument that the presenter has yet to confirm, if any.
     let pending = use_state_eq(|| None::<Option<Game>>);
     let (Some(client), play) = (room.client(), room.play()) else {
         return html! {};
@@ -45,11 +47,12 @@ pub(super) fn Games() -> Html {
     let unfinished = current.iter().flat_map(|round| round.unfinished());
     let unfinished: Vec<String> = unfinished.map(|nth| (nth + 1).to_string()).collect();
     let request = |game: Option<Game>| {
-        let (room, pending, asks) = (room.clone(), pending.setter(), !unfinished.is_empty());
+        let (room, pending, must_confirm) =
+            (room.clone(), pending.setter(), !unfinished.is_empty());
         Callback::from(move |_: MouseEvent| {
-            pending.set(asks.then_some(game));
-            if !asks {
-                move_on(&room, game)
+            pending.set(must_confirm.then_some(game));
+            if !must_confirm {
+                switch_game(&room, game)
             }
         })
     };
@@ -68,7 +71,7 @@ pub(super) fn Games() -> Html {
         let onanswer = Callback::from(move |is_confirmed| {
             pending.set(None);
             if is_confirmed {
-                move_on(&room, game)
+                switch_game(&room, game)
             }
         });
         let question =
@@ -110,7 +113,7 @@ fn controls(
     }
 }
 
-/// Returns a click handler that puts a group's run on the stage.
+/// Returns a click handler that shows a group's game in the main cluster view.
 pub(super) fn watch(
     shared: &Shared,
     room: &RoomState,

@@ -1,4 +1,5 @@
-//! An overview of a lesson's groups with their players and progress.
+//! An overview of the groups into which a room is split for a lesson. Each group has its own
+//! cluster, and its card shows the players and their progress.
 
 use std::rc::Rc;
 
@@ -19,7 +20,7 @@ use crate::ui::shared::{Shared, use_shared};
 /// Properties of [`Groups`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct GroupsProps {
-    /// The cluster on the stage.
+    /// The cluster of the group that the presenter is currently showing.
     pub(super) cluster: Rc<Cluster>,
     /// Whether to show each group's score.
     pub(super) scores: bool,
@@ -34,16 +35,16 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
         return html! {};
     };
     let clusters = room.clusters();
-    let is_one = clusters.len() < 2;
+    let is_only_group = clusters.len() < 2;
     let ahead = most_advanced(clusters.iter().map(|it| &**it.as_ref().unwrap_or(&props.cluster)));
     let card = |(number, cluster): (usize, &Option<Rc<Cluster>>)| {
         let cluster = cluster.as_ref().unwrap_or(&props.cluster);
         let title = shared.texts.with(key!("room-table"), &[("number", (number + 1).into())]);
-        let (to, is_shown) = (room.clone(), room.shown_group() == number);
-        let onclick = Callback::from(move |_: MouseEvent| to.show_group(number));
+        let (room_handle, is_shown) = (room.clone(), room.shown_group() == number);
+        let onclick = Callback::from(move |_: MouseEvent| room_handle.show_group(number));
         html! {
             <li key={number} class={cluster.violation().map(|_| "violated")}>
-                if !is_one {
+                if !is_only_group {
                     <h4>
                         <Button name={title} pressed={is_shown} {onclick} />
                         if ahead == Some(number) {
@@ -61,10 +62,10 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
     html! { <ul class="room-tables">{ for clusters.iter().enumerate().map(card) }</ul> }
 }
 
-/// Returns a group's correct and total answers, or `None` before the first answer.
+/// Returns a group's score as `correct/total`, or `None` before the first answer.
 fn score(room: &Room, group: usize) -> Option<String> {
-    let is_there = |it: &&Participant| it.seat.is_some_and(|at| usize::from(at.table) == group);
-    let people = room.participants.values().filter(is_there);
+    let is_in_group = |it: &&Participant| it.seat.is_some_and(|at| usize::from(at.table) == group);
+    let people = room.participants.values().filter(is_in_group);
     let (right, answered) =
         people.fold((0, 0), |(right, all), it| (right + it.right, all + it.answered));
     (answered > 0).then(|| format!("{right}/{answered}"))

@@ -1,4 +1,4 @@
-//! The user-facing texts for participants and room errors.
+//! The localized text for participants' names, waiting notices and room errors.
 
 use room::{Client, HostTrouble, Participant, ParticipantId, Room, RoomRefusal, RoomSeat};
 use text::{Key, key};

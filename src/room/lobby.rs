@@ -1,5 +1,5 @@
-//! The presenter's lobby: the room's code in large type, the games, the participants and their
-//! seats in lessons.
+//! The presenter's panel for managing a room. It shows the room's code in large type, the role-play
+//! games, the participants, and the server that each of them plays in lessons (their *seat*).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -38,7 +38,7 @@ const LIMITS_S: [u16; 4] = [0, 30, 60, 120];
 /// Properties of [`Lobby`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LobbyProps {
-    /// The cluster on the stage.
+    /// The cluster that the presenter is currently showing.
     pub cluster: Rc<Cluster>,
 }
 
@@ -46,12 +46,13 @@ pub struct LobbyProps {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Screen {
     Room,
-    /// The question whether to end the room or, once it has ended, to discard its results.
+    /// The confirmation for ending the room or, if it has already ended, for discarding its
+    /// results.
     Confirming,
     Results,
 }
 
-/// Renders the lobby on top of the stage.
+/// Renders the lobby on top of the cluster view.
 #[component]
 pub fn Lobby(props: &LobbyProps) -> Html {
     let shared = use_shared();
@@ -83,7 +84,8 @@ pub fn Lobby(props: &LobbyProps) -> Html {
     }
 }
 
-/// Renders the results, with a button that returns to the room or, once it has ended, leaves it.
+/// Renders the results with a button that returns to the room's controls or, if the room has ended,
+/// leaves the room.
 fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
     let (name, next) = match room.is_over() {
         true => (shared.text(key!("room-results-close")), Screen::Confirming),
@@ -130,7 +132,7 @@ fn no_room(shared: &Shared, room: &RoomState) -> Html {
     }
 }
 
-/// Renders the field for another room's code.
+/// Renders the form for joining someone else's room by its code.
 #[component]
 fn CodeField() -> Html {
     let shared = use_shared();
@@ -247,11 +249,11 @@ fn room_controls(
 /// Renders the settings for answering a lesson's prompts.
 fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
     let current = &room.answering;
-    let is_shared = current.together == SeatedTogether::Majority;
-    let together = if is_shared { SeatedTogether::First } else { SeatedTogether::Majority };
-    let after =
+    let uses_majority = current.together == SeatedTogether::Majority;
+    let together = if uses_majority { SeatedTogether::First } else { SeatedTogether::Majority };
+    let next_option =
         LIMITS_S.iter().position(|limit| *limit == current.limit_s).map_or(0, |nth| nth + 1);
-    let limit_s = LIMITS_S[after % LIMITS_S.len()];
+    let limit_s = LIMITS_S[next_option % LIMITS_S.len()];
     let limit = match current.limit_s {
         0 => shared.texts.get(key!("room-no-limit")),
         limit => shared.texts.with(key!("room-limit"), &[("seconds", u64::from(limit).into())]),
@@ -259,7 +261,7 @@ fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
     let changed = |answering: Answering| state.submit(RoomAct::Answering(answering));
     html! {
         <div class="panel-row" role="group" aria-label={shared.text(key!("room-rules"))}>
-            <Button name={shared.text(key!("room-most"))} pressed={is_shared}
+            <Button name={shared.text(key!("room-most"))} pressed={uses_majority}
                 onclick={changed(Answering { together, ..current.clone() })} />
             <Button name={limit} onclick={changed(Answering { limit_s, ..current.clone() })} />
         </div>
@@ -293,16 +295,16 @@ fn person(
     (id, it): (ParticipantId, &Participant),
     tally: Option<&Tally>,
 ) -> Html {
-    let is_here = client.here().contains(&id);
+    let is_connected = client.here().contains(&id);
     let name = name_of(shared, id, it);
     let remove = shared.texts.with(key!("room-remove"), &[("name", name.clone().into())]);
     let state = state.clone();
     let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAct::Remove(id)));
     html! {
-        <li key={id.0} class={(!is_here).then_some("away")}>
+        <li key={id.0} class={(!is_connected).then_some("away")}>
             if let Some(seat) = it.seat { <b>{ format!("S{}", seat.server) }</b> }
             <bdi>{ name }</bdi>
-            if !is_here { <small>{ shared.text(key!("room-offline")) }</small> }
+            if !is_connected { <small>{ shared.text(key!("room-offline")) }</small> }
             if let Some(tally) = tally { <small>{ format!("{}/{}", tally.right, tally.answered) }</small> }
             if it.has_differed { <small>{ shared.text(key!("room-has-differed")) }</small> }
             <Button name={remove} icon={Icon::Cross} compact=true {onclick} />
@@ -318,17 +320,17 @@ fn random_seats(
 ) -> Vec<(ParticipantId, Option<RoomSeat>)> {
     let mut people: Vec<_> = people.iter().map(|id| (js_sys::Math::random(), *id)).collect();
     people.sort_by(|(one, _), (other, _)| one.total_cmp(other));
-    let at = |server: ServerId| {
+    let seats_for = |server: ServerId| {
         (0..groups).map(move |group| RoomSeat { table: group as u8, server: server.number() as u8 })
     };
-    let seats = servers.iter().flat_map(at).cycle();
+    let seats = servers.iter().flat_map(seats_for).cycle();
     people.into_iter().zip(seats).map(|((_, id), seat)| (id, Some(seat))).collect()
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct InvitationProps {
     code: String,
-    /// The host's public address, or empty to use the page's own.
+    /// The host's public URL. If it is empty, the link uses the URL that this page was loaded from.
     address: String,
 }
 
@@ -336,12 +338,12 @@ struct InvitationProps {
 #[component]
 fn Invitation(props: &InvitationProps) -> Html {
     let shared = use_shared();
-    let own = use_state_eq(String::new);
+    let page_address = use_state_eq(String::new);
     {
-        let own = own.setter();
-        use_effect_with((), move |()| own.set(browser::address()));
+        let page_address = page_address.setter();
+        use_effect_with((), move |()| page_address.set(browser::address()));
     }
-    let address = if props.address.is_empty() { &*own } else { &props.address };
+    let address = if props.address.is_empty() { &*page_address } else { &props.address };
     let link = format!("{address}?room={}", props.code);
     let code = use_memo(link.clone(), |link| Code::new(link));
     html! {

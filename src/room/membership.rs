@@ -1,4 +1,8 @@
 //! Stores a tab's membership in a room, and reads invitations from the URL.
+//!
+//! A *membership* is the identity with which a tab rejoins its room after a reload. A tab that is
+//! closing *offers* its membership by copying it to local storage, so that the next tab to open the
+//! room can take it over.
 
 use room::{Client, ParticipantId, RoomToken};
 
@@ -11,8 +15,7 @@ use crate::ui::browser::{
 /// The session storage key of the tab's membership.
 const TAB_KEY: &str = "raft-workshop-room";
 
-/// The local storage key of a closed tab's membership, so that reopening the room resumes the same
-/// identity.
+/// The local storage key of the membership that a closed tab has offered.
 const CLOSED_TAB_KEY: &str = "raft-workshop-room-left";
 
 /// The session storage key of a room that has ended, so that its results survive a reload.
@@ -24,11 +27,14 @@ pub(super) const ROOM_PARAM: &str = "room";
 /// The other query parameters that are copied into the link for the presenter's other device.
 const COPIED_PARAMS: [&str; 2] = ["lang", "plan"];
 
-/// The room's code, the page's token and participant id, whether it is the presenter's, and the
-/// group on its stage if it conducts. In that case the tab's saved runs are the room's.
+/// A stored membership: the room's code, the page's token, its participant id, whether it is a
+/// presenter page, and the index of the displayed group.
+///
+/// The index is set only if this page was the conductor, the one presenter page that runs the
+/// simulation. In that case, the runs saved in this tab are the room's authoritative runs.
 type Membership = (String, RoomToken, Option<ParticipantId>, bool, Option<usize>);
 
-/// Saves or clears the membership for a reload.
+/// Saves the membership so that it survives a reload, or clears it.
 pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
     let Some(storage) = session_storage() else {
         return;
@@ -46,9 +52,11 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
     };
 }
 
-/// Offers this tab's membership to the next tab when it closes. On a phone this also happens when
-/// it is hidden, because phones discard hidden tabs without an event; on a desktop, a user may have
-/// two tabs in the room.
+/// Offers this tab's membership to the next tab that opens the room. `is_closed` is `true` if the
+/// tab is closing, and `false` if it is only being hidden.
+///
+/// A hidden tab makes the offer only on a phone, because phones discard hidden tabs without firing
+/// an event. On a desktop, the user may want to join the room separately in a second tab.
 pub(super) fn offer_membership(is_closed: bool) {
     let saved = session_storage().and_then(|storage| storage.get_item(TAB_KEY).ok()?);
     if let (Some(storage), Some(text)) = (local_storage(), saved)
@@ -66,10 +74,10 @@ pub(super) fn withdraw_offer() {
     }
 }
 
-/// Discards the membership that a closed tab left.
+/// Discards the membership that a closed tab has offered.
 pub(super) fn clear_offer() {
     if let Some(storage) = local_storage() {
-        // If this fails, the next tab takes over this one's membership.
+        // If this fails, the next tab takes over the offered membership.
         let _ = storage.remove_item(CLOSED_TAB_KEY);
     }
 }
@@ -111,7 +119,7 @@ pub(super) fn ended_room() -> Option<Client> {
     (is_same_room && client.room().over).then_some(client)
 }
 
-/// Takes the membership that a closed tab left for this room.
+/// Takes the membership that a closed tab has offered, if it is for the room with this code.
 pub(super) fn take_offered_membership(code: &str) -> Option<Client> {
     let offered = local_storage()?.get_item(CLOSED_TAB_KEY).ok()??;
     let (stored_code, token, you, is_presenter, _): Membership =
@@ -123,7 +131,8 @@ pub(super) fn take_offered_membership(code: &str) -> Option<Client> {
     })
 }
 
-/// Returns the membership from before a reload, and the group on the stage if the page conducted.
+/// Returns a client for the membership that was saved before a reload. If this page was the
+/// conductor, also returns the index of the group that it displayed.
 pub(super) fn saved_membership() -> Option<(Client, Option<usize>)> {
     let requested = query_param(ROOM_PARAM);
     let Some(saved) = session_storage()?.get_item(TAB_KEY).ok()? else {
@@ -137,8 +146,8 @@ pub(super) fn saved_membership() -> Option<(Client, Option<usize>)> {
 /// Returns the link that admits another of the presenter's pages. The secret is in the fragment,
 /// which browsers do not send to servers.
 pub(super) fn presenter_link(client: &Client, secret: RoomToken) -> String {
-    let own = address();
-    let address = if client.address().is_empty() { &own } else { client.address() };
+    let page_address = address();
+    let address = if client.address().is_empty() { &page_address } else { client.address() };
     // Commas need no escaping, and a shorter link makes a simpler QR code.
     let escape =
         |value: String| String::from(js_sys::encode_uri_component(&value)).replace("%2C", ",");
@@ -152,8 +161,8 @@ pub(super) fn presenter_link(client: &Client, secret: RoomToken) -> String {
     )
 }
 
-/// Returns a presenter's client if the URL has such a link, and removes the secret from the URL,
-/// because anyone who sees it could control the room.
+/// Returns a presenter's client if the page was opened with a [`presenter_link`]. Removes the
+/// secret from the URL, because anyone who sees it could control the room.
 pub(super) fn client_from_presenter_link(token: RoomToken) -> Option<Client> {
     let hash = web_sys::window()?.location().hash().ok()?;
     let secret = RoomToken::try_from(hash.strip_prefix(PRESENTER_FRAGMENT)?.to_owned());

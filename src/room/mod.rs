@@ -1,11 +1,12 @@
-//! Rooms, in which an audience joins from their phones. The presenter's page opens the room.
+//! Rooms: live sessions that a presenter opens and an audience joins from their phones.
 //!
-//! In lessons and free play, that page conducts the run and participants mirror it: `presenting` and
-//! `following` synchronize the app state with the room. The role-play games do not use the app state.
-//! Every page computes them from the room's journal, and `watch` copies one group's run to the stage.
+//! In lessons and free play, the presenter's page runs the simulation and the participants' pages
+//! mirror it. `presenting` and `following` synchronize the app state with the room. The role-play
+//! games do not use the app state. Every page computes them from the moves in the room's journal,
+//! and `watch` copies one group's game to the presenter's cluster view.
 //!
-//! The room protocol calls a group of participants a *table*. The *conductor* is the one presenter page
-//! that runs the simulation; any others stand by and mirror it.
+//! The room protocol calls a group of participants a *table*. The *conductor* is the one presenter
+//! page that runs the simulation; the presenter's other pages are on standby and mirror it.
 //!
 //! `controller` holds the membership and the connection. `phone` is the participant's full-screen
 //! view, and `lobby`, `games`, `results` and `badge` are the presenter's views.

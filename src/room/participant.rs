@@ -1,5 +1,5 @@
-//! A participant's view: the presenter's stage, the participant's seat, and the messages that they
-//! can deliver.
+//! A participant's view of a room. It shows the presenter's cluster, the questions for the server
+//! that the participant plays (their *seat*), and the messages that they can deliver.
 
 use std::rc::Rc;
 
@@ -36,7 +36,8 @@ pub struct ParticipantViewProps {
     pub onlanguage: Callback<Language>,
 }
 
-/// Renders the phone's own screen if there is one, and otherwise everything around the stage.
+/// Renders a full-screen phone view if one applies, such as a game or a poll. Otherwise renders the
+/// header, side panel and timeline that surround the mirrored cluster.
 #[component]
 pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let shared = use_shared();
@@ -96,7 +97,8 @@ fn turn(shared: &Shared, room: &RoomState, seat: RoomSeat, is_asked: bool) -> St
     waiting.unwrap_or_else(|| shared.texts.get(key!("room-waiting-for-presenter")))
 }
 
-/// Renders the group's unplayed servers, for a participant who joined late or shares a seat.
+/// Renders the group's servers that have no player, so that a participant who joined late or shares
+/// a seat can take one.
 fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<Html> {
     let client = state.client()?;
     let room = client.room();
@@ -143,15 +145,17 @@ struct OutboxProps {
     seat: RoomSeat,
 }
 
-/// Renders the held messages from this seat, which the participant delivers as in the paper game.
+/// Renders the undelivered messages from the participant's server. The participant delivers them by
+/// hand, as in the pen-and-paper role-play.
 #[component]
 fn Outbox(props: &OutboxProps) -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
     let seat = props.seat;
     let server = ServerId::new(seat.server.into());
-    let is_own = |envelope: &&Rc<Envelope>| Some(envelope.from) == server;
-    let envelopes: Vec<_> = props.cluster.network().envelopes().iter().filter(is_own).collect();
+    let is_from_seat = |envelope: &&Rc<Envelope>| Some(envelope.from) == server;
+    let envelopes: Vec<_> =
+        props.cluster.network().envelopes().iter().filter(is_from_seat).collect();
     if props.cluster.mode() != cluster::Mode::Hold || envelopes.is_empty() {
         return html! {};
     }

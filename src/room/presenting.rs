@@ -1,4 +1,9 @@
-//! The presenter's side of a room. One page conducts all groups, and its stage shows one of them.
+//! Keeps a presenter's page in sync with the room.
+//!
+//! Participants can be split into *groups*, each with its own cluster. One presenter page, the
+//! *conductor*, simulates all groups and publishes their runs. The presenter's other pages are on
+//! *standby* and mirror it. The *stage*, or main cluster view, shows one group, and the remaining
+//! groups are *hidden* and run in the background.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -15,7 +20,7 @@ use text::key;
 use super::controller::RoomController;
 use crate::ui::shared::Shared;
 
-/// The interval between deliveries from an unplayed server, in milliseconds.
+/// The interval between message deliveries from a server that has no player, in milliseconds.
 const PACE_MS: u64 = 1_500;
 
 /// The state of all groups.
@@ -24,12 +29,13 @@ pub(super) struct Presenting {
     groups: Vec<PresentedGroup>,
     /// The group on the stage.
     shown: usize,
-    /// Whether this page conducts and has caught up with the previous conductor, so that its runs
-    /// are the room's.
+    /// Whether this page is the conductor and has caught up with the previous one. If so, this
+    /// page's runs are the authoritative ones.
     conducts: bool,
     /// The group that the user has asked to see.
     requested: Option<usize>,
-    /// The open panel, and whether the room had an exam question, at the last check.
+    /// The panel that was open at the last exam check, and whether the room had an exam question
+    /// then.
     exam_before: (Option<Panel>, bool),
 }
 
@@ -37,9 +43,10 @@ pub(super) struct Presenting {
 struct PresentedGroup {
     conductor: Conductor,
     follower: RunFollower,
-    /// The group's state, or `None` if it is on the stage and uses the page's own.
+    /// The group's state, or `None` if the group is on the stage, where it uses the page's main app
+    /// state.
     hidden: Option<AppState>,
-    /// The wall-clock time of its last tick, in milliseconds.
+    /// The wall-clock time of the group's last tick, in milliseconds.
     at_ms: u64,
     /// The last update from the conducting page that was mirrored.
     seen: Option<SeenUpdate>,
@@ -47,7 +54,7 @@ struct PresentedGroup {
     is_unreadable: bool,
 }
 
-/// A step that brings the presenter's pages and the room into agreement about the exam.
+/// A step that makes this page's exam panel consistent with the room's exam question.
 enum ExamStep {
     /// Open the exam on this page.
     Open,
@@ -66,7 +73,7 @@ impl Presenting {
         Self { shown, conducts: true, ..Self::default() }
     }
 
-    /// Returns whether this page's runs are the room's.
+    /// Returns whether this page is the conductor and has the authoritative runs.
     pub(super) fn conducts(&self) -> bool {
         self.conducts
     }
@@ -101,16 +108,19 @@ impl Presenting {
             return Self::conduct(controller, shared, state);
         }
         let is_conductor_gone = client.misses_conductor(js_sys::Date::now() as u64);
-        let is_asked = state.room().wants_to_conduct() || controller.presenting.requested.is_some();
-        let requests_control = !conducts && client.is_idle() && (is_asked || is_conductor_gone);
+        let has_user_acted =
+            state.room().wants_to_conduct() || controller.presenting.requested.is_some();
+        let requests_control =
+            !conducts && client.is_idle() && (has_user_acted || is_conductor_gone);
         controller.presenting.stand_by(client.room(), shared, state, conducts);
         if requests_control {
             controller.ask(RoomAct::Conduct);
         }
     }
 
-    /// Returns the step that keeps the exam open on all of the presenter's pages or on none. A
-    /// presenter who opens the lobby meanwhile returns to the exam afterwards.
+    /// Returns the step that keeps the exam panel in sync across the presenter's pages. `is_asked`
+    /// is `true` if the room has an exam question. A presenter who opens the lobby during the exam
+    /// returns to the exam when the lobby closes.
     fn exam_step(&mut self, panel: Option<Panel>, is_asked: bool) -> Option<ExamStep> {
         let (panel_before, was_asked) = std::mem::replace(&mut self.exam_before, (panel, is_asked));
         match (panel_before, panel) {
@@ -131,7 +141,7 @@ impl Presenting {
         let Some(client) = controller.client.as_ref().filter(|client| client.is_idle()) else {
             return;
         };
-        let (room, here) = (client.room(), client.here());
+        let (room, connected) = (client.room(), client.here());
         let shown = u8::try_from(controller.presenting.shown).unwrap_or(u8::MAX);
         let switch = (room.stage != shown).then_some(RoomAct::Stage(shown));
         if let Some(action) = switch.or_else(|| poll_action(state, room)) {
@@ -142,15 +152,15 @@ impl Presenting {
         let mut actions = Vec::new();
         for group in &mut controller.presenting.groups {
             let step = match &mut group.hidden {
-                None => group.conductor.next(state, room, here, (shared.now(), now_ms)),
+                None => group.conductor.next(state, room, connected, (shared.now(), now_ms)),
                 Some(hidden) => {
                     // Pace the deliveries, so that spectators can follow them one by one.
-                    let is_turn = now_ms / PACE_MS != group.at_ms / PACE_MS;
-                    let catch_up = next_side_table_action(hidden, state, is_turn);
+                    let is_delivery_due = now_ms / PACE_MS != group.at_ms / PACE_MS;
+                    let catch_up = next_side_table_action(hidden, state, is_delivery_due);
                     *hidden = catch_up.into_iter().fold(hidden.clone(), AppState::after);
                     advance_hidden(hidden, state, now_ms.saturating_sub(group.at_ms));
                     let now = (hidden.cluster().now(), now_ms);
-                    group.conductor.next(hidden, room, here, now)
+                    group.conductor.next(hidden, room, connected, now)
                 }
             };
             group.at_ms = now_ms;
@@ -170,7 +180,8 @@ impl Presenting {
         }
     }
 
-    /// Mirrors all groups from the conducting page and, with `takes_over`, replaces it.
+    /// Mirrors all groups from the conducting page. If `takes_over` is set, this page then becomes
+    /// the conductor.
     fn stand_by(&mut self, room: &Room, shared: &Shared, state: &AppState, takes_over: bool) {
         self.conducts = false;
         self.create_groups(room, state);
@@ -204,7 +215,8 @@ impl Presenting {
                 (hidden, Err(_)) => group.hidden = hidden,
             }
         }
-        // From here on this page defines the room's runs, so nothing else would report the mismatch.
+        // Warn now if this page's replay differs from the previous conductor's. From here on its
+        // runs are authoritative, so the mismatch would never be detected again.
         if self.conducts && self.has_mismatch() {
             let warning = Sentence::of(key!("room-replay-differs"));
             shared.dispatch(UiAction::Notify(Notice::Replay { warning, left_out: 0 }));
@@ -212,7 +224,7 @@ impl Presenting {
     }
 
     /// Creates a state for every group that has players. A new group starts as a copy of the stage,
-    /// and one that the room knows continues from the room's state.
+    /// and a group that already exists in the room continues from its published state.
     fn create_groups(&mut self, room: &Room, state: &AppState) {
         let groups = room.participants.values().filter_map(|it| it.seat).map(|seat| seat.table);
         let last = groups.chain([room.stage]).max().map_or(0, usize::from).max(self.shown);
@@ -285,8 +297,8 @@ impl Presenting {
     }
 }
 
-/// Advances a hidden group with the stage's mode and speed. Its clock runs unless the presenter has
-/// paused.
+/// Advances a hidden group, using the same hold mode and speed as the group on the stage. The
+/// hidden group's clock runs unless the presenter has paused.
 fn advance_hidden(hidden: &mut AppState, shown: &AppState, elapsed_ms: u64) {
     let is_answering = shown.playback().prompt().is_some() || shown.seats().verdict().is_some();
     let should_run = shown.is_playing() || is_answering;
@@ -308,11 +320,12 @@ fn advance_hidden(hidden: &mut AppState, shown: &AppState, elapsed_ms: u64) {
     *hidden = actions.into_iter().fold(at_speed, AppState::after);
 }
 
-/// Returns the action that opens, reveals or withdraws a poll, so that the room has the current
-/// page's question.
+/// Returns the action, if any, that makes the room's poll match the current lesson page. The action
+/// opens, reveals or withdraws the poll.
 fn poll_action(state: &AppState, room: &Room) -> Option<RoomAct> {
-    // The exam takes precedence over a lesson. After a reload the lesson loads slightly later than
-    // the room.
+    // Leave the poll alone during an exam, which takes precedence over a lesson. Also leave it
+    // alone while a lesson is still being restored after a reload, or the poll would be withdrawn
+    // by mistake.
     if room.exam_number().is_some() || state.lessons().lesson_to_resume().is_some() {
         return None;
     }
@@ -325,7 +338,7 @@ fn poll_action(state: &AppState, room: &Room) -> Option<RoomAct> {
     (is_shown && !room.revealed).then_some(RoomAct::Reveal { right })
 }
 
-/// Returns the current page's poll, whether its answer is revealed, and the correct choices.
+/// Returns the current lesson page's poll, whether its answer is revealed, and the correct choices.
 fn poll_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> {
     let question = question_id(reading);
     if reading.lesson().pages[reading.page()].goal().is_some() {
@@ -340,7 +353,7 @@ fn poll_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> {
     (choices > 0).then_some((poll, reading.answer().is_shown, right))
 }
 
-/// Returns the room's identifier for the current page's question.
+/// Returns the room's identifier for the current lesson page's question.
 pub(super) fn question_id(reading: &Reading) -> RoomQuestion {
     RoomQuestion::Page { lesson: reading.lesson().slug.clone(), page: reading.page() }
 }

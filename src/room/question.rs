@@ -1,4 +1,7 @@
-//! The presenter's lesson page in each participant's own language, with its poll and the results.
+//! Shows the presenter's current lesson page to each participant in their own language, along with
+//! the page's poll and its results.
+//!
+//! A *challenge* is a lesson page with a goal that each participant tries to reach on their own.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -24,7 +27,8 @@ fn find<'a>(catalog: &'a Catalog, question: &RoomQuestion) -> Option<(&'a str, &
     Some((&lesson.title, lesson.pages.get(*page)?))
 }
 
-/// Returns a poll's choices in display order, each with its number on screen. Votes use the indexes.
+/// Returns a poll's choices in display order. Each is a pair of the number shown on screen and the
+/// index that a vote uses.
 fn display_order(poll: Option<&Poll>) -> impl Iterator<Item = (usize, u8)> {
     let order = poll.map(|poll| match &poll.question {
         RoomQuestion::Page { lesson, page } => choice_order(lesson, *page, poll.choices.into()),
@@ -48,13 +52,13 @@ pub(super) fn SharedPage() -> Html {
         return html! {};
     };
     let room = client.room();
-    // The exam covers the stage.
+    // During an exam, the exam panel is shown instead.
     if room.exam_number().is_some() {
         return html! {};
     }
     let shown = room.tables.get(usize::from(room.stage)).and_then(|it| it.shown.lesson.as_deref());
-    let read = shown.map(ShownLesson::question);
-    let question = room.poll.as_ref().map(|poll| poll.question.clone()).or(read);
+    let page_question = shown.map(ShownLesson::question);
+    let question = room.poll.as_ref().map(|poll| poll.question.clone()).or(page_question);
     let page = library.catalog.as_ref().and_then(|catalog| find(catalog, question.as_ref()?));
     let Some((title, page)) = page else {
         // The lesson exists only on the presenter's page, so show numbered choices.
@@ -110,7 +114,7 @@ fn challenge_button(shared: &Shared, library: &Library, client: &Client) -> Opti
 /// Renders the choices. A vote can be changed until the answer is revealed.
 fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
     let room = client.room();
-    let own = own_vote(client);
+    let user_vote = own_vote(client);
     let choice = |(number, nth): (usize, u8)| {
         let text = texts.get(usize::from(nth));
         let revealed = text.filter(|_| room.revealed);
@@ -123,7 +127,8 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
         });
         html! {
             <li {class}>
-                <button type="button" class="choice" aria-pressed={own.is_some_and(|own| own.contains(&nth)).to_string()}
+                <button type="button" class="choice"
+                    aria-pressed={user_vote.is_some_and(|it| it.contains(&nth)).to_string()}
                     aria-disabled={room.revealed.then_some("true")} {onclick}>
                     <b aria-hidden="true">{ number }</b>
                     <span>{ text.map(|choice| markdown::line(&choice.answer)) }</span>
@@ -132,7 +137,7 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
             </li>
         }
     };
-    let status = match (room.revealed, own) {
+    let status = match (room.revealed, user_vote) {
         (false, Some(_)) => Some(shared.text(key!("room-voted"))),
         _ => None,
     };
@@ -149,14 +154,14 @@ pub fn poll_slots() -> PollSlots {
     PollSlots { answers: html! { <RoomAnswers /> }, goal: html! { <RoomGoal /> } }
 }
 
-/// Renders the number of participants who have reached a goal or, for a participant who has, a
-/// confirmation.
+/// Renders the status of a challenge. The presenter sees how many participants have solved it, and
+/// a participant who has solved it sees a confirmation.
 #[component]
 fn RoomGoal() -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
-    let has_done = state.client().is_some_and(|client| own_vote(&client).is_some());
-    if state.is_presented() || !has_done {
+    let has_solved = state.client().is_some_and(|client| own_vote(&client).is_some());
+    if state.is_presented() || !has_solved {
         return html! { <RoomAnswers /> };
     }
     html! { <p class="lesson-task room-done" role="status">{ shared.text(key!("room-done")) }</p> }

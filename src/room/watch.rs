@@ -1,4 +1,5 @@
-//! Shows one group's game on the presenter's stage, live or as a replay.
+//! Shows one group's role-play game on the presenter's *stage*, the main cluster view, either live
+//! or as a replay.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ pub(super) struct Watch {
     pub(super) round: usize,
     /// The group's index.
     pub(super) group: usize,
-    /// The number of the group's commands that the stage has.
+    /// The number of the group's commands that have been copied to the stage.
     copied: usize,
     /// The cluster's checksum after those commands.
     checksum: u64,
@@ -25,8 +26,8 @@ pub(super) struct Watch {
 }
 
 impl Watch {
-    /// Opens a group's run as a new branch: at its end while the group plays, and otherwise at the
-    /// start of the game.
+    /// Opens a group's game as a new branch of the timeline. A game in progress opens at its latest
+    /// step, and a finished game opens at its start.
     pub(super) fn open(shared: &Shared, round: &Round, nth: usize) -> Option<Self> {
         let group = round.groups.get(nth)?;
         let copied = group.commands().len();
@@ -42,8 +43,8 @@ impl Watch {
         Some(Self { round: round.index, group: nth, copied, checksum, has_opened: false })
     }
 
-    /// Copies the group's new commands to the stage, unless the presenter is looking at another
-    /// moment. Returns `false` once the stage shows another run.
+    /// Copies the group's new commands to the stage, unless the presenter has moved to another
+    /// point on the timeline. Returns `false` once the stage no longer shows this game.
     pub(super) fn follow(&mut self, play: &RolePlay, shared: &Shared, state: &AppState) -> bool {
         let Some(group) = play.rounds().get(self.round).and_then(|it| it.groups.get(self.group))
         else {

@@ -1,4 +1,5 @@
-//! Large cards that show the input to the user's server and that server's state.
+//! The two large cards that a user sees when playing a server: one shows the incoming input, and
+//! the other shows the server's state.
 
 use std::fmt::Display;
 
@@ -76,7 +77,7 @@ fn row((name, value): (String, Html)) -> Html {
 fn fields(shared: &Shared, message: &Message) -> Vec<(String, Html)> {
     let named =
         |name: &str, value: &dyn Display| (name.to_owned(), html! { { value.to_string() } });
-    let labelled = |key: Key, value: &dyn Display| named(&shared.texts.get(key), value);
+    let labeled = |key: Key, value: &dyn Display| named(&shared.texts.get(key), value);
     let position = |prefix: &str, id: EntryId| {
         vec![named(&format!("{prefix}Index"), &id.index), named(&format!("{prefix}Term"), &id.term)]
     };
@@ -93,14 +94,14 @@ fn fields(shared: &Shared, message: &Message) -> Vec<(String, Html)> {
             [position("prevLog", *prev), vec![entries, named("leaderCommit", commit)]].concat()
         }
         Message::AppendEntriesReply(AppendEntriesReply { accepted: true, match_index, .. }) => {
-            vec![named("success", &true), labelled(key!("seat-field-match"), match_index)]
+            vec![named("success", &true), labeled(key!("seat-field-match"), match_index)]
         }
         Message::AppendEntriesReply(AppendEntriesReply { accepted: false, hint, .. }) => {
             let hint = hint.map(|hint| match hint {
                 BackUpHint::Conflict(first) => {
-                    labelled(key!("seat-field-conflict"), &entry_id(shared, first))
+                    labeled(key!("seat-field-conflict"), &entry_id(shared, first))
                 }
-                BackUpHint::End(last) => labelled(key!("seat-field-end"), &last),
+                BackUpHint::End(last) => labeled(key!("seat-field-end"), &last),
             });
             [named("success", &false)].into_iter().chain(hint).collect()
         }
@@ -111,16 +112,16 @@ fn fields(shared: &Shared, message: &Message) -> Vec<(String, Html)> {
         }
         Message::InstallSnapshotReply(InstallSnapshotReply { last, received, done, .. }) => {
             let progress =
-                vec![labelled(key!("seat-field-received"), received), named("done", done)];
+                vec![labeled(key!("seat-field-received"), received), named("done", done)];
             [position("lastIncluded", *last), progress].concat()
         }
         Message::TimeoutNow(_) => Vec::new(),
         Message::ReadIndex(ReadIndex { round, .. })
         | Message::ReadIndexReply(ReadIndexReply { round, commit: None, .. }) => {
-            vec![labelled(key!("seat-field-round"), round)]
+            vec![labeled(key!("seat-field-round"), round)]
         }
         Message::ReadIndexReply(ReadIndexReply { round, commit: Some(index), .. }) => {
-            vec![labelled(key!("seat-field-round"), round), named("leaderCommit", index)]
+            vec![labeled(key!("seat-field-round"), round), named("leaderCommit", index)]
         }
     };
     [named("term", &message.term())].into_iter().chain(specific).collect()
@@ -186,7 +187,8 @@ fn facts(shared: &Shared, turn: &Turn, server: &Server) -> Vec<(String, Html)> {
         Role::Follower { .. } => {}
     }
     match turn.call() {
-        // The time since the last contact with the leader matters only for a pre-vote.
+        // Show the time since the last contact with the leader only for a pre-vote, where the
+        // answer depends on it.
         Call::Envelope(envelope) if matches!(envelope.message, Message::PreVote(_)) => {
             facts.extend(leader_contact(shared, turn.before(), server));
         }

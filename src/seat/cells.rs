@@ -1,4 +1,4 @@
-//! Renders logs as cells in the seat panel.
+//! Renders a log as a row of cells, for the panel in which a user plays a server.
 
 use lesson::seat::{Answer, Question};
 use raft::{Entry, EntryId, Log};
@@ -8,14 +8,16 @@ use yew::prelude::*;
 use crate::ui::names::term_class;
 use crate::ui::shared::Shared;
 
-/// The number of entries shown before the point where the choices differ.
+/// The number of shared entries to show before the first index at which the candidate logs differ.
 const COMMON_ENTRIES: u64 = 2;
 
-/// The maximum number of entries shown for a log or message. The last ones are kept.
+/// The maximum number of entries shown for a log or message. If there are more, only the last ones
+/// are shown.
 pub(super) const MAX_ENTRIES: usize = 8;
 
-/// Returns the first index to show, slightly before the point where the choices differ.
-pub(super) fn shown_from(question: &Question) -> u64 {
+/// Returns the first log index to show for a question whose choices are logs. It is slightly before
+/// the first index at which those logs differ.
+pub(super) fn first_shown_index(question: &Question) -> u64 {
     let logs: Vec<&Log> = question
         .choices
         .iter()

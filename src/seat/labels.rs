@@ -1,4 +1,4 @@
-//! The wording of a seat's questions and answers.
+//! The localized text of the questions and answers for a user who plays a server.
 
 use lesson::seat::{Answer, Call, Points, Receivers, SeatResponse, Service, Topic, Turn};
 use raft::{Log, ServerId};

@@ -1,5 +1,8 @@
-//! The role-play panel: the input that has reached the user's server, the questions about it, and
-//! the verdict.
+//! The panel in which the user plays a server. Such a server is called a *seat*.
+//!
+//! When an input reaches the server, the simulation pauses and the panel shows a *prompt*, which
+//! asks what the server should do. The *verdict* then compares the user's answers with what Raft
+//! does.
 
 mod cards;
 mod cells;
@@ -75,12 +78,12 @@ pub struct SeatProps {
     pub prompt: Option<Rc<Prompt>>,
     /// The verdict on the answers.
     pub verdict: Option<Rc<Verdict>>,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the run, counted in simulation steps.
     pub position: u64,
 }
 
-/// Renders the prompt or verdict for this state. If there is neither and a server has deviated,
-/// renders the possible consequences.
+/// Renders the prompt or verdict for this state. If there is neither, and a server has acted on a
+/// wrong answer, renders the possible consequences of that deviation from Raft.
 pub fn seat_panel(state: &AppState) -> Html {
     let is_idle = state.playback().prompt().is_none() && state.seats().verdict().is_none();
     html! {
@@ -107,7 +110,7 @@ pub fn SeatPanel(props: &SeatProps) -> Html {
         // Focus the panel so that Tab continues from here. The page's shortcuts still work.
         use_effect_with(identity, move |&(_, server, _)| {
             if let Some(panel) = node.cast::<HtmlElement>().filter(|_| server.is_some()) {
-                // A failure to take the focus is harmless.
+                // It is harmless if focusing fails.
                 let _ = panel.focus();
                 panel.set_scroll_top(0);
             }

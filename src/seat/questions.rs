@@ -1,4 +1,5 @@
-//! The questions of a prompt and their answer controls.
+//! The questions for a user who plays a server, and the controls for answering them. A *prompt* is
+//! the set of questions about one input to that server.
 
 use std::rc::Rc;
 
@@ -9,7 +10,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::cards::{render_input, state_card};
-use super::cells::{cells, shown_from};
+use super::cells::{cells, first_shown_index};
 use super::labels::{answer_text, question_text};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -18,7 +19,7 @@ use crate::ui::shared::{Shared, use_shared};
 /// Renders the input, the server's state and the questions.
 pub(super) fn questions(shared: &Shared, prompt: &Prompt) -> Html {
     let turn = &prompt.turn;
-    // The main button is the one that the forward key presses.
+    // Highlight the button that the right arrow key activates.
     let is_answered = prompt.is_answered();
     let main = |is_main: bool| is_main.then_some("main");
     let incomplete = prompt.complete().is_none().then(|| shared.text(key!("seat-incomplete")));
@@ -98,7 +99,7 @@ fn Choice(props: &ChoiceProps) -> Html {
     let name = answer_text(&shared, turn, choice);
     match choice {
         Answer::Log(log) => {
-            let from = shown_from(question);
+            let from = first_shown_index(question);
             html! {
                 <button type="button" class="button seat-log" aria-pressed={chosen.to_string()}
                     aria-label={name} onclick={onclick.clone()}>{ cells(&shared, log, from) }</button>

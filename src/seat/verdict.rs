@@ -1,4 +1,5 @@
-//! The graded answers: Raft's behavior next to the user's answers.
+//! The feedback for a user who plays a server. It shows each of their answers next to what Raft
+//! does.
 
 use app_state::{SeatAction, Verdict};
 use explain::Explanation;
@@ -28,12 +29,12 @@ pub(super) fn comparison(shared: &Shared, verdict: &Verdict) -> Html {
         comparison_item(shared, turn, question, answers.get(nth))
     };
     let lines = explain::explain_step_after(&shared.texts, turn.before(), turn.events());
-    let own = lines.iter().filter(|line| line.server == Some(turn.server()));
+    let server_lines = lines.iter().filter(|line| line.server == Some(turn.server()));
     html! {
         <>
             <ul class="seat-answers">{ for turn.questions().iter().enumerate().map(item) }</ul>
             <h3>{ shared.text(key!("seat-why")) }</h3>
-            { for own.map(explanation) }
+            { for server_lines.map(explanation) }
             if turn.confirms_read() {
                 <p class="seat-remark">{ shared.text(key!("seat-read-index")) }</p>
             }

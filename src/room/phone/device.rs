@@ -22,12 +22,13 @@ fn call(object: &JsValue, method: &str, argument: &JsValue) -> Option<JsValue> {
 
 fn vibrate() -> Option<JsValue> {
     let navigator = web_sys::window()?.navigator();
-    // Browsers log an error if a page vibrates before its first tap.
+    // Browsers log an error if a page vibrates before the user has tapped it.
     get(&get(&navigator, "userActivation")?, "hasBeenActive").filter(JsValue::is_truthy)?;
     call(&navigator, "vibrate", &VIBRATION_MS.into())
 }
 
-/// Vibrates whenever `turn` changes to another turn.
+/// Vibrates whenever it becomes the user's turn. `turn` identifies the current turn, and is `None`
+/// while the user is waiting.
 #[hook]
 pub fn use_vibration(turn: Option<u64>) {
     use_effect_with(turn, |turn| drop(turn.and_then(|_| vibrate())));

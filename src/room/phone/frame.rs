@@ -1,4 +1,5 @@
-//! The frame of every phone screen: who the participant is, and what to do now.
+//! The layout that all of a participant's phone screens share. Its header shows who the participant
+//! is and what they should do now.
 
 use app_state::sync::Divergence;
 use raft::ServerId;
@@ -16,7 +17,7 @@ use crate::ui::shared::{Shared, use_shared};
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct LanguageChoice(pub(super) Callback<Language>);
 
-/// Returns the zero-based group and the server that the participant plays in lessons, if any.
+/// Returns the group index and the server that the participant plays in lessons, if any.
 pub fn lesson_seat(room: &RoomState) -> Option<(usize, ServerId)> {
     let RoomRole::Seat(seat) = room.role()? else { return None };
     Some((seat.table.into(), ServerId::new(seat.server.into())?))
@@ -42,7 +43,7 @@ pub fn notice(shared: &Shared, room: &RoomState) -> Option<String> {
 pub(super) struct FrameProps {
     /// The value of the `data-screen` attribute.
     pub(super) screen: AttrValue,
-    /// The zero-based group and the server that the participant plays.
+    /// The group index and the server that the participant plays.
     #[prop_or_default]
     pub(super) seat: Option<(usize, ServerId)>,
     /// What to do now, or whom the participant is waiting for.
@@ -52,7 +53,7 @@ pub(super) struct FrameProps {
     pub(super) children: Html,
 }
 
-/// Renders a full screen under the top lines.
+/// Renders a phone screen: the participant's identity, the status line, and then the children.
 #[component]
 pub(super) fn Frame(props: &FrameProps) -> Html {
     let shared = use_shared();
@@ -76,7 +77,7 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
 /// Properties of [`Identity`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct IdentityProps {
-    /// The zero-based group and the server that the participant plays.
+    /// The group index and the server that the participant plays.
     pub seat: Option<(usize, ServerId)>,
 }
 
@@ -87,7 +88,7 @@ pub fn Identity(props: &IdentityProps) -> Html {
     let room = use_context::<RoomState>().unwrap_or_default();
     let (is_editing, field) = (use_state_eq(|| false), use_node_ref());
     use_effect_with((*is_editing, field.clone()), |(_, field)| {
-        // A failure to take the focus is harmless.
+        // It is harmless if focusing fails.
         let _ = field.cast::<HtmlElement>().map(|field| field.focus());
     });
     let Some((you, client)) = room.client().and_then(|client| Some((client.you()?, client))) else {

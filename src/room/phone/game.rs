@@ -1,4 +1,5 @@
-//! A player's screens during a game.
+//! The phone screens of a participant who plays a Raft server in a role-play game. A *task* is the
+//! server's next input, together with the questions about it.
 
 use std::rc::Rc;
 
@@ -21,7 +22,7 @@ use crate::room::labels::{group_name, name_in};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// A seated player's place in a round.
+/// A player, together with their group and server in the current round.
 struct Player<'a> {
     shared: &'a Shared,
     client: &'a Client,
@@ -47,7 +48,8 @@ fn use_is_due(task: Option<(u32, u32)>) -> bool {
     task.is_some_and(|(id, delay_ms)| delay_ms == 0 || *expired == Some(id))
 }
 
-/// Renders the current round for this participant. It must be keyed by the round.
+/// Renders the current round for this participant. Key this component by the round, so that its
+/// state resets for each new round.
 #[component]
 pub(super) fn GameScreen() -> Html {
     let shared = use_shared();
@@ -64,12 +66,13 @@ pub(super) fn GameScreen() -> Html {
     let feedback = player.as_ref().and_then(|it| it.group.feedback(it.you));
     let correction_due = feedback
         .filter(|it| *dismissed != Some(it.task) && !it.decisions.iter().all(Decision::is_right));
-    let shows_lots = !*has_begun && feedback.is_none();
-    let task =
-        player.as_ref().filter(|it| !it.round.is_paused && !shows_lots && correction_due.is_none());
+    let shows_assignment = !*has_begun && feedback.is_none();
+    let task = player
+        .as_ref()
+        .filter(|it| !it.round.is_paused && !shows_assignment && correction_due.is_none());
     let task = task.and_then(|it| it.seat.task.as_ref().filter(|task| task.player == it.you));
     let is_due = use_is_due(task.map(|task| (task.id, task.delay_ms)));
-    use_vibration(if shows_lots {
+    use_vibration(if shows_assignment {
         Some(0)
     } else {
         task.filter(|_| is_due).map(|task| task.id.into())
@@ -84,7 +87,7 @@ pub(super) fn GameScreen() -> Html {
     match task {
         _ if player.group.outcome().is_some() => player.finished(),
         _ if player.seat.away.contains(&player.you) => player.away(room.submit(Move::Join)),
-        _ if shows_lots => player.lots(Callback::from(move |_| has_begun.set(true))),
+        _ if shows_assignment => player.assignment(Callback::from(move |_| has_begun.set(true))),
         Some(task) if is_due => player.turn(task),
         Some(task) => player.timer(task),
         None => player.waiting(),
@@ -156,8 +159,9 @@ impl Player<'_> {
         }
     }
 
-    /// Reveals the player's server, their group and the goal.
-    fn lots(&self, onclick: Callback<MouseEvent>) -> Html {
+    /// Renders the opening screen, which reveals the player's server, their group and the game's
+    /// goal.
+    fn assignment(&self, onclick: Callback<MouseEvent>) -> Html {
         let Self { shared, round, seat, .. } = self;
         let partners = seat.players.iter().filter(|id| **id != self.you);
         let partners: Vec<String> =

@@ -1,5 +1,5 @@
-//! The participant's full-screen views, designed for a phone: joining, playing a game, voting and the
-//! final result.
+//! The participant's full-screen views, designed for a phone: joining, playing a game, voting and
+//! viewing the final result.
 
 mod device;
 mod frame;
@@ -23,8 +23,8 @@ use super::question::{SharedPage, own_vote};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// Returns the screen that replaces the stage, if there is one. `is_asked` is whether a lesson is
-/// waiting for this participant's server.
+/// Returns the full-screen view that replaces the cluster view, if one applies. `is_asked` is
+/// `true` if a lesson is waiting for this participant to answer for their server.
 pub(super) fn full_screen(
     room: &RoomState,
     is_asked: bool,
@@ -37,7 +37,8 @@ pub(super) fn full_screen(
         _ if room.is_over() => html! { <ResultScreen /> },
         (_, Some(round)) => html! { <GameScreen key={round.index} /> },
         (Some(client), None) => {
-            // Someone who has voted keeps the screen, so that they see the solution.
+            // After the answer is revealed, keep showing the poll to those who voted, so that they
+            // see the solution.
             let is_shown = client.room().poll.as_ref().is_some_and(is_vote)
                 && (!client.room().revealed || own_vote(&client).is_some());
             (is_shown && !is_asked).then(|| html! { <VoteScreen /> })?
@@ -113,7 +114,7 @@ fn ResultScreen() -> Html {
         return html! {};
     };
     let standings = ranking(client.room(), &play);
-    let own = standings.iter().find(|it| Some(it.player) == client.you());
+    let standing = standings.iter().find(|it| Some(it.player) == client.you());
     let games = play.rounds().iter().filter_map(|round| {
         let decisions = round.groups.iter().flat_map(|group| group.decisions());
         let tally = Tally::of(decisions.filter(|it| Some(it.player) == client.you()));
@@ -128,12 +129,14 @@ fn ResultScreen() -> Html {
     html! {
         <Frame screen="result" status={shared.text(key!("room-over"))}>
             <div class="phone-center">
-                if let Some(own) = own {
-                    <p class="phone-big">{ format!("{}%", own.tally.percent()) }</p>
-                    <p>{ tally_text(&shared, own.tally) }</p>
+                if let Some(standing) = standing {
+                    <p class="phone-big">{ format!("{}%", standing.tally.percent()) }</p>
+                    <p>{ tally_text(&shared, standing.tally) }</p>
                     if !client.room().answering.hides_scores {
-                        <h2>{ shared.texts.with(key!("room-own-rank"),
-                            &[("rank", own.rank.into()), ("people", standings.len().into())]) }</h2>
+                        <h2>{ shared.texts.with(key!("room-own-rank"), &[
+                            ("rank", standing.rank.into()),
+                            ("people", standings.len().into()),
+                        ]) }</h2>
                     }
                 } else {
                     <p>{ shared.text(key!("room-own-empty")) }</p>

@@ -1,4 +1,4 @@
-//! The state of the player's server, and its outbox.
+//! Shows a role-play participant the state of their server and the messages in its outbox.
 
 use cluster::{Cluster, Node};
 use raft::{Role, Server, ServerId, ServerSet};
@@ -104,7 +104,7 @@ fn role_details(
     }
 }
 
-/// Renders the servers that a partition cuts this one off from, if any.
+/// Renders the list of servers that `server` cannot reach because of a partition, if any.
 fn partition(shared: &Shared, cluster: &Cluster, server: ServerId) -> Option<Html> {
     let cut: ServerSet =
         cluster.servers().iter().filter(|it| cluster.network().is_cut(server, *it)).collect();
@@ -114,7 +114,7 @@ fn partition(shared: &Shared, cluster: &Cluster, server: ServerId) -> Option<Htm
     )
 }
 
-/// Renders a folded explanation of the variables in a server's state and in its messages.
+/// Renders a collapsed explanation of the variables in a server's state and in its messages.
 pub(super) fn variables(shared: &Shared) -> Html {
     const VARIABLES: [(&str, Key); 6] = [
         ("currentTerm, votedFor", key!("game-term-persistent")),
@@ -133,7 +133,7 @@ pub(super) fn variables(shared: &Shared) -> Html {
     }
 }
 
-/// Renders the messages that the server has sent and their receivers have not handled yet.
+/// Renders the messages that the server has sent and that are still unhandled.
 pub(super) fn outbox(shared: &Shared, group: &Group, server: ServerId) -> Option<Html> {
     let mut kinds: Vec<(&str, ServerSet)> = Vec::new();
     for envelope in group.outbox(server) {

@@ -1,4 +1,5 @@
-//! A player's turn: the input, the questions about it, and the correction after a wrong answer.
+//! A player's turn in a role-play game. It shows their server's next input, the questions about
+//! that input, and the correction after a wrong answer. An input with its questions is a *task*.
 
 use std::rc::Rc;
 
@@ -47,7 +48,7 @@ fn action(shared: &Shared, input: &Input) -> String {
     }
 }
 
-/// Renders the message, or explains an input that is not one.
+/// Renders the task's message, if it has one, and any help text for the task.
 fn input_card(shared: &Shared, task: &Task) -> Html {
     let help = match &task.input {
         Input::Heartbeat => Some(shared.texts.get(key!("game-heartbeat-help"))),
@@ -77,7 +78,8 @@ pub(super) struct TaskFormProps {
     pub(super) children: Html,
 }
 
-/// Renders a task's questions one at a time, and submits the answers. It must be keyed by the task.
+/// Renders a task's questions one at a time, and submits the answers. Key this component by the
+/// task, so that its state resets for each new task.
 #[component]
 pub(super) fn TaskForm(props: &TaskFormProps) -> Html {
     let shared = use_shared();
@@ -165,11 +167,12 @@ pub(super) fn is_joint(cluster: &Cluster, server: ServerId) -> bool {
 /// Describes what the server did in the player's latest task.
 fn explanation(shared: &Shared, feedback: &Feedback, server: ServerId) -> Vec<Html> {
     let lines = explain::explain_step_after(&shared.texts, &feedback.before, &feedback.events);
-    let own = lines.into_iter().filter(|line| line.server == Some(server));
-    own.map(|line| html! { <p>{ line.text }</p> }).collect()
+    let server_lines = lines.into_iter().filter(|line| line.server == Some(server));
+    server_lines.map(|line| html! { <p>{ line.text }</p> }).collect()
 }
 
-/// Renders the result of the player's latest task, unless it had a correction of its own.
+/// Renders the result of the player's latest task, unless they made a mistake, which [`correction`]
+/// shows instead.
 pub(super) fn last_turn(shared: &Shared, feedback: &Feedback, server: ServerId) -> Html {
     let (lines, was_graded) =
         (explanation(shared, feedback, server), !feedback.decisions.is_empty());
@@ -186,8 +189,8 @@ pub(super) fn last_turn(shared: &Shared, feedback: &Feedback, server: ServerId) 
     }
 }
 
-/// Renders each wrong answer with the correct one and its rule, and then the state and the message
-/// that the player had to go by.
+/// Renders each wrong answer next to the correct answer and the rule behind it. Then shows the
+/// server state and the message that the player saw when answering.
 pub(super) fn correction(
     shared: &Shared,
     game: Game,
