@@ -1,5 +1,9 @@
 //! The actions that change the state, grouped by concern. Each group has one handler in `update`
 //! with an exhaustive `match`, so a new action does not compile until it is handled.
+//!
+//! A *run* is one execution of a simulated cluster, and a *moment* is one recorded step of it. A
+//! *position* is the number of moments since the run began. A *story* is a lesson that advances by
+//! itself. In a *room*, the presenter's page shares its run with the participants' pages.
 
 use std::rc::Rc;
 
@@ -29,13 +33,13 @@ pub enum Action {
     Branch(BranchAction),
     /// Changes the cluster.
     Cluster(ClusterAction),
-    /// Plays the role of a server.
+    /// Lets the user play the role of a server.
     Seat(SeatAction),
     /// Navigates a lesson.
     Lesson(LessonAction),
     /// Replaces the run.
     Run(RunAction),
-    /// Changes the interface only.
+    /// Changes only the user interface.
     Ui(UiAction),
 }
 
@@ -68,7 +72,7 @@ impl Action {
         Self::with_program(text, RunAction::PlayScript)
     }
 
-    /// Returns the action that loads a script's setup only, or reports its syntax error.
+    /// Returns the action that runs only the setup lines of a script, or reports its syntax error.
     #[must_use]
     pub fn load_scenario(text: &str) -> Self {
         Self::with_program(text, RunAction::LoadScenario)
@@ -127,7 +131,7 @@ impl Action {
             )
     }
 
-    /// Returns whether this action makes the page stop following a room's presenter.
+    /// Returns whether a page that mirrors a room's presenter stops doing so after this action.
     pub(crate) fn stops_following(&self) -> bool {
         use ClockAction::{Animate, FinishStep, Tick};
         match self {
@@ -138,13 +142,14 @@ impl Action {
         }
     }
 
-    /// Returns whether this action must wait on a standby page until that page conducts the room.
+    /// Returns whether only the page that currently drives the room (the conductor) may perform
+    /// this action. The presenter's other pages queue the action until they take over.
     pub(crate) fn needs_conductor(&self) -> bool {
         self.is_from_user() && !matches!(self, Self::Ui(_))
     }
 
-    /// Returns whether lesson progress made by this action gets its own undo entry. Actions that
-    /// revert or restore earlier progress get none.
+    /// Returns whether an undo entry is recorded when this action changes the lesson's progress.
+    /// Actions that only revert or restore earlier progress get no entry.
     pub(crate) fn records_lesson_progress(&self) -> bool {
         use TravelAction::{Back, Redo, Undo};
         !matches!(
@@ -154,14 +159,16 @@ impl Action {
         )
     }
 
-    /// Returns whether this action stops a lesson's page from advancing automatically.
-    pub(crate) fn stops_page(&self) -> bool {
+    /// Returns whether this action stops the remaining steps of a lesson page from playing
+    /// automatically.
+    pub(crate) fn stops_page_autoplay(&self) -> bool {
         use LessonAction::{Backward, Leave, Visit};
         self.interference() == Some(Interference::Navigation)
             || matches!(self, Self::Lesson(Backward | Leave | Visit(_)))
     }
 
-    /// Returns how this action can take the run off a lesson's path, if it can.
+    /// Returns the way in which this action can make the run diverge from a lesson's script, or
+    /// `None` if it cannot.
     pub(crate) fn interference(&self) -> Option<Interference> {
         match self {
             Self::Cluster(_)
@@ -175,7 +182,7 @@ impl Action {
     }
 }
 
-/// A way in which the user can take the run off a lesson's path.
+/// A way in which the user can make the run diverge from a lesson's script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Interference {
     /// Changing the cluster.
@@ -191,7 +198,8 @@ pub enum ClockAction {
     Tick(Micros),
     /// Starts or pauses the clock.
     PlayPause,
-    /// Holds or releases the messages.
+    /// Switches between holding messages until the user delivers them and delivering them
+    /// automatically.
     ToggleHold,
     /// Runs the next event or, in a lesson, the next step.
     Step,
@@ -201,7 +209,7 @@ pub enum ClockAction {
     Slower,
     /// Selects the next faster speed in [`SPEEDS`](crate::SPEEDS).
     Faster,
-    /// Selects the Auto speed.
+    /// Selects the Auto speed, which slows down for messages and skips idle time.
     Auto,
     /// Turns the animation of steps on or off.
     Animate(bool),
@@ -224,11 +232,13 @@ pub enum TravelAction {
     SeekTime(Micros),
     /// Goes to the next (`true`) or previous (`false`) moment of this kind.
     Jump(Goal, bool),
-    /// Goes to a position, toggles a rule, and runs the following moment again.
+    /// Goes to a position, disables or restores a Raft rule, and executes the moment at that
+    /// position again.
     WhatIf(u64, BreakableRule),
 }
 
-/// An action on a branch or a bookmark. An empty name removes the name or the bookmark.
+/// An action on a branch or a bookmark. Passing an empty name clears a branch's name or removes a
+/// bookmark.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum BranchAction {
     /// Switches to the end of another branch.
@@ -256,9 +266,11 @@ pub enum ClusterAction {
     CrashLeader,
     /// Makes the leader send its heartbeat now.
     SendHeartbeat,
-    /// Sends the typed value, or else the next letter, to the given server or the leader.
+    /// Sends a client request to the given server, or to the leader if it is `None`. The request
+    /// carries the value that the user typed, or the next letter of the alphabet if nothing was
+    /// typed.
     Request(Option<ServerId>),
-    /// Sends a read to the given server or the leader.
+    /// Sends a read request to the given server, or to the leader if it is `None`.
     Read(Option<ServerId>),
     /// Asks the leader to change the membership to the one in the Members panel.
     ChangeMembers,
@@ -274,7 +286,7 @@ pub enum ClusterAction {
     SplitPreset(Preset),
     /// Cuts the link from the first server to the second, or heals it if it is cut.
     ToggleLink(ServerId, ServerId, LinkDirections),
-    /// Skips ahead until the majority that is cut off from the leader elects its own.
+    /// Skips ahead until a majority that is partitioned from the leader has elected a new leader.
     GoToSecondLeader,
     /// Skips to the second leader like `GoToSecondLeader`, then sends it a client request.
     RequestAtSecondLeader,
@@ -282,14 +294,15 @@ pub enum ClusterAction {
     PlayLines(Rc<Script>),
 }
 
-/// An action in the role-play, where the user takes a server's seat and answers for it.
+/// An action in the role-play. The user takes a server's *seat*, which means that a prompt asks the
+/// user to predict how the server handles each input.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SeatAction {
     /// Takes a server's seat: its messages wait until the user has answered.
     Take(ServerId),
     /// Leaves a server's seat.
     Leave(ServerId),
-    /// Takes exactly these seats.
+    /// Takes these seats and leaves all others.
     TakeOnly(ServerSet),
     /// Selects the answer to one question of the prompt.
     Choose(usize, Answer),
@@ -297,11 +310,12 @@ pub enum SeatAction {
     Answer,
     /// Submits the answers, and makes the server send the user's reply even if it is wrong.
     AnswerUncorrected,
-    /// Reveals what Raft does or, without a prompt, the answer to the lesson page's question.
+    /// Reveals the correct answers to the prompt. If no prompt is open, reveals the answer to the
+    /// lesson page's question.
     Reveal,
     /// Delivers the last message again and makes the server send the user's wrong reply.
     Deviate,
-    /// Dismisses the verdict and continues.
+    /// Dismisses the graded answers (the verdict) and continues.
     Continue,
 }
 
@@ -314,13 +328,13 @@ pub enum LessonAction {
     Translate(Rc<Lesson>),
     /// Resumes the lesson that was open before a reload. `None` means that it no longer exists.
     Resume(Option<Rc<Lesson>>),
-    /// Resumes at this lesson and page, because the lesson that was open before a reload has been
-    /// replaced.
+    /// Opens this lesson and page in place of the lesson that was open before a reload, which has
+    /// since been replaced.
     ResumeAt(Rc<Lesson>, usize),
     /// Installs the curriculum once the lessons have loaded.
     InstallCurriculum(Rc<Curriculum>, &'static StepRecognizer),
-    /// Installs a curriculum whose plan is a track. Unlike a teacher's plan, a track does not imply
-    /// an audience, so answers are graded at once.
+    /// Installs a curriculum whose plan is a track: a ready-made sequence of lessons. Unlike a
+    /// teacher's plan, a track does not imply an audience, so answers are graded immediately.
     InstallTrack(Rc<Curriculum>, &'static StepRecognizer),
     /// Performs the action that [`AppState::forward`] returns.
     Forward,
@@ -332,12 +346,12 @@ pub enum LessonAction {
     Backward,
     /// Closes the lesson but remembers its progress.
     Leave,
-    /// Returns to where the lesson was left.
+    /// Reopens the lesson at the point where the user left it.
     Return,
-    /// Suspends the lesson while the user experiments off its path.
+    /// Suspends the lesson so that the user can experiment with the cluster.
     PlayFreely,
-    /// Follows the browser's Back or Forward button to a page of the lesson or, with `None`, to
-    /// the run from before the lesson.
+    /// Handles the browser's Back or Forward button. Goes to the given lesson page or, for `None`,
+    /// to the run that was on screen before the lesson was opened.
     Visit(Option<usize>),
     /// Plays the page's next step if [`AppState::continues_page`] returns `true`.
     ContinuePage,
@@ -360,7 +374,7 @@ pub enum RunAction {
     LoadScenario(Box<Program>),
     /// Goes to a position and continues from there with a script.
     ContinueWithScript(u64, Box<Program>),
-    /// Continues without the script.
+    /// Discards the script and continues the run without it.
     LeaveScript,
     /// Opens a run from a link or a file.
     Open(Rc<Saved>),
@@ -372,7 +386,7 @@ pub enum RunAction {
     Mirror(Rc<AppState>),
 }
 
-/// An action on the interface that leaves the cluster unchanged.
+/// An action on the user interface that leaves the cluster unchanged.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum UiAction {
     /// Shows a notice.

@@ -1,7 +1,7 @@
-//! The state of the page, without Yew or a browser.
+//! The state of the web page, independent of Yew and the browser.
 //!
 //! [`AppState`] is a value that changes only through [`AppState::after`], one [`Action`] at a time.
-//! It consists of parts with private fields. None of them knows `AppState`:
+//! It consists of the following parts, which have private fields and do not depend on `AppState`:
 //!
 //! | module | type | owns |
 //! | --- | --- | --- |
@@ -13,8 +13,8 @@
 //! | `ui` | [`Ui`] | the open panel, the selection, form inputs and the notice |
 //! | `undo` | `UndoStack` | the changes that can be undone and redone |
 //!
-//! The functions in `update` route each action and coordinate the parts. [`sync`] keeps the pages
-//! of a room in step.
+//! The functions in `update` route each action and coordinate the parts. [`sync`] synchronizes the
+//! pages that share a simulation in a *room*.
 
 mod action;
 mod history;

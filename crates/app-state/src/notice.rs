@@ -1,4 +1,4 @@
-//! Notices: one-sentence feedback on the last action.
+//! Notices: the one-sentence feedback that the page shows about the user's last action.
 
 use std::rc::Rc;
 
@@ -35,14 +35,14 @@ pub enum Notice {
     Undone(UndoLabel),
     /// A change was redone.
     Redone(UndoLabel),
-    /// The run forked.
+    /// The history forked, because the user changed something in the past.
     NewBranch {
         /// The new branch.
         created: Rc<Branch>,
         /// The previous branch, which is still available.
         previous: Rc<Branch>,
     },
-    /// A majority is cut off from the leader and can elect a second one.
+    /// A majority of the servers is partitioned from the leader and can elect a second leader.
     MajorityCutOff {
         /// The leader on the other side of the partition.
         first: ServerId,
@@ -78,14 +78,14 @@ pub enum Notice {
     TooManyBookmarks,
     /// A script line has a syntax error, was rejected, or has an expectation that failed.
     Script(script::Error),
-    /// The texts for this language failed to load.
+    /// The translations for this language failed to load.
     NoTexts(Language),
     /// Some URL parameters are invalid.
     UrlParameters(Vec<UrlParameterError>),
 }
 
 impl Notice {
-    /// Returns whether the remedy is a new run that starts from the current cluster.
+    /// Returns whether the user can continue only by starting a new run from the current cluster.
     #[must_use]
     pub fn requires_new_run(&self) -> bool {
         matches!(self, Self::LimitReached(_) | Self::Rejected(Refusal::TimeTooLong))
@@ -97,15 +97,15 @@ impl Notice {
 pub enum RunLimit {
     /// [`MAX_ACTS`](cluster::history::MAX_ACTS) commands. The clock can still run.
     Commands,
-    /// [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) moments. The run can still be viewed and
-    /// shared.
+    /// [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) simulation steps. The run can still be viewed
+    /// and shared.
     Steps,
 }
 
 /// A problem with the state in browser storage.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StorageError {
-    /// The stored state cannot be read and was set aside.
+    /// The stored state cannot be read. A backup copy of it was kept.
     Unreadable(Sentence),
     /// This many branches were not restored.
     SkippedBranches(usize),

@@ -1,5 +1,6 @@
-//! Saving and restoring the state: as a link or file ([`Saved`]) and in browser storage
-//! ([`Stored`]). Every saved run is replayed by [`Timeline::open`] or [`Timeline::restored`].
+//! Saves and restores the state, either as a link or file ([`Saved`]) or in browser storage
+//! ([`Stored`]). Only the commands are saved. [`Timeline::open`] and [`Timeline::restored`] replay
+//! them to rebuild the cluster.
 
 use std::rc::Rc;
 
@@ -13,7 +14,7 @@ use crate::state::AppState;
 use crate::update::{prompt_before, set_seats, show_saved_moment};
 
 impl AppState {
-    /// Returns the current branch and the moment on screen, for a link or a file.
+    /// Returns the current branch and the position on screen, for a link or a file.
     #[must_use]
     pub fn saved(&self) -> Saved {
         let branch = self.history().branch();
@@ -39,15 +40,16 @@ impl AppState {
         Ok(Self::restored(&stored)?.0)
     }
 
-    /// Returns everything that survives a reload: all branches, the moment on screen, the seats and
-    /// the lesson progress.
+    /// Returns everything that survives a reload: all branches, the position on screen, the servers
+    /// that the user plays, and the lesson progress.
     #[must_use]
     pub fn stored(&self) -> Stored {
         let (current, viewpoint) = match self.cursor_after_reload() {
             Some(cursor) => (cursor.branch, self.viewpoint_at(cursor)),
             None => (self.timeline.branch_id(), self.viewpoint_at(&self.timeline.cursor())),
         };
-        // A prompt inside a lesson's line reopens when the line is played again.
+        // A prompt that interrupted a lesson line need not be saved, because playing the line again
+        // reopens it.
         let prompt = self.playback.prompt().filter(|_| !self.is_within_lesson_line());
         let seats = StoredSeats {
             taken: self.seats.taken(),
@@ -82,8 +84,8 @@ impl AppState {
         Shown { place: position, at, mode, view: self.ui.view() }
     }
 
-    /// Returns where a reload resumes, if that is not the moment on screen. A partly played line of
-    /// a lesson starts over, and so does the review of missed questions.
+    /// Returns the cursor to resume from after a reload, or `None` to resume from the position on
+    /// screen. A partly played lesson line starts over, and so does the review of missed questions.
     fn cursor_after_reload(&self) -> Option<&Cursor> {
         let reading = self.lessons.reading()?;
         let is_mid_line = reading.is_replaying_up_to_prompt() || self.is_within_lesson_line();

@@ -1,6 +1,10 @@
-//! [`AppState`]: its parts, and the queries that involve more than one of them.
+//! [`AppState`]: its parts, and the queries that involve more than one part.
+//!
+//! A *prompt* asks the user to predict what a server does, and a *verdict* grades the answers. A
+//! *story* is a lesson that advances by itself, and the *plan* is the list of lessons for a
+//! workshop.
 
-// Cycle of 2 files: an action can carry a whole state, and a page on standby queues actions.
+// Cycle of 2 files: an `Action` can contain an `AppState`, and an `AppState` can queue `Action`s.
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -141,7 +145,7 @@ impl AppState {
         self.position() > 0 || self.has_backward() || self.playback.is_busy()
     }
 
-    /// Returns whether Undo and Redo, in that order, would do anything.
+    /// Returns two flags: whether Undo would do anything, and whether Redo would.
     #[must_use]
     pub fn can_undo_redo(&self) -> (bool, bool) {
         let can_undo = self.undo.can_undo()
@@ -157,7 +161,8 @@ impl AppState {
         turn.or_else(|| Some(&self.seats.verdict()?.turn)).map(|turn| turn.server())
     }
 
-    /// Returns whether the cluster is no longer where the lesson left it.
+    /// Returns whether the run has moved away from the point that the lesson has reached, for
+    /// example because the user executed an unexpected command.
     #[must_use]
     pub fn has_diverged(&self) -> bool {
         if let Some(has_left) = self.room.conductor_left_lesson() {
@@ -170,20 +175,21 @@ impl AppState {
     /// Returns whether the lesson has a next step.
     #[must_use]
     pub fn lesson_has_next(&self) -> bool {
-        let has_more = |it: &Reading| it.is_replaying() || !it.is_over() || it.has_missed();
+        let has_more =
+            |it: &Reading| it.is_replaying() || !it.is_over() || it.has_missed_questions();
         self.is_following_lesson()
             && (self.lessons.reading().is_some_and(has_more) || self.lessons.must_reveal_answer())
     }
 
-    /// Returns whether the lesson has a step to go back from.
+    /// Returns whether the lesson can go back a step.
     #[must_use]
     pub fn lesson_has_previous(&self) -> bool {
         let has_previous = |it: &Reading| it.has_begun() || self.is_within_lesson_line();
         self.is_following_lesson() && self.lessons.reading().is_some_and(has_previous)
     }
 
-    /// Returns what the forward key does, or `None` if it steps the cluster because no lesson or
-    /// plan is open.
+    /// Returns the effect of the forward key (Page Down). Returns `None` if no lesson or plan is
+    /// open, in which case the key steps the cluster.
     #[must_use]
     pub fn forward(&self) -> Option<Forward> {
         if self.ui.is_open(Panel::Plan) {
@@ -205,7 +211,8 @@ impl AppState {
         })
     }
 
-    /// Returns whether the back key leads to an earlier step, the previous lesson or the plan.
+    /// Returns whether the back key (Page Up) leads to an earlier step, the previous lesson or the
+    /// plan.
     #[must_use]
     pub fn has_backward(&self) -> bool {
         if self.ui.is_open(Panel::Plan) {
@@ -220,8 +227,9 @@ impl AppState {
                 || self.lessons.previous().is_some())
     }
 
-    /// Returns whether the page's next step should play automatically, because the user has acted
-    /// or answered. It waits while a verdict is shown or the stage is covered.
+    /// Returns whether the lesson page's next step should play automatically, because the user has
+    /// completed a task or answered a question. Returns `false` while a verdict is shown or a panel
+    /// hides the cluster.
     #[must_use]
     pub fn continues_page(&self) -> bool {
         self.lessons.continues_page()
@@ -240,7 +248,7 @@ impl AppState {
         (!must_wait).then_some(delay)
     }
 
-    /// Returns whether a lesson is open and the cluster is where the lesson left it.
+    /// Returns whether a lesson is open and the run has not diverged from it.
     pub(crate) fn is_following_lesson(&self) -> bool {
         self.lessons.is_open() && !self.has_diverged()
     }

@@ -1,4 +1,5 @@
-//! Queries about the latest step, and about what the clock and the Step button will do next.
+//! Queries about the latest simulation step, and about what the clock and the Step button will do
+//! next.
 
 use cluster::{Cluster, Command, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
 
@@ -16,7 +17,8 @@ impl AppState {
         Pace { slowdown: self.playback.slowdown(), is_fast_forward: false }
     }
 
-    /// Returns the message that Step delivers, if the clock is stopped and there is one.
+    /// Returns the message that the Step button would deliver, or `None` if the clock is running or
+    /// the next step is not a delivery.
     #[must_use]
     pub fn next_message(&self) -> Option<EnvelopeId> {
         if self.is_playing() || self.playback.prompt().is_some() {
@@ -24,7 +26,8 @@ impl AppState {
         }
         if self.is_following_lesson() && self.forward() != Some(Forward::End) {
             let reading = self.lessons.reading().filter(|_| self.forward() == Some(Forward::Step));
-            // Marking the first move of a challenge would give it away.
+            // If the page sets the user a goal, highlighting the next message would give the
+            // solution away.
             return reading.filter(|it| it.goal().is_none())?.next_delivery(self.cluster());
         }
         let first_due = |cluster: &Cluster| match cluster.next()? {
@@ -34,7 +37,7 @@ impl AppState {
         let program = self.timeline.program().filter(|it| it.next_line().is_some());
         self.deliverable_selection().or_else(|| match (self.timeline.recorded_next(), program) {
             (Some((_, Command::Deliver(message))), _) => Some(message),
-            (Some((ready, Command::Step)), _) => first_due(&ready),
+            (Some((before_step, Command::Step)), _) => first_due(&before_step),
             (Some(_), _) => None,
             (None, Some(program)) => program.next_delivery(self.cluster()),
             (None, None) => {
@@ -43,8 +46,8 @@ impl AppState {
         })
     }
 
-    /// Returns whether the latest step only prepared or tidied up a lesson's page. Describing it
-    /// would distract from the page.
+    /// Returns whether the latest step only set up a lesson page or dropped leftover messages. Such
+    /// a step is not narrated, because that would distract from the lesson.
     #[must_use]
     pub fn is_at_lesson_setup(&self) -> bool {
         let is_drop = |event: &Event| {

@@ -28,7 +28,7 @@ pub enum UndoLabel {
     LeftScript,
     /// A run was opened from a link or a file.
     OpenedRun,
-    /// The previous visit's state was restored.
+    /// The state from the user's previous visit was restored.
     Restored,
     /// The lesson with this title was opened.
     Lesson(String),

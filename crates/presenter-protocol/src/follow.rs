@@ -1,5 +1,6 @@
-//! Pairing between windows: the stage that a presenter follows, and a stage's view of its
-//! presenters.
+//! Tracks the connection between the *stage*, which is the window that the audience sees, and a
+//! presenter's window, which controls it. [`Follower`] is the presenter's side, and [`Audience`]
+//! and [`RoomScreen`] are the stage's side.
 
 use super::message::{LessonPosition, PresenterMessage, StageReport};
 
@@ -12,16 +13,16 @@ const MAX_UNANSWERED: u32 = 3;
 /// A presenter's view of the stage that it follows.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Follower {
-    /// The name of the stage, initially from the URL.
+    /// The name that identifies the stage window. It initially comes from the URL.
     stage: Option<String>,
-    /// Whether the stage has answered and not left since.
+    /// Whether the stage has answered and has not closed or timed out since.
     is_connected: bool,
     unanswered: u32,
     report: Option<StageReport>,
 }
 
 impl Follower {
-    /// Follows the named stage, or else the first one that answers.
+    /// Creates a follower of the named stage. With `None`, it follows the first stage that answers.
     #[must_use]
     pub fn of(stage: Option<String>) -> Self {
         Self { stage, ..Self::default() }
@@ -83,13 +84,14 @@ impl Follower {
     }
 }
 
-/// Whether a stage has presenters, and so whether it shows its controls.
+/// Whether a presenter's window is connected to the stage, which determines whether the stage shows
+/// its own controls.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Audience {
     /// There is no presenter, and the page shows all its controls.
     #[default]
     Alone,
-    /// There is a presenter, and the page shows only the stage and the lesson.
+    /// There is a presenter, and the page shows only the cluster and the lesson.
     Presented,
     /// There is a presenter, but the user has asked for the controls on this page too.
     PresentedWithControls,

@@ -1,4 +1,5 @@
-//! The messages between the stage and the presenter's window, serialized as JSON.
+//! The JSON messages between the *stage*, which is the window that the audience sees, and the
+//! presenter's window.
 //!
 //! The stage reports its state, and the presenter sends commands. Unknown messages are ignored,
 //! because the other window may run a different version of the page.
@@ -27,11 +28,11 @@ pub enum PresenterMessage {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "the variants are named after their buttons")]
 pub enum PresenterCommand {
-    /// A window has opened. The stage hides its controls and sends a report.
+    /// A presenter's window has opened. The stage hides its controls and sends a report.
     Hello,
-    /// A window's heartbeat.
+    /// A presenter's window is still open.
     Heartbeat,
-    /// A window has closed.
+    /// A presenter's window has closed.
     Bye,
     /// The forward key.
     Forward,
@@ -56,11 +57,12 @@ pub enum PresenterCommand {
     Read,
     Undo,
     Redo,
-    /// Switches to a view, or back to the stage if that view is already shown.
+    /// Switches to a view, or back to the cluster view if that view is already shown.
     ToggleView(#[serde(with = "ViewDef")] View),
     /// Toggles blanking of the audience's screen.
     Blank,
-    /// Reveals the answer to the prompt or the page's question, or else the speaker notes.
+    /// Reveals the answer to the open question. If there is none, shows or hides the speaker notes
+    /// on the audience's screen.
     Reveal,
     /// Runs script lines.
     Play(String),
@@ -125,13 +127,14 @@ pub struct StageReport {
     pub lang: String,
     /// The position in the current lesson.
     pub position: Option<LessonPosition>,
-    /// The packed lesson, if it was opened from a file.
+    /// The serialized lesson, if it was opened from a file and so is not in the presenter's
+    /// catalog.
     pub text: Option<String>,
     /// The user's current task, as a sentence.
     pub task: Option<String>,
     /// The label of the forward button, or `None` at the end of the course.
     pub forward: Option<String>,
-    /// Whether the run has left the lesson's path.
+    /// Whether the simulation has diverged from the lesson's script.
     pub has_diverged: bool,
     /// Whether the clock is running.
     pub is_playing: bool,

@@ -62,7 +62,7 @@ impl Timers {
         self.lesson.as_ref().and_then(|lesson| self.of.get(lesson)).copied().unwrap_or_default()
     }
 
-    /// Switches to a lesson, or to none.
+    /// Stops the current timer and starts the timer for `lesson`, if there is one.
     pub fn switch_to(&mut self, lesson: Option<&str>, now_ms: u64) {
         if self.lesson.as_deref() != lesson {
             self.stop(now_ms);

@@ -1,4 +1,4 @@
-//! The history of runs, and the moment that is on screen.
+//! The recorded history of the simulation, and the point in it that is on screen.
 
 mod partition;
 mod program;

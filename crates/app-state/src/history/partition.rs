@@ -1,4 +1,4 @@
-//! Partition presets and predictions about elections.
+//! Predefined network partitions, and predictions of election outcomes made by simulating ahead.
 
 use cluster::{Cluster, Command, Settings};
 use raft::{Micros, ServerId, ServerSet};
@@ -16,7 +16,8 @@ pub enum Preset {
 }
 
 impl Preset {
-    /// Returns the two sides. If there is no leader, the first running server takes its place.
+    /// Returns the two sides of the partition. If there is no leader, the first running server is
+    /// treated as the leader.
     #[must_use]
     pub fn sides(self, cluster: &Cluster) -> Vec<ServerSet> {
         let members = cluster.servers();

@@ -1,4 +1,6 @@
-//! A script that is played one line per step.
+//! Plays a script one line at a time, and remembers which part of the history each line produced.
+//!
+//! A *position* is an index into one branch of the recorded history.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -40,7 +42,7 @@ impl Program {
         self.lines.get(self.at)
     }
 
-    /// Returns the number of lines played and their total.
+    /// Returns the number of lines played and the total number of lines.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.at, self.lines.len())
@@ -79,16 +81,17 @@ impl Program {
         Ok(())
     }
 
-    /// Rejects a cluster state that Raft cannot reach before it is shown. The check waits until all
-    /// servers are set up.
+    /// Fails if the setup lines produced a cluster state that Raft could never reach. The check is
+    /// skipped while the script still has servers to set up.
     fn check_reachable(&self) -> Result<(), Error> {
         let is_ready = self.next_line().is_none_or(|line| line.command.begins());
         let last = self.lines[..self.at].last().filter(|_| is_ready);
         last.map_or(Ok(()), |line| line.check_table(&self.runner))
     }
 
-    /// Plays the next line on `cluster`, together with the expectations that follow it. Returns the
-    /// resulting commands and the first error. After an error the script stays at the failed line.
+    /// Plays the next line on `cluster`, together with the `expect` lines that follow it. Returns
+    /// the resulting commands and the first error. After an error, the script stays at the failed
+    /// line.
     pub fn play(&mut self, cluster: &Cluster) -> (Vec<Played>, Result<(), Error>) {
         self.runner.adopt(cluster.clone());
         self.runner.record();
@@ -154,7 +157,7 @@ impl Programs {
         lines.iter().rev().find(|line| line.to <= position).map(|line| &line.program)
     }
 
-    /// Returns the start of the line that ended at `position`.
+    /// Returns the start position of the line that ended at `position`.
     #[must_use]
     pub fn line_start(&self, branch: BranchId, position: u64) -> Option<u64> {
         let lines = self.0.get(&branch)?;
@@ -165,7 +168,7 @@ impl Programs {
             .map(|line| line.from)
     }
 
-    /// Returns the end of the line that started at `position`.
+    /// Returns the end position of the line that started at `position`.
     #[must_use]
     pub fn line_end(&self, branch: BranchId, position: u64) -> Option<u64> {
         let lines = self.0.get(&branch)?;
@@ -181,7 +184,8 @@ impl Programs {
         lines.insert(at, PlayedLine { from, to, program: Rc::new(program) });
     }
 
-    /// Copies the lines up to `position` to a branch that forks there.
+    /// Copies the lines played up to `position` from branch `from` to branch `to`, which forks at
+    /// that position.
     pub fn fork(&mut self, from: BranchId, to: BranchId, position: u64) {
         if let Some(lines) = self.0.get(&from).filter(|_| from != to) {
             let shared = lines.iter().filter(|line| line.to <= position).cloned().collect();

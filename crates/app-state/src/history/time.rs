@@ -5,15 +5,15 @@ use std::rc::Rc;
 use cluster::{Cluster, Command, Mode, Refusal};
 use raft::Micros;
 
-/// The time left before the first event of a new cluster, so that the first election starts
-/// promptly. 10 ms take one second at the default speed.
+/// How long before its first event a new cluster's clock starts, so that the user does not have to
+/// wait for the first election. At the default speed, 10 ms of virtual time take one second.
 const LEAD_IN_US: Micros = 10_000;
 
-/// Returns the virtual time at which `command` takes effect if it is executed next.
-pub(crate) fn time_of(ready: &Cluster, command: &Command) -> Option<Micros> {
+/// Returns the virtual time at which `command` takes effect if it is executed next on `cluster`.
+pub(crate) fn time_of(cluster: &Cluster, command: &Command) -> Option<Micros> {
     match command {
-        Command::Step => ready.next().map(|(at, _)| at),
-        _ => Some(ready.now()),
+        Command::Step => cluster.next().map(|(at, _)| at),
+        _ => Some(cluster.now()),
     }
 }
 
@@ -29,7 +29,8 @@ pub(super) fn in_mode(cluster: &Rc<Cluster>, mode: Mode) -> Rc<Cluster> {
     Rc::new(cluster)
 }
 
-/// Returns the cluster at the later time `at`, or at its current time if an event is due before.
+/// Returns the cluster with its clock advanced to `at`. If an event is due by then, the clock stays
+/// where it is.
 pub(super) fn at_time(cluster: &Rc<Cluster>, at: Micros) -> Rc<Cluster> {
     let mut later = Cluster::clone(cluster);
     let mode = cluster.mode();

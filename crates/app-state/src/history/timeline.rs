@@ -1,4 +1,8 @@
-//! [`Timeline`]: the history and a cursor into it.
+//! [`Timeline`]: the recorded history of the simulation, and the point in it that is on screen.
+//!
+//! The history is a tree of *branches*. Each branch is a sequence of *moments*, and a moment is one
+//! simulation step together with its events. A *position* is a number of moments from the start of
+//! a branch. *Scrubbing* is dragging the cursor along the timeline.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -22,15 +26,17 @@ pub const RECENT_MOMENTS: usize = 300;
 /// The maximum length of the name of a branch or bookmark, in characters.
 pub const MAX_NAME_CHARS: usize = 40;
 
-/// The maximum number of stored moments that are replayed before the page appears, which takes a
-/// second or two. Branches beyond this limit are skipped, except for the current one.
+/// The maximum number of stored moments that are replayed before the page appears. Replaying this
+/// many takes a second or two. Branches that exceed this budget are skipped, but the current branch
+/// is always restored.
 pub const MAX_RESTORED_MOMENTS: u64 = 500_000;
 
-/// The minimum replay budget for the other branches, so that short ones survive next to a long run.
+/// The number of moments that may be replayed for the other branches even if the current branch has
+/// used up the budget. This keeps one long run from crowding out short branches.
 const MIN_OTHER_MOMENTS: u64 = 200_000;
 
-/// The longest seek, in moments, at which messages are still readable while scrubbing. Beyond it,
-/// no message stays on screen for two frames.
+/// The largest distance, in moments, that one scrubbing move can cover while messages remain
+/// readable. At larger distances, no message stays on screen for two frames.
 const MAX_READABLE_SEEK: u64 = 8;
 
 /// The number of moments that each move adds to the cache during slow scrubbing.
@@ -58,7 +64,7 @@ pub(crate) struct Cursor {
     pub(crate) mode: Mode,
 }
 
-/// A reply in which a server deviated from Raft.
+/// A reply that violates the Raft protocol, because the user made a server send it.
 #[derive(Clone, Debug)]
 pub struct DeviatingReply {
     /// The server that deviated.
@@ -76,7 +82,7 @@ impl PartialEq for DeviatingReply {
     }
 }
 
-/// All branches, and the moment of the current branch that is on screen.
+/// All branches of the history, and the position on screen within the current branch.
 ///
 /// `cluster` is the state after `position` moments, except that its clock may have advanced and its
 /// mode may differ. `past` holds the moments just before `position`.
@@ -88,7 +94,8 @@ pub struct Timeline {
     past: Rc<VecDeque<Rc<Moment>>>,
     programs: Programs,
     is_scrubbing: bool,
-    /// The distance of the last seek in moments. While scrubbing it at most halves per seek.
+    /// The distance of the last seek, in moments. While scrubbing, the value is smoothed: it drops
+    /// by at most half from one seek to the next.
     seek_distance: u64,
 }
 
@@ -136,8 +143,8 @@ impl Timeline {
         self.cluster.mode() == Mode::Hold
     }
 
-    /// Returns whether the user is dragging along the timeline. Text next to the stage is not
-    /// updated meanwhile.
+    /// Returns whether the user is dragging along the timeline. The text next to the cluster view
+    /// is frozen during the drag.
     #[must_use]
     pub fn is_scrubbing(&self) -> bool {
         self.is_scrubbing
@@ -153,15 +160,14 @@ impl Timeline {
     #[must_use]
     pub fn due(&self) -> Option<Micros> {
         match self.recorded_next() {
-            Some((ready, command)) => time_of(&ready, &command),
+            Some((before_step, command)) => time_of(&before_step, &command),
             None => self.cluster.next().map(|(at, _)| at),
         }
     }
 
     /// Checks that there is a next step.
     ///
-    /// # Errors
-    /// Returns the reason why there is none.
+    /// Returns the reason why the run cannot take another step.
     pub fn check_step(&self) -> Result<(), Refusal> {
         match self.recorded_next() {
             Some(_) => Ok(()),
@@ -169,7 +175,7 @@ impl Timeline {
         }
     }
 
-    /// Returns the position that a jump would lead to.
+    /// Returns the position of the next or previous moment that matches `goal`.
     #[must_use]
     pub fn goal(&self, goal: Goal, forward: bool) -> Option<u64> {
         goal_from(self.history.branch(), self.position, goal, forward)
@@ -187,8 +193,9 @@ impl Timeline {
         leaderless_majority(&self.cluster)
     }
 
-    /// Returns the latest deviation among the cached moments. Returns `None` after a safety
-    /// violation, which already shows what the deviation led to.
+    /// Returns the most recent reply among the cached moments in which a server deviated from Raft.
+    /// Returns `None` after a safety violation, because the violation already shows the
+    /// consequence.
     #[must_use]
     pub fn latest_deviation(&self) -> Option<DeviatingReply> {
         if self.cluster.deviators().is_empty() || self.cluster.violation().is_some() {
@@ -218,7 +225,8 @@ impl Timeline {
         Rc::ptr_eq(&self.cluster, cluster)
     }
 
-    /// Returns the current cursor. A fork with no moments of its own counts as its parent.
+    /// Returns the current cursor. If the current branch is a fork with no moments of its own, the
+    /// cursor refers to the parent branch.
     pub(crate) fn cursor(&self) -> Cursor {
         let branch = self.history.branch();
         let parent = branch.fork().filter(|_| self.history.is_detached());
@@ -236,16 +244,17 @@ impl Timeline {
         self.history.branch().follow(self.position, &self.cluster)
     }
 
-    /// Returns where Back leads: the start of the script line that ends here, or one moment back.
-    pub(crate) fn previous_stop(&self) -> Option<u64> {
+    /// Returns the position that the Back button goes to: the start of the script line that ends at
+    /// the current position, or else the previous moment.
+    pub(crate) fn back_target(&self) -> Option<u64> {
         self.programs
             .line_start(self.branch_id(), self.position)
             .or_else(|| self.position.checked_sub(1))
     }
 
-    /// Returns where Step leads in the past: the end of the script line that starts here, or one
-    /// moment ahead.
-    pub(crate) fn next_stop(&self) -> u64 {
+    /// Returns the position that the Step button goes to when it replays recorded history: the end
+    /// of the script line that starts at the current position, or else the next moment.
+    pub(crate) fn step_target(&self) -> u64 {
         self.programs.line_end(self.branch_id(), self.position).unwrap_or(self.position + 1)
     }
 
@@ -253,14 +262,16 @@ impl Timeline {
         self.history.branch().bookmarks().iter().find(|bookmark| bookmark.place == position)
     }
 
-    /// Checks that the cluster accepts `command` and that the run has capacity for it.
+    /// Checks that the cluster accepts `command` and that recording it would not exceed the run's
+    /// size limits.
     pub(crate) fn check(&self, command: &Command) -> Result<(), Notice> {
         self.cluster.check(command).map_err(Notice::Rejected)?;
         self.history.check_room(self.position, &self.cluster, command).map_err(limit_notice)
     }
 
-    /// Checks that the run has capacity for another step in `mode`. A change of mode counts as a
-    /// command. Replaying the past needs no capacity.
+    /// Checks that another step in `mode` would not exceed the run's size limits. A change of mode
+    /// counts as a command. Replaying a recorded step adds nothing to the run, so it is always
+    /// allowed.
     pub(crate) fn check_capacity(&self, mode: Mode) -> Result<(), Notice> {
         if !self.is_at_end() {
             return Ok(());
@@ -277,7 +288,8 @@ impl Timeline {
 
 // Executing commands and moving the cursor.
 impl Timeline {
-    /// Applies a command and records it if anything happened. In the past this may fork the branch.
+    /// Applies a command and records it if it had any effect. If the current position is not the
+    /// end of the branch, this may create a fork.
     pub(crate) fn execute(&mut self, command: &Command) -> Result<(), Notice> {
         let mut after = Cluster::clone(&self.cluster);
         let mut events = Vec::new();
@@ -312,12 +324,13 @@ impl Timeline {
         Ok(())
     }
 
-    /// Changes the history at the current position. A resulting fork inherits the script.
+    /// Applies `change` to the history at the current position. If that creates a fork, the new
+    /// branch inherits the script.
     fn change_history<T>(&mut self, change: impl FnOnce(&mut History, u64) -> T) -> T {
         let from = self.branch_id();
-        let changed = change(Rc::make_mut(&mut self.history), self.position);
+        let result = change(Rc::make_mut(&mut self.history), self.position);
         self.programs.fork(from, self.branch_id(), self.position);
-        changed
+        result
     }
 
     /// Forks at the current position, so that the recorded future is no longer replayed.
@@ -325,7 +338,7 @@ impl Timeline {
         self.change_history(|history, position| history.fork(position));
     }
 
-    /// Advances the clock to `now`. Fails if an event is due before.
+    /// Advances the clock to `now`. Fails if that would skip an event.
     pub(crate) fn run_to(&mut self, now: Micros) -> Result<(), Notice> {
         let mut cluster = Cluster::clone(&self.cluster);
         cluster.apply(&Command::Run(now), &mut Vec::new()).map_err(Notice::Rejected)?;
@@ -333,7 +346,8 @@ impl Timeline {
         Ok(())
     }
 
-    /// Advances the clock to `at` in either mode, unless an event is due before.
+    /// Advances the clock to `at`, even while messages are held. Does nothing if that would skip an
+    /// event.
     pub(crate) fn idle_until(&mut self, at: Micros) {
         self.cluster = at_time(&self.cluster, at);
     }
@@ -342,7 +356,8 @@ impl Timeline {
         self.cluster = in_mode(&self.cluster, mode);
     }
 
-    /// Replaces the cluster with one at the same position that differs at most in clock and mode.
+    /// Replaces the cluster on screen. The new cluster must belong to the same position, and may
+    /// differ only in its clock and mode.
     pub(crate) fn show_cluster(&mut self, cluster: Rc<Cluster>) {
         self.cluster = cluster;
     }
@@ -372,13 +387,14 @@ impl Timeline {
         self.past = Rc::default();
     }
 
-    /// Moves to `position`, clamped to the end of the branch. Scrubbing seeks many times a second,
-    /// so cached moments are reused, which also preserves whatever the page derived from them.
+    /// Moves to `position`, clamped to the end of the branch. Cached moments are reused, because
+    /// scrubbing seeks many times a second. Reusing them also lets the page keep anything that it
+    /// has computed from them.
     pub(crate) fn seek(&mut self, position: u64) {
         let branch = self.history.branch();
         let position = position.min(branch.len());
-        // Drag speed is uneven. Smoothing it stops the messages from flashing up after one short
-        // move.
+        // A drag is uneven, so smooth the distance. Otherwise a single short move in a fast drag
+        // would make the messages flash on screen.
         let momentum = if self.is_scrubbing { self.seek_distance / 2 } else { 0 };
         (self.seek_distance, self.position) =
             (self.position.abs_diff(position).max(momentum), position);
@@ -391,8 +407,9 @@ impl Timeline {
         self.cluster = cluster;
     }
 
-    /// Returns the number of moments that a seek caches. Each costs a copy of the cluster, so fast
-    /// scrubbing caches only one, and the cache refills gradually as the user slows down.
+    /// Returns the number of moments that a seek caches. Each cached moment costs a copy of the
+    /// cluster, so fast scrubbing caches only one. The cache refills gradually as the user slows
+    /// down.
     fn cache_size(&self) -> usize {
         if self.is_scrubbing_fast() {
             1
@@ -500,8 +517,9 @@ impl Timeline {
         self.history.branches().into_iter().map(stored).collect()
     }
 
-    /// Makes the current branch match a room's run, and returns the number of moments that stayed
-    /// the same. With `keep_old`, the replaced run remains as a branch that a lesson can return to.
+    /// Makes the current branch match `run`, which a room's presenter published. Returns the number
+    /// of moments that stayed the same. With `keep_old`, the replaced run remains as a separate
+    /// branch, so that a lesson can return to it.
     pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
         let history = self.history_mut();
         if keep_old { history.follow_beside(run) } else { history.follow(run) }
@@ -564,7 +582,8 @@ impl Timeline {
         self.programs.swap(branch, script)
     }
 
-    /// Frees the caches and keyframes, so that the timeline is small enough for the undo stack.
+    /// Frees the cached moments and the history's cluster snapshots (keyframes), so that the
+    /// timeline is small enough for the undo stack.
     pub(crate) fn suspend(&mut self) {
         self.clear_cache();
         self.history = Rc::new(self.history.without_keyframes());
@@ -596,7 +615,8 @@ fn limit_notice(error: RunError) -> Notice {
     }
 }
 
-/// Returns the position that a jump from `position` would lead to.
+/// Returns the position of the first moment after `position` that matches `goal`, or of the last
+/// such moment before it if `forward` is false.
 #[must_use]
 pub fn goal_from(branch: &Branch, position: u64, goal: Goal, forward: bool) -> Option<u64> {
     let found = match goal {

@@ -1,4 +1,5 @@
-//! Finds the rules that decided a moment, for the "What if?" buttons.
+//! Finds the Raft rules that determined the outcome of one recorded step (a moment). The "What if?"
+//! buttons offer to repeat the step with one of these rules toggled.
 
 use cluster::history::{Branch, Moment};
 use cluster::{Cluster, Command, Event, EventKind, Node, ServerEvent};
@@ -13,10 +14,10 @@ pub(crate) fn toggle_command(rule: BreakableRule, cluster: &Cluster) -> Command 
 /// Returns the rules that would have changed the outcome of a moment if they had been toggled.
 #[must_use]
 pub fn decisive_rules(branch: &Branch, moment: &Moment) -> Vec<BreakableRule> {
-    let Some((ready, command)) = branch.follow(moment.place, &moment.before) else {
+    let Some((before_step, command)) = branch.follow(moment.place, &moment.before) else {
         return Vec::new();
     };
-    BreakableRule::ALL.into_iter().filter(|&rule| decides(rule, &ready, &command)).collect()
+    BreakableRule::ALL.into_iter().filter(|&rule| decides(rule, &before_step, &command)).collect()
 }
 
 /// Returns whether toggling the rule changes the outcome of a command. Randomized timeouts are
@@ -49,17 +50,18 @@ fn effect(event: &Event) -> Option<Effect> {
         return None;
     };
     match acted.effect {
-        // These are not decisions: a follower discovers a leader only once, and a deferred commit
-        // changes no state.
+        // These effects do not count as decisions: they start a timer, send a message, record the
+        // first contact with a leader, or report a deferred commit.
         Effect::TimerStarted { .. }
         | Effect::Sent { .. }
         | Effect::FoundLeader { .. }
         | Effect::CommitHeldBack { .. } => None,
-        // A rejection is the same decision whichever reason was checked first.
+        // Use a fixed reason, so that two rejections compare equal whichever check failed first.
         Effect::Refused { from, kind, .. } => {
             Some(Effect::Refused { from, kind, reason: Reason::NotAVoter })
         }
-        // The quorum size matters only once it is reached, which is a separate effect.
+        // Ignore the quorum size. It matters only once a quorum is reached, and that is reported as
+        // a separate effect.
         Effect::VoteCounted { voter, votes, .. } => {
             Some(Effect::VoteCounted { voter, votes, tallies: Tallies::default() })
         }

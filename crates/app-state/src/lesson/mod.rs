@@ -1,8 +1,13 @@
 //! The curriculum, and the progress through the current lesson.
 //!
-//! A step plays one line of the page or turns the page. A line's commands are recorded at once and
-//! then shown as a replay, so skipping the animation ends in the same state and going back is a
-//! seek. A user who does something else leaves the lesson's path and can return to it later.
+//! Each page of a lesson has text and a few script lines. A *step* plays one line or turns the
+//! page. A line's commands are recorded immediately and then shown as a replay, so skipping the
+//! animation ends in the same state, and going back is just a seek. If the user does something that
+//! the script does not expect, the run leaves the lesson's *path*. The user can return to it later.
+//!
+//! A *story* is a lesson that advances by itself. A *plan* is the list of lessons chosen for a
+//! workshop, and a *track* is a ready-made plan. A *prompt* asks the user to predict what a server
+//! does.
 
 mod questions;
 mod reading;
@@ -33,7 +38,7 @@ const PAUSE_MS: u32 = 1_000;
 /// The pause at the end of a story, in milliseconds.
 const END_MS: u32 = 3_000;
 
-/// The effect of the forward key in a lesson or plan.
+/// The effect of the forward key (Page Down) while a lesson or the plan is open.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Forward {
     /// Starts the plan with this lesson.
@@ -42,15 +47,15 @@ pub enum Forward {
     Answer,
     /// Reveals the answers to the prompt.
     ShowAnswer,
-    /// Continues after a verdict.
+    /// Dismisses the graded answers to a prompt and continues.
     Continue,
     /// Reveals the answer to the page's question.
     Reveal,
     /// Skips to the end of the animation.
     Skip,
-    /// Undoes the command that left the lesson's path.
+    /// Undoes the command that took the run off the lesson's path.
     Undo,
-    /// Returns to where the lesson was left.
+    /// Returns to the point where the user left the lesson.
     Return,
     /// Plays the next step of the page.
     Step,
@@ -77,7 +82,8 @@ pub struct Lessons {
     to_resume: Option<Rc<StoredReading>>,
     /// Whether a story advances by itself.
     autoplays: bool,
-    /// Whether the user has done a task on this page. Its remaining steps then play automatically.
+    /// Whether the user has completed a task on this page. If so, the page's remaining steps play
+    /// automatically.
     has_acted: bool,
     is_presented: bool,
     /// Whether the curriculum's plan is a track.
@@ -141,8 +147,8 @@ impl Lessons {
         self.story().map(|_| self.autoplays)
     }
 
-    /// Returns whether a story is open and has not reached its last page, which reveals the
-    /// remaining controls.
+    /// Returns whether a story is open and has not reached its last page. Until then, some of the
+    /// controls are hidden.
     #[must_use]
     pub fn introduces_controls(&self) -> bool {
         self.story().is_some_and(|reading| reading.page() + 1 < reading.lesson().pages.len())
@@ -153,8 +159,8 @@ impl Lessons {
         self.open_reading().filter(|reading| reading.lesson().is_story)
     }
 
-    /// Returns the open story unless it is part of the plan. Such a story closes when it ends or is
-    /// interrupted, whereas one in a plan stays open and leads to the next lesson.
+    /// Returns the open story unless it is part of the plan. A standalone story closes when it ends
+    /// or is interrupted. A story in a plan stays open and leads to the next lesson.
     pub(crate) fn standalone_story(&self) -> Option<&Reading> {
         self.story().filter(|_| self.planned_reading().is_none())
     }
@@ -217,8 +223,8 @@ impl Lessons {
         self.curriculum.before(&self.reading()?.lesson().slug)
     }
 
-    /// Returns the forward action for `reading`, assuming that no prompt, animation or detour is in
-    /// progress.
+    /// Returns the effect of the forward key on `reading`. Assumes that no prompt or animation is
+    /// in progress and that the run is on the lesson's path.
     pub(crate) fn forward_from(&self, reading: &Reading) -> Forward {
         let (done, count) = reading.steps();
         let slug = &reading.lesson().slug;
@@ -228,7 +234,7 @@ impl Lessons {
             Forward::Step
         } else if !reading.is_over() {
             Forward::Turn
-        } else if reading.has_missed() {
+        } else if reading.has_missed_questions() {
             Forward::Repeat
         } else if let Some(next) = self.curriculum.after(slug) {
             Forward::NextLesson(next.clone())
@@ -239,8 +245,8 @@ impl Lessons {
         }
     }
 
-    /// Returns the forward action on the plan's overview, which opens the lesson in progress or
-    /// else the first one.
+    /// Returns the effect of the forward key in the plan overview: it opens the lesson in progress,
+    /// or else the plan's first lesson.
     pub(crate) fn forward_from_plan(&self) -> Forward {
         let first = self.curriculum.first_planned();
         let is_last = |it: &Reading| self.curriculum.after(&it.lesson().slug).is_none();
@@ -267,7 +273,8 @@ impl Lessons {
     /// Starts a lesson on its first page, before any of its lines have run.
     pub(crate) fn start(&mut self, lesson: &Rc<Lesson>, timeline: &Timeline) {
         let cursor = timeline.cursor();
-        // When one lesson leads to another, leaving returns to the run from before the first.
+        // If another lesson is already open, inherit its origin. Leaving then restores the run that
+        // was on screen before the first of these lessons.
         let origin = match self.open_reading() {
             Some(reading) => reading.origin().cloned(),
             None => Some(cursor.clone()),
@@ -301,12 +308,12 @@ impl Lessons {
         if self.is_replaying() { self.reading_mut()?.replay.take() } else { None }
     }
 
-    /// Picks an answer to the page's question. With an audience it is only marked, and graded when
-    /// the answer is revealed.
+    /// Picks an answer to the page's question. If there is an audience, the choice is only
+    /// highlighted, and is not graded until the answer is revealed.
     pub(crate) fn choose_answer(&mut self, choice: usize) {
-        let only_marks = self.has_audience();
+        let defers_grading = self.has_audience();
         if let Some(reading) = self.reading_mut().filter(|it| it.has_open_question()) {
-            reading.choose_answer(choice, only_marks);
+            reading.choose_answer(choice, defers_grading);
             self.has_acted = !reading.has_open_question();
         }
     }
@@ -320,7 +327,7 @@ impl Lessons {
     /// Advances the lesson if the user has done what it asks for, and returns whether it advanced.
     /// `commands_start` is the position where the user's commands began, if there were any.
     pub(crate) fn recognize(&mut self, timeline: &Timeline, commands_start: Option<u64>) -> bool {
-        // On a repeated page only the question counts.
+        // A page that is repeated for a missed question has no steps to recognize.
         let reading = self.open_reading().filter(|it| !it.is_replaying() && !it.is_repeated());
         let progress = reading.and_then(|reading| {
             let next = reading.progress_after_next_line(timeline.cluster());
@@ -345,7 +352,7 @@ impl Lessons {
             (curriculum, Some(recognizer), is_track);
     }
 
-    /// Copies the state that does not depend on the run: the curriculum and the presenter flag.
+    /// Copies the curriculum and the presenter flag from `other`. Neither depends on the run.
     pub(crate) fn copy_curriculum(&mut self, other: &Self) {
         self.curriculum.clone_from(&other.curriculum);
         (self.recognizer, self.is_presented) = (other.recognizer, other.is_presented);

@@ -1,4 +1,5 @@
-//! Multiple-choice questions on a lesson's pages. Missed ones are repeated at the end.
+//! The multiple-choice questions on a lesson's pages. A question that the user gets wrong is
+//! *missed*, and is asked again after the last page.
 
 use std::rc::Rc;
 
@@ -9,7 +10,7 @@ use super::reading::{Checkpoint, Reading};
 use crate::history::Cursor;
 
 impl Reading {
-    /// Returns the choices of the page's question, or nothing if it has no question.
+    /// Returns the choices for the page's question, or an empty slice if the page has no question.
     #[must_use]
     pub fn choices(&self) -> &[PageChoice] {
         self.current_page().choices()
@@ -34,8 +35,8 @@ impl Reading {
         self.current.is_repeated
     }
 
-    /// Returns the number of questions answered correctly on the first try, and the number
-    /// answered.
+    /// Returns how many questions were answered correctly on the first try, and how many were
+    /// answered in total.
     #[must_use]
     pub fn first_tries(&self) -> (usize, usize) {
         let answered = || self.first_answers().filter(|answer| answer.judged != 0);
@@ -50,32 +51,34 @@ impl Reading {
         self.lesson.pages.get(answer.page).is_some_and(|page| answer.is_missed(page.choices()))
     }
 
-    /// Returns the start of the first page whose missed question has not been answered correctly or
-    /// revealed since.
+    /// Returns the first checkpoint on the earliest page whose question still has to be repeated. A
+    /// missed question is repeated until it is answered correctly or its answer is revealed.
     fn next_missed(&self) -> Option<&Checkpoint> {
         let is_pending = |answer: &&PageAnswer| {
-            let again = self.current.answers.to(answer.page, true);
-            self.is_missed(answer) && !again.is_settled(self.lesson.pages[answer.page].choices())
+            let second_try = self.current.answers.to(answer.page, true);
+            self.is_missed(answer)
+                && !second_try.is_settled(self.lesson.pages[answer.page].choices())
         };
         let first = self.first_answers().filter(is_pending).map(|answer| answer.page).min()?;
         self.checkpoints().find(|it| it.page == first && !it.is_repeated)
     }
 
     /// Returns whether a question will be repeated after the last page.
-    pub(crate) fn has_missed(&self) -> bool {
+    pub(crate) fn has_missed_questions(&self) -> bool {
         self.next_missed().is_some()
     }
 
-    /// Returns the cursor at the end of the last page, while missed questions are being repeated.
+    /// Returns the cursor at the end of the last page if missed questions are being repeated, and
+    /// `None` otherwise.
     pub(crate) fn cursor_before_review(&self) -> Option<&Cursor> {
         let end = self.trail.iter().rfind(|it| !it.is_repeated)?;
         (self.current.is_repeated && !self.is_closed).then_some(&end.cursor)
     }
 
-    pub(super) fn choose_answer(&mut self, choice: usize, only_marks: bool) {
+    pub(super) fn choose_answer(&mut self, choice: usize, defers_grading: bool) {
         if choice < self.choices().len() {
             let answer = self.answer();
-            self.save_answer(if only_marks {
+            self.save_answer(if defers_grading {
                 PageAnswer { marked: Some(choice), ..answer }
             } else {
                 answer.with(choice)

@@ -1,4 +1,9 @@
-//! [`Reading`]: the progress through one lesson.
+//! [`Reading`]: the user's progress through one lesson.
+//!
+//! Each lesson page has script lines, which are played step by step. A checkpoint is saved before
+//! each step, so that the user can go back. A page may set a *goal*, which is a cluster state for
+//! the user to reach. The lesson's *path* is the run that its script produces. A *cursor* is a
+//! point in the recorded history, and a *seat* is a server that the user plays.
 
 use std::rc::Rc;
 
@@ -36,7 +41,7 @@ pub(super) struct Checkpoint {
     pub(super) runner: Rc<Runner>,
     pub(super) cursor: Cursor,
     pub(super) seats: ServerSet,
-    /// The verdict, if the step ended with a prompt.
+    /// The graded answers, if the step ended by asking the user to predict a server's behavior.
     pub(super) verdict: Option<Rc<Verdict>>,
     pub(super) answers: Rc<Answers>,
     /// Whether the page is shown a second time, for its question only.
@@ -74,13 +79,14 @@ pub(crate) struct Replay {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Detour {
     None,
-    /// A command left the path, and the page offers to undo it.
+    /// A command took the run off the path, and the user has not yet chosen whether to undo it.
     Undecided,
     /// The user is experimenting.
     Free,
 }
 
-/// The progress that undo compares to detect a lesson step.
+/// A summary of the progress. The undo stack compares it before and after an action to detect that
+/// the lesson has moved.
 #[derive(PartialEq, Eq)]
 pub(crate) struct LessonPosition {
     slug: String,
@@ -130,8 +136,8 @@ impl Reading {
         self.current.page
     }
 
-    /// Returns the number of completed steps on the page and their total. The lines that run when
-    /// the page opens do not count.
+    /// Returns the number of completed steps on the page and the total number of steps. Lines that
+    /// run when the page opens do not count.
     #[must_use]
     pub fn steps(&self) -> (usize, usize) {
         let page = self.current_page();
@@ -148,14 +154,15 @@ impl Reading {
         }
     }
 
-    /// Returns the page's goal until it is reached.
+    /// Returns the page's goal, or `None` if it has none or the goal has been reached.
     #[must_use]
     pub fn goal(&self) -> Option<&Conditions> {
         self.next_line()?;
         self.current_page().goal().map(|(_, goal)| goal)
     }
 
-    /// Returns the limits on the user's commands until the page's goal is reached.
+    /// Returns the limits on the commands that the user may spend on the goal, or `None` once the
+    /// goal has been reached.
     #[must_use]
     pub fn limits(&self) -> Option<&ActLimits> {
         self.goal()?;
@@ -178,7 +185,8 @@ impl Reading {
         used
     }
 
-    /// Returns the number of steps that it took to reach the page's goal, once it is reached.
+    /// Returns the number of simulation steps that it took to reach the page's goal, or `None` if
+    /// it has not been reached.
     #[must_use]
     pub fn steps_taken_to_goal(&self) -> Option<u64> {
         let start = self.goal_start(self.trail.iter()).filter(|_| self.next_line().is_none())?;
@@ -225,8 +233,8 @@ impl Reading {
         self.current.is_repeated || (self.next_line().is_none() && is_last)
     }
 
-    /// Returns whether the page's explanation is due: its question is answered or revealed, and all
-    /// of its commands have played.
+    /// Returns whether the page's explanation should be shown: its question is answered or
+    /// revealed, and all of its commands have played.
     #[must_use]
     pub fn is_explained(&self) -> bool {
         self.next_line().is_none() && !self.is_replaying() && !self.has_open_question()
@@ -239,7 +247,7 @@ impl Reading {
         self.is_over() && self.is_explained()
     }
 
-    /// Returns whether there is a step to go back from.
+    /// Returns whether at least one step has been taken.
     pub(crate) fn has_begun(&self) -> bool {
         !self.trail.is_empty()
     }
@@ -281,11 +289,12 @@ impl Reading {
 
     /// Returns the next line's instruction, whether the user or the lesson is to perform it.
     pub(crate) fn next_instruction(&self) -> Option<&Instruction> {
-        self.next_line().map(|line| without_you(&line.command))
+        self.next_line().map(|line| strip_you_prefix(&line.command))
     }
 
-    /// Returns the server that the user is asked to act on, or else the first one that the page
-    /// points at. Servers beyond `servers` are ignored.
+    /// Returns the server that the user is asked to act on, or else the first server that the
+    /// page's text points at. `servers` is the cluster size, and servers with a higher number are
+    /// ignored.
     pub(crate) fn mentioned_server(&self, servers: usize) -> Option<ServerId> {
         let requested = self.requested_action().map(Target::of_command).unwrap_or_default();
         let targets = requested.into_iter().chain(self.current_page().targets());
@@ -302,7 +311,7 @@ impl Reading {
         }
     }
 
-    /// Returns whether the page offers to undo the command that left the lesson's path.
+    /// Returns whether the page offers to undo the command that took the run off the lesson's path.
     pub(crate) fn offers_undo(&self) -> bool {
         self.detour == Detour::Undecided
     }
@@ -348,7 +357,7 @@ impl Reading {
 }
 
 /// Strips the `you` prefix, which marks an instruction as the user's task.
-pub(super) fn without_you(instruction: &Instruction) -> &Instruction {
+pub(super) fn strip_you_prefix(instruction: &Instruction) -> &Instruction {
     match instruction {
         Instruction::You(inner) => inner,
         instruction => instruction,

@@ -1,14 +1,16 @@
-//! Recognizes that the user has done what a page asks for, in any order and by any means.
+//! Detects that the user has performed the steps that a lesson page asks for. The steps may be done
+//! in any order, and with any controls that have the same effect as the page's script lines.
 
 use cluster::{Cluster, Envelope};
 use script::{Instruction, NoteAct, NoteFilter, Runner, Selector, Statement};
 
-use super::reading::{Reading, without_you};
+use super::reading::{Reading, strip_you_prefix};
 use crate::history::Timeline;
 use crate::line::PageProgress;
 
-/// The recognizer for steps done out of order. It is a function pointer so that its code loads with
-/// the lessons: code that runs before the first paint must not refer to [`STEP_RECOGNIZER`].
+/// Recognizes steps that were done out of order. It wraps a function pointer so that its code can
+/// be downloaded later, together with the lessons. Code that runs before the first paint must
+/// therefore not refer to [`STEP_RECOGNIZER`].
 #[derive(Debug)]
 pub struct StepRecognizer(fn(&Reading, &Timeline, Option<u64>) -> Option<PageProgress>);
 
@@ -37,24 +39,27 @@ impl PartialEq for StepRecognizer {
 
 impl Eq for StepRecognizer {}
 
-/// The extent to which a command fulfills a line.
+/// How much of a script line a user's command accomplishes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Coverage {
+    /// The command does everything that the line does.
     All,
-    /// One of several messages or links.
+    /// The line affects several messages or links, and the command handles only some of them.
     Part,
 }
 
 impl Reading {
     /// Returns the progress after the next line, if that line would produce exactly `cluster`.
     pub(super) fn progress_after_next_line(&self, cluster: &Cluster) -> Option<PageProgress> {
-        let next = self.next_line().filter(|line| without_you(&line.command).has_a_button())?;
+        let next =
+            self.next_line().filter(|line| strip_you_prefix(&line.command).has_a_button())?;
         let mut runner = Runner::clone(&self.current.runner);
         runner.run_line(next, &mut Vec::new()).ok()?;
         (runner.cluster() == cluster).then(|| self.current.progress.with_next())
     }
 
-    /// Returns the end of the page, if its goal was reached within the limits.
+    /// Returns the progress with the whole page done, if the user has reached the page's goal
+    /// without exceeding its limits on commands.
     fn progress_at_goal(&self, timeline: &Timeline) -> Option<PageProgress> {
         let goal = self.goal()?;
         let is_over_limit =
@@ -63,10 +68,11 @@ impl Reading {
         is_reached.then(|| PageProgress::up_to(self.current_page().lines.len()))
     }
 
-    /// Returns the progress after the moments since `from`, provided that each of them matches some
-    /// remaining line of the page and the lesson can still be completed.
+    /// Returns the progress after the recorded steps since position `from`. Returns `None` unless
+    /// each step matches a remaining line of the page and the lesson can still be completed.
     fn progress_after_commands(&self, timeline: &Timeline, from: u64) -> Option<PageProgress> {
-        // A step that was still being animated has already been recognized.
+        // Skip the steps that the lesson has already counted, such as one whose animation this
+        // action cut short.
         let (from, to) = (from.max(self.current.cursor.position), timeline.position());
         let moments = timeline.past().iter().filter(|moment| (from..to).contains(&moment.place));
         let before: Vec<_> = moments.map(|moment| &moment.before).collect();
@@ -99,7 +105,8 @@ impl Reading {
     }
 }
 
-/// Returns every possible progress after a command, given how much of each line the command covers.
+/// Returns every state that `progress` could be in after one command. `covered` says how much of
+/// each line the command accomplishes.
 fn successors(
     progress: &PageProgress,
     lines: &[Statement],
@@ -118,10 +125,11 @@ fn successors(
     successors
 }
 
-/// Returns how much of an instruction the change from `before` to `after` fulfills. Any message
-/// that matches the instruction's filter counts, not only the one that the lesson would pick.
+/// Returns how much of `instruction` is accomplished by the change from `before` to `after`. Any
+/// message that matches the instruction's filter counts, not only the one that the lesson would
+/// pick.
 fn coverage(instruction: &Instruction, before: &Runner, after: &Cluster) -> Option<Coverage> {
-    let instruction = without_you(instruction);
+    let instruction = strip_you_prefix(instruction);
     if instruction.has_a_button() {
         let goal = cluster_after(instruction, before)?;
         if goal == *after {
@@ -152,8 +160,9 @@ fn cluster_after(instruction: &Instruction, before: &Runner) -> Option<Cluster> 
     Some(runner.into_cluster())
 }
 
-/// Returns whether all or only some of the links that `goal` cuts or heals were changed. Cutting
-/// links one by one is equivalent to creating the partition at once.
+/// Compares the links that changed from `before` to `after` with the changes needed to reach
+/// `goal`. Returns `None` if no link changed or a wrong one did. This lets the user create a
+/// partition by cutting its links one at a time.
 fn link_coverage(before: &Cluster, after: &Cluster, goal: &Cluster) -> Option<Coverage> {
     let servers = || after.servers().iter();
     let links: Vec<_> = servers().flat_map(|from| servers().map(move |to| (from, to))).collect();
@@ -162,7 +171,7 @@ fn link_coverage(before: &Cluster, after: &Cluster, goal: &Cluster) -> Option<Co
     };
     let mut changed = links.iter().filter(|link| differ(before, after, **link)).peekable();
     changed.peek()?;
-    let is_part = changed.all(|link| !differ(after, goal, *link));
+    let is_subset = changed.all(|link| !differ(after, goal, *link));
     let is_all = !links.iter().any(|link| differ(after, goal, *link));
-    is_part.then_some(if is_all { Coverage::All } else { Coverage::Part })
+    is_subset.then_some(if is_all { Coverage::All } else { Coverage::Part })
 }

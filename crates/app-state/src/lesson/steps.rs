@@ -1,4 +1,5 @@
-//! Moves a [`Reading`] forward and back.
+//! Moves a [`Reading`], the user's progress through a lesson, forward and back. A *step* plays one
+//! of the page's script lines or turns the page.
 
 use std::rc::Rc;
 
@@ -33,7 +34,7 @@ impl Reading {
     }
 
     /// Returns whether the next line only lets time pass.
-    pub(crate) fn waits_next(&self) -> bool {
+    pub(crate) fn next_line_only_waits(&self) -> bool {
         let next = self.next_line().map(|line| &line.command);
         matches!(next, Some(Instruction::Until(_) | Instruction::Run(_)))
     }
@@ -45,8 +46,8 @@ impl Reading {
     }
 
     /// Computes the commands for the next `steps` steps and the setup lines that follow them.
-    /// Returns `None` if there is nothing to do. With `is_opening`, they count as part of turning
-    /// the page rather than as a step.
+    /// Returns `None` if there is nothing to do. If `is_opening` is set, the commands count as part
+    /// of turning the page rather than as a separate step.
     pub(crate) fn prepare_line(
         &self,
         steps: usize,
@@ -164,7 +165,7 @@ impl Reading {
         self.replay = Some(replay);
     }
 
-    /// Saves the verdict that ended this step, so that going back shows it again.
+    /// Saves the graded answers that ended this step, so that going back shows them again.
     pub(crate) fn save_verdict(&mut self, verdict: Rc<Verdict>) {
         self.current.verdict = Some(verdict);
     }

@@ -1,4 +1,5 @@
-//! Serializes a [`Reading`] for browser storage and for the presenter's other pages.
+//! Serializes a [`Reading`], the user's progress through a lesson. The result is saved in browser
+//! storage, and is sent to the presenter's other pages in a shared room.
 
 use std::rc::Rc;
 
@@ -40,7 +41,7 @@ impl Reading {
         Some(reading)
     }
 
-    /// Describes the progress to the other clients in a room.
+    /// Returns the progress in the form that is sent to the other clients in a room.
     pub(crate) fn to_remote(&self, has_diverged: bool) -> ShownLesson {
         let cursor = &self.current.cursor;
         ShownLesson {
@@ -55,9 +56,9 @@ impl Reading {
         }
     }
 
-    /// Returns the reading that matches another client's progress, with `checkpoints` as its
-    /// earlier checkpoints. Returns `None` if `current` already matches or the progress does not
-    /// fit the lesson.
+    /// Builds a reading from the progress that another client sent. `checkpoints` supplies the
+    /// earlier checkpoints, so that the user can go back. Returns `None` if `current` already
+    /// matches `remote`, or if `remote` does not fit the lesson.
     pub(crate) fn from_remote(
         current: Option<&Self>,
         lesson: &Rc<Lesson>,
@@ -92,8 +93,8 @@ impl Reading {
     }
 }
 
-/// Rebuilds the checkpoints by running the lesson's script. Returns `None` if there are none or
-/// they do not fit the lesson.
+/// Rebuilds a reading from saved checkpoints by running the lesson's script. Returns `None` if
+/// there are no checkpoints or they do not fit the lesson.
 fn rebuild(lesson: &Rc<Lesson>, checkpoints: &[StoredTurn], answers: &Answers) -> Option<Reading> {
     let mut runner = Runner::new();
     let mut seats = ServerSet::default();

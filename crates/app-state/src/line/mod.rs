@@ -1,5 +1,6 @@
-//! A line of a script or lesson that is being played. It can be suspended at a prompt and resumed
-//! after the answer.
+//! Tracks a script or lesson line while it is being played. One line can expand to many cluster
+//! commands. If a command reaches a server that the user plays, the line is suspended while a
+//! *prompt* asks the user what that server does, and it resumes after the answer.
 
 mod progress;
 
@@ -22,7 +23,8 @@ pub(crate) struct LineReplay {
     source: LineSource,
 }
 
-/// The script or lesson that a line belongs to, in its state after the line.
+/// The script or lesson that a line belongs to, in the state that it will have once the line is
+/// complete.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum LineSource {
     /// A script, and the error that cut the line short, if any.
@@ -36,7 +38,8 @@ pub(crate) struct CompletedLine {
     pub(crate) progress: PageProgress,
     pub(crate) runner: Rc<Runner>,
     pub(crate) seats: ServerSet,
-    /// Whether the line counts as a step, as opposed to setup that comes with one.
+    /// Whether the line counts as a lesson step. Setup lines do not, because they run together with
+    /// a step.
     pub(crate) is_step: bool,
     /// Whether the line is replayed with the clock running rather than event by event.
     pub(crate) uses_clock: bool,
@@ -92,7 +95,7 @@ impl LineReplay {
         self.done += 1;
     }
 
-    /// Advances past a command for which the user answered a prompt at `cursor`.
+    /// Advances past a command that opened a prompt. `cursor` is where the user answered it.
     pub(crate) fn advance_past_prompt(&mut self, cursor: Cursor) {
         self.stops.push((self.done, cursor));
         self.done += 1;
@@ -106,7 +109,8 @@ impl LineReplay {
     }
 }
 
-/// Drops the commands before the last new cluster, which would discard their effects anyway.
+/// Returns the commands from the last one that creates a new cluster onward. Earlier commands can
+/// be dropped, because the new cluster discards their effects.
 pub(crate) fn since_last_reset(played: &[Played]) -> &[Played] {
     let last = played.iter().rposition(|played| matches!(played, Played::Fresh(..)));
     &played[last.unwrap_or(0)..]

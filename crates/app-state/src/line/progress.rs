@@ -1,4 +1,4 @@
-//! Tracks which lines of a lesson's page are done, in the written order or in the user's.
+//! Tracks which script lines of a lesson page are done. The user may perform them out of order.
 
 use std::rc::Rc;
 
@@ -8,9 +8,10 @@ use script::{Instruction, Statement};
 /// The progress through the lines of a page.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct PageProgress {
-    /// The number of lines done without a gap.
+    /// The number of consecutive lines done, counting from the first.
     line: usize,
-    /// The later lines that the user has already done, or `None` if all were done in order.
+    /// The indexes of the lines that the user did out of order, or `None` if all lines were done in
+    /// order.
     ahead: Option<Rc<[usize]>>,
 }
 
@@ -57,8 +58,8 @@ impl PageProgress {
         self.ahead.as_deref().unwrap_or_default()
     }
 
-    /// Returns whether a line still has to run. Once the user changes the order, expectations
-    /// between steps are skipped and only those at the end of the page apply.
+    /// Returns whether line `nth` still has to run. Once the user has changed the order, the
+    /// `expect` lines between steps are skipped, and only those at the end of the page apply.
     pub(crate) fn is_pending(&self, nth: usize, lines: &[Statement]) -> bool {
         let is_expectation = matches!(lines[nth].command, Instruction::Expect(_));
         let is_between = || is_expectation && count_steps(&lines[nth..]) > 0;
@@ -66,7 +67,8 @@ impl PageProgress {
         !is_done && (self.ahead.is_none() || !is_between())
     }
 
-    /// Returns the number of steps done after the opening lines.
+    /// Returns the number of steps done, not counting the first `opening` lines, which run when the
+    /// page opens.
     pub(crate) fn steps(&self, lines: &[Statement], opening: usize) -> usize {
         let ahead = self.ahead().iter().filter(|&&nth| nth > self.line);
         let is_step = |nth: &&usize| is_step(&lines[**nth].command);

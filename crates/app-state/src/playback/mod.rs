@@ -1,4 +1,9 @@
-//! The clock: whether it runs, how fast, and what it is waiting for.
+//! Playback of the simulation: whether the virtual clock runs, how fast, and what it is waiting
+//! for.
+//!
+//! Speed is expressed as a *slowdown*: the number of real seconds per virtual second. The *Auto*
+//! speed varies the slowdown with the activity in the cluster. In *hold* mode, messages wait until
+//! the user delivers them.
 
 mod pace;
 
@@ -14,14 +19,16 @@ use crate::seat::Prompt;
 /// The selectable slowdown factors, from fastest to slowest.
 pub const SPEEDS: [u32; 10] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
-/// The smallest slowdown at which events can be read as they happen. At 1:10 a message is in flight
-/// for only an eighth of a second.
+/// The smallest slowdown at which the user can read events as they happen. At a slowdown of 10, a
+/// message is in flight for only an eighth of a second.
 const READABLE_SLOWDOWN: u32 = 20;
 
-/// The fixed speed that is closest to Auto. A message is in flight for 1 to 1.5 seconds.
+/// The fixed slowdown that is closest to Auto. At this speed, a message is in flight for 1 to 1.5
+/// seconds.
 const DEFAULT_SLOWDOWN: u32 = 100;
 
-/// The state of the clock. Exactly one activity is in progress, and starting one ends the previous.
+/// The state of the clock. Exactly one activity is in progress at a time, and starting an activity
+/// ends the previous one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Playback {
     activity: Activity,
@@ -33,11 +40,13 @@ pub struct Playback {
     fault_percent: Option<u8>,
 }
 
-/// The clock's current activity. `resumes` records whether the clock starts again once it ends.
+/// The clock's current activity. `resumes` records whether the clock restarts when the activity
+/// ends.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Activity {
     Playing,
-    /// Waiting for the user. With `resumes`, only until the messages are released.
+    /// Paused. If `resumes` is set, the pause is due to hold mode and ends when the user releases
+    /// the messages.
     Paused {
         resumes: bool,
     },
@@ -48,7 +57,7 @@ enum Activity {
         animation: StepAnimation,
         resumes: bool,
     },
-    /// Waiting for the user to answer for a server.
+    /// Waiting for the user to predict how a server handles its next input.
     Prompting {
         prompt: Rc<Prompt>,
         resumes: bool,
@@ -108,7 +117,7 @@ impl Playback {
         self.slowdown.is_none()
     }
 
-    /// Returns whether the slowest and the fastest speed, in that order, are selected.
+    /// Returns two flags: whether the slowest speed is selected, and whether the fastest is.
     #[must_use]
     pub fn at_speed_limits(&self) -> (bool, bool) {
         (self.next_slower().is_none(), self.next_faster().is_none())
@@ -182,8 +191,9 @@ impl Playback {
         self.activity = Activity::Playing;
     }
 
-    /// Ends the current activity and starts the clock if `resumes` is set. While messages are held
-    /// it starts only on their release, and after a safety violation it does not start.
+    /// Ends the current activity and starts the clock if `resumes` is set. In hold mode, the clock
+    /// does not start until the messages are released. After a safety violation, it does not start
+    /// at all.
     pub(crate) fn resume_if(&mut self, resumes: bool, cluster: &Cluster) {
         let is_holding = cluster.mode() == Mode::Hold;
         self.activity = if resumes && !is_holding && cluster.violation().is_none() {
@@ -255,7 +265,8 @@ impl Playback {
         }
     }
 
-    /// Closes the prompt and leaves the clock paused. Also returns whether it was running before.
+    /// Closes and returns the prompt, leaving the clock paused. Also returns whether the clock was
+    /// running before the prompt opened.
     pub(crate) fn take_prompt(&mut self, cluster: &Cluster) -> Option<(Rc<Prompt>, bool)> {
         let (prompt, resumes) = (self.prompt()?.clone(), self.resumes());
         self.activity = Activity::Paused { resumes: resumes && cluster.mode() == Mode::Hold };

@@ -1,6 +1,8 @@
-//! The Auto speed: slow while a message is worth following, and fast while nothing happens.
+//! The Auto playback speed, which is slow while an interesting message is in flight and fast while
+//! the cluster is idle.
 //!
-//! The pace only decides how fast virtual time is shown, so it cannot change a run.
+//! The pace only controls how fast virtual time passes on screen. It cannot affect the outcome of
+//! the simulation.
 
 use cluster::{Cluster, Envelope, Fate, Next};
 use raft::{Message, Micros, Server, ServerId};
@@ -41,7 +43,8 @@ impl Pace {
         let next = cluster.next();
         let mut notable = moving.filter(|it| is_notable(cluster, it)).peekable();
         if notable.peek().is_some() {
-            // The messages of a leader that has lost its majority must not delay the election.
+            // If the only traffic involves a leader that has lost its majority, speed up so that
+            // the user does not wait long for the next election.
             let is_only_old_leader = isolated_leader(cluster)
                 .is_some_and(|leader| notable.all(|it| it.from == leader || it.to == leader));
             return pace(if is_only_old_leader { double_speed } else { normal });
@@ -57,8 +60,8 @@ impl Pace {
         if !is_quiet {
             return pace(normal);
         }
-        // The usual gap between two heartbeats runs at double speed, which is too slow to show the
-        // fast-forward indicator.
+        // Play the usual gap between two heartbeats at double speed. That is not fast enough to
+        // trigger the fast-forward indicator.
         let is_short_gap = wait * Micros::from(double_speed) <= 2 * MAX_IDLE_US;
         pace(if is_short_gap {
             double_speed
@@ -68,8 +71,8 @@ impl Pace {
     }
 }
 
-/// Returns whether a message is worth slowing down for. A message that cannot arrive is retried
-/// forever, so it counts only if it starts an election.
+/// Returns whether a message is worth slowing down for. A message that cannot arrive would be
+/// retried forever, so it is notable only if it is the first request of an election.
 fn is_notable(cluster: &Cluster, envelope: &Envelope) -> bool {
     let cannot_arrive = envelope.fate == Fate::LostAtWall
         || cluster.node(envelope.to).is_none_or(|node| node.is_crashed());
@@ -88,7 +91,8 @@ fn isolated_leader(cluster: &Cluster) -> Option<ServerId> {
     (!leader.configuration().has_quorum(reached.collect(), disabled_rules)).then(|| leader.id())
 }
 
-/// Returns whether a server's election timer runs with no leader to reset it.
+/// Returns whether a server's election timer is running and no leader can reach the server to reset
+/// it.
 fn will_time_out(cluster: &Cluster, server: &Server) -> bool {
     let reaches_server = |leader: &Server| {
         leader.current_term() >= server.current_term()

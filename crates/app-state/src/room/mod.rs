@@ -1,4 +1,9 @@
-//! The page's role in a room. The protocol between the pages is in [`sync`](crate::sync).
+//! This page's role in a *room*, a session in which a presenter shares a simulation with
+//! participants.
+//!
+//! The presenter may have several pages open. One of them *conducts* the room, which means that it
+//! drives the simulation. The others are on *standby*: they mirror that page and queue the user's
+//! actions until they take over. The protocol between the pages is in [`sync`](crate::sync).
 
 use std::rc::Rc;
 
@@ -20,7 +25,7 @@ pub struct RoomRole<A> {
 struct Standby<A> {
     /// The actions to run once this page takes over, in order.
     queue: Vec<A>,
-    /// Whether the conducting page is off its lesson's path.
+    /// Whether the conducting page's run has diverged from its lesson.
     has_left_lesson: bool,
 }
 
@@ -63,12 +68,14 @@ impl<A: Clone> RoomRole<A> {
         self.standby.as_ref()?.queue.last()
     }
 
-    /// Returns whether the conducting page is off its lesson's path, or `None` if not on standby.
+    /// Returns whether the conducting page's run has diverged from its lesson, or `None` if this
+    /// page is not on standby.
     pub(crate) fn conductor_left_lesson(&self) -> Option<bool> {
         self.standby.as_ref().map(|standby| standby.has_left_lesson)
     }
 
-    /// Records how far the presenter has got. Returns whether the page was already following.
+    /// Records the virtual time that the presenter has reached. Returns whether this page was
+    /// already following the presenter.
     pub(crate) fn follow_until(&mut self, at: Micros) -> bool {
         self.presenter_time.replace(at).is_some()
     }

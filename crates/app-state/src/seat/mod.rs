@@ -1,6 +1,9 @@
-//! The role-play: the user takes a server's seat and predicts how it handles each input.
+//! The role-play, in which the user takes a server's *seat* and predicts how the server handles
+//! each input. A *turn* is one input with the questions about it, and a *verdict* is the result of
+//! grading the answers.
 //!
-//! The server then handles the input as Raft prescribes, unless the user asks it to deviate.
+//! The server then handles the input as Raft prescribes, unless the user makes it send a wrong
+//! reply.
 
 mod prompt;
 
@@ -29,7 +32,7 @@ impl Seats {
         self.taken
     }
 
-    /// Returns the result of the last prompt, until the user continues.
+    /// Returns the result of the last prompt, or `None` once the user has dismissed it.
     #[must_use]
     pub fn verdict(&self) -> Option<&Rc<Verdict>> {
         self.verdict.as_ref()
@@ -41,8 +44,9 @@ impl Seats {
         &self.score
     }
 
-    /// Returns the questions to ask before `command` is executed, and the cluster they are about.
-    /// If the running clock causes the command (`is_automatic`), routine inputs are skipped.
+    /// Returns the questions to ask before `command` is executed, and the cluster state that they
+    /// refer to. `is_automatic` means that the running clock triggered the command. In that case,
+    /// routine heartbeats raise no questions.
     pub(crate) fn turn_before(
         &self,
         cluster: &Rc<Cluster>,
@@ -82,13 +86,17 @@ impl Seats {
         self.verdict.take()
     }
 
-    /// Takes the verdict only if nothing has happened since it was given.
+    /// Removes and returns the verdict, but only if the cluster has not changed since the answers
+    /// were graded.
     pub(crate) fn take_current_verdict(&mut self, timeline: &Timeline) -> Option<Rc<Verdict>> {
         self.verdict.take_if(|verdict| verdict.is_current(timeline))
     }
 
-    /// Discards the verdict if its event was undone. If the cluster has changed, returns the
-    /// suspended script line, which can no longer resume, and its mode.
+    /// Discards the verdict if the user has gone back to before the input that it graded.
+    ///
+    /// A verdict may hold a suspended script line, which cannot resume once the cluster has
+    /// changed. In that case, removes the line and returns it with the mode in which it was
+    /// suspended.
     pub(crate) fn expire_verdict(&mut self, timeline: &Timeline) -> Option<(LineReplay, Mode)> {
         let verdict = self.verdict.as_mut()?;
         let is_stale = !verdict.is_current(timeline) && verdict.line().is_some();

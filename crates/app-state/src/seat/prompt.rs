@@ -1,4 +1,6 @@
-//! The questions that the user is asked at a seat, and the verdict on the answers.
+//! Prompts and verdicts for the role-play. When an input reaches a server that the user plays (a
+//! *seat*), a [`Prompt`] asks how the server handles it. The [`Verdict`] holds the graded answers.
+//! A *deviation* forces the server to send the user's wrong reply instead of the correct one.
 
 use std::rc::Rc;
 
@@ -32,7 +34,8 @@ impl Prompt {
         self.answers.iter().cloned().collect()
     }
 
-    /// Returns whether every question has an answer and the user gave at least one of them.
+    /// Returns whether every question has an answer and at least one answer differs from its
+    /// prefilled value.
     #[must_use]
     pub fn is_answered(&self) -> bool {
         let given = |(answer, question): (&Option<Answer>, &Question)| *answer != question.present;
@@ -90,8 +93,8 @@ impl Verdict {
         Self { turn, answers, position, cluster, resumes, line }
     }
 
-    /// Returns the deviation that corresponds to a wrong reply, or `None` in the middle of a script
-    /// or lesson line.
+    /// Returns the deviation that makes the server send the user's wrong reply. Returns `None` if
+    /// the reply was correct, or if the prompt interrupted a script or lesson line.
     #[must_use]
     pub fn deviation(&self) -> Option<Deviation> {
         deviation_of(&self.turn, self.answers.as_ref().filter(|_| self.line.is_none())?)

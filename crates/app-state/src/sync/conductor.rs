@@ -1,5 +1,9 @@
-//! Runs one table of a room on the presenter's page: applies the participants' requests and
-//! publishes the results. A table is a group of participants who share one cluster.
+//! Drives one table of a room from the presenter's page: applies the participants' requests and
+//! publishes the results.
+//!
+//! A *room* is a shared workshop session, and a *table* is a group of its participants who share
+//! one cluster. Participants take *seats*, which means that each plays a server. A *prompt* asks
+//! them how their server handles an input.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,20 +20,20 @@ use crate::{
 };
 
 /// The minimum interval between updates while the clock is running, in milliseconds.
-const MIN_PAUSE_MS: u64 = 100;
+const MIN_UPDATE_INTERVAL_MS: u64 = 100;
 
 /// The time to wait for a seat whose participants have all disconnected, in milliseconds. It is
 /// long enough for a reload.
-const MAX_AWAY_MS: u64 = 30_000;
+const MAX_ABSENCE_MS: u64 = 30_000;
 
 /// An upper bound on the number of Forward actions in one lesson line.
 const MAX_FORWARDS_PER_LINE: usize = 1_000;
 
-/// The inputs that decide whether a delivery is possible: the last request, the position, and the
-/// lesson's page and steps.
+/// The values that determine whether a requested delivery is possible: the number of the last
+/// request, the position in the history, and the lesson's page and step counts.
 type DeliveryInputs = (u64, u64, Option<(usize, (usize, usize))>);
 
-/// The driver of one table.
+/// The state needed to drive one table.
 #[derive(Clone, Debug, Default)]
 pub struct Conductor {
     /// The zero-based table number.
@@ -41,17 +45,19 @@ pub struct Conductor {
     seats: ServerSet,
     /// The number of the last request that was handled.
     last_handled: u64,
-    /// The number of the newest request at the time the last prompt was answered. Requests up to
-    /// this one do not count for the next prompt.
+    /// The number of the newest request that existed when the last prompt was answered. Only later
+    /// requests count as answers to the next prompt.
     last_answered: u64,
     /// The inputs of the last delivery attempt.
     last_attempt: Option<DeliveryInputs>,
     publish_error: Option<PublishError>,
     /// The time of the last update, in milliseconds.
     sent_at: u64,
-    /// The position of the open prompt, and the time at which it opened.
+    /// The history position at which the current prompt opened, and the wall-clock time in
+    /// milliseconds.
     prompt: Option<(u64, u64)>,
-    /// The seats whose participants are all disconnected, and since when, in milliseconds.
+    /// The seats whose participants have all disconnected, each with the time of the disconnection
+    /// in milliseconds.
     absent_since: BTreeMap<RoomSeat, u64>,
 }
 
@@ -71,7 +77,8 @@ impl Conductor {
         Self { table, ..Self::default() }
     }
 
-    /// Returns the reason why the run cannot be published. The room then stays at its last update.
+    /// Returns the reason why the run cannot be published, if there is one. Until that is resolved,
+    /// the participants keep seeing the last successful update.
     #[must_use]
     pub fn publish_error(&self) -> Option<PublishError> {
         self.publish_error
@@ -103,12 +110,12 @@ impl Conductor {
             }
         }
         let seats = seats_at(room, self.table).intersection(state.cluster().servers());
-        let is_new = std::mem::replace(&mut self.seats, seats) != seats;
-        // While the clock runs, a lesson assigns its own seats. Participants get theirs back
-        // afterwards.
+        let have_seats_changed = std::mem::replace(&mut self.seats, seats) != seats;
+        // While the clock runs in a lesson, the lesson decides which seats are taken. Restore the
+        // participants' seats once messages are held or the lesson closes.
         let has_lost_seats =
             !seats.is_empty() && (state.timeline.is_holding() || !state.lessons.is_open());
-        if state.seats.taken() != seats && (is_new || has_lost_seats) {
+        if state.seats.taken() != seats && (have_seats_changed || has_lost_seats) {
             return Some(TableStep {
                 actions: vec![SeatAction::TakeOnly(seats).into()],
                 room_action: None,
@@ -128,11 +135,11 @@ impl Conductor {
         self.prompt = Some((state.position(), since));
         let limit_ms = u64::from(room.answering.limit_s) * 1_000;
         let is_late = limit_ms > 0 && now_ms.saturating_sub(since) >= limit_ms;
-        let is_gone = self.absent_since.iter().any(|(seat, since)| {
+        let is_seat_abandoned = self.absent_since.iter().any(|(seat, since)| {
             usize::from(seat.server) == prompt.turn.server().number()
-                && now_ms >= since + MAX_AWAY_MS
+                && now_ms >= since + MAX_ABSENCE_MS
         });
-        self.answer(state, prompt, (room, table), connected, is_late || is_gone)
+        self.answer(state, prompt, (room, table), connected, is_late || is_seat_abandoned)
             .or_else(|| self.publish(state, table, now, now_ms))
     }
 
@@ -144,8 +151,9 @@ impl Conductor {
             absent.map(|seat| (seat, *self.absent_since.get(&seat).unwrap_or(&now_ms))).collect();
     }
 
-    /// Delivers the next message that a participant has sent from their own seat. A message that
-    /// would derail the lesson waits.
+    /// Returns the step that delivers the next message that a participant has asked to send from
+    /// their own server. A message is postponed if delivering it would make the run diverge from
+    /// the lesson.
     fn deliver_requested(&mut self, state: &AppState, table: &RoomTable) -> Option<TableStep> {
         if state.playback.animation().is_some() {
             return None;
@@ -160,8 +168,8 @@ impl Conductor {
         let last = table.wishes.last().map_or(0, |request| request.number);
         let lesson = state.lessons.open_reading().map(|reading| (reading.page(), reading.steps()));
         // Retrying is pointless if nothing has changed.
-        let now = Some((last, state.position(), lesson));
-        if std::mem::replace(&mut self.last_attempt, now) == now {
+        let inputs = Some((last, state.position(), lesson));
+        if std::mem::replace(&mut self.last_attempt, inputs) == inputs {
             return None;
         }
         let pending: Vec<_> = table.wishes.iter().filter_map(deliverable).collect();
@@ -172,8 +180,9 @@ impl Conductor {
         Some(TableStep { actions: vec![ClusterAction::Deliver(message).into()], room_action: None })
     }
 
-    /// Returns the step that answers the prompt once enough participants have answered. After the
-    /// time limit, Raft's own answer is used.
+    /// Returns the step that answers the prompt, once enough participants have answered or
+    /// `is_late` is set. The most common answer wins. If no one has answered, the correct answer is
+    /// revealed.
     fn answer(
         &mut self,
         state: &AppState,
@@ -231,7 +240,7 @@ impl Conductor {
         now: Micros,
         now_ms: u64,
     ) -> Option<TableStep> {
-        if state.is_playing() && now_ms.saturating_sub(self.sent_at) < MIN_PAUSE_MS {
+        if state.is_playing() && now_ms.saturating_sub(self.sent_at) < MIN_UPDATE_INTERVAL_MS {
             return None;
         }
         let written = self.writer.update(state, now, (self.table, table), self.last_handled);
@@ -242,14 +251,16 @@ impl Conductor {
     }
 }
 
-/// Returns whether the room has seen more moments than this page, or a prompt that it lacks.
+/// Returns whether this page is behind the published state: either at an earlier position, or at
+/// the same position without the prompt that the room is waiting on.
 fn is_behind(state: &AppState, published: &ShownTable) -> bool {
     (state.position(), state.playback.prompt().is_some())
         < (published.place, !published.waits.is_empty())
 }
 
-/// Replays the current lesson line up to the room's position, so that no one has to answer
-/// twice after a reload has rewound the line. Returns `None` if the line does not lead there.
+/// Replays the current lesson line up to the room's position. A reload rewinds to the start of the
+/// line, so without this the participants would have to answer the same prompts again. Returns
+/// `None` if the line does not reach that position.
 fn caught_up_with(state: &AppState, published: &ShownTable) -> Option<AppState> {
     let lesson =
         published.lesson.as_deref().filter(|it| !it.is_left && is_behind(state, published))?;
@@ -257,12 +268,12 @@ fn caught_up_with(state: &AppState, published: &ShownTable) -> Option<AppState> 
     let pages = std::iter::successors(Some(unanimated), |page| {
         Some(page.clone().after(LessonAction::Forward))
     });
-    let in_line = pages.take_while(|page| published_lesson(page).as_ref() == Some(lesson));
-    let page = in_line.take(MAX_FORWARDS_PER_LINE).find(|page| !is_behind(page, published))?;
+    let within_line = pages.take_while(|page| published_lesson(page).as_ref() == Some(lesson));
+    let page = within_line.take(MAX_FORWARDS_PER_LINE).find(|page| !is_behind(page, published))?;
     Some(page.after(ClockAction::Animate(state.playback.animates())))
 }
 
-/// Returns whether delivering `message` now would take the run off the lesson's path.
+/// Returns whether delivering `message` now would make the run diverge from the lesson's script.
 fn derails_lesson(state: &AppState, message: EnvelopeId) -> bool {
     let is_scripted = |it: &Reading| it.goal().is_none() && !it.is_over();
     if !state.lessons.open_reading().is_some_and(is_scripted) || state.has_diverged() {

@@ -1,4 +1,9 @@
-//! Mirrors the run that the presenter's page publishes.
+//! Mirrors the simulation that the presenter publishes to a room (a shared workshop session).
+//!
+//! One of the presenter's pages, the *conductor*, publishes a run for each *table*, or group of
+//! participants. Every other page replays that run, whether it belongs to a participant or is a
+//! presenter's page on *standby*. A *seat* is a server that a participant plays, and a *prompt*
+//! asks how that server handles an input.
 
 use cluster::Command;
 use cluster::history::{MAX_ACTS, Run, RunError};
@@ -19,7 +24,7 @@ pub struct RunFollower {
     /// The run parsed from `text`.
     run: Option<Run>,
     text: RunText,
-    /// The prompt that this page has answered and that the conductor has not processed yet.
+    /// The prompt that this page has answered, until the conductor has processed the answer.
     answered: Option<PromptId>,
     divergence: Option<Divergence>,
 }
@@ -75,7 +80,7 @@ impl RunFollower {
         seat: Option<ServerId>,
     ) -> Result<AppState, MirrorError> {
         let published = &table.shown;
-        // This page's answer is still in flight.
+        // The conductor has not processed this page's answer yet, so do not reopen the prompt.
         if self.answered == Some(prompt_id(published)) && !published.waits.is_empty() {
             return Ok(page.clone());
         }
@@ -88,8 +93,8 @@ impl RunFollower {
         Ok(page)
     }
 
-    /// Returns a presenter's standby page updated to match the conducting page, including its
-    /// lesson and prompts.
+    /// Returns `page`, which is on standby, updated to match the conductor's run, lesson and prompt
+    /// at table `number`.
     ///
     /// # Errors
     /// Fails if the run cannot be parsed or replayed.
@@ -118,8 +123,8 @@ impl RunFollower {
         Ok(page)
     }
 
-    /// Returns `page` as the room's conductor. It starts from the room's position, whatever its own
-    /// was, and then applies its queued actions.
+    /// Returns the state of `page` after it has become the room's conductor. The page first moves
+    /// to the room's position, and then applies the actions that it queued on standby.
     ///
     /// # Errors
     /// Fails if the run cannot be parsed or replayed, in which case the page cannot conduct.
@@ -151,8 +156,8 @@ impl RunFollower {
         self.divergence
     }
 
-    /// Mirrors the table's run. On a checksum mismatch, discards the local copy and replays it from
-    /// scratch, but only once.
+    /// Mirrors the table's run. On a checksum mismatch, discards the local copy and replays the run
+    /// from scratch. If the checksum still differs, the replay is not retried.
     fn mirror(&mut self, page: &mut AppState, table: &RoomTable) -> Result<Run, MirrorError> {
         let run = self.parse(&table.run)?;
         mirror_run(page, &run, &table.shown).map_err(MirrorError::Run)?;

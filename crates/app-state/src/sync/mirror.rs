@@ -1,4 +1,5 @@
-//! Updates a page's run, lesson and seats to match the presenter's page.
+//! Updates this page to match the state that the presenter's page has published to a room: the
+//! simulation run, the lesson, and the seats (the servers that participants play).
 
 use std::rc::Rc;
 
@@ -18,7 +19,7 @@ use crate::update::{
 /// The maximum lag behind the presenter before a page jumps ahead, in microseconds of real time.
 const MAX_LAG_US: Micros = 1_500_000;
 
-/// Discards all moments of the current run.
+/// Discards all recorded steps of the current run.
 pub(super) fn discard_run(state: &mut AppState) -> Result<(), RunError> {
     let unplayed = state.history().branch().unplayed();
     reset(state, unplayed.settings).map_err(|_| RunError::TooLong)?;
@@ -35,11 +36,13 @@ pub(super) fn mirror_run(
         finish_animation(state);
     }
     let is_new_run = state.history().branch().unplayed() != run.unplayed();
-    // A page on standby may take over a lesson, which can lead back to earlier runs.
+    // A presenter's standby page keeps replaced runs. It may take over in the middle of a lesson,
+    // and going back in that lesson can return to an earlier run.
     let unchanged = state.timeline.mirror(run, state.room.is_standby())?;
     if is_new_run {
         reset(state, run.settings).map_err(|_| RunError::TooLong)?;
-        // Retaking the seats selects each participant's own server again.
+        // Clear the seats. When `mirror_seats` takes them again, it selects the participant's own
+        // server.
         set_seats(state, ServerSet::default());
     }
     let was_following = state.room.follow_until(published.at_us);
@@ -56,7 +59,8 @@ pub(super) fn mirror_run(
 fn mirror_playing(state: &mut AppState, published: &ShownTable, is_on_track: bool) {
     let max_lag = MAX_LAG_US / Micros::from(published.slowness);
     let can_catch_up = match published.at_us.checked_sub(state.cluster().now()) {
-        // The clock will not replay any further moments at the same instant.
+        // The clocks already agree, so running this one would not replay any missing steps. The
+        // positions must match too.
         Some(0) => state.position() == published.place,
         lag => lag.is_some_and(|lag| lag <= max_lag),
     };
@@ -68,7 +72,8 @@ fn mirror_playing(state: &mut AppState, published: &ShownTable, is_on_track: boo
     state.playback.play();
 }
 
-/// Pauses at the presenter's position. A single step is animated.
+/// Pauses at the presenter's position. If the presenter is exactly one step ahead, that step is
+/// animated.
 fn mirror_paused(state: &mut AppState, published: &ShownTable, is_on_track: bool) {
     let was_paused = !state.is_playing();
     state.playback.pause();
@@ -89,7 +94,8 @@ fn jump_to(state: &mut AppState, published: &ShownTable) {
     state.timeline.idle_until(published.at_us);
 }
 
-/// Takes exactly these seats, and prompts for the command that is waiting at one of them.
+/// Sets the taken seats to `seats`, and opens a prompt for `waiting`, the command that needs an
+/// answer from one of them.
 pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Option<&Command>) {
     let seats = seats.intersection(state.cluster().servers());
     if state.seats.taken() != seats {
@@ -114,7 +120,7 @@ pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Opti
     }
 }
 
-/// Opens, advances or closes the lesson to match the conducting page. The run must already match.
+/// Opens, advances or closes the lesson to match the presenter's page. The run must already match.
 pub(super) fn mirror_lesson(state: &mut AppState, published: Option<&ShownLesson>) {
     state.lessons.resume_later(None);
     state.lessons.set_autoplays(false);
@@ -139,7 +145,8 @@ pub(super) fn mirror_lesson(state: &mut AppState, published: Option<&ShownLesson
     }
 }
 
-/// Plays a lesson up to `page` on a copy of the state and keeps its branches, so that Back works.
+/// Plays a lesson up to `page` on a copy of the state and returns the progress. The branches that
+/// this creates are added to `state`, so that the user can go back to earlier pages.
 fn play_lesson_up_to(
     state: &mut AppState,
     lesson: &Rc<Lesson>,

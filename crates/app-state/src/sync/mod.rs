@@ -1,5 +1,5 @@
-//! Keeps the pages of a room in step: the presenter's page publishes its run and the others mirror
-//! it.
+//! Synchronizes the pages in a *room*, a shared workshop session. The presenter's page publishes
+//! its simulation run, and the other pages mirror it.
 //!
 //! Every page replays the run in its own simulator, so only commands cross the network.
 

@@ -1,4 +1,4 @@
-//! Ranks the tables that play the same game side by side.
+//! Ranks the groups in a workshop by how much progress their clusters have made in the same game.
 
 use cluster::{Cluster, Safety};
 
@@ -8,10 +8,10 @@ use cluster::{Cluster, Safety};
 /// safety property counts as having made no progress.
 pub fn most_advanced<'a>(clusters: impl IntoIterator<Item = &'a Cluster>) -> Option<usize> {
     let progress: Vec<(usize, bool)> = clusters.into_iter().map(progress).collect();
-    let furthest = progress.iter().max()?;
-    let mut there = progress.iter().enumerate().filter(|(_, it)| *it == furthest);
-    let (first, _) = there.next()?;
-    (there.next().is_none() && progress.len() > 1).then_some(first)
+    let max = progress.iter().max()?;
+    let mut best = progress.iter().enumerate().filter(|(_, it)| *it == max);
+    let (first, _) = best.next()?;
+    (best.next().is_none() && progress.len() > 1).then_some(first)
 }
 
 fn progress(cluster: &Cluster) -> (usize, bool) {

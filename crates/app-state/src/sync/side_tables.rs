@@ -1,4 +1,6 @@
-//! A room's other tables, which play the same game as the one on the stage.
+//! Advances the side tables of a room. A *table* is a group of participants with its own cluster.
+//! The presenter's screen (the *stage*) shows one table, and the side tables play the same game off
+//! screen.
 
 use script::{Instruction, NoteAct, Selector};
 
@@ -6,9 +8,9 @@ use crate::action::{Action, ClusterAction, LessonAction};
 use crate::lesson::Reading;
 use crate::state::AppState;
 
-/// Returns the next action that keeps `table` in step with `stage`. Deliveries that participants
-/// can make are left to them. Outside a lesson, messages from unplayed servers are delivered
-/// automatically if `may_deliver` is set.
+/// Returns the next action that keeps `table` at the same lesson step as `stage`. Messages from a
+/// participant's server are left for that participant to deliver. Outside a lesson, messages from
+/// servers that no one plays are delivered automatically if `may_deliver` is set.
 #[must_use]
 pub fn next_side_table_action(
     table: &AppState,
@@ -27,7 +29,8 @@ pub fn next_side_table_action(
         return Some(LessonAction::Open(theirs.lesson().clone(), theirs.page()).into());
     };
     let is_behind = ours.steps().0 < theirs.steps().0;
-    // After a wrong reply, let the participants watch its consequences until the page turns.
+    // If a participant made a server send a wrong reply, stop advancing until the page turns, so
+    // that the table can watch the consequences.
     let has_deviated = table.timeline.latest_deviation().is_some() && table.has_diverged();
     let advances = is_behind && !has_deviated && !is_busy && !is_participants_turn(table, ours);
     advances.then(|| LessonAction::Forward.into())

@@ -1,12 +1,15 @@
-//! Transitions of the state when a page joins a room or takes over as its conductor.
+//! State transitions for joining a room (a shared workshop session) and for taking over as its
+//! *conductor*, the page that drives the simulation. The presenter's other pages are on *standby*
+//! and queue their actions.
 
 use crate::state::AppState;
 use crate::undo::UndoStack;
 use crate::update::cancel_prompt;
 
 impl AppState {
-    /// Returns the state of a page that has joined a room but has not heard from it yet. Until then
-    /// a presenter's page is on standby, and a participant's page has no prompt.
+    /// Returns the state of a page that has joined a room but has not received the room's state
+    /// yet. While it waits, a presenter's page is on standby and a participant's page shows no
+    /// prompt.
     #[must_use]
     pub fn joining_room(mut self, is_presenter: bool) -> Self {
         if is_presenter {
@@ -17,8 +20,8 @@ impl AppState {
         self
     }
 
-    /// Returns this state with the panel, view and curriculum of `page`, which are shared by all
-    /// tables of a room.
+    /// Returns this state with the panel, view and curriculum copied from `page`. Each group in a
+    /// room has its own `AppState`, but these settings are common to all of them.
     #[must_use]
     pub fn with_ui_of(mut self, page: &Self) -> Self {
         self.ui.set_panel(page.ui.panel());

@@ -1,4 +1,5 @@
-//! Publishes a table to its room: the run as lines of text, and the position on screen.
+//! Serializes the presenter's simulation for the other pages in a room: the run as lines of text,
+//! and the position on screen. Each *table*, or group of participants, has its own run.
 
 use cluster::history::{Act, Branch, Run};
 use cluster::{Cluster, Command};
@@ -11,7 +12,7 @@ use crate::state::AppState;
 /// The maximum size of the commands in one message, in bytes. The rest goes into the next message.
 const MAX_EDIT_BYTES: usize = 40_000;
 
-/// The wire name of a `Command::Step` that is waiting at a seat.
+/// The wire format of a `Command::Step` that is waiting for a participant's answer.
 pub(super) const STEP_KEYWORD: &str = "step";
 
 /// An incremental serializer for the run on the presenter's page.
@@ -27,7 +28,7 @@ pub struct RunWriter {
 /// The reason why a run cannot be published.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PublishError {
-    /// Its initial state is too large.
+    /// The run's initial state is too large.
     InitialState,
     /// The command with this index has no text form.
     Command(usize),
@@ -39,13 +40,15 @@ pub fn checksum(cluster: &Cluster) -> String {
     format!("{:016x}", cluster.checksum())
 }
 
-/// Describes the open lesson to the other pages.
+/// Returns the progress through the open lesson in the form that is sent to the other pages.
 pub(super) fn published_lesson(state: &AppState) -> Option<ShownLesson> {
     state.lessons.open_reading().map(|reading| reading.to_remote(state.has_diverged()))
 }
 
 impl RunWriter {
-    /// Returns the update for a table whose clock shows `now`, or `None` if the room is up to date.
+    /// Returns the update for table `number`, whose clock shows `now`, or `None` if the room is up
+    /// to date. `known` is the room's copy of the table, and `last_handled` is the number of the
+    /// last participant request that was processed.
     ///
     /// # Errors
     /// Fails if the run cannot be serialized.
@@ -60,7 +63,7 @@ impl RunWriter {
         self.serialize(branch)?;
         let edit = self.diff(&known.run, branch.len());
         let moments = edit.as_ref().map_or(known.run.moments, |edit| edit.moments);
-        // Stop short of an event that is due but has not run yet.
+        // Publish a time just before the next event, because that event has not run yet.
         let last = state.timeline.due().map_or(now, |due| now.min(due.saturating_sub(1)));
         let slowdown = if state.is_playing() { state.pace().slowdown } else { 0 };
         let published = ShownTable {
@@ -125,8 +128,9 @@ impl RunWriter {
         (!is_known).then_some(edit)
     }
 
-    /// Returns the index of the first command that does not fit into a message that already has
-    /// `bytes` bytes. The commands of one moment stay together.
+    /// Returns the index of the first command, counting from `keep`, that does not fit into a
+    /// message that already has `bytes` bytes. Commands recorded at the same position are never
+    /// split across messages.
     fn end_of_message(&self, keep: usize, mut bytes: usize) -> usize {
         let mut end = keep;
         for moment in self.commands[keep..].chunk_by(|one, next| one.after == next.after) {

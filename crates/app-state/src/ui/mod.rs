@@ -1,4 +1,5 @@
-//! The interface around the cluster: the open panel, the selection, form inputs and the notice.
+//! The state of the user interface: the open panel, the selection, the form inputs and the notice
+//! (the feedback on the last action).
 
 mod panel;
 
@@ -11,7 +12,7 @@ use share::View;
 pub use self::panel::Panel;
 use crate::notice::Notice;
 
-/// The state of the interface. Nothing in it affects the run.
+/// The state of the user interface. Nothing in it affects the simulation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Ui {
     panel: Option<Panel>,
@@ -23,7 +24,8 @@ pub struct Ui {
     offers_story: bool,
 }
 
-/// The part of [`Ui`] that undo restores. It is shared, so saving it before each action is cheap.
+/// The part of [`Ui`] that undo restores. It is kept in an `Rc`, so saving it before each action is
+/// cheap.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Inputs {
     view: View,
@@ -31,7 +33,7 @@ pub(crate) struct Inputs {
     /// The proposed membership, or `None` if the user has not edited it.
     members: Option<ServerSet>,
     typed_value: String,
-    /// The number of requests that used the next letter as their value.
+    /// The number of requests that were sent with a default value (a, b, c and so on).
     letters_used: usize,
 }
 
@@ -84,8 +86,8 @@ impl Ui {
         self.notice.as_ref()
     }
 
-    /// Returns whether the page offers the introductory story, which it does until the first
-    /// action.
+    /// Returns whether the page offers to play the introductory tour (the story). The offer
+    /// disappears after the user's first action.
     #[must_use]
     pub fn offers_story(&self) -> bool {
         self.offers_story
@@ -211,8 +213,9 @@ impl Ui {
         self.inputs_mut().members = None;
     }
 
-    /// Moves a server to the next occupied side or to a new one, so any number of sides is
-    /// possible.
+    /// Moves a server to the next side of the partition that is being set up. It cycles through the
+    /// sides that other servers are on, plus one empty side, so the user can create any number of
+    /// sides.
     pub(crate) fn move_to_next_side(&mut self, server: ServerId) {
         let slot = server.slot();
         let Some(&side) = self.sides().get(slot) else {
@@ -249,8 +252,8 @@ impl Ui {
         &self.inputs
     }
 
-    /// Reverts the inputs that differ between `before` and `after`, and keeps later edits to the
-    /// rest.
+    /// Resets each input that differs between `before` and `after` to its value in `before`. The
+    /// other inputs keep their current values.
     pub(crate) fn revert_inputs(&mut self, before: &Inputs, after: &Inputs) {
         fn revert<T: Clone + PartialEq>(now: &mut T, before: &T, after: &T) {
             if before != after {

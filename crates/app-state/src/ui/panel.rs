@@ -2,7 +2,8 @@
 
 use raft::ServerId;
 
-/// A panel next to, or on top of, the stage. At most one is open.
+/// A panel next to, or on top of, the stage (the drawing of the cluster). At most one panel is
+/// open.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
     /// The editor for network partitions.
@@ -27,13 +28,13 @@ pub enum Panel {
     Lessons,
     /// The lesson plan and its progress.
     Plan,
-    /// The exam about logs.
+    /// The exam with questions about Raft logs.
     Exam,
     /// The election experiment.
     Experiment,
-    /// The room's lobby.
+    /// The lobby of a shared room.
     Room,
-    /// The printable props for the paper game, which fill the whole page.
+    /// The printable materials for the pen-and-paper role-play. This panel fills the whole page.
     Props,
     /// The inspector for one server.
     Server(ServerId),

@@ -1,8 +1,9 @@
 //! The undo and redo stacks.
 //!
-//! An entry holds only the data that reverses a change, never a copy of the history, and branches
-//! in it have no keyframes. Memory is therefore bounded by [`MAX_UNDO`] and the history's own
-//! limits. The events that followed an undone command remain available as a branch.
+//! An entry holds only the data needed to reverse a change, never a copy of the history. A branch
+//! stored in an entry has its cluster snapshots removed. Memory use is therefore bounded by
+//! [`MAX_UNDO`] and the history's own limits. The events that followed an undone command remain
+//! available as a branch.
 
 use std::rc::Rc;
 
@@ -21,6 +22,7 @@ pub const MAX_UNDO: usize = 1_000;
 /// of the whole state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Change<S> {
+    /// Returns to another point in the history.
     Move(Box<UndoPoint>),
     /// Deletes the branch, or restores it if it is deleted.
     Delete(Rc<Branch>),
@@ -31,7 +33,7 @@ pub(crate) enum Change<S> {
     Replace(Rc<S>),
 }
 
-/// A cursor to return to, and the choices to revert there.
+/// A point in the history to return to, with the user's choices before and after the change.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct UndoPoint {
     pub(crate) cursor: Cursor,
@@ -41,7 +43,8 @@ pub(crate) struct UndoPoint {
     pub(crate) after: Choices,
 }
 
-/// The user's choices that are reverted along with a move.
+/// The state outside the history that undo also restores: the form inputs, the servers that the
+/// user plays, and the lesson progress.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Choices {
     pub(crate) inputs: Rc<Inputs>,
@@ -105,7 +108,8 @@ impl<S: Clone> UndoStack<S> {
         self.pending.is_some()
     }
 
-    /// Records a change of the current action. The first change and the last label are kept.
+    /// Records a change made by the current action. If an action records several, the entry keeps
+    /// the first change, which reverts them all, and the last label.
     pub(crate) fn record(&mut self, label: UndoLabel, change: Change<S>) {
         let first = self.pending.take().map(|entry| entry.change);
         self.pending = Some(Box::new(Entry { label, change: first.unwrap_or(change) }));
@@ -126,12 +130,13 @@ impl<S: Clone> UndoStack<S> {
         }
     }
 
-    /// Resets the current action's record to that of an earlier copy of the stack.
+    /// Replaces the pending entry with the one from `earlier`, discarding anything recorded since.
     pub(crate) fn restore_pending(&mut self, earlier: &Self) {
         self.pending.clone_from(&earlier.pending);
     }
 
-    /// Records advancing, closing or resuming a lesson, unless the action recorded something else.
+    /// Records an entry if the action advanced, closed or resumed a lesson and has not recorded any
+    /// other change.
     pub(crate) fn record_lesson_progress(&mut self, before: &Snapshot, now: &Choices) {
         let (then, now) = (before.choices.lesson_position(), now.lesson_position());
         if self.has_pending() || then == now {
@@ -168,7 +173,8 @@ impl<S: Clone> UndoStack<S> {
         self.undone = Rc::default();
     }
 
-    /// Returns the lesson position that undoing the last change leads to, if it changes the lesson.
+    /// Returns the lesson position that undoing the last change would restore, or `None` if that
+    /// change did not affect the lesson.
     pub(crate) fn lesson_position_after_undo(&self) -> Option<LessonPosition> {
         match &self.done.last()?.change {
             Change::Move(point) if point.before.reading != point.after.reading => {

@@ -1,5 +1,8 @@
-//! The basic operations that involve several parts: executing a command, seeking, starting a run,
-//! and opening a prompt or an animation.
+//! The basic operations that the action handlers share: executing a command, seeking, starting a
+//! run, and opening a prompt or starting an animation.
+//!
+//! A *moment* is one recorded simulation step. A *seat* is a server that the user plays, and a
+//! *prompt* asks the user how that server handles an input.
 
 use std::rc::Rc;
 
@@ -16,7 +19,7 @@ use crate::seat::Prompt;
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
 
-/// The result of a handler. An error becomes the notice.
+/// The result of an action handler. An error is shown to the user as a notice.
 pub(crate) type Outcome = Result<(), Notice>;
 
 pub(super) fn resume_if(state: &mut AppState, resumes: bool) {
@@ -74,18 +77,18 @@ pub(super) fn execute_all(state: &mut AppState, played: &[Played]) -> Outcome {
     Ok(())
 }
 
-/// Runs the next event, or replays the next recorded one. Playback pauses where the recorded run
-/// held its messages.
+/// Runs the next event, or replays the next recorded one. If the recorded run was in hold mode at
+/// this point and the clock is running, pauses instead.
 pub(super) fn advance(state: &mut AppState) -> Outcome {
-    let Some((ready, command)) = state.timeline.recorded_next() else {
+    let Some((before_step, command)) = state.timeline.recorded_next() else {
         if prompt_before(state, &Command::Step, true) {
             return Ok(());
         }
         return execute(state, &Command::Step);
     };
-    let was_held_here = state.is_playing() && ready.mode() == Mode::Hold;
-    state.timeline.show_cluster(Rc::new(ready));
-    if was_held_here {
+    let must_pause = state.is_playing() && before_step.mode() == Mode::Hold;
+    state.timeline.show_cluster(Rc::new(before_step));
+    if must_pause {
         state.playback.pause();
         return Ok(());
     }
@@ -94,7 +97,7 @@ pub(super) fn advance(state: &mut AppState) -> Outcome {
 
 /// Replays the next recorded moment, or all moments of a recorded script line.
 pub(super) fn replay_step(state: &mut AppState) -> Outcome {
-    let end = state.timeline.next_stop();
+    let end = state.timeline.step_target();
     while state.position() < end {
         advance(state)?;
     }
@@ -103,13 +106,13 @@ pub(super) fn replay_step(state: &mut AppState) -> Outcome {
 
 /// Animates the next recorded step, or replays it at once if there is nothing to animate.
 pub(crate) fn step_recorded(state: &mut AppState) -> Outcome {
-    let (ready, command) =
+    let (before_step, command) =
         state.timeline.recorded_next().ok_or(Notice::Rejected(Refusal::NothingCanHappen))?;
     let message = match command {
         Command::Deliver(message) => Some(message),
-        _ => next_held_message(&ready),
+        _ => next_held_message(&before_step),
     };
-    let until = time_of(&ready, &command).unwrap_or(ready.now());
+    let until = time_of(&before_step, &command).unwrap_or(before_step.now());
     if animate(state, &PendingStep::Recorded, until, message) { Ok(()) } else { replay_step(state) }
 }
 
@@ -136,7 +139,8 @@ pub(super) fn next_held_message(cluster: &Cluster) -> Option<EnvelopeId> {
     }
 }
 
-/// Pauses and goes to `position`. The branch may have changed since the moments were cached.
+/// Pauses and goes to `position`. Clears the cached moments first, because they may belong to
+/// another branch.
 pub(crate) fn seek(state: &mut AppState, position: u64) {
     state.timeline.clear_cache();
     seek_in_branch(state, position);
@@ -185,7 +189,8 @@ pub(crate) fn reset(state: &mut AppState, settings: Settings) -> Outcome {
 pub(crate) fn prompt_before(state: &mut AppState, command: &Command, is_automatic: bool) -> bool {
     let turn = |state: &AppState| state.seats.turn_before(state.cluster(), command, is_automatic);
     let mut next = turn(state);
-    // Cancelling the open prompt can change the mode, and with it the turn.
+    // Cancelling an open prompt can switch the cluster's mode, which affects the questions, so
+    // compute them again.
     if next.is_some() && cancel_prompt(state) {
         next = turn(state);
     }
@@ -200,18 +205,21 @@ pub(crate) fn prompt_before(state: &mut AppState, command: &Command, is_automati
 pub(super) fn open_prompt(state: &mut AppState, turn: Turn, line: Option<LineReplay>) {
     state.ui.select_message(turn.note().map(|message| message.id));
     state.ui.focus_server(turn.server());
-    // Do not interrupt a user who is looking at the room or the plan instead of the stage.
+    // Keep a full-screen panel such as the room lobby or the plan open, so as not to interrupt the
+    // user.
     state.ui.close_panel_if(|panel| !panel.covers_stage());
     state.seats.take_verdict();
     state.playback.open_prompt(Prompt::new(turn, line));
 }
 
-/// Closes the prompt. Also returns whether the clock was running before it opened.
+/// Closes and returns the prompt. Also returns whether the clock was running before the prompt
+/// opened.
 pub(super) fn take_prompt(state: &mut AppState) -> Option<(Rc<Prompt>, bool)> {
     state.playback.take_prompt(state.timeline.cluster())
 }
 
-/// Closes the prompt unanswered and abandons its line. Returns whether one was open.
+/// Closes the prompt without an answer and abandons the script line that it interrupted. Returns
+/// whether a prompt was open.
 pub(crate) fn cancel_prompt(state: &mut AppState) -> bool {
     let Some((prompt, _)) = take_prompt(state) else {
         return false;
@@ -220,8 +228,9 @@ pub(crate) fn cancel_prompt(state: &mut AppState) -> bool {
     true
 }
 
-/// Abandons a line that was suspended in `mode`. The line may have released the messages
-/// temporarily, so the mode from before it is restored unless the user has changed it since.
+/// Abandons a script line that was suspended while the cluster was in `mode`. A line may switch
+/// from hold mode to flow mode temporarily, so this restores the mode from before the line, unless
+/// the user has changed the mode since.
 pub(super) fn abandon_line(state: &mut AppState, line: Option<&LineReplay>, mode: Mode) {
     if let Some(line) = line.filter(|line| !line.is_over())
         && !state.is_playing()

@@ -75,7 +75,7 @@ fn play_pause(state: &mut AppState) -> Outcome {
         return Ok(());
     }
     // If the lesson's next step only lets time pass, Play takes that step.
-    let waits = |it: &Reading| it.waits_next() && !it.is_replaying();
+    let waits = |it: &Reading| it.next_line_only_waits() && !it.is_replaying();
     if state.is_following_lesson()
         && state.lessons.reading().is_some_and(waits)
         && !state.is_playing()
@@ -110,7 +110,8 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
         (Mode::Hold, Command::Hold, state.is_playing())
     };
     match state.timeline.check_capacity(mode) {
-        // A run at the event limit cannot grow in either mode, so both remain selectable.
+        // A run that has reached the step limit cannot grow in either mode, so switching modes is
+        // harmless.
         Ok(()) | Err(Notice::LimitReached(RunLimit::Steps)) => {}
         Err(notice) => return Err(notice),
     }
@@ -119,7 +120,8 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Returns the time of the next possible fault. None are injected in the past or during a lesson.
+/// Returns the next time at which a fault may be injected. No faults are injected while replaying
+/// recorded history or during a lesson.
 fn next_fault_at(state: &AppState) -> Option<Micros> {
     let is_enabled = state.playback.fault_percent().is_some()
         && state.timeline.is_at_end()

@@ -44,7 +44,9 @@ pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
         }
         ClusterAction::SplitAsPrepared => split(state, state.ui.prepared_sides(state.cluster())),
         ClusterAction::SplitPreset(preset) => split_preset(state, preset),
-        ClusterAction::ToggleLink(from, to, ways) => toggle_link(state, (from, to), ways),
+        ClusterAction::ToggleLink(from, to, directions) => {
+            toggle_link(state, (from, to), directions)
+        }
         ClusterAction::GoToSecondLeader => skip_to_second_leader(state),
         ClusterAction::RequestAtSecondLeader => {
             skip_to_second_leader(state)?;
@@ -92,7 +94,8 @@ fn run_lines(state: &mut AppState, script: &Script) -> Outcome {
     result.map_err(Notice::Script)
 }
 
-/// Partitions the network and, outside a lesson, points out a side that can elect a second leader.
+/// Partitions the network. Outside a lesson, also shows a notice if one side can elect a second
+/// leader.
 fn split(state: &mut AppState, sides: Vec<ServerSet>) -> Outcome {
     submit(state, &Command::Split(sides))?;
     state.ui.set_panel(None);
@@ -106,8 +109,8 @@ fn split(state: &mut AppState, sides: Vec<ServerSet>) -> Outcome {
     Ok(())
 }
 
-/// Applies a preset. Outside a lesson, putting the leader in the minority first skips ahead to an
-/// election if there is no leader yet.
+/// Applies a predefined partition. [`Preset::LeaderInMinority`] needs a leader, so if there is none
+/// and no lesson is open, this first skips ahead until one is elected.
 fn split_preset(state: &mut AppState, preset: Preset) -> Outcome {
     let can_split = state.cluster().check(&Command::Split(preset.sides(state.cluster()))).is_ok();
     if preset == Preset::LeaderInMinority && can_split && !state.lessons.is_open() {
@@ -126,12 +129,12 @@ fn split_preset(state: &mut AppState, preset: Preset) -> Outcome {
 fn toggle_link(
     state: &mut AppState,
     (from, to): (ServerId, ServerId),
-    ways: LinkDirections,
+    directions: LinkDirections,
 ) -> Outcome {
     let is_cut = |state: &AppState, (from, to)| state.cluster().network().is_link_cut(from, to);
     let heals = is_cut(state, (from, to));
     // The reverse link goes first, because the last command labels the undo entry.
-    let reverse = (ways == LinkDirections::Both).then_some((to, from));
+    let reverse = (directions == LinkDirections::Both).then_some((to, from));
     for link in reverse.into_iter().chain([(from, to)]) {
         if is_cut(state, link) == heals {
             let command = if heals { Command::HealLink } else { Command::Cut };
@@ -151,7 +154,8 @@ fn skip_to_second_leader(state: &mut AppState) -> Outcome {
 fn skip_to_election(state: &mut AppState, at: Micros) -> Outcome {
     let cursor = state.timeline.cursor();
     state.timeline.set_mode(Mode::Flow);
-    // The history needs one moment per event. It could not replay a single long `Run`.
+    // Step through the events one at a time. The history records each event separately, and could
+    // not replay a single `Run` command that spans several.
     while state.cluster().next().is_some_and(|(due, _)| due <= at) {
         execute(state, &Command::Step)?;
     }

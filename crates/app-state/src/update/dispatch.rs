@@ -24,9 +24,11 @@ impl AppState {
     }
 }
 
-/// Queues an action until this page conducts the room.
+/// Queues an action on a presenter's standby page. The action runs once this page takes control of
+/// the shared room.
 fn queue(state: &mut AppState, action: Action) {
-    // A presenter who sees no response to the forward key presses it again.
+    // A presenter who sees no response to the forward key will press it again, so queue it only
+    // once.
     let is_forward = |it: &Action| matches!(it, Action::Lesson(LessonAction::Forward));
     if !(is_forward(&action) && state.room.last_queued().is_some_and(is_forward)) {
         state.room.enqueue(action);
@@ -70,8 +72,8 @@ fn apply(state: &mut AppState, action: Action) {
 fn handle(state: &mut AppState, action: Action) -> bool {
     let (cluster, position) = (state.cluster().clone(), state.position());
     let interference = action.interference();
-    let (stops_page, is_answer) =
-        (action.stops_page(), matches!(action, Action::Seat(SeatAction::Answer)));
+    let (stops_page_autoplay, is_answer) =
+        (action.stops_page_autoplay(), matches!(action, Action::Seat(SeatAction::Answer)));
     let handled = match action {
         Action::Clock(action) => clock::handle(state, action),
         Action::Travel(action) => navigation::handle_travel(state, action),
@@ -92,10 +94,11 @@ fn handle(state: &mut AppState, action: Action) -> bool {
     if let Err(notice) = handled.and(recognized) {
         state.ui.notify(notice);
     }
-    if stops_page || (is_answer && changed) {
-        state.lessons.set_acted(!stops_page);
+    if stops_page_autoplay || (is_answer && changed) {
+        state.lessons.set_acted(!stops_page_autoplay);
     }
-    // A story closes as soon as the user does something else.
+    // A standalone story (a lesson that plays by itself) closes as soon as the user interferes with
+    // it.
     if interference.is_some() && state.lessons.standalone_story().is_some() && state.has_diverged()
     {
         state.lessons.set_closed(true);
@@ -110,7 +113,8 @@ fn offers_second_leader(state: &AppState) -> bool {
     matches!(state.ui.notice(), Some(Notice::MajorityCutOff { .. }))
 }
 
-/// Shows a notice if the run has forked since `before`. Lessons fork routinely and need none.
+/// Shows a notice if the history has forked since `before`. Forks made by a lesson are routine and
+/// are not announced.
 fn announce_fork(state: &mut AppState, before: &Snapshot) {
     let history = state.history();
     let created = history.branch();

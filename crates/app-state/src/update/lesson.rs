@@ -1,4 +1,8 @@
 //! Opens, closes and resumes lessons, and steps through them.
+//!
+//! A *story* is a lesson that advances by itself. A lesson's *path* is the run that its script
+//! produces. A *seat* is a server that the user plays: a *prompt* asks the user what the server
+//! does, and a *verdict* grades the answers.
 
 use std::rc::Rc;
 
@@ -22,7 +26,8 @@ pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize
     finish_animation(state);
     state.playback.pause();
     state.lessons.start(lesson, &state.timeline);
-    // With these panels open, the lesson can only have come from the URL and finished loading late.
+    // Keep the Room or Share panel open. If one of them is open now, the user opened it while a
+    // lesson named in the URL was still loading.
     let panel = state.ui.panel().filter(|panel| matches!(panel, Panel::Room | Panel::Share));
     state.undo.record_move(state.timeline.cursor(), UndoLabel::Lesson(lesson.title.clone()));
     state.seats.set_taken(ServerSet::default());
@@ -33,8 +38,8 @@ pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize
     outcome
 }
 
-/// Resumes the lesson from before a reload. If its commands have changed since, an open lesson
-/// restarts at the same page.
+/// Resumes the lesson that was being read before a reload. If the saved progress no longer fits the
+/// lesson's script and the lesson was open, restarts it at the same page.
 pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesson>>) -> Outcome {
     let Some(stored) = state.lessons.take_progress_to_resume() else {
         return Ok(());
@@ -53,8 +58,8 @@ pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesso
     Ok(())
 }
 
-/// Closes the lesson. After a story the clock runs, and an unfinished story restores the previous
-/// run.
+/// Closes the lesson. Closing a story also starts the clock and, if the story was unfinished,
+/// restores the run that was on screen before it.
 pub(super) fn leave(state: &mut AppState) {
     finish_animation(state);
     let is_story = state.lessons.story().is_some();
@@ -69,7 +74,7 @@ pub(super) fn leave(state: &mut AppState) {
     }
 }
 
-/// Reopens the lesson and returns the run to where the lesson left it.
+/// Reopens the lesson and moves the run back to the lesson's last checkpoint.
 pub(super) fn return_to_path(state: &mut AppState) {
     state.lessons.set_closed(false);
     if state.has_diverged() {
@@ -164,7 +169,8 @@ pub(super) fn visit_page(state: &mut AppState, page: usize) -> Outcome {
     outcome
 }
 
-/// Closes the lesson and restores the run from before it, unless the user has left its path.
+/// Closes the lesson and restores the run that was on screen before it. If the user has left the
+/// lesson's path, the current run is kept instead.
 pub(super) fn visit_free_play(state: &mut AppState) {
     let on_path = state.lessons.reading().filter(|_| !state.has_diverged());
     let origin = on_path.and_then(Reading::origin).cloned();

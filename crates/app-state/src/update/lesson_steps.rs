@@ -1,4 +1,5 @@
-//! Advances the current lesson, by playing its next step or by recognizing the user's.
+//! Advances the current lesson, either by playing the next line of its script or by recognizing
+//! that the user has performed that line.
 
 use raft::ServerSet;
 
@@ -24,8 +25,8 @@ pub(super) fn play_next(state: &mut AppState) -> Outcome {
     open_page(state)
 }
 
-/// Plays the lines before the user's first task, so that they have run when the page's text
-/// appears. They open no prompts.
+/// Plays the lines before the user's first task, so that they have already run when the page's text
+/// appears. These lines never prompt the user, even if they involve a server that the user plays.
 pub(super) fn open_page(state: &mut AppState) -> Outcome {
     state.lessons.set_acted(false);
     let Some(reading) = state.lessons.reading() else {
@@ -71,7 +72,7 @@ fn play(state: &mut AppState, steps: usize, is_opening: bool) -> Outcome {
 /// Counts a change of the cluster as a lesson step if it is what the page asks for.
 /// `commands_start` is the position where the user's commands began, if there were any.
 pub(super) fn recognize(state: &mut AppState, commands_start: Option<u64>) -> Outcome {
-    // A page on standby leaves this to the conducting page.
+    // In a shared room, only the page that drives the simulation recognizes steps.
     let may_count =
         state.has_diverged() && state.playback.prompt().is_none() && !state.room.is_standby();
     if !may_count || !state.lessons.recognize(&state.timeline, commands_start) {
@@ -83,7 +84,7 @@ pub(super) fn recognize(state: &mut AppState, commands_start: Option<u64>) -> Ou
     play(state, 0, false)
 }
 
-/// Records whether the run has left the lesson's path or returned to it.
+/// Records whether the run has diverged from the lesson's script or returned to it.
 pub(super) fn track_detour(state: &mut AppState, was_command: bool) {
     let was_off = state.lessons.reading().is_some_and(Reading::is_on_detour);
     let is_off = state.has_diverged() && (was_off || state.playback.prompt().is_none());

@@ -1,5 +1,8 @@
-//! Executes one line of a script or lesson, and suspends it at each prompt. A lesson's line is first
-//! executed in full, and then rewound so that the user can watch it.
+//! Executes one line of a script or lesson. A lesson line is first executed in full, and then
+//! rewound and replayed so that the user can watch it.
+//!
+//! When a command reaches a *seat* (a server that the user plays), the line is suspended while a
+//! *prompt* asks the user what that server does.
 
 use std::rc::Rc;
 use std::slice;
@@ -60,7 +63,8 @@ fn next_turn(state: &AppState, line: &LineReplay) -> Option<(Rc<Cluster>, Turn)>
     state.seats.turn_before(state.cluster(), command, is_automatic)
 }
 
-/// Suspends a line at a prompt. A lesson first replays what happened up to that point.
+/// Suspends a line at a prompt. For a lesson line, the events leading up to the prompt are replayed
+/// first.
 fn suspend(state: &mut AppState, cluster: Rc<Cluster>, turn: Turn, line: LineReplay, from: Cursor) {
     if !line.belongs_to_lesson() && state.timeline.cursor() != from {
         state.undo.record_move(from.clone(), UndoLabel::Line);
@@ -94,7 +98,7 @@ fn complete_line(state: &mut AppState, completed: &CompletedLine, from: &Cursor)
     completed.result.clone().map_err(Notice::Script)
 }
 
-/// Reverts the lesson's last step if the run is back at the position before it.
+/// Reverts the lesson's last step if the run has returned to where that step began.
 pub(super) fn revert_completed_line(state: &mut AppState) {
     let current = state.timeline.cursor();
     let reading = state.lessons.reading_mut();
@@ -109,7 +113,7 @@ pub(super) fn revert_completed_line(state: &mut AppState) {
     }
 }
 
-/// Goes back to the line's previous prompt or, from its first prompt, to before the line.
+/// Goes back to the line's previous prompt. If there is none, goes back to the start of the line.
 pub(super) fn rewind(state: &mut AppState, mut line: LineReplay) {
     if line.belongs_to_lesson() && line.is_over() {
         return_to(state, line.start());
@@ -126,7 +130,8 @@ pub(super) fn rewind(state: &mut AppState, mut line: LineReplay) {
     return_to(state, line.start());
 }
 
-/// Gives the user exactly these seats. A prompt at a vacated seat closes and its line resumes.
+/// Replaces the user's seats with `seats`. If a prompt is open at a seat that the user gives up,
+/// the prompt closes and its line resumes.
 pub(crate) fn set_seats(state: &mut AppState, seats: ServerSet) {
     let seats = seats.intersection(state.cluster().servers());
     state.seats.set_taken(seats);
@@ -145,7 +150,8 @@ pub(crate) fn set_seats(state: &mut AppState, seats: ServerSet) {
     }
 }
 
-/// Returns `false` for a line of a lesson that has been closed.
+/// Returns whether a suspended line may resume. A lesson line may not once its lesson has been
+/// closed.
 pub(super) fn can_resume(state: &AppState, line: &LineReplay) -> bool {
     !line.belongs_to_lesson() || state.lessons.is_open()
 }
@@ -195,7 +201,7 @@ fn start_replay(state: &mut AppState, from: &Cursor, uses_clock: bool, line: Opt
     }
 }
 
-/// Continues an event-by-event replay until an event needs an animation.
+/// Continues an event-by-event replay until it ends or an event starts an animation.
 pub(super) fn continue_replay(state: &mut AppState) {
     while state.playback.animation().is_none() {
         let replay = state.lessons.reading().and_then(Reading::replay);
@@ -208,7 +214,7 @@ pub(super) fn continue_replay(state: &mut AppState) {
     }
 }
 
-/// Advances a replay that follows the clock to `now`.
+/// Advances a clock-driven replay to the virtual time `now`.
 pub(super) fn tick_replay(state: &mut AppState, now: Micros) {
     let replay = state.lessons.reading().and_then(Reading::replay);
     let Some(end) = replay.filter(|it| it.uses_clock).map(|it| it.end.clone()) else {

@@ -1,5 +1,6 @@
-//! Handles [`TravelAction`] and [`LessonAction`], and decides whether forward and back move through
-//! the plan, the lesson or the run.
+//! Handles [`TravelAction`] and [`LessonAction`]. Depending on what is open, the forward and back
+//! keys move through the plan (the workshop's list of lessons), the current lesson or the
+//! simulation.
 
 use super::base::{Outcome, seek_in_branch};
 use super::lesson::{self, open_lesson};
@@ -34,7 +35,7 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
     match action {
         LessonAction::Open(lesson, page) => {
             let outcome = open_lesson(state, &lesson, page);
-            // A user who prefers reduced motion turns a story's pages manually.
+            // A story normally advances by itself, but not for a user who prefers reduced motion.
             state.lessons.set_autoplays(page == 0 && state.playback.animates());
             return outcome;
         }
@@ -74,7 +75,8 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
     Ok(())
 }
 
-/// Handles Step. It advances the run in free play and after the last lesson.
+/// Handles the Step button. It advances the plan or lesson if the user is following one that has
+/// not ended, and the simulation otherwise.
 pub(super) fn step(state: &mut AppState) -> Outcome {
     let is_guided = state.ui.is_open(Panel::Plan)
         || (state.is_following_lesson() && state.forward() != Some(Forward::End));

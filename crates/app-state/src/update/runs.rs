@@ -1,4 +1,5 @@
-//! Handles [`RunAction`]. A new run is a new branch, so the earlier runs remain available.
+//! Handles [`RunAction`]. A *run* is one execution of a simulated cluster. Each new run becomes a
+//! new branch of the history, so earlier runs remain available.
 
 use share::{Saved, Shown};
 
@@ -77,8 +78,8 @@ fn leave_script(state: &mut AppState) {
     }
 }
 
-/// Starts a run from the current cluster. A running clock keeps running, and a script stays with
-/// the old run.
+/// Starts a new run from the current cluster. If the clock was running, it keeps running. The
+/// script, if any, is not carried over.
 fn start_from_here(state: &mut AppState) -> Outcome {
     finish_animation(state);
     let cursor = state.timeline.cursor();
@@ -94,7 +95,7 @@ fn start_from_here(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Opens a run from a link or a file at the moment where it was saved.
+/// Opens a run from a link or a file at the position where it was saved.
 fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
     let cursor = state.timeline.cursor();
     state.timeline.open(saved).map_err(Notice::Run)?;

@@ -1,4 +1,6 @@
-//! Handles [`SeatAction`]: answering prompts and continuing after a verdict.
+//! Handles [`SeatAction`]. A *seat* is a server that the user plays. When an input reaches it, a
+//! *prompt* asks the user how the server responds, and a *verdict* then shows the graded answers. A
+//! prompt may suspend a script or lesson line, which resumes after the verdict.
 
 use std::rc::Rc;
 
@@ -23,7 +25,7 @@ pub(super) fn handle(state: &mut AppState, action: SeatAction) -> Outcome {
         SeatAction::TakeOnly(servers) => set_seats(state, servers),
         SeatAction::Choose(question, answer) => state.playback.choose_answer(question, answer),
         SeatAction::Answer => return answer(state),
-        SeatAction::AnswerUncorrected => return answer_freely(state),
+        SeatAction::AnswerUncorrected => return answer_uncorrected(state),
         SeatAction::Reveal => return reveal(state),
         SeatAction::Deviate => return deviate(state),
         SeatAction::Continue => return dismiss_verdict(state),
@@ -48,7 +50,7 @@ fn answer(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Submits the answers if they are complete, and otherwise reveals them.
+/// Submits the user's answers if they are complete, and otherwise reveals the correct ones.
 pub(super) fn finish_prompt(state: &mut AppState) -> Outcome {
     let is_answered = state.playback.prompt().is_some_and(|prompt| prompt.is_answered());
     if is_answered { answer(state) } else { reveal(state) }
@@ -102,7 +104,7 @@ fn dismiss_verdict(state: &mut AppState) -> Outcome {
     resume_line(state, &verdict).map(drop)
 }
 
-/// Resumes the line that the verdict suspended. Returns whether there was one.
+/// Resumes the suspended line that the verdict holds. Returns whether a line was resumed.
 fn resume_line(state: &mut AppState, verdict: &Verdict) -> Result<bool, Notice> {
     match verdict.unfinished_line().filter(|it| line::can_resume(state, it)) {
         Some(rest) => line::play(state, rest.clone()).map(|()| true),
@@ -120,8 +122,9 @@ fn deviate(state: &mut AppState) -> Outcome {
     deliver_deviating(state, &verdict.turn, deviation)
 }
 
-/// Makes the server send the user's reply even if it is wrong. A wrong reply ends the current line.
-fn answer_freely(state: &mut AppState) -> Outcome {
+/// Submits the answers and makes the server send the user's reply even if it is wrong. A wrong
+/// reply abandons the current script line.
+fn answer_uncorrected(state: &mut AppState) -> Outcome {
     let Some(deviation) = state.playback.prompt().and_then(|prompt| prompt.deviation()) else {
         return answer(state);
     };
@@ -149,7 +152,8 @@ fn undeliver(state: &mut AppState, turn: &Turn) {
     state.timeline.show_cluster(turn.before().clone());
 }
 
-/// Handles Step at a prompt or verdict. Returns `false` if the step is left to the caller.
+/// Handles the Step button while a prompt or verdict is shown. Returns `false` if the caller should
+/// perform an ordinary step instead.
 pub(super) fn step(state: &mut AppState) -> Result<bool, Notice> {
     if state.playback.prompt().is_some() {
         return finish_prompt(state).map(|()| true);
@@ -161,8 +165,9 @@ pub(super) fn step(state: &mut AppState) -> Result<bool, Notice> {
     state.seats.take_verdict().map_or(Ok(false), |verdict| resume_line(state, &verdict))
 }
 
-/// Handles Back at a prompt or verdict: a verdict leads to its prompt, and a prompt to the previous
-/// one in its line or to before the delivery. Returns `false` if the step is left to the caller.
+/// Handles the Back button while a prompt or verdict is shown. From a verdict, it reopens the
+/// prompt. From a prompt, it goes to the previous prompt in the same line, or else to just before
+/// the input was delivered. Returns `false` if the caller should go back an ordinary step instead.
 pub(super) fn back(state: &mut AppState) -> bool {
     if let Some((prompt, _)) = take_prompt(state) {
         if let Some(suspended) = prompt.line() {

@@ -1,4 +1,5 @@
-//! Animated steps: a step is animated first and executed when the animation ends.
+//! Runs single steps of the simulation. A step is animated first, and executed when the animation
+//! ends.
 
 use cluster::{Command, EnvelopeId};
 use raft::Micros;
@@ -34,7 +35,8 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
     }
 }
 
-/// Plays the script's next line. If it fails, the commands before the failure stay executed.
+/// Plays the script's next line. If the line fails partway, its earlier commands are not rolled
+/// back.
 fn play_script_line(state: &mut AppState) -> Outcome {
     let Some(mut program) = state.timeline.program().cloned() else {
         return Ok(());
@@ -61,14 +63,16 @@ pub(crate) fn finish_animation(state: &mut AppState) {
         // The step was valid when its animation started, and nothing has happened since.
         let _ = perform(state, &step);
         if matches!(step, PendingStep::Command(_)) {
-            // If the lesson cannot continue, its next step reports that.
+            // Ignoring an error is safe: if the lesson cannot continue, its next step reports the
+            // error.
             let _ = lesson_steps::recognize(state, Some(position));
         }
     }
     line::finish_replay(state);
 }
 
-/// Executes a user's command after finishing any animation, unless it opens a prompt.
+/// Finishes any animation and executes a user's command. If the command reaches a server that the
+/// user plays, opens a prompt instead.
 pub(super) fn submit(state: &mut AppState, command: &Command) -> Outcome {
     finish_animation(state);
     if prompt_before(state, command, false) { Ok(()) } else { execute_undoable(state, command) }

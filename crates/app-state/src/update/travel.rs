@@ -1,4 +1,4 @@
-//! Moves through the run outside a lesson.
+//! Steps forward and back through the simulation's history when no lesson is guiding the user.
 
 use std::rc::Rc;
 
@@ -40,13 +40,14 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     step::start(state, &PendingStep::Command(Command::Step), until, message)
 }
 
-/// Pauses and goes back by one moment or one script line, keeping the current mode.
+/// Pauses and goes back by one recorded step or one script line. If messages are being held, they
+/// stay held.
 pub(super) fn step_back(state: &mut AppState) -> Outcome {
     state.playback.pause();
     if cancel_animation(state).is_some() || seat::back(state) {
         return Ok(());
     }
-    let target = state.timeline.previous_stop().ok_or(Notice::NothingBefore)?;
+    let target = state.timeline.back_target().ok_or(Notice::NothingBefore)?;
     while state.position() > target && state.timeline.step_back() {}
     state.ui.select_message(None);
     Ok(())
@@ -63,9 +64,9 @@ pub(super) fn seek_time(state: &mut AppState, time: Micros) {
 pub(super) fn what_if(state: &mut AppState, position: u64, rule: BreakableRule) -> Outcome {
     let cursor = state.timeline.cursor();
     seek(state, position);
-    let (ready, command) = state.timeline.recorded_next().ok_or(Notice::NoSuchMoment)?;
-    let toggle = toggle_command(rule, &ready);
-    state.timeline.show_cluster(Rc::new(ready));
+    let (before_step, command) = state.timeline.recorded_next().ok_or(Notice::NoSuchMoment)?;
+    let toggle = toggle_command(rule, &before_step);
+    state.timeline.show_cluster(Rc::new(before_step));
     execute(state, &toggle)?;
     state.undo.record_move(cursor, UndoLabel::Command(toggle.into()));
     execute(state, &command)

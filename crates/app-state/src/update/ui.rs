@@ -29,7 +29,8 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
     Ok(())
 }
 
-/// Moves the selection from the marked message to its neighbor, wrapping around.
+/// Selects the next or previous message in flight, wrapping around. If no message is selected,
+/// starts from the one that Step would deliver.
 fn cycle_message(state: &mut AppState, is_forward: bool) {
     let envelopes = state.cluster().network().envelopes();
     let marked = state.ui.selected_message().or_else(|| state.next_message());
@@ -48,7 +49,7 @@ fn toggle_panel(state: &mut AppState, panel: Panel) {
     end_sharing(state);
     match state.ui.panel() {
         Some(Panel::Share) if state.is_playing() => {
-            // The shared moment includes the step that is being animated.
+            // Finish the animated step first, so that the shared link includes it.
             if state.playback.animation().is_some() {
                 finish_animation(state);
             }

@@ -41,14 +41,14 @@ pub(super) fn undo(state: &mut AppState) -> Outcome {
 
 pub(super) fn redo(state: &mut AppState) -> Outcome {
     finish_animation(state);
-    // Finishing the animation may have made a new change, which invalidates the redo stack.
+    // Finishing the animation may have recorded a new change, which invalidates the redo stack.
     let label = if state.undo.has_pending() { None } else { apply_next(state, Direction::Redo) };
     state.ui.notify(Notice::Redone(label.ok_or(Notice::NothingToRedo)?));
     Ok(())
 }
 
-/// Goes back one lesson step and keeps the stacks consistent: if that step was the last change, it
-/// is undone.
+/// Goes back one lesson step and keeps the undo and redo stacks consistent. If that step is the top
+/// entry of the undo stack, going back is the same as undoing it.
 pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     if state.lessons.is_replaying() {
         finish_animation(state);
@@ -56,7 +56,7 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     let current = state.snapshot();
     let mut earlier = state.clone();
     lesson::step_back(&mut earlier)?;
-    // Going back into the previous lesson opens it, but that is not a change of its own.
+    // Going back into the previous lesson opens that lesson, which must not add an undo entry.
     earlier.undo.restore_pending(&state.undo);
     let target = earlier.lessons.reading().map(Reading::lesson_position);
     let moves = current.choices.lesson_position() != target;
@@ -72,7 +72,7 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
         // The prompt is open again, so its answer can no longer be undone.
         state.undo.pop(Direction::Undo);
     } else if moves {
-        let change = Change::Move(point_back_to(state, current));
+        let change = Change::Move(undo_point_for(state, current));
         state.undo.push(Direction::Redo, Entry { label: UndoLabel::Step, change });
     }
     Ok(())
@@ -127,8 +127,9 @@ fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<UndoPoint>> {
     if before.reading != after.reading {
         state.lessons.set_reading(before.reading.clone());
     }
-    let inverse = point_back_to(state, Snapshot { cursor: previous, is_detached, choices });
-    // The restored lesson may be in another language or in the middle of a replay.
+    let inverse = undo_point_for(state, Snapshot { cursor: previous, is_detached, choices });
+    // The restored progress may have been saved in another language or in the middle of a replay,
+    // so switch it to the current translation and end the replay.
     if let Some(lesson) = lesson {
         state.lessons.translate(&lesson);
     }
@@ -137,7 +138,7 @@ fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<UndoPoint>> {
 }
 
 /// Returns the undo point that restores `earlier` from the current state.
-fn point_back_to(state: &AppState, earlier: Snapshot) -> Box<UndoPoint> {
+fn undo_point_for(state: &AppState, earlier: Snapshot) -> Box<UndoPoint> {
     let Snapshot { cursor, is_detached: forks, choices: before } = earlier;
     Box::new(UndoPoint { cursor, forks, before, after: state.choices() })
 }
