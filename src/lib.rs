@@ -9,9 +9,10 @@
 //! [`ui`] has the shared building blocks, and every other module is a feature. Features may use
 //! each other, but not in a cycle.
 //!
-//! The first paint needs only the stage and the controls around it. Everything else is
-//! [deferred](app::deferred) to a second file. The presenter's window, the search worker, the
-//! lesson parser and the [`trace`] viewer are separate binaries in `src/bin/`; see [`ui::entry`].
+//! The first paint needs only the stage (the drawing of the cluster) and the controls around it.
+//! Everything else is [deferred](app::deferred) to a second file. The presenter's window, the
+//! search worker, the lesson parser and the [`trace`] viewer are separate binaries in `src/bin/`;
+//! see [`ui::entry`].
 
 pub mod app;
 pub mod diagram;

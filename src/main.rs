@@ -4,7 +4,8 @@
 use raft_workshop::app::deferred::{DEFERRED, DeferredPart};
 use wasm_split_helpers::SplitLoaderError;
 
-/// Returns the deferred code. Nothing else here may refer to it, or it stays in the first file.
+/// Returns the code that is loaded after the first paint. Nothing else in this file may refer to
+/// `DEFERRED`, or that code stays in the first WebAssembly file.
 #[cfg(not(debug_assertions))]
 #[wasm_split_helpers::wasm_split(deferred, fallible)]
 fn deferred_part() -> Result<&'static DeferredPart, SplitLoaderError> {

@@ -64,7 +64,7 @@ pub fn embedded_action_bar(state: &AppState) -> Html {
     }
 }
 
-/// Properties of the clock's buttons.
+/// Properties of the playback buttons.
 #[derive(Clone, PartialEq, Properties)]
 struct ClockProps {
     playing: bool,
@@ -105,7 +105,7 @@ impl ClockProps {
     }
 }
 
-/// Returns the reason why the run cannot continue after a safety violation.
+/// Returns the reason why the run has stopped, if a safety property has been violated.
 fn violation_rejection(cluster: &Cluster) -> Option<Refusal> {
     cluster.violation().map(|violation| Refusal::Stopped(violation.property()))
 }
@@ -191,7 +191,7 @@ fn ClusterButtons(props: &ClusterButtonsProps) -> Html {
     let cluster = &props.cluster;
     let rejection_of = |command: Command| rejection_text(&shared, cluster.check(&command).err());
     let no_leader = cluster.leader().is_none().then_some(Refusal::NoLeader);
-    // Clients that retry wait for a leader by themselves.
+    // A client that retries will wait for a leader, so it can send a request even if there is none.
     let retries = cluster.settings().client_retry_us.is_some();
     let request_rejection = violation_rejection(cluster).or_else(|| no_leader.filter(|_| !retries));
     html! {

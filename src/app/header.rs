@@ -1,4 +1,4 @@
-//! The header: the title, the safety chip and the page-level buttons.
+//! The page header: the title, the safety indicator and the page-level buttons.
 
 use app_state::{Panel, UiAction};
 use share::View;

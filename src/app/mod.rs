@@ -1,5 +1,5 @@
-//! The root component and the wiring of the features: startup, layout, shortcuts and deferred
-//! loading.
+//! The root component and the code that ties the features together: startup, layout, shortcuts and
+//! deferred loading.
 
 pub mod controls;
 pub mod deferred;
@@ -26,7 +26,7 @@ const DEFERRED_FILE: &str = "page_deferred.wasm";
 /// Starts the page. `fetch` loads the deferred code.
 pub fn run(fetch: fn() -> Fetch) {
     wasm_bindgen_futures::spawn_local(async move {
-        // Wait for the texts, so that the wrong language never flashes up.
+        // Wait for the translations, so that the page never appears briefly in the wrong language.
         let Some(initial) = language::load_initial_texts().await else {
             return;
         };

@@ -1,4 +1,5 @@
-//! The header of the projector view, which offers the presenter's window and rooms.
+//! The header of the projector view, a simplified page for showing to an audience. Its buttons open
+//! the lessons, the presenter's window and a shared room.
 
 use app_state::{Panel, UiAction};
 use text::key;
@@ -10,7 +11,7 @@ use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
 
-/// Renders the header, and a black screen while the presenter has blanked it.
+/// Renders the header. Also covers the page in black while the presenter has blanked the screen.
 #[component]
 pub fn ProjectorHeader(props: &SafetyProps) -> Html {
     let shared = use_shared();

@@ -1,5 +1,5 @@
-//! Browser tests that count re-renders during typing, and during actions that don't concern the
-//! stage.
+//! Browser tests that count re-renders. Typing and other unrelated actions must not re-render the
+//! stage (the drawing of the cluster).
 
 use app_state::{AppState, ClockAction, ClusterAction, SeatAction};
 use cluster::{Command, Settings};
@@ -21,7 +21,7 @@ use crate::ui::shared::renders;
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// Without these styles the stage grows with its content and re-renders forever.
+/// The page's layout styles. Without them, the stage grows with its content and re-renders forever.
 const STYLE: &str = concat!(
     include_str!("../../static/style/page.css"),
     include_str!("../../static/style/shell.css"),
@@ -82,7 +82,7 @@ async fn page(prepare: fn(AppState) -> AppState) -> Element {
 
 fn find<T: JsCast>(root: &Element, selector: &str) -> T {
     let found = root.query_selector(selector).expect("the selector is valid");
-    found.expect("it is on the page").dyn_into().expect("the element has that type")
+    found.expect("the element is on the page").dyn_into().expect("the element has that type")
 }
 
 async fn type_into(field: &HtmlInputElement, text: &str) {
@@ -101,7 +101,8 @@ async fn an_action_rerenders_only_what_it_affects() {
     typing_an_answer_does_not_rerender_the_stage().await;
 }
 
-/// The typed number is part of the state, because the buttons around it depend on it.
+/// Unlike a request value, a typed answer goes straight into the app state, because the buttons
+/// next to it depend on it. It must still not re-render the stage.
 async fn typing_an_answer_does_not_rerender_the_stage() {
     let root = page(|state| {
         let server = ServerId::new(3).expect("3 is a valid server id");

@@ -1,4 +1,5 @@
-//! The root component, which owns the state, provides the contexts and lays out the page.
+//! The root component, which owns the state, provides the contexts and lays out the page. The
+//! *stage* is the drawing of the cluster in the middle.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -42,7 +43,7 @@ pub struct AppProps {
     /// Whether the page is embedded in another one and shows only the stage.
     #[prop_or_default]
     pub embedded: bool,
-    /// The initial texts.
+    /// The localized strings for the initial language.
     pub texts: Rc<Texts>,
     /// The language to switch to once its texts have loaded.
     #[prop_or_default]
@@ -78,7 +79,7 @@ pub fn App(props: &AppProps) -> Html {
     let Provided { library, planning, presenter, room, open_file } = Provided::clone(&provided);
     let (room_code, room_role) = (room.code(), room.role());
     let is_guest = room.is_guest() && !room.is_trying_challenge(&state);
-    let (players, alarm) = (Rc::new(room.players(&shared)), room.warning());
+    let (players, warning) = (Rc::new(room.players(&shared)), room.warning());
     let drop_handlers = file_drop::use_drop_handlers(&open_file);
     let painter = use_painter(&state, &shared, &clock);
     let settled = use_frozen_unless(!state.timeline().is_scrubbing(), || AppState::clone(&state));
@@ -111,8 +112,8 @@ pub fn App(props: &AppProps) -> Html {
                     <p class="drop-here">{ shared.text(key!("share-drop")) }</p>
                 }
                 <LoadError {fetch} />
-                if let Some(alarm) = alarm {
-                    <p class="deferred" role="alert">{ shared.text(alarm) }</p>
+                if let Some(warning) = warning {
+                    <p class="deferred" role="alert">{ shared.text(warning) }</p>
                 }
                 { part(Part::Background(background)) }
                 if !props.embedded && !is_guest { { top_section(&state, presenter.is_projected, onlanguage.clone()) } }
@@ -175,7 +176,8 @@ fn embedded(state: &AppState) -> Html {
     }
 }
 
-/// Renders the content above the stage: the header, the banner and, in a lesson, the roles.
+/// Renders the content above the stage: the header, the warning banner and, in a lesson, the state
+/// diagram of the server roles.
 fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Language>) -> Html {
     let safety = SafetyProps::of(state.cluster());
     html! {
@@ -193,8 +195,8 @@ fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Langua
     }
 }
 
-/// Renders the side column and the timeline. The inspector uses `settled`, which does not change
-/// during scrubbing.
+/// Renders the side column and the timeline. `settled` is a copy of the state that is frozen while
+/// the user drags along the timeline, so the inspector does not re-render during the drag.
 fn side_and_timeline(state: &AppState, settled: &AppState, painter: &Painter) -> Html {
     html! {
         <>

@@ -1,4 +1,4 @@
-//! Keyboard shortcuts. Each one does the same as a visible button.
+//! Keyboard shortcuts. Each shortcut has the same effect as a visible button.
 
 use app_state::{Action, ClockAction, ClusterAction, LessonAction, Panel, TravelAction, UiAction};
 use cluster::Command;
@@ -18,7 +18,8 @@ use crate::ui::shared::Shared;
 enum Shortcut {
     Dispatch(Action),
     ToggleTheme,
-    /// Picks the answer with this number, or opens that server's menu.
+    /// Picks the answer with this number or, if there is no question, opens the menu of the server
+    /// with this number.
     Digit(char),
     /// Focuses the language selector.
     FocusLanguage,
@@ -89,8 +90,9 @@ fn shortcut_with_control(key: &str, shift: bool) -> Option<Shortcut> {
     }
 }
 
-/// Installs the shortcuts. On an embedded page they open no panels, and while `covered_by` hides
-/// the stage they do not affect the cluster.
+/// Installs the keyboard shortcuts. On an embedded page, they cannot open panels. `covered_by` is
+/// the panel that hides the cluster, if any. While there is one, shortcuts cannot change the
+/// cluster.
 #[hook]
 pub fn use_keys(shared: &Shared, embedded: bool, covered_by: Option<Panel>) {
     let shared = shared.clone();
@@ -152,7 +154,6 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
             shared.dispatch(action);
         }
         Shortcut::ToggleTheme => browser::toggle_theme(),
-        // A digit picks that answer or, without a question, opens that server's menu.
         Shortcut::Digit(digit) => {
             let answer = format!(".choice[aria-keyshortcuts=\"{digit}\"]:not([aria-disabled])");
             if !press(&answer) {
@@ -172,9 +173,11 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
     }
 }
 
-/// Returns whether a shortcut applies while `covered_by` hides the stage. The print view only
-/// responds to being closed. The plan also responds to lesson navigation, and the exam to the
-/// forward key. In the list of lessons, the browser uses the paging keys to scroll.
+/// Returns whether a shortcut applies while the panel `covered_by` hides the cluster.
+///
+/// The print view accepts only the shortcuts that close it. Other panels accept shortcuts that
+/// affect only the user interface. In addition, the plan accepts lesson navigation and the exam
+/// accepts Page Down. The lesson list leaves Page Up and Page Down to the browser, for scrolling.
 fn applies_while_covered(covered_by: Panel, shortcut: &Shortcut) -> bool {
     let closes = [Action::Ui(UiAction::Close), Action::Ui(UiAction::TogglePanel(Panel::Props))];
     match shortcut {

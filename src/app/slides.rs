@@ -61,7 +61,8 @@ pub(super) fn use_slide(shared: &Shared, state: &AppState, embedded: bool) {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Change {
     Pause,
-    /// Pauses and seeks to the start, because the clock ran before this deferred code was loaded.
+    /// Pauses and seeks to the start. The slide has never been visible, but the clock was already
+    /// running before this code was downloaded.
     Rewind,
     Resume,
 }
@@ -124,7 +125,7 @@ impl Slide {
         };
         let listeners = [
             on_message,
-            capture("mousedown", decline_focus),
+            capture("mousedown", prevent_focus),
             capture("pointerup", return_focus),
             capture("keydown", forward_clicker),
         ];
@@ -144,7 +145,7 @@ fn is_on_field(event: &Event) -> bool {
 }
 
 /// Prevents a click from moving the focus into the frame.
-fn decline_focus(event: &Event, _deck: &Window) {
+fn prevent_focus(event: &Event, _deck: &Window) {
     if !is_on_field(event) {
         event.prevent_default();
     }
@@ -165,7 +166,8 @@ fn forward_clicker(event: &Event, deck: &Window) {
     if let Some((_, command)) = command {
         event.prevent_default();
         event.stop_immediate_propagation();
-        // Other decks ignore the command, and receive the next key press themselves.
+        // Only reveal.js understands this command. Other slide decks ignore it, but they get the
+        // focus below and so receive the next key press.
         let _ = deck.post_message(&(*command).into(), "*");
     }
     if command.is_some() || key == "Escape" {

@@ -10,8 +10,8 @@ use crate::ui::browser::{fresh_seed, is_embedded, prefers_reduced_motion, query,
 /// The number of seeds to try for a new cluster. About 2–3% of seeds start with a split vote.
 const MAX_SEED_ATTEMPTS: usize = 20;
 
-/// Returns whether [`requested_run`] has a run. An embedded page ignores saved state, because it
-/// shares its storage with other frames in the tab.
+/// Returns whether there is a saved or linked run for [`requested_run`] to restore. An embedded
+/// page ignores saved state, because it shares its storage with other frames in the tab.
 pub(crate) fn has_requested_run() -> bool {
     (!is_embedded() && autosave::has_tab_session()) || links::has_run()
 }
@@ -30,8 +30,8 @@ fn state_of(opened: &share::Opened) -> Result<AppState, Notice> {
     })
 }
 
-/// Returns the requested run, or else a new cluster configured by the URL. A language that failed
-/// to load is reported unless there is a more important notice.
+/// Returns the state for the requested run, or else for a new cluster configured by the URL. If
+/// `failed_language` is set, the state has a notice about it, unless there is a more important one.
 #[must_use]
 pub fn initial_state(
     requested: Option<Result<AppState, Notice>>,

@@ -1,4 +1,5 @@
-//! The viewer for traces of other Raft implementations. In a worker, the same binary parses them.
+//! The viewer for traces from other Raft implementations. The same binary also runs in a web
+//! worker, where it parses the traces.
 
 fn main() {
     raft_workshop::trace::run();

@@ -1,4 +1,5 @@
-//! The Bookmarks panel.
+//! The Bookmarks panel, where the user names points in the simulation's history and returns to
+//! them.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ use crate::ui::shared::use_shared;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BookmarksProps {
     pub(super) branch: Rc<Branch>,
-    /// The current position in the run, as a number of moments.
+    /// The current position in the history, as a number of recorded steps.
     pub(super) position: u64,
     /// The current virtual time.
     pub(super) now: Micros,

@@ -1,4 +1,5 @@
-//! The Branches panel: a tree of all branches, which can be selected, renamed and deleted.
+//! The Branches panel, which shows the history as a tree. A branch is created when the user goes
+//! back in time and does something different. Branches can be selected, renamed and deleted.
 
 use std::rc::Rc;
 
@@ -57,7 +58,8 @@ pub(super) fn Branches(props: &BranchesProps) -> Html {
     }
 }
 
-/// Renders the branches that fork from `parent`, or the roots, with their descendants.
+/// Renders the branches that fork from `parent`, with their descendants. With `None`, starts from
+/// the root branches.
 fn tree(
     shared: &Shared,
     history: &History,
@@ -123,7 +125,7 @@ fn stop_renaming(renaming: &UseStateHandle<Option<BranchId>>) -> Callback<()> {
     Callback::from(move |()| renaming.set(None))
 }
 
-/// Describes the first thing that happened after `position`.
+/// Describes the first event on `branch` after `position`.
 fn first_event(shared: &Shared, branch: &Branch, position: u64) -> Option<String> {
     let moment = branch.moments(position..position + 1).pop()?;
     let lines = explain::explain_step_after(&shared.texts, &moment.before, &moment.events);

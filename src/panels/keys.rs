@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// The shortcuts, with the text key of each description.
+/// The keys of each shortcut, and the translation key of its description.
 pub const KEYS: [(&str, Key); 42] = [
     ("Space", key!("keys-play")),
     ("→ .", key!("keys-step")),

@@ -57,7 +57,7 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
             }
         })
     };
-    let ways = if *both_directions { LinkDirections::Both } else { LinkDirections::One };
+    let directions = if *both_directions { LinkDirections::Both } else { LinkDirections::One };
     let cell = |from: ServerId, to: ServerId| {
         let link = (from, to);
         let onfocus = {
@@ -67,7 +67,7 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
         html! {
             <td>
                 if from != to {
-                    <LinkButton {link} {ways} is_cut={props.cuts.contains(&link)}
+                    <LinkButton {link} {directions} is_cut={props.cuts.contains(&link)}
                         is_partitioned={props.is_partitioned(from, to)} is_current={*current == Some(link)} {onfocus} />
                 }
             </td>
@@ -103,7 +103,7 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
 struct LinkButtonProps {
     link: (ServerId, ServerId),
     /// The directions of the link that a press cuts or heals.
-    ways: LinkDirections,
+    directions: LinkDirections,
     is_cut: bool,
     /// Whether a partition separates the two servers.
     is_partitioned: bool,
@@ -116,7 +116,9 @@ struct LinkButtonProps {
 #[component]
 fn LinkButton(props: &LinkButtonProps) -> Html {
     let shared = use_shared();
-    let LinkButtonProps { link: (from, to), ways, is_cut, is_partitioned, is_current, .. } = *props;
+    let LinkButtonProps {
+        link: (from, to), directions, is_cut, is_partitioned, is_current, ..
+    } = *props;
     let named = |key: Key| shared.texts.with(key, &[("from", from.into()), ("to", to.into())]);
     let partition = is_partitioned.then(|| AttrValue::from(named(key!("split-cut-walled"))));
     html! {
@@ -124,7 +126,7 @@ fn LinkButton(props: &LinkButtonProps) -> Html {
             data-way={format!("{from}-{to}")} aria-label={named(key!("split-cut-way"))}
             aria-pressed={is_cut.to_string()} aria-description={partition.clone()} title={partition}
             tabindex={if is_current { "0" } else { "-1" }} onfocus={props.onfocus.clone()}
-            onclick={shared.callback(ClusterAction::ToggleLink(from, to, ways))}>
+            onclick={shared.callback(ClusterAction::ToggleLink(from, to, directions))}>
             { if is_cut { "✕" } else { "→" } }
         </button>
     }
@@ -141,8 +143,10 @@ fn next_link(
     (from, to): (ServerId, ServerId),
     key: &str,
 ) -> Option<(ServerId, ServerId)> {
-    let before = |at: ServerId, own: ServerId| servers.iter().rfind(|it| *it < at && *it != own);
-    let after = |at: ServerId, own: ServerId| servers.iter().find(|it| *it > at && *it != own);
+    let before =
+        |at: ServerId, diagonal: ServerId| servers.iter().rfind(|it| *it < at && *it != diagonal);
+    let after =
+        |at: ServerId, diagonal: ServerId| servers.iter().find(|it| *it > at && *it != diagonal);
     match key {
         "ArrowLeft" => before(to, from).map(|to| (from, to)),
         "ArrowRight" => after(to, from).map(|to| (from, to)),

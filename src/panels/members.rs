@@ -1,4 +1,4 @@
-//! The Members panel, which asks the leader for a membership change (§6).
+//! The Members panel, which asks the leader for a membership change (§6 of the Raft paper).
 
 use std::rc::Rc;
 
@@ -20,7 +20,8 @@ pub(super) struct MembersProps {
     pub(super) target: ServerSet,
 }
 
-/// Renders the current members, and the buttons that add a server or propose any other set.
+/// Renders the current members, a button that adds a server, and the controls for proposing a new
+/// membership and for managing learners.
 #[component]
 pub(super) fn MembersForm(props: &MembersProps) -> Html {
     let shared = use_shared();
@@ -99,7 +100,7 @@ fn cluster_full(shared: &Shared) -> String {
     shared.texts.with(key!("members-table-full"), &[("most", MAX_SERVERS.into())])
 }
 
-/// Describes the current configuration, joint or not.
+/// Describes the current configuration, including both memberships during joint consensus.
 pub(super) fn describe_configuration(shared: &Shared, cluster: &Cluster) -> String {
     let configuration = cluster.configuration();
     let args = [

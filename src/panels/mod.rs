@@ -1,4 +1,5 @@
-//! The panels. They open next to the stage, so that they never cover a server or a message.
+//! The side panels. They open next to the drawing of the cluster (the stage), so that they never
+//! cover a server or a message.
 
 mod bookmarks;
 mod branches;
@@ -36,7 +37,8 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// A panel's form with all its properties, so that other changes on the page don't re-render it.
+/// The contents of a panel, with the properties that it needs. Passing only these properties keeps
+/// unrelated state changes from re-rendering the panel.
 #[derive(Clone, PartialEq)]
 enum PanelForm {
     Split(SplitProps),

@@ -1,4 +1,5 @@
-//! The New cluster panel.
+//! The New cluster panel, which starts a new simulation from chosen settings or from the current
+//! state.
 
 use app_state::RunAction;
 use cluster::{Refusal, Settings, SettingsError};
@@ -167,7 +168,8 @@ enum FieldError {
 }
 
 impl FieldError {
-    /// Returns the field to show the error under. For two conflicting fields it is the second.
+    /// Returns the field to show the error under. If two fields conflict, such as a minimum and a
+    /// maximum, returns the second.
     fn field(self) -> NewClusterField {
         match self {
             Self::Number(field) => field,

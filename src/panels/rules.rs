@@ -1,4 +1,5 @@
-//! The Rules panel. One tab has the rules that can be disabled, and the other has the search.
+//! The Rules panel. One tab lists the Raft rules that the user can disable, and the other runs the
+//! model checker's search for safety violations.
 
 use app_state::ClusterAction;
 use raft::{BreakableRule, BrokenRules};
@@ -82,7 +83,8 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
     }
 }
 
-/// Renders a rule's switch and its requirement, followed by the consequence if it is disabled.
+/// Renders a rule's switch and a description of what the rule requires. For a disabled rule, also
+/// describes what happens instead.
 fn row(shared: &Shared, rule: BreakableRule, is_disabled: bool) -> Html {
     let (requirement, consequence) = explain::rule_sentences(&shared.texts, rule);
     let id = format!("rule-{}", rule.name());

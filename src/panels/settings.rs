@@ -18,7 +18,8 @@ pub(super) struct SettingsProps {
     pub(super) fault_percent: Option<u8>,
 }
 
-/// Renders a switch for each option, with its description and, for some, a number.
+/// Renders a switch and a description for each option. Options that take a value also get a number
+/// field.
 #[component]
 pub(super) fn SettingList(props: &SettingsProps) -> Html {
     let shared = use_shared();
@@ -51,7 +52,8 @@ pub(super) fn SettingList(props: &SettingsProps) -> Html {
     }
 }
 
-/// The switch with an invalid number, and the text that stays in its field until it is corrected.
+/// The option whose number field is invalid, and the rejected text, which stays in the field until
+/// the user corrects it.
 type InvalidInput = UseStateHandle<Option<(Switch, String)>>;
 
 fn number_key(switch: Switch) -> Key {

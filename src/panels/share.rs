@@ -1,5 +1,5 @@
-//! The Share panel: exports a run as a link, QR code, file, script or embedded frame, and imports
-//! one.
+//! The Share panel, which exports the simulation run as a link, QR code, file, script or embedded
+//! frame. It also imports runs from files and scripts.
 
 use app_state::{Action, Notice, UiAction};
 use layout::qr::{Code, MAX_QR_CHARS};
@@ -29,7 +29,7 @@ const SAFE_LINK_CHARS: usize = 2_000;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ShareProps {
-    /// The run and the moment on screen, or `None` while the clock is running.
+    /// The run and the position on screen, or `None` while the clock is running.
     pub(super) saved: Option<Saved>,
 }
 
@@ -179,8 +179,8 @@ fn save_callback(shared: &Shared, saved: &Saved) -> Callback<MouseEvent> {
     })
 }
 
-/// Renders the button that opens a file. It accepts any name, because the format is detected from
-/// the contents and iOS disables files with an unknown extension.
+/// Renders the button that opens a file. It does not filter by extension, because the format is
+/// detected from the contents, and because iOS grays out files whose extension it does not know.
 #[component]
 fn FileButton() -> Html {
     let shared = use_shared();

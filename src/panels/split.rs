@@ -24,7 +24,8 @@ pub(super) struct SplitProps {
     pub(super) links: LinksProps,
 }
 
-/// Renders the presets and the editors for sides and for individual links.
+/// Renders the predefined partitions, and an editor that either assigns servers to sides or cuts
+/// individual links.
 #[component]
 pub(super) fn SplitForm(props: &SplitProps) -> Html {
     let shared = use_shared();
@@ -61,7 +62,7 @@ pub(super) fn SplitForm(props: &SplitProps) -> Html {
                 { for presets.into_iter().map(preset) }
                 <Button name={shared.text(key!("split-cut"))} pressed={*shows_links} onclick={toggle_links} />
             </div>
-            // Show one editor at a time, because both do not fit on a phone.
+            // Show one editor at a time, because a phone has no room for both.
             if *shows_links {
                 <LinkGrid ..props.links.clone() />
             } else {

@@ -1,4 +1,5 @@
-//! The `BroadcastChannel` between the stage and the presenter's windows.
+//! The `BroadcastChannel` between the stage (the window that the audience sees) and the presenter's
+//! windows.
 
 use gloo_events::EventListener;
 use presenter_protocol::message::PresenterMessage;

@@ -1,4 +1,5 @@
-//! The contents of the presenter's window.
+//! The contents of the presenter's window: speaker notes, a timer, and remote controls for the
+//! *stage*, which is the window that the audience sees.
 
 use std::rc::Rc;
 
@@ -21,7 +22,7 @@ use crate::ui::icon::Icon;
 /// Properties of [`Dashboard`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DashboardProps {
-    /// The texts.
+    /// The localized strings.
     pub texts: Rc<Texts>,
     /// The latest known state of the stage.
     pub follower: Follower,
@@ -275,10 +276,10 @@ fn lessons(props: &DashboardProps) -> Html {
     }
 }
 
-/// Renders a summary of each server and message, with their commands.
+/// Renders a summary of each server and each message in flight, with buttons that act on them.
 fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
     let server_item = |report: &ServerReport| {
-        let ServerReport { server, symbol: sign, state, term, log, is_crashed, is_paused } = report;
+        let ServerReport { server, symbol, state, term, log, is_crashed, is_paused } = report;
         let button = |name: Key, icon: Icon, verb: &str| {
             html! {
                 <Button class="icon-button" name={props.text(name)} {icon} compact=true
@@ -288,7 +289,7 @@ fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
         html! {
             <li key={server.clone()} class="presenter-sheet">
                 <b>{ server }</b>
-                <span>{ sign }{ " " }{ state }</span>
+                <span>{ symbol }{ " " }{ state }</span>
                 <span>{ props.text(key!("sheet-term")) }{ " " }<b>{ term }</b></span>
                 <code>{ log }</code>
                 <span class="presenter-acts" role="group" aria-label={server.clone()}>
@@ -323,7 +324,7 @@ fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
     }
 }
 
-/// Renders a message in flight, with its commands.
+/// Renders a message in flight, with buttons that deliver or drop it.
 fn message_item(props: &DashboardProps, id: u64, label: &str) -> Html {
     let button = |name: Key, icon: Icon, verb: &str| {
         html! {

@@ -1,7 +1,8 @@
 //! The presenter's window, which shows the notes and controls that the audience should not see.
 //!
-//! The stage owns all state. This window displays the stage's reports and sends it commands, so it
-//! can be closed or reloaded at any time.
+//! The *stage*, which is the window that the audience sees, owns all state. The presenter's window
+//! only displays the stage's reports and sends it commands, so it can be closed or reloaded at any
+//! time.
 
 mod channel;
 mod dashboard;
@@ -44,7 +45,8 @@ const STYLE: &str = concat!(
 /// Renders the window.
 pub fn run() {
     spawn_local(async {
-        // Wait for the texts, so that the wrong language never flashes up.
+        // Wait for the translations, so that the window never appears briefly in the wrong
+        // language.
         let Some(initial) = language::load_all_texts().await else {
             return;
         };
@@ -56,7 +58,7 @@ pub fn run() {
 /// Properties of [`Presenter`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PresenterProps {
-    /// The initial texts.
+    /// The localized strings for the initial language.
     pub texts: Rc<Texts>,
     /// The name of the stage to connect to, from the URL.
     pub stage: Option<String>,
@@ -170,7 +172,7 @@ fn use_commands(store: &UseReducerHandle<FollowerStore>) -> Callback<PresenterCo
     send
 }
 
-/// Makes the stage's shortcuts and a clicker work in this window too.
+/// Makes the stage's keyboard shortcuts and a presentation clicker work in this window too.
 #[hook]
 fn use_keys(send: &Callback<PresenterCommand>) {
     let send = send.clone();
@@ -219,7 +221,7 @@ fn command_for_key(event: &KeyboardEvent) -> Option<PresenterCommand> {
     })
 }
 
-/// Returns the texts in the stage's language.
+/// Returns the localized strings in the stage's language.
 #[hook]
 fn use_texts(first: &Rc<Texts>, lang: Option<&str>) -> Rc<Texts> {
     let texts = use_state_eq(|| first.clone());
@@ -238,7 +240,7 @@ fn use_texts(first: &Rc<Texts>, lang: Option<&str>) -> Rc<Texts> {
     (*texts).clone()
 }
 
-/// Returns the lessons or a load error, and `None` while they are loading.
+/// Returns the lessons or a load error, or `None` while they are still loading.
 #[hook]
 fn use_catalog(language: Language) -> Option<Result<Rc<Catalog>, ()>> {
     let catalog = use_state_eq(|| None);

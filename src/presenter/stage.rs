@@ -1,4 +1,5 @@
-//! The stage's end of the presenter protocol: it sends reports and executes commands.
+//! The stage's end of the presenter protocol. The *stage* is the window that the audience sees. It
+//! sends reports to the presenter's window and executes the commands that it receives.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,14 +34,15 @@ const NAME_KEY: &str = "raft-workshop-stage";
 /// The storage key of the timers.
 const TIMERS_KEY: &str = "raft-workshop-timers";
 
-/// The time after which a silent presenter is considered gone, in milliseconds. Browsers throttle a
-/// hidden window's timers to once a minute.
+/// The time after which a silent presenter is considered gone, in milliseconds. It must exceed a
+/// minute, because browsers throttle a hidden window's timers to once a minute.
 const PRESENTER_TIMEOUT_MS: u32 = 75_000;
 
 /// The interval for checking whether the presenter's window has been closed.
 const POLL_MS: u32 = 2 * HEARTBEAT_MS;
 
-/// The maximum number of messages in a report. The oldest ones are included.
+/// The maximum number of in-flight Raft messages that a report lists. If there are more, the oldest
+/// are listed.
 const MAX_REPORTED_MESSAGES: usize = 12;
 
 /// The latest page state, which the stage needs to answer a presenter.
@@ -63,11 +65,12 @@ struct StageLink {
     timers: Timers,
     audience: Audience,
     audience_setter: UseStateSetter<Audience>,
-    /// The setter for whether the user has switched to the projector view.
+    /// The setter for the flag that says whether the projector view is on.
     projected_setter: UseStateSetter<bool>,
     screen: RoomScreen,
     screen_setter: UseStateSetter<RoomScreen>,
-    /// The last packed lesson that was sent.
+    /// The serialized lesson file that was last sent to the presenter, so that it is sent only
+    /// once.
     last_sent: Option<String>,
     /// The timer that expires when the presenter stays silent.
     presenter_timeout: Option<Timeout>,
@@ -76,8 +79,8 @@ struct StageLink {
     latest: Option<Latest>,
 }
 
-/// Connects the page to presenter windows, unless it is embedded. Hosting a room also counts as
-/// presenting.
+/// Connects the page to the presenter's windows, unless the page is embedded. `has_room` says
+/// whether the page hosts a shared room, which also counts as presenting.
 #[hook]
 pub fn use_stage(
     shared: &Shared,
@@ -126,9 +129,9 @@ pub fn use_stage(
         };
         use_effect(move || link.borrow_mut().latest = Some(latest));
     }
-    let own = link.clone();
+    let effect_link = link.clone();
     use_effect_with((), move |()| {
-        let listeners = (!embedded).then(|| set_up(&own));
+        let listeners = (!embedded).then(|| set_up(&effect_link));
         move || drop(listeners)
     });
     {
@@ -173,7 +176,7 @@ fn use_presented(shared: &Shared, is_presented: bool) {
 /// Returns the report for presenters, without the fields that [`StageLink`] fills in.
 fn report(state: &AppState, shared: &Shared) -> StageReport {
     let texts = &shared.texts;
-    let is_away = state.has_diverged();
+    let has_diverged = state.has_diverged();
     let server = |node: &Node| {
         let server = ServerView::new(state.cluster(), node);
         ServerReport {
@@ -188,7 +191,7 @@ fn report(state: &AppState, shared: &Shared) -> StageReport {
     };
     let task_text = |reading: &Reading| {
         let instruction =
-            reading.requested_action().filter(|_| !is_away && !reading.is_replaying())?;
+            reading.requested_action().filter(|_| !has_diverged && !reading.is_replaying())?;
         Some(explain::task::sentence(texts, instruction))
     };
     let message = |envelope: &Rc<Envelope>| {
@@ -207,7 +210,7 @@ fn report(state: &AppState, shared: &Shared) -> StageReport {
             Some(forward) => forward_name(&forward).map(|name| texts.get(name)),
             None => Some(texts.get(key!("button-step"))),
         },
-        has_diverged: is_away,
+        has_diverged,
         is_playing: state.is_playing(),
         is_holding: state.timeline().is_holding(),
         time: state.cluster().now(),
@@ -249,7 +252,7 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
                 receive(&listener_link, stage.as_deref(), &command);
             }
         });
-        // Let a presenter from before a reload reconnect.
+        // Send a report so that a presenter's window that was connected before a reload reconnects.
         link.send_report();
     }
     let window = web_sys::window();
@@ -268,7 +271,8 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
     [
         window.as_ref().map(|window| EventListener::new(window, "pagehide", on_pagehide)),
         window.as_ref().map(|window| {
-            // Use the capture phase, to see the page before this key press closes a panel.
+            // Listen in the capture phase, so that the handler runs before this key press closes a
+            // panel.
             let options = EventListenerOptions::run_in_capture_phase();
             EventListener::new_with_options(window, "keydown", options, escape)
         }),
@@ -296,7 +300,7 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
         (_, PresenterCommand::Bye) => return it.set_audience(Audience::Alone),
         (_, PresenterCommand::Blank) => {
             let screen = it.screen.clone().with_blank_toggled();
-            it.show(screen);
+            it.set_screen(screen);
         }
         (_, PresenterCommand::Reveal)
             if !it.latest.as_ref().is_some_and(|latest| latest.awaits_answer) =>
@@ -304,7 +308,7 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
             let position = it.latest.as_ref().and_then(|latest| latest.report.position.clone());
             if let Some(position) = position {
                 let screen = it.screen.clone().with_notes_toggled(&position);
-                it.show(screen);
+                it.set_screen(screen);
             }
         }
         (_, PresenterCommand::PauseTimer) => it.timers.pause_or_resume(now_ms()),
@@ -312,10 +316,11 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
         (_, command) => {
             let latest = it.latest.as_ref();
             let latest = latest.map(|it| (it.shared.clone(), it.open.clone(), it.is_list_open));
-            // Dispatching an action can re-render at once, which borrows this value.
+            // Release the borrow first: dispatching can re-render synchronously, and rendering
+            // borrows the link again.
             drop(it);
             if let Some((shared, open, is_list_open)) = latest {
-                // The audience should see the effect of the command.
+                // Close the lesson list, so that the audience sees the effect of the command.
                 if is_list_open {
                     shared.dispatch(UiAction::Close);
                 }
@@ -330,17 +335,17 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
     it.send_report();
 }
 
-/// Waits up to `left_ms` before treating the presenter as gone. Also polls whether the window is
-/// closed, because a busy browser may drop its `Bye`.
-fn watch_presenter(link: Rc<RefCell<StageLink>>, left_ms: u32) -> Timeout {
-    Timeout::new(POLL_MS.min(left_ms), move || {
-        let left_ms = left_ms.saturating_sub(POLL_MS);
+/// Waits up to `remaining_ms` before treating the presenter as gone. Also polls whether the
+/// presenter's window has been closed, because a busy browser may drop the window's `Bye` message.
+fn watch_presenter(link: Rc<RefCell<StageLink>>, remaining_ms: u32) -> Timeout {
+    Timeout::new(POLL_MS.min(remaining_ms), move || {
+        let remaining_ms = remaining_ms.saturating_sub(POLL_MS);
         let mut it = link.borrow_mut();
         let is_closed = it.window.as_ref().is_some_and(|window| window.closed() != Ok(false));
-        if is_closed || left_ms == 0 {
+        if is_closed || remaining_ms == 0 {
             return it.set_audience(Audience::Alone);
         }
-        it.presenter_timeout = Some(watch_presenter(link.clone(), left_ms));
+        it.presenter_timeout = Some(watch_presenter(link.clone(), remaining_ms));
     })
 }
 
@@ -355,17 +360,18 @@ fn execute(shared: &Shared, open: &Callback<(String, usize)>, command: &Presente
 }
 
 impl StageLink {
-    /// Sets the audience mode.
+    /// Records whether a presenter is connected. If the controls become visible, also unblanks the
+    /// screen and hides the speaker notes.
     fn set_audience(&mut self, audience: Audience) {
         self.audience = audience;
         self.audience_setter.set(audience);
         if !audience.hides_controls() {
-            self.show(RoomScreen::default());
+            self.set_screen(RoomScreen::default());
         }
     }
 
     /// Sets the state of the audience's screen.
-    fn show(&mut self, screen: RoomScreen) {
+    fn set_screen(&mut self, screen: RoomScreen) {
         self.screen = screen.clone();
         self.screen_setter.set(screen);
     }
@@ -426,7 +432,8 @@ impl StageLink {
     }
 }
 
-/// Removes and returns a value that this tab's previous page stored, so that no later page gets it.
+/// Returns a value that this tab stored before a reload, and removes it so that it is used only
+/// once.
 fn take_stored(name: &str) -> Option<String> {
     let storage = browser::session_storage()?;
     let text = storage.get_item(name).ok()??;

@@ -1,14 +1,16 @@
 //! A live thumbnail of the audience's screen, for a presenter who faces away from it.
 //!
-//! It is a scaled-down frame with a copy of the stage's DOM. Every view therefore looks the same as
-//! on the stage, and no second simulator has to be kept in sync.
+//! The thumbnail is a scaled-down iframe with a copy of the DOM of the audience's window (the
+//! *stage*). Every view therefore looks the same as on the stage, and no second simulator has to be
+//! kept in sync.
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlIFrameElement, Window};
 use yew::prelude::*;
 
-/// The refresh interval, in milliseconds. The stage shares its thread with this window.
+/// The refresh interval, in milliseconds. It is fairly long because the stage runs on the same
+/// thread as this window.
 const REFRESH_MS: u32 = 250;
 
 /// The frame's initial document. It disables animations, which would restart with every copy.
@@ -19,7 +21,8 @@ pub(super) struct ThumbnailProps {
     pub(super) name: AttrValue,
 }
 
-/// Renders the thumbnail. It is hidden if the browser denies access to the opener.
+/// Renders the thumbnail. It is hidden if the browser denies access to the window that opened this
+/// one.
 #[component]
 pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
     let node = use_node_ref();
@@ -54,14 +57,14 @@ fn mirror(frame: &HtmlIFrameElement) -> Option<()> {
 /// Copies the page if it has changed. The styles are copied only once.
 fn copy(from: &Document, to: &Document) -> Option<()> {
     let (page, body) = (from.query_selector(".app").ok()??, to.body()?);
-    let (root, own_root) = (from.document_element()?, to.document_element()?);
+    let (root, copy_root) = (from.document_element()?, to.document_element()?);
     for name in ["lang", "data-theme"] {
-        own_root.set_attribute(name, &root.get_attribute(name).unwrap_or_default()).ok()?;
+        copy_root.set_attribute(name, &root.get_attribute(name).unwrap_or_default()).ok()?;
     }
     if !body.has_child_nodes() {
         let styles = from.query_selector_all("head > style").ok()?;
         for style in (0..styles.length()).filter_map(|nth| styles.item(nth)) {
-            own_root.first_child()?.append_child(&style.clone_node_with_deep(true).ok()?).ok()?;
+            copy_root.first_child()?.append_child(&style.clone_node_with_deep(true).ok()?).ok()?;
         }
     }
     if !page.is_equal_node(body.first_child().as_ref()) {

@@ -29,7 +29,8 @@ pub fn Banner(props: &BannerProps) -> Html {
     }
     let names: Vec<String> =
         disabled.iter().map(|rule| explain::rule_name(&shared.texts, rule)).collect();
-    // The banner has room for the consequence only if a single rule is disabled.
+    // The banner has room to explain the consequence of only one rule. The text omits it if several
+    // rules are disabled.
     let consequence =
         disabled.iter().next().map(|rule| explain::rule_sentences(&shared.texts, rule).1);
     let rules = [

@@ -1,4 +1,5 @@
-//! The notice about the user's last action, with buttons for follow-up actions.
+//! The notice: a line of feedback on the user's last action, sometimes with buttons for a follow-up
+//! action.
 
 use app_state::{ClusterAction, Notice, RunAction, RunLimit, StorageError, UrlParameterError};
 use cluster::Refusal;
@@ -56,8 +57,8 @@ pub fn NoticeLine(props: &NoticeProps) -> Html {
     }
 }
 
-/// Replaces the backticks that error messages put around code with quotation marks. A run of
-/// several backticks is a code fence, and stays.
+/// Replaces the backticks around code in an error message with quotation marks. Consecutive
+/// backticks are a code fence and are left unchanged.
 pub(crate) fn quote_code(texts: &Texts, text: &str) -> String {
     let [open, close] = if texts.lang() == "ru" { ['«', '»'] } else { ['“', '”'] };
     let (mut quoted, mut rest) = (String::new(), text);
@@ -106,9 +107,10 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         }
         Notice::Undone(label) => undo_text(key!("notice-took-back"), label),
         Notice::Redone(label) => undo_text(key!("notice-did-again"), label),
-        Notice::NewBranch { created: begun, previous: kept } => {
+        Notice::NewBranch { created, previous } => {
             let name = |branch: &Branch| explain::branch_name(texts, branch).into();
-            texts.with(key!("notice-new-future"), &[("begun", name(begun)), ("kept", name(kept))])
+            let args = [("begun", name(created)), ("kept", name(previous))];
+            texts.with(key!("notice-new-future"), &args)
         }
         Notice::MajorityCutOff { first, majority } => {
             let servers = explain::servers(texts, *majority);
@@ -167,8 +169,11 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-no-texts"), &[("language", language.name().into())])
         }
         Notice::UrlParameters(errors) => {
-            let sentence = |UrlParameterError { parameter: asked, valid_values: possible }: &UrlParameterError| {
-                let args = [("asked", asked.clone().into()), ("possible", possible.clone().into())];
+            let sentence = |error: &UrlParameterError| {
+                let args = [
+                    ("asked", error.parameter.clone().into()),
+                    ("possible", error.valid_values.clone().into()),
+                ];
                 texts.with(key!("notice-address"), &args)
             };
             errors.iter().map(sentence).collect::<Vec<_>>().join(" ")

@@ -1,4 +1,5 @@
-//! The safety chip, which opens a list of the safety properties.
+//! The safety indicator: a small button (the chip) that shows whether Raft's safety properties
+//! hold, and opens a list of them.
 
 use cluster::{Cluster, Property};
 use text::key;
@@ -18,7 +19,7 @@ pub struct SafetyProps {
 }
 
 impl SafetyProps {
-    /// Collects the properties from a cluster.
+    /// Builds the component's properties from a cluster.
     #[must_use]
     pub fn of(cluster: &Cluster) -> Self {
         Self {
@@ -33,8 +34,8 @@ pub fn indicators(cluster: &Cluster) -> Html {
     html! { <Safety ..SafetyProps::of(cluster) /> }
 }
 
-/// Renders the chip and the list. Exactly-once execution is listed only if clients retry or it is
-/// violated.
+/// Renders the chip and the list. The exactly-once property is listed only if clients retry their
+/// requests or the property is violated.
 #[component]
 pub fn Safety(props: &SafetyProps) -> Html {
     let shared = use_shared();

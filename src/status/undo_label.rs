@@ -6,7 +6,7 @@ use text::{Texts, key};
 
 use explain::{branch_name, sentence};
 
-/// Describes a change as a phrase that can follow a colon.
+/// Describes a change as a short phrase for the undo or redo notice, where it follows a colon.
 #[must_use]
 pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
     let with_name = |key, name: &str| texts.with(key, &[("name", name.to_owned().into())]);

@@ -1,7 +1,7 @@
 //! Autosave, which lets the state survive a reload or a crash of the tab.
 //!
-//! Each tab saves its own state. The last state of any tab is saved too, so that it can be restored
-//! in a later visit.
+//! Each tab saves its own state in session storage. The most recent state from any tab is also
+//! saved in local storage, so that it can be restored on a later visit.
 
 use std::cell::RefCell;
 
@@ -26,7 +26,7 @@ const PREVIOUS_KEY: &str = "raft-workshop-session-before";
 /// The storage key for a backup of a state that could not be restored exactly.
 const BACKUP_KEY: &str = "raft-workshop-session-aside";
 
-/// The storage key that records that the story has been offered.
+/// The storage key of the flag that says the introductory tour (the story) has been offered.
 const STORY_OFFERED_KEY: &str = "raft-workshop-story-offered";
 
 /// The autosave interval while the clock is running, in milliseconds. User actions are saved at
@@ -48,8 +48,8 @@ pub fn restore_tab_session() -> Option<Result<AppState, Notice>> {
     Some(restore(&tab_session_text()?))
 }
 
-/// Copies the last state of any tab to where [`restore_previous`] finds it, before it is
-/// overwritten.
+/// Copies the most recently saved state to the key that [`restore_previous`] reads. Call this
+/// before the next autosave overwrites that state.
 pub fn save_as_previous() {
     if let (Some(text), Some(storage)) = (read(local_storage(), SESSION_KEY), local_storage()) {
         // If storage is full, the previous state cannot be restored later.
@@ -84,7 +84,8 @@ fn restore(text: &str) -> Result<AppState, Notice> {
     Ok(state.after(UiAction::Notify(notice)))
 }
 
-/// Restores the previous state, and makes the current one the previous. Undo swaps them back.
+/// Restores the previous visit's state. The state that it replaces becomes the new previous state,
+/// and Undo swaps the two back.
 pub fn restore_previous(shared: &Shared) {
     if let Some(text) = read(local_storage(), PREVIOUS_KEY) {
         shared.dispatch(match restore(&text) {
@@ -128,8 +129,8 @@ impl Autosave {
     }
 }
 
-/// Offers the story once, on a first visit without URL parameters. Must be called before
-/// [`use_autosave`], which makes the visit no longer look like the first.
+/// Offers the introductory story once, on a first visit without URL parameters. Call this before
+/// [`use_autosave`], because once a state has been saved, the visit no longer looks like the first.
 #[hook]
 pub fn use_story_offer(shared: &Shared, embedded: bool) {
     let shared = shared.clone();
@@ -151,14 +152,14 @@ fn is_first_visit() -> bool {
         && [SESSION_KEY, STORY_OFFERED_KEY].into_iter().all(is_unset)
 }
 
-/// Records that the story was offered. Returns `false` without storage, where it would be offered
-/// on every visit.
+/// Records that the story was offered, and returns whether that succeeded. If it cannot be
+/// recorded, the caller skips the offer rather than repeat it on every visit.
 fn record_offer() -> bool {
     local_storage().is_some_and(|storage| storage.set_item(STORY_OFFERED_KEY, "1").is_ok())
 }
 
-/// Saves the state as it changes. An embedded page does not, so that slides never overwrite the
-/// user's own work.
+/// Saves the state as it changes. An embedded page saves nothing, so that slides never overwrite
+/// the user's own work.
 #[hook]
 pub fn use_autosave(state: &AppState, shared: &Shared, embedded: bool) {
     let autosave = use_memo((), |()| RefCell::new(Autosave::default()));

@@ -1,4 +1,4 @@
-//! Opens the run in the URL's fragment.
+//! Opens a shared link: a simulation run that is encoded in the URL's fragment.
 
 use app_state::{Notice, RunAction, UiAction};
 use gloo_events::EventListener;
@@ -8,7 +8,8 @@ use yew::prelude::*;
 
 use crate::ui::shared::Shared;
 
-/// The prefix of a fragment that admits a presenter's page to a room and contains no run.
+/// The prefix of the fragment that lets a page join a shared room as its presenter. Such a fragment
+/// contains no run.
 pub(crate) const PRESENTER_FRAGMENT: &str = "#lead=";
 
 /// Returns whether the URL may contain a run.

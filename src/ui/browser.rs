@@ -6,7 +6,7 @@ use web_sys::Storage;
 /// The storage key of the theme, which `index.html` reads before the first paint.
 const THEME_KEY: &str = "raft-workshop-theme";
 
-/// The locale suffixes of the regions that use Letter paper.
+/// The locale suffixes of the regions that use US Letter paper.
 const LETTER_REGIONS: [&str; 4] = ["-US", "-CA", "-MX", "-PH"];
 
 /// Returns the page's URL without its query and fragment.
@@ -98,7 +98,8 @@ pub fn set_query_param(name: &str, value: Option<String>) {
     let _ = rewrite();
 }
 
-/// Returns the URL of the presenter's window for a stage, with the page's language and theme.
+/// Returns the URL of the presenter's window that controls the window named `stage`. The URL
+/// inherits this page's language and theme.
 #[must_use]
 pub fn presenter_address(stage: &str) -> String {
     let is_plain =

@@ -11,7 +11,7 @@ pub struct ButtonProps {
     pub name: AttrValue,
     /// The click handler.
     pub onclick: Callback<MouseEvent>,
-    /// The keyboard shortcut. Only menus show it next to the label.
+    /// The keyboard shortcut. It appears in the tooltip, and in menus also next to the label.
     #[prop_or_default]
     pub key_name: Option<AttrValue>,
     /// The name by which lessons and tests find the button, rendered as `data-action`.

@@ -1,5 +1,5 @@
-//! Text that is being typed and is not in the page's state yet, so that a key press re-renders only
-//! the field.
+//! Holds the text that the user is typing outside the app state, so that a key press re-renders
+//! only the input field.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -30,7 +30,8 @@ impl Draft {
         self.redraw();
     }
 
-    /// Takes the text typed since the last action. The field then shows the state's value again.
+    /// Removes and returns the text typed since the last action. The field then shows the value
+    /// from the app state again.
     pub(crate) fn take(&self) -> Option<String> {
         let text = self.0.borrow_mut().text.take();
         if text.is_some() {
@@ -47,7 +48,8 @@ impl Draft {
     }
 }
 
-/// Returns the field's text: the draft, or else `committed`, the value in the state.
+/// Returns the text to show in the field: the draft if there is one, and otherwise `committed`, the
+/// value in the app state.
 #[hook]
 pub fn use_draft(draft: &Draft, committed: &str) -> String {
     let field = use_force_update();
@@ -60,7 +62,7 @@ pub fn use_draft(draft: &Draft, committed: &str) -> String {
     }
     {
         let draft = draft.clone();
-        // A lesson or an undo has changed the value, which overrides the draft.
+        // If a lesson or an undo changes the committed value, discard the draft.
         use_effect_with(committed.to_owned(), move |_| {
             draft.take();
         });

@@ -1,5 +1,5 @@
-//! The site's other binaries, each with its own `.wasm` file. Rarely used features load on demand,
-//! and workers do not include the page's code.
+//! The site's other binaries, each with its own `.wasm` file. Keeping them separate lets rarely
+//! used features load on demand, and keeps the page's code out of the web workers.
 //!
 //! Trunk builds them from `src/bin/` as listed in `index.html`, which also defines the loader
 //! function `program`.

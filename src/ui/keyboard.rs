@@ -28,10 +28,11 @@ pub(crate) fn belongs_to_target(event: &KeyboardEvent, key: &str) -> bool {
     let element = target.as_ref();
     let kind = element.and_then(|element| element.get_attribute("type"));
     let is_arrow = SLIDER_KEYS.contains(&key);
-    // Elsewhere, these keys press a control or scroll a panel.
+    // Treat these keys as shortcuts only if the focus is on the body or on a message. On any other
+    // element, they activate a control or scroll a panel.
     if matches!(key, "Enter" | "ArrowUp" | "ArrowDown") {
-        let is_free = |it: &Element| it.matches("body, .message").unwrap_or(false);
-        return !element.is_none_or(is_free);
+        let allows_shortcut = |it: &Element| it.matches("body, .message").unwrap_or(false);
+        return !element.is_none_or(allows_shortcut);
     }
     match element.map(Element::tag_name).as_deref() {
         Some("INPUT") if kind.as_deref() == Some("range") => is_arrow,

@@ -1,4 +1,4 @@
-//! Loads the texts and switches the page's language.
+//! Loads the *texts*, which are the page's localized strings, and switches the page's language.
 //!
 //! `index.html` chooses the language before the first paint and preloads its texts alongside the
 //! WebAssembly module, which does not embed any texts. Each language's texts are a table generated
@@ -64,7 +64,8 @@ pub async fn load_initial_texts() -> Option<InitialTexts> {
     }
 }
 
-/// Loads all texts, for a binary without deferred code. Fails like [`load_initial_texts`].
+/// Loads both the initial and the remaining texts, for a binary that is downloaded in one piece.
+/// Handles failure like [`load_initial_texts`].
 pub async fn load_all_texts() -> Option<InitialTexts> {
     let initial = load_initial_texts().await?;
     if let Err(failure) = complete(&initial.texts).await {
@@ -83,7 +84,7 @@ pub(crate) async fn texts(language: Language) -> Result<Texts, FetchError> {
     Ok(texts)
 }
 
-/// Adds the texts that the first paint does not need.
+/// Downloads the texts that the first paint did not need, and adds them to `texts`.
 pub(crate) async fn complete(texts: &Texts) -> Result<(), FetchError> {
     let table = fetch(&deferred_file(Language::of(texts))).await?;
     texts.complete(table).map_err(|_| FetchError::Stale)
@@ -137,8 +138,9 @@ extern "C" {
     fn fetch_with_retries(path: &str, options: &RequestInit) -> Result<Promise, JsValue>;
 }
 
-/// Returns a callback that changes the page's language, for this visit and the next. Texts that
-/// load late are applied when they arrive, unless another language has been chosen meanwhile.
+/// Returns a callback that changes the page's language and remembers the choice for later visits.
+/// The new texts are applied when they arrive, unless the user has chosen another language in the
+/// meantime.
 #[hook]
 pub fn use_language_switch(
     shared: &Shared,

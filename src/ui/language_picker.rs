@@ -15,7 +15,7 @@ pub struct LanguagesProps {
     pub onchoose: Callback<Language>,
 }
 
-/// Renders the selector, with each language under its own name.
+/// Renders the selector. Each language is listed by its native name.
 #[component]
 pub fn Languages(props: &LanguagesProps) -> Html {
     let shared = use_shared();

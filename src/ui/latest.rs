@@ -1,5 +1,5 @@
-//! Hooks that keep the last rendered value, for callbacks that run between renders and for values
-//! that should temporarily stop updating.
+//! Hooks that remember the value from the last render. They serve callbacks that run between
+//! renders, and values that should temporarily stop updating.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -26,7 +26,7 @@ where
 #[hook]
 pub fn use_latest<T: Clone + 'static>(value: &T) -> Rc<RefCell<T>> {
     let latest = use_mut_ref(|| value.clone());
-    let (written, value) = (latest.clone(), value.clone());
-    use_effect(move || *written.borrow_mut() = value);
+    let (cell, value) = (latest.clone(), value.clone());
+    use_effect(move || *cell.borrow_mut() = value);
     latest
 }

@@ -16,18 +16,19 @@ const HEADER: &str = "Raft-Workshop-Address";
 /// The host names that refer to the local machine.
 const LOOPBACK_HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
 
-/// Returns the page's URL for use in links. On the host's own machine, this becomes the host's
-/// network address once the host has reported it. It is empty during the first render.
+/// Returns the page's URL for use in shared links. If the page was loaded from a loopback address,
+/// this asks the server for an address that other devices can reach, and returns that once it
+/// arrives. The result is empty during the first render.
 #[hook]
 pub(crate) fn use_link_address() -> String {
     let address = use_state_eq(String::new);
     let setter = address.setter();
     use_effect_with((), move |()| {
-        let own = browser::address();
-        setter.set(own.clone());
-        if LOOPBACK_HOSTS.contains(&host_of(&own)) {
+        let page_url = browser::address();
+        setter.set(page_url.clone());
+        if LOOPBACK_HOSTS.contains(&host_of(&page_url)) {
             spawn_local(async move {
-                if let Some(public) = public_address(&own).await {
+                if let Some(public) = public_address(&page_url).await {
                     setter.set(public);
                 }
             });
@@ -38,10 +39,11 @@ pub(crate) fn use_link_address() -> String {
 
 /// Asks the server for its public address. The request uses `HEAD`, which bypasses the service
 /// worker, because a cached address may belong to another network.
-async fn public_address(own: &str) -> Option<String> {
+async fn public_address(page_url: &str) -> Option<String> {
     let request = RequestInit::new();
     request.set_method("HEAD");
-    let response = JsFuture::from(web_sys::window()?.fetch_with_str_and_init(own, &request)).await;
+    let response =
+        JsFuture::from(web_sys::window()?.fetch_with_str_and_init(page_url, &request)).await;
     let response: Response = response.ok()?.unchecked_into();
     // Chromium logs the request as aborted unless its empty body is read.
     let _ = JsFuture::from(response.text().ok()?).await;

@@ -39,6 +39,7 @@ pub(crate) fn show_error(error: FetchError, file: &str) {
         };
         fail.call3(&screen, &error.name().into(), &file.into(), &status).ok()
     };
-    // Without `index.html` there is no loading screen to show it on.
+    // If the page was not loaded through `index.html`, there is no loading screen, so ignore the
+    // failure.
     let _ = show();
 }

@@ -1,4 +1,5 @@
-//! The presenter's status as other views see it, and the button that opens the presenter's window.
+//! The state of presenter mode, which other components read, and the button that opens the
+//! presenter's window. The *projector view* is the simplified page that the audience sees.
 
 use text::key;
 use yew::prelude::*;
@@ -12,7 +13,8 @@ use crate::ui::shared::use_shared;
 pub struct PresenterState {
     /// Whether the page shows the projector view.
     pub is_projected: bool,
-    /// Whether a presenter's window controls the projector view, which then has no controls itself.
+    /// Whether a presenter's window is controlling the projector view. If so, the projector view
+    /// hides its own controls.
     pub has_window: bool,
     /// Whether the screen is blanked.
     pub is_blank: bool,

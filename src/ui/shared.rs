@@ -1,4 +1,4 @@
-//! The context available to every component: the texts and the action dispatcher.
+//! The context available to every component: the localized strings and the action dispatcher.
 
 use std::cell::Cell;
 use std::ops::Deref;
@@ -41,10 +41,10 @@ impl Reducible for Store {
     }
 }
 
-/// The context available to every component: the texts and the action dispatcher.
+/// The localized strings and the action dispatcher, which every component can access.
 #[derive(Clone, PartialEq)]
 pub struct Shared {
-    /// The page's texts.
+    /// The localized strings in the page's language.
     pub texts: Rc<Texts>,
     dispatcher: UseReducerDispatcher<Store>,
     clock: Rc<Cell<f64>>,
@@ -64,8 +64,8 @@ impl Shared {
         Self { texts, dispatcher, clock, draft }
     }
 
-    /// Dispatches an action, after bringing the state up to date with the time on screen and the
-    /// typed text.
+    /// Dispatches an action. The app state lags behind the screen between actions, so this first
+    /// dispatches the current virtual time and any text that is being typed.
     pub fn dispatch(&self, action: impl Into<Action>) {
         self.dispatcher.dispatch(Action::Clock(ClockAction::Tick(self.clock.get() as Micros)));
         if let Some(text) = self.draft.take() {
@@ -125,7 +125,8 @@ pub fn use_shared() -> Shared {
     use_context::<Shared>().expect("the root component provides the shared context")
 }
 
-/// Render counters for tests. Almost every component calls `use_shared`, so it counts the renders.
+/// Render counters for tests. Renders are counted in `use_shared`, because almost every component
+/// calls it.
 #[cfg(all(test, target_arch = "wasm32"))]
 pub(crate) mod renders {
     use std::cell::Cell;

@@ -11,7 +11,7 @@ use super::browser;
 /// Returns an element's size and re-renders when it changes.
 #[hook]
 pub fn use_space(node: &NodeRef) -> Space {
-    // Assume a projector until the element has been measured.
+    // Assume a projector-sized screen until the element has been measured.
     let space = use_state_eq(|| Space { width: 1500.0, height: 900.0, rem: 20.0, is_touch: false });
     {
         let (space, node) = (space.clone(), node.clone());

@@ -14,7 +14,7 @@ pub struct ToggleProps {
     pub on: bool,
     /// The click handler.
     pub onclick: Callback<MouseEvent>,
-    /// The text keys for on and off.
+    /// The translation keys of the words for "on" and "off".
     #[prop_or((key!("switch-on"), key!("switch-off")))]
     pub labels: (Key, Key),
     /// The id of the element that describes the switch.

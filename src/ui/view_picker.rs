@@ -1,4 +1,4 @@
-//! The switch between the views in the middle of the page.
+//! The menu that selects the main view: the cluster, the space-time diagram or the logs.
 
 use app_state::UiAction;
 use share::View;
@@ -25,7 +25,8 @@ pub fn Views(props: &ViewsProps) -> Html {
     let shared = use_shared();
     let button = |(view, key, key_name): (View, Key, Option<AttrValue>)| {
         let chosen = props.view == view;
-        // Choosing the current view must not toggle back to the stage.
+        // `ToggleView` on the current view would switch back to the cluster view, so do nothing
+        // instead.
         let onclick =
             if chosen { Callback::noop() } else { shared.callback(UiAction::ToggleView(view)) };
         let action = match view {

@@ -1,5 +1,6 @@
-//! Background tasks: autosave, opening links and files, loading lessons, and the connections to a
-//! presenter and a room.
+//! Background tasks: autosave, opening links and files, loading lessons, and the connections to the
+//! presenter's window and to a shared room. Their code is deferred, which means that it is
+//! downloaded after the first paint.
 
 use app_state::AppState;
 use web_sys::FileList;
@@ -43,7 +44,7 @@ pub struct BackgroundProps {
     pub state: AppState,
     /// Whether the page is embedded in another one.
     pub embedded: bool,
-    /// The callback that receives the contexts.
+    /// The callback that receives the [`Provided`] values whenever they change.
     pub onprovide: Callback<Provided>,
 }
 

@@ -1,4 +1,5 @@
-//! Downloads the deferred code.
+//! Downloads the deferred code: the second WebAssembly file, which has everything that the first
+//! paint does not need.
 
 use std::pin::Pin;
 use std::rc::Rc;
@@ -14,7 +15,8 @@ use crate::ui::language;
 /// The pending download. It resolves to `None` on failure.
 pub type Fetch = Pin<Box<dyn Future<Output = Option<&'static DeferredPart>>>>;
 
-/// Fetches the deferred code and its texts. Returns `None` if either fails.
+/// Fetches the deferred code and the localized strings that it uses. Returns `None` if either
+/// download fails.
 pub async fn fetch_with_texts(
     fetch: fn() -> Fetch,
     texts: &Texts,

@@ -1,5 +1,6 @@
-//! The code that the first paint does not need: the other views, the panels, lessons, seats, props
-//! and background tasks. It is fetched as soon as the stage is on screen.
+//! The deferred code, which is everything that the first paint does not need: the other views, the
+//! panels, lessons, the role-play, the print view and background tasks. It is fetched as soon as
+//! the cluster is on screen.
 //!
 //! In a release build, everything reachable only from [`DEFERRED`] goes into a separate file. Code
 //! on the path to the first paint therefore passes a [`Part`] to [`Deferred`] and never refers to

@@ -1,4 +1,5 @@
-//! The list of everything that the deferred code can render.
+//! The parts of the page whose code is *deferred*: it ships in a second WebAssembly file that is
+//! downloaded after the first paint. The *stage* is the drawing of the cluster.
 
 use app_state::{AppState, Notice};
 use yew::prelude::*;
@@ -34,8 +35,8 @@ pub struct DeferredPart {
     pub(crate) requested_run: fn() -> Option<Result<AppState, Notice>>,
 }
 
-/// The root of the deferred code. If anything on the path to the first paint refers to it, all of
-/// that code ends up in the first file.
+/// The root of the deferred code. Code that runs before the first paint must not refer to it, or
+/// the deferred code ends up in the first WebAssembly file.
 pub static DEFERRED: DeferredPart =
     DeferredPart { render: Part::render, requested_run: start::requested_run };
 
@@ -64,11 +65,11 @@ pub enum Part {
     Participant(Box<ParticipantViewProps>),
     /// The overview of the active plan.
     PlanOverview(AppState),
-    /// The offer to play the introductory story.
+    /// The offer to play the introductory tour.
     StoryOffer,
     /// The current page of a lesson.
     Lesson(AppState),
-    /// The state diagram above the stage.
+    /// The follower, candidate and leader state diagram above the stage.
     Roles(AppState),
     /// The servers that the user plays, and the score.
     SeatBar(AppState),
@@ -80,11 +81,11 @@ pub enum Part {
     Inspector(AppState),
     /// The narration line under the stage.
     Narration(AppState),
-    /// The timeline, and the painter that moves its cursor.
+    /// The timeline, and the per-frame animator that moves its cursor.
     Timeline(AppState, Painter),
     /// The progress of a script.
     ScriptBar(Box<ScriptBarProps>),
-    /// The print view for the paper game.
+    /// The printable materials for the pen-and-paper role-play.
     PrintView(PrintViewProps),
 }
 

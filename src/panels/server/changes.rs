@@ -1,4 +1,5 @@
-//! A step's changes to a server: before and after, and why.
+//! The section of the server inspector that shows the server's most recent state change: the old
+//! and new values, and the reason.
 
 use cluster::Node;
 use cluster::history::Moment;
@@ -34,7 +35,8 @@ pub(super) fn LastChange(props: &ServerProps) -> Html {
     }
 }
 
-/// Returns the number of steps since the server last changed, that step, and the server after it.
+/// Finds the last step that changed the server. Returns how many steps ago it was, the step itself,
+/// and the server's state after it.
 fn last_change(
     ServerProps { cluster, past, server }: &ServerProps,
 ) -> Option<(usize, &Moment, &Node)> {
@@ -53,10 +55,10 @@ fn render_change(shared: &Shared, moment: &Moment, after: &Node) -> Html {
     let texts = &shared.texts;
     let before = moment.before.node(after.id());
     let lines = explain::explain_step_after(texts, &moment.before, &moment.events);
-    let own = lines.iter().filter(|line| line.server == Some(after.id()));
+    let server_lines = lines.iter().filter(|line| line.server == Some(after.id()));
     html! {
         <>
-            { for own.map(|line| explanation(texts, line)) }
+            { for server_lines.map(|line| explanation(texts, line)) }
             <dl class="changed-list">
                 { for explain::state_changes(texts, before, after).iter().map(|it| row(shared, it)) }
             </dl>

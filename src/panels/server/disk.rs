@@ -18,7 +18,8 @@ pub(super) struct DiskProps {
     pub(super) server: ServerId,
 }
 
-/// Renders the buttons that wipe the disk, make it fail or lie, and complete a pending write.
+/// Renders the buttons that complete a pending write, wipe the disk, fail a write, or make the disk
+/// acknowledge writes that it has not persisted.
 #[component]
 pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     let shared = use_shared();
@@ -33,9 +34,9 @@ pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     let command_button = |command| button(shared.command_label(&command), command, None);
     let settings = *cluster.settings();
     let lies = settings.disk_lies.contains(id);
-    let own = ServerSet::from_iter([id]);
+    let this_server = ServerSet::from_iter([id]);
     let disk_lies =
-        if lies { settings.disk_lies.without(id) } else { settings.disk_lies.union(own) };
+        if lies { settings.disk_lies.without(id) } else { settings.disk_lies.union(this_server) };
     html! {
         <div class="panel-row">
             if cluster.writing().any(|server| server == id) {

@@ -31,7 +31,7 @@ use crate::ui::shared::{Shared, use_shared};
 pub(super) struct ServerFormProps {
     /// The cluster.
     pub(super) cluster: Rc<Cluster>,
-    /// The recent moments, oldest first.
+    /// The recent simulation steps, oldest first.
     pub(super) past: Rc<VecDeque<Rc<Moment>>>,
     /// The server to inspect.
     pub(super) server: ServerId,
@@ -57,12 +57,12 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     let (snapshot, read, read_here) =
         (Command::TakeSnapshot(id), Command::Read(Some(id)), Command::ReadHere(id));
     let members = cluster.members();
-    let (key, others) = if members.contains(id) {
+    let (key, new_members) = if members.contains(id) {
         (key!("server-remove"), members.without(id))
     } else {
         (key!("server-add"), members.union(ServerSet::from_iter([id])))
     };
-    let change = Command::ChangeMembers(others);
+    let change = Command::ChangeMembers(new_members);
     let seat_action = if taken {
         Action::Seat(SeatAction::Leave(id))
     } else {

@@ -38,7 +38,7 @@ pub(super) fn ReceivedMessages(props: &ReceivedProps) -> Html {
             if messages.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("inspector-received-none")) }</p>
             }
-            <ol class="received">{ for messages.iter().map(|envelope| item(&shared, envelope)) }</ol>
+            <ol class="received">{ for messages.iter().map(|message| item(&shared, message)) }</ol>
         </section>
     }
 }

@@ -1,4 +1,5 @@
-//! The state diagram of Figure 4, with the server's role and last transition highlighted.
+//! The server state diagram from Figure 4 of the Raft paper, with the server's current role and
+//! last transition highlighted.
 
 use layout::{ROLES_WIDTH, Rect, RoleArrow, Roles, Transition};
 use raft::RoleKind;
@@ -47,7 +48,7 @@ fn points(arrow: &RoleArrow) -> String {
     arrow.line.iter().map(point).collect::<Vec<_>>().join(" ")
 }
 
-/// Renders the arrowhead.
+/// Renders the head of a transition's arrow, highlighted if it is the `last` transition.
 fn arrowhead(arrow: &RoleArrow, last: Option<Transition>) -> Html {
     let [.., before, end] = &arrow.line[..] else {
         return html! {};

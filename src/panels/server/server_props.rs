@@ -1,4 +1,4 @@
-//! The properties shared by the parts of a server's panel.
+//! The properties shared by the sections of the server inspector.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use cluster::history::Moment;
 use raft::ServerId;
 use yew::prelude::*;
 
-/// A server and the recent moments.
+/// The server to inspect, its cluster, and the recent simulation steps.
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ServerProps {
     pub(super) cluster: Rc<Cluster>,

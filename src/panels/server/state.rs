@@ -26,7 +26,7 @@ pub(super) fn ServerState(props: &StateProps) -> Html {
     let (persistent, volatile): (Vec<StateVariable>, Vec<StateVariable>) =
         explain::state_variables(&shared.texts, node)
             .into_iter()
-            .partition(|fact| fact.is_persistent);
+            .partition(|variable| variable.is_persistent);
     let timer = node.up().and_then(|server| server.role().election_timer());
     let remaining = timer.map(|timer| {
         let ms = timer.ends_at.saturating_sub(props.cluster.now()).div_ceil(1_000);
@@ -48,7 +48,9 @@ pub(super) fn ServerState(props: &StateProps) -> Html {
     }
 }
 
-fn list(facts: &[StateVariable]) -> Html {
-    let row = |fact: &StateVariable| html! { <><dt>{ &fact.name }</dt><dd>{ &fact.value }</dd></> };
-    html! { <dl class="holds">{ for facts.iter().map(row) }</dl> }
+fn list(variables: &[StateVariable]) -> Html {
+    let row = |variable: &StateVariable| {
+        html! { <><dt>{ &variable.name }</dt><dd>{ &variable.value }</dd></> }
+    };
+    html! { <dl class="holds">{ for variables.iter().map(row) }</dl> }
 }
