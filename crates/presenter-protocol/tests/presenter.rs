@@ -1,4 +1,5 @@
-//! Tests of the messages between a presenter's window and the stage, and of the timers.
+//! Tests of the messages between a presenter's window and the stage (the window that the audience
+//! sees), and of the lesson timers.
 
 use presenter_protocol::follow::{Audience, Follower, RoomScreen};
 use presenter_protocol::message::{
@@ -80,7 +81,7 @@ fn messages_round_trip() {
         PresenterCommand::PauseTimer,
         PresenterCommand::ResetTimer,
     ];
-    let asked = commands.into_iter().flat_map(|command| {
+    let from_presenter = commands.into_iter().flat_map(|command| {
         [
             PresenterMessage::Command(None, command.clone()),
             PresenterMessage::Command(Some("stage 1".into()), command),
@@ -91,7 +92,7 @@ fn messages_round_trip() {
         report_from("a", StageReport::default()),
         PresenterMessage::Left("a".into()),
     ];
-    for message in asked.chain(from_stage) {
+    for message in from_presenter.chain(from_stage) {
         assert_eq!(PresenterMessage::from_text(&message.to_text()), Some(message));
     }
 }
@@ -125,8 +126,8 @@ fn a_presenter_follows_one_stage_until_it_is_gone() {
     let first = Follower::of(None).after_message(&report_from("a", report()));
     assert!(first.is_connected());
     let other = StageReport { lang: "zh".into(), ..report() };
-    let still = first.clone().after_message(&report_from("b", other.clone()));
-    assert_eq!(still, first);
+    let unchanged = first.clone().after_message(&report_from("b", other.clone()));
+    assert_eq!(unchanged, first);
 
     // The presenter keeps the last report while the stage reloads.
     let gone = first.after_message(&PresenterMessage::Left("a".into()));
@@ -179,7 +180,7 @@ fn revealing_applies_to_one_page_and_is_independent_of_blanking() {
 }
 
 #[test]
-fn a_timer_runs_while_its_lesson_is_read() {
+fn a_timer_runs_while_its_lesson_is_open() {
     let mut timers = Timers::default();
     timers.switch_to(Some("terms"), 1_000);
     timers.switch_to(Some("terms"), 4_000);

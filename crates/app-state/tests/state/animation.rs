@@ -1,4 +1,4 @@
-//! Steps that are animated before they are executed.
+//! Tests of simulation steps that are animated before they are executed.
 
 use app_state::{
     Action, ClockAction, ClusterAction, PendingStep, RunAction, StepAnimation, TravelAction,
@@ -15,7 +15,7 @@ fn animation(page: &Page) -> &StepAnimation {
 #[test]
 fn a_step_is_executed_when_its_animation_ends() {
     let mut page = Page::animated(5);
-    let (at, _) = page.cluster().next().expect("timers run");
+    let (at, _) = page.cluster().next().expect("an election timer is running");
     let before = page.cluster().clone();
     page.apply(ClockAction::Step);
     assert_eq!((page.cluster(), page.moment_count()), (&before, 0));
@@ -49,7 +49,7 @@ fn a_held_delivery_is_animated() {
     assert_eq!((step, *message), (&deliver, Some(in_flight[3])));
 }
 
-/// A message can also be delivered early while the clock is running, which pauses it meanwhile.
+/// A message can be delivered early while the clock is running. The clock pauses for the animation.
 #[test]
 fn the_clock_pauses_during_a_manual_delivery() {
     let mut page = Page::animated(5);
@@ -147,14 +147,14 @@ fn a_user_action_finishes_the_animation_first() {
 }
 
 #[test]
-fn a_step_without_motion_is_executed_at_once() {
+fn a_step_with_nothing_to_animate_is_executed_at_once() {
     let mut page = Page::held_election();
     // The message is delivered at once, because animations are off.
     page.apply(ClockAction::Step);
     assert_eq!(page.0.playback().animation(), None);
 
     let mut page = Page::animated(5);
-    let (at, next) = page.cluster().next().expect("timers run");
+    let (at, next) = page.cluster().next().expect("an election timer is running");
     assert!(matches!(next, Next::Timer(..)));
     page.apply(ClockAction::Tick(at - 1));
     page.apply(ClockAction::PlayPause);

@@ -1,4 +1,5 @@
-//! The clock runs due events in order, one frame at a time, until something stops it.
+//! Tests of the virtual clock, which runs due events in order, one frame at a time, until something
+//! stops it.
 
 use app_state::{Action, ClockAction, ClusterAction, Notice, Panel, TravelAction, UiAction};
 use cluster::{Command, MAX_TIME_US, Property, Refusal, Settings};
@@ -24,7 +25,7 @@ fn due_events_run_in_order() {
 
 /// The run does not depend on how time is divided into frames.
 #[test]
-fn frames_do_not_matter() {
+fn the_frame_rate_does_not_affect_the_run() {
     let mut coarse = Page::new(5);
     let mut fine = Page::new(5);
     let start = coarse.cluster().now();
@@ -64,7 +65,7 @@ fn play_and_pause() {
     assert!(!page.0.is_playing());
     page.apply(ClockAction::PlayPause);
     assert!(page.0.is_playing());
-    assert_eq!(page.moment_count(), 0, "neither is a step");
+    assert_eq!(page.moment_count(), 0, "neither action is recorded as a step");
 }
 
 /// Sharing pauses the run only while the panel is open.
@@ -97,7 +98,7 @@ fn sharing_does_not_resume_a_paused_clock() {
     page.apply(ClockAction::PlayPause);
     page.apply(share.clone());
     page.apply(share.clone());
-    assert!(!page.0.is_playing(), "it was paused before");
+    assert!(!page.0.is_playing(), "the clock was already paused");
     page.apply(ClockAction::PlayPause);
     page.apply(share.clone());
     page.apply(ClockAction::Step);
@@ -119,7 +120,7 @@ fn sharing_does_not_resume_a_paused_clock() {
 
 /// A frame runs a limited number of events, and the next frame continues from there.
 #[test]
-fn a_frame_has_a_limit() {
+fn the_events_per_frame_are_limited() {
     let raft = Config {
         election_timeout_min_us: 1_000,
         election_timeout_max_us: 2_000,
@@ -162,8 +163,8 @@ fn the_clock_stops_at_a_safety_violation() {
     let violation = page.cluster().violation().expect("two leaders in one term");
     assert_eq!(violation.property(), Property::ElectionSafety);
     assert!(page.cluster().now() <= start + 15_000, "the clock stopped at the violation");
-    let events = &page.0.timeline().latest().expect("something happened").events;
-    assert_eq!(page.cluster().steps(), events[0].step, "nothing happened after it");
+    let events = &page.0.timeline().latest().expect("at least one step is recorded").events;
+    assert_eq!(page.cluster().steps(), events[0].step, "no event follows the violation");
 
     let stopped = Notice::Rejected(Refusal::Stopped(Property::ElectionSafety));
     for action in [
@@ -214,7 +215,7 @@ fn reaching_the_time_limit_is_reported() {
 }
 
 #[test]
-fn the_clock_runs_where_nothing_can_happen() {
+fn the_clock_runs_even_if_no_event_is_pending() {
     let mut page = Page::new(3);
     for server in 1..=3 {
         page.apply(ClusterAction::Execute(Command::Crash(s(server))));

@@ -1,4 +1,5 @@
-//! Cut links, and the second leader that a partition can produce.
+//! Tests of cutting individual network links, and of the second leader that a partition can
+//! produce.
 
 use app_state::{
     ClockAction, ClusterAction, LinkDirections, Notice, Preset, TravelAction, UndoLabel,
@@ -41,7 +42,7 @@ fn one_undo_reverts_a_cut_in_both_directions() {
 }
 
 #[test]
-fn the_leader_sends_its_heartbeat_now() {
+fn the_leader_can_be_made_to_send_a_heartbeat() {
     let mut page = Page::new(3);
     page.assert_rejected(ClusterAction::SendHeartbeat, Notice::Rejected(Refusal::NoLeader));
     let (mut page, leader) = Page::with_leader(5);
@@ -77,7 +78,7 @@ fn isolating_the_leader_offers_to_skip_to_the_second_leader() {
             );
             assert_eq!(page.0.timeline().is_holding(), is_holding);
             let again = page.0.history().branch().run().play(|_, _| {});
-            assert!(again.is_ok(), "it can be saved: {again:?}");
+            assert!(again.is_ok(), "the run can be saved: {again:?}");
             page.apply(TravelAction::Undo);
             assert_eq!(page.cluster().leader(), Some(first), "one undo is enough");
             assert!(!page.cluster().network().sides().is_empty());
@@ -114,7 +115,7 @@ fn nothing_is_offered_if_no_side_can_elect_a_leader() {
 }
 
 #[test]
-fn from_a_fresh_page_a_leader_in_the_minority_loses_its_entry_within_twelve_seconds() {
+fn a_minority_leader_loses_its_entry_within_twelve_seconds_of_page_load() {
     for seed in 0..20 {
         let mut page = Page::with_settings(cluster::Settings { seed, ..Default::default() });
         page.apply(ClusterAction::SplitPreset(Preset::LeaderInMinority));
@@ -124,7 +125,7 @@ fn from_a_fresh_page_a_leader_in_the_minority_loses_its_entry_within_twelve_seco
         let lost = log(&page);
         page.apply(ClusterAction::RequestAtSecondLeader);
         page.apply(ClusterAction::Execute(Command::Heal));
-        // The five actions are assumed to take one second each.
+        // The five actions above are assumed to take one second each, which leaves seven seconds.
         page.advance_clock(7_000_000 / u64::from(page.0.playback().slowdown()));
         assert_eq!((lost.last_index(), log(&page).last_index()), (1, 1), "seed {seed}");
         assert_ne!(log(&page), lost, "seed {seed}");

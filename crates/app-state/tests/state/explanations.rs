@@ -1,5 +1,6 @@
-//! After the user acts, a page advances automatically and then shows its explanation. The last page
-//! ends in free play.
+//! Tests of how a lesson page ends. After the user completes a task, the page plays its remaining
+//! steps automatically and then shows its explanation. The last page ends in *free play*, where the
+//! user may do anything with the cluster.
 
 use std::rc::Rc;
 
@@ -72,8 +73,8 @@ fn reading(state: &AppState) -> &Reading {
     state.lessons().reading().expect("a lesson is open")
 }
 
-/// Advances the page as its timer would, until it waits for the user.
-fn unattended(mut state: AppState) -> AppState {
+/// Plays the page's steps as the page's timer would, until the page needs input from the user.
+fn autoplay(mut state: AppState) -> AppState {
     while state.continues_page() {
         state = state.after(LessonAction::ContinuePage);
     }
@@ -87,10 +88,10 @@ fn timed_out() -> AppState {
 #[test]
 fn after_an_action_the_page_plays_up_to_the_next_task_and_then_explains() {
     assert!(!at_page(0).continues_page());
-    let waiting = unattended(timed_out());
+    let waiting = autoplay(timed_out());
     assert_eq!((reading(&waiting).steps(), waiting.cluster().leader()), ((3, 5), Some(s(1))));
     assert!(!reading(&waiting).is_explained());
-    let end = unattended(waiting.after(ClusterAction::Execute(Command::Crash(s(3)))));
+    let end = autoplay(waiting.after(ClusterAction::Execute(Command::Crash(s(3)))));
     assert!(reading(&end).is_explained());
     assert_eq!((reading(&end).page(), end.forward()), (0, Some(Forward::Turn)));
     assert!(!end.after(LessonAction::Forward).continues_page(), "the next page waits");
@@ -121,7 +122,7 @@ fn only_a_correct_answer_plays_the_page() {
     assert!(!wrong.continues_page());
     let right = wrong.after(LessonAction::Choose(1));
     assert!(!reading(&right).is_explained());
-    assert!(reading(&unattended(right)).is_explained());
+    assert!(reading(&autoplay(right)).is_explained());
 }
 
 #[test]
@@ -136,9 +137,9 @@ fn a_verdict_stays_until_the_user_dismisses_it() {
     for (nth, question) in prompt.turn.questions().iter().enumerate() {
         state = state.after(SeatAction::Choose(nth, question.right.clone()));
     }
-    let judged = state.after(SeatAction::Answer);
-    assert!(judged.seats().verdict().is_some() && !judged.continues_page());
-    assert!(reading(&unattended(judged.after(SeatAction::Continue))).is_explained());
+    let graded = state.after(SeatAction::Answer);
+    assert!(graded.seats().verdict().is_some() && !graded.continues_page());
+    assert!(reading(&autoplay(graded.after(SeatAction::Continue))).is_explained());
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Pages with a goal. Any route to it counts, and the lesson can demonstrate one.
+//! Tests of lesson pages that set a *goal*: a cluster state for the user to reach. Any sequence of
+//! commands that reaches it counts, and the lesson can demonstrate one solution.
 
 use std::rc::Rc;
 
@@ -19,8 +20,8 @@ fn reader() -> AppState {
 fn open(text: &str) -> AppState {
     let lesson = Rc::new(lesson::read("t", text).expect("the lesson is valid"));
     let state = AppState::new(Settings::default()).expect("the settings are valid");
-    let follow = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
-    state.after(ClockAction::Animate(false)).after(follow).after(LessonAction::Open(lesson, 0))
+    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson, 0))
 }
 
 fn commands_used(state: &AppState) -> ActCounts {
@@ -66,7 +67,7 @@ fn a_demonstrated_step_means_the_goal_was_not_solved_unaided() {
     let is_unaided =
         |state: &AppState| state.lessons().reading().expect("a lesson is open").is_solved_unaided();
     let time_out = |state: AppState| state.after(ClusterAction::Execute(Command::Timeout(s(3))));
-    // One user does it manually, and the other lets the lesson take the first step.
+    // One user does every step manually, and the other lets the lesson take the first step.
     let mut alone = time_out(reader());
     let mut helped = reader().after(LessonAction::Forward);
     for (from, to) in [(3, 1), (1, 3)] {
@@ -79,10 +80,10 @@ fn a_demonstrated_step_means_the_goal_was_not_solved_unaided() {
 }
 
 #[test]
-fn forward_demonstrates_the_written_route() {
+fn forward_demonstrates_the_scripted_solution() {
     let mut state = reader();
     for _ in 0..3 {
-        assert!(goal_status(&state).0, "the goal is still ahead");
+        assert!(goal_status(&state).0, "the goal is not reached yet");
         state = state.after(LessonAction::Forward);
     }
     assert_eq!(goal_status(&state), (false, Some(3), Some(Forward::Turn)));
@@ -95,7 +96,7 @@ fn exceeding_the_limits_blocks_the_goal_until_it_is_undone() {
         lesson_file(&TASK).replace("goal leader S3", "limit crash 0 deliver 2\ngoal leader S3");
     let start = open(&text);
     let limits =
-        start.lessons().reading().and_then(|it| it.limits()).expect("it has limits").clone();
+        start.lessons().reading().and_then(|it| it.limits()).expect("the page has limits").clone();
     let exceeded = |state: &AppState| limits.exceeded_by(&commands_used(state));
     let elect_s3 = |state: AppState| {
         let time_out = state.after(ClusterAction::Execute(Command::Timeout(s(3))));
@@ -111,7 +112,7 @@ fn exceeding_the_limits_blocks_the_goal_until_it_is_undone() {
 }
 
 #[test]
-fn deliveries_since_the_task_was_set_count_however_long_ago_they_were() {
+fn deliveries_older_than_the_cache_still_count_toward_the_limit() {
     let task =
         "forge S1->S2 RequestVoteReply term 0 refused\nsettle\nlimit deliver 2\ngoal leader S3";
     let text = lesson_file(&TASK).replace("goal leader S3", task);

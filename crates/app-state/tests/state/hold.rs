@@ -1,4 +1,4 @@
-//! Holding and releasing messages.
+//! Tests of hold mode, in which messages wait until the user delivers or releases them.
 
 use app_state::{Action, ClockAction, ClusterAction, Notice, TravelAction};
 use cluster::{Command, Next, Refusal};
@@ -13,7 +13,7 @@ fn holding_stops_the_clock_and_releasing_restarts_it() {
     assert!(page.0.timeline().is_holding() && !page.0.is_playing());
     page.apply(ClockAction::ToggleHold);
     assert!(!page.0.timeline().is_holding() && page.0.is_playing());
-    assert_eq!(page.moment_count(), 0, "neither is a step");
+    assert_eq!(page.moment_count(), 0, "neither action is recorded as a step");
 }
 
 #[test]
@@ -25,7 +25,7 @@ fn releasing_leaves_a_paused_clock_paused() {
     assert!(!page.0.timeline().is_holding() && !page.0.is_playing());
 }
 
-/// A user who stepped during the hold keeps stepping after it.
+/// A user who stepped manually while messages were held presumably wants to keep stepping.
 #[test]
 fn releasing_after_a_step_leaves_the_clock_paused() {
     for action in [Action::Clock(ClockAction::Step), Action::Travel(TravelAction::Back)] {

@@ -1,4 +1,4 @@
-//! Interface state that does not affect the cluster.
+//! Tests of the user interface state that does not affect the cluster.
 
 use app_state::{Action, ClockAction, ClusterAction, Panel, SPEEDS, TravelAction, UiAction};
 use cluster::Command;
@@ -7,7 +7,7 @@ use test_support::s;
 use super::page::Page;
 
 #[test]
-fn speeds_end_at_real_time_and_a_thousand_times_slower() {
+fn speeds_range_from_real_time_to_a_thousand_times_slower() {
     let mut page = Page::new(3);
     let mut seen = vec![page.0.playback().slowdown()];
     assert_eq!(page.0.playback().at_speed_limits(), (false, false));
@@ -51,7 +51,7 @@ fn a_selected_message_is_deselected_when_it_disappears() {
     let in_flight = page.in_flight();
     page.apply(UiAction::SelectMessage(Some(in_flight[1])));
     page.apply(ClusterAction::Execute(Command::Drop(in_flight[0])));
-    assert_eq!(page.0.ui().selected_message(), Some(in_flight[1]), "it is still there");
+    assert_eq!(page.0.ui().selected_message(), Some(in_flight[1]), "the selection is unaffected");
     page.apply(ClusterAction::Execute(Command::Drop(in_flight[1])));
     assert_eq!(page.0.ui().selected_message(), None);
 

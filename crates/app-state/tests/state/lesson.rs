@@ -1,4 +1,8 @@
-//! A lesson plays its steps, lets the user act or experiment, and goes back exactly.
+//! Tests of stepping through a lesson, performing its tasks, and going back to exactly the same
+//! state.
+//!
+//! A lesson's *path* is the run that its script produces. A *seat* is a server that the user plays:
+//! a *prompt* asks the user what the server does, and a *verdict* grades the answers.
 
 use std::rc::Rc;
 
@@ -50,8 +54,8 @@ expect not S1 leader
 
 pub(super) fn reader() -> AppState {
     let state = AppState::new(Settings::default()).expect("the settings are valid");
-    let follow = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
-    state.after(ClockAction::Animate(false)).after(follow).after(LessonAction::Open(lesson(), 0))
+    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson(), 0))
 }
 
 fn lesson() -> Rc<Lesson> {
@@ -59,7 +63,7 @@ fn lesson() -> Rc<Lesson> {
 }
 
 fn server(number: usize) -> ServerId {
-    ServerId::new(number).expect("a server's number")
+    ServerId::new(number).expect("the server id is valid")
 }
 
 /// Returns the visible state that a step back has to restore.
@@ -81,7 +85,7 @@ fn a_lesson_starts_with_the_cluster_of_its_first_page() {
     assert_eq!(page(&state), (0, (0, 2)));
 }
 
-/// The page's text describes the result of these lines.
+/// These lines must run first, because the page's text describes their result.
 #[test]
 fn the_lines_before_the_first_task_run_when_a_page_opens() {
     let text = TEXT.replace("you deliver S2->S1", "deliver S2->S1");
@@ -108,13 +112,13 @@ fn back_exactly_reverses_forward_through_a_whole_lesson() {
     assert_eq!(trail.len(), 8);
     for before in trail.iter().rev().skip(1) {
         state = state.after(LessonAction::Backward);
-        assert!(visible_state(&state) == *before, "{:?} is not {before:?}", visible_state(&state));
+        assert!(visible_state(&state) == *before, "{:?} != {before:?}", visible_state(&state));
     }
     assert!(!state.lesson_has_previous());
 }
 
 #[test]
-fn forward_after_back_does_the_same_again() {
+fn forward_after_back_reaches_the_same_state() {
     let mut state = reader();
     for _ in 0..4 {
         state = state.after(LessonAction::Forward);
@@ -171,9 +175,9 @@ fn another_command_leaves_the_path_and_forward_returns_to_it() {
     assert!(visible_state(&returned) == expected && !returned.has_diverged());
     assert_eq!(state.forward(), Some(Forward::Undo));
     // Undo is not offered to a user who had already left the path.
-    let away = returned.after(TravelAction::Seek(0));
-    let away = away.after(ClusterAction::Execute(Command::Crash(server(2))));
-    assert_eq!(away.forward(), Some(Forward::Return));
+    let diverged = returned.after(TravelAction::Seek(0));
+    let diverged = diverged.after(ClusterAction::Execute(Command::Crash(server(2))));
+    assert_eq!(diverged.forward(), Some(Forward::Return));
     // Undoing the command also returns to the path.
     let undone = state.after(TravelAction::Undo);
     assert!(visible_state(&undone) == expected && !undone.has_diverged());
@@ -224,10 +228,11 @@ fn a_lesson_that_loads_late_keeps_the_room_panel_open() {
 fn a_lesson_can_open_at_a_page_and_resume_after_a_reload() {
     let state = reader().after(LessonAction::Open(lesson(), 2));
     assert_eq!(page(&state), (2, (0, 1)));
-    let (restored, left_out) = AppState::restored(&state.stored()).expect("the input is valid");
+    let (restored, left_out) =
+        AppState::restored(&state.stored()).expect("the run can be replayed");
     assert_eq!(left_out, 0);
     // A second reload before the lesson has loaded loses nothing.
-    let (restored, _) = AppState::restored(&restored.stored()).expect("the input is valid");
+    let (restored, _) = AppState::restored(&restored.stored()).expect("the run can be replayed");
     assert_eq!(restored.lessons().lesson_to_resume().map(|slug| &**slug), Some(&*lesson().slug));
     let restored = restored.after(LessonAction::Resume(Some(lesson())));
     assert_eq!(restored.lessons().lesson_to_resume(), None);
@@ -258,13 +263,13 @@ fn tasks_can_be_done_out_of_order_and_survive_a_reload() {
     let done = later.clone().after(ClusterAction::Deliver(to(&later, 2)));
     assert_eq!((page(&done), done.has_diverged()), ((0, (3, 3)), false));
     // The out-of-order step stays in the run, and the lesson resumes just before it.
-    let (restored, _) = AppState::restored(&later.stored()).expect("the input is valid");
+    let (restored, _) = AppState::restored(&later.stored()).expect("the run can be replayed");
     let restored = restored.after(LessonAction::Resume(Some(lesson)));
     assert_eq!(restored.cluster(), later.cluster());
     assert!(visible_state(&restored.after(LessonAction::Forward)) == visible_state(&at_task));
 }
 
-/// The second command finishes the animation, and both count.
+/// The second command cuts the first one's animation short, and the lesson counts both commands.
 #[test]
 fn a_command_during_an_animation_is_recognized() {
     let text = TEXT.replace(
@@ -314,7 +319,7 @@ fn a_step_is_replayed_and_can_be_skipped() {
     assert!(!back.has_diverged());
 }
 
-/// The replay belongs to the old run.
+/// The replay belongs to the old run, so it must not continue on the new one.
 #[test]
 fn a_new_run_ends_the_replay() {
     let mut state = reader();
@@ -355,7 +360,7 @@ fn a_delivery_step_is_animated_first() {
 #[test]
 fn a_failing_line_is_reported_with_its_number() {
     let text = TEXT.replace("expect leader S1", "expect leader S2");
-    let broken = Rc::new(lesson::read("t", &text).expect("the input is valid"));
+    let broken = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
     let mut state = reader().after(LessonAction::Open(broken, 0));
     for _ in 0..4 {
         state = state.after(LessonAction::Forward);
@@ -433,7 +438,7 @@ fn a_manual_delivery_prompts_and_back_returns_to_the_prompt() {
 }
 
 /// Opens a lesson whose lines run several commands each, with the user in these seats.
-fn busy(seats: &str) -> AppState {
+fn with_long_lines(seats: &str) -> AppState {
     let text = TEXT
         .replace(
             "timeout S1\ndeliver S1->S2 RequestVote\n",
@@ -452,12 +457,12 @@ fn events(state: &AppState) -> Vec<Event> {
 }
 
 /// Answers the prompt correctly or incorrectly, and continues.
-fn answer(mut state: AppState, right: bool) -> AppState {
+fn answer(mut state: AppState, is_correct: bool) -> AppState {
     let prompt = state.playback().prompt().expect("a prompt is open").clone();
     for (nth, question) in prompt.turn.questions().iter().enumerate() {
         let other = question.choices.iter().find(|choice| **choice != question.right);
         let wrong = other.cloned().unwrap_or(Answer::Number(1_000));
-        let answer = if right { question.right.clone() } else { wrong };
+        let answer = if is_correct { question.right.clone() } else { wrong };
         state = state.after(SeatAction::Choose(nth, answer));
     }
     state = state.after(SeatAction::Answer);
@@ -467,9 +472,9 @@ fn answer(mut state: AppState, right: bool) -> AppState {
 
 #[test]
 fn a_long_line_prompts_for_each_message_to_the_seat() {
-    let (mut unseated, mut state) = (busy("ask nobody"), busy("ask S1 S3"));
+    let (mut unseated, mut state) = (with_long_lines("ask nobody"), with_long_lines("ask S1 S3"));
     let mut asked = Vec::new();
-    for right in [true, false].into_iter().cycle().take(4) {
+    for is_correct in [true, false].into_iter().cycle().take(4) {
         unseated = unseated.after(LessonAction::Forward);
         state = state.after(LessonAction::Forward);
         while let Some(it) = state.playback().prompt() {
@@ -477,12 +482,12 @@ fn a_long_line_prompts_for_each_message_to_the_seat() {
                 !state.has_diverged() && state.lesson_has_next() && state.lesson_has_previous()
             );
             asked.push((it.turn.server(), it.turn.note().map(|envelope| envelope.message.kind())));
-            state = answer(state, right);
+            state = answer(state, is_correct);
             assert_eq!(state.ui().notice(), None);
         }
         assert!(
             visible_state(&state) == visible_state(&unseated),
-            "{:?} is not {:?}",
+            "{:?} != {:?}",
             visible_state(&state),
             visible_state(&unseated)
         );
@@ -497,7 +502,7 @@ fn a_long_line_prompts_for_each_message_to_the_seat() {
 
 #[test]
 fn back_in_a_long_line_visits_each_prompt() {
-    let before = busy("ask S1 S3").after(LessonAction::Forward);
+    let before = with_long_lines("ask S1 S3").after(LessonAction::Forward);
     let mut state = before.clone().after(LessonAction::Forward);
     let mut questions = Vec::new();
     while let Some(it) = state.playback().prompt() {
@@ -517,7 +522,7 @@ fn back_in_a_long_line_visits_each_prompt() {
     }
     state = state.after(LessonAction::Backward);
     assert!(visible_state(&state) == visible_state(&before) && state.playback().prompt().is_none());
-    // The same holds for a verdict in the middle of the line.
+    // From a verdict in the middle of the line, Back also leads to its prompt.
     let animating = state.after(LessonAction::Forward).after(SeatAction::Reveal);
     let question = animating.after(TravelAction::Back);
     assert!(question.playback().prompt().is_some_and(|it| it.turn == questions[0].0));
@@ -525,7 +530,7 @@ fn back_in_a_long_line_visits_each_prompt() {
 
 /// Advances to the last page, which runs the clock while messages are held.
 fn at_last_page(animate: bool) -> AppState {
-    let mut state = busy("ask nobody");
+    let mut state = with_long_lines("ask nobody");
     while page(&state) != (2, (0, 1)) {
         state = state.after(LessonAction::Forward);
     }
@@ -593,31 +598,32 @@ fn back_during_a_replay_returns_to_the_previous_prompt_or_step() {
 
 #[test]
 fn leaving_the_seat_plays_the_rest_of_the_line() {
-    let unseated = busy("ask nobody").after(LessonAction::Forward).after(LessonAction::Forward);
-    let state = busy("ask S3").after(LessonAction::Forward).after(LessonAction::Forward);
+    let unseated =
+        with_long_lines("ask nobody").after(LessonAction::Forward).after(LessonAction::Forward);
+    let state = with_long_lines("ask S3").after(LessonAction::Forward).after(LessonAction::Forward);
     assert!(state.playback().prompt().is_some());
     let left = state.clone().after(SeatAction::Leave(server(3)));
     assert!(left.playback().prompt().is_none() && visible_state(&left) == visible_state(&unseated));
-    // Closing the lesson or issuing another command leaves the path at this point.
+    // Closing the lesson or issuing another command at the prompt takes the run off the path.
     for action in [
         Action::Lesson(LessonAction::Leave),
         Action::Cluster(ClusterAction::Execute(Command::Crash(server(2)))),
     ] {
-        let away = state.clone().after(action);
-        assert!(away.playback().prompt().is_none() && away.has_diverged());
-        let back = away.after(LessonAction::Return);
+        let diverged = state.clone().after(action);
+        assert!(diverged.playback().prompt().is_none() && diverged.has_diverged());
+        let back = diverged.after(LessonAction::Return);
         assert!(!back.has_diverged() && page(&back) == (0, (1, 2)));
     }
 }
 
 #[test]
 fn a_reload_restarts_an_interrupted_line() {
-    let before = busy("ask S3").after(LessonAction::Forward);
+    let before = with_long_lines("ask S3").after(LessonAction::Forward);
     let state = before.clone().after(LessonAction::Forward).after(SeatAction::Reveal);
     assert!(state.seats().verdict().is_some());
     let reading = state.lessons().reading().expect("the lesson is open");
     let lesson = reading.lesson().clone();
-    let (restored, _) = AppState::restored(&state.stored()).expect("the input is valid");
+    let (restored, _) = AppState::restored(&state.stored()).expect("the run can be replayed");
     let restored = restored.after(LessonAction::Resume(Some(lesson)));
     assert!(visible_state(&restored) == visible_state(&before) && !restored.has_diverged());
     assert_eq!(restored.seats().taken(), before.seats().taken());
@@ -628,17 +634,18 @@ fn a_reload_restarts_an_interrupted_line() {
 /// Returns all English lessons. Their commands are the same in every language.
 pub(super) fn lessons() -> Vec<Rc<Lesson>> {
     let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/lessons/en"));
-    let paths = files.expect("there are lessons").map(|file| file.expect("it exists").path());
+    let paths =
+        files.expect("there are lessons").map(|file| file.expect("the entry is readable").path());
     let lesson = |path: &std::path::PathBuf| {
-        let slug = path.file_stem().and_then(|stem| stem.to_str()).expect("it has a name");
-        let text = std::fs::read_to_string(path).expect("the input is valid");
+        let slug = path.file_stem().and_then(|stem| stem.to_str()).expect("the file has a name");
+        let text = std::fs::read_to_string(path).expect("the lesson is readable");
         Rc::new(lesson::read(slug, &text).expect("the lesson is valid"))
     };
     let is_lesson = |path: &std::path::PathBuf| path.extension().is_some_and(|it| it == "md");
     paths.filter(is_lesson).map(|path| lesson(&path)).collect()
 }
 
-/// Answers cannot derail a lesson: it runs as it would without seats.
+/// The user's answers cannot derail a lesson: it runs the same as when the user plays no server.
 #[test]
 fn every_lesson_runs_as_written_with_the_user_in_all_seats() {
     let mut asked = 0;
@@ -689,7 +696,8 @@ fn a_page_selects_the_server_that_it_is_about() {
     assert_eq!(asked.after(LessonAction::Backward).ui().selected_server(), server(2));
 }
 
-/// An earlier page appears as it was left, and a later one at its start. Both can be undone.
+/// The browser's Back and Forward buttons show an earlier page as the user left it, and a later
+/// page from its start. Such a move can be undone.
 #[test]
 fn a_revisited_page_is_as_it_was_left() {
     let mut state = reader();

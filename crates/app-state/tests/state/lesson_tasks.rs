@@ -1,5 +1,5 @@
-//! On every page of every lesson, the user does what the page asks for, and also every other
-//! available command. Either the lesson continues or the page offers to undo the command.
+//! On every page of every lesson, tries the command that the page asks for and every other
+//! available command. After each command, the lesson must either continue or offer to undo it.
 
 use std::rc::Rc;
 
@@ -74,8 +74,9 @@ fn typed(state: AppState, input: &Instruction) -> AppState {
     state.after(Action::play_lines(&input.to_string()))
 }
 
-/// Performs a command through its alternative control, if it has one: a partition link by link, a
-/// request on the leader's card, or a crash with the Crash leader button.
+/// Performs a command through its alternative control, if it has one. A partition is created by
+/// cutting links one at a time, a request is sent from the leader's card, and the leader is crashed
+/// with the Crash leader button.
 fn by_other_control(state: AppState, input: &Command) -> AppState {
     let leader = state.cluster().leader();
     match input {
@@ -150,9 +151,9 @@ fn available_commands(state: &AppState) -> Vec<Command> {
 }
 
 #[test]
-fn any_other_command_counts_or_can_be_undone() {
+fn every_available_command_keeps_the_lesson_going_or_can_be_undone() {
     let (mut failures, mut counted) = (Vec::new(), 0);
-    // A story closes instead.
+    // Skip stories (lessons that play by themselves), because an unexpected command closes them.
     for lesson in lessons().into_iter().filter(|lesson| !lesson.is_story) {
         for state in pages(&lesson) {
             let page = progress(&state).0;
@@ -184,7 +185,7 @@ fn any_other_command_counts_or_can_be_undone() {
                     let back = done.after(LessonAction::Forward);
                     let is_back = back.cluster() == state.cluster() && !back.has_diverged();
                     let is_undoable = is_back && free.forward() == Some(Forward::Return);
-                    (!is_undoable).then(|| "it cannot be undone".to_owned())
+                    (!is_undoable).then(|| "the command cannot be undone".to_owned())
                 };
                 let with_location =
                     |why| format!("{} {}: {commands:?}: {why}", lesson.slug, page + 1);

@@ -1,5 +1,5 @@
-//! A run that has reached a limit continues as far as it can, and a new run can start from any
-//! moment.
+//! Tests of the size limits on a simulation run. A run that has reached a limit still allows
+//! everything that does not exceed it, and the user can start a new run from any point in it.
 
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, Notice, RunAction, RunLimit, TravelAction,
@@ -52,11 +52,12 @@ fn a_run_at_the_command_limit_rejects_only_commands() {
     let full = Notice::LimitReached(RunLimit::Commands);
     let crash = ClusterAction::Execute(Command::Crash(s(2)));
     page.assert_rejected(crash.clone(), full.clone());
-    // A change of mode is recorded as a command with the next event.
+    // A change of mode is rejected too, because it would be recorded as a command with the next
+    // event.
     page.assert_rejected(ClockAction::ToggleHold, full.clone());
     page.apply(TravelAction::Seek(5_000));
     assert_eq!(page.0.position(), 5_000);
-    // The past still has capacity, because a command there starts a new branch.
+    // A command is still allowed in the past, because it starts a new, shorter branch.
     page.apply(crash);
     assert_eq!((page.0.position(), command_count(&page)), (5_001, 5_001));
     assert_eq!(page.0.history().branches().len(), 2);
@@ -80,7 +81,7 @@ fn the_command_limit_can_be_reached_exactly() {
     page.apply(ClockAction::Step);
 }
 
-/// A single server that leads produces one event per heartbeat.
+/// A single-server cluster produces exactly one event per heartbeat.
 #[test]
 fn the_event_limit_stops_the_clock_but_keeps_the_past() {
     let mut settings = Settings { servers: 1, ..Settings::default() };
@@ -119,7 +120,7 @@ fn cluster_state(page: &Page) -> impl PartialEq + std::fmt::Debug + use<> {
 }
 
 /// Returns a cluster with a partition, a crash, a pause and held messages.
-fn busy() -> Page {
+fn with_faults() -> Page {
     let (mut page, leader) = Page::with_leader(5);
     page.apply(ClusterAction::Request(None));
     let halves = vec![test_support::servers(&[1, 2]), test_support::servers(&[3, 4, 5])];
@@ -134,7 +135,7 @@ fn busy() -> Page {
 
 #[test]
 fn a_new_run_from_here_keeps_the_whole_cluster_state() {
-    let mut page = busy();
+    let mut page = with_faults();
     let before = cluster_state(&page);
     let run = page.0.history().branch().id();
     page.apply(RunAction::FromHere);
@@ -164,7 +165,7 @@ fn a_new_run_from_a_full_one_has_capacity_again() {
 
 #[test]
 fn undo_returns_from_a_new_run_to_its_origin() {
-    let mut page = busy();
+    let mut page = with_faults();
     let (before, position) = (page.0.clone(), page.0.position());
     page.apply(RunAction::FromHere);
     page.apply(ClockAction::Step);
@@ -177,12 +178,12 @@ fn undo_returns_from_a_new_run_to_its_origin() {
 
 #[test]
 fn a_run_from_here_survives_a_file_and_a_reload() {
-    let mut page = busy();
+    let mut page = with_faults();
     page.apply(RunAction::FromHere);
     page.apply(ClockAction::Step);
     let saved = page.0.saved();
-    let file = share::file::to_json(&saved).expect("it can be saved");
-    let opened = share::file::from_json(file.as_bytes()).expect("it can be opened");
+    let file = share::file::to_json(&saved).expect("the run can be saved");
+    let opened = share::file::from_json(file.as_bytes()).expect("the run can be opened");
     let opened = Page(AppState::opened(&opened).expect("the run can be replayed"));
     assert_eq!(opened.cluster(), page.cluster());
     let serialized = page.0.stored().to_text().expect("the state can be serialized");
@@ -209,7 +210,7 @@ fn no_new_run_starts_after_a_violation() {
     page.assert_rejected(Action::from(RunAction::FromHere), Notice::Rejected(reason));
 }
 
-/// The current run alone exceeds the replay budget.
+/// The current run is so long that it exceeds the budget for replaying stored branches by itself.
 #[test]
 fn short_branches_are_restored_along_with_a_long_run() {
     let mut settings = Settings { servers: 1, ..Settings::default() };
@@ -225,7 +226,8 @@ fn short_branches_are_restored_along_with_a_long_run() {
         AppState::restored(&page.0.stored()).expect("the run can be replayed");
     assert_eq!((restored.history().branch().id(), left_out), (long, 0));
     assert!(restored.history().get(short).is_some());
-    // Conversely, the long run is left out and reported.
+    // If the short branch is current instead, the long run is left out and the omission is
+    // reported.
     let mut page = Page(restored);
     page.apply(app_state::BranchAction::SwitchTo(short));
     let (restored, left_out) =

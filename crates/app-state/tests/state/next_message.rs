@@ -1,4 +1,5 @@
-//! The message that is marked as next, and the selection that overrides it.
+//! Tests of which message is *marked* as the one that Step delivers next, and of overriding that
+//! choice by selecting another message.
 
 use app_state::{Action, ClockAction, ClusterAction, Preset, TravelAction, UiAction};
 use cluster::{Command, EnvelopeId, Settings};
@@ -6,7 +7,7 @@ use test_support::s;
 
 use super::page::Page;
 
-/// Takes a step, and checks that exactly the marked message leaves the network. Returns it.
+/// Takes a step and checks that only the marked message leaves the network. Returns that message.
 #[track_caller]
 fn step(page: &mut Page) -> Option<EnvelopeId> {
     let (marked, mut gone) = (page.0.next_message(), page.in_flight());

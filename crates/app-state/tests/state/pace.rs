@@ -1,4 +1,5 @@
-//! The Auto speed, measured by simulating the page's frame loop.
+//! Tests of the Auto playback speed, which slows down for notable messages and fast-forwards
+//! through idle time. They measure real time by simulating the page's frame loop.
 
 use app_state::{Action, ClockAction, ClusterAction, Pace, Preset};
 use cluster::{Cluster, Command, Settings};
@@ -43,8 +44,8 @@ impl Player {
         self.page.try_apply(ClockAction::Tick(time));
     }
 
-    /// Plays until a condition holds. Returns the real time that this took, and how much of it was
-    /// fast-forwarded.
+    /// Plays until a condition holds. Returns the real time that this took, and how much of that
+    /// time was spent fast-forwarding.
     fn play_until(&mut self, condition: impl Fn(&Cluster) -> bool) -> (Micros, Micros) {
         (self.real_us, self.fast_forward_us) = (0, 0);
         while !condition(self.page.cluster()) {
@@ -65,9 +66,9 @@ fn newest_term(cluster: &Cluster) -> Term {
     cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
 }
 
-/// Checks the wait for the first election after a fault. Some runs have a client request that has
-/// been in flight for up to a round trip.
-fn assert_prompt_election(fault: impl Fn(&Cluster) -> ClusterAction) {
+/// Asserts that the first election after `fault` starts within four seconds of real time. In some
+/// runs, a client request was sent up to one round trip before the fault.
+fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
     let mut longest = [(0, 0, 0); 2];
     for (servers, seed) in [3, 5, 7, 9].into_iter().flat_map(|it| (1..=60).map(move |n| (it, n))) {
         let mut player = Player::with_leader(servers, seed);
@@ -93,28 +94,28 @@ fn assert_prompt_election(fault: impl Fn(&Cluster) -> ClusterAction) {
 
 #[test]
 fn a_timer_fires_within_four_seconds_of_a_leader_crash() {
-    assert_prompt_election(|_| ClusterAction::CrashLeader);
+    assert_election_starts_soon(|_| ClusterAction::CrashLeader);
 }
 
 #[test]
 fn a_timer_fires_within_four_seconds_of_pausing_the_leader() {
-    assert_prompt_election(|cluster| {
+    assert_election_starts_soon(|cluster| {
         ClusterAction::Execute(Command::Pause(cluster.leader().expect("there is a leader")))
     });
 }
 
 #[test]
 fn a_timer_fires_within_four_seconds_of_isolating_the_leader() {
-    assert_prompt_election(|_| ClusterAction::SplitPreset(Preset::LeaderAlone));
+    assert_election_starts_soon(|_| ClusterAction::SplitPreset(Preset::LeaderAlone));
 }
 
 #[test]
 fn a_timer_fires_within_four_seconds_of_leaving_the_leader_in_a_minority() {
-    assert_prompt_election(|_| ClusterAction::SplitPreset(Preset::LeaderInMinority));
+    assert_election_starts_soon(|_| ClusterAction::SplitPreset(Preset::LeaderInMinority));
 }
 
 #[test]
-fn a_notable_message_flies_for_about_a_second() {
+fn a_notable_message_is_in_flight_for_about_a_second() {
     for (servers, seed) in [3, 5, 9].into_iter().flat_map(|it| (1..=8).map(move |n| (it, n))) {
         let mut player = Player::with_leader(servers, seed);
         let mut assert_flight = |action: ClusterAction| {
@@ -194,7 +195,7 @@ fn a_fixed_speed_never_fast_forwards() {
 }
 
 #[test]
-fn auto_is_the_default_and_the_speed_buttons_leave_it() {
+fn auto_is_the_default_and_the_speed_buttons_select_a_fixed_speed() {
     let state = Page::new(3).0;
     assert!(state.playback().is_auto());
     for (action, slowdown) in [(ClockAction::Slower, 100), (ClockAction::Faster, 50)] {

@@ -108,7 +108,7 @@ impl Page {
 
     /// Returns the number of moments so far.
     pub fn moment_count(&self) -> usize {
-        usize::try_from(self.0.position()).expect("a test is short")
+        usize::try_from(self.0.position()).expect("the position fits in usize")
     }
 
     /// Returns the messages in flight, oldest first.

@@ -1,4 +1,4 @@
-//! Network partitions, from presets or set up server by server.
+//! Tests of network partitions, whether predefined or set up server by server.
 
 use app_state::{ClusterAction, Notice, Panel, Preset, UiAction};
 use cluster::{Command, Refusal};
@@ -15,32 +15,40 @@ fn presets_partition_the_servers_as_named() {
         let (page, leader) = Page::with_leader(count);
         for preset in PRESETS {
             let sides = preset.sides(page.0.cluster());
-            let [own, others] = sides[..] else { panic!("two sides") };
-            assert!(own.contains(leader), "{preset:?} of {count}");
-            assert!(own.iter().all(|server| !others.contains(server)));
-            assert_eq!(own.len() + others.len(), count);
+            let [leader_side, others] = sides[..] else { panic!("expected two sides") };
+            assert!(leader_side.contains(leader), "{preset:?} of {count}");
+            assert!(leader_side.iter().all(|server| !others.contains(server)));
+            assert_eq!(leader_side.len() + others.len(), count);
             match preset {
-                Preset::LeaderAlone => assert_eq!(own.len(), 1),
+                Preset::LeaderAlone => assert_eq!(leader_side.len(), 1),
                 Preset::LeaderInMinority => {
-                    assert!(!own.is_empty() && own.len() * 2 < count, "{own} of {count}");
-                    assert!((own.len() + 1) * 2 >= count, "the minority is as large as possible");
+                    assert!(
+                        !leader_side.is_empty() && leader_side.len() * 2 < count,
+                        "{leader_side} of {count}"
+                    );
+                    assert!(
+                        (leader_side.len() + 1) * 2 >= count,
+                        "the minority is as large as possible"
+                    );
                 }
-                Preset::Halves => assert!(own.len().abs_diff(others.len()) <= 1),
+                Preset::Halves => assert!(leader_side.len().abs_diff(others.len()) <= 1),
             }
         }
     }
 }
 
-/// Each side is contiguous on the stage, so one straight line separates them.
+/// The servers on each side are adjacent in the drawing, so one straight line can separate the
+/// sides.
 #[test]
-fn sides_of_presets_are_neighbors() {
+fn each_side_of_a_preset_is_contiguous() {
     for count in 3..=MAX_SERVERS {
         let (page, _) = Page::with_leader(count);
         for preset in PRESETS {
-            let own = preset.sides(page.0.cluster())[0];
-            let is_own = |slot: usize| own.contains(s(slot % count + 1));
-            let borders = (0..count).filter(|&slot| is_own(slot) != is_own(slot + 1)).count();
-            assert_eq!(borders, 2, "{preset:?} of {count}: {own}");
+            let leader_side = preset.sides(page.0.cluster())[0];
+            let is_with_leader = |slot: usize| leader_side.contains(s(slot % count + 1));
+            let borders =
+                (0..count).filter(|&slot| is_with_leader(slot) != is_with_leader(slot + 1)).count();
+            assert_eq!(borders, 2, "{preset:?} of {count}: {leader_side}");
         }
     }
 }
@@ -79,7 +87,7 @@ fn a_single_server_cannot_be_partitioned() {
     }
     page.apply(UiAction::NextSide(s(1)));
     page.assert_rejected(ClusterAction::SplitAsPrepared, one_side);
-    assert_eq!(page.0.ui().panel(), Some(Panel::Split), "it stays open");
+    assert_eq!(page.0.ui().panel(), Some(Panel::Split), "the panel stays open");
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! Two keys navigate plans and the whole curriculum, and the back key exactly reverses the forward
-//! key.
+//! Tests of moving through a *plan* (a workshop's list of lessons) and through the whole course
+//! with only the forward and back keys. The back key must exactly reverse the forward key.
 
 use std::rc::Rc;
 
@@ -25,10 +25,10 @@ const LANGUAGES: [&str; 3] = ["en", "ru", "zh"];
 pub(super) fn catalog(lang: &str) -> Rc<Catalog> {
     let dir = format!("{}/../../static/lessons/{lang}", env!("CARGO_MANIFEST_DIR"));
     let files = std::fs::read_dir(dir).expect("there are lessons");
-    let paths = files.map(|file| file.expect("it exists").path());
+    let paths = files.map(|file| file.expect("the entry is readable").path());
     let lesson = |path: std::path::PathBuf| {
-        let slug = path.file_stem().and_then(|stem| stem.to_str()).expect("it has a name");
-        let text = std::fs::read_to_string(&path).expect("the input is valid");
+        let slug = path.file_stem().and_then(|stem| stem.to_str()).expect("the file has a name");
+        let text = std::fs::read_to_string(&path).expect("the lesson is readable");
         lesson::read(slug, &text).expect("the lesson is valid")
     };
     Rc::new(Catalog::new(paths.map(lesson)))
@@ -83,7 +83,7 @@ fn forward_and_back(mut state: AppState) -> usize {
     for (before, description) in trail.iter().rev().take(MAX_UNDO) {
         state = state.after(LessonAction::Backward);
         assert_eq!(state.ui().notice(), None);
-        assert!(visible_state(&state) == *before, "{} is not {description}", describe(&state));
+        assert!(visible_state(&state) == *before, "{} != {description}", describe(&state));
     }
     while trail.len() > MAX_UNDO && state.has_backward() {
         state = state.after(LessonAction::Backward);
@@ -127,11 +127,11 @@ fn forward_leads_through_the_whole_course_and_back() {
     }
 }
 
-/// Figure 8 must be short enough to hold an audience's attention.
+/// The lesson on Figure 8 of the Raft paper must be short enough to hold an audience's attention.
 #[test]
 fn figure_8_takes_at_most_35_presses() {
     let catalog = catalog("en");
-    let lesson = catalog.get("old-term").expect("it exists").clone();
+    let lesson = catalog.get("old-term").expect("the lesson exists").clone();
     let mut state = following(&catalog, "").after(LessonAction::Open(lesson, 0));
     let mut presses = 0;
     while !matches!(state.forward(), Some(Forward::NextLesson(_))) {
@@ -142,7 +142,7 @@ fn figure_8_takes_at_most_35_presses() {
     assert!(presses <= 35, "{presses}");
 }
 
-/// This holds even if an animation is still running when the key is pressed.
+/// Each key is pressed while the previous step may still be animating.
 #[test]
 fn navigation_works_the_same_with_animations() {
     let start = on_the_plan(&catalog("en"), ROLE_PLAY).after(ClockAction::Animate(true));
@@ -155,7 +155,7 @@ fn navigation_works_the_same_with_animations() {
     assert!(visible_state(&state) == visible_state(&start));
 }
 
-/// Some clickers send arrow keys.
+/// Some presentation clickers send arrow keys instead of Page Up and Page Down.
 #[test]
 fn the_arrow_keys_navigate_like_a_clicker() {
     let mut state = on_the_plan(&catalog("en"), ROLE_PLAY);
@@ -164,14 +164,14 @@ fn the_arrow_keys_navigate_like_a_clicker() {
         let back = arrow.clone().after(TravelAction::Back);
         assert!(
             visible_state(&back) == visible_state(&state),
-            "{} is not {}",
+            "{} != {}",
             describe(&back),
             describe(&state)
         );
         state = state.after(LessonAction::Forward);
         assert!(
             visible_state(&arrow) == visible_state(&state),
-            "{} is not {}",
+            "{} != {}",
             describe(&arrow),
             describe(&state)
         );
@@ -191,7 +191,7 @@ fn forward_continues_after_a_violation() {
     assert!(stopped > 5, "{stopped}");
 }
 
-/// The plan hides the run.
+/// The plan overview hides the cluster, so the user would not see such a step.
 #[test]
 fn no_key_steps_the_run_while_the_plan_is_open() {
     let state = on_the_plan(&catalog("en"), "terms,game-1").after(ClockAction::ToggleHold);
@@ -214,8 +214,8 @@ fn no_key_steps_the_run_while_the_plan_is_open() {
 #[test]
 fn back_from_a_directly_opened_lesson_leads_to_the_end_of_the_previous_one() {
     let catalog = catalog("en");
-    let terms = catalog.get("terms").expect("there is such a lesson");
-    let game = catalog.get("game-1").expect("there is such a lesson");
+    let terms = catalog.get("terms").expect("the lesson exists");
+    let game = catalog.get("game-1").expect("the lesson exists");
     let mut guided =
         following(&catalog, "terms,game-1").after(LessonAction::Open(terms.clone(), 0));
     while guided.forward() != Some(Forward::NextLesson(game.clone())) {
@@ -225,7 +225,7 @@ fn back_from_a_directly_opened_lesson_leads_to_the_end_of_the_previous_one() {
     let back = opened.clone().after(LessonAction::Backward);
     assert!(
         visible_state(&back) == visible_state(&guided),
-        "{} is not {}",
+        "{} != {}",
         describe(&back),
         describe(&guided)
     );
@@ -243,7 +243,7 @@ fn forward_submits_the_chosen_answers() {
     let turn = state.playback().prompt().expect("a prompt is open").turn.clone();
     for (nth, question) in turn.questions().iter().enumerate() {
         let answer = question.choices.last().cloned().or(question.present.clone());
-        state = state.after(SeatAction::Choose(nth, answer.expect("it can be answered")));
+        state = state.after(SeatAction::Choose(nth, answer.expect("the prompt can be answered")));
     }
     assert_eq!(state.forward(), Some(Forward::Answer));
     let answered = state.after(LessonAction::Forward);

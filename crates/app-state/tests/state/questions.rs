@@ -1,4 +1,5 @@
-//! Multiple-choice questions: second tries, and the repetition of missed questions at the end.
+//! Tests of the multiple-choice questions in lessons: second tries, and repeating wrongly answered
+//! questions at the end.
 
 use std::rc::Rc;
 
@@ -17,11 +18,11 @@ fn lesson() -> Rc<Lesson> {
 
 fn reader() -> AppState {
     let state = AppState::new(Settings::default()).expect("the settings are valid");
-    let follow = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
-    state.after(ClockAction::Animate(false)).after(follow).after(LessonAction::Open(lesson(), 0))
+    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson(), 0))
 }
 
-fn chosen(state: &AppState, choices: &[usize]) -> AppState {
+fn choose(state: &AppState, choices: &[usize]) -> AppState {
     choices.iter().fold(state.clone(), |state, nth| state.after(LessonAction::Choose(*nth)))
 }
 
@@ -43,13 +44,13 @@ fn first_tries(state: &AppState) -> (usize, usize) {
 #[test]
 fn a_wrong_answer_allows_another_try() {
     let start = reader();
-    let wrong = chosen(&start, &[0]);
-    let right = chosen(&wrong, &[1]);
+    let wrong = choose(&start, &[0]);
+    let right = choose(&wrong, &[1]);
     let is_open = [&start, &wrong, &right].map(|state| visible_state(state).1);
     assert_eq!(is_open, [true, true, false]);
-    assert_eq!((first_tries(&right), first_tries(&chosen(&start, &[1]))), ((0, 1), (1, 1)));
-    assert!(chosen(&right, &[0]) == right, "a correctly answered question is closed");
-    assert!(chosen(&start, &[7]) == start, "there is no such answer");
+    assert_eq!((first_tries(&right), first_tries(&choose(&start, &[1]))), ((0, 1), (1, 1)));
+    assert!(choose(&right, &[0]) == right, "a correctly answered question is closed");
+    assert!(choose(&start, &[7]) == start, "there is no such answer");
     assert!(
         visible_state(&right.after(TravelAction::Undo)) == visible_state(&wrong),
         "one undo is enough"
@@ -66,7 +67,8 @@ fn a_solo_reader_may_skip_a_question() {
     assert_eq!((visible_state(&state).0, first_tries(&state)), (2, (0, 0)));
 }
 
-/// A presenter is never stuck, and a revealed answer does not score.
+/// A presenter can always advance without choosing an answer, and a revealed answer earns no
+/// points.
 #[test]
 fn with_an_audience_forward_reveals_the_answer_first_and_back_hides_it() {
     let mut state = reader().after(LessonAction::SetPresented(true));
@@ -86,7 +88,7 @@ fn with_an_audience_forward_reveals_the_answer_first_and_back_hides_it() {
 
 #[test]
 fn an_audience_choice_is_graded_when_the_answer_is_revealed() {
-    let marked = chosen(&reader().after(LessonAction::SetPresented(true)), &[0, 1]);
+    let marked = choose(&reader().after(LessonAction::SetPresented(true)), &[0, 1]);
     let answer = |state: &AppState| state.lessons().reading().expect("a lesson is open").answer();
     assert_eq!((answer(&marked).marked, answer(&marked).judged), (Some(1), 0));
     assert_eq!(marked.forward(), Some(Forward::Reveal));
@@ -95,11 +97,11 @@ fn an_audience_choice_is_graded_when_the_answer_is_revealed() {
     assert_eq!((shown.forward(), first_tries(&shown)), (Some(Forward::Turn), (1, 1)));
 }
 
-/// Reads all pages, answering wrongly at first on the second and third.
+/// Goes through all pages. On the second and third, the first answer is wrong.
 fn at_the_end() -> AppState {
-    let first = forward(&chosen(&reader(), &[1]));
-    let second = forward(&forward(&forward(&chosen(&first, &[0, 1]))));
-    chosen(&second, &[0, 2])
+    let first = forward(&choose(&reader(), &[1]));
+    let second = forward(&forward(&forward(&choose(&first, &[0, 1]))));
+    choose(&second, &[0, 2])
 }
 
 #[test]
@@ -109,7 +111,7 @@ fn a_missed_question_is_repeated_with_its_cluster() {
     let again = forward(&end);
     assert_eq!((visible_state(&again).0, again.forward()), (1, Some(Forward::Reveal)));
     assert_eq!(again.cluster().leader(), None, "the cluster is as it was on that page");
-    let last = forward(&chosen(&again, &[1]));
+    let last = forward(&choose(&again, &[1]));
     assert_eq!((visible_state(&last).0, last.cluster().leader()), (2, ServerId::new(1)));
     let over = forward(&last);
     assert_eq!((over.forward(), first_tries(&over)), (Some(Forward::End), (1, 3)));
@@ -123,7 +125,7 @@ fn a_missed_question_is_repeated_with_its_cluster() {
 #[test]
 fn a_command_during_a_repeated_question_can_be_undone() {
     let again = forward(&at_the_end());
-    let timeout = cluster::Command::Timeout(ServerId::new(1).expect("a number"));
+    let timeout = cluster::Command::Timeout(ServerId::new(1).expect("the server id is valid"));
     let acted = again.clone().after(ClusterAction::Execute(timeout));
     assert_eq!(acted.forward(), Some(Forward::Undo));
     assert!(visible_state(&forward(&acted)) == visible_state(&again));
@@ -133,7 +135,7 @@ fn a_command_during_a_repeated_question_can_be_undone() {
 fn answers_survive_a_reload() {
     let end = at_the_end();
     let restored = |state: &AppState| {
-        let (restored, _) = AppState::restored(&state.stored()).expect("the input is valid");
+        let (restored, _) = AppState::restored(&state.stored()).expect("the run can be replayed");
         let restored = restored.after(ClockAction::Animate(false));
         restored.after(LessonAction::Resume(Some(lesson())))
     };
@@ -149,8 +151,8 @@ fn back_into_the_previous_lesson_repeats_no_questions() {
     let next = Rc::new(Lesson { slug: "u".into(), order: 2, ..Lesson::clone(&lesson()) });
     let catalog = lesson::Catalog::new([Lesson::clone(&lesson()), Lesson::clone(&next)]);
     let curriculum = Curriculum { catalog: catalog.into(), plan: lesson::Plan::default() };
-    let follow = LessonAction::InstallCurriculum(curriculum.into(), &STEP_RECOGNIZER);
-    let opened = reader().after(follow).after(LessonAction::Open(next.clone(), 0));
+    let install = LessonAction::InstallCurriculum(curriculum.into(), &STEP_RECOGNIZER);
+    let opened = reader().after(install).after(LessonAction::Open(next.clone(), 0));
     let back = opened.after(LessonAction::Backward);
     assert_eq!((visible_state(&back).0, back.forward()), (2, Some(Forward::NextLesson(next))));
 }
@@ -158,14 +160,14 @@ fn back_into_the_previous_lesson_repeats_no_questions() {
 /// A repeated question shows an earlier cluster, so a reload resumes from the end of the lesson.
 #[test]
 fn a_reload_during_a_repeated_question_keeps_the_lesson_open() {
-    let mut state = chosen(&reader(), &[0, 1]);
+    let mut state = choose(&reader(), &[0, 1]);
     while !state.lessons().reading().expect("the lesson is open").is_repeated() {
         state = forward(&state);
     }
     let (restored, left_out) =
         AppState::restored(&state.stored()).expect("the run can be replayed");
-    let follow = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
-    let restored = restored.after(follow).after(LessonAction::Resume(Some(lesson())));
+    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    let restored = restored.after(install).after(LessonAction::Resume(Some(lesson())));
     assert_eq!((left_out, restored.has_diverged()), (0, false));
     assert_eq!(restored.forward(), Some(Forward::Repeat));
     assert!(visible_state(&forward(&restored)) == visible_state(&state));

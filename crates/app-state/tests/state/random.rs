@@ -1,4 +1,5 @@
-//! Random sequences of actions keep the state consistent, and every step can be reversed.
+//! Property tests: random sequences of actions keep the state consistent, and every step can be
+//! reversed.
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Goal, LinkDirections, Panel,
@@ -81,7 +82,7 @@ pub fn action(state: &AppState, (kind, a, b): Choice) -> Action {
             granted(u64::from(a) % 4),
         ))),
         34 => Action::Ui(UiAction::TogglePanel(panel)),
-        35 => choice(server, message, a),
+        35 => interface_action(server, message, a),
         36 | 37 => Action::Travel(TravelAction::Undo),
         38 => Action::Travel(TravelAction::Redo),
         39 => {
@@ -133,7 +134,7 @@ pub fn action(state: &AppState, (kind, a, b): Choice) -> Action {
     }
 }
 
-fn choice(server: ServerId, message: EnvelopeId, which: u8) -> Action {
+fn interface_action(server: ServerId, message: EnvelopeId, which: u8) -> Action {
     match which % 8 {
         0 => Action::Clock(ClockAction::Slower),
         1 => Action::Clock(ClockAction::Faster),

@@ -1,4 +1,4 @@
-//! Client requests: the typed value, or the next letter.
+//! Tests of client requests, which carry the typed value or else the next letter of the alphabet.
 
 use app_state::{ClusterAction, Notice, UiAction};
 use cluster::{ClientEvent, EventKind, Refusal};
@@ -9,7 +9,7 @@ use super::page::Page;
 
 /// Returns the value of the last client request.
 fn last_request(page: &Page) -> String {
-    let events = &page.0.timeline().latest().expect("something happened").events;
+    let events = &page.0.timeline().latest().expect("at least one step is recorded").events;
     let last_request = events.iter().find_map(|event| match event.kind {
         EventKind::Client(ClientEvent::Asked(_, value)) => Some(value.to_string()),
         _ => None,
@@ -44,13 +44,14 @@ fn a_typed_value_is_sent_once_and_uses_no_letter() {
 #[test]
 fn a_request_to_a_follower_is_redirected() {
     let (mut page, leader) = Page::with_leader(3);
-    let other = page.cluster().members().without(leader).iter().next().expect("two others");
+    let other =
+        page.cluster().members().without(leader).iter().next().expect("there is a follower");
     page.step_until(|page| {
         page.cluster().nodes().iter().all(|node| node.persistent().voted_for.is_some())
     });
     page.step_until(|page| page.in_flight().is_empty());
     page.apply(ClusterAction::Request(Some(other)));
-    let events = &page.0.timeline().latest().expect("something happened").events;
+    let events = &page.0.timeline().latest().expect("at least one step is recorded").events;
     let redirect = EventKind::Client(ClientEvent::SentOn(other, leader, value("a")));
     assert!(events.iter().any(|event| event.kind == redirect), "{events:?}");
 }

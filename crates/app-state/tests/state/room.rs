@@ -1,4 +1,8 @@
-//! Rooms: the other pages mirror whatever the presenter does.
+//! Tests of *rooms*, in which the participants' pages mirror the presenter's page.
+//!
+//! A *table* is a group of participants who share one cluster, and the *conductor* drives it. A
+//! *seat* is a server that a participant plays, and a *prompt* asks how that server handles an
+//! input.
 
 use std::rc::Rc;
 
@@ -22,7 +26,7 @@ use test_support::s;
 use super::page::Page;
 use super::random::{action, choices};
 
-/// A presenter's page, a participant's, and the room between them.
+/// A presenter's page, a participant's page, and the room that connects them.
 struct MirroredRoom {
     presenter: Page,
     writer: RunWriter,
@@ -129,7 +133,7 @@ fn at_vote_prompt() -> MirroredRoom {
 }
 
 #[test]
-fn a_prompt_appears_on_the_page_of_the_seats_player() {
+fn a_prompt_appears_for_the_participant_who_plays_the_server() {
     let mut room = at_vote_prompt();
     let [one, other] =
         [&room.presenter, &room.page].map(|page| page.0.playback().prompt().cloned());
@@ -166,13 +170,13 @@ fn a_prompt_appears_on_the_page_of_the_seats_player() {
 #[test]
 fn a_reload_keeps_the_prompt_open() {
     let mut room = at_vote_prompt();
-    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the input is valid");
+    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the run can be replayed");
     (room.page.0, room.follower) = (restored, RunFollower::default());
     room.follow();
     let question =
         room.page.0.playback().prompt().expect("a prompt is open").turn.questions()[0].clone();
     room.page.apply(SeatAction::Choose(0, question.right));
-    assert!(room.page.0.playback().prompt().is_some(), "it can be answered");
+    assert!(room.page.0.playback().prompt().is_some(), "the prompt can be answered");
 }
 
 #[test]
@@ -184,7 +188,7 @@ fn a_participant_without_a_seat_is_not_prompted() {
     assert!(room.presenter.0.playback().prompt().is_some());
 }
 
-/// A presenter's page whose conductor runs until it has nothing left to do.
+/// A presenter's page with its conductor, and the room that it drives.
 struct ConductedRoom {
     page: Page,
     conductor: Conductor,
@@ -243,14 +247,15 @@ impl ConductedRoom {
         }
     }
 
-    /// Submits the correct answer, or else a wrong one that denies the vote.
+    /// Submits an answer from participant `by`: the correct one if `right` is set, and otherwise a
+    /// wrong one that denies the vote.
     fn submit_answer(&mut self, by: u32, right: bool) {
         let prompt = self.page.0.playback().prompt().expect("a prompt is open").clone();
         let text = |(nth, question): (usize, &lesson::seat::Question)| {
             let other = || question.choices.iter().find(|it| **it != question.right);
             let answer = if right || nth > 0 { Some(&question.right) } else { other() };
             question
-                .write_answer(answer.expect("there is another one"))
+                .write_answer(answer.expect("there is a wrong choice"))
                 .expect("the answer can be serialized")
         };
         let answers: Vec<String> = prompt.turn.questions().iter().enumerate().map(text).collect();
@@ -304,13 +309,13 @@ fn the_majority_answer_counts_once_all_have_answered() {
     );
     room.submit_answer(1, false);
     room.submit_answer(2, true);
-    assert!(room.page.0.playback().prompt().is_some(), "one has not answered");
+    assert!(room.page.0.playback().prompt().is_some(), "one answer is still missing");
     room.submit_answer(3, true);
     assert_eq!((room.vote(), room.points()), (Some(s(1)), vec![(0, 1), (1, 1), (1, 1)]));
 }
 
 #[test]
-fn raft_answers_after_the_time_limit() {
+fn the_correct_answer_is_applied_after_the_time_limit() {
     let mut room =
         ConductedRoom::at_vote_prompt(1, Answering { limit_s: 30, ..Answering::default() });
     room.now_ms += 29_999;
@@ -356,7 +361,7 @@ fn answers_and_deliveries_survive_a_change_of_conductor() {
     room.receive(Some(ParticipantId(3)), RoomAct::Hand { note: envelope });
     room.submit_answer(1, true);
     room.switch_conductor();
-    assert!(room.page.0.playback().prompt().is_some(), "one has not answered");
+    assert!(room.page.0.playback().prompt().is_some(), "one answer is still missing");
     room.submit_answer(2, true);
     let votes = || room.page.cluster().nodes()[1..].iter().map(|it| it.persistent().voted_for);
     assert!(votes().all(|vote| vote == Some(s(1))));
@@ -373,7 +378,7 @@ fn repeated_answers_count_once() {
     for _ in 0..3 {
         room.submit_answer(1, false);
     }
-    assert!(room.page.0.playback().prompt().is_some(), "two have not answered");
+    assert!(room.page.0.playback().prompt().is_some(), "two answers are still missing");
 }
 
 #[test]
@@ -431,7 +436,7 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
 }
 
 #[test]
-fn side_tables_follow_the_stages_lesson() {
+fn side_tables_follow_the_lesson_on_the_presenter_screen() {
     let stage = super::lesson::reader();
     let mut side_table = Page::new(3).0;
     let catch_up = |stage: &AppState, side_table: &mut AppState| {
@@ -496,7 +501,7 @@ fn a_prompt_keeps_a_covering_panel_open() {
     assert_eq!(page.0.ui().panel(), Some(Panel::Plan));
 }
 
-/// Returns a game with one line, in which S3 receives a vote request and a heartbeat.
+/// Opens a lesson with one long line, in which S3 receives a vote request and a heartbeat.
 fn game(answering: Answering) -> (ConductedRoom, Rc<Lesson>) {
     let text = super::lesson::TEXT.replace("deliver S1->S2 RequestVote", "settle");
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
@@ -520,7 +525,7 @@ fn a_presenter_who_reloads_mid_line_resumes_at_the_open_prompt() {
     }
     room.settle();
     let published = room.room.tables[0].shown.clone();
-    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the input is valid");
+    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the run can be replayed");
     (room.page.0, room.conductor) = (restored, Conductor::new(0));
     room.settle();
     room.page.apply(LessonAction::Resume(Some(lesson)));

@@ -1,4 +1,4 @@
-//! Scripts on the stage, where each step plays one line.
+//! Tests of playing a script in the app, where each step plays one line.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, Notice, RunAction, TravelAction};
 use cluster::Mode;
@@ -40,7 +40,7 @@ fn an_unreachable_cluster_state_is_rejected_before_it_is_shown() {
         let mut page = Page::new(5);
         page.try_apply(load(script));
         let Some(Notice::Script(error)) = page.0.ui().notice() else {
-            panic!("term 2 had one leader: {:?}", page.0.ui().notice());
+            panic!("the unreachable state should be rejected: {:?}", page.0.ui().notice());
         };
         assert_eq!(error.line, 3);
         assert_eq!((page.cluster().nodes().len(), page.0.timeline().program()), (5, None));
@@ -104,7 +104,7 @@ fn the_user_can_intervene_between_lines() {
 }
 
 #[test]
-fn a_lines_delivery_is_animated() {
+fn a_scripted_delivery_is_animated() {
     let mut page = playing(ELECTION);
     page.apply(ClockAction::Animate(true));
     page.apply(ClockAction::Step);
@@ -149,7 +149,7 @@ fn an_invalid_script_changes_nothing() {
     }
 }
 
-/// This lets a presenter type commands that have no button.
+/// Running single lines lets a presenter type commands that have no button.
 #[test]
 fn script_lines_run_on_the_current_cluster() {
     let state = Page::new(5).0;
@@ -168,7 +168,7 @@ fn script_lines_run_on_the_current_cluster() {
     );
 }
 
-/// The search generates such scripts when leases are on.
+/// The model checker generates scripts like this one when leader leases are enabled.
 #[test]
 fn a_line_can_advance_time_while_messages_are_held() {
     let mut page = playing(

@@ -1,4 +1,6 @@
-//! The role-play: inputs stop for a prompt, and the answers do not change the run.
+//! Tests of the role-play. A *seat* is a server that the user plays. Each input to it waits while a
+//! *prompt* asks the user what the server does, and a *verdict* then grades the answers. The
+//! answers do not change the run unless the user makes the server *deviate* from Raft.
 
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, RunAction, SeatAction, TravelAction,
@@ -26,7 +28,11 @@ fn seated() -> Page {
 fn message_to(page: &Page, server: usize) -> Action {
     let in_flight = page.cluster().network().envelopes();
     Action::Cluster(ClusterAction::Deliver(
-        in_flight.iter().find(|envelope| envelope.to == s(server)).expect("there is one").id,
+        in_flight
+            .iter()
+            .find(|envelope| envelope.to == s(server))
+            .expect("the message is in flight")
+            .id,
     ))
 }
 
@@ -90,7 +96,7 @@ fn the_server_follows_raft_whatever_the_answer() {
         let marks: Vec<bool> = verdict
             .answers
             .as_ref()
-            .expect("it was answered")
+            .expect("the prompt was answered")
             .iter()
             .map(|(_, right)| *right)
             .collect();
@@ -156,7 +162,7 @@ fn the_clock_stops_just_before_a_prompt_and_resumes_after_a_correct_answer() {
 }
 
 #[test]
-fn a_prompt_scores_once_and_the_past_does_not_prompt() {
+fn a_prompt_is_scored_once_and_replayed_steps_do_not_prompt() {
     let mut page = seated();
     let deliver = message_to(&page, 3);
     for _ in 0..2 {
@@ -174,7 +180,7 @@ fn a_prompt_scores_once_and_the_past_does_not_prompt() {
     page.apply(TravelAction::Seek(0));
     while page.0.position() < end {
         page.apply(ClockAction::Step);
-        assert!(!is_prompting(&page), "this is the recorded past");
+        assert!(!is_prompting(&page), "replayed steps do not prompt");
     }
 }
 
@@ -317,7 +323,7 @@ fn client_requests_and_timeouts_also_prompt() {
     let actions: [(Action, Call); 4] = [
         (
             Action::Cluster(ClusterAction::Request(None)),
-            Call::Request(Value::new("a").expect("a value")),
+            Call::Request(Value::new("a").expect("the value is valid")),
         ),
         (Action::Cluster(ClusterAction::Read(None)), Call::Read),
         (Action::Cluster(ClusterAction::Read(Some(s(2)))), Call::Read),
@@ -420,8 +426,12 @@ fn a_script_line_prompts_for_each_message_and_remains_one_line() {
         page.apply(SeatAction::Continue);
     }
     assert!(prompts > 3, "the votes and the first heartbeats prompt: {prompts}");
-    let next =
-        page.0.timeline().program().and_then(|program| program.next_line()).expect("one is left");
+    let next = page
+        .0
+        .timeline()
+        .program()
+        .and_then(|program| program.next_line())
+        .expect("a line is left");
     assert_eq!((next.number, page.cluster().leader()), (6, Some(s(1))));
     page.apply(TravelAction::Back);
     assert_eq!(page.0.position(), start, "Back returns to the start of the line");
@@ -491,9 +501,9 @@ fn random_action(state: &AppState, (kind, number): (u8, u8)) -> Action {
 proptest! {
     #![proptest_config(cases(64))]
 
-    /// Answers cannot change a run: it equals the run without seats.
+    /// Whatever the user answers, the run is the same as when the user plays no server.
     #[test]
-    fn answers_change_nothing(actions in vec((0..14_u8, any::<u8>()), 0..120), right: bool) {
+    fn answers_do_not_affect_the_run(actions in vec((0..14_u8, any::<u8>()), 0..120), right: bool) {
         let (mut page, mut unseated) = (Page::new(5), Page::new(5));
         page.apply(SeatAction::TakeOnly(ServerSet::first(5)));
         for it in actions {
@@ -539,10 +549,13 @@ fn a_wrong_answer_can_be_executed_and_undone() {
     page.apply(message_to(&page, 3));
     choose(&mut page, false);
     page.apply(SeatAction::Answer);
-    assert_eq!(page.cluster().node(s(3)).expect("it exists").persistent().voted_for, Some(s(1)));
+    assert_eq!(
+        page.cluster().node(s(3)).expect("the server exists").persistent().voted_for,
+        Some(s(1))
+    );
     page.apply(SeatAction::Deviate);
     assert!(page.cluster().deviators().contains(s(3)), "the server is marked as deviating");
-    assert_eq!(page.cluster().node(s(3)).expect("it exists").persistent().voted_for, None);
+    assert_eq!(page.cluster().node(s(3)).expect("the server exists").persistent().voted_for, None);
     page.apply(TravelAction::Undo);
     assert_eq!(page.cluster(), &before);
     page.apply(message_to(&page, 3));
@@ -550,14 +563,14 @@ fn a_wrong_answer_can_be_executed_and_undone() {
 }
 
 #[test]
-fn a_new_run_from_here_remembers_the_deviation() {
+fn a_new_run_from_here_keeps_the_deviation() {
     let mut page = seated();
     page.apply(message_to(&page, 3));
     choose(&mut page, false);
     page.apply(SeatAction::Answer);
     page.apply(SeatAction::Deviate);
     page.apply(RunAction::FromHere);
-    assert_eq!(page.0.position(), 0, "it is a new run");
+    assert_eq!(page.0.position(), 0, "a new run has started");
     assert_eq!(page.cluster().deviators(), servers(&[3]));
     page.apply(ClusterAction::Execute(Command::Crash(s(3))));
     assert_eq!(page.cluster().deviators(), servers(&[3]), "the deviation survives a crash");
@@ -578,12 +591,16 @@ fn a_script_can_continue_from_a_deviation() {
         (s(3), page.0.position(), &after)
     );
     page.apply(ClockAction::Step);
-    assert_eq!(page.0.timeline().latest_deviation(), Some(deviated.clone()), "it is remembered");
+    assert_eq!(
+        page.0.timeline().latest_deviation(),
+        Some(deviated.clone()),
+        "the deviation is still reported"
+    );
     let later = page.cluster().clone();
     page.apply(Action::continue_with_script(deviated.position.1, "hold\ncrash S4\ncrash S5\n"));
     assert_eq!(page.cluster(), &after, "the script starts just after the deviation");
     page.apply(ClockAction::Step);
-    assert!(page.cluster().node(s(4)).expect("it exists").is_crashed());
+    assert!(page.cluster().node(s(4)).expect("the server exists").is_crashed());
     (0..2).for_each(|_| page.apply(TravelAction::Undo));
     assert_eq!(page.cluster(), &later, "the later moments are preserved");
 }

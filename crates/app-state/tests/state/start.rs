@@ -1,4 +1,4 @@
-//! Startup: whatever the settings, something happens soon.
+//! Tests of the initial state. Whatever the settings, the first event must happen soon.
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, Panel, RunAction, SPEEDS,
@@ -36,14 +36,14 @@ fn the_first_event_is_ten_milliseconds_away() {
     for servers in 1..=MAX_SERVERS {
         for seed in 0..50 {
             let page = Page::with_settings(Settings { servers, seed, ..Settings::default() });
-            let (at, _) = page.cluster().next().expect("timers run");
+            let (at, _) = page.cluster().next().expect("an election timer is running");
             assert_eq!(at - page.cluster().now(), 10_000, "{servers} servers, seed {seed}");
         }
     }
 }
 
 #[test]
-fn a_first_event_that_comes_sooner_is_not_missed() {
+fn skipping_the_initial_idle_time_never_skips_an_event() {
     let raft = Config {
         election_timeout_min_us: 1_000,
         election_timeout_max_us: 1_000,
@@ -69,7 +69,7 @@ fn an_election_starts_within_five_seconds_of_real_time() {
     }
 }
 
-/// Occasionally the first election is a split vote.
+/// The exceptions are the seeds whose first election ends in a split vote.
 #[test]
 fn there_is_nearly_always_a_leader_within_five_seconds() {
     let has_leader = |seed: &u64| {
@@ -154,7 +154,7 @@ fn a_requested_slowdown_is_clamped() {
     }
 }
 
-/// With a seed that the page would choose, there is a leader within five seconds.
+/// The page picks only seeds that pass `elects_in_first_term`, so it always has a leader by then.
 #[test]
 fn an_election_that_has_a_winner_is_over_in_five_seconds() {
     let mut splits = 0;

@@ -1,4 +1,4 @@
-//! Stepping forward and back by one event.
+//! Tests of stepping forward and back by one event.
 
 use app_state::{Action, ClockAction, ClusterAction, Notice, RECENT_MOMENTS, TravelAction};
 use cluster::{Command, Next, Refusal};
@@ -11,7 +11,7 @@ use super::page::{Page, in_mode};
 fn a_step_is_one_event_and_stops_the_clock() {
     let mut page = Page::new(5);
     for step in 1..=200 {
-        let (at, next) = page.cluster().next().expect("timers run");
+        let (at, next) = page.cluster().next().expect("an election timer is running");
         page.apply(ClockAction::Step);
         assert_eq!((page.cluster().steps(), page.moment_count()), (step, step as usize));
         assert_eq!(page.cluster().now(), at);
@@ -42,10 +42,10 @@ fn a_step_with_no_next_event_is_reported() {
 }
 
 #[test]
-fn back_is_one_event_back_and_stops_the_clock() {
+fn back_reverts_one_event_and_stops_the_clock() {
     let mut page = Page::new(5);
     page.advance_clock(200_000);
-    let before = page.0.timeline().latest().expect("something happened").before.clone();
+    let before = page.0.timeline().latest().expect("at least one step is recorded").before.clone();
     let moment_count = page.moment_count();
     assert!(page.0.is_playing());
     page.apply(TravelAction::Back);
@@ -140,7 +140,7 @@ fn back_keeps_the_current_mode() {
         page.apply(ClockAction::Step);
     }
     page.apply(ClockAction::ToggleHold);
-    let before = page.0.timeline().latest().expect("eight steps").before.clone();
+    let before = page.0.timeline().latest().expect("eight steps are recorded").before.clone();
     page.apply(TravelAction::Back);
     assert!(page.0.timeline().is_holding());
     assert_eq!(page.cluster(), &in_mode(&before, page.cluster().mode()));
@@ -149,7 +149,7 @@ fn back_keeps_the_current_mode() {
     assert!(!page.0.timeline().is_holding());
 }
 
-/// Only recent moments are cached, and older ones are replayed.
+/// Only recent steps are cached, so going further back has to replay the run.
 #[test]
 fn back_works_beyond_the_cached_moments() {
     let mut page = Page::new(3);

@@ -1,5 +1,5 @@
-//! The introductory story is offered until the first action, advances by itself, and closes when
-//! the user intervenes.
+//! Tests of the introductory *story*, a lesson that advances by itself. It is offered until the
+//! user's first action, and closes when the user intervenes.
 
 use std::rc::Rc;
 
@@ -48,17 +48,17 @@ fn advance(state: AppState) -> (AppState, Option<u64>) {
 
 /// Advances the story until it waits for the user or closes.
 fn advance_unattended(mut state: AppState) -> (AppState, u64) {
-    let mut all = 0;
+    let mut total_ms = 0;
     while state.lessons().story_autoplays().is_some() {
         let (next, ms) = advance(state);
         state = next;
         assert_eq!(state.ui().notice(), None);
         match ms {
-            Some(ms) => all += ms,
+            Some(ms) => total_ms += ms,
             None => break,
         }
     }
-    (state, all)
+    (state, total_ms)
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn skipping_the_story_restores_the_previous_cluster() {
 
 #[test]
 fn a_user_action_closes_the_story_and_keeps_its_cluster() {
-    let s3 = ServerId::new(3).expect("a server's number");
+    let s3 = ServerId::new(3).expect("the server id is valid");
     for action in [
         Action::Cluster(ClusterAction::Execute(Command::Crash(s3))),
         Action::Cluster(ClusterAction::Request(None)),
@@ -141,9 +141,9 @@ fn the_story_can_pause_and_is_manual_with_reduced_motion() {
     assert!(!paused.is_playing());
     assert!(paused.after(ClockAction::PlayPause).is_playing());
 
-    let still = fresh().after(ClockAction::Animate(false));
-    let still = still.after(LessonAction::Open(story("en"), 0));
-    assert_eq!(still.lessons().story_autoplays(), Some(false));
+    let unanimated = fresh().after(ClockAction::Animate(false));
+    let unanimated = unanimated.after(LessonAction::Open(story("en"), 0));
+    assert_eq!(unanimated.lessons().story_autoplays(), Some(false));
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Moving through the history: undo and redo, seeking, jumps, branches and bookmarks.
+//! Tests of moving through the history: undo and redo, seeking, jumps, branches and bookmarks. A
+//! *moment* is one recorded simulation step, and *scrubbing* is dragging along the timeline.
 
 use std::rc::Rc;
 
@@ -94,7 +95,10 @@ fn the_past_replays_as_recorded() {
     page.apply(TravelAction::Seek(0));
     page.apply(ClockAction::PlayPause);
     page.advance_clock(end.now());
-    assert!(page.cluster().node(leader).is_some_and(|node| node.is_crashed()), "it crashes again");
+    assert!(
+        page.cluster().node(leader).is_some_and(|node| node.is_crashed()),
+        "the crash is replayed"
+    );
     assert!(page.0.position() >= len);
     assert_eq!(branches(&page), 1, "the run continues on the same branch");
 }
@@ -197,8 +201,8 @@ fn bookmarks_can_be_added_and_removed() {
     assert_eq!(names(&page), []);
 }
 
-/// After a seek the cache matches a replay, and moments that stay in it are reused, along with
-/// whatever the page derived from them.
+/// After a seek, the cache must match a replay. Moments that stay in the cache must be the same
+/// `Rc`s as before, so that the page can keep anything that it has computed from them.
 #[test]
 fn seeking_reuses_cached_moments() {
     let (mut page, _) = Page::with_leader(5);
@@ -244,7 +248,7 @@ fn the_cache_refills_when_scrubbing_slows_or_stops() {
 }
 
 #[test]
-fn scrubbing_belongs_to_the_page_and_not_to_a_hidden_table() {
+fn copying_the_ui_state_also_copies_the_scrubbing_flag() {
     let mut hidden = Page::new(3);
     hidden.apply(UiAction::Scrub(true));
     assert!(!hidden.0.with_ui_of(&Page::new(3).0).timeline().is_scrubbing());
@@ -302,10 +306,10 @@ fn a_new_branch_is_announced_once() {
     page.apply(TravelAction::Seek(3));
     assert_eq!(page.0.ui().notice(), None, "seeking does not fork");
     page.apply(ClusterAction::Execute(Command::Crash(leader)));
-    let Some(Notice::NewBranch { created: begun, previous: kept }) = page.0.ui().notice() else {
+    let Some(Notice::NewBranch { created, previous }) = page.0.ui().notice() else {
         panic!("{:?}", page.0.ui().notice());
     };
-    assert_eq!((begun.id(), kept.id()), (page.0.history().branch().id(), run));
+    assert_eq!((created.id(), previous.id()), (page.0.history().branch().id(), run));
     page.apply(ClockAction::Step);
     assert_eq!(page.0.ui().notice(), None);
     page.apply(BranchAction::SwitchTo(run));
@@ -316,7 +320,6 @@ fn a_new_branch_is_announced_once() {
     page.apply(TravelAction::Undo);
     page.apply(ClockAction::PlayPause);
     page.advance_clock(400_000);
-    assert!(
-        matches!(page.0.ui().notice(), Some(Notice::NewBranch { previous: kept, .. }) if kept.id() == run)
-    );
+    let notice = page.0.ui().notice();
+    assert!(matches!(notice, Some(Notice::NewBranch { previous, .. }) if previous.id() == run));
 }

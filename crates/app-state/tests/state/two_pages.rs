@@ -1,4 +1,5 @@
-//! A presenter with two pages: either one can act, and both show the same run.
+//! Tests of a presenter who has two pages open in a shared room. Either page can act, and both show
+//! the same run. The page that acted last is the *conductor*, and the other is on *standby*.
 
 use app_state::sync::{RunFollower, RunWriter};
 use app_state::{Action, AppState, ClockAction, Forward, LessonAction, RunAction, TravelAction};
@@ -10,7 +11,7 @@ use super::page::Page;
 use super::plan::{catalog, following};
 use super::random::{action, choices};
 
-/// A laptop and a tablet, and the room between them.
+/// The presenter's two pages, such as a laptop and a tablet, and the room that connects them.
 struct TwoPages {
     pages: [AppState; 2],
     followers: [RunFollower; 2],
@@ -29,11 +30,13 @@ impl TwoPages {
     }
 
     /// Applies an action on one page, which takes over if it is not the conductor.
-    fn apply(&mut self, who: usize, action: impl Into<Action>) {
-        let page = self.pages[who].clone().after(action);
-        self.pages[who] = if page.room().wants_to_conduct() {
-            (self.conductor, self.writer) = (who, RunWriter::default());
-            self.followers[who].take_over(&page, &self.room, 0).expect("the published run is valid")
+    fn apply(&mut self, index: usize, action: impl Into<Action>) {
+        let page = self.pages[index].clone().after(action);
+        self.pages[index] = if page.room().wants_to_conduct() {
+            (self.conductor, self.writer) = (index, RunWriter::default());
+            self.followers[index]
+                .take_over(&page, &self.room, 0)
+                .expect("the published run is valid")
         } else {
             page
         };
@@ -76,14 +79,14 @@ proptest! {
 
     #[test]
     fn both_pages_mirror_any_action_on_either(
-        done in prop::collection::vec((0..2_usize, choices(2)), 1..40)
+        actions in prop::collection::vec((0..2_usize, choices(2)), 1..40)
     ) {
         let mut both = TwoPages::new([Page::new(5).0, Page::new(3).0]);
-        for (who, choices) in done {
+        for (index, choices) in actions {
             for choice in choices {
-                let action = action(&both.pages[who], choice);
+                let action = action(&both.pages[index], choice);
                 let is_tick = matches!(action, Action::Clock(ClockAction::Tick(_)));
-                both.apply(if is_tick { both.conductor } else { who }, action);
+                both.apply(if is_tick { both.conductor } else { index }, action);
                 both.assert_in_sync();
             }
         }
@@ -95,7 +98,7 @@ fn a_lesson_can_be_navigated_from_either_page() {
     let catalog = catalog("en");
     let page = || following(&catalog, "terms,game-1").after(LessonAction::SetPresented(true));
     let mut both = TwoPages::new([page(), page()]);
-    let first = catalog.get("terms").expect("there is such a lesson").clone();
+    let first = catalog.get("terms").expect("the lesson exists").clone();
     both.apply(0, LessonAction::Open(first, 0));
     let mut trail = vec![shared_position(&both)];
     for turn in 0..500 {
@@ -107,7 +110,8 @@ fn a_lesson_can_be_navigated_from_either_page() {
         trail.push(shared_position(&both));
     }
     assert!((20..500).contains(&trail.len()));
-    // A page that has taken over does not hide answers again when going back.
+    // After taking over, a page does not hide revealed answers when going back, so ignore the steps
+    // that only revealed an answer.
     trail.dedup();
     let mut back = vec![shared_position(&both)];
     for turn in 0..500 {
@@ -126,7 +130,7 @@ fn a_lesson_can_be_navigated_from_either_page() {
 fn repeated_forward_presses_on_standby_count_once() {
     let page = || following(&catalog("en"), "terms,game-1").after(LessonAction::SetPresented(true));
     let mut both = TwoPages::new([page(), page()]);
-    let first = catalog("en").get("terms").expect("there is such a lesson").clone();
+    let first = catalog("en").get("terms").expect("the lesson exists").clone();
     both.apply(0, LessonAction::Open(first, 0));
     let mut impatient = both.pages[1].clone();
     for _ in 0..5 {

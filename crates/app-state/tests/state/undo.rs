@@ -1,4 +1,5 @@
-//! Every change to the run, its branches or their names can be undone and redone with one key.
+//! Tests that every change to the simulation, its history branches or their names can be undone and
+//! redone with one key press.
 
 use std::rc::Rc;
 
@@ -37,7 +38,8 @@ fn user_work(page: &Page) -> String {
     format!("{branches:?} {reading:?} {program:?} {chosen:?} {typed:?}")
 }
 
-/// Like `user_work`, plus the cluster and the position, but without the branches, which undo keeps.
+/// Like `user_work`, but adds the cluster and the position. It omits the branches, because undo
+/// keeps the branches that an action created.
 fn run_state(page: &Page) -> (String, u64) {
     let user_work = user_work(page);
     let after_branches = user_work.rsplit_once("] ").map_or(user_work.as_str(), |(_, rest)| rest);
@@ -61,7 +63,8 @@ fn assert_undoable(page: &mut Page, action: impl Into<Action>) {
     }
 }
 
-/// Also asserts that undoing a change of name leaves a run that has continued since untouched.
+/// Like `assert_undoable`, for an action that changes a name. Also lets the run continue and
+/// asserts that undoing the action afterwards leaves the run where it is.
 #[track_caller]
 fn assert_undoable_later(page: &mut Page, action: impl Into<Action>) {
     let action = action.into();
@@ -214,7 +217,8 @@ fn restoring_a_saved_state_can_be_undone() {
     assert_eq!(page.0.history().branch().name(), Some("last week"));
 }
 
-/// Opening is a single undo entry whatever the page, and undoing it restores the previous lesson.
+/// Opening a lesson at any page is a single undo entry, and undoing it restores the previous
+/// lesson.
 #[test]
 fn opening_a_lesson_can_be_undone() {
     let (mut page, _) = Page::with_leader(5);
@@ -331,7 +335,7 @@ fn an_undone_command_is_not_replayed() {
     assert!(page.cluster().node(leader).is_some_and(|node| node.is_up()));
 }
 
-/// A branch with no moments of its own is dropped on leaving it, unless it has a name or a
+/// Switching away from a branch with no steps of its own discards it, unless it has a name or a
 /// bookmark.
 #[test]
 fn a_named_branch_is_kept_when_it_is_left() {
@@ -368,7 +372,8 @@ fn a_named_branch_is_kept_when_it_is_left() {
     assert_eq!(names(&page), [(None, vec![]), (Some("calm".to_owned()), vec![])]);
 }
 
-/// Undo can return to the past of a branch that had no moments of its own.
+/// Switching away discards a branch with no steps of its own. Undo must still return to the earlier
+/// position that the user was viewing on it.
 #[test]
 fn undo_returns_to_the_past_of_an_empty_branch() {
     let (mut page, _) = Page::with_leader(5);
@@ -379,7 +384,8 @@ fn undo_returns_to_the_past_of_an_empty_branch() {
     assert_undoable(&mut page, Action::Branch(BranchAction::SwitchTo(first)));
 }
 
-/// A delivery that is still being animated has not happened yet, but undo reports it all the same.
+/// A delivery that is still being animated has not happened yet, but undo still reports it as
+/// undone.
 #[test]
 fn undo_cancels_an_animated_delivery() {
     let mut page = Page::held_election();

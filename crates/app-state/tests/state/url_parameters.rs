@@ -2,8 +2,8 @@
 
 use app_state::{UrlOptions, UrlParameterError, parse_page_parameter, parse_url_options};
 
-/// Parses a query such as `servers=3&lang=ru`. Each error is formatted as `parameter: valid
-/// values`.
+/// Parses a query such as `servers=3&lang=ru`. Each error is formatted as
+/// `parameter: valid values`.
 fn parse(query: &str) -> (UrlOptions, Vec<String>) {
     let (options, errors) = parse_url_options(|name| {
         let parameters = query.split('&').filter_map(|parameter| parameter.split_once('='));
