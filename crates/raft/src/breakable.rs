@@ -2,7 +2,8 @@
 
 /// A rule of the algorithm that can be disabled.
 ///
-/// The function that implements a rule checks [`BrokenRules::contains`]. Nothing else changes.
+/// The function that implements a rule looks it up with [`BrokenRules::contains`]. Disabling a rule
+/// affects no other code.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum BreakableRule {
     /// A server votes at most once per term (§5.2). If disabled, it may vote for several
@@ -15,7 +16,7 @@ pub enum BreakableRule {
     /// compared.
     UpToDateCheck,
     /// A leader commits only entries of its own term by counting replicas (§5.4.2). If disabled, it
-    /// commits entries of any term that way.
+    /// also commits entries of earlier terms by counting replicas.
     CurrentTermCommit,
     /// A follower accepts entries only if the preceding entry matches (§5.3). If disabled, it skips
     /// this consistency check.
@@ -39,8 +40,8 @@ pub enum BreakableRule {
     /// answers from its local state.
     ReadConfirmation,
     /// A leader answers reads only after committing an entry of its own term, which is the purpose
-    /// of the no-op (§8). If disabled, it trusts its current `commitIndex`. The no-op itself is a
-    /// separate setting, [`Config::no_op`](crate::Config::no_op).
+    /// of the no-op (§8). If disabled, it trusts its current `commitIndex`. Whether the leader
+    /// appends a no-op is a separate setting, [`Config::no_op`](crate::Config::no_op).
     CommitBeforeRead,
     /// Log entries are persisted before replying (Figure 2). If disabled, a crash erases them.
     PersistLog,
@@ -108,7 +109,7 @@ impl BreakableRule {
     }
 }
 
-/// The set of disabled rules, normally empty.
+/// The set of disabled ("broken") rules, normally empty.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct BrokenRules(u16);
 

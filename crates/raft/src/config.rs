@@ -14,8 +14,8 @@ pub const MIN_PERIOD_US: Micros = 1_000;
 /// The maximum pipeline depth, in non-empty `AppendEntries` requests per follower.
 pub const MAX_PIPELINE: usize = 16;
 
-/// A server's timeouts and optional features. The cluster's membership is a
-/// [`Configuration`](crate::Configuration).
+/// A server's timeouts and optional features. Not to be confused with
+/// [`Configuration`](crate::Configuration), which is the cluster's membership.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Config {
     /// The minimum election timeout.
@@ -40,7 +40,7 @@ pub struct Config {
     /// Whether a server runs a pre-vote before it increments its term (dissertation §9.6).
     pub pre_vote: bool,
     /// Whether a server that recently heard from a leader ignores candidates (§6). If false, it
-    /// follows Figure 2 alone.
+    /// handles every `RequestVote` as in Figure 2.
     pub leader_stickiness: bool,
     /// Whether a leader steps down when a majority stops replying (dissertation §6.2).
     pub check_quorum: bool,
@@ -127,13 +127,16 @@ impl fmt::Display for ConfigError {
 impl std::error::Error for ConfigError {}
 
 impl Config {
-    /// Returns whether lease reads are on and voters honor leases (dissertation §6.4.1).
+    /// Returns whether lease reads are on and voters honor leases (dissertation §6.4.1). A voter
+    /// honors a lease by ignoring candidates until the lease expires, which requires leader
+    /// stickiness.
     #[must_use]
     pub fn protects_leases(&self) -> bool {
         self.lease && self.leader_stickiness
     }
 
-    /// Returns how long voters honor a lease, or `None` if they do not.
+    /// Returns how long a lease lasts, or `None` if lease reads are off or voters do not honor
+    /// leases.
     #[must_use]
     pub fn lease_duration(&self) -> Option<Micros> {
         self.protects_leases().then_some(self.election_timeout_min_us)

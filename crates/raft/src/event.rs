@@ -1,6 +1,6 @@
 //! The output of a step: its effects, the rule that caused each, and the reasons for rejections.
 //!
-//! Narration, explanations, transcripts and tests are all derived from these events.
+//! The page's narration and explanations, the transcripts and the tests all rely on these events.
 
 use crate::log::Payload;
 use crate::message::{Message, MessageKind};
@@ -65,7 +65,8 @@ pub enum Effect {
         voter: ServerId,
         /// All votes received so far.
         votes: ServerSet,
-        /// The progress toward each required majority.
+        /// The vote count and quorum size for each set of voters. A joint configuration has two
+        /// sets.
         tallies: Tallies,
     },
     /// A candidate or pre-candidate recorded a denied vote.
@@ -99,7 +100,8 @@ pub enum Effect {
         /// The new `commitIndex`.
         to: Index,
     },
-    /// The leader did not commit an entry stored on a majority, because it is from an earlier term.
+    /// An entry is stored on a majority, but the leader did not commit it because the entry is from
+    /// an earlier term (§5.4.2).
     CommitHeldBack {
         /// The entry.
         id: EntryId,
@@ -120,7 +122,8 @@ pub enum Effect {
         /// The command's client and serial number.
         session: ClientSession,
     },
-    /// A client retried a command that was already applied, so the leader answers immediately (§8).
+    /// A client retried a command that was already applied, so the leader answered immediately
+    /// (§8).
     KnowsAnswer {
         /// The command's client and serial number.
         session: ClientSession,
@@ -162,7 +165,8 @@ pub enum Effect {
     SnapshotInstalled {
         /// The last entry that the snapshot covers.
         last: EntryId,
-        /// Whether the log contained that entry, in which case the later entries were retained.
+        /// Whether the log contained the entry `last`, in which case the later entries were
+        /// retained.
         kept_log: bool,
     },
     /// The leader started a leadership transfer (dissertation §3.10).
@@ -201,9 +205,9 @@ pub enum Effect {
     Progressed {
         /// The follower.
         follower: ServerId,
-        /// The index of the next entry to send to it.
+        /// The index of the next entry to send to the follower.
         next_index: Index,
-        /// The highest index known to be replicated on it.
+        /// The highest index known to be replicated on the follower.
         match_index: Index,
     },
     /// A follower asked the leader for a read index in order to serve a read (dissertation §6.4).
@@ -271,8 +275,9 @@ pub enum Effect {
         to: ServerId,
         /// The message.
         message: Message,
-        /// For a rejection, its reason. This is for observers and is not sent to the receiver. It
-        /// is boxed because it is rare and would enlarge every event.
+        /// The reason, if the message is a rejection. The reason is only for display and is not
+        /// sent to the receiver. It is boxed because it is rarely set and would otherwise enlarge
+        /// every event.
         reason: Option<Box<Reason>>,
     },
 }
@@ -284,13 +289,13 @@ pub enum Rule {
     Start,
     /// A server that sees a newer term adopts it and becomes a follower.
     NewerTerm,
-    /// A request from an older term is rejected, and a reply from one is ignored.
+    /// A request from an older term is rejected, and a reply from an older term is ignored.
     StaleTerm,
     /// A server that hears from no leader within its election timeout becomes a candidate, votes
     /// for itself and requests votes.
     ElectionTimeout,
-    /// A server votes for the first candidate of a term whose log is at least as up-to-date as its
-    /// own.
+    /// In each term, a server votes for the first candidate whose log is at least as up-to-date as
+    /// its own.
     GrantVote,
     /// A server denies its vote if it has already voted or the candidate's log is less up-to-date.
     RefuseVote,
@@ -330,11 +335,11 @@ pub enum Rule {
     LateReply,
     /// Before starting an election, a server checks that it could win.
     PreVote,
-    /// A server grants a pre-vote if the log is up-to-date and it has not recently heard from a
-    /// leader.
+    /// A server grants a pre-vote if it has not recently heard from a leader and the candidate's
+    /// log is at least as up-to-date as its own.
     GrantPreVote,
-    /// A server denies a pre-vote if the log is less up-to-date or it has recently heard from a
-    /// leader.
+    /// A server denies a pre-vote if it has recently heard from a leader or the candidate's log is
+    /// less up-to-date than its own.
     RefusePreVote,
     /// A pre-candidate that receives pre-votes from a majority becomes a candidate.
     CountPreVotes,
@@ -507,8 +512,9 @@ impl Rule {
 /// The reason a server rejected or ignored a message.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Reason {
-    /// The message is from an earlier term (§5.1). The two terms can be equal for a `PreVote` or a
-    /// granted `PreVoteReply`, which is stale once its proposed term has begun.
+    /// The message is from an earlier term (§5.1). A `PreVote` or a granted `PreVoteReply` carries
+    /// a proposed term and is stale as soon as that term has begun, so for these messages `theirs`
+    /// can equal `ours`.
     StaleTerm {
         /// The term in the message.
         theirs: Term,
@@ -546,10 +552,12 @@ pub enum Reason {
     AlreadyMatched(Index),
     /// The rejection is obsolete: the leader has already backed up past this index.
     AlreadyBackedUp(Index),
-    /// The receiver is the leader of this term, and the message claims to come from that leader or
-    /// from the receiver itself. Only a forged message can do that.
+    /// The receiver is the leader of this term, but the message is either a leader's request in the
+    /// same term or a reply from the receiver to itself. With all rules enabled, such a message
+    /// must be forged.
     LeadsItself,
-    /// The receiver is the leader, or heard from this one within the minimum election timeout (§6).
+    /// The given server is a live leader (§6). Either it is the receiver itself, or the receiver
+    /// heard from it within the minimum election timeout.
     LeaderAlive(ServerId),
     /// The receiver is not a voter and must not start an election.
     NotAVoter,
@@ -558,13 +566,14 @@ pub enum Reason {
         /// The number of values that the follower has received.
         received: u64,
     },
-    /// The read or round with this number was already answered or abandoned.
+    /// The read with this ID, or the `ReadIndex` round with this number, was already answered or
+    /// abandoned.
     NoSuchRead(u64),
     /// The reply is about a snapshot or chunk that the leader is no longer sending.
     OtherSnapshot(EntryId),
-    /// The receiver recently confirmed a leader, whose lease may still be valid (dissertation
+    /// The receiver recently acknowledged a leader whose lease may still be valid (dissertation
     /// §6.4.1). The receiver no longer knows which server that was.
     LeaseMayHold,
-    /// The reply is from the current term, but rejects a request from an earlier one (§5.1).
+    /// The reply is from the current term, but rejects a request from an earlier term (§5.1).
     StaleRequest,
 }

@@ -1,9 +1,9 @@
 //! A readable implementation of the Raft consensus algorithm, for teaching and simulation.
 //!
 //! Raft keeps a log of commands identical across a cluster of servers (which other implementations
-//! call nodes). Time is divided into terms, each with at most one leader. A follower that hears
-//! from no leader for a randomized timeout starts an election, and wins it with the votes of a
-//! majority. The leader appends client commands to its log and replicates them with
+//! call nodes). Time is divided into terms, each with at most one leader. A follower that does not
+//! hear from a leader within a randomized timeout starts an election, and wins it with the votes of
+//! a majority. The leader appends client commands to its log and replicates them with
 //! `AppendEntries`. Once a majority has stored an entry from the leader's current term, that entry
 //! and all earlier ones are committed, and every server applies them to its state machine in order.
 //!
@@ -76,19 +76,19 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! The `cluster` crate is a complete caller, with a faulty network, disks, clients and a safety
-//! checker.
+//! For a complete example, see the `cluster` crate, which adds a faulty network, disks, clients and
+//! a safety checker.
 //!
 //! # The caller's duties
 //!
 //! - **Persist before sending.** [`Effect::Sent`] asks the caller to send a message. Make
-//!   [`Server::persistent`] durable first, and before answering a client. Otherwise a server that
-//!   crashes can forget a vote or an entry that it has acknowledged, which can elect two leaders or
-//!   lose a committed entry.
+//!   [`Server::persistent`] durable before you send a message or answer a client. Otherwise a
+//!   server that crashes can forget a vote or an entry that it has acknowledged, which can elect
+//!   two leaders or lose a committed entry.
 //! - **Report asynchronous writes.** A leader may send entries while it is still writing them
-//!   (dissertation §10.2.1). To allow that, call [`Server::set_written`] after starting the server
-//!   and pass [`Input::Written`] after each write. All other messages must still wait for the state
-//!   that they depend on.
+//!   (dissertation §10.2.1). To enable this optimization, call [`Server::set_written`] after
+//!   starting the server and pass [`Input::Written`] after each write. All other messages must
+//!   still wait until the state that they depend on is durable.
 //! - **Restart from the durable state.** Pass it to [`Server::start`] with the same initial
 //!   members. If a write fails, stop the server instead of retrying.
 //! - **Drive the timers.** After each step, read [`Server::next_timer`] and pass [`Input::Timer`]
@@ -97,9 +97,9 @@
 //!   duplicated, but not altered.
 //! - **Validate the settings** with [`Config::validate`], and give each server its own random
 //!   stream.
-//! - **Answer clients from the events:** a write on [`Effect::Applied`],
-//!   [`Effect::SkippedDuplicate`] or [`Effect::KnowsAnswer`], and a read on [`Effect::ReadReady`],
-//!   [`Effect::ReadByLease`] or [`Effect::ReadFromApplied`].
+//! - **Answer clients when the matching event occurs.** Answer a write on [`Effect::Applied`],
+//!   [`Effect::SkippedDuplicate`] or [`Effect::KnowsAnswer`]. Answer a read on
+//!   [`Effect::ReadReady`], [`Effect::ReadByLease`] or [`Effect::ReadFromApplied`].
 //!
 //! # Limits
 //!
@@ -107,16 +107,18 @@
 //!
 //! - A cluster has at most 9 servers ([`MAX_SERVERS`]), and a command at most 16 bytes
 //!   ([`MAX_VALUE_BYTES`]).
-//! - The [`StateMachine`] is fixed: it is the list of applied commands. It and the log are held in
-//!   memory.
+//! - The [`StateMachine`] is fixed: it is the list of applied commands. The state machine and the
+//!   log are both held in memory.
 //! - There is no storage, transport or serialization.
 //! - Client sessions never expire (dissertation §6.3).
 //! - A removed server is notified of its removal only once (the paper does not specify this). If it
 //!   misses that message, it keeps starting elections.
-//! - A new server catches up to the commit index, not in timed rounds (dissertation §4.2.1).
-//! - `RequestVote` and `PreVote` replies identify only a term, not a request. A candidate therefore
-//!   counts the denial of an older request, and a pre-candidate counts a pre-vote that was granted
-//!   in an earlier attempt for the same term. Neither affects safety.
+//! - A new server counts as caught up once it reaches the commit index. The dissertation measures
+//!   catch-up in timed rounds instead (§4.2.1).
+//! - `RequestVote` and `PreVote` replies identify only a term, not a request. A candidate can
+//!   therefore mistake the denial of an older request for a denial of its current one, and a
+//!   pre-candidate can count a pre-vote that was granted in an earlier attempt for the same term.
+//!   Neither affects safety.
 //! - Lease reads assume that all clocks run at the same rate.
 //! - Like Raft itself, it does not tolerate Byzantine faults.
 //!
@@ -129,7 +131,7 @@
 //! | --- | --- | --- |
 //! | §5.1 | A server that sees a newer term becomes a follower | `adopt_term`, `become_follower` |
 //! | §5.1 | A reply from an earlier term is ignored | `ignore` |
-//! | §5.1 | The rejection of an earlier term's request confirms nothing | `reason_to_ignore_reply` |
+//! | §5.1 | A leader ignores the rejection of a request that it sent in an earlier term | `reason_to_ignore_reply` |
 //! | §5.2 | A server starts as a follower | `start` |
 //! | §5.2 | A server that times out starts an election | `handle_election_timeout`, `become_candidate` |
 //! | §5.2 | Election timeouts are randomized | `random_election_timer` |
@@ -165,11 +167,11 @@
 //! | §8 | A leader may start its term with a no-op | `become_leader` |
 //! | §8 | A retried command is applied once | `accept_command`, `apply` |
 //! | §8 | A read waits until the leader has confirmed its leadership | `handle_read`, `release_reads`, `confirm_leadership`, `answer_reads` |
-//! | §8 | Followers confirm the leader | `handle_read_index`, `handle_read_index_reply` |
+//! | §8 | Followers confirm that the leader is still current | `handle_read_index`, `handle_read_index_reply` |
 //! | §3.10 of the dissertation | A leader transfers leadership | `handle_transfer`, `transfer_if_caught_up`, `abort_transfer` |
 //! | §3.10 of the dissertation | The leader appends nothing during a transfer | `append_as_leader`, `transfer_target` |
 //! | §3.10 of the dissertation | The target starts an election immediately | `handle_timeout_now` |
-//! | §4.1 of the dissertation | A single-server change takes one entry, after a commit in the leader's term | `single_server_change_rejection`, `begin_change_to` |
+//! | §4.1 of the dissertation | A single-server change needs only one entry, but the leader must first commit an entry of its term | `single_server_change_rejection`, `begin_change_to` |
 //! | §4.2.1 of the dissertation | Learners receive the log but do not vote | `handle_change_learner`, `receivers` |
 //! | §6.2 of the dissertation | A leader without a quorum steps down | `check_quorum`, `record_contact` |
 //! | §6.4 of the dissertation | A follower serves a read once it has applied the read index | `handle_read_here`, `record_read_index`, `answer_follower_reads`, `retry_follower_reads`, `abort_follower_reads` |

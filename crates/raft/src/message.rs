@@ -81,8 +81,8 @@ pub struct AppendEntriesReply {
     /// On success, the highest index known to match the leader's log. On rejection, the request's
     /// `prevLogIndex`, or 0 if the request was from an earlier term.
     ///
-    /// In Figure 2 the leader infers this from its request. Here messages can be reordered and
-    /// duplicated, so the reply carries it.
+    /// Figure 2 has no such field, because the leader is assumed to know which request a reply
+    /// answers. Here messages can be reordered and duplicated, so the reply has to carry the index.
     pub match_index: Index,
     /// On rejection, a hint about the follower's log, if backing up by terms is enabled (§5.3).
     pub hint: Option<BackUpHint>,
@@ -116,7 +116,8 @@ pub struct InstallSnapshot {
     pub last: EntryId,
     /// The configuration as of that entry.
     pub configuration: Configuration,
-    /// The number of values that precede this chunk.
+    /// The position of this chunk in the snapshot, counted in state machine values instead of
+    /// bytes.
     pub offset: u64,
     /// The values in this chunk. The last chunk also carries the client sessions.
     pub chunk: Arc<StateMachine>,
@@ -129,14 +130,15 @@ pub struct InstallSnapshot {
 pub struct InstallSnapshotReply {
     /// The follower's term, for the leader to update itself.
     pub term: Term,
-    /// The snapshot that this reply is about; `0@0` if the request was from an earlier term.
+    /// The last entry of the snapshot that this reply refers to, or `0@0` if the request was from
+    /// an earlier term.
     pub last: EntryId,
     /// The number of values that the follower has received.
     pub received: u64,
     /// Whether the follower has everything that the snapshot covers.
     ///
-    /// In Figure 13 the leader infers this from its request. Here messages can be reordered and
-    /// duplicated, so the reply carries it.
+    /// Figure 13 has no such field, because the leader is assumed to know which request a reply
+    /// answers. Here messages can be reordered and duplicated, so the reply has to carry this flag.
     pub done: bool,
 }
 
@@ -153,7 +155,8 @@ pub struct TimeoutNow {
 pub struct ReadIndex {
     /// The sender's term.
     pub term: Term,
-    /// The leader's round number, or the read's ID if a follower sent the request.
+    /// The number of the leader's confirmation round. If a follower sent the request, this is the
+    /// read's ID instead.
     pub round: u64,
     /// Whether a follower sent the request.
     pub follower: bool,
@@ -262,7 +265,8 @@ impl MessageKind {
 }
 
 impl Message {
-    /// Returns the sender's term or, for a `PreVote` and a granted reply to one, the proposed term.
+    /// Returns the sender's term. For a `PreVote` or a granted `PreVoteReply`, returns the proposed
+    /// term instead.
     #[must_use]
     pub fn term(&self) -> Term {
         match *self {

@@ -15,7 +15,7 @@ pub struct Configuration {
     /// C-new in a joint configuration, in which case `members` is C-old.
     new: Option<ServerSet>,
     /// The learners, which receive the log but do not vote (dissertation §4.2.1). In a joint
-    /// configuration, the learners after the change.
+    /// configuration, these are the learners after the change.
     learners: ServerSet,
 }
 
@@ -127,7 +127,8 @@ impl Configuration {
         self.voters().contains(server)
     }
 
-    /// Counts the `agreed` servers against the quorum of each voter set.
+    /// Returns, for each voter set, how many of its servers are in `agreed` and how many make a
+    /// quorum.
     #[must_use]
     pub fn tallies(self, agreed: ServerSet, broken: BrokenRules) -> Tallies {
         let tally = |part: ServerSet| Tally {
@@ -145,7 +146,9 @@ impl Configuration {
             && self.parts().all(|part| part.intersection(agreed).len() >= quorum_size(part, broken))
     }
 
-    /// Returns the highest value that a quorum has reached, given each server's value.
+    /// Returns the highest value that a quorum has reached, where `value_of` gives each server's
+    /// value. For example, if five voters have `matchIndex` values 9, 7, 4, 2 and 1, the result is
+    /// 4.
     pub(crate) fn reached_by_quorum(
         self,
         value_of: impl Fn(ServerId) -> u64,

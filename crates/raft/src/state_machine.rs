@@ -94,7 +94,7 @@ impl StateMachine {
         self.values.push(value);
     }
 
-    /// Records that this command of a client has been applied.
+    /// Records that the command identified by `session` has been applied.
     pub(crate) fn record_session(&mut self, session: ClientSession) {
         let latest = Arc::make_mut(&mut self.sessions).entry(session.client).or_default();
         *latest = session.serial.max(*latest);

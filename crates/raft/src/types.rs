@@ -161,7 +161,7 @@ impl fmt::Debug for ServerSet {
     }
 }
 
-/// The index and term of an entry, displayed as `4@2`.
+/// The index and term of an entry, displayed as `index@term`, such as `4@2`.
 ///
 /// Two entries with the same ID have the same content (Log Matching, §5.3). `0@0` precedes the
 /// first entry.

@@ -1,6 +1,7 @@
 //! Tests the claims of the Raft paper ("In Search of an Understandable Consensus Algorithm",
 //! extended version) and of Ongaro's dissertation. Each test is named after the claim that it
-//! checks.
+//! checks, and its comment ends with the section that makes the claim (`diss.` marks the
+//! dissertation). A `TestServer` is always `S1`, and logs are written as lists of terms.
 
 mod paper {
     mod back_up;

@@ -10,15 +10,17 @@ use crate::state::{Persistent, QuorumWatch};
 use crate::types::{MAX_SERVERS, Micros, ServerId};
 
 impl Server {
-    /// Starts tracking replies. Every server initially counts as having just replied.
+    /// Returns the initial check quorum state, in which every server counts as having just replied.
     pub(crate) fn start_quorum_watch(&self, now: Micros) -> QuorumWatch {
         let next_check_at = now + self.config.election_timeout_max_us;
         QuorumWatch { answered_at: [now; MAX_SERVERS], looks_at: next_check_at }
     }
 
-    /// Steps down if no majority has replied within an election timeout (dissertation §6.2).
-    /// Another server may be leader by now, and clients should look for it. Otherwise, schedules
-    /// the next check for one election timeout after a majority last replied.
+    /// Steps down if a majority has not replied within an election timeout, so that clients move on
+    /// to whichever server is leader by now (dissertation §6.2).
+    ///
+    /// If a majority has replied, the next check is scheduled for the time at which those replies
+    /// become one election timeout old.
     pub(crate) fn check_quorum(&mut self, step: &mut Step<'_>) {
         let (id, configuration, config) = (self.id, self.configuration, self.config);
         let Some(leader) = self.volatile.role.as_leader_mut() else {
@@ -47,13 +49,14 @@ impl Server {
 
     /// Returns whether leader stickiness requires ignoring this message (§6).
     ///
-    /// A server keeps starting elections if it was removed without knowing it, or if it can send
-    /// but not receive. To limit the disruption, a server that has recently heard from a leader
-    /// ignores `RequestVote`: it neither adopts the term nor grants its vote. Forced elections are
-    /// exempt (dissertation §4.2.3).
+    /// Some servers start elections over and over, for example one that was removed without knowing
+    /// it, or one that can send but not receive. To limit the disruption, a server that has
+    /// recently heard from a leader ignores `RequestVote`: it neither adopts the term nor grants
+    /// its vote. Forced elections are exempt (dissertation §4.2.3).
     ///
     /// A leader also ignores a newer term in a reply from a server that it no longer replicates to.
-    /// That server started an election before it learned of its removal.
+    /// Such a reply comes from a removed server that started an election before it learned of its
+    /// removal.
     pub(crate) fn is_disruptive(&self, now: Micros, from: ServerId, message: &Message) -> bool {
         let Persistent { current_term, voted_for, .. } = self.persistent;
         let disrupts = match *message {

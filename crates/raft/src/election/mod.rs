@@ -17,11 +17,12 @@ use crate::types::{EntryId, MAX_SERVERS, ServerId, ServerSet};
 impl Server {
     /// Starts an election after a follower or candidate times out (§5.2).
     ///
-    /// Leaders, learners and servers that do not know the configuration yet have no election timer.
-    /// The timer of a server that knows it was removed does not run.
+    /// Does nothing on a leader, a learner or a server that does not know the configuration yet. A
+    /// server that knows it was removed has no running timer, so it starts an election only when an
+    /// operator triggers one.
     ///
-    /// A forced election is flagged in its `RequestVote`s, so that leader stickiness does not block
-    /// it (§6).
+    /// If `forced` is set, the `RequestVote`s carry a flag that tells voters to respond even if
+    /// they have recently heard from a leader (§6).
     pub(crate) fn handle_election_timeout(&mut self, step: &mut Step<'_>, forced: bool) {
         if self.is_leader() || self.never_campaigns() {
             return;
@@ -127,9 +128,9 @@ impl Server {
         is_behind.then_some(Reason::LogBehind { theirs, ours })
     }
 
-    /// Records the vote and resets the election timer. A repeated request has no effect (§5.5). If
-    /// it reset the timer, a candidate that keeps retrying could prevent other servers from
-    /// starting an election.
+    /// Records the vote and resets the election timer. A repeated request from the same candidate
+    /// does not reset the timer again (§5.5). Otherwise, a candidate that keeps retrying could
+    /// prevent other servers from starting an election.
     fn vote_for(&mut self, step: &mut Step<'_>, candidate: ServerId) {
         if self.persistent.voted_for != Some(candidate) {
             self.persistent.voted_for = Some(candidate);
@@ -154,7 +155,9 @@ impl Server {
             return self.ignore(step, voter, kind, Reason::NotCandidate);
         }
         if granted && self.waits_for_lease(step.now) {
-            // The vote is not recorded, so the request is retried until the lease has expired.
+            // A leader may still hold a lease that this server confirmed, so this server must not
+            // win yet. Leaving the vote uncounted makes it retry the request until the lease has
+            // expired.
             let reason = Reason::LeaseMayHold;
             return step.emit(Rule::StickToLeader, Effect::Ignored { from: voter, kind, reason });
         }
@@ -224,8 +227,9 @@ impl Server {
             lease: Lease::None,
         });
         step.emit(Rule::CountVotes, Effect::BecameLeader { term, votes });
-        // An earlier leader's membership change can continue only after an entry of this term
-        // commits (§5.4.2). A single-server change cannot start before then either.
+        // A membership change that an earlier leader left unfinished can continue only after an
+        // entry of this term commits (§5.4.2), and a single-server change cannot start before then.
+        // Both cases need a no-op, even if `no_op` is off.
         let is_changing = self.configuration.is_joint() || !self.is_configuration_committed();
         if self.config.no_op || self.config.single_server_changes || is_changing {
             self.append_as_leader(step, Rule::BecomeLeader, Payload::NoOp);
@@ -254,7 +258,8 @@ impl Server {
 }
 
 /// Returns whether the candidate's log is at least as up-to-date as the voter's, given their last
-/// entries. The later term wins, and for equal terms the longer log (§5.4.1).
+/// entries. The log with the later last term is more up-to-date. If the terms are equal, the longer
+/// log is (§5.4.1).
 #[must_use]
 pub fn is_up_to_date(candidate: EntryId, voter: EntryId) -> bool {
     (candidate.term, candidate.index) >= (voter.term, voter.index)

@@ -78,7 +78,8 @@ impl Server {
         if term < expected {
             return self.ignore(step, voter, kind, Reason::StaleTerm { theirs: term, ours });
         }
-        // Only a forged reply can grant a term that was never requested.
+        // `term > expected` means a pre-vote for a term that this server never requested, which
+        // only happens if the reply is forged.
         if !matches!(self.volatile.role, Role::PreCandidate(_)) || term > expected {
             return self.ignore(step, voter, kind, Reason::NotCandidate);
         }

@@ -67,7 +67,7 @@ impl Server {
     }
 
     /// Sends `TimeoutNow` if the target has the leader's entire log, and returns whether it did.
-    /// Each heartbeat repeats this in case the message was lost.
+    /// The leader calls this again on every heartbeat in case the message was lost.
     pub(crate) fn transfer_if_caught_up(&mut self, step: &mut Step<'_>) -> bool {
         let Some((leader, Transfer { target, .. })) =
             self.volatile.role.as_leader().and_then(|leader| Some((leader, leader.transfer?)))

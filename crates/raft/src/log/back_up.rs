@@ -1,8 +1,8 @@
 //! Finds the point where a follower's log diverges from the leader's (§5.3).
 //!
 //! In Figure 2 the leader decrements `nextIndex` by one after each rejection. The end of §5.3
-//! describes an optimization: the follower reports the conflicting term and its first index, and
-//! the leader skips that whole term.
+//! describes an optimization: the follower reports the conflicting term and the first index that it
+//! stores for that term, and the leader skips that whole term.
 
 use crate::log::Log;
 use crate::types::{EntryId, Index};
@@ -10,9 +10,10 @@ use crate::types::{EntryId, Index};
 /// A hint in a rejected `AppendEntries` that lets the leader back up by more than one entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum BackUpHint {
-    /// The follower has a conflicting entry at `prevLogIndex`. Holds its first entry of that term.
+    /// The follower has a conflicting entry at `prevLogIndex`. The value is the follower's first
+    /// entry of the conflicting term.
     Conflict(EntryId),
-    /// The follower's log ends before `prevLogIndex`. Holds its last index.
+    /// The follower's log ends before `prevLogIndex`. The value is the follower's last index.
     End(Index),
 }
 
@@ -30,9 +31,10 @@ impl BackUpHint {
 
     /// Returns the `nextIndex` that the leader should try next.
     ///
-    /// If the follower's log is too short, this is the index after its end. On a conflict it is the
-    /// index after the leader's last entry of the conflicting term or, if the leader has no such
-    /// entry, the follower's first index of that term.
+    /// If the follower's log is too short, this is the index just past the end of that log. On a
+    /// conflict, it is the index after the leader's last entry of the conflicting term. If the
+    /// leader has no entry of that term, it is the index at which the term begins in the follower's
+    /// log.
     #[must_use]
     pub fn next_index_to_try(self, log: &Log, rejected_index: Index) -> Index {
         match self {
@@ -53,8 +55,9 @@ impl BackUpHint {
     }
 }
 
-/// Counts the rejections that a leader starting at `next_index` needs to find where the logs match.
-/// Returns the count when backing up by terms, then the count when backing up by entries.
+/// Counts how many rejections it takes a leader to find where the two logs match, starting from
+/// `next_index`. Returns two counts: the first for backing up one term at a time, and the second
+/// for backing up one entry at a time.
 #[must_use]
 pub fn refusals_until_logs_meet(leader: &Log, follower: &Log, next_index: Index) -> (u64, u64) {
     let agrees = |next: Index| {

@@ -73,8 +73,8 @@ impl std::str::FromStr for Payload {
     }
 }
 
-/// Parses `S1,S2` or `S1,S2/S2,S3`, optionally followed by learners such as `+S4`. No set may be
-/// empty.
+/// Parses a list of voters such as `S1,S2`, or a joint configuration such as `S1,S2/S2,S3`. Either
+/// may be followed by learners, as in `S1,S2+S4`. None of the lists may be empty.
 fn parse_members(text: &str) -> Option<Configuration> {
     let server = |name: &str| match name.as_bytes() {
         [b'S', digit] => ServerId::new(usize::from(digit.checked_sub(b'0')?)),

@@ -22,7 +22,7 @@ pub struct Log {
 
 impl Log {
     /// Creates a log whose entries follow `start`, the last entry of a snapshot. Without a
-    /// snapshot, `start` is `0@0`.
+    /// snapshot, `start` is `0@0` (index 0, term 0).
     #[must_use]
     pub fn behind(start: EntryId, entries: impl IntoIterator<Item = Entry>) -> Self {
         Self { start, entries: entries.into_iter().collect() }
@@ -34,7 +34,7 @@ impl Log {
         self.start
     }
 
-    /// Returns the index of the last entry, or of [`Log::start`] if the log is empty.
+    /// Returns the index of the last entry, or the index of [`Log::start`] if the log is empty.
     #[must_use]
     pub fn last_index(&self) -> Index {
         self.start.index + self.entries.len() as Index

@@ -1,4 +1,5 @@
-//! Permanent learners (dissertation §4.2.1), which receive the log but count toward no quorum.
+//! Permanent learners (dissertation §4.2.1), which receive the log but do not count toward any
+//! quorum.
 
 use crate::membership::ChangeRefusal;
 use crate::quorum::LearnerChange;

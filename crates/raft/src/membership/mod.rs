@@ -1,15 +1,16 @@
 //! Membership changes, by joint consensus (§6) or one server at a time (dissertation §4.1).
 //!
 //! New servers first catch up on the log without voting. The leader then appends C-old,new, after
-//! which every decision needs a majority of both the old and the new voters. Once that entry is
-//! committed, it appends C-new. Each server uses the latest configuration in its log, committed or
-//! not, and falls back to the previous one if that entry is truncated.
+//! which every decision needs a majority of both the old and the new voters. Once C-old,new is
+//! committed, the leader appends C-new. Each server uses the latest configuration in its log,
+//! committed or not, and falls back to the previous one if that entry is truncated.
 //!
 //! When only one server is added or removed, every old majority overlaps every new one, so the
 //! single-server protocol appends the new configuration directly. It needs one extra rule, which
 //! the dissertation originally lacked: the leader must first commit an entry of its own term.
-//! Otherwise a former leader could return with a change that no other server has seen, and form a
-//! majority that lacks entries committed in the meantime.
+//! Otherwise, a former leader could be reelected under an uncommitted configuration that no other
+//! server has seen. Its majority might not overlap the majority that committed entries in the
+//! meantime, and those entries could be lost.
 
 mod learners;
 
@@ -42,7 +43,7 @@ pub enum ChangeRefusal {
     SeveralServers(ServerSet),
     /// The leader must commit an entry of this term before it makes a single-server change.
     NothingCommitted(Term),
-    /// The server is a voter. It has to be demoted to become a learner.
+    /// The server cannot be added as a learner because it is a voter. It has to be demoted instead.
     Votes(ServerId),
     /// The server cannot be demoted because it is not a voter.
     HasNoVote(ServerId),
@@ -160,9 +161,9 @@ impl Server {
         self.begin_change_if_caught_up(step);
     }
 
-    /// Resets the leader's replication state for each of `servers` that it does not replicate to
-    /// yet. Called for every joining server, because the state may be left over from an earlier
-    /// membership and the server's log may have changed since.
+    /// Resets the leader's replication state for each server in `servers` that the leader is not
+    /// already replicating to. A joining server may have been a member before, and its log may have
+    /// changed since then, so any leftover state cannot be trusted.
     pub(crate) fn reset_joining_servers(&mut self, servers: ServerSet) {
         for server in servers.difference(self.receivers()).without(self.id).iter() {
             self.pinned.release(server);
@@ -181,8 +182,9 @@ impl Server {
         }
     }
 
-    /// Begins the change once every new server has all committed entries, because lagging voters
-    /// would stall commits (§6). Waits while a leadership transfer is in progress.
+    /// Begins the pending membership change once every new server has all committed entries (§6).
+    /// Adding voters that lag behind would stall commits. Does nothing during a leadership
+    /// transfer.
     pub(crate) fn begin_change_if_caught_up(&mut self, step: &mut Step<'_>) {
         if self.transfer_target().is_some() {
             return;
@@ -211,9 +213,12 @@ impl Server {
         self.begin_change_to(step, target, learners);
     }
 
-    /// Appends C-old,new (§6), or the final configuration directly if one entry is safe. That is
-    /// the case when the voters do not change, or for a single-server change. A change requested
-    /// before single-server changes were enabled may still need joint consensus.
+    /// Appends the first entry of a membership change, which is normally C-old,new (§6). If the
+    /// voters stay the same, or this is a valid single-server change, appends the final
+    /// configuration directly.
+    ///
+    /// A change that was requested before single-server changes were enabled may affect several
+    /// servers, so it can still need joint consensus.
     pub(crate) fn begin_change_to(
         &mut self,
         step: &mut Step<'_>,
@@ -236,16 +241,16 @@ impl Server {
     fn append_members(&mut self, step: &mut Step<'_>, rule: Rule, configuration: Configuration) {
         if self.append_as_leader(step, rule, Payload::Members(configuration)) {
             self.broadcast_append_entries(step, rule);
-            // A leader that is a majority by itself commits immediately.
+            // If the leader alone forms a majority, the entry commits immediately.
             self.advance_commit_index(step);
         }
     }
 
     /// Takes the next step after a configuration entry commits (§6).
     ///
-    /// C-old,new is followed by C-new, unless a leadership transfer delays it. After C-new, removed
-    /// servers are notified once so that they do not start elections, and a leader that was removed
-    /// steps down.
+    /// If C-old,new has committed, the leader appends C-new, unless a leadership transfer is in
+    /// progress. If C-new has committed, the leader notifies the removed servers (`leaving`) once
+    /// so that they do not start elections, and steps down if it was itself removed.
     pub(crate) fn continue_change(&mut self, step: &mut Step<'_>, leaving: ServerSet) {
         if !self.is_leader() || !self.is_configuration_committed() {
             return;
@@ -315,9 +320,10 @@ impl Server {
 
     /// Returns whether this server may start an election (§6).
     ///
-    /// Normally only voters can. A removed server can too until its removal is committed, because
-    /// it could be the only one with an up-to-date log. After a restart it does not know whether
-    /// the removal was committed, so it falls back on the previous configuration.
+    /// Normally only voters may. A removed server may also start one until it knows that its
+    /// removal is committed, because it could be the only server with an up-to-date log. A restart
+    /// erases that knowledge, so a restarted server may campaign if it was a voter in the previous
+    /// configuration.
     #[must_use]
     pub fn may_campaign(&self) -> bool {
         let before = || self.configuration_at(self.configuration_index - 1).0;
@@ -352,8 +358,8 @@ impl Server {
 
 impl Persistent {
     /// Returns the configuration in effect at index `up_to`, and the index of its entry. If the log
-    /// has no configuration entry up to there, uses the snapshot, or `first_members` if there is no
-    /// snapshot either.
+    /// has no configuration entry at or before `up_to`, returns the snapshot's configuration, or
+    /// `first_members` if there is no snapshot either.
     #[must_use]
     pub fn configuration_at(
         &self,

@@ -41,11 +41,15 @@ impl Server {
         );
     }
 
-    /// Resends overdue read index requests on hearing from the leader (§5.5).
+    /// Resends overdue read index requests (§5.5). Called whenever the follower hears from the
+    /// leader.
     ///
-    /// The timeout allows for two round trips: follower to leader, and leader to quorum. A request
-    /// is also resent if no time has passed at all. That means the simulator's clock is paused, so
-    /// the timeout would never expire.
+    /// The timeout allows for two round trips: one from the follower to the leader, and one from
+    /// the leader to a quorum.
+    ///
+    /// A request also counts as overdue if no time at all has passed since it was sent. This
+    /// happens when the simulator delivers messages with its clock paused, in which case the
+    /// timeout would never expire.
     pub(crate) fn retry_follower_reads(&mut self, step: &mut Step<'_>, leader: ServerId) {
         let now = step.now;
         let timeout: Micros = 2 * self.config.retry_us;
@@ -83,7 +87,8 @@ impl Server {
     }
 
     /// Answers the reads whose read index has been applied (dissertation §6.4). A server that is no
-    /// longer a voter abandons them, because it may never reach that index.
+    /// longer a voter abandons its pending reads instead, because it may never learn of new
+    /// commits.
     pub(crate) fn answer_follower_reads(&mut self, step: &mut Step<'_>) {
         if !self.configuration.contains(self.id) {
             return self.abort_follower_reads(step);
@@ -98,7 +103,8 @@ impl Server {
         });
     }
 
-    /// Abandons the pending reads: a server that campaigns, or is removed, has no leader to ask.
+    /// Abandons the pending reads. Called when the server starts an election or is removed, because
+    /// it then has no leader to ask.
     pub(crate) fn abort_follower_reads(&mut self, step: &mut Step<'_>) {
         for read in self.volatile.reads.drain(..) {
             step.emit(Rule::ReadIndex, Effect::ReadGivenUp { id: read.id });

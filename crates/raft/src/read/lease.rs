@@ -1,10 +1,12 @@
-//! Lease reads (dissertation §6.4.1). A leader that a majority has just confirmed can serve reads
-//! locally, because no other leader can be elected for an election timeout.
+//! Lease reads (dissertation §6.4.1). Once a majority has confirmed its leadership, a leader can
+//! serve reads locally for one election timeout, because no other leader can be elected in that
+//! time.
 //!
-//! This holds as long as all clocks run at the same speed and no server that recently heard from a
-//! leader helps to elect another. Such a server ignores candidates (leader stickiness, §6), and
-//! does not win an election itself, because its own vote counts too. The only exception is a
-//! leadership transfer, for which the leader gives up its lease first.
+//! This relies on two conditions. First, all clocks must run at the same rate. Second, a server
+//! that recently heard from a leader must not help to elect a different one. It therefore ignores
+//! candidates (leader stickiness, §6), and it does not win an election itself, because that would
+//! count its own vote. The only exception is a leadership transfer, in which the leader gives up
+//! its lease.
 
 use crate::server::Server;
 use crate::state::Lease;
@@ -38,9 +40,10 @@ impl Server {
         }
     }
 
-    /// Returns the time until which a leader may hold a lease that this server confirmed, or `None`
-    /// if that time has passed (dissertation §6.4.1). The server may not know which leader holds
-    /// the lease, because it may have changed terms or restarted since.
+    /// Returns the time until which this server must honor a leader's lease, or `None` if it need
+    /// not (dissertation §6.4.1). Any leader that the server has recently heard from may hold a
+    /// lease. The server may no longer know which leader that was, because it may have changed
+    /// terms or restarted since.
     #[must_use]
     pub fn owes_lease_until(&self, now: Micros) -> Option<Micros> {
         let ends_at = self.volatile.leader_contact_at? + self.config.election_timeout_min_us;
@@ -48,8 +51,8 @@ impl Server {
     }
 
     /// Returns whether this is a candidate that must not win yet, because a leader may still hold a
-    /// lease that this server confirmed (dissertation §6.4.1). That can only happen if its election
-    /// timer was made to fire early.
+    /// lease that this server confirmed (dissertation §6.4.1). This can only happen if the caller
+    /// fired the election timer before its deadline.
     #[must_use]
     pub fn waits_for_lease(&self, now: Micros) -> bool {
         self.config.protects_leases()

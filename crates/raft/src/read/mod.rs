@@ -28,7 +28,8 @@ impl Server {
         let Some(leader) = self.volatile.role.as_leader_mut() else {
             return;
         };
-        // A retry refers to the same read, so its confirmations so far still count.
+        // If this is a retry of a queued read, keep that read and the confirmations that it has
+        // collected.
         let is_known = leader.reads.iter().any(|read| (read.id, read.follower) == (id, follower));
         step.emit(Rule::ReadIndex, Effect::ReadTaken { id, index });
         if !is_known {
@@ -41,17 +42,18 @@ impl Server {
         }
     }
 
-    /// Returns the `commitIndex` if it is safe to read at. A new leader does not know the latest
-    /// committed index until it commits an entry of its own term, which is why it appends a no-op
-    /// (§8).
+    /// Returns `commitIndex` as the read index, or `None` if the leader has not yet committed an
+    /// entry of its own term. Until then, its `commitIndex` may be out of date, which is why a new
+    /// leader appends a no-op (§8).
     fn read_index(&self) -> Option<Index> {
         let has_committed_in_term = self.last_committed_term()? == self.persistent.current_term;
         let is_known = has_committed_in_term || self.is_broken(BreakableRule::CommitBeforeRead);
         is_known.then_some(self.volatile.commit_index)
     }
 
-    /// Resumes pending reads after a commit. They may have been waiting for the first commit of the
-    /// term, or a configuration change may have completed their quorum.
+    /// Resumes pending reads after a commit. A read may have been waiting for the first commit of
+    /// the term. Alternatively, the configuration may have changed so that the confirmations
+    /// already received now form a quorum.
     pub(crate) fn release_reads(&mut self, step: &mut Step<'_>) {
         let index = self.read_index();
         let Some(leader) = self.volatile.role.as_leader_mut() else {
@@ -86,7 +88,8 @@ impl Server {
         self.answer_reads(step);
     }
 
-    /// Sends the current round to all other voters. Each heartbeat repeats it in case it was lost.
+    /// Sends a `ReadIndex` request for the current round to all other voters. The leader calls this
+    /// again on every heartbeat in case the request was lost.
     pub(crate) fn send_read_index(&self, step: &mut Step<'_>, rule: Rule) {
         let Some(leader) = self.volatile.role.as_leader() else {
             return;
@@ -104,8 +107,9 @@ impl Server {
         }
     }
 
-    /// Handles a `ReadIndex` request. A follower confirms the leader that sent it. A leader queues
-    /// a follower's request and replies after confirming its own leadership (dissertation §6.4).
+    /// Handles a `ReadIndex` request. If it comes from the leader, a follower replies to confirm
+    /// that leadership. If it comes from a follower, the leader queues it and replies after
+    /// confirming its own leadership (dissertation §6.4).
     pub(crate) fn handle_read_index(
         &mut self,
         step: &mut Step<'_>,
@@ -118,7 +122,8 @@ impl Server {
         if term < ours {
             let reason = Reason::StaleTerm { theirs: term, ours };
             step.emit(Rule::StaleTerm, Effect::Refused { from: sender, kind, reason });
-            // Round numbers restart in every term, so echoing this one could confirm a later read.
+            // Reply with round 0. Round numbers restart in every term, so the sender could mistake
+            // an echo of `round` for the confirmation of a later read.
             self.send(step, Rule::StaleTerm, sender, reply(0), Some(reason));
         } else if follower && self.is_leader() {
             self.enqueue_read(step, round, Some(sender));
@@ -132,8 +137,8 @@ impl Server {
         }
     }
 
-    /// Records a follower's confirmation that it has seen no newer term, or the read index that a
-    /// leader returned.
+    /// Handles a `ReadIndex` reply. A leader records that the follower has seen no newer term. A
+    /// follower records the read index that the leader returned.
     pub(crate) fn handle_read_index_reply(
         &mut self,
         step: &mut Step<'_>,
@@ -163,8 +168,9 @@ impl Server {
         self.answer_reads(step);
     }
 
-    /// Answers the reads that a quorum has confirmed (§8). The leader has already applied
-    /// everything it committed. For a follower read, it sends the read index to the follower.
+    /// Answers the reads that a quorum has confirmed (§8). There is no need to wait for the state
+    /// machine, because the leader applies entries as soon as it commits them. For a follower read,
+    /// the answer is a reply that carries the read index.
     fn answer_reads(&mut self, step: &mut Step<'_>) {
         let (configuration, broken) = (self.configuration, self.config.broken);
         let lease_ends_at = self.lease_ends_at(step.now);

@@ -51,9 +51,9 @@ impl Server {
         }
     }
 
-    /// Appends a new entry to the leader's log (§5.3). This is the only way a leader creates
-    /// entries. Returns `false` without appending during a leadership transfer (dissertation
-    /// §3.10).
+    /// Appends a new entry to the leader's log (§5.3). Every entry that a leader creates goes
+    /// through this function. Returns `false` without appending during a leadership transfer
+    /// (dissertation §3.10).
     pub(crate) fn append_as_leader(
         &mut self,
         step: &mut Step<'_>,
@@ -82,8 +82,8 @@ impl Server {
             Role::Follower { .. } => {}
             Role::PreCandidate(_) | Role::Candidate(_) => {
                 self.retry_request_votes(step);
-                // A candidate that is the only voter receives no replies, so this is where it
-                // notices that the lease it was waiting for has expired.
+                // A candidate may be waiting for a lease to expire. If it is the only voter, no
+                // reply will ever arrive to trigger another check, so check here.
                 if self.config.lease {
                     self.become_leader_if_elected(step);
                 }
@@ -177,8 +177,8 @@ impl Server {
         self.follow_commit_index(step, commit.min(match_index));
         let term = self.persistent.current_term;
         let reply = AppendEntriesReply { term, accepted: true, match_index, hint: None };
-        let sent = || Effect::Sent { to: leader, message: reply.into(), reason: None };
-        step.emit_with(Rule::AppendEntries, sent);
+        let effect = || Effect::Sent { to: leader, message: reply.into(), reason: None };
+        step.emit_with(Rule::AppendEntries, effect);
     }
 
     /// Follows the leader of the current term and resets the election timer (§5.2).
@@ -318,8 +318,8 @@ impl Server {
     /// Advances `nextIndex` and `matchIndex` after a success and sends any remaining entries
     /// (§5.3). Returns whether either index changed.
     ///
-    /// A delayed reply never decreases them. It does not trigger a request either, because
-    /// duplicated messages would then multiply.
+    /// A delayed or duplicate reply never decreases either index. Nor does it trigger another
+    /// request, or every duplicated message would start an extra chain of requests and replies.
     fn count_replica(
         &mut self,
         step: &mut Step<'_>,
@@ -331,7 +331,7 @@ impl Server {
             return false;
         };
         let retry_at = step.now + self.config.retry_us;
-        let is_waiting = leader.record_ack(follower, match_index, retry_at);
+        let has_in_flight = leader.record_ack(follower, match_index, retry_at);
         let progress = &mut leader.progress[follower.slot()];
         let before = *progress;
         // Only a forged reply can acknowledge an index beyond the leader's log.
@@ -339,7 +339,7 @@ impl Server {
         progress.next_index = progress.next_index.max(progress.match_index + 1);
         let Progress { next_index, match_index, .. } = *progress;
         let has_more = next_index <= last_index;
-        if !has_more && !is_waiting {
+        if !has_more && !has_in_flight {
             progress.retry_at = None;
         }
         if (before.next_index, before.match_index) == (next_index, match_index) {
@@ -358,9 +358,9 @@ impl Server {
         true
     }
 
-    /// Lowers `nextIndex` after a rejection and retries (§5.3): by one entry, or by a whole term if
-    /// the reply has a hint. It never backs up past `matchIndex`, and repeated rejections of the
-    /// same index count once.
+    /// Lowers `nextIndex` after a rejection and retries (§5.3). It backs up by one entry, or by a
+    /// whole term if the reply has a hint, but never past `matchIndex`. Repeated rejections of the
+    /// same index count only once.
     fn back_up(
         &mut self,
         step: &mut Step<'_>,
@@ -424,8 +424,8 @@ impl Server {
         }
     }
 
-    /// Returns the highest index stored on a quorum. The leader's durable entries count if it is a
-    /// voter (§6).
+    /// Returns the highest index stored on a quorum. The leader counts its own log only if it is a
+    /// voter (§6), and only up to the last durable entry.
     fn quorum_match_index(&self, leader: &Leader) -> Index {
         let match_index_of = |server: ServerId| {
             if server == self.id {
@@ -440,7 +440,7 @@ impl Server {
 
 impl Progress {
     /// Resets `matchIndex` if the follower rejected that index and is known to have lost entries.
-    /// Otherwise a rejection at `matchIndex` is just a delayed reply.
+    /// For any other follower, a rejection at `matchIndex` can only be a delayed reply.
     fn reset_if_log_lost(&mut self, rejected_index: Index) {
         if self.doubted
             && rejected_index == self.match_index

@@ -1,8 +1,9 @@
 //! Pipelined replication (dissertation §10.2.2).
 //!
-//! In Figure 2, `nextIndex` advances only on a reply. With pipelining it advances as entries are
-//! sent, once the leader has found where the follower's log matches. A lost or reordered request
-//! causes a rejection or a timeout, and `nextIndex` falls back to `matchIndex + 1`.
+//! In Figure 2, `nextIndex` advances only on a reply. With pipelining, the leader first probes for
+//! the point where the follower's log matches its own, and from then on advances `nextIndex` as
+//! soon as it sends entries. A lost or reordered request causes a rejection or a timeout, and
+//! `nextIndex` falls back to `matchIndex + 1`.
 
 use crate::event::{Effect, Reason, Rule};
 use crate::message::{AppendEntries, MessageKind};
@@ -12,7 +13,7 @@ use crate::types::{Index, Micros, ServerId};
 
 impl Leader {
     fn in_flight_to(&self, follower: ServerId) -> usize {
-        self.under_way.iter().filter(|it| it.follower == follower).count()
+        self.under_way.iter().filter(|request| request.follower == follower).count()
     }
 
     /// Returns whether the follower's log is known to match up to `nextIndex`, apart from entries
@@ -31,17 +32,17 @@ impl Leader {
         retry_at: Micros,
     ) -> bool {
         let before = self.under_way.len();
-        self.under_way.retain(|it| it.follower != follower || it.last > up_to);
-        let is_waiting = self.in_flight_to(follower) > 0;
+        self.under_way.retain(|request| request.follower != follower || request.last > up_to);
+        let has_in_flight = self.in_flight_to(follower) > 0;
         if self.under_way.len() < before {
-            self.progress[follower.slot()].retry_at = is_waiting.then_some(retry_at);
+            self.progress[follower.slot()].retry_at = has_in_flight.then_some(retry_at);
         }
-        is_waiting
+        has_in_flight
     }
 
     /// Clears the record of what was sent to a follower and what it acknowledged. Keeps
-    /// `next_index` as the initial guess, and keeps `doubted` because old acknowledgments may still
-    /// be in flight.
+    /// `next_index` as the first index to probe. Also keeps `doubted`, which marks a follower that
+    /// has lost entries, because acknowledgments from before the loss may still be in flight.
     pub(crate) fn reset_follower(&mut self, follower: ServerId) {
         if self.in_flight_to(follower) > 0 {
             self.fall_back(follower);
@@ -54,7 +55,7 @@ impl Leader {
 
     /// Forgets the requests in flight and resets `nextIndex` to `matchIndex + 1`.
     fn fall_back(&mut self, follower: ServerId) {
-        self.under_way.retain(|it| it.follower != follower);
+        self.under_way.retain(|request| request.follower != follower);
         let progress = &mut self.progress[follower.slot()];
         progress.next_index = progress.match_index + 1;
         progress.retry_at = None;
@@ -76,7 +77,8 @@ impl Server {
         if !leader.is_replicating_to(follower) {
             return false;
         }
-        // Probe with a single request when resending. If several were sent, each could be rejected.
+        // When resending, send a single request. A full window would be wasted if the follower
+        // rejected the first one.
         let is_resend = matches!(rule, Rule::Retry | Rule::BackUp | Rule::LeaveCluster);
         if is_resend {
             leader.fall_back(follower);
@@ -119,8 +121,8 @@ impl Server {
         true
     }
 
-    /// Sends a heartbeat anchored at `matchIndex`, so that it passes the consistency check even if
-    /// it overtakes the requests in flight.
+    /// Sends a heartbeat whose `prevLogIndex` is `matchIndex`, so that it passes the consistency
+    /// check even if it overtakes the requests in flight.
     fn send_pipeline_heartbeat(&mut self, step: &mut Step<'_>, rule: Rule, follower: ServerId) {
         let Some(leader) = self.volatile.role.as_leader() else {
             return;
@@ -154,8 +156,9 @@ impl Server {
             leader.fall_back(follower);
             return false;
         }
-        let is_rejected =
-            |it: &EntriesUnderWay| it.follower == follower && it.prev == rejected_index;
+        let is_rejected = |request: &EntriesUnderWay| {
+            request.follower == follower && request.prev == rejected_index
+        };
         let obsolete = if rejected_index <= match_index {
             Some(Reason::AlreadyMatched(match_index))
         } else {
@@ -173,14 +176,14 @@ impl Server {
         true
     }
 
-    /// Resets `nextIndex` for all pipelined requests when pipelining is turned off. Their retry
-    /// timers keep running.
+    /// Resets `nextIndex` for every follower that has pipelined requests in flight. Called when
+    /// pipelining is turned off. The retry timers keep running.
     pub(crate) fn end_pipeline(&mut self) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
-            while let Some(it) = leader.under_way.first().copied() {
-                let retry_at = leader.progress[it.follower.slot()].retry_at;
-                leader.fall_back(it.follower);
-                leader.progress[it.follower.slot()].retry_at = retry_at;
+            while let Some(request) = leader.under_way.first().copied() {
+                let retry_at = leader.progress[request.follower.slot()].retry_at;
+                leader.fall_back(request.follower);
+                leader.progress[request.follower.slot()].retry_at = retry_at;
             }
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! `commit_index <= last_index` is not one of them, because a forged message or a disabled rule can
 //! make a server truncate committed entries. The `cluster` crate's randomized tests check it in
-//! runs that have neither.
+//! runs without forged messages or disabled rules.
 
 use std::fmt;
 
@@ -30,7 +30,7 @@ pub enum Unsound {
     SnapshotEnd(EntryId),
     /// A candidate or leader lacks its own vote (§5.2).
     OwnVote,
-    /// The election timer expires before it starts.
+    /// The election timer's deadline is earlier than its start time.
     Timer,
     /// A leader does not have a `Progress` for every possible server.
     Progress,
@@ -229,7 +229,8 @@ mod tests {
     /// The length of the randomized test.
     const STEPS: u64 = 50_000;
 
-    /// The number of steps before the server is replaced by one with different rules disabled.
+    /// The number of steps after which the test starts a new server with a different set of
+    /// disabled rules.
     const STEPS_PER_SERVER: u64 = 250;
 
     /// Returns the leader of a single-server cluster.

@@ -39,10 +39,11 @@ pub struct Server {
     pub(crate) persistent: Persistent,
     pub(crate) volatile: Volatile,
     pub(crate) written: Written,
-    /// Compacted data retained for followers that are catching up; empty unless this is a leader.
+    /// Older snapshots and compacted entries that a leader retains for followers that are catching
+    /// up. Empty in other roles.
     pub(crate) pinned: PinnedSnapshots,
-    /// The last `ReadIndex` round that began before the lease settings changed. Rounds up to this
-    /// one do not grant a lease.
+    /// The last `ReadIndex` round that began before the lease settings changed. This round and
+    /// earlier ones do not grant a lease.
     pub(crate) outdated_round: u64,
     /// The cached result of `find_next_timer`, which is read far more often than it changes.
     pub(crate) next_timer: Option<(Micros, Timer)>,
@@ -60,8 +61,9 @@ pub enum Input<'a> {
     },
     /// A timer expires.
     Timer(Timer),
-    /// An operator triggers an election. Voters respond even if they have a live leader (§6). With
-    /// leases on, this is an ordinary timeout instead.
+    /// An operator triggers an election. Voters respond even if they have recently heard from a
+    /// leader (§6). The exception is when voters honor leases, in which case this input acts as an
+    /// ordinary election timeout.
     ForceElection,
     /// A client submits a command.
     Request(Value),
@@ -77,7 +79,7 @@ pub enum Input<'a> {
     ChangeLearner(LearnerChange, ServerId),
     /// An operator asks the server to compact its applied entries into a snapshot (§7).
     TakeSnapshot,
-    /// An operator asks the leader to transfer leadership to this server (dissertation §3.10).
+    /// An operator asks the leader to transfer leadership to the given server (dissertation §3.10).
     Transfer(ServerId),
     /// The disk reports the term and index that are now durable. Anything newer counts as not
     /// durable until the next report.
@@ -136,7 +138,8 @@ impl Server {
         let start = persistent.log.start().index;
         let snapshot = persistent.snapshot.as_ref();
         let state_machine = snapshot.map_or_else(StateMachine::default, |it| it.state.clone());
-        // The server may have confirmed a lease just before it crashed (dissertation §6.4.1).
+        // The server may have confirmed a leader's lease just before it crashed, so it has to act
+        // as if it had just heard from a leader (dissertation §6.4.1).
         let may_have_confirmed = config.lease && persistent.current_term > 0;
         let mut server = Self {
             id,
@@ -254,8 +257,9 @@ impl Server {
         self.written = written;
     }
 
-    /// Marks a follower as having lost acknowledged entries. A leader then accepts its rejections
-    /// even at `matchIndex`. Has no effect on other servers.
+    /// Tells a leader that a follower has lost entries that it had acknowledged. The leader then
+    /// acts on a rejection at that follower's `matchIndex`, instead of ignoring it as a delayed
+    /// reply. Has no effect unless this server is a leader.
     pub fn doubt(&mut self, follower: ServerId) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
             leader.progress[follower.slot()].doubted = true;
@@ -301,8 +305,8 @@ impl Server {
         }
     }
 
-    /// Becomes a follower (§5.2). A running election timer continues, and a former leader starts
-    /// one.
+    /// Becomes a follower (§5.2). A follower or candidate keeps its running election timer. A
+    /// leader has none, so it starts a new one.
     pub(crate) fn become_follower(
         &mut self,
         step: &mut Step<'_>,
@@ -420,8 +424,8 @@ impl Server {
         self.config.broken.contains(rule)
     }
 
-    /// Returns the latest configuration in this server's log, which may not include the server
-    /// (§6).
+    /// Returns the latest configuration in this server's log (§6). The server is not necessarily a
+    /// member of it.
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         self.configuration

@@ -1,10 +1,13 @@
 //! Decides which replies a leader may act on (§5.1).
 //!
-//! A reply carries its sender's term, not the term of the request. When a server rejects a request
-//! from an earlier term, the rejection therefore looks current if the requester has since become
-//! leader of that newer term. Such a rejection must not confirm a read, extend a lease, count for
-//! check quorum or move `nextIndex`. The sender marks it by setting the index, snapshot or round to
-//! zero instead of echoing the request. A reply to a current request never has zero there.
+//! A reply carries its sender's current term, not the term of the request, so a reply to an old
+//! request can look current. For example, S1 sends a request in term 2 and is then elected leader
+//! of term 3. If S2 receives the request in term 3, its rejection says term 3.
+//!
+//! Such a rejection must not confirm a read, extend a lease, count toward check quorum or move
+//! `nextIndex`. To make it recognizable, the sender sets the reply's index, snapshot ID or round
+//! number to zero instead of echoing the request. That field is never zero when a current request
+//! is rejected or confirmed.
 
 use crate::event::Reason;
 use crate::message::{AppendEntriesReply, InstallSnapshotReply, Message, ReadIndexReply};
@@ -12,8 +15,8 @@ use crate::server::Server;
 use crate::types::ServerId;
 
 impl Server {
-    /// Returns why a leader must ignore a reply, or `None` if it answers a request of the current
-    /// leadership.
+    /// Returns why a leader must ignore a reply, or `None` if it answers a request that the leader
+    /// sent in its current term.
     #[inline]
     pub(crate) fn reason_to_ignore_reply(&self, from: ServerId, reply: &Message) -> Option<Reason> {
         let (theirs, ours) = (reply.term(), self.persistent.current_term);

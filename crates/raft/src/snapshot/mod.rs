@@ -35,8 +35,9 @@ impl Server {
 
     /// Returns the last entry that a snapshot taken now would cover.
     ///
-    /// Returns `None` if nothing has been applied since the previous snapshot, or if this is a new
-    /// server that does not know the configuration yet, which a snapshot must include.
+    /// Returns `None` if nothing has been applied since the previous snapshot. Also returns `None`
+    /// on a new server that does not know the configuration yet, because a snapshot must include
+    /// the configuration.
     #[must_use]
     pub fn last_to_compact(&self) -> Option<EntryId> {
         let log = &self.persistent.log;
@@ -103,8 +104,9 @@ impl Server {
         };
         let received = incoming.values.len() as u64;
         if offset > received {
-            // This server crashed and lost chunks that it had acknowledged. The leader would
-            // mistake a smaller nonzero offset for a delayed reply, so ask it to restart from zero.
+            // This server crashed and lost chunks that it had acknowledged. Discard the rest and
+            // have the leader restart from offset zero, because the leader would mistake any other
+            // decrease in the offset for a delayed reply.
             self.volatile.incoming = None;
             return Err(Reason::ChunkMissing { received });
         }

@@ -1,10 +1,11 @@
 //! The leader's side of `InstallSnapshot` (§7).
 //!
 //! A transfer takes one round trip per chunk, so a busy leader may take newer snapshots before it
-//! ends. Starting over each time would starve the follower. Once the follower has answered a chunk,
-//! the leader therefore pins the snapshot, along with every entry that it compacts afterwards,
-//! until the follower has reached the start of the log. A follower that never answers pins nothing,
-//! and is always offered the newest snapshot.
+//! ends. If the transfer restarted with each new snapshot, the follower might never catch up. So
+//! once the follower has answered a chunk, the leader *pins* the snapshot: it retains that
+//! snapshot, and every entry that it compacts afterward, until the follower has caught up to the
+//! start of the leader's log. Nothing is pinned for a follower that never answers, so such a
+//! follower is always offered the newest snapshot.
 
 use std::sync::Arc;
 
@@ -93,8 +94,7 @@ impl Server {
         }
         let progressed = self.record_chunk(follower, last, received);
         if progressed && received == 0 {
-            // The follower has lost its chunks, so the transfer may as well use the newest
-            // snapshot.
+            // The follower has lost its chunks, so restart the transfer with the newest snapshot.
             self.pinned.release(follower);
         }
         if self.needs_snapshot(follower) {

@@ -37,14 +37,14 @@ impl Persistent {
     }
 }
 
-/// The durable part of a server's state. A server does not count its own vote or entries toward a
-/// quorum until they are durable.
+/// The term and log index up to which a server's state is durable. A server does not count its own
+/// vote or entries toward a quorum until they are durable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Written {
-    /// The latest term that is durable, together with its vote.
+    /// The latest term for which `currentTerm` and `votedFor` are durable.
     pub term: Term,
-    /// The last durable log index. Only a leader uses it. A leader's entire log is durable at the
-    /// time of its election.
+    /// The last durable log index. Only a leader uses it. When a server is elected, its entire log
+    /// is already durable.
     pub index: Index,
 }
 
@@ -134,7 +134,7 @@ pub struct Candidate {
 pub struct Leader {
     /// The servers that voted for it.
     pub votes: ServerSet,
-    /// Each server's replication progress, indexed by [`ServerId::slot`]. The leader's own is
+    /// Each server's replication progress, indexed by [`ServerId::slot`]. The leader's own slot is
     /// unused.
     pub progress: ArrayVec<Progress, MAX_SERVERS>,
     /// The pipelined requests in flight (dissertation §10.2.2). Empty without pipelining.
@@ -161,8 +161,8 @@ pub enum Lease {
     /// The leader has no lease.
     #[default]
     None,
-    /// A majority confirmed a round that started at this time. None of them will vote for another
-    /// server until the minimum election timeout has passed.
+    /// A majority confirmed a round that started at this time. No server in that majority will vote
+    /// for another candidate until the minimum election timeout has passed.
     Since(Micros),
     /// The leader has given up its lease for the rest of its term. It has sent `TimeoutNow` and
     /// cannot know when the target will act on it.
@@ -249,10 +249,11 @@ pub struct Progress {
     pub match_index: Index,
     /// The time to resend unacknowledged entries.
     pub retry_at: Option<Micros>,
-    /// The last entry of the snapshot being sent, and the number of its values acknowledged (§7).
+    /// The snapshot transfer in progress (§7): the snapshot's last entry, and how many of its
+    /// values the follower has acknowledged.
     pub snapshot: Option<(EntryId, u64)>,
-    /// Whether the follower has lost acknowledged entries, so that a rejection at `match_index` may
-    /// be genuine.
+    /// Whether the follower is known to have lost entries that it had acknowledged. If so, a
+    /// rejection at `match_index` may be genuine rather than a delayed reply.
     pub doubted: bool,
 }
 
@@ -421,7 +422,7 @@ impl PinnedSnapshots {
         self.get(follower).map(|pin| &pin.entries).filter(|log| log.get(next_index).is_some())
     }
 
-    /// Copies the entries up to `last`, which the leader is about to compact.
+    /// Adds the entries up to `last` to every pin, because the leader is about to compact them.
     pub(crate) fn retain_compacted(&mut self, log: &Log, last: Index) {
         for pin in &mut self.0 {
             for (_, entry) in log.iter().take_while(|(id, _)| id.index <= last) {

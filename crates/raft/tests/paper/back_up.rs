@@ -1,12 +1,13 @@
-//! Backing up by whole terms (§5.3, end).
+//! The optimization at the end of §5.3: after a rejection, the leader backs up `nextIndex` by a
+//! whole term.
 
 use raft::{AppendEntriesReply, BackUpHint, Config, Message, refusals_until_logs_meet};
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{append_entries, at, persistent_state, request};
 
-/// Returns the hint that a follower with this log sends when it rejects this `prevLogIndex` and
-/// `prevLogTerm`.
+/// Returns the hint that a follower with this log sends when it rejects a request with this
+/// `prevLogIndex` and `prevLogTerm`.
 fn hint(log: &[u64], (index, term): (u64, u64)) -> Option<BackUpHint> {
     let mut follower = TestServer::configured(3, by_terms(), persistent_state(8, None, log));
     let sent = follower.receive(2, append_entries(8, at(index, term), &[8], 0));
@@ -18,8 +19,8 @@ fn hint(log: &[u64], (index, term): (u64, u64)) -> Option<BackUpHint> {
     }
 }
 
-/// A rejection carries the conflicting term and its first index, or the end of the follower's log.
-/// §5.3
+/// A rejection carries the conflicting term and the follower's first index in that term. If the
+/// follower's log is too short, it carries the last index instead. §5.3
 #[test]
 fn a_rejection_carries_a_hint_about_the_followers_log() {
     assert_eq!(hint(&[1, 2, 2, 2], (4, 3)), Some(BackUpHint::Conflict(at(2, 2))));

@@ -49,7 +49,7 @@ fn replies_from_a_majority_keep_a_leader_for_an_election_timeout() {
     );
 }
 
-/// A single server is a majority. diss. §6.2
+/// In a cluster of one, the leader alone is a majority. diss. §6.2
 #[test]
 fn a_single_server_never_steps_down() {
     let mut leader = TestServer::configured_leader(1, with_check_quorum(), 2, &[]);
@@ -74,8 +74,8 @@ fn a_minority_leader_steps_down_only_with_check_quorum() {
     }
 }
 
-/// If check quorum and a new timeout are set together, the first check uses the new timeout. diss.
-/// §6.2
+/// If check quorum is enabled and the election timeout is changed at the same time, the first check
+/// uses the new timeout. diss. §6.2
 #[test]
 fn enabling_check_quorum_uses_the_new_timeout() {
     let mut leader = TestServer::leader(3, 2, &[]);

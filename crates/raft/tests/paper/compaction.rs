@@ -14,7 +14,8 @@ fn in_chunks_of(snapshot_chunk: usize) -> Config {
     Config { snapshot_chunk, ..Config::default() }
 }
 
-/// Returns `S1` of three as leader of term 4, with the first four of its five entries compacted.
+/// Returns the leader of term 4 in a three-server cluster, with the first four of its five entries
+/// compacted.
 fn leader(snapshot_chunk: usize) -> TestServer {
     let state = compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3]));
     let mut leader = TestServer::configured(3, in_chunks_of(snapshot_chunk), state);
@@ -24,8 +25,8 @@ fn leader(snapshot_chunk: usize) -> TestServer {
     leader
 }
 
-/// Returns a chunk of that leader's snapshot.
-fn part(from: usize, to: usize) -> Message {
+/// Returns the chunk that holds values `from..to` of the snapshot that [`leader`] sends.
+fn chunk_of(from: usize, to: usize) -> Message {
     chunk(4, &[1, 1, 2, 2], (from, to), simple(&[1, 2, 3]))
 }
 
@@ -69,12 +70,12 @@ fn a_snapshot_holds_the_configuration_as_of_its_last_entry() {
     server.step(raft::Input::TakeSnapshot);
     let snapshot = server.server.persistent().snapshot.clone().expect("a snapshot was taken");
     assert_eq!(snapshot.configuration, joint(&[1, 2, 3], &[1, 2]));
-    assert_eq!(server.server.configuration(), simple(&[1, 2]), "the log has a later one");
+    assert_eq!(server.server.configuration(), simple(&[1, 2]), "the log has a later configuration");
     server.receive(2, append(2, at(2, 1), &[entry(3, 2)], 2));
     assert_eq!(
         server.server.configuration(),
         joint(&[1, 2, 3], &[1, 2]),
-        "the later one was truncated"
+        "the later configuration was truncated"
     );
 }
 
@@ -127,7 +128,7 @@ fn a_snapshot_counts_as_the_end_of_the_log_in_elections() {
 fn a_follower_that_needs_compacted_entries_gets_the_snapshot() {
     let mut leader = leader(8);
     assert_eq!(leader.receive_rejection(3, 4), [(3, append_entries(4, at(4, 2), &[3], 4))]);
-    assert_eq!(leader.receive_rejection(3, 4), [(3, part(0, 4))]);
+    assert_eq!(leader.receive_rejection(3, 4), [(3, chunk_of(0, 4))]);
     let sent = leader.receive(3, installed(4, at(4, 2), 4, true));
     assert_eq!(sent, [(3, append_entries(4, at(4, 2), &[3], 4))], "the later entries follow");
     assert_eq!(leader.progress(3), (5, 4));
@@ -138,40 +139,44 @@ fn a_follower_that_needs_compacted_entries_gets_the_snapshot() {
 fn a_snapshot_is_sent_in_ordered_chunks() {
     let mut leader = leader(3);
     leader.receive_rejection(3, 4);
-    assert_eq!(leader.receive_rejection(3, 4), [(3, part(0, 3))]);
-    assert_eq!(leader.receive(3, installed(4, at(4, 2), 3, false)), [(3, part(3, 4))]);
+    assert_eq!(leader.receive_rejection(3, 4), [(3, chunk_of(0, 3))]);
+    assert_eq!(leader.receive(3, installed(4, at(4, 2), 3, false)), [(3, chunk_of(3, 4))]);
 
     let mut follower = follower(4, &[1]);
-    assert_eq!(follower.receive(1, part(0, 3)), [(1, installed(4, at(4, 2), 3, false))]);
-    assert_eq!((follower.snapshot(), applied(&follower)), (0, vec![]), "it is still incomplete");
-    assert_eq!(follower.receive(1, part(3, 4)), [(1, installed(4, at(4, 2), 4, true))]);
+    assert_eq!(follower.receive(1, chunk_of(0, 3)), [(1, installed(4, at(4, 2), 3, false))]);
+    assert_eq!(
+        (follower.snapshot(), applied(&follower)),
+        (0, vec![]),
+        "the snapshot is still incomplete"
+    );
+    assert_eq!(follower.receive(1, chunk_of(3, 4)), [(1, installed(4, at(4, 2), 4, true))]);
     assert_eq!((follower.snapshot(), follower.commit()), (4, 4));
     assert_eq!(applied(&follower), values(&[1, 1, 2, 2]));
 }
 
-/// Duplicated, delayed or reordered chunks cause no value to be repeated or skipped. Figure 13
+/// No value is repeated or skipped when chunks are duplicated, delayed or reordered. Figure 13
 #[test]
 fn chunks_may_be_duplicated_delayed_and_reordered() {
     let mut follower = follower(4, &[]);
-    assert_eq!(follower.receive(1, part(2, 4)), [(1, installed(4, at(4, 2), 0, false))]);
+    assert_eq!(follower.receive(1, chunk_of(2, 4)), [(1, installed(4, at(4, 2), 0, false))]);
     assert!(follower.step_events.iter().any(|event| matches!(
         event.effect,
         Effect::Refused { reason: Reason::ChunkMissing { received: 0 }, .. }
     )));
-    follower.receive(1, part(0, 2));
-    assert_eq!(follower.receive(1, part(0, 2)), [(1, installed(4, at(4, 2), 2, false))]);
-    follower.receive(1, part(1, 3));
-    assert_eq!(follower.receive(1, part(0, 1)), [(1, installed(4, at(4, 2), 3, false))]);
-    follower.receive(1, part(2, 4));
+    follower.receive(1, chunk_of(0, 2));
+    assert_eq!(follower.receive(1, chunk_of(0, 2)), [(1, installed(4, at(4, 2), 2, false))]);
+    follower.receive(1, chunk_of(1, 3));
+    assert_eq!(follower.receive(1, chunk_of(0, 1)), [(1, installed(4, at(4, 2), 3, false))]);
+    follower.receive(1, chunk_of(2, 4));
     assert_eq!(applied(&follower), values(&[1, 1, 2, 2]));
     assert_eq!(
-        follower.receive(1, part(2, 4)),
+        follower.receive(1, chunk_of(2, 4)),
         [(1, installed(4, at(4, 2), 0, true))],
         "duplicate"
     );
 }
 
-/// A delayed reply undoes no progress and triggers no request. Figure 13
+/// A delayed reply neither undoes progress nor triggers a request. Figure 13
 #[test]
 fn delayed_chunk_replies_are_ignored() {
     let mut leader = leader(1);
@@ -184,7 +189,11 @@ fn delayed_chunk_replies_are_ignored() {
         assert_eq!(leader.receive(3, late), []);
         assert!(leader.fired(Rule::LateReply));
     }
-    assert_eq!(leader.receive(3, installed(4, at(4, 2), 9, false)), [], "more than exist");
+    assert_eq!(
+        leader.receive(3, installed(4, at(4, 2), 9, false)),
+        [],
+        "the reply claims more values than the snapshot has"
+    );
     leader.receive(3, installed(4, at(4, 2), 4, true));
     assert_eq!(leader.receive(3, installed(4, at(4, 2), 4, true)), []);
 }
@@ -202,7 +211,7 @@ fn a_transfer_restarts_after_the_follower_crashes() {
         let reply = follower.receive(1, messages[0].1.clone());
         messages = leader.receive(3, reply[0].1.clone());
     }
-    assert_eq!(messages, [(3, part(2, 3))], "the third chunk is in flight");
+    assert_eq!(messages, [(3, chunk_of(2, 3))], "the third chunk is in flight");
     follower.restart();
     // A copy of the first chunk arrives once more.
     follower.receive(1, first[0].1.clone());
@@ -229,24 +238,25 @@ fn a_lost_chunk_is_sent_again() {
     let again = leader.fire(Timer::Retry);
     assert!(again.contains(&sent[0]), "{again:?}");
     let heartbeat = leader.fire(Timer::Heartbeat);
-    assert!(heartbeat.contains(&sent[0]), "a heartbeat carries it too: {heartbeat:?}");
+    assert!(heartbeat.contains(&sent[0]), "a heartbeat resends the chunk too: {heartbeat:?}");
 }
 
 /// If the snapshot describes a prefix of the log, the later entries are kept. §7
 #[test]
 fn entries_after_the_snapshot_are_kept_if_it_is_a_prefix() {
     let mut follower = follower(4, &[1, 1, 2, 2, 3, 3]);
-    follower.receive(1, part(0, 4));
+    follower.receive(1, chunk_of(0, 4));
     assert_eq!(kept_log(&follower), Some(true));
     assert_eq!((follower.snapshot(), follower.log(), follower.commit()), (4, vec![3, 3], 4));
 }
 
-/// Otherwise the entire log is discarded, because it may conflict with the snapshot. §7
+/// If the snapshot is not a prefix of the log, the entire log is discarded, because it may conflict
+/// with the snapshot. §7
 #[test]
 fn the_log_is_discarded_if_the_snapshot_is_not_a_prefix() {
     for log in [&[1, 1][..], &[1, 1, 1, 1, 1, 1], &[1, 1, 2], &[]] {
         let mut follower = follower(4, log);
-        follower.receive(1, part(0, 4));
+        follower.receive(1, chunk_of(0, 4));
         assert_eq!(kept_log(&follower), Some(false));
         assert_eq!((follower.snapshot(), follower.log(), follower.commit()), (4, vec![], 4));
         assert_eq!(applied(&follower), values(&[1, 1, 2, 2]));
@@ -259,17 +269,18 @@ fn an_obsolete_snapshot_changes_nothing() {
     let mut follower = follower(4, &[1, 1, 2, 2, 3]);
     follower.receive(1, append_entries(4, at(5, 3), &[], 5));
     let before = follower.server.persistent().clone();
-    assert_eq!(follower.receive(1, part(0, 4)), [(1, installed(4, at(4, 2), 0, true))]);
+    assert_eq!(follower.receive(1, chunk_of(0, 4)), [(1, installed(4, at(4, 2), 0, true))]);
     assert_eq!(*follower.server.persistent(), before);
     assert_eq!((follower.commit(), kept_log(&follower)), (5, None));
 }
 
-/// An `InstallSnapshot` from an earlier term is rejected with the newer term. Figure 13
+/// An `InstallSnapshot` from an earlier term is rejected, and the reply carries the newer term.
+/// Figure 13
 #[test]
 fn a_snapshot_from_a_stale_term_is_rejected() {
     let mut follower = follower(5, &[]);
     let ends_at = follower.ends_at(Timer::Election);
-    assert_eq!(follower.receive(1, part(0, 4)), [(1, installed(5, at(0, 0), 0, false))]);
+    assert_eq!(follower.receive(1, chunk_of(0, 4)), [(1, installed(5, at(0, 0), 0, false))]);
     assert!(follower.fired(Rule::StaleTerm));
     assert_eq!((follower.snapshot(), follower.ends_at(Timer::Election)), (0, ends_at));
 
@@ -284,13 +295,13 @@ fn a_snapshot_from_a_stale_term_is_rejected() {
 fn an_install_snapshot_resets_the_election_timer() {
     let mut server = follower(4, &[]);
     server.now = 100_000;
-    server.receive(1, part(0, 2));
+    server.receive(1, chunk_of(0, 2));
     let ends_at = server.ends_at(Timer::Election).expect("a follower has an election timer");
     assert!((250_000..=400_000).contains(&ends_at));
     assert!(server.fired(Rule::Heartbeat));
 
     let mut candidate = TestServer::candidate(3, 4, &[]);
-    candidate.receive(2, part(0, 2));
+    candidate.receive(2, chunk_of(0, 2));
     assert_eq!((candidate.role(), candidate.server.known_leader()), (Follower, Some(s(2))));
 }
 
@@ -303,12 +314,13 @@ fn a_snapshot_carries_the_configuration() {
     assert_eq!(joining.server.configuration(), members);
     assert!(joining.server.may_campaign());
     joining.restart();
-    assert_eq!(joining.server.configuration(), members, "it is persisted");
+    assert_eq!(joining.server.configuration(), members, "the configuration is persisted");
 }
 
-/// The snapshot is on stable storage, so a restarted server begins with its state. §7
+/// The snapshot is on stable storage, so a restarted server loads its state machine from the
+/// snapshot. §7
 #[test]
-fn a_restart_begins_with_the_snapshot() {
+fn a_restarted_server_loads_its_snapshot() {
     let mut server = TestServer::with(3, compacted(3, &[1, 1, 2, 2, 3], 4, simple(&[1, 2, 3])));
     server.receive(2, append_entries(3, at(5, 3), &[], 5));
     assert_eq!(applied(&server), values(&[1, 1, 2, 2, 3]));

@@ -23,8 +23,8 @@ fn a_server_starts_as_follower() {
 /// election timeout. §5.2
 #[test]
 fn heartbeats_and_granted_votes_reset_the_election_timer() {
-    type InTerm = fn(Term) -> Message;
-    let messages: [(InTerm, Rule); 3] = [
+    type MessageInTerm = fn(Term) -> Message;
+    let messages: [(MessageInTerm, Rule); 3] = [
         (|_| append_entries(1, at(0, 0), &[], 0), Rule::Heartbeat),
         (|_| append_entries(1, at(5, 1), &[], 0), Rule::Heartbeat),
         (|term| request_vote(term, at(0, 0)), Rule::GrantVote),
@@ -57,7 +57,8 @@ fn a_repeated_vote_request_does_not_reset_the_election_timer() {
     assert_eq!(server.server, voted);
 }
 
-/// Neither a denied candidate nor a stale leader keeps a follower from starting an election. §5.2
+/// A request that the follower rejects, whether from a candidate or from a stale leader, does not
+/// delay the follower's own election. §5.2
 #[test]
 fn a_rejected_request_does_not_reset_the_election_timer() {
     for message in [request_vote(2, at(0, 0)), append_entries(1, at(0, 0), &[], 0)] {
@@ -90,8 +91,8 @@ fn a_leader_sends_heartbeats_to_all_followers() {
 fn a_follower_that_times_out_starts_an_election() {
     let mut server = TestServer::with(5, persistent_state(3, Some(4), &[1, 3]));
     assert_eq!(server.server.next_timer().map(|(_, timer)| timer), Some(Timer::Election));
-    let ask = request_vote(4, at(2, 3));
-    let to_all: Vec<_> = (2..=5).map(|voter| (voter, ask.clone())).collect();
+    let request = request_vote(4, at(2, 3));
+    let to_all: Vec<_> = (2..=5).map(|voter| (voter, request.clone())).collect();
     assert_eq!(server.fire(Timer::Election), to_all);
     assert_eq!((server.role(), server.term()), (Candidate, 4));
     assert_eq!(server.voted_for(), Some(s(1)));
@@ -130,7 +131,7 @@ fn a_candidate_with_a_majority_becomes_leader() {
     }
 }
 
-/// A candidate that a majority denies remains a candidate. §5.2
+/// A candidate remains a candidate even if a majority denies it their votes. §5.2
 #[test]
 fn a_candidate_denied_by_a_majority_does_not_become_leader() {
     let mut server = TestServer::candidate(5, 1, &[]);
@@ -178,8 +179,8 @@ fn a_server_grants_one_vote_per_term() {
         (Some(1), 2, denied(1)),
     ] {
         let mut server = TestServer::with(3, persistent_state(1, voted_for, &[]));
-        let answer = server.receive(candidate, request_vote(1, at(0, 0)));
-        assert_eq!(answer, [(candidate, vote)], "to S{candidate} after {voted_for:?}");
+        let reply = server.receive(candidate, request_vote(1, at(0, 0)));
+        assert_eq!(reply, [(candidate, vote)], "to S{candidate} after {voted_for:?}");
         assert_eq!(server.voted_for(), Some(s(voted_for.unwrap_or(candidate))));
     }
 }
@@ -207,13 +208,13 @@ fn a_new_leader_announces_itself_to_all_servers() {
 /// passes. §5.2
 #[test]
 fn a_candidate_follows_the_leader_of_its_term() {
-    for (term, prev, answer) in [
+    for (term, prev, reply) in [
         (2, at(1, 1), accepted(2, 1)),
         (3, at(1, 1), accepted(3, 1)),
         (2, at(9, 2), rejected_at(2, 9)),
     ] {
         let mut server = TestServer::candidate(3, 2, &[1]);
-        assert_eq!(server.receive(3, append_entries(term, prev, &[], 0)), [(3, answer)]);
+        assert_eq!(server.receive(3, append_entries(term, prev, &[], 0)), [(3, reply)]);
         assert_eq!((server.role(), server.term()), (Follower, term));
         let found = Effect::FoundLeader { leader: s(3) };
         assert!(server.step_events.iter().any(|event| event.effect == found));
@@ -255,17 +256,17 @@ fn election_timeouts_are_drawn_from_the_whole_interval() {
 /// A new timeout is chosen at the start of each election and on each message from the leader. §5.2
 #[test]
 fn each_timer_reset_draws_a_new_timeout() {
-    let spans = |mut next: Box<dyn FnMut() -> Option<Micros>>| {
+    let distinct_timeouts = |mut next: Box<dyn FnMut() -> Option<Micros>>| {
         let drawn: BTreeSet<_> = (0..50).map(|_| next()).collect();
         drawn.len()
     };
     let mut candidate = TestServer::of(3);
-    let elections = spans(Box::new(move || {
+    let elections = distinct_timeouts(Box::new(move || {
         candidate.fire(Timer::Election);
         candidate.ends_at(Timer::Election).map(|ends_at| ends_at - candidate.now)
     }));
     let mut follower = TestServer::of(3);
-    let heartbeats = spans(Box::new(move || {
+    let heartbeats = distinct_timeouts(Box::new(move || {
         follower.receive(2, append_entries(1, at(0, 0), &[], 0));
         follower.ends_at(Timer::Election).map(|ends_at| ends_at - follower.now)
     }));
@@ -313,7 +314,7 @@ fn a_single_server_elects_itself() {
 
 /// A leader neither votes for nor follows another server in its own term. §5.2
 #[test]
-fn a_leader_accepts_no_rival_in_its_term() {
+fn a_leader_rejects_other_servers_in_its_own_term() {
     let mut server = TestServer::leader(3, 2, &[1]);
     assert_eq!(server.receive(2, request_vote(2, at(9, 2))), [(2, denied(2))]);
     assert_eq!(server.receive(2, append_entries(2, at(0, 0), &[], 0)), []);

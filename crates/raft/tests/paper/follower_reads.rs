@@ -6,7 +6,7 @@ use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{append_entries, at, persistent_state, request, s};
 
-fn ask(term: u64, id: u64) -> Message {
+fn index_request(term: u64, id: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round: id, follower: true })
 }
 
@@ -22,7 +22,8 @@ fn answered(server: &TestServer) -> Vec<u64> {
     answers.collect()
 }
 
-/// Returns `S1` of three, following `S2` in term 2, with one of its two entries applied.
+/// Returns a server in a three-server cluster that follows `S2` in term 2 and has applied one of
+/// its two entries.
 fn follower() -> TestServer {
     let mut follower = TestServer::with(3, persistent_state(2, None, &[1, 2]));
     follower.receive(2, append_entries(2, at(2, 2), &[], 1));
@@ -33,7 +34,7 @@ fn follower() -> TestServer {
 #[test]
 fn a_follower_answers_once_it_has_applied_the_read_index() {
     let mut follower = follower();
-    assert_eq!(follower.step(Input::ReadHere(7)), [(2, ask(2, 7))]);
+    assert_eq!(follower.step(Input::ReadHere(7)), [(2, index_request(2, 7))]);
     follower.receive(2, index_reply(2, 7, 2));
     assert_eq!(answered(&follower), [], "it has applied one entry");
     follower.receive(2, append_entries(2, at(2, 2), &[], 2));
@@ -50,9 +51,9 @@ fn a_leader_confirms_its_leadership_before_returning_a_read_index() {
     leader.ack_all(2);
     leader.ack_all(3);
     let round = Message::ReadIndex(ReadIndex { term: 2, round: 1, follower: false });
-    let asked = leader.receive(4, ask(2, 7));
+    let asked = leader.receive(4, index_request(2, 7));
     assert_eq!(asked, (2..=5).map(|to| (to, round.clone())).collect::<Vec<_>>());
-    assert_eq!(leader.receive(4, ask(2, 7)), [], "a duplicate starts no new round");
+    assert_eq!(leader.receive(4, index_request(2, 7)), [], "a duplicate starts no new round");
     let confirm = Message::ReadIndexReply(ReadIndexReply { term: 2, round: 1, commit: None });
     assert_eq!(leader.receive(2, confirm.clone()), []);
     assert_eq!(leader.receive(3, confirm), [(4, index_reply(2, 7, 2))]);
@@ -63,7 +64,7 @@ fn a_leader_confirms_its_leadership_before_returning_a_read_index() {
 #[test]
 fn a_former_leader_returns_no_read_index() {
     let mut restarted = TestServer::with(3, persistent_state(2, Some(1), &[1]));
-    assert_eq!(restarted.receive(3, ask(2, 7)), []);
+    assert_eq!(restarted.receive(3, index_request(2, 7)), []);
     assert_eq!(restarted.server.known_leader(), None);
 }
 
@@ -84,14 +85,18 @@ fn a_lost_read_index_request_is_retried() {
     follower.step(Input::ReadHere(7));
     follower.now += 50_000;
     let heartbeat = append_entries(2, at(2, 2), &[], 1);
-    assert!(!follower.receive(2, heartbeat.clone()).contains(&(2, ask(2, 7))), "not overdue yet");
+    assert!(
+        !follower.receive(2, heartbeat.clone()).contains(&(2, index_request(2, 7))),
+        "not overdue yet"
+    );
     follower.now += 50_000;
-    assert!(follower.receive(2, heartbeat.clone()).contains(&(2, ask(2, 7))));
+    assert!(follower.receive(2, heartbeat.clone()).contains(&(2, index_request(2, 7))));
     follower.now += 1;
-    assert!(!follower.receive(2, heartbeat).contains(&(2, ask(2, 7))));
+    assert!(!follower.receive(2, heartbeat).contains(&(2, index_request(2, 7))));
 }
 
-/// In hold mode no time passes, so a heartbeat alone must trigger the retry.
+/// No time passes while the simulator's clock is paused, so a heartbeat alone must trigger the
+/// retry.
 #[test]
 fn a_lost_read_index_request_is_retried_while_the_clock_is_paused() {
     let mut sim = TestCluster::in_hold_mode(3);
@@ -106,7 +111,7 @@ fn a_lost_read_index_request_is_retried_while_the_clock_is_paused() {
     assert_eq!(sim.cluster.clients().last_read(), Some("a"));
 }
 
-/// A server that campaigns has no leader to ask.
+/// A server that starts an election has no leader to ask for a read index.
 #[test]
 fn a_new_candidate_abandons_its_reads() {
     let mut follower = follower();

@@ -6,7 +6,8 @@ use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{append, at, joint, members_entry, request, s, servers, simple};
 
-/// Returns `S1` of three as leader of term 2, with `S4` committed as a learner.
+/// Returns the leader of term 2 in a three-server cluster, after it has committed the addition of
+/// `S4` as a learner.
 fn with_learner() -> TestServer {
     let mut leader = TestServer::leader(3, 2, &[]);
     change(&mut leader, LearnerChange::Add, 4);
@@ -33,22 +34,23 @@ fn adding_a_learner_takes_one_entry() {
 fn a_learner_does_not_count_toward_commits() {
     let mut leader = with_learner();
     let sent: Vec<usize> = leader.request("a").iter().map(|(to, _)| *to).collect();
-    assert_eq!(sent, [2, 3, 4], "it gets the log");
+    assert_eq!(sent, [2, 3, 4], "the learner receives the entry");
     leader.ack_all(4);
-    assert_eq!(leader.commit(), 1, "S1 and S4 hold the entry: that is one vote of three");
+    assert_eq!(leader.commit(), 1, "S1 and S4 store the entry, but only S1 is a voter");
     leader.ack_all(3);
     assert_eq!(leader.commit(), 2);
 }
 
 /// A leader confirms its leadership only with voters. diss. §4.2.1, §6.4
 #[test]
-fn a_learner_confirms_no_read() {
+fn a_learner_is_not_asked_to_confirm_reads() {
     let mut leader = with_learner();
     let asked: Vec<usize> = leader.step(Input::Read(1)).iter().map(|(to, _)| *to).collect();
     assert_eq!(asked, [2, 3]);
 }
 
-/// A learner never campaigns, however long it hears nothing. diss. §4.2.1
+/// A learner never campaigns, no matter how long it goes without hearing from a leader. diss.
+/// §4.2.1
 #[test]
 fn a_learner_starts_no_election() {
     let mut learner = TestServer::joining();
@@ -108,8 +110,8 @@ fn invalid_learner_changes_are_rejected() {
     sim.assert_rejected(learner(LearnerChange::Promote, 4), not_committed);
     sim.settle();
     sim.assert_rejected(learner(LearnerChange::Add, 4), rejected(ChangeRefusal::NoChange));
-    let no_voter = Refusal::Transfer(s(1), TransferRefusal::NotAVoter(s(4)));
-    sim.assert_rejected(Command::Transfer(s(1), s(4)), no_voter);
+    let not_a_voter = Refusal::Transfer(s(1), TransferRefusal::NotAVoter(s(4)));
+    sim.assert_rejected(Command::Transfer(s(1), s(4)), not_a_voter);
 }
 
 /// The last voter cannot be demoted. diss. §4.2.1

@@ -10,9 +10,9 @@ fn with_lease() -> Config {
     Config { lease: true, no_op: true, ..Config::default() }
 }
 
-/// Returns `S1` of three as leader of term 2, with its no-op committed and a round confirmed that
-/// started at 400 ms.
-fn confirmed() -> TestServer {
+/// Returns the leader of term 2 in a three-server cluster. Its no-op is committed, and it holds a
+/// lease from a `ReadIndex` round that started at 400 ms.
+fn leader_with_lease() -> TestServer {
     let mut leader = TestServer::configured_leader(3, with_lease(), 2, &[1]);
     leader.ack_all(2);
     leader.now = 400_000;
@@ -29,11 +29,11 @@ fn starts_round(leader: &mut TestServer, id: u64) -> bool {
     leader.step(Input::Read(id)).iter().any(is_round)
 }
 
-/// The lease lasts for the minimum election timeout from the start of the round, not from its
-/// replies.
+/// The lease lasts for the minimum election timeout, counted from when the `ReadIndex` round
+/// started and not from when the replies arrived.
 #[test]
 fn a_leader_reads_locally_until_its_lease_expires() {
-    let mut leader = confirmed();
+    let mut leader = leader_with_lease();
     leader.now = 549_999;
     assert!(!starts_round(&mut leader, 2));
     let until: Vec<Micros> = leader
@@ -53,7 +53,7 @@ fn a_leader_reads_locally_until_its_lease_expires() {
 /// lease for the rest of its term.
 #[test]
 fn a_leadership_transfer_ends_the_lease() {
-    let mut leader = confirmed();
+    let mut leader = leader_with_lease();
     leader.step(Input::Transfer(s(2)));
     assert!(starts_round(&mut leader, 2), "its lease is over");
     leader.receive(3, Message::ReadIndexReply(ReadIndexReply { term: 2, round: 2, commit: None }));

@@ -12,9 +12,9 @@ use test_support::{
     members_entry, persistent_state, rejected, request, request_vote, s, servers, simple,
 };
 
-/// Returns `S1` of three as leader of term 2, with everything committed and a change to `members`
-/// requested.
-fn changing(members: &[usize]) -> TestServer {
+/// Returns the leader of term 2 in a three-server cluster. Its whole log is committed, and it has
+/// just been asked to change the voters to `members`.
+fn leader_changing_to(members: &[usize]) -> TestServer {
     let mut leader = TestServer::leader(3, 2, &[]);
     leader.request("a");
     for follower in [2, 3] {
@@ -36,7 +36,7 @@ fn state_with(configuration: raft::Configuration) -> raft::Persistent {
 /// entry and replicates it. §6
 #[test]
 fn a_change_begins_with_a_joint_configuration_entry() {
-    let leader = changing(&[1, 2]);
+    let leader = leader_changing_to(&[1, 2]);
     assert_eq!(leader.entries()[1..], ["members:S1,S2,S3/S1,S2@2"]);
     let entry = members_entry(2, joint(&[1, 2, 3], &[1, 2]));
     assert_eq!(leader.sent().first(), Some(&(2, append(2, at(1, 2), &[entry], 1))));
@@ -45,7 +45,7 @@ fn a_change_begins_with_a_joint_configuration_entry() {
 /// A server uses the latest configuration in its log as soon as it appends it, committed or not. §6
 #[test]
 fn c_old_new_takes_effect_when_it_is_appended() {
-    let leader = changing(&[1, 2]);
+    let leader = leader_changing_to(&[1, 2]);
     assert_eq!((leader.server.configuration(), leader.commit()), (joint(&[1, 2, 3], &[1, 2]), 1));
 
     let mut follower = TestServer::of(3);
@@ -60,8 +60,8 @@ fn c_old_new_takes_effect_when_it_is_appended() {
 /// Agreement on entries needs separate majorities of the old and the new configuration. §6
 #[test]
 fn commits_need_both_majorities() {
-    // From S1 S2 S3 to S1 S4 S5, which have caught up.
-    let mut leader = changing(&[1, 4, 5]);
+    // The voters change from S1, S2, S3 to S1, S4, S5. The new servers catch up first.
+    let mut leader = leader_changing_to(&[1, 4, 5]);
     leader.ack_all(4);
     leader.ack_all(5);
     assert_eq!(leader.server.configuration(), joint(&[1, 2, 3], &[1, 4, 5]));
@@ -109,7 +109,7 @@ fn votes_are_counted_in_both_configurations() {
 /// Log entries are replicated to all servers in both configurations. §6
 #[test]
 fn entries_go_to_the_servers_of_both_configurations() {
-    let mut leader = changing(&[1, 4]);
+    let mut leader = leader_changing_to(&[1, 4]);
     leader.ack_all(4);
     let to: Vec<usize> = leader.request("b").iter().map(|(to, _)| *to).collect();
     assert_eq!(to, [2, 3, 4]);
@@ -128,7 +128,7 @@ fn a_server_of_either_configuration_may_campaign() {
 /// Once C-old,new is committed, the leader creates an entry with C-new and replicates it. §6
 #[test]
 fn c_new_follows_when_c_old_new_is_committed() {
-    let mut leader = changing(&[1, 2]);
+    let mut leader = leader_changing_to(&[1, 2]);
     leader.ack_all(2);
     assert_eq!(leader.entries()[1..], ["members:S1,S2,S3/S1,S2@2", "members:S1,S2@2"]);
     assert!(leader.fired(Rule::LeaveJoint));
@@ -138,7 +138,7 @@ fn c_new_follows_when_c_old_new_is_committed() {
 /// Only the new members count toward committing C-new. §6
 #[test]
 fn c_new_is_committed_by_the_new_members_alone() {
-    let mut leader = changing(&[1, 4, 5]);
+    let mut leader = leader_changing_to(&[1, 4, 5]);
     for learner in [4, 5] {
         leader.ack_all(learner);
     }
@@ -152,10 +152,11 @@ fn c_new_is_committed_by_the_new_members_alone() {
     assert!(leader.server.is_configuration_committed());
 }
 
-/// A server that is not in C-new gets nothing more, not even unacknowledged entries. §6, §5.5
+/// The leader stops sending to a server that is not in C-new, and does not even retry
+/// unacknowledged entries. §6, §5.5
 #[test]
 fn nothing_is_resent_to_a_removed_server() {
-    let mut leader = changing(&[1, 2]);
+    let mut leader = leader_changing_to(&[1, 2]);
     leader.ack_all(2);
     assert_eq!(leader.server.configuration(), simple(&[1, 2]));
     leader.ack_all(2);
@@ -171,7 +172,7 @@ fn nothing_is_resent_to_a_removed_server() {
 /// counted until they have caught up. §6
 #[test]
 fn new_servers_have_no_vote_until_they_have_caught_up() {
-    let mut leader = changing(&[1, 2, 3, 4]);
+    let mut leader = leader_changing_to(&[1, 2, 3, 4]);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]), "nothing has changed");
     assert_eq!(leader.server.receivers(), servers(&[2, 3, 4]));
     leader.request("b");
@@ -184,9 +185,9 @@ fn new_servers_have_no_vote_until_they_have_caught_up() {
     assert_eq!(leader.server.configuration(), joint(&[1, 2, 3], &[1, 2, 3, 4]));
 }
 
-/// A server without a vote starts no election. §6
+/// A server that is not a voter never starts an election. §6
 #[test]
-fn a_non_voter_starts_no_election() {
+fn a_non_voter_never_starts_an_election() {
     let mut server = TestServer::joining();
     assert_eq!(server.server.next_timer(), None);
     server.receive(1, append_entries(1, at(0, 0), &[1, 1], 0));
@@ -206,7 +207,7 @@ fn a_non_voter_starts_no_election() {
 /// The leader finds a new server's missing entries in the usual way. §6, §5.3
 #[test]
 fn a_new_server_catches_up_from_the_first_entry() {
-    let mut leader = changing(&[1, 2, 3, 4]);
+    let mut leader = leader_changing_to(&[1, 2, 3, 4]);
     assert_eq!(leader.progress(4), (1, 0), "unchanged since the election");
     assert_eq!(leader.receive(4, rejected(2)), [], "it cannot back up further");
     leader.ack_all(4);
@@ -217,7 +218,7 @@ fn a_new_server_catches_up_from_the_first_entry() {
 /// A change can be canceled while new servers are catching up. §6
 #[test]
 fn a_change_can_be_canceled_during_catch_up() {
-    let mut leader = changing(&[1, 2, 3, 4]);
+    let mut leader = leader_changing_to(&[1, 2, 3, 4]);
     assert_eq!(leader.change(&[1, 2, 3]), []);
     assert!(
         leader.step_events.iter().any(|event| matches!(event.effect, Effect::CatchUpEnded { .. }))
@@ -232,7 +233,7 @@ fn a_change_can_be_canceled_during_catch_up() {
 /// No change starts until the previous one is committed. §6
 #[test]
 fn one_change_at_a_time() {
-    let mut leader = changing(&[1, 2]);
+    let mut leader = leader_changing_to(&[1, 2]);
     let rejection = |leader: &TestServer| leader.server.reason_to_refuse_change(servers(&[1, 3]));
     let pending = joint(&[1, 2, 3], &[1, 2]);
     assert_eq!(rejection(&leader), Some(ChangeRefusal::NotCommitted(pending)));
@@ -242,7 +243,7 @@ fn one_change_at_a_time() {
     leader.ack_all(2);
     assert_eq!(rejection(&leader), None);
 
-    let waiting = changing(&[1, 2, 3, 4]);
+    let waiting = leader_changing_to(&[1, 2, 3, 4]);
     let catching_up = ChangeRefusal::CatchingUp(servers(&[4]));
     assert_eq!(rejection(&waiting), Some(catching_up));
 }
@@ -265,10 +266,11 @@ fn invalid_membership_changes_are_rejected() {
     assert_eq!(server.reason_to_refuse_change(servers(&[1])), Some(ChangeRefusal::NotLeader));
 }
 
-/// A leader that is not in C-new replicates it, but does not count itself. §6
+/// A leader that is not in C-new replicates the C-new entry, but does not count itself toward the
+/// majority. §6
 #[test]
 fn a_leader_that_is_not_in_c_new_does_not_count_itself() {
-    let mut leader = changing(&[2, 3]);
+    let mut leader = leader_changing_to(&[2, 3]);
     leader.ack_all(2);
     leader.ack_all(3);
     assert_eq!(leader.server.configuration(), simple(&[2, 3]));
@@ -277,17 +279,18 @@ fn a_leader_that_is_not_in_c_new_does_not_count_itself() {
     assert!(!leader.server.is_configuration_committed(), "only one of S2 and S3 has the entry");
 }
 
-/// Such a leader steps down once C-new is committed, and starts no further elections. §6
+/// A leader that is not in C-new steps down once C-new is committed, and starts no further
+/// elections. §6
 #[test]
 fn a_leader_that_is_not_in_c_new_steps_down_when_it_is_committed() {
-    let mut leader = changing(&[2, 3]);
+    let mut leader = leader_changing_to(&[2, 3]);
     leader.ack_all(2);
     leader.ack_all(3);
     leader.ack_all(2);
     let sent = leader.ack_all(3);
     assert_eq!(leader.role(), Follower);
     assert!(leader.fired(Rule::LeaveCluster));
-    assert_eq!(sent.len(), 2, "the new members hear that it is committed");
+    assert_eq!(sent.len(), 2, "the new members learn that C-new is committed");
     assert!(!leader.server.may_campaign());
     assert_eq!(leader.server.next_timer(), None);
 }
@@ -309,7 +312,7 @@ fn a_server_outside_c_new_may_campaign_until_c_new_is_committed() {
     assert!(server.server.may_campaign(), "after a restart it does not know what is committed");
     server.fire(Timer::Election);
     server.receive(2, granted(2));
-    assert!(server.server.is_leader(), "with the vote of S2, the only member of C-new");
+    assert!(server.server.is_leader(), "S2 is the only member of C-new, so its vote is enough");
     assert_eq!(server.entries()[3..], ["no-op@2"]);
     server.ack_all(2);
     assert_eq!(server.role(), Follower, "it has completed the change");
@@ -338,8 +341,8 @@ fn the_latest_configuration_in_the_log_applies() {
     assert_eq!(server.server.configuration(), joint(&[1, 2, 3], &[1, 2]));
 }
 
-/// If the leader crashes during a change, the next leader completes it. It needs an entry of its
-/// own term for that, because older entries are not committed by counting replicas. §6, §5.4.2
+/// If the leader crashes during a change, the next leader completes it. To do so, it must commit an
+/// entry of its own term, because older entries are not committed by counting replicas. §6, §5.4.2
 #[test]
 fn the_next_leader_completes_a_change() {
     let mut leader = TestServer::with(3, state_with(joint(&[1, 2, 3], &[1, 2])));
@@ -366,7 +369,7 @@ fn the_next_leader_leaves_a_joint_configuration_that_is_committed() {
 }
 
 /// A server that has heard from a leader within the minimum election timeout ignores a
-/// `RequestVote`, including its term. §6
+/// `RequestVote` and does not adopt its term. §6
 #[test]
 fn a_removed_server_cannot_disrupt_a_live_leader() {
     let outsider = request_vote(9, at(9, 9));
@@ -384,8 +387,8 @@ fn a_removed_server_cannot_disrupt_a_live_leader() {
     assert!(leader.server.is_leader());
 }
 
-/// Leader stickiness also applies to requests from members. Without it, the server follows Figure 2
-/// alone. §6
+/// Leader stickiness also applies to requests from members. With stickiness off, the server handles
+/// them as in Figure 2. §6
 #[test]
 fn leader_stickiness_also_applies_to_members() {
     for leader_stickiness in [true, false] {
@@ -408,12 +411,12 @@ fn leader_stickiness_also_applies_to_members() {
 /// to be deposed. Retried requests carry the flag too. diss. §4.2.3
 #[test]
 fn a_forced_election_overrides_leader_stickiness() {
-    let ask = forced_request_vote(2, at(0, 0));
+    let vote_request = forced_request_vote(2, at(0, 0));
     let mut follower = TestServer::of(3);
     follower.receive(2, append_entries(1, at(0, 0), &[], 0));
-    assert_eq!(follower.receive(3, ask.clone()), [(3, granted(2))]);
+    assert_eq!(follower.receive(3, vote_request.clone()), [(3, granted(2))]);
 
-    let requests = [(2, ask.clone()), (3, ask)];
+    let requests = [(2, vote_request.clone()), (3, vote_request)];
     let mut manual = TestServer::with(3, persistent_state(1, None, &[]));
     assert_eq!(manual.step(raft::Input::ForceElection), requests);
     assert_eq!(manual.fire(Timer::Retry), requests);
@@ -452,9 +455,9 @@ fn all_members_can_be_replaced_under_load() {
     for number in 4..=6 {
         assert_eq!(sim.server(number).applied().count(), 100);
     }
-    let quiet = |number| !Server::may_campaign(sim.server(number));
+    let cannot_campaign = |number| !Server::may_campaign(sim.server(number));
     let removed_leaders = (1..=3).filter(|&number| {
-        quiet(number) || matches!(sim.server(number).role(), Role::Follower { .. })
+        cannot_campaign(number) || matches!(sim.server(number).role(), Role::Follower { .. })
     });
     assert!(removed_leaders.count() >= 1);
 }
@@ -479,7 +482,7 @@ fn neither_configuration_decides_alone_during_a_change() {
     assert_eq!(
         sim.cluster.leader(),
         Some(s(2)),
-        "S2 and S3 don't know of the change: they are C-old"
+        "S2 and S3 have not seen the change, and they are a majority of C-old"
     );
     sim.clear();
     sim.apply(Command::Timeout(s(4)));
@@ -487,8 +490,8 @@ fn neither_configuration_decides_alone_during_a_change() {
     assert_eq!(sim.role(4), Candidate, "S4 needs a majority of the old members too");
 }
 
-/// A removed server is notified once. It then starts no elections, so it disrupts no one and can
-/// rejoin later. §6
+/// A removed server is notified once. From then on it does not start elections, so it does not
+/// disrupt the cluster and can rejoin later. §6
 #[test]
 fn a_removed_server_is_notified_and_can_rejoin() {
     let mut sim = TestCluster::of(5);
@@ -512,7 +515,7 @@ fn a_removed_server_is_notified_and_can_rejoin() {
 /// A newer term in a reply from a removed server does not depose the leader. §6
 #[test]
 fn a_reply_from_a_removed_server_does_not_depose_the_leader() {
-    let mut leader = changing(&[1, 2]);
+    let mut leader = leader_changing_to(&[1, 2]);
     leader.ack_all(2);
     leader.ack_all(2);
     assert!(leader.sent().iter().any(|(to, _)| *to == 3), "S3 is notified");

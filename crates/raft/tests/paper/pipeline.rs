@@ -53,8 +53,8 @@ fn nothing_is_pipelined_while_the_leader_probes() {
     assert_eq!(to_s2(&leader.receive(2, accepted(2, 2))), [(2, 1), (3, 1)]);
 }
 
-/// A rejection resets `nextIndex` to `matchIndex + 1`. Rejections of the later requests change
-/// nothing more.
+/// A rejection resets `nextIndex` to `matchIndex + 1`. When the later requests are rejected too,
+/// the leader ignores those rejections.
 #[test]
 fn a_rejection_resets_next_index() {
     let mut leader = leader(4);
@@ -90,9 +90,10 @@ fn a_follower_that_lost_its_log_receives_it_again() {
     assert_eq!(leader.progress(2).1, 0);
 }
 
-/// A heartbeat is anchored at `matchIndex`, so it is accepted even if it overtakes entries.
+/// A heartbeat uses `matchIndex` as its `prevLogIndex`, so it is accepted even if it overtakes the
+/// entries in flight.
 #[test]
-fn a_heartbeat_is_anchored_at_match_index() {
+fn a_heartbeat_uses_match_index_as_prev_log_index() {
     let mut leader = leader(2);
     requests(&mut leader, &["a", "b", "c"]);
     assert_eq!(to_s2(&leader.fire(Timer::Heartbeat)), [(0, 0)]);

@@ -23,7 +23,7 @@ fn pre_vote_denied(term: Term) -> Message {
     Message::PreVoteReply(PreVoteReply { term, granted: false })
 }
 
-/// Returns `S1` of three as a pre-candidate for term 4.
+/// Returns a pre-candidate for term 4 in a three-server cluster.
 fn pre_candidate() -> TestServer {
     let mut server =
         TestServer::configured(3, with_pre_vote(), persistent_state(3, Some(2), &[1, 3]));
@@ -36,9 +36,9 @@ fn pre_candidate() -> TestServer {
 fn requesting_pre_votes_changes_neither_term_nor_vote() {
     let mut server = pre_candidate();
     assert_eq!((server.role(), server.term(), server.voted_for()), (PreCandidate, 3, Some(s(2))));
-    let ask = pre_vote(4, at(2, 3));
-    assert_eq!(server.sent(), [(2, ask.clone()), (3, ask.clone())]);
-    assert_eq!(server.fire(Timer::Retry), [(2, ask.clone()), (3, ask)], "§5.5");
+    let request = pre_vote(4, at(2, 3));
+    assert_eq!(server.sent(), [(2, request.clone()), (3, request.clone())]);
+    assert_eq!(server.fire(Timer::Retry), [(2, request.clone()), (3, request)], "§5.5");
 }
 
 /// A server increments its term and starts a real election only once a majority would vote for it.
@@ -55,7 +55,7 @@ fn a_majority_of_pre_votes_starts_the_election() {
     assert_eq!((server.role(), server.term(), server.voted_for()), (Candidate, 4, Some(s(1))));
 }
 
-/// Pre-votes are not votes: a candidate starts with only its own. diss. §9.6
+/// Pre-votes are not votes: a new candidate has only its own vote. diss. §9.6
 #[test]
 fn pre_votes_do_not_count_as_votes() {
     let mut server = pre_candidate();

@@ -7,11 +7,11 @@ use test_support::harness::TestCluster;
 use test_support::single::TestServer;
 use test_support::{accepted, append_entries, at, persistent_state, request, s};
 
-fn ask(term: Term, round: u64) -> Message {
+fn confirm_request(term: Term, round: u64) -> Message {
     Message::ReadIndex(ReadIndex { term, round, follower: false })
 }
 
-fn confirm(term: Term, round: u64) -> Message {
+fn confirm_reply(term: Term, round: u64) -> Message {
     Message::ReadIndexReply(ReadIndexReply { term, round, commit: None })
 }
 
@@ -24,7 +24,8 @@ fn answered(server: &TestServer) -> Vec<(u64, u64)> {
     ready.collect()
 }
 
-/// Returns `S1` of five as leader of term 2, with one committed entry of its own.
+/// Returns the leader of term 2 in a five-server cluster, after it has committed one entry of its
+/// own term.
 fn leader() -> TestServer {
     let mut leader = TestServer::leader(5, 2, &[1]);
     leader.request("a");
@@ -40,11 +41,11 @@ fn leader() -> TestServer {
 fn a_read_is_answered_once_a_majority_has_confirmed_the_leader() {
     let mut leader = leader();
     let asked = leader.step(Input::Read(7));
-    assert_eq!(asked, (2..=5).map(|to| (to, ask(2, 1))).collect::<Vec<_>>());
-    leader.receive(2, confirm(2, 1));
-    leader.receive(2, confirm(2, 1));
-    assert_eq!(answered(&leader), [], "one of four others");
-    leader.receive(5, confirm(2, 1));
+    assert_eq!(asked, (2..=5).map(|to| (to, confirm_request(2, 1))).collect::<Vec<_>>());
+    leader.receive(2, confirm_reply(2, 1));
+    leader.receive(2, confirm_reply(2, 1));
+    assert_eq!(answered(&leader), [], "only one of the four followers has confirmed");
+    leader.receive(5, confirm_reply(2, 1));
     assert_eq!(answered(&leader), [(7, 2)]);
 }
 
@@ -57,14 +58,18 @@ fn a_read_waits_until_an_entry_of_the_term_is_committed() {
     assert_eq!(leader.step(Input::Read(1)), [], "entry 1 may or may not be committed");
     leader.request("a");
     let sent = leader.ack_all(2);
-    assert_eq!(sent, [(2, ask(2, 1)), (3, ask(2, 1))]);
-    leader.receive(3, confirm(2, 1));
+    assert_eq!(sent, [(2, confirm_request(2, 1)), (3, confirm_request(2, 1))]);
+    leader.receive(3, confirm_reply(2, 1));
     assert_eq!(answered(&leader), [(1, 2)]);
 
     let config = Config { no_op: true, ..Config::default() };
     let mut leader = TestServer::configured_leader(3, config, 2, &[1]);
     leader.step(Input::Read(1));
-    assert_eq!(leader.ack_all(2), [(2, ask(2, 1)), (3, ask(2, 1))], "the no-op suffices");
+    assert_eq!(
+        leader.ack_all(2),
+        [(2, confirm_request(2, 1)), (3, confirm_request(2, 1))],
+        "the no-op suffices"
+    );
 }
 
 /// Only replies to requests sent after the read arrived can confirm it. diss. §6.4
@@ -74,14 +79,14 @@ fn an_earlier_round_does_not_confirm_a_later_read() {
     leader.step(Input::Read(1));
     leader.step(Input::Read(2));
     for follower in [2, 3] {
-        leader.receive(follower, confirm(2, 1));
+        leader.receive(follower, confirm_reply(2, 1));
     }
     assert_eq!(answered(&leader), [(1, 2)]);
-    leader.receive(2, confirm(2, 2));
+    leader.receive(2, confirm_reply(2, 2));
     assert_eq!(answered(&leader), []);
-    leader.receive(4, confirm(2, 2));
+    leader.receive(4, confirm_reply(2, 2));
     assert_eq!(answered(&leader), [(2, 2)]);
-    leader.receive(4, confirm(2, 2));
+    leader.receive(4, confirm_reply(2, 2));
     assert!(leader.fired(Rule::LateReply), "no read is pending");
 }
 
@@ -92,20 +97,20 @@ fn a_later_round_confirms_earlier_reads() {
     leader.step(Input::Read(1));
     leader.step(Input::Read(2));
     for follower in [2, 3] {
-        leader.receive(follower, confirm(2, 2));
+        leader.receive(follower, confirm_reply(2, 2));
     }
     assert_eq!(answered(&leader), [(1, 2), (2, 2)]);
 }
 
 /// A retry of a pending read keeps its confirmations and is not queued twice. §8
 #[test]
-fn a_retried_read_is_the_same_read() {
+fn a_retried_read_is_not_queued_twice() {
     let mut leader = leader();
     leader.step(Input::Read(1));
-    leader.receive(2, confirm(2, 1));
+    leader.receive(2, confirm_reply(2, 1));
     assert_eq!(leader.step(Input::Read(1)), []);
     assert_eq!(leader.as_leader().reads.len(), 1);
-    leader.receive(3, confirm(2, 1));
+    leader.receive(3, confirm_reply(2, 1));
     assert_eq!(answered(&leader), [(1, 2)]);
 }
 
@@ -115,19 +120,19 @@ fn a_lost_confirmation_request_is_resent_with_the_next_heartbeat() {
     let mut leader = leader();
     leader.step(Input::Read(1));
     let heartbeat = leader.fire(Timer::Heartbeat);
-    assert!(heartbeat.contains(&(5, ask(2, 1))));
-    leader.receive(2, confirm(2, 1));
-    leader.receive(3, confirm(2, 1));
+    assert!(heartbeat.contains(&(5, confirm_request(2, 1))));
+    leader.receive(2, confirm_reply(2, 1));
+    leader.receive(3, confirm_reply(2, 1));
     let heartbeat = leader.fire(Timer::Heartbeat);
-    assert!(!heartbeat.contains(&(5, ask(2, 1))), "no read is pending");
+    assert!(!heartbeat.contains(&(5, confirm_request(2, 1))), "no read is pending");
 }
 
-/// A single server is a majority. §8
+/// In a cluster of one, the leader alone is a majority. §8
 #[test]
 fn a_single_server_answers_immediately() {
     let mut leader = TestServer::leader(1, 2, &[]);
     leader.step(Input::Read(1));
-    assert_eq!(answered(&leader), [], "nothing of its term is committed");
+    assert_eq!(answered(&leader), [], "no entry of its term is committed");
     leader.request("a");
     assert_eq!(answered(&leader), [(1, 1)]);
     leader.step(Input::Read(2));
@@ -138,13 +143,13 @@ fn a_single_server_answers_immediately() {
 #[test]
 fn a_deposed_leader_does_not_answer() {
     let mut follower = TestServer::with(3, persistent_state(3, None, &[1]));
-    assert_eq!(follower.receive(2, ask(2, 1)), [(2, confirm(3, 0))]);
+    assert_eq!(follower.receive(2, confirm_request(2, 1)), [(2, confirm_reply(3, 0))]);
     assert!(follower.fired(Rule::StaleTerm));
 
     let mut leader = leader();
     leader.step(Input::Read(1));
-    leader.receive(2, confirm(3, 1));
-    leader.receive(3, confirm(3, 1));
+    leader.receive(2, confirm_reply(3, 1));
+    leader.receive(3, confirm_reply(3, 1));
     assert_eq!((leader.role(), answered(&leader)), (Follower, vec![]));
 }
 
@@ -173,7 +178,7 @@ fn a_leader_in_the_minority_answers_no_read() {
 fn a_read_index_request_resets_the_election_timer() {
     let mut follower = TestServer::with(3, persistent_state(2, None, &[1]));
     follower.now = 100_000;
-    assert_eq!(follower.receive(2, ask(2, 3)), [(2, confirm(2, 3))]);
+    assert_eq!(follower.receive(2, confirm_request(2, 3)), [(2, confirm_reply(2, 3))]);
     assert_eq!(follower.server.known_leader(), Some(s(2)));
     assert!(follower.ends_at(Timer::Election).is_some_and(|at| at >= 250_000));
 }
@@ -220,9 +225,9 @@ fn in_a_joint_configuration_both_majorities_confirm_a_read() {
         leader.receive(learner, accepted(2, 1));
     }
     leader.step(Input::Read(1));
-    leader.receive(2, confirm(2, 1));
-    leader.receive(3, confirm(2, 1));
+    leader.receive(2, confirm_reply(2, 1));
+    leader.receive(3, confirm_reply(2, 1));
     assert_eq!(answered(&leader), []);
-    leader.receive(4, confirm(2, 1));
+    leader.receive(4, confirm_reply(2, 1));
     assert_eq!(answered(&leader), [(1, 1)]);
 }

@@ -143,7 +143,7 @@ fn a_slow_minority_does_not_delay_a_command() {
     let events = sim.run(30_000);
     assert!(
         events.contains(&EventKind::Client(ClientEvent::Answered(leader, value("x")))),
-        "one round of messages"
+        "the client is answered after one round trip"
     );
 }
 
@@ -179,15 +179,15 @@ fn a_follower_rejects_entries_that_fail_the_consistency_check() {
         (at(9, 3), Some(Reason::PrevEntryMissing { prev: at(9, 3), ours: at(3, 2) })),
     ] {
         let mut server = TestServer::with(3, persistent_state(3, None, &ours));
-        let answer = server.receive(2, append_entries(3, prev, &[], 0));
-        let given = server.step_events.iter().find_map(|event| match event.effect {
+        let reply = server.receive(2, append_entries(3, prev, &[], 0));
+        let actual = server.step_events.iter().find_map(|event| match event.effect {
             Effect::Refused { reason, .. } => Some(reason),
             _ => None,
         });
-        assert_eq!(given, reason, "entries after {prev}");
+        assert_eq!(actual, reason, "entries after {prev}");
         let expected =
             if reason.is_none() { accepted(3, prev.index) } else { rejected_at(3, prev.index) };
-        assert_eq!(answer, [(2, expected)]);
+        assert_eq!(reply, [(2, expected)]);
         assert_eq!(server.log(), ours, "the log is unchanged");
     }
 }
@@ -212,8 +212,8 @@ fn the_leaders_entries_replace_conflicting_ones() {
         (&[1, 2, 2], at(1, 1), &[2, 2, 4], &[1, 2, 2, 4]),
     ] {
         let mut server = TestServer::with(3, persistent_state(4, None, ours));
-        let answer = server.receive(2, append_entries(4, prev, new, 0));
-        assert_eq!(answer, [(2, accepted(4, prev.index + new.len() as u64))]);
+        let reply = server.receive(2, append_entries(4, prev, new, 0));
+        assert_eq!(reply, [(2, accepted(4, prev.index + new.len() as u64))]);
         assert_eq!(server.log(), after, "{ours:?} and {new:?} after {prev}");
     }
 }
@@ -272,19 +272,20 @@ fn after_a_success_the_leader_sends_the_remaining_entries() {
     let config = Config { max_entries: 2, ..Config::default() };
     let mut server = TestServer::configured_leader(3, config, 3, &[1, 1, 1, 2, 2]);
     server.receive(2, accepted(3, 0));
-    assert_eq!(server.progress(2), (6, 0), "an acknowledgment of nothing moves nothing");
+    assert_eq!(server.progress(2), (6, 0), "acknowledging index 0 changes nothing");
     for _ in 0..5 {
         server.receive_rejection(2, 3);
     }
     assert_eq!(server.progress(2), (1, 0));
-    for (matched, left) in [(2, Some((2, vec![1, 2]))), (4, Some((4, vec![2]))), (5, None)] {
+    for (matched, remaining) in [(2, Some((2, vec![1, 2]))), (4, Some((4, vec![2]))), (5, None)] {
         let sent = server.receive(2, accepted(3, matched));
-        assert_eq!(sent.first().map(|(_, message)| content(message)), left);
+        assert_eq!(sent.first().map(|(_, message)| content(message)), remaining);
         assert_eq!(server.progress(2), (matched + 1, matched));
     }
 }
 
-/// One `AppendEntries` carries at most `max_entries` entries. Figure 2 leaves the batch size open.
+/// One `AppendEntries` carries at most `max_entries` entries. Figure 2 does not specify a batch
+/// size.
 #[test]
 fn an_append_entries_carries_no_more_than_max_entries() {
     for max_entries in 1..=3 {
@@ -300,7 +301,7 @@ fn an_append_entries_carries_no_more_than_max_entries() {
     }
 }
 
-/// A success that arrives late moves neither matchIndex nor nextIndex back. Figure 2
+/// A successful reply that arrives late does not decrease `matchIndex` or `nextIndex`. Figure 2
 #[test]
 fn a_late_success_does_not_move_match_index_back() {
     let mut server = leader_with_followers(3, 2, &[1]);
@@ -426,10 +427,10 @@ fn figure_7_the_leader_repairs_every_log() {
     assert_eq!(sim.cluster.violation(), None);
 }
 
-/// Figure 7 again, with each follower alone and one entry per message, over a network that
+/// Repairs each follower of Figure 7 separately, one entry per message, over a network that
 /// duplicates, reorders and loses messages. §5.3
 #[test]
-fn figure_7_holds_on_a_bad_network() {
+fn figure_7_logs_are_repaired_on_an_unreliable_network() {
     let [leader, followers @ ..] = FIGURE_7;
     for (seed, follower) in (1..).zip(followers) {
         // The third server only helps the leader win.

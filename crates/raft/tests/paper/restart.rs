@@ -17,9 +17,9 @@ fn a_restart_keeps_exactly_term_vote_and_log() {
         TestServer::candidate(3, 4, &[1, 2]),
         TestServer::leader(3, 4, &[1, 2]),
     ] {
-        let written = server.server.persistent().clone();
+        let persisted = server.server.persistent().clone();
         server.restart();
-        assert_eq!(*server.server.persistent(), written);
+        assert_eq!(*server.server.persistent(), persisted);
         assert_eq!(server.role(), Follower);
     }
 }
@@ -78,7 +78,7 @@ fn a_restarted_candidate_has_used_its_own_vote() {
 fn a_crashed_follower_catches_up_after_restarting() {
     let mut sim = TestCluster::of(3);
     let leader = sim.elect();
-    let follower = sim.members().without(leader).iter().next().expect("there are others");
+    let follower = sim.members().without(leader).iter().next().expect("there are followers");
     sim.apply(Command::Crash(follower));
     for text in ["a", "b", "c"] {
         sim.apply(request(text));

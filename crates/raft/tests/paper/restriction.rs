@@ -14,8 +14,8 @@ use test_support::{
 fn a_vote_request_carries_the_last_log_entry() {
     for (log, last) in [(&[][..], at(0, 0)), (&[1], at(1, 1)), (&[1, 1, 3], at(3, 3))] {
         let mut server = TestServer::with(3, persistent_state(3, None, log));
-        let ask = request_vote(4, last);
-        assert_eq!(server.fire(Timer::Election), [(2, ask.clone()), (3, ask)]);
+        let vote_request = request_vote(4, last);
+        assert_eq!(server.fire(Timer::Election), [(2, vote_request.clone()), (3, vote_request)]);
     }
 }
 
@@ -41,14 +41,15 @@ fn a_voter_denies_a_candidate_with_a_less_up_to_date_log() {
         (&[1, 2], at(9, 1), false),
     ] {
         let mut server = TestServer::with(3, persistent_state(2, None, voter));
-        let answer = if vote { granted(3) } else { denied(3) };
-        assert_eq!(server.receive(2, request_vote(3, candidate)), [(2, answer)]);
+        let reply = if vote { granted(3) } else { denied(3) };
+        assert_eq!(server.receive(2, request_vote(3, candidate)), [(2, reply)]);
         assert_eq!(server.voted_for(), vote.then(|| s(2)), "{voter:?}, {candidate}");
         assert_eq!(is_up_to_date(candidate, server.server.persistent().log.last()), vote);
     }
 }
 
-/// A voter that denied a candidate because of its log can still vote for another. §5.4.1
+/// A voter that denied one candidate because of an outdated log can still vote for another
+/// candidate. §5.4.1
 #[test]
 fn a_denied_vote_can_go_to_another_candidate() {
     let mut server = TestServer::with(3, persistent_state(2, None, &[1, 2]));
@@ -56,13 +57,13 @@ fn a_denied_vote_can_go_to_another_candidate() {
     assert_eq!(server.receive(3, request_vote(3, at(2, 2))), [(3, granted(3))]);
 }
 
-/// A candidate that lacks a committed entry cannot win: it needs a voter from the majority that
-/// holds it. §5.4.1
+/// A candidate that lacks a committed entry cannot win: it would need a vote from at least one
+/// server that stores the entry. §5.4.1
 #[test]
 fn a_candidate_that_lacks_a_committed_entry_is_not_elected() {
-    let with = persistent_state(2, None, &[1, 2]);
-    let without = persistent_state(2, None, &[1]);
-    let states = [without.clone(), with.clone(), with.clone(), with, without];
+    let with_entry = persistent_state(2, None, &[1, 2]);
+    let lacking = persistent_state(2, None, &[1]);
+    let states = [lacking.clone(), with_entry.clone(), with_entry.clone(), with_entry, lacking];
     let mut sim = TestCluster::booted(&states);
     for _ in 0..3 {
         sim.apply(Command::Timeout(s(1)));
@@ -102,8 +103,8 @@ fn entries_of_earlier_terms_are_committed_along_with_one_of_the_current_term() {
     assert_eq!(server.just_applied(), [1, 2, 3, 4, 5]);
 }
 
-/// Builds Figure 8 up to (c). At index 2, S1 has an entry of term 2 and S5 one of term 3. S1 leads
-/// term 4 and has replicated its entry on a majority.
+/// Builds Figure 8 up to (c). At index 2, S1 has an entry of term 2 and S5 has an entry of term 3.
+/// S1 leads term 4 and has replicated its term 2 entry on a majority.
 fn figure_8() -> TestCluster {
     let mut sim = TestCluster::booted(&vec![persistent_state(1, None, &[1]); 5]);
     // (a) S1 leads term 2 and replicates its entry to S2 only.
@@ -149,8 +150,8 @@ fn figure_8_an_old_entry_on_a_majority_can_still_be_overwritten() {
     assert_eq!(sim.cluster.violation(), None);
 }
 
-/// Figure 8 (e): once an entry of its own term is on a majority, the old one is safe as well: S5
-/// can no longer win. §5.4.2
+/// Figure 8 (e): once the leader has replicated an entry of its own term on a majority, the older
+/// entry is safe as well, because S5 can no longer win an election. §5.4.2
 #[test]
 fn figure_8_an_entry_of_the_current_term_makes_the_old_one_safe() {
     let mut sim = figure_8();

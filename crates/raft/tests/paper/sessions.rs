@@ -29,11 +29,11 @@ fn applied(sim: &TestCluster, number: usize) -> Vec<&str> {
 #[test]
 fn a_duplicated_command_is_applied_once() {
     let mut leader = TestServer::leader(1, 1, &[]);
-    let twice = TestServer::leader(3, 1, &[]);
+    let leader_of_three = TestServer::leader(3, 1, &[]);
     leader.step(Input::Command(session(1, 1), value("a")));
     assert_eq!(leader.just_applied(), [1]);
 
-    let mut leader = twice;
+    let mut leader = leader_of_three;
     for _ in 0..2 {
         leader.step(Input::Command(session(1, 1), value("a")));
     }
@@ -55,7 +55,7 @@ fn an_applied_command_is_answered_immediately() {
     assert!(leader.fired(Rule::Deduplicate));
     assert_eq!(leader.log().len(), 1);
     leader.step(Input::Command(session(1, 2), value("a")));
-    assert_eq!(leader.just_applied(), [2], "the next command of the client is a new one");
+    assert_eq!(leader.just_applied(), [2], "a new serial number is a new command");
 }
 
 /// If the leader crashes before it answers, the client retries on another server, and the command
@@ -107,7 +107,8 @@ fn a_client_retries_until_there_is_a_leader() {
     assert_eq!(sim.cluster.clients().last_read(), Some("a"));
 }
 
-/// A client tries each server in turn, so stale redirects cannot keep it from the leader. §8
+/// A client tries each server in turn, so stale redirects cannot prevent it from finding the
+/// leader. §8
 #[test]
 fn a_client_tries_each_server_despite_stale_redirects() {
     let mut sim = TestCluster::with(Settings {

@@ -1,4 +1,5 @@
-//! Single-server membership changes (dissertation §4.1), with the 2015 fix.
+//! Single-server membership changes (dissertation §4.1), including Ongaro's 2015 fix: a leader must
+//! commit an entry of its own term before it changes the configuration.
 
 use cluster::{Command, Settings};
 use raft::RoleKind::Follower;
@@ -11,7 +12,7 @@ fn single_server() -> Config {
     Config { single_server_changes: true, ..Config::default() }
 }
 
-/// Returns `S1` of four as leader of term 2, with nothing committed yet.
+/// Returns the leader of term 2 in a four-server cluster, with nothing committed yet.
 fn just_elected(config: Config) -> TestServer {
     let leader = TestServer::configured_leader(4, config, 2, &[]);
     assert_eq!((leader.entries(), leader.commit()), (vec!["no-op@2".to_owned()], 0));
@@ -19,7 +20,7 @@ fn just_elected(config: Config) -> TestServer {
 }
 
 /// Returns the leader from `just_elected` with its first entry committed.
-fn settled() -> TestServer {
+fn after_first_commit() -> TestServer {
     let mut leader = just_elected(single_server());
     leader.ack_all(2);
     leader.ack_all(3);
@@ -31,7 +32,7 @@ fn settled() -> TestServer {
 /// §4.1
 #[test]
 fn one_entry_is_enough_for_one_server() {
-    let mut leader = settled();
+    let mut leader = after_first_commit();
     leader.change(&[1, 2, 3]);
     assert_eq!(leader.entries(), ["no-op@2", "members:S1,S2,S3@2"]);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3]));
@@ -43,7 +44,7 @@ fn one_entry_is_enough_for_one_server() {
 /// Several servers must be added or removed one at a time. diss. §4.1
 #[test]
 fn changing_several_servers_at_once_is_rejected() {
-    let leader = settled();
+    let leader = after_first_commit();
     let rejection = |members: &[usize]| leader.server.reason_to_refuse_change(servers(members));
     let several = |changed: &[usize]| Some(ChangeRefusal::SeveralServers(servers(changed)));
     assert_eq!(rejection(&[1, 2]), several(&[3, 4]));
@@ -51,7 +52,8 @@ fn changing_several_servers_at_once_is_rejected() {
     assert_eq!(rejection(&[1, 2, 3, 4, 5]), None);
 }
 
-/// A leader first commits an entry of its own term. Ongaro to raft-dev, 2015
+/// A leader must commit an entry of its own term before it starts a change. Ongaro's 2015 post to
+/// the raft-dev mailing list
 #[test]
 fn no_change_begins_before_a_commit_in_the_leaders_term() {
     let mut leader = just_elected(single_server());
@@ -60,12 +62,12 @@ fn no_change_begins_before_a_commit_in_the_leaders_term() {
     leader.change(&[1, 2, 3]);
     leader.step(Input::ChangeLearner(LearnerChange::Add, s(5)));
     assert_eq!(leader.entries(), ["no-op@2"]);
-    let present = leader.server.reason_to_refuse_change(servers(&[1, 2, 3, 4]));
-    assert_eq!(present, Some(ChangeRefusal::NoChange));
+    let unchanged = leader.server.reason_to_refuse_change(servers(&[1, 2, 3, 4]));
+    assert_eq!(unchanged, Some(ChangeRefusal::NoChange));
 }
 
 #[test]
-fn without_that_rule_a_change_begins_immediately() {
+fn with_commit_before_change_disabled_a_change_begins_immediately() {
     let broken = BrokenRules::default().with(BreakableRule::CommitBeforeChange);
     let mut leader = just_elected(Config { broken, ..single_server() });
     leader.change(&[1, 2, 3]);
@@ -75,7 +77,7 @@ fn without_that_rule_a_change_begins_immediately() {
 /// A new server catches up before it votes, and demoting it takes one entry. diss. §4.2.1
 #[test]
 fn a_new_server_catches_up_first() {
-    let mut leader = settled();
+    let mut leader = after_first_commit();
     leader.change(&[1, 2, 3, 4, 5]);
     assert_eq!(leader.server.configuration(), simple(&[1, 2, 3, 4]));
     leader.ack_all(5);
@@ -90,7 +92,7 @@ fn a_new_server_catches_up_first() {
 /// A removed leader leads until its removal is committed, without counting itself. diss. §4.2.2
 #[test]
 fn a_removed_leader_steps_down_once_its_removal_is_committed() {
-    let mut leader = settled();
+    let mut leader = after_first_commit();
     leader.change(&[2, 3, 4]);
     leader.ack_all(2);
     assert!(leader.server.is_leader(), "one of three is not a majority");
@@ -98,7 +100,8 @@ fn a_removed_leader_steps_down_once_its_removal_is_committed() {
     assert_eq!((leader.role(), leader.commit()), (Follower, 2));
 }
 
-/// A larger change requested before the switch to single-server changes uses joint consensus.
+/// A change of several servers still uses joint consensus if it was requested before single-server
+/// changes were enabled.
 #[test]
 fn a_pending_larger_change_uses_joint_consensus() {
     let mut sim = TestCluster::with(Settings { servers: 3, ..Settings::default() });

@@ -76,12 +76,12 @@ fn a_candidate_or_leader_whose_term_is_out_of_date_becomes_a_follower() {
 #[test]
 fn a_request_with_a_stale_term_is_rejected_with_the_newer_term() {
     for server in each_role(4) {
-        for (request, answer) in [
+        for (request, reply) in [
             (request_vote(3, at(9, 3)), denied(4)),
             (append_entries(3, at(1, 1), &[3], 1), rejected(4)),
         ] {
             let mut after = server.clone();
-            assert_eq!(after.receive(2, request), [(2, answer)]);
+            assert_eq!(after.receive(2, request), [(2, reply)]);
             assert!(after.fired(Rule::StaleTerm));
             assert_eq!(after.server, server.server, "the state is unchanged");
         }
@@ -128,7 +128,7 @@ fn a_candidate_retries_unanswered_requests() {
     assert_eq!(server.fire(Timer::Retry), [(4, again.clone()), (5, again.clone())]);
     assert!(server.fired(Rule::Retry));
     assert_eq!(server.term(), 2, "it is the same election");
-    assert_eq!(server.fire(Timer::Retry), [(4, again.clone()), (5, again)], "and again");
+    assert_eq!(server.fire(Timer::Retry), [(4, again.clone()), (5, again)], "the retry repeats");
     server.receive(4, denied(2));
     server.receive(5, denied(2));
     assert_eq!(server.ends_at(Timer::Retry), None, "all voters have replied");
@@ -163,8 +163,8 @@ fn requests_are_sent_in_parallel() {
     let asked: Vec<usize> = receivers(server.fire(Timer::Election));
     assert_eq!(asked, to_all);
     let mut server = TestServer::leader(9, 1, &[]);
-    let addressed: Vec<usize> = receivers(server.request("x"));
-    assert_eq!(addressed, to_all);
+    let sent_to: Vec<usize> = receivers(server.request("x"));
+    assert_eq!(sent_to, to_all);
 }
 
 /// RPCs are idempotent: a follower ignores entries that it already has and sends the same reply.
@@ -173,18 +173,18 @@ fn requests_are_sent_in_parallel() {
 fn a_repeated_request_does_no_harm() {
     let mut server = TestServer::with(3, persistent_state(2, None, &[1]));
     let append = append_entries(2, at(1, 1), &[2, 2], 2);
-    let answer = server.receive(2, append.clone());
+    let reply = server.receive(2, append.clone());
     let before = server.server.persistent().clone();
-    assert_eq!(server.receive(2, append), answer);
+    assert_eq!(server.receive(2, append), reply);
     assert_eq!(*server.server.persistent(), before);
     assert_eq!(terms(&before.log), [1, 2, 2]);
     assert_eq!(before.log.get(3), Some(&entry(3, 2)));
     assert!(server.just_applied().is_empty(), "nothing is applied twice");
 
     let mut server = TestServer::with(3, persistent_state(2, None, &[1]));
-    let ask = request_vote(3, at(1, 1));
-    let answer = server.receive(2, ask.clone());
-    assert_eq!(server.receive(2, ask), answer);
-    assert_eq!(answer, [(2, granted(3))]);
+    let request = request_vote(3, at(1, 1));
+    let reply = server.receive(2, request.clone());
+    assert_eq!(server.receive(2, request), reply);
+    assert_eq!(reply, [(2, granted(3))]);
     assert_eq!(server.server.persistent().log.last(), EntryId { index: 1, term: 1 });
 }

@@ -52,30 +52,30 @@ fn nothing_is_appended_during_a_transfer() {
     let mut leader = TestServer::leader(3, 2, &[]);
     leader.request("a");
     leader.ack_all(2);
-    let mut asked_later = leader.clone();
-    transfer(&mut asked_later, 2);
+    let mut change_requested = leader.clone();
+    transfer(&mut change_requested, 2);
     let target = test_support::servers(&[1, 2]);
     let rejection = Some(ChangeRefusal::HandingOver(s(2)));
-    assert_eq!(asked_later.server.reason_to_refuse_change(target), rejection);
-    asked_later.change(&[1, 2]);
-    assert_eq!(asked_later.log(), [2]);
+    assert_eq!(change_requested.server.reason_to_refuse_change(target), rejection);
+    change_requested.change(&[1, 2]);
+    assert_eq!(change_requested.log(), [2]);
 
-    let mut catches_up = leader.clone();
-    catches_up.change(&[1, 2, 3, 4]);
-    transfer(&mut catches_up, 2);
-    catches_up.receive(4, rejected(2));
-    catches_up.receive(4, accepted(2, 1));
-    assert_eq!(catches_up.log(), [2], "S4 has caught up, and C-old,new waits");
-    catches_up.fire(Timer::Transfer);
-    assert_eq!(catches_up.log(), [2, 2]);
+    let mut catching_up = leader.clone();
+    catching_up.change(&[1, 2, 3, 4]);
+    transfer(&mut catching_up, 2);
+    catching_up.receive(4, rejected(2));
+    catching_up.receive(4, accepted(2, 1));
+    assert_eq!(catching_up.log(), [2], "S4 has caught up, and C-old,new waits");
+    catching_up.fire(Timer::Transfer);
+    assert_eq!(catching_up.log(), [2, 2]);
 
-    let mut is_joint = leader;
-    is_joint.change(&[1, 2]);
-    transfer(&mut is_joint, 2);
-    is_joint.ack_all(2);
-    assert_eq!((is_joint.commit(), is_joint.log()), (2, vec![2, 2]), "C-new waits");
-    is_joint.fire(Timer::Transfer);
-    assert_eq!(is_joint.log(), [2, 2, 2]);
+    let mut in_joint = leader;
+    in_joint.change(&[1, 2]);
+    transfer(&mut in_joint, 2);
+    in_joint.ack_all(2);
+    assert_eq!((in_joint.commit(), in_joint.log()), (2, vec![2, 2]), "C-new waits");
+    in_joint.fire(Timer::Transfer);
+    assert_eq!(in_joint.log(), [2, 2, 2]);
 }
 
 /// The leader accepts no client commands during a transfer. diss. §3.10
@@ -116,8 +116,8 @@ fn the_target_campaigns_immediately_and_skips_pre_vote() {
     let config = raft::Config { pre_vote: true, ..Default::default() };
     let mut target = TestServer::configured(3, config, persistent_state(2, None, &[1]));
     target.receive(2, append_entries(2, at(1, 1), &[], 0));
-    let ask = forced_request_vote(3, at(1, 1));
-    assert_eq!(target.receive(2, timeout_now(2)), [(2, ask.clone()), (3, ask)]);
+    let vote_request = forced_request_vote(3, at(1, 1));
+    assert_eq!(target.receive(2, timeout_now(2)), [(2, vote_request.clone()), (3, vote_request)]);
     assert_eq!((target.role(), target.term()), (Candidate, 3));
     target.receive(3, granted(3));
     assert!(target.server.is_leader());
