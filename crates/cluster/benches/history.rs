@@ -1,4 +1,5 @@
-//! Measures the history's seek time and the memory that its keyframes use.
+//! Measures how long it takes to seek within a recorded run, and how much memory the run's
+//! keyframes (periodic clones of the cluster) use.
 //!
 //! Run it with `cargo xtask bench history`. Each run has 5 servers and a client that sends a
 //! request every 20 ms. Every result is a `name: value` line: the median and 99th percentile wall
@@ -21,7 +22,7 @@ mod history {
     /// The interval between client requests.
     const REQUEST_EVERY_US: u64 = 20_000;
 
-    /// The number of requests after which the client stops, because logs are limited.
+    /// The number of requests after which the client stops, because the length of a log is limited.
     const REQUESTS: usize = 5_000;
 
     /// The number of seeks per run.
@@ -35,10 +36,10 @@ mod history {
                 .bytes_current;
             let mut seeks = seeks(&history);
             seeks.sort_by(f64::total_cmp);
-            let (median, high) = (seeks[SEEKS / 2], seeks[SEEKS * 99 / 100]);
+            let (median, p99) = (seeks[SEEKS / 2], seeks[SEEKS * 99 / 100]);
             let whole = whole_run_us(&run);
             println!("{events} events, seek us, median: {median:.0}");
-            println!("{events} events, seek us, 99th percentile: {high:.0}");
+            println!("{events} events, seek us, 99th percentile: {p99:.0}");
             println!("{events} events, whole run us: {whole:.0}");
             println!("{events} events, whole run / median seek: {:.0}", whole / median);
             let per_thousand = bytes as f64 / events as f64;

@@ -1,14 +1,16 @@
 //! Measures the cost of cloning a cluster, which is how a run is rewound.
 //!
 //! Run it with `cargo bench --bench snapshot` or `cargo xtask bench snapshot`. The cluster has 5
-//! servers, with the number of log entries given in each result's name. Every result is a `name:
-//! value` line: the median CPU time in microseconds for a clone that replaces an older one, and the
-//! bytes requested from the allocator as counted by `allocation-counter` (a reallocation counts in
-//! full). Clones are copy-on-write, so the benchmark also counts the bytes for one more request,
-//! with and without a live clone.
+//! servers, and each result's name gives the number of log entries. Every result is a `name: value`
+//! line.
 //!
-//! A history keeps a clone as a keyframe every `STEPS_PER_KEYFRAME` steps. Their total memory at
-//! the end of a run is reported per 1,000 steps.
+//! The time is the median CPU time, in microseconds, to make a clone and drop an older one. The
+//! bytes are those requested from the allocator, as counted by `allocation-counter` (a reallocation
+//! counts in full). Clones are copy-on-write, so the benchmark also counts the bytes that the next
+//! client request allocates, with and without a live clone.
+//!
+//! A history keeps a clone as a keyframe every `STEPS_PER_KEYFRAME` steps. The benchmark reports
+//! how much memory these keyframes use per 1,000 steps.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod snapshot {
@@ -29,8 +31,8 @@ mod snapshot {
     /// The number of live clones. Each new one replaces the oldest.
     const LIVE_CLONES: usize = 500;
 
-    /// The log lengths: that of a short run, and the longest that leaves room for the measured
-    /// requests.
+    /// The log lengths to measure: a typical short log, and the longest log that still has room for
+    /// the two measured requests.
     const ENTRIES: [usize; 2] = [1_000, MAX_LOG_ENTRIES - 2];
 
     /// The number of steps between a history's keyframes.

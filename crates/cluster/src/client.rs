@@ -34,8 +34,9 @@ pub(crate) enum Operation {
 pub(crate) struct PendingRequest {
     pub(crate) id: RequestId,
     pub(crate) operation: Operation,
-    /// The last server that the client chose to contact. Redirects do not update it, because
-    /// servers with stale information could otherwise trap the client in a loop.
+    /// The server to which the client last sent the request on its own initiative. A retry goes to
+    /// the next server after this one. Redirects do not update this field, or servers with stale
+    /// information could trap the client in a loop.
     pub(crate) asked: ServerId,
     /// The servers that accepted the request, each with the entry it appended, if any.
     pub(crate) accepted_by: Vec<(ServerId, Option<EntryId>)>,
@@ -74,8 +75,8 @@ impl Clients {
         self.open.len()
     }
 
-    /// Returns the pending requests, oldest first. Each item is the server that is handling the
-    /// request and the value to write, which is `None` for a read.
+    /// Returns the pending requests, oldest first. Each item is a pair: the server that is handling
+    /// the request, and the value to write (`None` for a read).
     pub fn pending(&self) -> impl Iterator<Item = (ServerId, Option<Value>)> {
         self.open.iter().map(|open| {
             let server = open.accepted_by.last().map_or(open.asked, |(server, _)| *server);
@@ -92,13 +93,14 @@ impl Clients {
         self.last_read.as_deref()
     }
 
-    /// Returns the next retry and its time.
+    /// Returns the time of the next retry and the request to retry.
     pub(crate) fn next_retry(&self) -> Option<(Micros, RequestId)> {
         self.open.iter().filter_map(|open| Some((open.retry_at?, open.id))).min()
     }
 
-    /// Allocates a serial number from the first idle client. A client has at most one command
-    /// outstanding, because its commands must be applied in order (§8).
+    /// Assigns a new command to the first idle client, and returns that client's ID and next serial
+    /// number. A client has at most one command outstanding, because its commands must be applied
+    /// in order (§8).
     pub(crate) fn new_session(&mut self) -> ClientSession {
         let busy = |client: &usize| {
             self.open.iter().any(|open| match open.operation {
@@ -186,7 +188,8 @@ impl Clients {
         Some(EventKind::Client(ClientEvent::Answered(server, value)))
     }
 
-    /// Records an acknowledged write at the index where it was first applied.
+    /// Records that a write was acknowledged. If the command is in the log more than once, uses the
+    /// index at which it was first applied.
     pub(crate) fn record_write(
         &mut self,
         server: ServerId,
@@ -225,8 +228,8 @@ impl Clients {
         Some((EventKind::Client(ClientEvent::Read(read, server, outcome(contents))), verdict))
     }
 
-    /// Abandons all requests pending on a server that crashed or stepped down. Clients that retry
-    /// keep waiting for their timeout.
+    /// Abandons all requests pending on a server that crashed or stepped down. If clients retry,
+    /// the requests stay pending and are resent when they time out.
     pub(crate) fn abandon_all(&mut self, server: ServerId) -> Vec<EventKind> {
         self.abandon(server, |_| true)
     }

@@ -31,11 +31,12 @@ pub enum Command {
     Set(Settings),
     /// Gives a server its initial persistent state. Allowed only before the first step.
     Boot(ServerId, Persistent),
-    /// Pauses the clock. A step then delivers the oldest message.
+    /// Pauses the clock. Each [`Command::Step`] then delivers the oldest message.
     Hold,
-    /// Resumes the clock. A step then processes the next event in time order.
+    /// Resumes the clock. Each [`Command::Step`] then processes the next event in time order.
     Flow,
-    /// Advances the clock to this time, in either mode.
+    /// Advances the clock to this time and processes all events on the way, even if the clock is
+    /// paused.
     Run(Micros),
     /// Processes exactly one event, such as a delivery, a loss or a timeout.
     Step,
@@ -75,31 +76,34 @@ pub enum Command {
     SplitVote,
     /// Submits a client read to this server, or to the leader if `None`.
     Read(Option<ServerId>),
-    /// Submits a client read that this server serves even if it is a follower (dissertation §6.4).
+    /// Submits a client read to this server, which serves it even if it is a follower (dissertation
+    /// §6.4).
     ReadHere(ServerId),
     /// Asks the leader to change the voters to this set (§6). Servers that do not exist yet are
     /// started, provided that they have the next unused IDs.
     ChangeMembers(ServerSet),
-    /// Asks the leader to add, remove, promote or demote a learner (dissertation §4.2.1). A server
-    /// with the next unused ID is started first.
+    /// Asks the leader to add, remove, promote or demote a learner (dissertation §4.2.1). If the
+    /// server does not exist yet, it is started first, provided that it has the next unused ID.
     ChangeLearner(LearnerChange, ServerId),
     /// Makes a server compact its applied entries into a snapshot (§7).
     TakeSnapshot(ServerId),
     /// Asks the first server to transfer leadership to the second (dissertation §3.10).
     Transfer(ServerId, ServerId),
-    /// Forces a server's response to its next request, regardless of the protocol.
+    /// Dictates how a server responds to the next request that it receives, even if that violates
+    /// the protocol.
     Deviate(ServerId, Deviation),
     /// Disables a rule.
     Break(BreakableRule),
     /// Restores a disabled rule.
     Mend(BreakableRule),
-    /// Erases a server's disk and restarts the server, unless it was already crashed.
+    /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
+    /// down.
     Wipe(ServerId),
     /// Fails the server's current disk write, or its next one if none is in progress.
     FailWrite(ServerId),
     /// Completes the server's current disk write now.
     FinishWrite(ServerId),
-    /// Sets the shortest and longest write latency of one server's disk. `None` returns it to
+    /// Sets the minimum and maximum write latency of one server's disk. `None` reverts to
     /// [`Settings::disk_us`].
     SetDisk(ServerId, Option<(Micros, Micros)>),
 }
@@ -125,7 +129,8 @@ impl Command {
     }
 }
 
-/// A forced response to the next request that a server receives.
+/// A response that a server is forced to give to its next request, regardless of what the protocol
+/// requires.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Deviation {
     /// The server grants its vote or accepts the entries.

@@ -1,13 +1,14 @@
 //! Simulated disks, and the messages that wait for them.
 //!
 //! Figure 2 requires the term, vote and log to be "updated on stable storage before responding to
-//! RPCs". A server's [`Persistent`] is its in-memory copy of that state, and its disk may lag
-//! behind it. A message is sent only once the state it depends on is durable, except that a leader
+//! RPCs". A server's [`Persistent`] is the in-memory copy of that state, and the copy on disk may
+//! lag behind. A message is sent only once the state it depends on is durable, except that a leader
 //! sends entries while it writes them (dissertation §10.2.1). Only durable state survives a crash.
 //!
 //! Each disk performs one write at a time, and a write includes every change since the previous
-//! one. A lying disk acknowledges writes immediately but keeps them in its cache until it stops
-//! lying. If writes are instant and no disk lies or fails, disks are not simulated at all.
+//! one. A disk can be configured to *lie*: it acknowledges writes immediately, but keeps them in a
+//! volatile cache until that setting is turned off. If writes are instant and no disk lies or
+//! fails, disks are not simulated at all.
 
 use raft::{
     AppendEntriesReply, Index, InstallSnapshotReply, Log, Message, Micros, Persistent, Reason,
@@ -49,8 +50,8 @@ pub(crate) struct PendingMessage {
     pub(crate) is_being_written: bool,
 }
 
-/// A change to a server's state that has not been persisted. If there are several, the one listed
-/// first here is reported.
+/// A change to a server's state that has not been persisted. If several changes are pending, the
+/// first variant that applies is reported.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unwritten {
     /// The entries in this inclusive index range.
@@ -85,22 +86,23 @@ impl Unwritten {
     }
 }
 
+/// Returns the term and index that are durable once `persistent` is on disk.
 pub(crate) fn written_from(persistent: &Persistent) -> Written {
     Written { term: persistent.current_term, index: persistent.log.last_index() }
 }
 
 /// Returns the highest index up to which two logs of the same server agree. By Log Matching,
 /// comparing terms is enough (§5.3).
-pub(crate) fn common_index(one: &Log, other: &Log) -> Index {
-    let start = one.start().index.max(other.start().index);
-    let end = one.last_index().min(other.last_index());
-    let agrees = |&index: &Index| one.term_at(index) == other.term_at(index);
+pub(crate) fn common_index(a: &Log, b: &Log) -> Index {
+    let start = a.start().index.max(b.start().index);
+    let end = a.last_index().min(b.last_index());
+    let agrees = |&index: &Index| a.term_at(index) == b.term_at(index);
     (start..=end).rev().find(agrees).unwrap_or(start.min(end))
 }
 
 /// Returns whether `persistent` contains everything that `message` depends on: its term, the vote
-/// it grants or claims, and the entries it acknowledges (Figure 2). `current` is the sender's
-/// current state.
+/// it grants or claims, and the entries it acknowledges (Figure 2). `persistent` is a state that is
+/// on disk or being written, and `current` is the sender's in-memory state.
 pub(crate) fn covers_message(
     persistent: &Persistent,
     current: &Persistent,

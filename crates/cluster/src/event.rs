@@ -68,7 +68,7 @@ pub enum DiskNews {
     Lost(Unwritten),
 }
 
-/// An event in the life of a message.
+/// Something that happened to a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum NetworkEvent {
     /// A message reached its receiver.
@@ -77,10 +77,10 @@ pub enum NetworkEvent {
     Lost(Rc<Envelope>, Loss),
     /// A message was sent.
     Sent(Rc<Envelope>),
-    /// A server's message was discarded because [`MAX_ENVELOPES`](crate::MAX_ENVELOPES) messages
-    /// were in flight.
+    /// A message from this server was discarded because [`MAX_ENVELOPES`](crate::MAX_ENVELOPES)
+    /// messages were already in flight.
     NoRoom(ServerId),
-    /// A message was duplicated. Holds the IDs of the original and the copy.
+    /// A message was duplicated. The fields are the IDs of the original and the copy.
     Duplicated(EnvelopeId, EnvelopeId),
 }
 
@@ -99,7 +99,7 @@ pub enum ClientEvent {
     Unanswered(ServerId, Value),
     /// A client timed out and retried its command on this server (§8).
     AskedAgain(ServerId, ClientSession, Value),
-    /// A read made progress. Holds the read's ID and the server involved.
+    /// A read made progress. The fields are the read's ID, the server involved and what happened.
     Read(u64, ServerId, ReadNews),
 }
 
@@ -148,20 +148,21 @@ pub enum OperatorEvent {
     Wiped(ServerId),
     /// A server's next write was set to fail.
     WriteWillFail(ServerId),
-    /// One server's write latency was set, or (`None`) returned to the cluster's setting.
+    /// One server's write latency was set. `None` means that it reverted to the cluster-wide
+    /// setting.
     DiskSet(ServerId, Option<(Micros, Micros)>),
     /// A split vote is being forced in this term, between these candidates.
     SplittingVote(Term, ServerSet),
-    /// The term ended without a leader, as intended.
+    /// A forced split vote succeeded: this term ended without a leader.
     VoteSplit(Term),
 }
 
-/// An event in the life of a read.
+/// Something that happened to a client's read.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadNews {
     /// A client sent the read to the server.
     Asked,
-    /// The server redirected the client to this server.
+    /// The server redirected the client to the given leader.
     SentOn(ServerId),
     /// The server could not redirect the client because it knows no leader.
     NoLeaderKnown,
@@ -180,7 +181,7 @@ pub enum Loss {
     ByChance,
     /// A partition or a cut link.
     AtWall,
-    /// The receiver was crashed.
+    /// The receiver had crashed.
     ReceiverCrashed,
     /// An operator dropped the message.
     Dropped,

@@ -40,15 +40,16 @@
 //! # Stepping
 //!
 //! [`Command::Run`] advances the clock to a given time, and [`Command::Step`] processes a single
-//! event. In [`Mode::Flow`] that is the earliest pending event. In [`Mode::Hold`] the clock is
-//! paused and a step delivers the oldest message. The clock then advances to the next timer only
-//! when no message can be delivered and no disk write is pending.
+//! event. In [`Mode::Flow`] the clock is running, and a step processes the earliest pending event.
+//! In [`Mode::Hold`] the clock is paused and a step delivers the oldest message. The clock then
+//! advances to the next timer only when no message can be delivered and no disk write is pending.
 //!
 //! # The caller's duties
 //!
 //! The simulator takes care of [everything that `raft` requires of its
 //! caller](raft#the-callers-duties). In particular, it sends a message only once the state that the
-//! message depends on is persisted, unless a disk is set to lie. The caller of this crate has to:
+//! message depends on is persisted, unless a disk is configured to acknowledge writes that are not
+//! durable ([`Settings::disk_lies`]). The caller of this crate has to:
 //!
 //! - Check [`Cluster::violation`]. A safety violation is not an error: the command that causes it
 //!   succeeds, and later attempts to advance the run fail with [`Refusal::Stopped`].

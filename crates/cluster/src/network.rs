@@ -22,8 +22,8 @@ impl fmt::Display for EnvelopeId {
     }
 }
 
-/// A message in flight, with its routing and timing. The network and the events that mention it
-/// share one allocation.
+/// A message in flight, with its routing and timing. It is stored in an `Rc`, which the network
+/// shares with the events that refer to the message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Envelope {
     /// The message's ID.
@@ -34,7 +34,8 @@ pub struct Envelope {
     pub to: ServerId,
     /// The message itself.
     pub message: Message,
-    /// For a rejection, its reason. This is for observers and is not visible to the receiver.
+    /// The reason, if the message is a rejection. The reason is only for display and is not visible
+    /// to the receiver.
     pub reason: Option<Box<Reason>>,
     /// The message's origin.
     pub origin: Origin,
@@ -92,9 +93,10 @@ pub struct Network {
     envelopes: Vec<Rc<Envelope>>,
     next_id: u64,
     random: Pcg32,
-    /// The groups of the partition. Empty if there is none.
+    /// The groups into which the network is partitioned. Empty if there is no partition.
     sides: Vec<ServerSet>,
-    /// For each sender, the receivers to which its link is cut, independently of the partition.
+    /// For each sender, the receivers that it cannot reach because of a cut link. Cut links are
+    /// tracked separately from the partition.
     cuts: [ServerSet; MAX_SERVERS],
 }
 
@@ -190,8 +192,8 @@ impl Network {
         self.update_fates(now);
     }
 
-    /// Updates the messages' fates after connectivity changes. A blocked link only stops messages
-    /// that have not passed their midpoint.
+    /// Recomputes which messages will be lost, after connectivity has changed. A blocked link stops
+    /// only those messages that are not yet past the midpoint of their flight.
     fn update_fates(&mut self, now: Micros) {
         let mut envelopes = std::mem::take(&mut self.envelopes);
         for envelope in envelopes.iter_mut().filter(|envelope| envelope.fate != Fate::LostByChance)

@@ -32,9 +32,9 @@ pub enum Refusal {
     IsPaused(ServerId),
     /// The server is not paused.
     IsNotPaused(ServerId),
-    /// A leader has no election timer.
+    /// The server is a leader, so it has no election timer.
     IsLeader(ServerId),
-    /// Only a leader sends heartbeats.
+    /// The server is not a leader, so it cannot send heartbeats.
     IsNotLeader(ServerId),
     /// No running server is a leader.
     NoLeader,
@@ -70,15 +70,17 @@ pub enum Refusal {
     OnTwoSides(ServerId),
     /// The link is already cut, or leads from a server to itself.
     AlreadyCut,
-    /// The link was not cut individually.
+    /// The link is not cut. A link that is only blocked by a partition does not count as cut.
     IsNotCut,
-    /// A single server always wins its own election.
+    /// A split vote cannot be forced, because a single server always wins its own election.
     SplitVoteAlone,
-    /// No majority is running and connected, so no election could succeed anyway.
+    /// A split vote cannot be forced, because no majority is running and connected.
     SplitVoteNoMajority,
-    /// Every running server is a leader or is too many terms behind to become a candidate.
+    /// A split vote cannot be forced, because every running server is a leader or is too many terms
+    /// behind to become a candidate.
     SplitVoteNoCandidate,
-    /// With pre-vote on, no election starts while there is a leader.
+    /// A split vote cannot be forced, because pre-vote is on and no election starts while there is
+    /// a leader.
     SplitVotePreVote,
     /// A forced split vote is already in progress.
     SplitVoteUnderWay,
@@ -86,7 +88,7 @@ pub enum Refusal {
     NotAVoter(ServerId),
     /// The leader rejected the membership change.
     Change(ChangeRefusal),
-    /// A new server must have the next unused ID, which is this one.
+    /// A new server must take the next unused ID. The field holds that ID.
     NextServer(ServerId),
     /// The server rejected the leadership transfer.
     Transfer(ServerId, TransferRefusal),
@@ -103,7 +105,7 @@ pub enum Refusal {
     NotWriting(ServerId),
     /// The server's next write is already set to fail.
     WillFailToWrite(ServerId),
-    /// The server's disk lies: it reports every write as successful.
+    /// The server's disk is configured to report every write as successful, so a write cannot fail.
     DiskLies(ServerId),
 }
 

@@ -38,7 +38,7 @@ pub struct Settings {
     pub clocks: ClockDrifts,
 }
 
-/// The drift of each server's clock, in percent. Positive is fast and negative is slow.
+/// The drift of each server's clock, in percent. A positive drift means that the clock runs fast.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ClockDrifts([i8; MAX_SERVERS]);
 
@@ -49,7 +49,7 @@ impl ClockDrifts {
         self.0[server.slot()]
     }
 
-    /// Returns these drifts with this server's set to `percent`.
+    /// Returns a copy in which the drift of `server` is `percent`.
     #[must_use]
     pub fn with(mut self, server: ServerId, percent: i8) -> Self {
         self.0[server.slot()] = percent;

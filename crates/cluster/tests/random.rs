@@ -1,5 +1,6 @@
-//! Randomized tests. Each schedule runs thousands of events with every kind of fault, and is
-//! checked by an auditor that is independent of the servers and the built-in safety checker.
+//! Randomized tests. A *schedule* is a generated sequence of actions that runs thousands of events
+//! with every kind of fault. It is checked by an auditor that is independent of the servers and the
+//! built-in safety checker.
 //!
 //! The schedules are the same in every run. Set `PROPTEST_RNG_SEED` for different ones and
 //! `PROPTEST_CASES` for more.

@@ -1,9 +1,10 @@
-//! Detects whether a run would have behaved differently under the previous version of the rules,
-//! version 2.
+//! Detects whether a run would have behaved differently under version 2 of the simulator's rules. A
+//! *correction* is a change in behavior made since that version. They are listed in
+//! `docs/compatibility.md`.
 //!
-//! Runs saved under version 2 carry no checksum of their outcome, so this is the only way to warn
-//! that a replay may differ from the recording. The check errs on the side of warning. It only
-//! observes and never affects the run. `docs/compatibility.md` lists the corrections.
+//! Runs saved under version 2 have no checksum of their outcome, so this check is the only way to
+//! warn the user that a replay may differ from the recording. When in doubt, it warns. It only
+//! observes the run and never affects it.
 
 use raft::{
     Config, Effect, Input, MAX_SERVERS, Message, MessageKind, Micros, Reason, Rule, Server,
@@ -14,9 +15,11 @@ use raft::{
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Corrections {
     triggered: bool,
-    /// Per server, the latest term of a manual election that version 2 would have forced through.
+    /// For each server, the latest term in which an operator triggered an election that was not
+    /// marked as forced. Version 2 would have marked it, overriding leader stickiness.
     unforced_terms: [Term; MAX_SERVERS],
-    /// The servers that timed out while honoring a lease. Under version 2 they stopped honoring it.
+    /// The servers that timed out while honoring a lease. Under version 2, a timeout made a server
+    /// stop honoring the lease.
     early_candidates: ServerSet,
 }
 
@@ -31,8 +34,8 @@ impl Corrections {
         *latest = term.max(*latest);
     }
 
-    /// Checks servers that are about to join. Under version 2, the leader reused its old
-    /// replication state for them.
+    /// Checks servers that are about to join. Under version 2, the leader reused any replication
+    /// state left over from their earlier membership.
     pub(crate) fn observe_join(&mut self, leader: &Server, servers: ServerSet) {
         let Some(state) = leader.role().as_leader() else { return };
         self.triggered |=
@@ -96,8 +99,8 @@ fn would_have_counted(leader: &Server, from: ServerId, kind: MessageKind) -> boo
         }
 }
 
-/// Returns whether a candidate that is waiting for a lease has just ignored a vote, or has a
-/// quorum.
+/// Returns whether version 2 could have elected this candidate, which is waiting for a lease to
+/// expire. That is the case if it has just ignored a vote, or if it already has a quorum.
 fn would_have_won(candidate: &Server, events: &[StepEvent]) -> bool {
     let is_vote = |event: &StepEvent| {
         matches!(

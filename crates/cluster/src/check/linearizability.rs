@@ -1,20 +1,23 @@
-//! Checks that client operations are linearizable (§8): they fit one total order in which no
-//! operation precedes another that finished before it started.
+//! Checks that client operations are linearizable (§8). That means they can be arranged in one
+//! total order that respects real time: if operation A finished before operation B started, A comes
+//! first.
 //!
-//! The log provides that order. A write is ordered at its entry, and a read right after the last
-//! entry that its server had applied. State Machine Safety already guarantees that all servers
-//! agree on the order of writes. It is therefore enough to compare each read with one earlier
-//! response: the one with the highest log index that any client had received when the read started.
-//! The cost does not grow with the length of the run. An unanswered operation may take effect at
-//! any point, or never.
+//! The log provides that order. A write takes effect at its log entry, and a read takes effect
+//! right after the last entry that its server had applied. An unanswered operation may take effect
+//! at any point, or never.
+//!
+//! State Machine Safety already guarantees that all servers agree on the order of writes, so only
+//! reads need checking. Each read is compared with a single earlier response: of all responses that
+//! clients had received when the read started, the one with the highest log index. The cost of the
+//! check therefore does not grow with the length of the run.
 
 use raft::{Index, Micros, Payload, Value};
 
 use super::safety::{ClientAnswer, Safety, Violation};
 
 impl Safety {
-    /// Checks that a read includes every command up to `known`, the response with the highest log
-    /// index that any client had received when the read started.
+    /// Checks that the read `answer` includes every command that `known` includes. `known` is the
+    /// response with the highest log index that any client had received when the read started.
     ///
     /// # Errors
     /// Returns [`Violation::StaleRead`] if the read misses a command.
@@ -46,9 +49,9 @@ impl Safety {
         (after + 1..=up_to).rev().find_map(command)
     }
 
-    /// Returns the response with the highest log index that a client must have received, judging by
-    /// the committed entries. A leader responds as soon as it commits an entry that it created
-    /// itself.
+    /// Infers from the committed entries the response with the highest log index that a client must
+    /// have received. A leader responds as soon as it commits an entry that it created, so this is
+    /// the response for the last entry that was committed in its own term.
     #[must_use]
     pub fn furthest_answer(&self, at: Micros) -> Option<ClientAnswer> {
         let mut commits = self.committed.iter().enumerate().rev();

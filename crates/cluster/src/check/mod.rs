@@ -1,5 +1,6 @@
-//! Checks that observe a run: the safety properties, linearizability, the reachability of a state,
-//! and compatibility with the previous version of the rules.
+//! The checkers that observe a run. They check the safety properties, linearizability, whether a
+//! handwritten state is reachable, and whether an older version of the simulator would have behaved
+//! differently.
 
 mod corrections;
 mod linearizability;

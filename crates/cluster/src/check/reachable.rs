@@ -1,13 +1,15 @@
 //! Checks whether any run of Raft could produce the servers' terms, votes and logs (Figure 3, §5.2,
 //! §5.4.1).
 //!
-//! Only a term's leader creates entries of that term, so the log prefix before those entries is the
-//! log that the leader had when it was elected. For each term, the check looks for a server that
-//! could have campaigned with that prefix, and for a majority that could have voted for it.
+//! Only a term's leader creates entries of that term. Whatever precedes those entries in a log must
+//! therefore be the log that the leader had when it was elected. For each term, the check looks for
+//! a server that could have campaigned with that prefix, and for a majority that could have voted
+//! for it.
 //!
-//! The check has no false positives, because anything unknown is assumed possible. An omitted vote
-//! may have gone to any candidate. A server whose term is older than the newest entry is assumed to
-//! have seen that entry's term, since people who write a state by hand focus on the logs.
+//! The check never rejects a reachable state, because it assumes that anything unknown is possible.
+//! For example, a server with no recorded vote may have voted for any candidate. People who write a
+//! state by hand focus on the logs and often omit the terms, so every server is also assumed to
+//! have seen the term of the newest entry.
 
 use raft::{
     BrokenRules, Configuration, EntryId, Log, Persistent, ServerId, ServerSet, Term, is_up_to_date,
@@ -21,19 +23,21 @@ pub enum Unreachable {
     /// This term's first entry has different predecessors in different logs, so the term had two
     /// leaders (Election Safety, Figure 3).
     TwoLeaders(Term),
-    /// This term has entries, but given the recorded votes no candidate can have won a majority
+    /// This term has entries, but the recorded votes rule out a majority for every candidate
     /// (§5.2).
     VotesElsewhere(Term),
-    /// Every possible leader of this term lacks entries that it created (Leader Append-Only, Figure
-    /// 3).
+    /// Every server that could have led this term is missing some of the term's entries, although a
+    /// leader never deletes its own entries (Leader Append-Only, Figure 3).
     LeaderLostEntries(Term),
     /// A majority had more up-to-date logs than the supposed winner of this term (§5.4.1).
     LogsAhead(Term),
-    /// This server voted for a candidate that voted for a different server in the same term (§5.2).
+    /// This server's vote went to a server that cannot have been a candidate in that term, because
+    /// it did not vote for itself (§5.2).
     NoSuchCandidate(ServerId),
 }
 
-/// Returns why no run can reach the persistent states of these nodes, if a reason is found.
+/// Returns why no run can reach the persistent states of these nodes, or `None` if the check finds
+/// no contradiction.
 pub(crate) fn reason_unreachable(nodes: &[Node], broken: BrokenRules) -> Option<Unreachable> {
     let states: Vec<&Persistent> = nodes.iter().map(Node::persistent).collect();
     let has_configuration =
@@ -88,11 +92,11 @@ impl PersistentStates<'_> {
         let &[base] = bases.as_slice() else {
             return Some(Unreachable::TwoLeaders(term));
         };
-        let elected = |candidate: &ServerId| {
+        let may_have_won = |candidate: &ServerId| {
             let may_vote = |voter: &ServerId| self.may_have_voted(*voter, *candidate, term);
             may_vote(candidate) && self.is_majority(self.members.iter().filter(may_vote))
         };
-        let elected: Vec<ServerId> = self.members.iter().filter(elected).collect();
+        let elected: Vec<ServerId> = self.members.iter().filter(may_have_won).collect();
         if elected.is_empty() {
             return Some(Unreachable::VotesElsewhere(term));
         }
@@ -101,14 +105,14 @@ impl PersistentStates<'_> {
         if leaders.is_empty() {
             return Some(Unreachable::LeaderLostEntries(term));
         }
-        let is_up_to_date = |leader: &ServerId| {
+        let passes_election_restriction = |leader: &ServerId| {
             let may_vote = |voter: &ServerId| {
                 self.may_have_voted(*voter, *leader, term)
                     && (voter == leader || self.may_have_been_behind(*voter, base, term))
             };
             self.is_majority(self.members.iter().filter(may_vote))
         };
-        (!leaders.iter().any(is_up_to_date)).then_some(Unreachable::LogsAhead(term))
+        (!leaders.iter().any(passes_election_restriction)).then_some(Unreachable::LogsAhead(term))
     }
 
     /// Returns whether `voter` may have voted for `candidate` in `term`. A server only remembers
@@ -118,29 +122,33 @@ impl PersistentStates<'_> {
         *current_term != term || voted_for.is_none_or(|voted_for| voted_for == candidate)
     }
 
-    /// Returns whether `leader` may have created this term's entries. It must still have all of
-    /// them, unless a later leader overwrote its log (Figure 3).
+    /// Returns whether `leader` may have created this term's entries. If it did, it still has all
+    /// of them, unless a later leader overwrote its log (Figure 3).
     fn may_have_created_entries(&self, leader: ServerId, term: Term) -> bool {
         let last_of = |log: &Log| last_of_term(log, term);
         let last = self.states.iter().filter_map(|persistent| last_of(&persistent.log)).max();
         last_of(&self.of(leader).log) == last || self.may_have_followed_later(leader, term)
     }
 
-    /// Returns whether the voter's log may have been no more up-to-date than `base` during this
-    /// term's election (§5.4.1). If it is more up-to-date now, its entries must have come from this
-    /// term's leader or a later one.
+    /// Returns whether the voter's log could have passed the election restriction in this term
+    /// (§5.4.1), given that the candidate's last entry was `base`. A log that is more up-to-date
+    /// than `base` now still qualifies if it could have come from this term's leader or a later
+    /// one.
     fn may_have_been_behind(&self, voter: ServerId, base: EntryId, term: Term) -> bool {
         let last = self.of(voter).log.last();
         last.term >= term || is_up_to_date(base, last) || self.may_have_followed_later(voter, term)
     }
 
     /// Returns whether the server may have received its log from the leader of a later term. That
-    /// requires a later term with no surviving entries, or a log that contains both this server's
-    /// entries and an entry of a later term.
+    /// is possible in two cases. Either some later term has no surviving entries, so nothing is
+    /// known about its leader's log. Or some log contains this server's entire log as well as an
+    /// entry of a later term.
     fn may_have_followed_later(&self, server: ServerId, term: Term) -> bool {
         let latest_of = |server: ServerId| self.of(server).current_term.max(self.newest);
-        let moved_on = |server: &ServerId| latest_of(*server) > term;
-        if !moved_on(&server) || !self.is_majority(self.members.iter().filter(moved_on)) {
+        let is_in_later_term = |server: &ServerId| latest_of(*server) > term;
+        if !is_in_later_term(&server)
+            || !self.is_majority(self.members.iter().filter(is_in_later_term))
+        {
             return false;
         }
         let later = term + 1..=latest_of(server);
@@ -154,8 +162,8 @@ impl PersistentStates<'_> {
             || (last.index > 0 && self.states.iter().any(contains_log))
     }
 
-    /// Finds a vote for a server that cannot have been a candidate, since candidates vote for
-    /// themselves (§5.2).
+    /// Finds a vote for a server that cannot have been a candidate. A candidate always votes for
+    /// itself (§5.2), so a server that voted for someone else in the same term was not one.
     fn vote_for_non_candidate(&self) -> Option<Unreachable> {
         let is_invalid = |voter: &ServerId| {
             let Persistent { current_term, voted_for, .. } = self.of(*voter);

@@ -1,9 +1,10 @@
 //! The safety checker. After every step it checks the five properties of Figure 3 and that no
 //! client command is applied twice (§8). Reads are checked in `linearizability.rs`.
 //!
-//! The checker mirrors each log as a hash chain, so two logs are equal up to an index if their
-//! digests at that index are equal. The cost of checking a step depends on what the step changed,
-//! not on the length of the logs.
+//! The checker keeps a copy of each log as a hash chain, in which each *link* is an entry plus a
+//! digest of the log up to that entry. Two logs are equal up to an index if their digests at that
+//! index are equal. The cost of checking a step depends on what the step changed, not on the length
+//! of the logs.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -114,7 +115,7 @@ pub enum Violation {
         first: ServerId,
         /// The server with the higher ID.
         second: ServerId,
-        /// The first such entry.
+        /// The first entry that has the same index and term in both logs although the logs differ.
         id: EntryId,
     },
     /// A leader lacks an entry that was committed in an earlier term.
@@ -236,7 +237,8 @@ pub struct DigestedEntry {
 }
 
 impl DigestedEntry {
-    /// Returns a placeholder for an unknown entry that a snapshot covers.
+    /// Returns a placeholder for the entry at offset `at`, whose content is unknown because only a
+    /// snapshot covers it.
     fn placeholder(at: usize) -> Self {
         Self { term: 0, payload: Payload::NoOp, digest: at as u64 + 1 }
     }
@@ -268,11 +270,13 @@ pub(super) struct Elected {
 pub struct Safety {
     pub(super) chains: [Chain; MAX_SERVERS],
     pub(super) elected: Arc<BTreeMap<Term, Elected>>,
-    /// The leaders elected before the run began, if it continues another one.
+    /// The leaders elected before this run began. Empty unless the run continues from the state of
+    /// another run.
     pub(super) elected_before: Arc<BTreeMap<Term, ServerId>>,
     pub(super) committed: List<Committed>,
     pub(super) applied: List<(ServerId, DigestedEntry)>,
-    /// For each client, its serial numbers in order, each with the index at which it was applied.
+    /// For each client, the serial number of each applied command and the index at which it was
+    /// applied, sorted by serial number.
     sessions: Arc<BTreeMap<ClientId, List<(u32, Index)>>>,
 }
 
@@ -301,24 +305,26 @@ impl Safety {
         self.committed.iter().map(|committed| &committed.link.payload)
     }
 
-    /// Iterates over each term's leader and its log at election time. Later commits are checked
-    /// against these.
+    /// Iterates over each term's leader and its log at election time. For Leader Completeness,
+    /// later commits are checked against these logs.
     pub fn elected(&self) -> impl Iterator<Item = (Term, ServerId, &List<DigestedEntry>)> {
         self.elected.iter().map(|(&term, elected)| (term, elected.leader, &elected.chain))
     }
 
-    /// Iterates over the committed entries and the terms in which they were committed. Later
-    /// elections are checked against these.
+    /// Iterates over the committed entries and the terms in which they were committed. For Leader
+    /// Completeness, later leaders are checked against these entries.
     pub fn commitments(&self) -> impl Iterator<Item = (&DigestedEntry, Term)> {
         self.committed.iter().map(|committed| (&committed.link, committed.committed_in))
     }
 
-    /// Iterates over the applied entries. Entries applied later are checked against these.
+    /// Iterates over the applied entries. For State Machine Safety, every other server must apply
+    /// the same entries.
     pub fn applications(&self) -> impl ExactSizeIterator<Item = &DigestedEntry> {
         self.applied.iter().map(|(_, link)| link)
     }
 
-    /// Iterates over the session commands and the indexes at which they were applied.
+    /// Iterates over the applied commands that belong to a client session, each with the log index
+    /// at which it was applied.
     pub fn places_of_commands(&self) -> impl Iterator<Item = (ClientSession, Index)> {
         self.sessions.iter().flat_map(|(&client, indexes)| {
             indexes.iter().map(move |&(serial, index)| (ClientSession { client, serial }, index))
@@ -351,7 +357,7 @@ impl Safety {
         Arc::make_mut(&mut self.elected).insert(term, elected);
     }
 
-    /// Replaces the checker's copy of a server's log, for a server that was given an initial state.
+    /// Records the log of a server that was given an initial state, replacing the checker's copy.
     pub(crate) fn adopt(&mut self, server: &Server) -> Result<(), Violation> {
         self.chains[server.id().slot()] = Chain::default();
         let log = &server.persistent().log;
@@ -370,8 +376,8 @@ impl Safety {
         };
         let known = log.iter().take_while(is_known).count();
         chain.truncate(log.start().index as usize + known);
-        let mut others = log.iter().skip(known);
-        others.try_for_each(|(id, entry)| self.record_entry(server, id, entry.payload))
+        let mut new_entries = log.iter().skip(known);
+        new_entries.try_for_each(|(id, entry)| self.record_entry(server, id, entry.payload))
     }
 
     /// Checks the events of one step of a server.
@@ -499,7 +505,7 @@ impl Safety {
         Ok(())
     }
 
-    /// Checks exactly-once semantics: every server applies a given command at the same index.
+    /// Checks exactly-once semantics: a command may be applied at only one index, on any server.
     fn check_exactly_once(
         &mut self,
         server: ServerId,
@@ -526,14 +532,16 @@ impl Safety {
     pub(super) fn record_applied_index(&mut self, session: ClientSession, index: Index) {
         let indexes = Arc::make_mut(&mut self.sessions).entry(session.client).or_default();
         let at = rank(indexes, session.serial);
-        // A client's commands are applied out of order only if a rule is disabled.
+        // Insert in sorted order. `later` is empty unless a disabled rule caused a client's
+        // commands to be applied out of order.
         let later: Vec<(u32, Index)> = indexes.iter_from(at).copied().collect();
         indexes.truncate(at);
         indexes.push((session.serial, index));
         indexes.extend(later);
     }
 
-    /// Checks State Machine Safety for an installed snapshot, which represents applied entries.
+    /// Checks State Machine Safety for an installed snapshot. Installing it counts as applying the
+    /// entries that it covers.
     fn check_snapshot(
         &mut self,
         server: &Server,
@@ -574,7 +582,8 @@ pub(super) fn next_link(chain: &mut Chain, at: usize, entry: Entry) -> DigestedE
     DigestedEntry { term: entry.term, payload: entry.payload, digest: digest(before, &entry) }
 }
 
-/// Pads the chain to `len` with placeholders, for entries that only a forged snapshot covers.
+/// Pads the chain to `len` with placeholders. They represent entries whose content the checker has
+/// never seen, such as those that a forged snapshot claims to cover.
 fn pad(chain: &mut Chain, len: usize) {
     while chain.len() < len {
         chain.push(DigestedEntry::placeholder(chain.len()));

@@ -1,9 +1,9 @@
 //! A summary of the safety checker's state, which carries over when a new run continues from an
 //! existing one.
 //!
-//! The checker's full record grows with the run, but little of it is still needed. Hash chains can
-//! be rebuilt from the logs, so the summary stores only a server ID and an index in place of each
-//! chain.
+//! The checker's full record grows with the run, but future checks need only a small part of it.
+//! The checker stores logs as hash chains, which can be rebuilt from the servers' logs. The summary
+//! therefore replaces each chain with a reference to a prefix of one server's log.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,21 +24,21 @@ const MAX_COMMITS: usize = 100_000;
 /// A summary of the safety checker's record, from which a new run can restore it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SafetyAccount {
-    /// The leaders of the latest [`MAX_ELECTED`] terms or fewer, ordered by term.
+    /// The leaders of recent terms, ordered by term. At most [`MAX_ELECTED`] are kept.
     pub elected: Vec<(Term, ServerId)>,
     /// The committed entries.
     pub committed: Held,
-    /// Consecutive commit ranges, each with its term and last index. The final range ends at the
-    /// last committed entry.
+    /// The terms in which the entries were committed, as consecutive ranges. Each pair is a term
+    /// and the last index committed in it. The final range ends at the last committed entry.
     pub committed_in: Vec<(Term, Index)>,
     /// The entries that at least one server has applied.
     pub applied: Held,
 }
 
-/// A prefix of one server's log.
+/// A sequence of entries, identified as a prefix of one server's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Held {
-    /// The server.
+    /// The server whose log contains the entries.
     pub by: ServerId,
     /// The last index of the prefix.
     pub up_to: Index,
@@ -46,7 +46,7 @@ pub struct Held {
 
 impl Default for Held {
     fn default() -> Self {
-        Self { by: ServerId::new(1).expect("1 is a server's number"), up_to: 0 }
+        Self { by: ServerId::new(1).expect("S1 is a valid server ID"), up_to: 0 }
     }
 }
 
@@ -89,7 +89,7 @@ fn placeholder_chain(last: EntryId) -> Chain {
 }
 
 impl Safety {
-    /// Summarizes the part of the record that future checks can still need.
+    /// Summarizes the part of the record that future checks may need.
     pub(crate) fn summarize(&self, nodes: &[Node]) -> SafetyAccount {
         let lowest = nodes.iter().map(|node| node.persistent().current_term).min().unwrap_or(0);
         let elected = self.elected.iter().map(|(&term, elected)| (term, elected.leader));
@@ -163,7 +163,8 @@ impl Safety {
         let logs = nodes.iter().map(|node| (node.persistent().log.start(), EntrySource::Log(node)));
         let mut sources: Vec<(EntryId, EntrySource<'_>)> =
             logs.chain(envelopes.iter().filter_map(sent_entries)).collect();
-        // Sources that start earlier supply the entries that later ones have compacted.
+        // Process the sources in order of their first index, so that the entries missing from a
+        // compacted log are already known from another source.
         sources.sort_by_key(|(start, _)| start.index);
         let mut in_flight: Vec<Chain> = Vec::new();
         for (start, source) in sources {
@@ -208,7 +209,7 @@ impl Safety {
     ) -> Result<(), RestoreError> {
         let servers: ServerSet = nodes.iter().map(Node::id).collect();
         let is_known = |(_, leader): &(Term, ServerId)| servers.contains(*leader);
-        let is_in_order = summary.elected.is_sorted_by(|one, other| one.0 < other.0);
+        let is_in_order = summary.elected.is_sorted_by(|a, b| a.0 < b.0);
         if summary.elected.len() > MAX_ELECTED
             || !is_in_order
             || !summary.elected.iter().all(is_known)
@@ -235,9 +236,9 @@ impl Safety {
     fn restore_commits(&mut self, summary: &SafetyAccount) -> Option<()> {
         let links = self.chain_of(summary.committed)?;
         let ranges = &summary.committed_in;
-        let in_order = ranges.is_sorted_by(|one, other| one.1 < other.1);
+        let is_in_order = ranges.is_sorted_by(|a, b| a.1 < b.1);
         let end = ranges.last().map_or(0, |&(_, up_to)| up_to);
-        if ranges.len() > MAX_COMMITS || !in_order || end != summary.committed.up_to {
+        if ranges.len() > MAX_COMMITS || !is_in_order || end != summary.committed.up_to {
             return None;
         }
         let mut ranges = ranges.iter().peekable();

@@ -1,4 +1,10 @@
-//! A branch: a run with keyframes for fast seeking.
+//! One branch of the history: a recorded run that supports fast seeking.
+//!
+//! A run is a sequence of *moments*, or simulation steps. Each is caused either by an *action* (a
+//! recorded command) or by the passage of time. A *position* is the number of moments before a
+//! point in the run. At regular intervals, the branch stores a copy of the cluster called a
+//! *keyframe*, so that seeking only has to replay from the preceding keyframe. It also collects
+//! *marks*, the notable events that the timeline shows.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -12,7 +18,8 @@ use super::run::{
 };
 use crate::{Cluster, Command, Event, Mode};
 
-/// The maximum number of keyframes in a branch. At the limit, every second one is dropped.
+/// The maximum number of keyframes in a branch. When a branch reaches the limit, it drops every
+/// other keyframe.
 pub const MAX_KEYFRAMES: usize = 512;
 
 /// The initial number of moments between two keyframes.
@@ -140,8 +147,8 @@ impl Branch {
         Ok(branch)
     }
 
-    /// Returns a branch with this ID that holds `run`. The first `shared` moments are reused rather
-    /// than replayed.
+    /// Returns a branch that has the same ID as this one but holds `run`. The two must have their
+    /// first `shared` moments in common, and those moments are not replayed.
     ///
     /// # Errors
     /// Fails if the run cannot be replayed.
@@ -166,11 +173,11 @@ impl Branch {
         }
         let same =
             self.actions.iter().zip(&run.acts).take_while(|(ours, theirs)| ours == theirs).count();
-        let other = [self.actions.get(same), run.acts.get(same)]
+        let first_difference = [self.actions.get(same), run.acts.get(same)]
             .into_iter()
             .flatten()
             .map(|action| action.after);
-        other.chain([self.len, run.moments]).min().unwrap_or(0)
+        first_difference.chain([self.len, run.moments]).min().unwrap_or(0)
     }
 
     /// Returns whether `run` contains all of this branch.
@@ -263,7 +270,7 @@ impl Branch {
         self.tip = after;
     }
 
-    /// Counts a moment and records its marks.
+    /// Adds a moment to the branch's length, heartbeat count and marks.
     fn index_moment(&mut self, after: &Cluster, events: &[Event]) {
         self.len += 1;
         self.heartbeats += events.iter().filter(|event| is_heartbeat(event)).count() as u64;
@@ -312,7 +319,7 @@ impl Branch {
     }
 
     pub(super) fn rebuild_keyframes(&mut self) {
-        // A run that was recorded always replays.
+        // Replaying cannot fail, because this branch recorded the run.
         if let Ok(rebuilt) = Self::from_run(self.id, &self.run()) {
             let Self { segments, spacing, .. } = rebuilt;
             *self = Self { segments, spacing, ..self.clone() };
@@ -378,8 +385,8 @@ impl Branch {
         self.len == 0
     }
 
-    /// Returns the cluster before the first moment. The `Rc`'s address identifies the run, unlike
-    /// the branch ID, which can be reused.
+    /// Returns the cluster before the first moment. A branch ID can be reused for a different run,
+    /// so code that caches data about a branch should compare this `Rc`'s address as well.
     #[must_use]
     pub fn start(&self) -> &Rc<Cluster> {
         &self.segments[0].cluster
@@ -407,14 +414,15 @@ impl Branch {
     #[must_use]
     pub fn mode_at(&self, position: u64) -> Mode {
         let before = self.actions.partition_point(|action| action.after < position);
-        let chosen = self.actions[..before].iter().rev().find_map(|action| match action.command {
-            Command::Hold => Some(Mode::Hold),
-            Command::Flow => Some(Mode::Flow),
-            _ => None,
-        });
+        let recorded =
+            self.actions[..before].iter().rev().find_map(|action| match action.command {
+                Command::Hold => Some(Mode::Hold),
+                Command::Flow => Some(Mode::Flow),
+                _ => None,
+            });
         let initial =
             || self.initial_conditions.start.as_ref().map_or(Mode::default(), |it| it.mode);
-        chosen.unwrap_or_else(initial)
+        recorded.unwrap_or_else(initial)
     }
 
     /// Returns whether the moment at `position` was caused by an action rather than by the passage
@@ -422,8 +430,9 @@ impl Branch {
     #[must_use]
     pub fn is_act(&self, position: u64) -> bool {
         let first = self.actions.partition_point(|action| action.after < position);
-        let here = self.actions[first..].iter().take_while(|action| action.after == position);
-        let mut moments = here.filter(|action| action.is_moment());
+        let at_position =
+            self.actions[first..].iter().take_while(|action| action.after == position);
+        let mut moments = at_position.filter(|action| action.is_moment());
         moments.next().is_some()
     }
 
@@ -506,13 +515,13 @@ impl Branch {
     /// Returns the moments in a range of positions and the cluster just after them, using a single
     /// replay.
     ///
-    /// `known` looks up a cached moment by position. Creating a moment clones the cluster, so a
-    /// cached one is reused if its time and mode still match.
+    /// `cached` looks up a cached moment by position. Creating a moment clones the cluster, so a
+    /// cached moment is reused if its time and clock mode still match.
     #[must_use]
     pub fn replay(
         &self,
         range: Range<u64>,
-        known: impl Fn(u64) -> Option<Rc<Moment>>,
+        cached: impl Fn(u64) -> Option<Rc<Moment>>,
     ) -> (Vec<Rc<Moment>>, Rc<Cluster>) {
         let end = range.end.min(self.len);
         let mut player = self.player_at(range.start.min(end));
@@ -525,14 +534,14 @@ impl Branch {
             let position = player.position;
             let clock = |cluster: &Cluster| (cluster.now(), cluster.mode());
             let is_same = |it: &Rc<Moment>| clock(&it.before) == clock(&player.cluster);
-            let known = known(position).filter(is_same);
-            let before = known.is_none().then(|| Rc::new(player.cluster.clone()));
+            let cached = cached(position).filter(is_same);
+            let before = cached.is_none().then(|| Rc::new(player.cluster.clone()));
             if player.execute(&command, &mut events).is_err() {
                 break;
             }
             let created =
                 before.map(|it| Moment { place: position, before: it, events: events.into() });
-            moments.extend(known.or(created.map(Rc::new)));
+            moments.extend(cached.or(created.map(Rc::new)));
         }
         let after = if end == self.len { self.tip.clone() } else { Rc::new(player.cluster) };
         (moments, after)
@@ -559,14 +568,14 @@ impl Branch {
         }
     }
 
-    /// Returns the recorded continuation at `position`: the cluster, advanced to the time of the
-    /// next moment, and the command that causes that moment ([`Command::Step`] if it is not an
-    /// action).
+    /// Returns what the recording does next at `position`, as a cluster and a command to apply to
+    /// it. If the next moment is an action, the cluster's clock is advanced to the time of that
+    /// action. Otherwise the command is [`Command::Step`].
     ///
-    /// Returns `None` at the end of the branch, or if `cluster` has diverged from the recording. In
-    /// flow mode, its clock may have advanced since the previous moment. In any other case, its
-    /// time and mode must match the recording either just after the previous moment or just before
-    /// the next one.
+    /// Returns `None` at the end of the branch, or if `cluster` has diverged from the recording. If
+    /// the clock is running both in `cluster` and in the recording, it may have advanced since the
+    /// previous moment. Otherwise, the time and mode of `cluster` must match the recording, either
+    /// just after the previous moment or just before the next one.
     #[must_use]
     pub fn follow(&self, position: u64, cluster: &Cluster) -> Option<(Cluster, Command)> {
         if position >= self.len {
@@ -579,7 +588,7 @@ impl Branch {
         let previous = self.seek(position);
         let (prepared, command) = self.prepare_moment(position, &previous)?;
         let matches_clock =
-            |known: &Cluster| (known.mode(), known.now()) == (cluster.mode(), cluster.now());
+            |other: &Cluster| (other.mode(), other.now()) == (cluster.mode(), cluster.now());
         (matches_clock(&previous) || matches_clock(&prepared)).then_some((prepared, command))
     }
 
@@ -595,10 +604,10 @@ impl Branch {
     /// Returns whether applying `command` to `before` yields the moment recorded at `position`.
     pub(super) fn is_recorded(&self, position: u64, before: &Cluster, command: &Command) -> bool {
         let next = self.prepare_moment(position, &self.seek(position));
-        next.is_some_and(|(prepared, known)| {
+        next.is_some_and(|(prepared, recorded)| {
             let same_time = prepared.now() == before.now();
-            let is_timed_step = known == Command::Step && prepared.mode() == Mode::Flow;
-            known == *command && prepared.mode() == before.mode() && (same_time || is_timed_step)
+            let is_timed_step = recorded == Command::Step && prepared.mode() == Mode::Flow;
+            recorded == *command && prepared.mode() == before.mode() && (same_time || is_timed_step)
         })
     }
 
@@ -618,7 +627,8 @@ impl Branch {
             return Err(RunError::TooLong);
         }
         let actions = actions_before(&self.actions, position);
-        // A command may need a second action for a change of mode. Usually there is room for both.
+        // Recording a command takes up to two actions: the command itself and a change of clock
+        // mode. If there is room for both, skip the seek that the exact count requires.
         if actions + 2 <= MAX_ACTS {
             return Ok(());
         }
@@ -627,8 +637,8 @@ impl Branch {
         if actions + needed > MAX_ACTS { Err(RunError::TooManyActs) } else { Ok(()) }
     }
 
-    /// Returns the nearest position after `position` (or before it, if `forward` is false) that
-    /// directly follows a moment involving `server`.
+    /// Finds the next moment that involves `server`, or the previous one if `forward` is false, and
+    /// returns the position just after that moment. The result is never `position` itself.
     #[must_use]
     pub fn event_of(&self, server: ServerId, position: u64, forward: bool) -> Option<u64> {
         let is_relevant = |moment: &Rc<Moment>| {

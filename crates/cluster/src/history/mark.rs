@@ -1,4 +1,7 @@
-//! Timeline marks: the notable events of a run.
+//! Marks: the notable events of a run, such as elections and crashes, which the timeline shows.
+//!
+//! A *moment* is one step of the simulation, and a *position* is the number of moments before a
+//! point in the run.
 
 use raft::{Effect, Index, Micros, Rule, ServerId, ServerSet, Term, Timer};
 
@@ -19,7 +22,7 @@ pub struct Mark {
 /// The kind of event that a [`Mark`] represents.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkKind {
-    /// A server reached this term for the first time in the run.
+    /// This term began: a server reached it, and no server had done so before.
     Term(Term),
     /// A server started an election.
     Stood(ServerId, Term),

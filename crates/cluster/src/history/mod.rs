@@ -1,4 +1,5 @@
-//! The history of a session: a forest of branches, each of which is a complete run.
+//! The history of a session, which lets the user rewind a run and continue it differently. It
+//! consists of branches, each of which is a complete run.
 //!
 //! A run consists of its settings and its timed commands ([`Run`]). A [`Branch`] adds keyframes,
 //! which are clones of the cluster that share their unchanged parts. Any point of the run can then
@@ -7,11 +8,12 @@
 //!
 //! This module uses three terms. An *action* ([`Act`]) is a command together with its time. A
 //! *moment* is one step of the simulation, caused either by an action or by the passage of time. A
-//! *position* is the number of moments before a point in a run. Public fields call it `place`.
+//! *position* is the number of moments before a point in a run. In public fields, a position is
+//! named `place`.
 //!
-//! Memory use is bounded. A branch has at most [`MAX_KEYFRAMES`] keyframes, only the [`MAX_AWAKE`]
-//! most recently used branches have any, there are at most [`MAX_BRANCHES`] branches, and a run has
-//! at most [`MAX_MOMENTS`] moments and [`MAX_ACTS`] actions.
+//! Memory use is bounded. There are at most [`MAX_BRANCHES`] branches, each with at most
+//! [`MAX_MOMENTS`] moments and [`MAX_ACTS`] actions. Only the [`MAX_AWAKE`] most recently used
+//! branches keep their keyframes, at most [`MAX_KEYFRAMES`] each.
 
 mod branch;
 mod mark;
@@ -25,11 +27,11 @@ pub use mark::{Mark, MarkKind, concerned};
 use run::InitialConditions;
 pub use run::{Act, MAX_ACTS, MAX_MOMENTS, Run, RunError};
 
-/// The maximum number of branches. Beyond it, the least recently used branch is evicted, preferably
-/// one that has neither a name nor a bookmark.
+/// The maximum number of branches. Adding another evicts the least recently used branch. Branches
+/// with a name or a bookmark are evicted last.
 pub const MAX_BRANCHES: usize = 100;
 
-/// The number of branches that keep their keyframes.
+/// The number of recently used branches that keep their keyframes.
 pub const MAX_AWAKE: usize = 4;
 
 /// The maximum number of bookmarks in a branch.
@@ -74,19 +76,21 @@ impl History {
         self.branches.iter().find(|branch| branch.id() == id)
     }
 
-    /// Returns whether the current branch is an unmodified prefix of its parent, with no name or
-    /// bookmark of its own. Such a branch is discarded when another one becomes current.
+    /// Returns whether the current branch is *detached*: it was forked from its parent, but has no
+    /// moments, name or bookmarks of its own yet. A detached branch is discarded when another
+    /// branch becomes current.
     #[must_use]
     pub fn is_detached(&self) -> bool {
         let branch = self.branch();
         !branch.is_pinned && branch.fork().is_some_and(|fork| fork.place == branch.len())
     }
 
-    /// Records a command issued at `position` in the current branch, with the moment that it
-    /// caused, and returns the position after that moment.
+    /// Records a command issued at `position` in the current branch, and returns the position after
+    /// it. `before` and `after` are the cluster before and after the command, and `events` are the
+    /// events that it caused.
     ///
-    /// If the branch already continues with the same moment, nothing is added. If it continues
-    /// differently, a new branch starts.
+    /// If the branch already has the same moment at `position`, nothing is added. If it has a
+    /// different moment there, the command starts a new branch.
     ///
     /// # Errors
     /// Fails, leaving the history unchanged, if the run would exceed a limit.
@@ -109,7 +113,7 @@ impl History {
         Ok(self.branch().len())
     }
 
-    /// Checks that [`History::record`] has room for this command.
+    /// Checks that [`History::record`] can record this command without exceeding a limit.
     ///
     /// # Errors
     /// Returns the limit that the run would exceed.
@@ -122,7 +126,7 @@ impl History {
         let branch = self.branch();
         match branch.check_limits(position, before, command) {
             Err(_) if branch.is_recorded(position, before, command) => Ok(()),
-            checked => checked,
+            result => result,
         }
     }
 
@@ -201,7 +205,7 @@ impl History {
         Ok(Self { branches: vec![Rc::new(branch)], last_id: id.0 })
     }
 
-    /// Replaces the current branch with `run`, such as the latest version of a run that someone
+    /// Replaces the contents of the current branch with `run`. Use this to track a run that someone
     /// else is recording. Replays only the part that differs. Returns the number of moments that
     /// were reused.
     ///
@@ -213,16 +217,16 @@ impl History {
         Ok(shared)
     }
 
-    /// Works like [`History::follow`], but discards nothing. If `run` does not extend the current
-    /// branch, switches to a branch that it does extend, or adds a new one.
+    /// Works like [`History::follow`], but discards nothing. If the current branch is not a prefix
+    /// of `run`, switches to a branch that is, or adds a new branch if there is none.
     ///
     /// # Errors
     /// See [`History::follow`].
     pub fn follow_beside(&mut self, run: &Run) -> Result<u64, RunError> {
         let reused = self.branch().common_prefix_len(run);
         if !self.branch().is_prefix_of(run) {
-            let known = self.branches.iter().filter(|branch| branch.is_prefix_of(run));
-            match known.max_by_key(|branch| branch.len()).map(|branch| branch.id()) {
+            let prefixes = self.branches.iter().filter(|branch| branch.is_prefix_of(run));
+            match prefixes.max_by_key(|branch| branch.len()).map(|branch| branch.id()) {
                 Some(id) => drop(self.look_at(id)),
                 None if reused == 0 => return self.open(run, None, Vec::new()).map(|()| 0),
                 None => self.fork(reused),
@@ -248,14 +252,15 @@ impl History {
         if !self.is_detached() {
             return self.add(branch);
         }
-        // A detached branch has no moments of its own, so it can simply be shortened.
+        // The current branch has no moments of its own, so move its fork point back instead of
+        // adding another branch.
         let (id, fork) = (self.branch().id(), self.branch().fork());
         let fork = fork.map(|fork| Fork { place: position, at: branch.tip().now(), ..fork });
         *self.current_mut() = branch.with_identity(id, fork);
     }
 
-    /// Makes another branch current, and discards the previous one if it is detached. Returns
-    /// `false` if there is no such branch.
+    /// Makes another branch current, and discards the previous one if it is
+    /// [detached](History::is_detached). Returns `false` if there is no such branch.
     pub fn look_at(&mut self, id: BranchId) -> bool {
         if self.get(id).is_none() {
             return false;

@@ -1,4 +1,8 @@
 //! The definition of a run (settings, seed and timed commands), and the player that replays it.
+//!
+//! A run is a sequence of *moments*, or simulation steps. Only the *actions* are stored, which are
+//! the commands issued from outside. All other moments, such as deliveries and timeouts, follow
+//! from them deterministically. A *position* is the number of moments before a point in the run.
 
 use std::fmt;
 use std::rc::Rc;
@@ -70,11 +74,12 @@ pub enum RunError {
     TooLong,
     /// The run has more than [`MAX_ACTS`] actions.
     TooManyActs,
-    /// This action, counted from 1, is out of order or lies beyond the end of the run.
+    /// The action with this 1-based number is out of order or lies beyond the end of the run.
     OutOfOrder(usize),
-    /// The cluster rejected this action, counted from 1.
+    /// The cluster rejected the action with this 1-based number.
     Act(usize, Refusal),
-    /// This moment, counted from 1, is not an action, and the cluster cannot take a step.
+    /// The moment with this 1-based number should be a [`Command::Step`], but the cluster rejected
+    /// the step.
     Moment(u64, Refusal),
 }
 
@@ -129,7 +134,8 @@ impl Run {
         player.finish(&self.acts)
     }
 
-    /// Returns the events before the first moment, in which servers boot from their initial states.
+    /// Returns the setup events: those emitted before the first moment, as servers boot from their
+    /// initial states.
     ///
     /// # Errors
     /// Fails if the settings or a server's initial state are invalid.
@@ -209,8 +215,8 @@ impl Player {
         let mut actions_done = 0;
         for action in boots {
             actions_done += 1;
-            let applied = cluster.apply(&action.command, events);
-            applied.map_err(|rejection| RunError::Act(actions_done, rejection))?;
+            let result = cluster.apply(&action.command, events);
+            result.map_err(|rejection| RunError::Act(actions_done, rejection))?;
         }
         Ok(Self { cluster, position: 0, actions_done })
     }
@@ -244,8 +250,8 @@ impl Player {
         command: &Command,
         events: &mut Vec<Event>,
     ) -> Result<(), RunError> {
-        let applied = self.cluster.apply(command, events);
-        applied.map_err(|rejection| match command {
+        let result = self.cluster.apply(command, events);
+        result.map_err(|rejection| match command {
             Command::Step => RunError::Moment(self.position + 1, rejection),
             _ => RunError::Act(self.actions_done, rejection),
         })?;
@@ -266,7 +272,8 @@ impl Player {
             self.advance_to(action.at)
                 .map_err(|rejection| RunError::Act(self.actions_done, rejection))?;
             match &action.command {
-                // Steps are implied by the moment counts and are never recorded as actions.
+                // A valid run never stores these commands. Each action records how many moments
+                // precede it, which implies the steps in between.
                 Command::Run(_) | Command::Step => {
                     return Err(RunError::OutOfOrder(self.actions_done));
                 }
@@ -297,16 +304,17 @@ impl Player {
     }
 }
 
-/// Returns the action that records a change of mode between two moments, if one is needed.
-/// `previous` is the cluster just after the first moment, and `before` is the cluster just before
-/// the second.
+/// Returns the action that records a change of clock mode between two moments, if one is needed.
+/// `after` is the position between them, `previous` is the cluster just after the first moment, and
+/// `before` is the cluster just before the second.
 pub(super) fn mode_change(after: u64, previous: &Cluster, before: &Cluster) -> Option<Act> {
     let command = match before.mode() {
         Mode::Hold => Command::Hold,
         Mode::Flow => Command::Flow,
     };
-    // In hold mode a step happens at the current time, so that time must be recorded too.
-    let waited = before.mode() == Mode::Hold && before.now() > previous.now();
-    let differs = before.mode() != previous.mode() || waited;
+    // While the clock is paused, a step happens at the current time rather than at its scheduled
+    // time. If the clock has advanced since the previous moment, the new time must be recorded too.
+    let has_clock_advanced = before.mode() == Mode::Hold && before.now() > previous.now();
+    let differs = before.mode() != previous.mode() || has_clock_advanced;
     differs.then(|| Act { after, at: before.now(), command })
 }

@@ -34,8 +34,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Turns forced elections that are in progress into ordinary ones. Leases are about to be
-    /// switched on, and voters could not honor them otherwise.
+    /// Turns forced elections that are in progress into ordinary ones. Called when leases are
+    /// switched on, because a forced election makes voters disregard a lease.
     fn unforce_elections(&mut self) {
         let mut unforce = |from: ServerId, message: &mut Message| {
             if let Message::RequestVote(request) = message
@@ -98,9 +98,9 @@ impl Cluster {
         }
         let id = leader.id();
         let added = target.difference(self.servers());
-        let known = ServerSet::first(self.nodes.len() + added.len());
+        let expected = ServerSet::first(self.nodes.len() + added.len());
         if let Some(missing) =
-            known.iter().find(|&it| self.node(it).is_none() && !added.contains(it))
+            expected.iter().find(|&it| self.node(it).is_none() && !added.contains(it))
         {
             return Err(Refusal::NextServer(missing));
         }
@@ -145,7 +145,8 @@ impl Cluster {
         }
     }
 
-    /// Starts a new server with an empty configuration. It learns the real one from the leader.
+    /// Starts a new server with an empty configuration. It learns the cluster's configuration from
+    /// the leader.
     fn add_node(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let server = Server::start(
             id,

@@ -1,7 +1,7 @@
 //! The event loop: advances virtual time, delivers messages, fires timers and steps servers.
 //!
 //! Functions on the message path are force-inlined, because copying a message between calls costs
-//! more than processing it. WebAssembly builds are exempt, since code size matters more there.
+//! more than processing it. This is not done in WebAssembly builds, where code size matters more.
 
 use std::rc::Rc;
 
@@ -90,7 +90,7 @@ impl Cluster {
         self.fire_with_input(server, timer, Input::Timer(timer), events);
     }
 
-    /// Like `fire`, but gives the server this input instead of the plain timeout.
+    /// Like `fire`, but steps the server with `input` instead of `Input::Timer`.
     pub(crate) fn fire_with_input(
         &mut self,
         server: ServerId,

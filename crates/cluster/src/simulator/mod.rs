@@ -73,18 +73,19 @@ pub struct Cluster {
     split_vote: Option<SplitVote>,
     /// The disks, or `None` while all of them are instant and reliable.
     disks: Option<Box<Disks>>,
-    /// Per server, the range of write latencies that overrides [`Settings::disk_us`].
+    /// The per-server write latency ranges, which override [`Settings::disk_us`].
     disk_latencies: Vec<(ServerId, (Micros, Micros))>,
     deviations: Deviations,
     corrections: Corrections,
     safety: Option<Safety>,
     violation: Option<Violation>,
-    /// The events of the server step in progress. Empty between steps, and kept to reuse its
-    /// allocation.
+    /// The events of the server step in progress. The buffer is empty between steps. It is a field
+    /// only so that its allocation is reused.
     step_events: Vec<raft::StepEvent>,
 }
 
-/// The pending and past deviations of a cluster's servers.
+/// The pending and past deviations of a cluster's servers. A deviation is a forced response that
+/// may violate the protocol.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Deviations {
     /// The deviation that each server will apply to its next request.
@@ -126,8 +127,8 @@ impl Cluster {
         self
     }
 
-    /// Builds a cluster for inspection from a model checker's state: its nodes and its safety
-    /// checker. The cluster has no messages in flight, and its clock is at 0.
+    /// Builds a cluster from a state that the model checker found, so that the state can be
+    /// displayed and queried. The cluster has no messages in flight, and its clock is paused at 0.
     #[must_use]
     pub fn picture(
         settings: Settings,
@@ -224,8 +225,8 @@ fn random(settings: &Settings, stream: usize) -> Pcg32 {
     Pcg32::new(settings.seed, stream as u64)
 }
 
-/// Returns the configuration of the leader of the newest term or, without a leader, that of the
-/// most up-to-date log (§6).
+/// Returns the configuration of the leader with the newest term. If there is no leader, returns the
+/// configuration in the most up-to-date log (§6).
 fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Configuration {
     let leader = leaders_of(nodes.clone()).min_by_key(newest_first);
     let by_log = || {
@@ -238,11 +239,12 @@ fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Config
     by_leader.or_else(|| by_log().map(Node::configuration)).unwrap_or_default()
 }
 
-/// Returns whether a manual election on this server overrides leader stickiness (§6). It does
-/// unless the server was removed from the cluster.
+/// Returns whether an election that an operator triggers on server `id` overrides leader stickiness
+/// (§6). This is true unless the server has been removed from the cluster.
 ///
-/// With joint consensus disabled, servers can disagree about the membership. It is then enough that
-/// a majority of the server's own configuration considers it a voter.
+/// With joint consensus disabled, servers can disagree about the membership. In that case, the
+/// server counts as a member if a majority of the voters in its own configuration consider it a
+/// voter.
 #[must_use]
 pub fn is_forced_election_heeded<'a>(
     mut nodes: impl Iterator<Item = &'a Node> + Clone,
@@ -299,7 +301,7 @@ impl Cluster {
     }
 
     /// Returns a hash of the servers' states and the IDs and endpoints of the messages in flight.
-    /// Replicas of a run have the same checksum at the same step.
+    /// Two replays of the same run have the same checksum at the same step.
     #[must_use]
     pub fn checksum(&self) -> u64 {
         let mut hasher = FixedState::with_seed(0).build_hasher();
@@ -322,8 +324,8 @@ impl Cluster {
         ServerSet::first(self.nodes.len())
     }
 
-    /// Returns the configuration of the leader of the newest term or, without a leader, that of the
-    /// most up-to-date log (§6).
+    /// Returns the configuration of the leader with the newest term. If there is no leader, returns
+    /// the configuration in the most up-to-date log (§6).
     #[must_use]
     pub fn configuration(&self) -> Configuration {
         configuration_of(self.nodes.iter())
@@ -413,11 +415,11 @@ impl Cluster {
     #[must_use]
     pub fn is_leaderless(&self, term: Term) -> bool {
         let is_in_later_term = |node: &&Node| node.persistent().current_term > term;
-        let moved_on = self.nodes.iter().filter(is_in_later_term).map(Node::id).collect();
+        let in_later_term = self.nodes.iter().filter(is_in_later_term).map(Node::id).collect();
         let is_campaigning =
             |node: &Node| node.is_candidate() && node.persistent().current_term == term;
         !self.was_elected_in(term)
-            && self.configuration().has_quorum(moved_on, self.settings.raft.broken)
+            && self.configuration().has_quorum(in_later_term, self.settings.raft.broken)
             && !self.nodes.iter().any(is_campaigning)
     }
 
@@ -429,8 +431,8 @@ impl Cluster {
             || self.nodes.iter().any(leads)
     }
 
-    /// Returns whether a message is blocked, because its receiver is paused or it is held back. A
-    /// message that will be lost is never blocked.
+    /// Returns whether a message is blocked, either because its receiver is paused or because it is
+    /// held back to force a split vote. A message that will be lost is never blocked.
     #[must_use]
     pub fn waits(&self, envelope: &Envelope) -> bool {
         envelope.fate == Fate::Arrives && !self.is_deliverable(envelope)
@@ -470,8 +472,9 @@ impl Cluster {
         self.network.envelopes().iter().find(|envelope| !self.waits(envelope))
     }
 
-    /// Returns the earliest pending event. Ties go to messages, then disk writes, then timers, then
-    /// client retries. Within each kind, the oldest message or lowest server ID wins.
+    /// Returns the earliest pending event. Events at the same time are ordered by kind: messages,
+    /// then disk writes, then timers, then client retries. Within a kind, the oldest message or the
+    /// lowest server ID comes first.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn earliest_event(&self) -> Option<(Micros, Next)> {
         let (mut earliest, mut next) = (Micros::MAX, None);

@@ -1,4 +1,4 @@
-//! Sends client requests to servers, follows redirects and retries (§8).
+//! Sends client requests to servers, follows redirects, and retries requests that time out (§8).
 
 use raft::{Effect, EntryId, Input, ServerId, ServerSet, Value};
 
@@ -11,7 +11,8 @@ use crate::rejection::Refusal;
 
 /// A server's immediate response to a client request.
 enum Response {
-    /// The server accepted the request. For a write, holds the appended entry.
+    /// The server accepted the request. For a write, the field is the entry that the server
+    /// appended.
     Accepted(Option<EntryId>),
     /// The command had already been applied.
     AlreadyApplied(Value),
@@ -48,7 +49,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Chooses the server to contact first. A client that retries may start with any server.
+    /// Chooses the server to contact first. This is `id` if given, and otherwise the leader. If
+    /// there is no leader, a client that retries starts with any running server.
     fn first_server(&self, id: Option<ServerId>) -> Result<ServerId, Refusal> {
         self.ensure_not_stopped()?;
         if self.clients.waiting() >= MAX_CLIENTS {
@@ -77,7 +79,7 @@ impl Cluster {
         self.submit(id, first, PendingRequest::request_event, events);
     }
 
-    /// Retries a request that timed out, on the next server (§8).
+    /// Resends a request that timed out to the next server in ID order (§8).
     pub(crate) fn retry_request(&mut self, id: RequestId, events: &mut Vec<Event>) {
         let count = self.nodes.len();
         let Some(open) = self.clients.request(id) else {

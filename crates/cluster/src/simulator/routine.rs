@@ -1,5 +1,5 @@
-//! Classifies messages as routine (heartbeats in a stable cluster) or as changing their receiver's
-//! state.
+//! Identifies routine messages: the heartbeats and heartbeat replies of a stable cluster, which
+//! tell their receivers nothing new.
 
 use raft::{AppendEntries, AppendEntriesReply, Message, RoleKind};
 
@@ -8,7 +8,7 @@ use crate::network::Envelope;
 
 impl Cluster {
     /// Returns whether a message has nothing new for its receiver: a heartbeat that would only
-    /// reset the election timer, or the acknowledgement of one.
+    /// reset the election timer, or the reply to such a heartbeat.
     #[must_use]
     pub fn is_routine(&self, envelope: &Envelope) -> bool {
         let receiver = self.node(envelope.to).and_then(|node| node.server());

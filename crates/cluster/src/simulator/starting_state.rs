@@ -2,12 +2,14 @@
 //!
 //! The cluster's state carries over, with these exceptions:
 //!
-//! - Pending deviations are dropped. The record of which servers have deviated is kept.
-//! - Pending disk writes count as complete, and messages that were waiting for them are left to the
-//!   protocol's retries.
+//! - Pending deviations (responses that a server will be forced to give) are dropped. The record of
+//!   which servers have deviated is kept.
+//! - Pending disk writes count as complete, and the messages that were waiting for them are
+//!   dropped. The protocol's retries make up for the loss.
 //! - The new run has its own seed.
 //! - Waiting clients give up, and servers drop their pending reads.
-//! - The clock and all timestamps are shifted back by the same amount, as far as possible.
+//! - The clock and all timestamps are shifted back by the same amount, so that the new run starts
+//!   as close to time 0 as possible.
 //! - The safety checker keeps only what it may still need: the leaders of terms in which a server
 //!   could still be a candidate, and the committed and applied entries that some log contains.
 //! - If the leader is still sending a snapshot that a newer one has superseded, the transfer
@@ -35,8 +37,8 @@ use crate::node::Node;
 use crate::rejection::Refusal;
 use crate::settings::{Settings, SettingsError};
 
-/// The latest start time of a continued run. Timestamps older than the longest possible timer are
-/// clamped.
+/// The latest time at which a continued run can start. The clock only has to leave room for past
+/// timestamps, and those older than the longest possible timer are clamped to 0.
 pub const MAX_START_US: Micros = MAX_TIMER_US + 1;
 
 /// The latest timestamp allowed in a starting state.
@@ -45,7 +47,8 @@ const MAX_TIMESTAMP_US: Micros = MAX_START_US + MAX_TIMER_US;
 /// The maximum message ID, request ID or serial number in a starting state.
 pub const MAX_COUNTED: u64 = 1 << 31;
 
-/// The exclusive upper bound of a new seed: six digits, like the seeds that the page generates.
+/// The exclusive upper bound for a new seed. It limits seeds to six digits, like the seeds that the
+/// page generates.
 const SEED_LIMIT: u64 = 1_000_000;
 
 /// The random stream for new seeds, distinct from those of the servers and the network.
@@ -107,7 +110,7 @@ pub struct StartingState {
     pub envelopes: Vec<Envelope>,
     /// The ID of the next message.
     pub next_envelope: u64,
-    /// The groups of the partition. Empty if there is none.
+    /// The groups into which the network is partitioned. Empty if there is no partition.
     pub sides: Vec<ServerSet>,
     /// Each server's cut outgoing links, tracked separately from the partition.
     pub cuts: [ServerSet; MAX_SERVERS],
@@ -178,7 +181,8 @@ impl Cluster {
     /// Fails if a safety violation has stopped the run.
     pub fn starting_state(&self) -> Result<(Settings, StartingState), Refusal> {
         self.ensure_not_stopped()?;
-        // Destructure exhaustively, so that adding a field forces a decision here.
+        // Destructure exhaustively, so that adding a field forces a decision about whether it
+        // carries over.
         let Self {
             settings,
             mode,
@@ -264,13 +268,13 @@ impl Cluster {
 impl StartingNode {
     fn of(node: &Node, now: Micros) -> Self {
         let has_lease = node.server().is_some_and(|server| server.lease_ends_at(now).is_some());
-        let mut process = match node {
+        let mut process_state = match node {
             Node::Up(server) => Head::Up(server.volatile().clone()),
             Node::Paused(server) => Head::Paused(server.volatile().clone()),
             Node::Crashed { .. } => Head::Crashed,
         };
         // Pending reads are dropped, because their clients give up.
-        if let Some(volatile) = process.volatile_mut() {
+        if let Some(volatile) = process_state.volatile_mut() {
             volatile.reads = Vec::new();
             if let Role::Leader(leader) = &mut volatile.role {
                 leader.reads = Vec::new();
@@ -280,7 +284,7 @@ impl StartingNode {
             }
         }
         let persistent = node.persistent().clone();
-        Self { first_members: node.first_members(), persistent, head: process }
+        Self { first_members: node.first_members(), persistent, head: process_state }
     }
 
     fn resumed(&self, id: ServerId, settings: &Settings) -> Result<Node, StartError> {
@@ -403,9 +407,9 @@ impl StartingState {
     fn check_envelopes(&self, servers: ServerSet) -> Result<(), StartError> {
         ensure(self.envelopes.len() <= MAX_ENVELOPES, StartError::TooMany)?;
         ensure(self.next_envelope > 0, StartError::TooMany)?;
-        let mut before = EnvelopeId(0);
+        let mut previous_id = EnvelopeId(0);
         for envelope in &self.envelopes {
-            let is_in_order = before < envelope.id && envelope.id.0 < self.next_envelope;
+            let is_in_order = previous_id < envelope.id && envelope.id.0 < self.next_envelope;
             let has_known_endpoints =
                 servers.contains(envelope.from) && servers.contains(envelope.to);
             let has_valid_origin = match envelope.origin {
@@ -419,7 +423,7 @@ impl StartingState {
                 && envelope.sent_at <= self.now
                 && check_forgery(&envelope.message, servers).is_ok();
             ensure(is_valid, StartError::Envelope(envelope.id))?;
-            before = envelope.id;
+            previous_id = envelope.id;
             let size = match &envelope.message {
                 Message::AppendEntries(request) => request.entries.len(),
                 Message::InstallSnapshot(request) => request.chunk.values().len(),

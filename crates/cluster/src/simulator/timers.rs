@@ -22,8 +22,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Forces an election, overriding leader stickiness. For a server that was removed from the
-    /// cluster, this is an ordinary timeout (§6).
+    /// Forces an election, overriding leader stickiness. A server that was removed from the cluster
+    /// gets an ordinary timeout instead, so that it cannot disrupt the remaining servers (§6).
     fn force_election(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let broken = self.settings.raft.broken;
         let is_forced = is_forced_election_heeded(self.nodes.iter(), id, broken);
@@ -98,7 +98,7 @@ impl Cluster {
             self.split_vote = None;
             self.log(events, EventKind::Operator(OperatorEvent::VoteSplit(term)));
         } else if self.was_elected_in(term) {
-            // Forged votes elected a leader, so there is nothing left to split.
+            // Forged votes elected a leader anyway, so abandon the split vote.
             self.split_vote = None;
         }
     }

@@ -85,8 +85,8 @@ fn check_index(index: Index) -> Result<(), Refusal> {
     if index > MAX_INDEX { Err(Refusal::IndexTooHigh) } else { Ok(()) }
 }
 
-/// Checks that every server in these configuration entries exists, because messages will be sent to
-/// it.
+/// Checks that the configuration entries among `entries` name only existing servers. A leader would
+/// otherwise send messages to a server that does not exist.
 fn check_entries<'a>(
     entries: impl Iterator<Item = &'a Entry>,
     servers: ServerSet,

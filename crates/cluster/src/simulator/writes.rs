@@ -1,4 +1,7 @@
 //! Schedules disk writes and delays each message until the state it depends on is durable.
+//!
+//! A disk can be instant or slow. It can also be configured to *lie*, which means that it
+//! acknowledges writes without making them durable.
 
 use raft::{Index, Input, Message, Micros, Persistent, Reason, Rule, ServerId, Written};
 use rand_pcg::rand_core::Rng;
@@ -34,7 +37,7 @@ impl Cluster {
         Some(self.disk(server).map_or(log.last_index(), |disk| common_index(log, &disk.log)))
     }
 
-    /// Returns the shortest and longest write latency of a server's disk, or `None` if its writes
+    /// Returns the minimum and maximum write latency of a server's disk, or `None` if its writes
     /// are instant.
     #[must_use]
     pub fn disk_latency(&self, server: ServerId) -> Option<(Micros, Micros)> {
@@ -109,8 +112,9 @@ impl Cluster {
         }
     }
 
-    /// Sets the durable term and index of a server whose disk is up to date. A server with an
-    /// instant disk treats all future state as durable too.
+    /// Tells a server that its current term and log are durable. If its writes are acknowledged
+    /// instantly, it treats all future state as durable too. Call this only when no write is
+    /// pending.
     fn sync_durable_state(&mut self, id: ServerId) {
         let is_slow = self.is_slow(id);
         if let Some(server) = self.nodes[id.slot()].server_mut() {
@@ -163,7 +167,7 @@ impl Cluster {
         let write = disk.write.as_ref();
         let is_being_written =
             write.is_some_and(|(persistent, _)| covers_message(persistent, current, &content.0));
-        // A request that is retried during the write needs only one reply.
+        // Skip a message that is already queued, such as a second reply to a retried request.
         if !disk.waiting.iter().any(|it| it.to == to && it.content.0 == content.0) {
             disk.waiting.push(PendingMessage { to, content, rule, is_being_written });
         }
@@ -332,7 +336,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Erases a server's disk and restarts the server, unless it was already crashed.
+    /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
+    /// down.
     pub(crate) fn wipe(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
         let was_crashed = self.existing_node(id)?.is_crashed();
         self.steps += 1;

@@ -5,7 +5,7 @@ use raft::{Effect, ServerId};
 use test_support::harness::TestCluster;
 use test_support::{append_entries, at, request, s, value};
 
-fn ask(sim: &mut TestCluster, server: ServerId, text: &str) -> Vec<EventKind> {
+fn submit(sim: &mut TestCluster, server: ServerId, text: &str) -> Vec<EventKind> {
     let events = sim.apply(Command::Request(Some(server), value(text)));
     events
         .into_iter()
@@ -23,7 +23,10 @@ fn ask(sim: &mut TestCluster, server: ServerId, text: &str) -> Vec<EventKind> {
 fn the_leader_answers_when_the_entry_is_committed() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
-    assert_eq!(ask(&mut sim, s(1), "x"), [EventKind::Client(ClientEvent::Asked(s(1), value("x")))]);
+    assert_eq!(
+        submit(&mut sim, s(1), "x"),
+        [EventKind::Client(ClientEvent::Asked(s(1), value("x")))]
+    );
     assert_eq!(sim.cluster.clients().waiting(), 1);
     sim.deliver(1, 2);
     let events = sim.deliver(2, 1);
@@ -46,7 +49,7 @@ fn a_request_without_a_server_goes_to_the_leader_of_the_newest_term() {
 fn a_follower_redirects_the_client_to_the_leader() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
-    let events = ask(&mut sim, s(3), "x");
+    let events = submit(&mut sim, s(3), "x");
     let expected = [
         EventKind::Client(ClientEvent::Asked(s(3), value("x"))),
         EventKind::Client(ClientEvent::SentOn(s(3), s(1), value("x"))),
@@ -66,7 +69,7 @@ fn a_follower_redirects_the_client_to_the_leader() {
 fn a_server_reports_that_it_knows_no_leader() {
     let mut sim = TestCluster::in_hold_mode(3);
     assert_eq!(
-        ask(&mut sim, s(3), "x"),
+        submit(&mut sim, s(3), "x"),
         [
             EventKind::Client(ClientEvent::Asked(s(3), value("x"))),
             EventKind::Client(ClientEvent::NoLeaderKnown(s(3), value("x")))
@@ -74,7 +77,7 @@ fn a_server_reports_that_it_knows_no_leader() {
     );
     sim.apply(Command::Timeout(s(2)));
     assert_eq!(
-        ask(&mut sim, s(2), "x"),
+        submit(&mut sim, s(2), "x"),
         [
             EventKind::Client(ClientEvent::Asked(s(2), value("x"))),
             EventKind::Client(ClientEvent::NoLeaderKnown(s(2), value("x")))
@@ -89,7 +92,7 @@ fn a_redirect_to_an_unavailable_leader_goes_unanswered() {
         let mut sim = TestCluster::in_hold_mode(3);
         sim.elect_manually(1);
         sim.apply(fault);
-        let events = ask(&mut sim, s(2), "x");
+        let events = submit(&mut sim, s(2), "x");
         let expected = [
             EventKind::Client(ClientEvent::Asked(s(2), value("x"))),
             EventKind::Client(ClientEvent::SentOn(s(2), s(1), value("x"))),
@@ -106,7 +109,7 @@ fn a_client_gives_up_on_a_redirect_loop() {
     // Only forged messages can make two servers each believe that the other is the leader.
     sim.forge(2, 1, append_entries(1, at(0, 0), &[], 0));
     sim.forge(1, 2, append_entries(1, at(0, 0), &[], 0));
-    let events = ask(&mut sim, s(1), "x");
+    let events = submit(&mut sim, s(1), "x");
     let asked = events
         .iter()
         .filter(|kind| matches!(kind, EventKind::Client(ClientEvent::Asked(..))))
@@ -167,7 +170,7 @@ fn an_unanswered_command_may_still_be_committed() {
 }
 
 #[test]
-fn every_request_ends_exactly_once() {
+fn every_request_has_exactly_one_outcome() {
     let mut sim = TestCluster::of(5);
     for round in 0..20 {
         let leader = sim.elect();
@@ -180,17 +183,17 @@ fn every_request_ends_exactly_once() {
     }
     sim.run(3_000_000);
     assert_eq!(sim.cluster.clients().waiting(), 0);
-    let ends = |text: &str| {
-        let ends = sim.events.iter().filter(|event| match event.kind {
-            EventKind::Client(ClientEvent::Answered(_, kind))
-            | EventKind::Client(ClientEvent::Unanswered(_, kind)) => kind == value(text),
+    let outcomes = |text: &str| {
+        let outcomes = sim.events.iter().filter(|event| match event.kind {
+            EventKind::Client(ClientEvent::Answered(_, command))
+            | EventKind::Client(ClientEvent::Unanswered(_, command)) => command == value(text),
             _ => false,
         });
-        ends.count()
+        outcomes.count()
     };
     for round in 0..20 {
         for nth in 0..3 {
-            assert_eq!(ends(&format!("{round}.{nth}")), 1);
+            assert_eq!(outcomes(&format!("{round}.{nth}")), 1);
         }
     }
     let is_redirect = |kind: &EventKind| match kind {
@@ -208,11 +211,11 @@ fn a_request_in_a_minority_stays_pending_at_the_leader_that_accepted_it() {
     let mut sim = TestCluster::in_hold_mode(5);
     sim.elect_manually(1);
     sim.partition(&[1, 2]);
-    ask(&mut sim, s(2), "a");
+    submit(&mut sim, s(2), "a");
     sim.apply(Command::Read(Some(s(1))));
     sim.apply(Command::Timeout(s(3)));
     sim.settle();
-    ask(&mut sim, s(3), "b");
+    submit(&mut sim, s(3), "b");
     let stuck = [(s(1), Some(value("a"))), (s(1), None)];
     assert_eq!(pending(&sim), [stuck[0], stuck[1], (s(3), Some(value("b")))]);
     sim.settle();

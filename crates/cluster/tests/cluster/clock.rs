@@ -1,4 +1,4 @@
-//! The clock modes, stepping and cloning.
+//! The clock modes, stepping and cloning. The clock runs in flow mode and is paused in hold mode.
 
 use cluster::{
     ClockDrifts, Command, Deviation, EventKind, Mode, NetworkEvent, Next, ServerEvent, Settings,
@@ -59,7 +59,7 @@ fn hold_mode_pauses_the_clock_while_messages_are_in_flight() {
     }
     assert!(steps > 16);
     let (at, next) = sim.cluster.next().expect("timers are running");
-    assert!(at > 0 && matches!(next, Next::Timer(..)), "timers fire only after that");
+    assert!(at > 0 && matches!(next, Next::Timer(..)), "timers fire only once no message is left");
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn the_seed_determines_the_run() {
 }
 
 #[test]
-fn a_command_is_one_step_and_a_check_is_none() {
+fn applying_a_command_counts_as_a_step_but_checking_it_does_not() {
     let mut sim = TestCluster::in_hold_mode(3);
     let commands = [
         Command::Timeout(s(1)),
@@ -165,7 +165,8 @@ fn a_command_is_one_step_and_a_check_is_none() {
     }
 }
 
-/// A deviation does not change the server's clock drift.
+/// Forcing a server's response (a deviation) reconfigures the server temporarily. Its clock drift
+/// must survive that.
 #[test]
 fn a_server_that_deviates_keeps_its_clock() {
     let clocks = ClockDrifts::default().with(s(2), 50);

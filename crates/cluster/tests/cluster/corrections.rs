@@ -1,4 +1,6 @@
-//! The corrections of rules version 3, and the flag that reports when one of them mattered.
+//! Tests the changes in behavior between versions 2 and 3 of the simulator's rules (see
+//! `docs/compatibility.md`). Also tests the flag that reports whether one of those changes affected
+//! a run.
 
 use cluster::{Command, Refusal, Settings, SettingsError};
 use raft::{Config, RoleKind};
@@ -13,8 +15,8 @@ fn with_leases() -> Config {
     Config { lease: true, no_op: true, ..Config::default() }
 }
 
-/// Returns a cluster in hold mode in which S1 has a lease that only S2 has confirmed.
-fn leased() -> TestCluster {
+/// Returns a cluster with its clock paused. S1 holds a lease that only S2 has confirmed.
+fn cluster_with_lease() -> TestCluster {
     let mut sim = cluster_with(3, with_leases());
     sim.apply(Command::Hold);
     sim.partition(&[3]);
@@ -27,9 +29,9 @@ fn leased() -> TestCluster {
 }
 
 #[test]
-fn a_server_that_confirmed_a_lease_wins_no_election_until_it_expires() {
+fn a_server_that_confirmed_a_lease_cannot_win_until_the_lease_expires() {
     for start in [Command::Timeout(s(2)), Command::SetTimer(s(2), 0)] {
-        let mut sim = leased();
+        let mut sim = cluster_with_lease();
         sim.partition(&[1]);
         sim.apply(start);
         sim.run(100_000);
@@ -42,7 +44,7 @@ fn a_server_that_confirmed_a_lease_wins_no_election_until_it_expires() {
 
 #[test]
 fn a_leadership_transfer_does_not_wait_for_the_lease() {
-    let mut sim = leased();
+    let mut sim = cluster_with_lease();
     sim.apply(Command::Heal);
     sim.apply(Command::Transfer(s(1), s(2)));
     sim.settle();
@@ -63,7 +65,7 @@ fn an_election_forced_before_leases_were_switched_on_is_not_forced_afterwards() 
 }
 
 #[test]
-fn a_round_that_began_under_other_timeouts_grants_no_lease() {
+fn a_read_round_started_before_the_timeouts_changed_grants_no_lease() {
     let mut sim = cluster_with(3, with_leases());
     sim.apply(Command::Hold);
     sim.elect_manually(1);
@@ -94,7 +96,7 @@ fn a_server_that_is_added_again_starts_with_an_empty_pipeline() {
 }
 
 #[test]
-fn a_server_that_is_added_again_must_prove_what_it_has() {
+fn a_server_that_is_added_again_must_catch_up_again() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
     sim.apply(Command::ChangeMembers(servers(&[1, 2])));
@@ -129,7 +131,7 @@ fn a_follower_catches_up_while_the_leader_keeps_taking_snapshots() {
 }
 
 #[test]
-fn a_follower_that_needs_the_pipeline_to_keep_up_catches_up_after_a_snapshot() {
+fn pipelining_lets_a_follower_catch_up_under_load_after_a_snapshot() {
     let raft = Config { pipeline: 8, max_entries: 1, snapshot_at: Some(5), ..Config::default() };
     let latency =
         Settings { latency_min_us: 10_000, latency_max_us: 10_000, ..Settings::default() };
@@ -148,7 +150,7 @@ fn a_follower_that_needs_the_pipeline_to_keep_up_catches_up_after_a_snapshot() {
 
 #[test]
 fn a_candidate_that_timed_out_during_a_lease_ignores_other_candidates() {
-    let mut sim = leased();
+    let mut sim = cluster_with_lease();
     sim.crash(&[1]);
     sim.apply(Command::SetTimer(s(2), 0));
     sim.run(0);

@@ -19,7 +19,9 @@ fn a_crash_preserves_only_the_persistent_state() {
             sim.apply(Command::Crash(s(server))),
             [EventKind::Operator(OperatorEvent::Crashed(s(server)))]
         );
-        let Node::Crashed { persistent, .. } = sim.node(server) else { panic!("it is crashed") };
+        let Node::Crashed { persistent, .. } = sim.node(server) else {
+            panic!("expected a crashed node")
+        };
         assert_eq!(*persistent, written);
         assert!(sim.node(server).server().is_none());
         assert_eq!(
@@ -46,7 +48,7 @@ fn a_restart_resets_the_commit_index() {
 }
 
 #[test]
-fn messages_to_a_crashed_server_are_lost_and_its_own_still_arrive() {
+fn messages_to_a_crashed_server_are_lost_but_messages_from_it_arrive() {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.apply(Command::Timeout(s(1)));
     sim.apply(Command::Crash(s(2)));
@@ -106,7 +108,7 @@ fn a_paused_server_keeps_its_state_and_receives_nothing() {
     assert_ne!(sim.leader(), s(1), "the others have a leader of their own");
     assert!(
         !sim.messages_between(2, 1).is_empty() || !sim.messages_between(3, 1).is_empty(),
-        "its messages are waiting"
+        "messages to S1 are waiting"
     );
 }
 
@@ -193,8 +195,12 @@ fn new_settings_apply_to_all_servers() {
     settings.servers = 9;
     settings.seed = 77;
     sim.apply(Command::Set(settings));
-    let now = *sim.cluster.settings();
-    assert_eq!((now.servers, now.seed, now.raft.no_op), (3, 1, true), "size and seed are fixed");
+    let applied = *sim.cluster.settings();
+    assert_eq!(
+        (applied.servers, applied.seed, applied.raft.no_op),
+        (3, 1, true),
+        "size and seed are fixed"
+    );
     sim.crash(&[1]);
     sim.elect_manually(2);
     assert_eq!(sim.log(2), [2], "the leader appends a no-op");

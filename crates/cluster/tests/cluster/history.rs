@@ -1,4 +1,6 @@
-//! Tests of runs, branches and bookmarks, and of eviction at the limits.
+//! Tests of the history: recorded runs, branches, bookmarks, and the eviction of old branches. A
+//! *moment* is one step of a run, and a *position* is the number of moments before a point in the
+//! run.
 
 use std::rc::Rc;
 
@@ -75,7 +77,7 @@ fn an_unused_fork_is_discarded() {
 }
 
 #[test]
-fn a_branch_is_a_whole_run() {
+fn a_forked_branch_replays_as_a_standalone_run() {
     let mut history = with_steps(30);
     record(&mut history, 10, &crash(3));
     let run = history.branch().run();
@@ -110,8 +112,8 @@ fn a_branch_can_be_renamed_deleted_and_restored() {
 #[test]
 fn dropped_keyframes_are_rebuilt() {
     let mut history = with_steps(400);
-    let (old, seen) = (history.branch().id(), history.branch().seek(390));
-    let known = marks(history.branch());
+    let (old, expected_cluster) = (history.branch().id(), history.branch().seek(390));
+    let expected_marks = marks(history.branch());
     for _ in 0..=MAX_AWAKE {
         history.start_over(Settings::default(), &[]).expect("the default settings are valid");
         record(&mut history, 0, &Command::Step);
@@ -119,10 +121,13 @@ fn dropped_keyframes_are_rebuilt() {
     let without_keyframes = history.get(old).expect("the branch still exists");
     assert_eq!(
         (without_keyframes.seek(390), marks(without_keyframes)),
-        (seen.clone(), known.clone())
+        (expected_cluster.clone(), expected_marks.clone())
     );
     assert!(history.look_at(old));
-    assert_eq!((history.branch().seek(390), marks(history.branch())), (seen, known));
+    assert_eq!(
+        (history.branch().seek(390), marks(history.branch())),
+        (expected_cluster, expected_marks)
+    );
     assert_eq!(history.branch().len(), 400);
 }
 
@@ -174,8 +179,8 @@ fn bookmarks_can_be_set_replaced_and_removed() {
     let bookmark =
         |position: u64, name: &str| Bookmark { place: position, at: position, name: name.into() };
     let set_bookmark = |history: &mut History, position: u64, name: Option<&str>| {
-        let here = history.branch().id();
-        let before = history.bookmark(here, position, name.map(|name| bookmark(position, name)))?;
+        let id = history.branch().id();
+        let before = history.bookmark(id, position, name.map(|name| bookmark(position, name)))?;
         Some(before.map(|before| before.name.to_string()))
     };
     assert_eq!(set_bookmark(&mut history, 7, Some("seven")), Some(None));
@@ -203,7 +208,7 @@ fn events_of_a_server_are_found_in_both_directions() {
     let mut history = with_steps(300);
     record(&mut history, 300, &crash(4));
     let branch = history.branch();
-    let of = |server: ServerId| {
+    let positions_of = |server: ServerId| {
         let involves_server = |position: &u64| {
             let moments = branch.moments(*position - 1..*position);
             moments[0]
@@ -214,11 +219,11 @@ fn events_of_a_server_are_found_in_both_directions() {
         (1..=branch.len()).filter(involves_server).collect::<Vec<u64>>()
     };
     for server in [s(1), s(4)] {
-        let known = of(server);
-        assert!(known.len() > 10);
+        let positions = positions_of(server);
+        assert!(positions.len() > 10);
         for position in (0..=branch.len()).step_by(17) {
-            let next = known.iter().find(|&&known| known > position).copied();
-            let before = known.iter().rfind(|&&known| known < position).copied();
+            let next = positions.iter().find(|&&other| other > position).copied();
+            let before = positions.iter().rfind(|&&other| other < position).copied();
             assert_eq!(branch.event_of(server, position, true), next, "after {position}");
             assert_eq!(branch.event_of(server, position, false), before, "before {position}");
         }
@@ -269,8 +274,8 @@ fn an_invalid_run_reports_the_failing_action_or_moment() {
     assert_eq!(play(vec![heal.clone()], 3), Some(RunError::OutOfOrder(1)), "after the end");
     let too_late = Some(RunError::Act(1, Refusal::TimeGoesOnlyForward));
     assert_eq!(play(vec![action(0, 900_000, crash(1))], 5), too_late);
-    let done_twice = vec![action(0, 0, crash(1)), action(1, 0, crash(1))];
-    assert_eq!(play(done_twice, 5), Some(RunError::Act(2, Refusal::IsCrashed(s(1)))));
+    let crashed_twice = vec![action(0, 0, crash(1)), action(1, 0, crash(1))];
+    assert_eq!(play(crashed_twice, 5), Some(RunError::Act(2, Refusal::IsCrashed(s(1)))));
     let backward = vec![action(1, 0, crash(1)), action(0, 0, crash(2))];
     assert!(matches!(play(backward, 5), Some(RunError::Act(1, _) | RunError::OutOfOrder(2))));
     let steps = vec![action(0, 0, Command::Step)];
@@ -285,7 +290,8 @@ fn an_invalid_run_reports_the_failing_action_or_moment() {
     assert!(matches!(none, Err(RunError::Settings(_))));
 }
 
-/// The count starts from the nearest keyframe, so this checks positions in several segments.
+/// Counting starts from the preceding keyframe, so the run is long enough to have several
+/// keyframes.
 #[test]
 fn heartbeats_are_counted_up_to_every_position() {
     let is_heartbeat = |event: &Event| {
@@ -306,7 +312,7 @@ fn heartbeats_are_counted_up_to_every_position() {
 }
 
 #[test]
-fn rejections_have_marks() {
+fn a_denied_vote_is_marked_on_the_timeline() {
     let mut history = with_steps(0);
     let mut append = |command: &Command| {
         let end = history.branch().len();

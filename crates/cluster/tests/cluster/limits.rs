@@ -119,7 +119,7 @@ fn indexes_in_forged_messages_are_limited() {
     sim.run(1_000_000);
 }
 
-/// Members are sent messages, so a configuration may only name servers that exist.
+/// A leader sends messages to every member, so a configuration may only name servers that exist.
 #[test]
 fn a_configuration_cannot_name_an_unknown_server() {
     let mut sim = TestCluster::in_hold_mode(3);
@@ -137,7 +137,7 @@ fn a_configuration_cannot_name_an_unknown_server() {
 }
 
 #[test]
-fn a_forged_message_may_claim_anything_else() {
+fn other_fields_of_a_forged_message_are_not_limited() {
     let mut sim = TestCluster::booted(&[
         persistent_state(2, None, &[1, 2]),
         persistent_state(2, None, &[1]),
@@ -167,15 +167,16 @@ fn a_forged_message_may_claim_anything_else() {
     sim.forge(1, 1, accepted(3, 1));
     sim.forge(1, 1, rejected(3));
     sim.clear();
-    // They do not make the leader send to itself forever.
+    // Those messages must not make the leader send to itself in an endless loop.
     sim.run(10_000_000);
     assert_eq!(sim.cluster.violation(), None);
 }
 
 #[test]
 fn virtual_time_is_limited() {
-    let rarely = Config { heartbeat_us: 60_000_000, ..Config::default() };
-    let mut sim = TestCluster::with(Settings { servers: 1, raft: rarely, ..Settings::default() });
+    let slow_heartbeats = Config { heartbeat_us: 60_000_000, ..Config::default() };
+    let mut sim =
+        TestCluster::with(Settings { servers: 1, raft: slow_heartbeats, ..Settings::default() });
     sim.apply(Command::Run(MAX_TIME_US));
     sim.assert_rejected(Command::Run(MAX_TIME_US + 1), Refusal::TimeTooLong);
     while sim.cluster.next().is_some_and(|(at, _)| at <= MAX_TIME_US) {
@@ -186,8 +187,9 @@ fn virtual_time_is_limited() {
 
 #[test]
 fn the_steps_of_one_run_command_are_limited() {
-    let often = Config { heartbeat_us: 1_000, ..Config::default() };
-    let mut sim = TestCluster::with(Settings { servers: 1, raft: often, ..Settings::default() });
+    let fast_heartbeats = Config { heartbeat_us: 1_000, ..Config::default() };
+    let mut sim =
+        TestCluster::with(Settings { servers: 1, raft: fast_heartbeats, ..Settings::default() });
     let result = sim.cluster.apply(&Command::Run(2_000_000_000), &mut sim.events);
     assert_eq!(result, Err(Refusal::TooManyEvents));
     assert_eq!(sim.cluster.steps(), 1_000_000);
@@ -197,7 +199,7 @@ fn the_steps_of_one_run_command_are_limited() {
 }
 
 #[test]
-fn a_value_is_short_and_visible() {
+fn a_value_must_be_short_visible_text() {
     for (text, error) in [
         ("", ValueError::Empty),
         ("seventeen-letters", ValueError::TooLong),
@@ -225,5 +227,9 @@ fn a_full_log_can_be_read() {
     sim.apply(Command::Boot(s(1), full));
     sim.apply(Command::Timeout(s(1)));
     sim.apply(Command::Read(None));
-    assert_eq!(sim.cluster.clients().waiting(), 1, "it waits for an entry of the term");
+    assert_eq!(
+        sim.cluster.clients().waiting(),
+        1,
+        "the read waits until the leader commits an entry of its term"
+    );
 }

@@ -1,4 +1,5 @@
-//! The linearizability check fails if and only if two operations cannot be ordered.
+//! Tests that the linearizability check reports a violation exactly when a read misses a command
+//! that a client had already seen.
 
 use cluster::{ClientEvent, Command, EventKind, Property, ReadNews, Settings, Violation};
 use raft::{BreakableRule, Config};
@@ -18,7 +19,7 @@ fn with_leader() -> TestCluster {
 
 /// Returns a cluster in which S1 does not know that S2 has replaced it, with read confirmation
 /// disabled.
-fn deposed() -> TestCluster {
+fn with_deposed_leader() -> TestCluster {
     let mut sim = with_leader();
     sim.apply(Command::Break(BreakableRule::ReadConfirmation));
     sim.partition(&[1]);
@@ -27,7 +28,7 @@ fn deposed() -> TestCluster {
     sim
 }
 
-fn reads(sim: &mut TestCluster, number: usize) -> Vec<EventKind> {
+fn read_from(sim: &mut TestCluster, number: usize) -> Vec<EventKind> {
     sim.apply(Command::Read(Some(s(number))))
 }
 
@@ -44,12 +45,12 @@ fn answered(kind: &EventKind) -> Option<&str> {
 
 #[test]
 fn a_stale_read_is_a_violation_that_names_both_operations() {
-    let mut sim = deposed();
+    let mut sim = with_deposed_leader();
     sim.apply(Command::Request(Some(s(2)), value("b")));
     sim.settle();
     let written_at = sim.cluster.now();
     sim.run(5_000);
-    let new_events = reads(&mut sim, 1);
+    let new_events = read_from(&mut sim, 1);
     assert_eq!(new_events.iter().find_map(answered), Some("a"));
     let Some(&EventKind::Violated(violation)) = new_events.last() else {
         panic!("{new_events:?}");
@@ -64,19 +65,19 @@ fn a_stale_read_is_a_violation_that_names_both_operations() {
     assert!(sim.cluster.check(&Command::Step).is_err(), "the run stops there");
 }
 
-/// Once one client has read a value, later reads must include it, even if its writer was never
-/// answered.
+/// Once one client has read a value, later reads must include it, even if the client that wrote it
+/// never got a response.
 #[test]
 fn a_read_that_sees_less_than_an_earlier_read_is_a_violation() {
-    let mut sim = deposed();
-    assert_eq!(reads(&mut sim, 1).iter().find_map(answered), Some("a"));
+    let mut sim = with_deposed_leader();
+    assert_eq!(read_from(&mut sim, 1).iter().find_map(answered), Some("a"));
     sim.apply(Command::Request(Some(s(2)), value("b")));
     sim.deliver(2, 3);
     sim.deliver(3, 2);
-    let events = reads(&mut sim, 2);
+    let events = read_from(&mut sim, 2);
     assert_eq!(events.iter().find_map(answered), Some("ab"));
     assert_eq!(sim.cluster.violation(), None);
-    reads(&mut sim, 1);
+    read_from(&mut sim, 1);
     let Some(&Violation::StaleRead { lacking, .. }) = sim.cluster.violation() else {
         panic!("expected a stale read: {:?}", sim.cluster.violation());
     };
@@ -85,19 +86,19 @@ fn a_read_that_sees_less_than_an_earlier_read_is_a_violation() {
 
 #[test]
 fn a_read_may_miss_an_unacknowledged_write() {
-    let mut sim = deposed();
+    let mut sim = with_deposed_leader();
     sim.apply(Command::Request(Some(s(2)), value("b")));
-    reads(&mut sim, 1);
+    read_from(&mut sim, 1);
     assert_eq!(sim.cluster.violation(), None);
 }
 
 /// S2's no-op is committed, but changes nothing that a client can see.
 #[test]
 fn a_read_that_misses_only_a_no_op_is_not_stale() {
-    let mut sim = deposed();
-    assert_eq!(reads(&mut sim, 2).iter().find_map(answered), Some("a"));
+    let mut sim = with_deposed_leader();
+    assert_eq!(read_from(&mut sim, 2).iter().find_map(answered), Some("a"));
     assert!(sim.commit(2) > sim.commit(1));
-    assert_eq!(reads(&mut sim, 1).iter().find_map(answered), Some("a"));
+    assert_eq!(read_from(&mut sim, 1).iter().find_map(answered), Some("a"));
     assert_eq!(sim.cluster.violation(), None);
 }
 
@@ -105,7 +106,7 @@ fn a_read_that_misses_only_a_no_op_is_not_stale() {
 #[test]
 fn overlapping_operations_may_take_effect_in_any_order() {
     let mut sim = with_leader();
-    reads(&mut sim, 1);
+    read_from(&mut sim, 1);
     sim.deliver(1, 2);
     sim.apply(Command::Timeout(s(3)));
     sim.settle_among(&[2, 3]);
@@ -116,7 +117,7 @@ fn overlapping_operations_may_take_effect_in_any_order() {
     assert_eq!(sim.cluster.violation(), None);
 }
 
-/// A retried command is ordered where it was first applied.
+/// A retried command takes effect at the index where it was first applied.
 #[test]
 fn a_repeated_command_counts_once() {
     let raft = Config { no_op: true, ..Config::default() };
@@ -135,12 +136,12 @@ fn a_repeated_command_counts_once() {
 /// A run that continues from another one still knows the responses that clients received.
 #[test]
 fn a_continued_run_remembers_earlier_responses() {
-    let mut sim = deposed();
+    let mut sim = with_deposed_leader();
     sim.apply(Command::Request(Some(s(2)), value("b")));
     sim.settle();
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
     sim.cluster = cluster::Cluster::starting_from(settings, &state).expect("the state is valid");
-    reads(&mut sim, 1);
+    read_from(&mut sim, 1);
     let violated = sim.cluster.violation().map(Violation::property);
     assert_eq!(violated, Some(Property::Linearizability));
 }

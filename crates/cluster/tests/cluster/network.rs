@@ -18,8 +18,8 @@ fn after_a_second(settings: Settings) -> TestCluster {
 }
 
 /// Returns when each message was delivered or lost, and the cause if it was lost.
-fn ends(sim: &TestCluster) -> BTreeMap<EnvelopeId, (u64, Option<Loss>)> {
-    let ends = sim.events.iter().filter_map(|event| match &event.kind {
+fn outcomes(sim: &TestCluster) -> BTreeMap<EnvelopeId, (u64, Option<Loss>)> {
+    let outcomes = sim.events.iter().filter_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(envelope)) => {
             Some((envelope.id, (event.at, None)))
         }
@@ -28,20 +28,20 @@ fn ends(sim: &TestCluster) -> BTreeMap<EnvelopeId, (u64, Option<Loss>)> {
         }
         _ => None,
     });
-    ends.collect()
+    outcomes.collect()
 }
 
 #[test]
 fn a_message_arrives_after_its_latency() {
     let sim = after_a_second(Settings::default());
-    let ends = ends(&sim);
-    assert!(ends.len() > 100);
+    let outcomes = outcomes(&sim);
+    assert!(outcomes.len() > 100);
     for event in &sim.events {
         let EventKind::Network(NetworkEvent::Sent(envelope)) = &event.kind else { continue };
         let latency = envelope.arrives_at - envelope.sent_at;
         assert_eq!(envelope.sent_at, event.at);
         assert!((10_000..=15_000).contains(&latency));
-        if let Some(end) = ends.get(&envelope.id) {
+        if let Some(end) = outcomes.get(&envelope.id) {
             assert_eq!(*end, (envelope.arrives_at, None));
         }
     }
@@ -101,8 +101,8 @@ fn loss_and_duplication_match_their_configured_rates() {
         ..Settings::default()
     });
     sim.run(60_000_000);
-    let count = |which: fn(&EventKind) -> bool| {
-        sim.events.iter().filter(|event| which(&event.kind)).count() as f64
+    let count = |is_match: fn(&EventKind) -> bool| {
+        sim.events.iter().filter(|event| is_match(&event.kind)).count() as f64
     };
     let sent = count(|kind| matches!(kind, EventKind::Network(NetworkEvent::Sent(_))));
     let copied = count(|kind| matches!(kind, EventKind::Network(NetworkEvent::Duplicated(..))));
@@ -114,11 +114,13 @@ fn loss_and_duplication_match_their_configured_rates() {
 }
 
 #[test]
-fn a_duplicate_names_its_original_and_has_its_own_latency() {
+fn a_duplicate_refers_to_its_original_and_has_its_own_latency() {
     let mut sim = after_a_second(Settings { duplication_percent: 100, ..Settings::default() });
     sim.apply(Command::Hold);
     sim.clear();
-    let Some(leader) = sim.cluster.leader() else { panic!("duplicates are harmless") };
+    let Some(leader) = sim.cluster.leader() else {
+        panic!("expected a leader despite the duplicates")
+    };
     sim.apply(Command::Heartbeat(leader));
     assert_eq!(sim.envelopes().len(), 8);
     for pair in sim.envelopes().chunks(2) {
@@ -173,7 +175,7 @@ fn a_cut_stops_one_direction_only() {
 }
 
 #[test]
-fn one_direction_is_healed_and_the_others_stay_cut() {
+fn healing_one_link_leaves_the_others_cut() {
     let mut sim = TestCluster::of(3);
     sim.partition(&[3]);
     for (from, to) in [(1, 2), (2, 1)] {
@@ -218,7 +220,7 @@ fn a_partition_stops_a_message_before_its_midpoint() {
     sim.partition(&[1]);
     assert_eq!(sim.envelopes()[0].fate, Fate::LostAtWall);
     sim.apply(Command::Step);
-    assert_eq!(ends(&sim)[&id], (halfway_at, Some(Loss::AtWall)));
+    assert_eq!(outcomes(&sim)[&id], (halfway_at, Some(Loss::AtWall)));
 }
 
 #[test]
@@ -228,7 +230,7 @@ fn a_partition_does_not_stop_a_message_after_its_midpoint() {
     sim.partition(&[1]);
     assert_eq!(sim.envelopes()[0].fate, Fate::Arrives);
     sim.apply(Command::Step);
-    assert_eq!(ends(&sim)[&id], (arrives_at, None));
+    assert_eq!(outcomes(&sim)[&id], (arrives_at, None));
 }
 
 #[test]
@@ -239,7 +241,7 @@ fn a_message_arrives_if_the_partition_heals_before_its_midpoint() {
     sim.apply(Command::Heal);
     assert_eq!(sim.envelopes()[0].fate, Fate::Arrives);
     sim.apply(Command::Step);
-    assert_eq!(ends(&sim)[&id], (arrives_at, None));
+    assert_eq!(outcomes(&sim)[&id], (arrives_at, None));
 }
 
 #[test]
@@ -259,7 +261,10 @@ fn a_message_sent_across_a_partition_is_lost() {
     sim.apply(Command::Timeout(s(1)));
     let halfway_at = sim.envelopes()[0].halfway_at();
     sim.apply(Command::Step);
-    assert_eq!(ends(&sim).into_values().collect::<Vec<_>>(), [(halfway_at, Some(Loss::AtWall))]);
+    assert_eq!(
+        outcomes(&sim).into_values().collect::<Vec<_>>(),
+        [(halfway_at, Some(Loss::AtWall))]
+    );
 }
 
 #[test]
@@ -271,7 +276,10 @@ fn a_partition_also_stops_messages_to_a_paused_server() {
     let halfway_at = sim.envelopes()[0].halfway_at();
     sim.run(halfway_at);
     sim.apply(Command::Heal);
-    assert_eq!(ends(&sim).into_values().collect::<Vec<_>>(), [(halfway_at, Some(Loss::AtWall))]);
+    assert_eq!(
+        outcomes(&sim).into_values().collect::<Vec<_>>(),
+        [(halfway_at, Some(Loss::AtWall))]
+    );
 }
 
 #[test]
@@ -305,11 +313,15 @@ fn a_minority_commits_nothing_and_catches_up_after_healing() {
     let old = sim.elect();
     sim.apply(request("before"));
     sim.run(200_000);
-    let follower = sim.members().without(old).iter().next().expect("there are others");
+    let follower = sim.members().without(old).iter().next().expect("there are followers");
     sim.partition(&[old.number(), follower.number()]);
     sim.apply(Command::Request(Some(old), test_support::value("lost")));
     sim.run(3_000_000);
-    assert_eq!(sim.cluster.leaders().count(), 2, "the old leader does not know");
+    assert_eq!(
+        sim.cluster.leaders().count(),
+        2,
+        "the old leader does not know that it was deposed"
+    );
     let new = sim.leader();
     assert_ne!(new, old);
     assert_eq!(sim.commit(old.number()), 1);

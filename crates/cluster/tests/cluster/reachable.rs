@@ -1,4 +1,6 @@
-//! Compares the reachability check with an exhaustive search of a simple model of Raft.
+//! Tests the reachability check, which decides whether any run of Raft could produce a given set of
+//! terms, votes and logs. The check is compared with an exhaustive search of a simple model of
+//! Raft.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -13,8 +15,8 @@ fn reason(servers: &[(Term, Option<usize>, &[Term])]) -> Option<Unreachable> {
     booted(&servers.collect::<Vec<_>>()).reason_unreachable()
 }
 
-/// Returns a cluster with these persistent states. Mismatched logs violate Log Matching
-/// immediately.
+/// Returns a cluster with these persistent states. If the logs violate Log Matching, the remaining
+/// servers are not booted.
 fn booted(servers: &[Persistent]) -> Cluster {
     let settings = Settings { servers: servers.len(), ..Settings::default() };
     let mut cluster = Cluster::new(settings).expect("the settings are valid");
@@ -79,7 +81,7 @@ type ModelState = [ModelServer; 3];
 /// modeled as one that sends nothing.
 fn successors(state: &ModelState) -> Vec<ModelState> {
     let mut states = Vec::new();
-    let mut with = |changes: &[(usize, ModelServer)]| {
+    let mut add_successor = |changes: &[(usize, ModelServer)]| {
         let mut next = state.clone();
         changes.iter().for_each(|(server, new)| next[*server] = new.clone());
         states.push(next);
@@ -87,32 +89,32 @@ fn successors(state: &ModelState) -> Vec<ModelState> {
     let last = |log: &[u8]| at(log.len() as u64, log.last().copied().unwrap_or(0).into());
     for one in 0..3 {
         let (term, vote, log, leads) = &state[one];
-        let name = one as u8 + 1;
+        let id = one as u8 + 1;
         if *term < MAX_TERM {
-            with(&[(one, (term + 1, name, log.clone(), false))]);
+            add_successor(&[(one, (term + 1, id, log.clone(), false))]);
         }
         if *leads && log.len() < MAX_ENTRIES {
             let longer = log.iter().copied().chain([*term]).collect();
-            with(&[(one, (*term, *vote, longer, true))]);
+            add_successor(&[(one, (*term, *vote, longer, true))]);
         }
         for other in (0..3).filter(|other| *other != one) {
             let (their_term, their_vote, their_log, _) = &state[other];
             if their_term < term {
-                with(&[(other, (*term, 0, their_log.clone(), false))]);
+                add_successor(&[(other, (*term, 0, their_log.clone(), false))]);
             }
             // The candidate's own vote and one more are a majority.
-            let has_vote = their_term < term || (their_term == term && *their_vote == 0);
-            if *vote == name && has_vote && is_up_to_date(last(log), last(their_log)) {
-                with(&[
+            let can_vote = their_term < term || (their_term == term && *their_vote == 0);
+            if *vote == id && can_vote && is_up_to_date(last(log), last(their_log)) {
+                add_successor(&[
                     (one, (*term, *vote, log.clone(), true)),
-                    (other, (*term, name, their_log.clone(), false)),
+                    (other, (*term, id, their_log.clone(), false)),
                 ]);
             }
             if *leads && their_term <= term {
                 let vote = if their_term < term { 0 } else { *their_vote };
                 let equal = log.iter().zip(their_log).take_while(|(a, b)| a == b).count();
                 for length in equal + 1..=log.len() {
-                    with(&[(other, (*term, vote, log[..length].to_vec(), false))]);
+                    add_successor(&[(other, (*term, vote, log[..length].to_vec(), false))]);
                 }
             }
         }
@@ -164,8 +166,8 @@ fn the_check_accepts_every_reachable_state_and_rejects_most_others() {
     let logs = logs.into_iter().chain([vec![2, 3], vec![3, 3]]);
     let servers: Vec<(u8, Vec<u8>)> = logs
         .flat_map(|log| {
-            let least = log.last().copied().unwrap_or(0);
-            (least..=MAX_TERM).map(move |term| (term, log.clone()))
+            let min_term = log.last().copied().unwrap_or(0);
+            (min_term..=MAX_TERM).map(move |term| (term, log.clone()))
         })
         .collect();
     let (mut impossible, mut missed) = (0, Vec::new());
@@ -189,6 +191,6 @@ fn the_check_accepts_every_reachable_state_and_rejects_most_others() {
             }
         }
     }
-    let few = impossible / 10;
-    assert!(missed.len() <= few, "{} of {impossible} are missed: {missed:?}", missed.len());
+    let max_missed = impossible / 10;
+    assert!(missed.len() <= max_missed, "{} of {impossible} are missed: {missed:?}", missed.len());
 }

@@ -1,4 +1,5 @@
-//! The distinction between routine messages and those that change their receiver.
+//! Tests which messages count as routine. A routine message is a heartbeat or heartbeat reply that
+//! tells its receiver nothing new.
 
 use cluster::Command;
 use test_support::harness::TestCluster;

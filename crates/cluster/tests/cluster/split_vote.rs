@@ -95,7 +95,7 @@ const PREPARATIONS: [Preparation; 12] = [
         }
         sim
     }),
-    ("healed after a split", |servers| {
+    ("healed after a partition", |servers| {
         let mut sim = TestCluster::of(servers);
         let leader = sim.elect();
         sim.partition(&[leader.number()]);
@@ -132,7 +132,7 @@ fn split_the_vote(sim: &mut TestCluster) -> Term {
     assert!(sim.cluster.is_leaderless(term));
     let elected = sim.events[before..].iter().any(|event| {
         matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted))
-            if matches!(acted.effect, Effect::BecameLeader { term: in_term, .. } if in_term == term))
+            if matches!(acted.effect, Effect::BecameLeader { term: won, .. } if won == term))
     });
     assert!(!elected, "a leader was elected in term {term}");
     assert_eq!(sim.cluster.split_vote(), None);
@@ -174,7 +174,7 @@ fn an_existing_candidate_gets_a_rival() {
 }
 
 #[test]
-fn a_vote_splits_at_any_moment_of_a_run() {
+fn a_split_vote_can_be_forced_at_any_point_in_a_run() {
     for servers in [2, 3, 4, 5, 9] {
         for seed in 0..20 {
             let mut sim = TestCluster::with(Settings { servers, seed, ..Settings::default() });
@@ -191,7 +191,7 @@ fn a_vote_splits_at_any_moment_of_a_run() {
 }
 
 #[test]
-fn a_vote_splits_on_a_bad_network() {
+fn a_split_vote_can_be_forced_on_an_unreliable_network() {
     for servers in [3, 4, 5, 7, 9] {
         for seed in 0..20 {
             let mut sim = TestCluster::with(Settings {
@@ -314,7 +314,7 @@ fn one_server_cannot_split_a_vote() {
 }
 
 #[test]
-fn without_a_majority_no_vote_is_split() {
+fn a_split_vote_is_rejected_without_a_majority() {
     for servers in 2..=9 {
         let missing = servers - servers / 2;
         let mut sim = TestCluster::of(servers);
@@ -407,7 +407,7 @@ fn a_term_is_not_leaderless_before_it_is_over() {
 /// With pre-vote on, no election starts while there is a leader. Without a leader, the split vote
 /// works as usual.
 #[test]
-fn with_pre_vote_a_vote_splits_once_there_is_no_leader() {
+fn with_pre_vote_a_split_vote_can_be_forced_only_without_a_leader() {
     for servers in 2..=9 {
         let raft = Config { pre_vote: true, ..Config::default() };
         let mut fresh = TestCluster::with(Settings { servers, raft, ..Settings::default() });

@@ -1,4 +1,5 @@
-//! Valid and invalid starting states of a run that continues another one.
+//! Tests of starting states. A starting state captures a cluster in the middle of a run, so that a
+//! new run can continue from there.
 
 use cluster::{
     Cluster, Command, EnvelopeId, Head, MAX_COUNTED, MAX_ELECTED, MAX_START_US, Property, Refusal,
@@ -117,7 +118,8 @@ fn earlier_leaders_are_remembered() {
     assert_eq!(violated, Some(Property::ElectionSafety));
 }
 
-/// The leader needs this flag when the follower rejects entries that it once acknowledged.
+/// The `doubted` flag marks a follower that has lost entries. Without it, the leader would ignore
+/// that follower's rejection of entries that it once acknowledged.
 #[test]
 fn the_doubted_flag_carries_over() {
     let mut sim = TestCluster::in_hold_mode(3);
@@ -179,7 +181,7 @@ fn messages_in_flight_are_validated() {
 
 #[test]
 fn server_invariants_are_validated() {
-    let id = |at: usize| ServerId::new(at + 1).expect("it is a server's number");
+    let id = |at: usize| ServerId::new(at + 1).expect("the server number is valid");
     assert_rejected(
         StartError::Unsound(s(1), Unsound::Applied { applied: 9, commit: 1 }),
         |state| volatile(state, 0).last_applied = 9,

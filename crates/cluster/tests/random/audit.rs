@@ -1,9 +1,10 @@
-//! An independent auditor for a whole cluster.
+//! An auditor that checks a whole cluster's invariants, independently of the built-in safety
+//! checker.
 //!
 //! Each call inspects the entire state, and the auditor remembers only what must hold over time. It
-//! reads the servers' state instead of trusting their events, except for facts that leave no trace
-//! there: entries that are appended and compacted in one step, the last commits of a leader that
-//! crashed, and responses to clients.
+//! reads the servers' state instead of trusting their events. It relies on events only for facts
+//! that leave no trace in that state: entries that are appended and compacted in one step, the last
+//! commits of a leader that crashed, and responses to clients.
 
 use std::collections::BTreeMap;
 
@@ -199,11 +200,11 @@ impl Audit {
     /// Returns the latest configuration in the node's log, committed or not (§6). A server that
     /// joined later has an empty one until it learns otherwise.
     fn configuration_of(&self, cluster: &Cluster, node: &Node) -> Configuration {
-        let named = self.log(node.id()).iter().rev().find_map(|entry| entry.payload.members());
+        let in_log = self.log(node.id()).iter().rev().find_map(|entry| entry.payload.members());
         let first = ServerSet::first(cluster.settings().servers);
-        let knows_first = first.contains(node.id()) || node.persistent().log.start().index > 0;
-        let unnamed = if knows_first { first } else { ServerSet::default() };
-        named.unwrap_or(Configuration::simple(unnamed))
+        let knows_initial = first.contains(node.id()) || node.persistent().log.start().index > 0;
+        let fallback = if knows_initial { first } else { ServerSet::default() };
+        in_log.unwrap_or(Configuration::simple(fallback))
     }
 
     fn check_server(&mut self, cluster: &Cluster, server: &Server) {
@@ -232,8 +233,9 @@ impl Audit {
         self.check_committed(server);
     }
 
-    /// Checks that every counted vote was granted. A voter that moved to a later term before its
-    /// vote was durable has no record of it, but can no longer vote in that term either.
+    /// Checks that every counted vote was granted. The auditor has no record of a vote if the voter
+    /// moved to a later term before the vote was durable. That is safe, because the voter can no
+    /// longer vote in the earlier term.
     fn check_votes(&self, server: &Server, votes: ServerSet) {
         let term = server.current_term();
         assert_eq!(server.persistent().voted_for, Some(server.id()), "it votes for itself");
@@ -249,7 +251,7 @@ impl Audit {
 
     fn check_leader(&mut self, cluster: &Cluster, server: &Server) {
         let (id, term) = (server.id(), server.current_term());
-        let leader = server.role().as_leader().expect("it leads");
+        let leader = server.role().as_leader().expect("the server is a leader");
         // Election Safety. When a leader is first seen, its configuration is the one that elected
         // it.
         let known = self.leaders.get(&term).copied();
@@ -257,7 +259,7 @@ impl Audit {
         let won = server.configuration().has_quorum(leader.votes, BrokenRules::default());
         assert!(known.is_some() || won, "{id} has not won term {term}");
         self.leaders.insert(term, id);
-        // Leader Append-Only, and `matchIndex` never decreases unless it is reset.
+        // Check Leader Append-Only, and that `matchIndex` never decreases unless it is reset to 0.
         let now = LeaderState {
             term,
             log: self.log(id).to_vec(),
@@ -279,9 +281,9 @@ impl Audit {
         self.check_progress(cluster, server);
     }
 
-    /// Checks that a leader's commit is stored on a majority, or on both in a joint configuration,
-    /// and ends with an entry of its own term. A leader that removed itself has already stepped
-    /// down by now.
+    /// Checks that a leader's newly committed entries are stored on a majority (both majorities in
+    /// a joint configuration), and that the last of them is from the leader's own term. This
+    /// includes a leader that has just committed its own removal and stepped down.
     fn check_commit(&mut self, cluster: &Cluster, server: &Server) {
         let (id, term) = (server.id(), server.current_term());
         let commit = server.volatile().commit_index as usize;
@@ -303,7 +305,8 @@ impl Audit {
             let holders = cluster.nodes().iter().filter(holds).map(Node::id).collect();
             let mut candidates = configurations.iter().flatten();
             assert!(
-                candidates.any(|of| of.has_quorum(holders, BrokenRules::default())),
+                candidates
+                    .any(|configuration| configuration.has_quorum(holders, BrokenRules::default())),
                 "{entry} is not stored on a quorum"
             );
             self.committed.push((entry, term));
@@ -312,7 +315,7 @@ impl Audit {
     }
 
     /// Checks State Machine Safety: a server commits only entries that a leader has committed, and
-    /// reaches the same state from them.
+    /// applying them produces the same values as in the auditor's state machine.
     fn check_committed(&mut self, server: &Server) {
         let (id, volatile) = (server.id(), server.volatile());
         let commit = volatile.commit_index as usize;
@@ -320,10 +323,10 @@ impl Audit {
         assert!(commit <= self.committed.len(), "{id} commits more than any leader");
         assert!(
             self.log(id)[..commit].iter().eq(committed.take(commit)),
-            "{id} commits other entries"
+            "{id} commits entries that no leader committed"
         );
         let applied = self.machine.at(volatile.last_applied);
-        assert!(server.applied().eq(applied), "{id} applies other values");
+        assert!(server.applied().eq(applied), "{id} applies the wrong values");
         self.applied = self.applied.max(commit);
     }
 
@@ -341,25 +344,26 @@ impl Audit {
             assert!(snapshot.state.values().eq(values), "{id}'s snapshot");
             let covered = &self.log(id)[..last.index as usize];
             assert_eq!(covered.last().map(|entry| entry.term), Some(last.term));
-            let named = covered.iter().rev().find_map(|entry| entry.payload.members());
+            let in_log = covered.iter().rev().find_map(|entry| entry.payload.members());
             let first = Configuration::simple(ServerSet::first(cluster.settings().servers));
             assert_eq!(
                 snapshot.configuration,
-                named.unwrap_or(first),
+                in_log.unwrap_or(first),
                 "members of {id}'s snapshot"
             );
         }
     }
 
-    /// Checks a leader's progress records: nextIndex is after matchIndex and within its log, and
-    /// every server in its term agrees with it up to matchIndex.
+    /// Checks a leader's progress records. Each `nextIndex` must be greater than `matchIndex` and
+    /// at most one past the end of the leader's log. Every server in the leader's term must have
+    /// the same log as the leader up to `matchIndex`.
     fn check_progress(&self, cluster: &Cluster, server: &Server) {
         let Some(leader) = server.role().as_leader() else { return };
         let last_index = server.persistent().log.last_index();
         for follower in cluster.nodes().iter().filter(|node| node.id() != server.id()) {
             let progress = &leader.progress[follower.id().slot()];
-            let may_be_next = progress.match_index + 1..=last_index + 1;
-            assert!(may_be_next.contains(&progress.next_index), "nextIndex in {may_be_next:?}");
+            let valid_range = progress.match_index + 1..=last_index + 1;
+            assert!(valid_range.contains(&progress.next_index), "nextIndex in {valid_range:?}");
             if follower.persistent().current_term == server.current_term() {
                 let matched = progress.match_index as usize;
                 let theirs = self.log(follower.id()).get(..matched);
@@ -450,7 +454,10 @@ fn check_messages(cluster: &Cluster) {
 
 fn match_indexes(server: &Server) -> Vec<Index> {
     let leader = server.role().as_leader();
-    leader.iter().flat_map(|leader| leader.progress.iter().map(|of| of.match_index)).collect()
+    leader
+        .iter()
+        .flat_map(|leader| leader.progress.iter().map(|progress| progress.match_index))
+        .collect()
 }
 
 /// Returns the running voters.

@@ -13,7 +13,7 @@ use test_support::schedule::{
 use super::cases;
 
 /// Returns the cluster after the first part of a schedule, and the remaining actions.
-fn halfway(schedule: &Schedule, at: f64) -> (Cluster, &[RandomAction]) {
+fn run_first_part(schedule: &Schedule, at: f64) -> (Cluster, &[RandomAction]) {
     let (before, after) = schedule.actions.split_at((schedule.actions.len() as f64 * at) as usize);
     let mut cluster = schedule.cluster();
     for action in before {
@@ -115,7 +115,7 @@ fn without_randomness(mut schedule: Schedule, broken: BrokenRules) -> Schedule {
     schedule
 }
 
-fn any_broken() -> impl Strategy<Value = BrokenRules> {
+fn disabled_rules() -> impl Strategy<Value = BrokenRules> {
     let rule = prop::sample::select(&BreakableRule::ALL);
     prop_oneof![
         2 => Just(BrokenRules::default()),
@@ -128,7 +128,7 @@ proptest! {
 
     #[test]
     fn a_continued_run_violates_no_property(schedule in all_schedules(), at in 0.0..1.0_f64) {
-        let (cluster, after) = halfway(&schedule, at);
+        let (cluster, after) = run_first_part(&schedule, at);
         let mut continued = continue_from(&cluster).expect("the run has no violation");
         for action in after.iter().chain(&schedule.actions) {
             action.apply(&mut continued, &mut Vec::new(), &mut |_, _| {});
@@ -138,15 +138,16 @@ proptest! {
 
     #[test]
     fn in_hold_mode_a_continued_run_matches_the_original(
-        (schedule, broken) in (all_schedules(), any_broken()),
+        (schedule, broken) in (all_schedules(), disabled_rules()),
         at in 0.0..1.0_f64,
     ) {
         let schedule = without_randomness(schedule, broken);
-        let (mut cluster, after) = halfway(&schedule, at);
+        let (mut cluster, after) = run_first_part(&schedule, at);
         let Some(mut continued) = continue_from(&cluster) else {
             return Ok(());
         };
-        // The new run restarts such a transfer with the newest snapshot.
+        // Skip runs with a snapshot transfer in progress, because the continued run may restart the
+        // transfer with a newer snapshot.
         let has_transfer = |server: &raft::Server| {
             let leader = server.role().as_leader();
             leader.is_some_and(|it| it.progress.iter().any(|progress| progress.snapshot.is_some()))

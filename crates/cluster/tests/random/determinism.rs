@@ -10,7 +10,7 @@ proptest! {
     #![proptest_config(cases(150))]
 
     #[test]
-    fn the_same_schedule_makes_the_same_events(schedule in schedules(50..200)) {
+    fn the_same_schedule_produces_the_same_events(schedule in schedules(50..200)) {
         let run = || {
             let mut cluster = schedule.cluster();
             let mut events = Vec::new();
@@ -31,14 +31,14 @@ proptest! {
             action.apply(&mut original, &mut Vec::new(), &mut |_, _| {});
         }
         let mut clone = original.clone();
-        let [events, of_clone] = [&mut original, &mut clone].map(|cluster| {
+        let [events, clone_events] = [&mut original, &mut clone].map(|cluster| {
             let mut events = Vec::new();
             for action in after {
                 action.apply(cluster, &mut events, &mut |_, _| {});
             }
             events
         });
-        prop_assert!(events == of_clone && original == clone);
+        prop_assert!(events == clone_events && original == clone);
     }
 }
 

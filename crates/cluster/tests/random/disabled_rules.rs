@@ -67,7 +67,8 @@ fn violated_property(schedule: &Schedule, broken: BrokenRules) -> Option<Propert
     let mut cluster = Schedule { settings, actions: Vec::new() }.cluster();
     let mut events = Vec::new();
     for action in &schedule.actions {
-        // Bounds the time that a run without a leader, or with two, can take.
+        // Limit how far the clock advances, because a run with no leader or with two is slow to
+        // simulate.
         let action = if let RandomAction::Run(span) = action {
             &RandomAction::Run(*span.min(&500_000))
         } else {
@@ -84,11 +85,11 @@ fn violated_property(schedule: &Schedule, broken: BrokenRules) -> Option<Propert
 
 /// Returns how many schedules it takes to violate one of the properties that depend on the rule.
 fn schedules_until_violation(rule: BreakableRule) -> Option<usize> {
-    let (kind, properties) = schedules_for(rule)?;
+    let (strategy, properties) = schedules_for(rule)?;
     let mut runner = TestRunner::new(cases(1));
     let broken = BrokenRules::default().with(rule);
     (1..=MAX_SCHEDULES).find(|_| {
-        let schedule = kind.new_tree(&mut runner).expect("a schedule is generated").current();
+        let schedule = strategy.new_tree(&mut runner).expect("a schedule is generated").current();
         let violated = violated_property(&schedule, broken);
         let due_to_rule = || violated_property(&schedule, BrokenRules::default()).is_none();
         violated.is_some_and(|property| properties.contains(&property)) && due_to_rule()

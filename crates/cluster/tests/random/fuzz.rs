@@ -123,7 +123,7 @@ fn persistent() -> impl Strategy<Value = Persistent> {
 fn settings() -> impl Strategy<Value = Settings> {
     let times = || prop_oneof![4 => 0..400_000_u64, 1 => number()];
     (times(), times(), times(), times(), times(), times(), any::<(u8, u8, u8)>()).prop_map(
-        |(min, max, heartbeat_us, retry_us, latency_min_us, latency_max_us, small)| Settings {
+        |(min, max, heartbeat_us, retry_us, latency_min_us, latency_max_us, bytes)| Settings {
             servers: 3,
             seed: 0,
             raft: Config {
@@ -131,26 +131,26 @@ fn settings() -> impl Strategy<Value = Settings> {
                 election_timeout_max_us: max,
                 heartbeat_us,
                 retry_us,
-                max_entries: usize::from(small.0),
-                no_op: small.0 % 2 == 0,
-                pre_vote: small.0 % 3 == 0,
-                check_quorum: small.0 % 5 == 0,
-                leader_stickiness: small.0 % 11 != 0,
-                back_up_by_terms: small.1 % 2 == 0,
-                pipeline: usize::from(small.1 % 20),
-                single_server_changes: small.2 % 2 == 1,
-                snapshot_at: small.0.is_multiple_of(7).then_some(usize::from(small.0)),
-                snapshot_chunk: usize::from(small.0),
+                max_entries: usize::from(bytes.0),
+                no_op: bytes.0 % 2 == 0,
+                pre_vote: bytes.0 % 3 == 0,
+                check_quorum: bytes.0 % 5 == 0,
+                leader_stickiness: bytes.0 % 11 != 0,
+                back_up_by_terms: bytes.1 % 2 == 0,
+                pipeline: usize::from(bytes.1 % 20),
+                single_server_changes: bytes.2 % 2 == 1,
+                snapshot_at: bytes.0.is_multiple_of(7).then_some(usize::from(bytes.0)),
+                snapshot_chunk: usize::from(bytes.0),
                 ..Config::default()
             },
             latency_min_us,
             latency_max_us,
-            loss_percent: small.1,
-            duplication_percent: small.2,
-            client_retry_us: small.1.is_multiple_of(2).then_some(retry_us),
-            disk_us: small.2.is_multiple_of(2).then_some((min / 4, max / 4)),
-            disk_lies: ServerSet::first(usize::from(small.2 % 4)),
-            clocks: ClockDrifts::default().with(s(2), small.2.cast_signed()),
+            loss_percent: bytes.1,
+            duplication_percent: bytes.2,
+            client_retry_us: bytes.1.is_multiple_of(2).then_some(retry_us),
+            disk_us: bytes.2.is_multiple_of(2).then_some((min / 4, max / 4)),
+            disk_lies: ServerSet::first(usize::from(bytes.2 % 4)),
+            clocks: ClockDrifts::default().with(s(2), bytes.2.cast_signed()),
         },
     )
 }
@@ -178,7 +178,7 @@ fn command() -> impl Strategy<Value = Command> {
         1 => server().prop_map(Command::ReadHere),
         3 => group().prop_map(Command::ChangeMembers),
         3 => (prop::sample::select(LearnerChange::ALL.to_vec()), server())
-            .prop_map(|(change, of)| Command::ChangeLearner(change, of)),
+            .prop_map(|(change, id)| Command::ChangeLearner(change, id)),
         2 => server().prop_map(Command::TakeSnapshot),
         1 => (server(), server()).prop_map(|(from, to)| Command::Transfer(from, to)),
         1 => rule().prop_map(Command::Break),
@@ -213,7 +213,7 @@ proptest! {
     ) {
         let mut cluster = schedule.cluster();
         let mut events = Vec::new();
-        let boots = states.into_iter().map(|(server, persistent)| Command::Boot(server, persistent));
+        let boots = states.into_iter().map(|(server, state)| Command::Boot(server, state));
         let inputs = boots.map(FuzzInput::Command).chain(inputs);
         for input in inputs {
             match input {

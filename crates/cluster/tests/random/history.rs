@@ -1,4 +1,5 @@
-//! Every moment of a recorded history can be reached by seeking, and matches a fresh replay.
+//! Every moment (simulation step) of a recorded history can be reached by seeking, and matches a
+//! fresh replay.
 
 use std::rc::Rc;
 
@@ -47,7 +48,7 @@ impl Recorder {
         self.cluster = after;
     }
 
-    fn all(mut self, schedule: &Schedule) -> Self {
+    fn run_schedule(mut self, schedule: &Schedule) -> Self {
         schedule.actions.iter().for_each(|action| self.run_action(action));
         self
     }
@@ -75,8 +76,8 @@ fn assert_every_moment_is_reachable(recorder: &Recorder) {
 fn assert_replay_matches(run: &Run, recorder: &Recorder) {
     let mut states = recorder.states[1..].iter();
     let end = run.play(|cluster, events| {
-        let known = states.next().expect("the run has no more moments");
-        assert_eq!((cluster, events), (&*known.0, &known.1[..]));
+        let expected = states.next().expect("the run has no more moments");
+        assert_eq!((cluster, events), (&*expected.0, &expected.1[..]));
     });
     assert_eq!(end.as_ref(), Ok(&*recorder.states[recorder.states.len() - 1].0));
     assert!(states.next().is_none());
@@ -87,7 +88,7 @@ proptest! {
 
     #[test]
     fn every_moment_is_reachable_and_matches_a_replay(schedule in schedules(1..60)) {
-        let recorder = Recorder::new(&schedule).all(&schedule);
+        let recorder = Recorder::new(&schedule).run_schedule(&schedule);
         assert_every_moment_is_reachable(&recorder);
         assert_replay_matches(&recorder.history.branch().run(), &recorder);
     }
@@ -98,12 +99,12 @@ proptest! {
         other in schedules(1..40),
         fraction in 0.0..1.0,
     ) {
-        let mut recorder = Recorder::new(&schedule).all(&schedule);
+        let mut recorder = Recorder::new(&schedule).run_schedule(&schedule);
         let (old, len) = (recorder.history.branch().id(), recorder.states.len());
-        let known = recorder.states.clone();
+        let old_states = recorder.states.clone();
         recorder.rewind((len as f64 * fraction) as usize);
         let position = recorder.states.len() as u64 - 1;
-        let mut recorder = recorder.all(&other);
+        let mut recorder = recorder.run_schedule(&other);
         let new = recorder.history.branch().clone();
         if new.id() == old {
             // The new commands repeated the old ones, so no branch was needed.
@@ -114,18 +115,18 @@ proptest! {
             prop_assert_eq!(fork.branch, old);
             prop_assert!(fork.place >= position);
             prop_assert!(recorder.history.look_at(old));
-            recorder.states = known;
+            recorder.states = old_states;
             assert_every_moment_is_reachable(&recorder);
         }
     }
 
     #[test]
     fn seeking_by_time_finds_the_last_moment_at_or_before_it(schedule in schedules(1..40)) {
-        let recorder = Recorder::new(&schedule).all(&schedule);
+        let recorder = Recorder::new(&schedule).run_schedule(&schedule);
         let branch = recorder.history.branch();
         let times: Vec<u64> = recorder.states.iter().map(|(cluster, _)| cluster.now()).collect();
-        let asked = times.iter().flat_map(|&time| [time.saturating_sub(1), time, time + 1]);
-        for time in asked {
+        let queries = times.iter().flat_map(|&time| [time.saturating_sub(1), time, time + 1]);
+        for time in queries {
             let last = times.partition_point(|&at| at <= time).saturating_sub(1);
             prop_assert_eq!(branch.place_at(time), last as u64, "at {}", time);
         }
@@ -133,7 +134,7 @@ proptest! {
 
     #[test]
     fn marks_are_in_order_and_belong_to_moments(schedule in schedules(1..40)) {
-        let recorder = Recorder::new(&schedule).all(&schedule);
+        let recorder = Recorder::new(&schedule).run_schedule(&schedule);
         let branch = recorder.history.branch();
         prop_assert!(branch.marks().is_sorted_by_key(|mark| mark.place));
         for mark in branch.marks() {

@@ -42,7 +42,7 @@ fn try_messages(cluster: &Cluster, coverage: &mut Coverage) {
 /// detectable. If the original changed nothing, the duplicate arrives at the same time instead,
 /// because leader stickiness could expire within that microsecond (§6).
 fn try_message(before: &Server, envelope: &Rc<Envelope>, now: Micros, coverage: &mut Coverage) {
-    // Skip the case in which that microsecond makes a follower read due for a retry.
+    // Skip this message if the extra microsecond would make a follower read due for a retry.
     let timeout = 2 * before.config().retry_us;
     if before.volatile().reads.iter().any(|read| read.asked_at + timeout == now + 1) {
         return;
@@ -84,7 +84,8 @@ fn try_message(before: &Server, envelope: &Rc<Envelope>, now: Micros, coverage: 
     let is_reply =
         |(to, message): &(ServerId, Message)| *to == envelope.from && message.kind().is_reply();
     assert!(second.iter().all(is_reply), "{before:?} sent more than a reply to {envelope:?}");
-    // A reply gets no reply. Anything that it unblocks, such as a read index, is sent only once.
+    // A duplicated reply must trigger no messages. Anything that the original unblocked, such as a
+    // read index for a follower, is sent only once.
     let is_request = !envelope.message.kind().is_reply();
     let replies: Vec<_> = first.into_iter().filter(|sent| is_request && is_reply(sent)).collect();
     assert_eq!(replies, second, "{envelope:?} got different replies from {before:?}");
@@ -175,9 +176,9 @@ proptest! {
     }
 }
 
-/// Checks that many of the tried messages change their receivers.
+/// Checks that the tests are not vacuous: many of the sampled messages must change their receivers.
 #[test]
-fn the_tried_messages_change_their_receivers() {
+fn many_sampled_messages_change_their_receivers() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
 

@@ -20,7 +20,7 @@ struct Lab {
 }
 
 impl Lab {
-    fn of(settings: Settings) -> Self {
+    fn new(settings: Settings) -> Self {
         let cluster = Cluster::new(settings).expect("the settings are valid");
         let (random, submitted) = (settings.seed, 0);
         Self { cluster, audit: Audit::default(), acknowledged: BTreeSet::new(), submitted, random }
@@ -28,7 +28,7 @@ impl Lab {
 
     /// Creates a cluster whose network loses, duplicates and reorders messages.
     fn unreliable(servers: usize, seed: u64, raft: Config) -> Self {
-        Self::of(Settings {
+        Self::new(Settings {
             servers,
             seed,
             raft,
@@ -41,7 +41,7 @@ impl Lab {
     }
 
     fn reliable(servers: usize, seed: u64) -> Self {
-        Self::of(Settings { servers, seed, ..Settings::default() })
+        Self::new(Settings { servers, seed, ..Settings::default() })
     }
 
     /// Returns a deterministic pseudorandom number below `end`.
@@ -83,7 +83,7 @@ impl Lab {
     }
 
     /// Partitions these servers from the rest. An empty list heals the network.
-    fn cut_off(&mut self, numbers: &[usize]) {
+    fn isolate(&mut self, numbers: &[usize]) {
         self.try_apply(&Command::Heal);
         if !numbers.is_empty() {
             self.try_apply(&Command::Split(vec![servers(numbers)]));
@@ -161,7 +161,7 @@ fn a_lost_leader_is_replaced_and_no_majority_means_no_new_leader() {
         let mut lab = Lab::reliable(3, seed);
         lab.run(1_000_000);
         let first = lab.leader();
-        lab.cut_off(&[first.number()]);
+        lab.isolate(&[first.number()]);
         lab.run(1_500_000);
         let second = lab.leader();
         assert_ne!(second, first);
@@ -183,11 +183,14 @@ fn seven_servers_survive_many_elections() {
         lab.run(1_000_000);
         for _ in 0..10 {
             let first = lab.random_below(7);
-            let out: Vec<usize> = (0..3).map(|nth| (first + nth * 2) % 7 + 1).collect();
-            lab.cut_off(&out);
+            let isolated: Vec<usize> = (0..3).map(|nth| (first + nth * 2) % 7 + 1).collect();
+            lab.isolate(&isolated);
             lab.run(2_000_000);
-            assert!(!out.contains(&lab.leader().number()), "the newest leader is on this side");
-            lab.cut_off(&[]);
+            assert!(
+                !isolated.contains(&lab.leader().number()),
+                "the newest leader is in the majority"
+            );
+            lab.isolate(&[]);
             lab.run(500_000);
         }
         assert!(lab.audit.coverage.elections > 5);
@@ -195,17 +198,17 @@ fn seven_servers_survive_many_elections() {
     });
 }
 
-/// Lab 3B: the cluster keeps committing without a minority of its followers, but not without a
-/// majority.
+/// Lab 3B: the cluster keeps committing while a minority of the servers is unreachable, but not
+/// while a majority is.
 #[test]
 fn agreement_needs_only_a_majority() {
     on_each_seed(|seed| {
         let mut lab = Lab::reliable(5, seed);
         lab.run(1_000_000);
         let leader = lab.leader();
-        lab.cut_off(&[lab.nth_after(leader, 1), lab.nth_after(leader, 2)]);
+        lab.isolate(&[lab.nth_after(leader, 1), lab.nth_after(leader, 2)]);
         lab.assert_commits_within(1_000_000);
-        lab.cut_off(&[1, 2, 3].map(|offset| lab.nth_after(leader, offset)));
+        lab.isolate(&[1, 2, 3].map(|offset| lab.nth_after(leader, offset)));
         let lost = lab.submit(Some(leader));
         lab.run(2_000_000);
         assert!(!lab.acknowledged.contains(&lost), "three of five are gone");
@@ -222,12 +225,12 @@ fn a_partitioned_leader_rejoins() {
         lab.run(1_000_000);
         lab.assert_commits_within(1_000_000);
         let first = lab.leader();
-        lab.cut_off(&[first.number()]);
+        lab.isolate(&[first.number()]);
         lab.submit_many(3, Some(first));
         lab.run(1_000_000);
         lab.assert_commits_within(2_000_000);
         let second = lab.leader();
-        lab.cut_off(&[second.number()]);
+        lab.isolate(&[second.number()]);
         lab.run(1_000_000);
         lab.assert_commits_within(4_000_000);
         lab.assert_recovers();
@@ -243,7 +246,7 @@ fn widely_diverged_logs_converge() {
         lab.assert_commits_within(1_000_000);
         let first = lab.leader();
         // The leader and one follower append many entries that never commit.
-        lab.cut_off(&[first.number(), lab.nth_after(first, 1)]);
+        lab.isolate(&[first.number(), lab.nth_after(first, 1)]);
         lab.submit_many(40, Some(first));
         lab.run(1_500_000);
         // The others commit many entries, then lose their majority and append many more.
@@ -254,7 +257,7 @@ fn widely_diverged_logs_converge() {
         let majority = [2, 3, 4].map(|offset| lab.nth_after(first, offset));
         let lost =
             majority.into_iter().find(|&number| number != second.number()).expect("two others");
-        lab.cut_off(&[lost, first.number(), lab.nth_after(first, 1)]);
+        lab.isolate(&[lost, first.number(), lab.nth_after(first, 1)]);
         lab.submit_many(40, Some(second));
         lab.run(1_500_000);
         lab.assert_recovers();
@@ -328,14 +331,14 @@ fn snapshots_with_crashes_on_an_unreliable_network() {
             if round % 2 == 0 {
                 lab.try_apply(&Command::Crash(victim));
             } else {
-                lab.cut_off(&[victim.number()]);
+                lab.isolate(&[victim.number()]);
             }
             for _ in 0..12 {
                 lab.submit(None);
                 lab.run(60_000);
             }
             lab.try_apply(&Command::Restart(victim));
-            lab.cut_off(&[]);
+            lab.isolate(&[]);
             lab.run(600_000);
         }
         assert!(lab.audit.coverage.installs > 3, "{:?}", lab.audit.coverage);
@@ -358,23 +361,24 @@ fn retried_commands_are_applied_once_on_an_unreliable_network() {
             let victim = lab.random_below(5) + 1;
             match round % 8 {
                 1 => lab.try_apply(&Command::Crash(s(victim))),
-                3 => lab.cut_off(&[victim, victim % 5 + 1]),
-                5 => lab.cut_off(&[]),
+                3 => lab.isolate(&[victim, victim % 5 + 1]),
+                5 => lab.isolate(&[]),
                 7 => ServerSet::first(5).iter().for_each(|it| lab.try_apply(&Command::Restart(it))),
                 _ => {}
             }
             lab.run(150_000);
         }
-        lab.cut_off(&[]);
+        lab.isolate(&[]);
         ServerSet::first(5).iter().for_each(|it| lab.try_apply(&Command::Restart(it)));
         lab.run(15_000_000);
         assert_eq!(lab.cluster.clients().waiting(), 0, "every client was answered");
-        assert_eq!(lab.acknowledged.len(), lab.submitted, "each command once");
+        assert_eq!(lab.acknowledged.len(), lab.submitted, "every command was acknowledged");
         assert!(lab.audit.coverage.reads > 20, "{:?}", lab.audit.coverage);
     });
 }
 
-/// Not in the labs: the membership changes on an unreliable network while leaders crash.
+/// Changes the membership on an unreliable network while leaders crash. The MIT labs have no such
+/// test.
 #[test]
 fn membership_changes_on_an_unreliable_network() {
     on_each_seed(|seed| {

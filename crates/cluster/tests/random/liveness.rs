@@ -15,7 +15,7 @@ use super::cases;
 /// The virtual time allowed after the last fault for electing a leader that all servers know.
 const RECOVERY_US: Micros = 20_000_000;
 
-/// The virtual time after which no timer from before the last fault remains.
+/// The virtual time needed for every timer that was started before the last fault to expire.
 const SETTLING_US: Micros = 1_000_000;
 
 /// The virtual time allowed for answering a request and applying it everywhere. The leader backs up
@@ -29,13 +29,13 @@ fn repair(cluster: &mut Cluster) {
     let defaults = Config::default();
     // A server that was removed without knowing it keeps starting elections. Without leader
     // stickiness (§6), only pre-vote stops it from deposing every leader (dissertation §4.2.3).
-    let all_vote = cluster.configuration() == Configuration::simple(cluster.servers());
+    let all_are_voters = cluster.configuration() == Configuration::simple(cluster.servers());
     let fault_free = Settings {
         raft: Config {
             heartbeat_us: defaults.heartbeat_us,
             retry_us: defaults.retry_us,
             max_entries: defaults.max_entries,
-            leader_stickiness: raft.leader_stickiness || !all_vote,
+            leader_stickiness: raft.leader_stickiness || !all_are_voters,
             ..raft
         },
         servers,
@@ -46,9 +46,9 @@ fn repair(cluster: &mut Cluster) {
         ..Settings::default()
     };
     let restarts = ids.iter().flat_map(|&id| [Command::Restart(id), Command::Resume(id)]);
-    // A restart clears a write failure that has not happened yet.
-    let doomed = ids.iter().filter(|&&id| cluster.will_fail_to_write(id));
-    let crashes: Vec<Command> = doomed.map(|&id| Command::Crash(id)).collect();
+    // Crash and restart any server whose next write is set to fail, which cancels the failure.
+    let will_fail = ids.iter().filter(|&&id| cluster.will_fail_to_write(id));
+    let crashes: Vec<Command> = will_fail.map(|&id| Command::Crash(id)).collect();
     let commands = [Command::Heal, Command::Flow, Command::Set(fault_free)];
     let commands = commands.into_iter().chain(crashes).chain(restarts);
     for command in commands {
@@ -113,8 +113,9 @@ fn check_recovery(schedule: &Schedule) {
     assert!(has_one_leader(&cluster), "no leader: {}", describe(&cluster));
 
     // A follower keeps its extra entries until one from the new leader replaces them, so submit a
-    // command. That leader may have been removed and step down once the command commits. Reads then
-    // need an entry from its successor (§8), so submit a second command.
+    // command. If that leader has been removed from the cluster, it steps down once the command
+    // commits. Its successor cannot answer reads until it commits an entry of its own (§8), so
+    // submit a second command.
     let mut kinds = Vec::new();
     for value in ["next-to-last", "last"] {
         let mut events = Vec::new();
@@ -127,9 +128,11 @@ fn check_recovery(schedule: &Schedule) {
     assert!(has_agreed(&cluster), "no agreement: {}", describe(&cluster));
     assert!(has_caught_up(&cluster), "a server lags behind: {}", describe(&cluster));
     assert_eq!(cluster.clients().waiting(), 0, "a client is still waiting: {}", describe(&cluster));
-    assert!(
-        kinds.iter().any(|kind| matches!(kind, EventKind::Client(ClientEvent::Answered(_, value)) if value.as_str() == "last"))
-    );
+    let answers_last = |kind: &EventKind| match kind {
+        EventKind::Client(ClientEvent::Answered(_, value)) => value.as_str() == "last",
+        _ => false,
+    };
+    assert!(kinds.iter().any(answers_last));
 }
 
 proptest! {

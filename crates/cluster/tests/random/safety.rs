@@ -10,7 +10,7 @@ use super::audit::{Audit, Coverage};
 use super::cases;
 
 /// Runs a schedule, auditing after each command.
-fn audited(schedule: &Schedule) -> Coverage {
+fn run_with_audit(schedule: &Schedule) -> Coverage {
     let mut cluster = schedule.cluster();
     let mut audit = Audit::default();
     let mut events = Vec::new();
@@ -29,49 +29,49 @@ proptest! {
 
     #[test]
     fn every_property_holds_after_every_event(schedule in schedules(100..250)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_with_all_features_combined(schedule in all_features(100..250)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_during_leader_churn(schedule in leader_churn(100..300)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_during_contested_elections(schedule in contested_elections(50..200)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_during_membership_changes(schedule in membership_changes(100..250)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_during_single_server_changes(
         schedule in one_server_changes(100..250),
     ) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_during_learner_changes(schedule in learner_changes(100..250)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_with_slow_disks(schedule in slow_disks(100..300)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 
     #[test]
     fn every_property_holds_during_snapshot_transfers(schedule in snapshot_transfers(100..250)) {
-        audited(&schedule);
+        run_with_audit(&schedule);
     }
 }
 
@@ -83,17 +83,17 @@ fn the_schedules_cover_every_feature() {
 
     let mut runner = TestRunner::new(cases(1));
     let mut all: Vec<Coverage> = Vec::new();
-    for kind in [
+    for strategy in [
         schedules(100..250).boxed(),
         membership_changes(100..250).boxed(),
         snapshot_transfers(100..250).boxed(),
     ] {
         for _ in 0..20 {
-            let tree = kind.new_tree(&mut runner).expect("a schedule is generated");
-            all.push(audited(&tree.current()));
+            let tree = strategy.new_tree(&mut runner).expect("a schedule is generated");
+            all.push(run_with_audit(&tree.current()));
         }
     }
-    let sum = |what: fn(&Coverage) -> usize| all.iter().map(what).sum::<usize>();
+    let sum = |counter: fn(&Coverage) -> usize| all.iter().map(counter).sum::<usize>();
     for (name, found, minimum) in [
         ("audits", sum(|coverage| coverage.audits), 50_000),
         ("elections", sum(|coverage| coverage.elections), 150),

@@ -1,7 +1,8 @@
 //! Schedules that hold a few messages back for several terms and then deliver them.
 //!
-//! The other generators delay a message by a bounded latency, so a request almost never survives
-//! until its sender leads again, and its reply almost never survives one more election.
+//! The other schedule generators delay a message only by a bounded latency. In their runs, a
+//! request almost never stays in flight until its sender becomes leader again, and the reply almost
+//! never outlasts yet another election.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -23,19 +24,21 @@ const MAX_HELD: usize = 6;
 
 const SERVERS: usize = 3;
 
-/// A cluster in hold mode whose messages are delivered, dropped or held back at random.
+/// A cluster with a paused clock, whose messages are delivered, dropped or held back at random.
 struct Driver {
     cluster: Cluster,
     random: Pcg32,
-    /// The messages that are held back, each with the highest term in the cluster at that time.
+    /// The messages that are held back, each with the cluster's highest term at the time it was
+    /// held.
     held: BTreeMap<EnvelopeId, Term>,
     /// For each reply in flight, the term of the request that it answers.
     request_terms: BTreeMap<EnvelopeId, Term>,
     /// The server whose messages are dropped, unless they were held.
     isolated: Option<ServerId>,
-    /// How many replies reached a leader that sent the request in an earlier term.
+    /// The number of replies that reached a leader but answered a request from one of its earlier
+    /// terms.
     stale_replies: usize,
-    /// A description of the first such reply that changed the leader's state.
+    /// A description of the first stale reply that changed the leader's state.
     first_effect: Option<String>,
 }
 

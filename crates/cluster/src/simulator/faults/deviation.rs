@@ -1,8 +1,9 @@
-//! Makes a server violate the protocol in its reply to a request, as a user who plays that server
-//! might.
+//! Deviations: forced responses that may violate the protocol. When a user plays the part of a
+//! server and answers a request incorrectly, the simulator uses a deviation to make that server
+//! accept, reject or ignore the request.
 //!
-//! A forced acceptance is processed as if the request had passed every check. A forced rejection,
-//! like a withheld reply, leaves the server's persistent state unchanged.
+//! If the server is forced to accept, it processes the request as if every check had passed. If it
+//! is forced to reject or to stay silent, its persistent state does not change.
 
 use std::rc::Rc;
 
@@ -71,7 +72,8 @@ impl Cluster {
         true
     }
 
-    /// Steps the receiver with the rules that could reject the request temporarily disabled.
+    /// Makes the receiver accept a request, by temporarily disabling the rules that could reject
+    /// it.
     fn force_accept(&mut self, envelope: &Envelope, events: &mut Vec<Event>) {
         let (now, config) = (self.now, self.settings.config_of(envelope.to));
         let checks = [

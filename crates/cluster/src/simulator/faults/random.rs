@@ -1,9 +1,9 @@
-//! Random fault injection. Every fault is an ordinary command, so such a run replays like any
-//! other.
+//! Random fault injection. Every fault is an ordinary command, so a run with random faults can be
+//! replayed like any other.
 //!
 //! The injector is stateless: its next command depends only on the seed, the rate, the time and the
-//! cluster. It alternates between a fault phase and a recovery phase, in which servers come back,
-//! partitions heal and the cluster has time to elect a leader.
+//! cluster. It alternates between a fault phase and a recovery phase. During recovery, servers come
+//! back, partitions heal and the cluster has time to elect a leader.
 
 use raft::{MAX_SERVERS, Micros, ServerId, ServerSet};
 use rand_pcg::Pcg32;
@@ -55,7 +55,8 @@ impl Cluster {
         self.servers().len() as u64 + 1 + elections.div_ceil(TICK_US)
     }
 
-    /// Returns the next repair: healing the network first, then restarting or resuming each server.
+    /// Returns the next command that undoes a fault, or `None` if the cluster is healthy. The
+    /// network is healed first, and then each server is restarted or resumed.
     #[must_use]
     pub fn mending(&self) -> Option<Command> {
         let heal = (!self.network().is_whole()).then_some(Command::Heal);
@@ -67,7 +68,8 @@ impl Cluster {
         heal.or_else(|| self.nodes().iter().find_map(recover))
     }
 
-    /// Picks a random applicable fault or repair.
+    /// Picks a random fault or repair that the cluster would accept. Repairs are listed twice to
+    /// make them more likely.
     fn fault(&self, rng: &mut FaultRng) -> Option<Command> {
         let (up, down): (Vec<&Node>, Vec<&Node>) = self.nodes().iter().partition(|it| it.is_up());
         let mut faults = Vec::new();

@@ -1,9 +1,10 @@
 //! Forces a split vote, using only simultaneous timeouts and delayed messages.
 //!
 //! Several election timers expire together, so those servers become candidates in the same term.
-//! The remaining voters are divided evenly among the candidates, and each receives its candidate's
-//! `RequestVote` first. Requests to voters that would complete a majority are held back until the
-//! term is over. The servers themselves follow the protocol as usual.
+//! The remaining voters are divided evenly among the candidates, and each voter receives the
+//! `RequestVote` of its assigned candidate first. If a voter would give some candidate a majority,
+//! all requests to that voter are held back until the term is over. The servers themselves follow
+//! the protocol as usual.
 
 use raft::{MAX_SERVERS, Message, RequestVote, Server, ServerId, ServerSet, Term, is_up_to_date};
 
@@ -11,7 +12,8 @@ use crate::network::{Envelope, Network};
 use crate::node::Node;
 use crate::rejection::Refusal;
 
-/// The maximum number of timeouts used to bring a lagging server into the term of the split vote.
+/// The maximum number of times that a lagging candidate is made to time out. Each timeout advances
+/// it by one term toward the term of the split vote.
 const MAX_TIMEOUTS: Term = 10;
 
 /// A forced split vote in progress.
@@ -40,7 +42,8 @@ impl SplitVote {
         if members.len() == 1 {
             return Err(Refusal::SplitVoteAlone);
         }
-        // In a joint configuration it is enough that no candidate wins C-old.
+        // In a joint configuration, `members` is C-old. A candidate that lacks a majority of C-old
+        // cannot win, so C-new can be ignored.
         let majority = members.majority();
         let voters = largest_connected(nodes, network, members);
         if voters.len() < majority {
@@ -88,8 +91,8 @@ impl SplitVote {
         }
     }
 
-    /// Returns whether this is a `RequestVote` for the split term that must wait, because its
-    /// receiver has not voted yet and is not assigned to the sender.
+    /// Returns whether a message must be held back. This applies to a `RequestVote` for the term of
+    /// the split vote, if its receiver has not voted yet and is not assigned to the sender.
     pub(crate) fn holds_back(&self, envelope: &Envelope, nodes: &[Node]) -> bool {
         let Message::RequestVote(RequestVote { term, .. }) = envelope.message else {
             return false;
@@ -103,7 +106,8 @@ impl SplitVote {
     }
 }
 
-/// Returns a largest group of running voters that can all reach each other, found greedily.
+/// Returns the largest group of running voters that can all reach each other. The search is greedy,
+/// so it may miss a larger group.
 fn largest_connected(nodes: &[Node], network: &Network, members: ServerSet) -> ServerSet {
     let up: ServerSet = nodes.iter().filter(|node| node.is_up()).map(Node::id).collect();
     let up = up.intersection(members);
@@ -141,8 +145,8 @@ fn choose_candidates(
     if eligible.is_empty() {
         return Err(Refusal::SplitVoteNoCandidate);
     }
-    // A single candidate would win. Lagging servers sort last, because they have to pass through
-    // earlier terms first.
+    // `needed` is at least 2, because a single candidate would win. Servers in older terms are
+    // chosen last, because they need several timeouts to reach the term of the split vote.
     let count = needed.unwrap_or(voters.len());
     Ok(eligible.iter().take(count).map(|node| node.id()).collect())
 }
