@@ -4,9 +4,9 @@ use std::env;
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
-    let is = |name, value| env::var(name).is_ok_and(|is| is == value);
-    if is("PROFILE", "release") && is("CARGO_CFG_TARGET_FAMILY", "wasm") {
-        // The splitter derives the call graph from the relocations.
+    let env_is = |name, expected| env::var(name).is_ok_and(|value| value == expected);
+    if env_is("PROFILE", "release") && env_is("CARGO_CFG_TARGET_FAMILY", "wasm") {
+        // Keep the relocations in the linked module. The splitter derives the call graph from them.
         println!("cargo::rustc-link-arg-bin=page=--emit-relocs");
     }
 }

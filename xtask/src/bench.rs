@@ -1,8 +1,8 @@
 //! `cargo xtask bench`: runs the benchmarks and prints their results.
 //!
 //! A benchmark prints each result as a `name: value` line, and its module comment explains what it
-//! measures. Results depend on the machine and its load, so they are only compared with other
-//! results from the same run.
+//! measures. Absolute figures depend on the machine and its load, so we only compare results that
+//! were measured together.
 
 use std::{path::PathBuf, process::Command};
 
@@ -98,18 +98,19 @@ pub fn names() -> Vec<&'static str> {
     BENCHMARKS.iter().map(|benchmark| benchmark.name).collect()
 }
 
+/// Returns the named benchmarks, or all of them if `names` is empty.
 fn select(names: &[String]) -> Result<Vec<&'static Benchmark>> {
     let known = self::names();
     if let Some(name) = names.iter().find(|name| !known.contains(&name.as_str())) {
         bail!("unknown benchmark `{name}`; expected one of: {}", known.join(", "))
     }
-    let chosen = |benchmark: &&Benchmark| {
+    let is_selected = |benchmark: &&Benchmark| {
         names.is_empty() || names.iter().any(|name| name == benchmark.name)
     };
-    Ok(BENCHMARKS.iter().filter(chosen).collect())
+    Ok(BENCHMARKS.iter().filter(is_selected).collect())
 }
 
-/// The label that the core benchmark gives to TiKV's `raft` crate, our baseline.
+/// The prefix of the baseline's results in the core benchmark. The baseline is TiKV's `raft` crate.
 const BASELINE: &str = "crate raft";
 
 /// The workloads on which we compare against the baseline, each with its unit.
@@ -117,17 +118,17 @@ const WORKLOADS: [(&str, &str); 3] =
     [("idle", "simulated s/s"), ("20 requests/s", "simulated s/s"), ("one by one", "commits/s")];
 
 /// The name and value of one result.
-type Figure = (String, f64);
+type Measurement = (String, f64);
 
-/// Measures the simulator's throughput natively (against the baseline), in WebAssembly, and in
-/// WebAssembly optimized for size like the page.
+/// Measures the simulator's throughput in three builds: native, WebAssembly, and WebAssembly that
+/// is optimized for size, as the page is. Also compares the native build with the baseline.
 fn core(toolbox: &Toolbox) -> Result<()> {
     say!("native:");
-    let native = figures(&mut native_bench(toolbox, ORACLES, "core"))?;
+    let native = run_and_collect(&mut native_bench(toolbox, ORACLES, "core"))?;
     say!("\nWebAssembly under Node.js:");
-    let wasm = figures(&mut wasm_bench(toolbox, "bench")?)?;
+    let wasm = run_and_collect(&mut wasm_bench(toolbox, "bench")?)?;
     say!("\nWebAssembly under Node.js, with the page's profile:");
-    let page = figures(&mut wasm_bench(toolbox, "page")?)?;
+    let page = run_and_collect(&mut wasm_bench(toolbox, "page")?)?;
     say!("\nper second of CPU time          native  WebAssembly    ratio  page's profile    ratio");
     for (name, native) in native.iter().filter(|(name, _)| !name.starts_with(BASELINE)) {
         let (wasm, page) = (value(&wasm, name)?, value(&page, name)?);
@@ -143,13 +144,13 @@ fn core(toolbox: &Toolbox) -> Result<()> {
 }
 
 /// Formats our native throughput as multiples of the baseline's, with the safety checks off and on.
-fn ratios(native: &[Figure]) -> Result<Vec<String>> {
+fn ratios(native: &[Measurement]) -> Result<Vec<String>> {
     let mut lines = Vec::new();
-    for (work, unit) in WORKLOADS {
+    for (workload, unit) in WORKLOADS {
         for (subject, checks) in [("unchecked", "off"), ("checked", "on")] {
-            let ours = value(native, &format!("{subject} {work} {unit}"))?;
-            let ratio = ours / value(native, &format!("{BASELINE} {work} {unit}"))?;
-            lines.push(format!("{work}, checks {checks}: {ratio:.1} × {BASELINE}"));
+            let ours = value(native, &format!("{subject} {workload} {unit}"))?;
+            let ratio = ours / value(native, &format!("{BASELINE} {workload} {unit}"))?;
+            lines.push(format!("{workload}, checks {checks}: {ratio:.1} × {BASELINE}"));
         }
     }
     Ok(lines)
@@ -160,7 +161,7 @@ fn snapshot(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLUSTER, "snapshot"))
 }
 
-/// Measures the time to seek within a run, and the run's memory use.
+/// Measures how long it takes to seek within a recorded simulation, and the recording's size.
 fn history(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLUSTER, "history"))
 }
@@ -170,7 +171,8 @@ fn search(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, ORACLES, "search"))
 }
 
-/// Measures how quickly an action reaches everyone in a room, compared with an echo server.
+/// Measures how quickly an action reaches everyone in a room (a session that several browsers
+/// share), compared with an echo server.
 fn room(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLI, "room"))
 }
@@ -209,26 +211,29 @@ fn in_browser(toolbox: &Toolbox, name: &str) -> Result<()> {
     let driver = Driver::start()?;
     let mut command = shell::cargo();
     command.args(["bench", "--package", "raft-workshop"]);
-    // Only the page is measured, so the benchmark itself can reuse the unoptimized test build.
+    // The benchmark binary only drives the browser, so it need not be optimized. The `dev` profile
+    // lets it reuse what the tests have already compiled.
     command.args(["--profile", "dev", "--bench", name]);
     toolbox.equip(&mut command);
     chromedriver::set_environment(&mut command, &server, &driver);
     shell::run(&mut command)
 }
 
-/// The package that contains the room host.
+/// The package of the command-line tool, which includes the server for rooms.
 const CLI: &str = "raft-workshop-cli";
 
 /// The package with the cluster's time and memory benchmarks.
 const CLUSTER: &str = "cluster";
 
-/// The package whose benchmarks compare us with other implementations.
+/// The package whose benchmarks compare our code with other implementations.
 const ORACLES: &str = "oracles";
 
+/// Returns the Cargo command that runs one of a package's benchmarks natively.
 fn native_bench(toolbox: &Toolbox, package: &str, name: &str) -> Command {
     let mut command = shell::cargo();
     command.args(["bench", "--package", package, "--bench", name]);
-    // A release build of the CLI would otherwise build the page, which no native benchmark needs.
+    // A release build of the CLI normally builds and embeds the page. No native benchmark needs the
+    // page, so skip that step.
     command.env(static_site::build::embed::NO_PAGE, "1");
     toolbox.equip(&mut command);
     command
@@ -236,7 +241,7 @@ fn native_bench(toolbox: &Toolbox, package: &str, name: &str) -> Command {
 
 /// Builds the core benchmark for WebAssembly and returns the Node.js command that runs it.
 fn wasm_bench(toolbox: &Toolbox, profile: &str) -> Result<Command> {
-    let module = build(toolbox, profile)?;
+    let module = build_wasm(toolbox, profile)?;
     let dir = project::target_dir().join("wasm-bench").join(profile);
     let mut bindgen = toolbox.command("wasm-bindgen");
     bindgen.args(["--target", "nodejs", "--out-name", "core", "--out-dir"]).arg(&dir).arg(module);
@@ -247,7 +252,7 @@ fn wasm_bench(toolbox: &Toolbox, profile: &str) -> Result<Command> {
 }
 
 /// Builds the core benchmark with the given profile and returns the path of the module.
-fn build(toolbox: &Toolbox, profile: &str) -> Result<PathBuf> {
+fn build_wasm(toolbox: &Toolbox, profile: &str) -> Result<PathBuf> {
     let mut command = shell::cargo();
     command.args(["build", "--package", ORACLES, "--bench", "core"]);
     command.args(["--target", tools::WASM_TARGET, "--profile", profile]);
@@ -271,22 +276,23 @@ fn executable(message: &str) -> Option<PathBuf> {
 }
 
 /// Runs a benchmark, echoes its output and collects the results.
-fn figures(command: &mut Command) -> Result<Vec<Figure>> {
-    let mut figures = Vec::new();
-    shell::run_reading(command, |line| figures.extend(figure(line)))?;
-    if figures.is_empty() {
+fn run_and_collect(command: &mut Command) -> Result<Vec<Measurement>> {
+    let mut measurements = Vec::new();
+    shell::run_reading(command, |line| measurements.extend(parse_measurement(line)))?;
+    if measurements.is_empty() {
         bail!("the benchmark printed no results");
     }
-    Ok(figures)
+    Ok(measurements)
 }
 
-fn figure(line: &str) -> Option<Figure> {
+fn parse_measurement(line: &str) -> Option<Measurement> {
     let (name, value) = line.split_once(": ")?;
     Some((name.to_owned(), value.parse().ok()?))
 }
 
-fn value(figures: &[Figure], name: &str) -> Result<f64> {
-    let found = figures.iter().find(|(of, _)| of == name);
+/// Looks up a result by its name.
+fn value(measurements: &[Measurement], name: &str) -> Result<f64> {
+    let found = measurements.iter().find(|(label, _)| label == name);
     found
         .map(|(_, value)| *value)
         .with_context(|| format!("the benchmark printed no result for `{name}`"))
@@ -299,17 +305,20 @@ mod tests {
     #[test]
     fn parses_a_result_line() {
         let line = "checked idle simulated s/s: 46494";
-        assert_eq!(figure(line), Some(("checked idle simulated s/s".to_owned(), 46_494.0)));
+        assert_eq!(
+            parse_measurement(line),
+            Some(("checked idle simulated s/s".to_owned(), 46_494.0))
+        );
         for other in ["", "native:", "warning: unused", "Running benches/core.rs (target/x)"] {
-            assert_eq!(figure(other), None, "{other}");
+            assert_eq!(parse_measurement(other), None, "{other}");
         }
     }
 
     #[test]
     fn ratios_are_relative_to_the_baseline() {
         let subjects = [("checked", 4.0), ("unchecked", 5.0), (BASELINE, 2.0)];
-        let all = WORKLOADS.iter().flat_map(|(work, unit)| {
-            subjects.map(|(name, value)| (format!("{name} {work} {unit}"), value))
+        let all = WORKLOADS.iter().flat_map(|(workload, unit)| {
+            subjects.map(|(name, value)| (format!("{name} {workload} {unit}"), value))
         });
         let lines = ratios(&all.collect::<Vec<_>>()).expect("every workload has a result");
         assert_eq!(lines.len(), 6);

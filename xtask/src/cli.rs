@@ -1,8 +1,9 @@
-//! Builds and runs the `raft-workshop` binary, for `cargo xtask play`, `cargo xtask search` and the
-//! rooms of `cargo xtask serve`.
+//! Builds and runs the `raft-workshop` binary. `cargo xtask play` and `cargo xtask search` forward
+//! their arguments to it. `cargo xtask serve` starts it as the room host, the server for sessions
+//! that several browsers share.
 //!
-//! The binary runs as a subprocess so that the other commands do not have to wait for it to
-//! compile.
+//! We run the binary as a subprocess instead of linking its code. Otherwise every xtask command
+//! would have to wait for that code to compile.
 
 use std::{
     env::consts::EXE_SUFFIX,
@@ -39,7 +40,7 @@ pub fn start_room_host(port: u16) -> Result<Child> {
     let program = format!("debug/raft-workshop{EXE_SUFFIX}");
     let mut command = Command::new(project::target_dir().join(program));
     command.args(["serve", "--port", &port.to_string(), "--rooms"]);
-    // Hide the host's own URL: users reach it through Trunk's proxy.
+    // Discard the host's output. It would print its own URL, but users go through Trunk's proxy.
     command.arg(project::target_dir().join("serve.rooms")).stdout(Stdio::null());
     command.spawn().context("cannot start `raft-workshop serve`")
 }
@@ -52,7 +53,8 @@ fn run(name: &str, mut arguments: Parser) -> Result<()> {
     process::exit(status.code().unwrap_or(1))
 }
 
-/// Builds the Cargo command. It keeps the working directory, since arguments may be relative paths.
+/// Returns the `cargo run` command for a subcommand of the binary. It runs in the user's working
+/// directory, because the arguments may be relative paths.
 fn command(name: &str, arguments: impl Iterator<Item = std::ffi::OsString>) -> Command {
     let mut command = shell::cargo_here();
     command.args(["run", "--quiet", "--package", PACKAGE, "--manifest-path"]);

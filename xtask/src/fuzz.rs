@@ -12,8 +12,8 @@ const DEFAULT_MINUTES: u64 = 10;
 /// The longest allowed duration: one week.
 const MAX_MINUTES: u64 = 7 * 24 * 60;
 
-/// The number of cases per test and seed. One seed takes about a minute, so the command does not
-/// overshoot its duration by much.
+/// The number of cases per test and seed. With this many, one seed takes about a minute, which
+/// limits how far the command can overrun the requested duration.
 const CASES: &str = "1000";
 
 /// The test targets that generate their inputs from a seed.
@@ -61,7 +61,7 @@ fn try_seed(seed: u64) -> Result<()> {
     }
     say!("\n=== seed {seed}");
     command.env("PROPTEST_RNG_SEED", &seed).env("PROPTEST_CASES", CASES);
-    // These tests do not depend on the seed.
+    // Skip the tests that do not depend on the seed.
     command.args(["--", "--skip", "determinism", "--skip", "golden", "--skip", "disabled_rules"]);
     shell::run(&mut command).with_context(|| {
         format!(

@@ -171,17 +171,19 @@ mod tests {
         assert!(error.contains("--fast"), "{error}");
     }
 
-    /// The CLI parses the arguments of `play` and `search`, so its tests check those.
+    /// The arguments of `play` and `search` are not checked here. They are forwarded to the CLI,
+    /// whose own tests cover them.
     #[test]
     fn commands_in_the_docs_exist() {
         let calls = test_support::docs::invocations_of("cargo xtask");
         assert!(calls.len() > 3, "found too few commands in the docs");
-        for test_support::docs::Invocation { location: place, arguments } in calls {
+        for test_support::docs::Invocation { location, arguments } in calls {
             let Some((name, arguments)) = arguments.split_first() else { continue };
             let command = COMMANDS.iter().find(|command| command.name == name);
-            let command = command.unwrap_or_else(|| panic!("{place}: unknown command `{name}`"));
-            let own_arguments = arguments.iter().take_while(|argument| *argument != "--");
-            for argument in own_arguments.filter(|_| !["play", "search"].contains(&command.name)) {
+            let command = command.unwrap_or_else(|| panic!("{location}: unknown command `{name}`"));
+            let xtask_arguments = arguments.iter().take_while(|argument| *argument != "--");
+            for argument in xtask_arguments.filter(|_| !["play", "search"].contains(&command.name))
+            {
                 let values = match name.as_str() {
                     "test" => test::step_names(),
                     "bench" => bench::names(),
@@ -189,7 +191,7 @@ mod tests {
                 };
                 let is_known = command.arguments.contains(&format!("[{argument}"))
                     || values.contains(&argument.as_str());
-                assert!(is_known, "{place}: `{name}` does not accept `{argument}`");
+                assert!(is_known, "{location}: `{name}` does not accept `{argument}`");
             }
         }
     }

@@ -4,8 +4,8 @@ use std::{env, path::PathBuf};
 
 /// Returns the workspace root.
 pub fn root() -> PathBuf {
-    // `cargo run` sets the package's current location. The compile-time path is the fallback for
-    // running the binary directly.
+    // Prefer the path that `cargo run` sets at run time, which is right even if the checkout has
+    // moved. Fall back to the compile-time path if the binary is run directly.
     let package = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
     match package.parent() {

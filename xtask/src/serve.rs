@@ -1,4 +1,7 @@
 //! `cargo xtask serve`: a local development server that rebuilds the page on every change.
+//!
+//! Trunk builds and serves the page. Rooms, the sessions that several browsers share, need a second
+//! server: the *room host*. Trunk proxies their WebSockets to it.
 
 use std::{
     ffi::OsStr,
@@ -43,7 +46,8 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let mut server = start(&toolbox, &options, rooms_port)?;
     let mut rooms = None;
     if wait_until_listening(&mut server, options.port) {
-        // The room host takes minutes to compile, and the page does not need it until a room opens.
+        // Announce the page before building the room host. The host takes minutes to compile, and
+        // the page does not need it until someone opens a room.
         announce(&options);
         say!("Building the room host. Everything but rooms already works.");
         rooms = cli::start_room_host(rooms_port)
@@ -53,7 +57,7 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     }
     let status = server.wait().context("cannot wait for Trunk")?;
     if let Some(mut rooms) = rooms {
-        // The same Ctrl-C may already have stopped it.
+        // Ignore the error: the Ctrl-C that stopped Trunk may have stopped the room host too.
         let _ = rooms.kill();
     }
     if !status.success() {
@@ -112,7 +116,8 @@ fn free_port() -> Result<u16> {
     Ok(free.context("cannot find a free port for the room host")?.port())
 }
 
-/// Returns the build directory of the development server, which leaves `dist/` untouched.
+/// Returns the development server's output directory. It is separate from `dist/`, so that a debug
+/// build does not overwrite the release.
 fn serve_dir() -> PathBuf {
     project::target_dir().join("serve")
 }
@@ -138,6 +143,7 @@ fn wait_until_listening(server: &mut Child, port: u16) -> bool {
     false
 }
 
+/// Prints the page's URL, and opens it in a browser if the build succeeded and `open` is set.
 fn announce(options: &Options) {
     let address = format!("http://127.0.0.1:{}/", options.port);
     if !serve_dir().join("index.html").is_file() {

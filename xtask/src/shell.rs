@@ -103,10 +103,10 @@ pub fn find(program: &str) -> Option<PathBuf> {
 
 /// Looks up a program in one directory.
 pub fn find_in(dir: &Path, program: &str) -> Option<PathBuf> {
-    with_suffix(dir, program, if cfg!(windows) { WINDOWS_SUFFIXES } else { &[""] })
+    find_with_suffix(dir, program, if cfg!(windows) { WINDOWS_SUFFIXES } else { &[""] })
 }
 
-fn with_suffix(dir: &Path, program: &str, suffixes: &[&str]) -> Option<PathBuf> {
+fn find_with_suffix(dir: &Path, program: &str, suffixes: &[&str]) -> Option<PathBuf> {
     suffixes.iter().map(|suffix| dir.join(format!("{program}{suffix}"))).find(|it| it.is_file())
 }
 
@@ -114,8 +114,8 @@ fn with_suffix(dir: &Path, program: &str, suffixes: &[&str]) -> Option<PathBuf> 
 pub fn prepend_path(command: &mut Command, dirs: &[PathBuf]) {
     let path = env::var_os("PATH").unwrap_or_default();
     let dirs = dirs.iter().cloned().chain(env::split_paths(&path));
-    // This fails if a directory name contains the separator, which then surfaces as a missing
-    // program.
+    // Joining fails if a directory name contains the `PATH` separator. We then leave `PATH`
+    // unchanged, and the user later sees an error about a missing program.
     if let Ok(path) = env::join_paths(dirs) {
         command.env("PATH", path);
     }
@@ -128,7 +128,7 @@ pub fn is_root() -> bool {
 }
 
 /// Switches this process and its future children to Linux's `SCHED_BATCH` policy, under which a
-/// waking thread does not preempt a running one. Does nothing where that is unavailable.
+/// waking thread does not preempt a running one. Does nothing on systems without that policy.
 pub fn prefer_throughput() {
     let pid = process::id().to_string();
     succeeds(Command::new("chrt").args(["--batch", "--all-tasks", "--pid", "0", &pid]));
@@ -136,7 +136,7 @@ pub fn prefer_throughput() {
 
 fn check(command: &Command, status: ExitStatus) -> Result<()> {
     if !status.success() {
-        bail!("`{}` failed ({status})", line(command));
+        bail!("`{}` failed ({status})", command_line(command));
     }
     Ok(())
 }
@@ -151,7 +151,7 @@ fn name(command: &Command) -> String {
 }
 
 /// Formats a command as it would be typed in a shell.
-fn line(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let mut line = name(command);
     for argument in command.get_args() {
         line += " ";
@@ -194,13 +194,13 @@ mod tests {
     }
 
     #[test]
-    fn windows_runs_the_cmd_script_of_npm() -> io::Result<()> {
+    fn npm_resolves_to_its_cmd_script_on_windows() -> io::Result<()> {
         let dir = test_support::programs::TempDir::new("cmd");
-        // Node.js installs all three, and Windows can start only the second.
+        // Node.js installs all three files, but Windows can only start `npm.cmd` directly.
         for name in ["npm", "npm.cmd", "npm.ps1"] {
             std::fs::write(dir.0.join(name), "")?;
         }
-        assert_eq!(with_suffix(&dir.0, "npm", WINDOWS_SUFFIXES), Some(dir.0.join("npm.cmd")));
+        assert_eq!(find_with_suffix(&dir.0, "npm", WINDOWS_SUFFIXES), Some(dir.0.join("npm.cmd")));
         Ok(())
     }
 

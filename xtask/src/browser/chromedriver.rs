@@ -31,12 +31,12 @@ const FLAGS: &[&str] = &[
     "--disable-dev-shm-usage",
     "--disable-background-networking",
     "--disable-component-update",
-    // Several tabs run at once, and only one of them is in the foreground.
+    // Tests use several tabs at once, so do not slow down those in the background.
     "--disable-background-timer-throttling",
     "--disable-backgrounding-occluded-windows",
     "--disable-renderer-backgrounding",
     "--no-first-run",
-    // Makes text equally wide in the headless shell and in the full browser.
+    // Gives text the same width in Chromium's headless shell as in the full browser.
     "--font-render-hinting=slight",
 ];
 
@@ -97,7 +97,7 @@ impl Driver {
         thread::spawn(move || {
             for line in lines.map_while(Result::ok) {
                 if let Some(port) = announced_port(&line) {
-                    // The receiver is gone if the deadline has passed.
+                    // Sending only fails if `start` has already timed out, so ignore the error.
                     let _ = sender.send(port);
                 }
             }

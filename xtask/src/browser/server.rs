@@ -2,7 +2,8 @@
 //!
 //! [`static_site`] produces the responses, as it does for `raft-workshop serve`, so the tests run
 //! with the production headers and Content Security Policy. This module only adds the HTTP
-//! listener and a base path, which makes a test fail if the page requests an absolute path.
+//! listener. It serves the page below a base path rather than at `/`, so that a test fails if the
+//! page requests a file by an absolute path.
 
 use std::{
     io::{self, Write},
@@ -15,9 +16,10 @@ use anyhow::{Context, Result, anyhow};
 use static_site::Directory;
 use tiny_http::{Method, Request, Server};
 
+/// The URL path under which the page is served.
 const BASE_PATH: &str = "/raft-workshop";
 
-/// The number of concurrent requests, so that a slow client does not block the others.
+/// The number of threads that serve requests. With several, a slow client blocks no one else.
 const WORKERS: usize = 8;
 
 /// A running server. Dropping it stops the server.
@@ -65,9 +67,11 @@ impl Drop for StaticServer {
     }
 }
 
-/// Writes the response by hand because `tiny_http` drops a `Connection: close` header. Without
-/// that header, browsers keep connections open for minutes, and `tiny_http` may leave a new
-/// connection without a thread until another one closes.
+/// Responds to one request.
+///
+/// This writes the raw response, because `tiny_http` would remove our `Connection: close` header.
+/// Without that header, browsers keep idle connections open for minutes. Each of them occupies a
+/// thread in `tiny_http`, so a new connection may have to wait until an old one closes.
 fn respond(request: Request, site: &Directory) -> io::Result<()> {
     let accepted = request.headers().iter().find(|it| it.field.equiv("Accept-Encoding"));
     let accepted = accepted.map_or("", |header| header.value.as_str());
@@ -80,7 +84,8 @@ fn respond(request: Request, site: &Directory) -> io::Result<()> {
     for (name, value) in headers.into_iter().filter(|(name, _)| *name != "Cache-Control") {
         head += &format!("{name}: {value}\r\n");
     }
-    // Disable the HTTP cache, so that the offline tests can only pass through the service worker.
+    // Disable the HTTP cache, so that the offline tests pass only if the service worker has the
+    // files.
     head += "Cache-Control: no-store\r\nConnection: close\r\n\r\n";
     let has_body = *request.method() != Method::Head;
     let mut writer = request.into_writer();

@@ -1,4 +1,5 @@
-//! Download budgets: a size limit for each file of the built page, and one for the first load.
+//! Enforces the download budget. Each file of the built page has a size limit, and so does the
+//! *first load*: the total of the files that the page needs in order to start.
 //!
 //! The limits are in `xtask/budget.txt`. File sizes are exact and machine-independent, so unlike
 //! timings they can be enforced by a test.
@@ -7,7 +8,7 @@ use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context, Result, bail};
 
-use super::files::hash_in;
+use super::files::split_at_hash;
 use crate::project;
 
 /// The file that lists the limits, one per line.
@@ -16,16 +17,17 @@ const LIMITS: &str = "xtask/budget.txt";
 /// The name of the limit on the total size of the first load.
 const FIRST_LOAD: &str = "first-load";
 
-/// The marker for a file that is part of the first load.
-const FETCHED_FIRST: &str = "first";
+/// The word in `budget.txt` that marks a file as part of the first load.
+const FIRST_MARKER: &str = "first";
 
 /// The size limit of one file.
 #[derive(Debug, PartialEq, Eq)]
 struct SizeLimit {
-    part: String,
+    /// The file's name without its content hash, or [`FIRST_LOAD`].
+    name: String,
     bytes: u64,
     /// Whether the file is part of the first load.
-    is_first: bool,
+    is_in_first_load: bool,
 }
 
 /// Prints the transfer size of each file and checks it against its limit.
@@ -39,12 +41,12 @@ pub fn check(dist: &Path, files: &[String]) -> Result<()> {
     for file in files {
         // A file that Brotli cannot shrink has no `.br` copy and is sent uncompressed.
         let compressed = dist.join(format!("{file}.br"));
-        let sent = if compressed.exists() { compressed } else { dist.join(file) };
-        let bytes = sent.metadata().with_context(|| sent.display().to_string())?.len();
+        let served = if compressed.exists() { compressed } else { dist.join(file) };
+        let bytes = served.metadata().with_context(|| served.display().to_string())?.len();
         sizes.insert(strip_hash(file), bytes);
     }
-    for (part, bytes) in &sizes {
-        say!("{bytes:>9}  {part}");
+    for (name, bytes) in &sizes {
+        say!("{bytes:>9}  {name}");
     }
     say!("{:>9}  {FIRST_LOAD}", first_load(&sizes, &limits));
     let violations = violations(&sizes, &limits);
@@ -57,7 +59,7 @@ pub fn check(dist: &Path, files: &[String]) -> Result<()> {
 /// Strips the content hash from a file name: `page-84c810752949292a_bg.wasm` becomes
 /// `page_bg.wasm`.
 fn strip_hash(file: &str) -> String {
-    let Some((before, rest)) = hash_in(file) else {
+    let Some((before, rest)) = split_at_hash(file) else {
         return file.to_owned();
     };
     format!("{before}{rest}")
@@ -70,47 +72,49 @@ fn parse(text: &str) -> Result<Vec<SizeLimit>> {
         .filter(|line| !line.is_empty())
         .map(|line| {
             let words: Vec<&str> = line.split_whitespace().collect();
-            let (bytes, part, is_first) = match words[..] {
-                [bytes, part] => (bytes, part, false),
-                [bytes, part, FETCHED_FIRST] => (bytes, part, true),
+            let (bytes, name, is_in_first_load) = match words[..] {
+                [bytes, name] => (bytes, name, false),
+                [bytes, name, FIRST_MARKER] => (bytes, name, true),
                 _ => bail!(
-                    "invalid limit `{line}`: expected `BYTES FILE` or `BYTES FILE {FETCHED_FIRST}`"
+                    "invalid limit `{line}`: expected `BYTES FILE` or `BYTES FILE {FIRST_MARKER}`"
                 ),
             };
             let bytes = bytes.parse().with_context(|| format!("invalid byte count `{bytes}`"))?;
-            Ok(SizeLimit { part: part.to_owned(), bytes, is_first })
+            Ok(SizeLimit { name: name.to_owned(), bytes, is_in_first_load })
         })
         .collect()
 }
 
+/// Returns the total size of the files in the first load.
 fn first_load(sizes: &BTreeMap<String, u64>, limits: &[SizeLimit]) -> u64 {
-    let first = limits.iter().filter(|limit| limit.is_first);
-    first.filter_map(|limit| sizes.get(&limit.part)).sum()
+    let first = limits.iter().filter(|limit| limit.is_in_first_load);
+    first.filter_map(|limit| sizes.get(&limit.name)).sum()
 }
 
 /// Describes every violation of the limits.
 fn violations(sizes: &BTreeMap<String, u64>, limits: &[SizeLimit]) -> Vec<String> {
     let mut violations = Vec::new();
-    let limit_of = |part: &str| limits.iter().find(|limit| limit.part == part);
-    for (part, bytes) in sizes {
-        match limit_of(part) {
-            None => violations.push(format!("{part} ({bytes} bytes) has no limit")),
-            Some(limit) => violations.extend(excess(part, *bytes, limit.bytes)),
+    let find_limit = |name: &str| limits.iter().find(|limit| limit.name == name);
+    for (name, bytes) in sizes {
+        match find_limit(name) {
+            None => violations.push(format!("{name} ({bytes} bytes) has no limit")),
+            Some(limit) => violations.extend(excess(name, *bytes, limit.bytes)),
         }
     }
     for limit in limits {
-        if limit.part == FIRST_LOAD {
+        if limit.name == FIRST_LOAD {
             violations.extend(excess(FIRST_LOAD, first_load(sizes, limits), limit.bytes));
-        } else if !sizes.contains_key(&limit.part) {
-            violations.push(format!("{} has a limit but was not built", limit.part));
+        } else if !sizes.contains_key(&limit.name) {
+            violations.push(format!("{} has a limit but was not built", limit.name));
         }
     }
     violations
 }
 
-fn excess(part: &str, bytes: u64, limit: u64) -> Option<String> {
+/// Describes by how much a size exceeds its limit, or returns `None` if it is within the limit.
+fn excess(name: &str, bytes: u64, limit: u64) -> Option<String> {
     let over = bytes.checked_sub(limit).filter(|&over| over > 0)?;
-    Some(format!("{part} is {bytes} bytes, {over} over its limit of {limit}"))
+    Some(format!("{name} is {bytes} bytes, {over} over its limit of {limit}"))
 }
 
 #[cfg(test)]
@@ -123,7 +127,7 @@ mod tests {
                         50 props_bg.wasm # when it is opened\n110 first-load\n";
 
     fn violations_for(sizes: &[(&str, u64)]) -> Vec<String> {
-        let sizes = sizes.iter().map(|&(part, bytes)| (part.to_owned(), bytes)).collect();
+        let sizes = sizes.iter().map(|&(name, bytes)| (name.to_owned(), bytes)).collect();
         violations(&sizes, &parse(TEXT).expect("the limits are valid"))
     }
 

@@ -1,5 +1,5 @@
-//! Precompresses the page's files at the highest level, so that servers can send the copies as they
-//! are.
+//! Writes Brotli and gzip copies of the page's files at the highest compression level, so that a
+//! web server does not have to compress them on each request.
 
 use std::{fs, io::Write, path::Path};
 
@@ -9,8 +9,9 @@ use flate2::{Compression, write::GzEncoder};
 /// The extensions of formats that are already compressed.
 const COMPRESSED: [&str; 4] = ["woff2", "png", "br", "gz"];
 
-/// Brotli's highest quality, and the largest window that all browsers support.
+/// Brotli's highest quality setting.
 const BROTLI_QUALITY: i32 = 11;
+/// The base-2 logarithm of the largest Brotli window that all browsers support.
 const BROTLI_WINDOW: i32 = 24;
 
 /// Writes a `.br` and a `.gz` copy next to each file, unless the copy would not be smaller.
@@ -52,7 +53,7 @@ fn brotli(bytes: &[u8]) -> Result<Vec<u8>> {
 /// Compresses the bytes with gzip at the highest level.
 ///
 /// # Errors
-/// Passes on the encoder's I/O errors, which do not occur when writing to memory.
+/// Propagates the encoder's I/O errors, which do not occur when writing to memory.
 pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;

@@ -1,19 +1,20 @@
-//! File names and listing for `dist/`.
+//! Lists the files of the built page in `dist/`, and recognizes the content hashes in their names.
 
 use std::{fs, ops::RangeInclusive, path::Path};
 
 use anyhow::{Context, Result};
 
-/// The single-file build of the page.
+/// The name of the single-file build: one HTML file that contains the whole page.
 pub const SINGLE: &str = "raft-workshop.html";
 
-/// The doc page with the web server configurations.
-pub const RECIPES: &str = "docs/hosting.md";
+/// The documentation page that has example configurations for web servers.
+pub const HOSTING_DOC: &str = "docs/hosting.md";
 
 /// The file from which Netlify and Cloudflare Pages read response headers.
 pub const HEADERS: &str = "_headers";
 
-/// The length of the hash in a file name. It varies because Trunk omits leading zeros.
+/// The possible lengths of the content hash in a file name. The length varies because Trunk omits
+/// leading zeros.
 const HASH_DIGITS: RangeInclusive<usize> = 12..=16;
 
 /// Lists the page's files under `dir` as sorted relative paths such as `texts/ru.txt`. Omits
@@ -29,7 +30,7 @@ pub fn files_in(dir: &Path) -> Result<Vec<String>> {
             let entry = entry?;
             let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
             if entry.file_name().to_string_lossy().starts_with('.') {
-                // Skip the stamp and Trunk's staging directory.
+                // Skip hidden entries: our `.stamp` file and Trunk's staging directory.
             } else if entry.file_type()?.is_dir() {
                 dirs.push((entry.path(), format!("{name}/")));
             } else if name != HEADERS
@@ -46,7 +47,7 @@ pub fn files_in(dir: &Path) -> Result<Vec<String>> {
 }
 
 /// Returns the parts of a file name before and after its hash, if it has one.
-pub fn hash_in(file: &str) -> Option<(&str, &str)> {
+pub fn split_at_hash(file: &str) -> Option<(&str, &str)> {
     file.match_indices('-').find_map(|(dash, _)| {
         let rest = &file[dash + 1..];
         let end = rest.find(|letter: char| !letter.is_ascii_hexdigit())?;
@@ -66,10 +67,10 @@ mod tests {
             "page-56abb632ed7123a.js",
             "raft-workshop-887289f66c40224f_bg.wasm",
         ] {
-            assert!(hash_in(name).is_some(), "{name}");
+            assert!(split_at_hash(name).is_some(), "{name}");
         }
         for name in ["source-sans-3-latin.woff2", "index.html", "texts/ru.txt", "icon-512.png"] {
-            assert_eq!(hash_in(name), None, "{name}");
+            assert_eq!(split_at_hash(name), None, "{name}");
         }
     }
 }

@@ -14,14 +14,14 @@ use lexopt::Arg;
 use static_site::build::{embed::UNOPTIMIZED, stamp::Stamp};
 
 pub use self::files::SINGLE;
-use self::files::{HEADERS, RECIPES, files_in, hash_in};
+use self::files::{HEADERS, HOSTING_DOC, files_in, split_at_hash};
 use crate::{
     project, shell,
     tools::{optimizer::Optimizer, toolbox::Toolbox, trunk},
 };
 
-/// Builds the release into `dist/` or the directory of `--out`. With `--single`, adds only the
-/// self-contained HTML file to Trunk's output.
+/// Builds the release into `dist/`, or into the directory given with `--out`. With `--single`, it
+/// runs Trunk and writes the self-contained HTML file, but skips the other deployment files.
 ///
 /// # Errors
 /// Fails if an argument is unknown, a tool cannot be installed, or the build fails.
@@ -44,10 +44,10 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     } else {
         build_into(&toolbox, &dist)?;
         if out.is_none() {
-            write_recipes()?;
+            update_documented_policy()?;
         }
         say!("Built the page in {}. Any static web server can serve it.", dist.display());
-        say!("See {RECIPES} for the required HTTP headers.");
+        say!("See {HOSTING_DOC} for the required HTTP headers.");
     }
     if !Optimizer::find().has_wasm_opt() {
         say!("{UNOPTIMIZED}");
@@ -55,8 +55,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     Ok(())
 }
 
-/// Creates the output directory. Trunk deletes its contents, so it must be empty or hold an earlier
-/// build.
+/// Creates the output directory if necessary. Trunk deletes everything in that directory, so this
+/// fails unless the directory is empty or holds an earlier build.
 fn prepare_output(out: &Path) -> Result<()> {
     fs::create_dir_all(out).with_context(|| format!("cannot create {}", out.display()))?;
     let files = files_in(out)?;
@@ -70,8 +70,8 @@ fn prepare_output(out: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Builds the complete release into `dist/`, including the single-file build, unless it is up to
-/// date.
+/// Builds the complete release, including the single-file build, into `dist/`. Does nothing if
+/// `dist/` is up to date.
 ///
 /// # Errors
 /// Fails if the build fails.
@@ -89,7 +89,7 @@ fn build_into(toolbox: &Toolbox, dist: &Path) -> Result<()> {
         return Ok(());
     }
     build_page(toolbox, dist)?;
-    complete(dist)?;
+    add_deployment_files(dist)?;
     stamp.write(dist).with_context(|| format!("cannot write to {}", dist.display()))
 }
 
@@ -97,12 +97,12 @@ fn build_into(toolbox: &Toolbox, dist: &Path) -> Result<()> {
 ///
 /// # Errors
 /// Fails if a directory cannot be read.
-pub fn parts(dist: &Path) -> Result<Vec<String>> {
+pub fn page_files(dist: &Path) -> Result<Vec<String>> {
     files_in(dist)
 }
 
 /// Adds the single-file build, offline support, compressed copies and headers to Trunk's output.
-fn complete(dist: &Path) -> Result<()> {
+fn add_deployment_files(dist: &Path) -> Result<()> {
     write_single(dist)?;
     record_sizes(dist)?;
     offline::add(dist)?;
@@ -125,8 +125,9 @@ fn write_single(dist: &Path) -> Result<()> {
         .with_context(|| format!("cannot write {SINGLE}"))
 }
 
-/// Records the uncompressed size of each preloaded module in `index.html`, for the progress
-/// display. `Content-Length` only gives the compressed size.
+/// Writes the uncompressed size of each preloaded WebAssembly module into `index.html`. The loading
+/// screen needs these sizes to show its progress, and `Content-Length` only gives the compressed
+/// size.
 fn record_sizes(dist: &Path) -> Result<()> {
     let index = dist.join("index.html");
     let mut html = fs::read_to_string(&index)?;
@@ -145,31 +146,31 @@ fn headers(dist: &Path) -> Result<String> {
         "/*\n  Content-Security-Policy: {policy}\n  X-Content-Type-Options: nosniff\n  \
          Referrer-Policy: no-referrer\n"
     );
-    // A file with a content hash in its name never changes. These hosts revalidate all other files
-    // by default.
-    for name in files_in(dist)?.iter().filter(|name| hash_in(name).is_some()) {
+    // A file with a content hash in its name never changes, so it can be cached forever. The other
+    // files need no rule, because both services make browsers revalidate them by default.
+    for name in files_in(dist)?.iter().filter(|name| split_at_hash(name).is_some()) {
         text += &format!("/{name}\n  Cache-Control: public, max-age=31536000, immutable\n");
     }
     Ok(text)
 }
 
 /// Updates the Content Security Policy in the documented web server configurations.
-fn write_recipes() -> Result<()> {
-    let path = project::root().join(RECIPES);
-    let text = fs::read_to_string(&path).with_context(|| RECIPES.to_owned())?;
+fn update_documented_policy() -> Result<()> {
+    let path = project::root().join(HOSTING_DOC);
+    let text = fs::read_to_string(&path).with_context(|| HOSTING_DOC.to_owned())?;
     let policy = policy::for_pages_in(&project::root())?;
-    fs::write(&path, with_policy(&text, &policy)).with_context(|| RECIPES.to_owned())
+    fs::write(&path, with_policy(&text, &policy)).with_context(|| HOSTING_DOC.to_owned())
 }
 
 /// Replaces every policy in `text`, from `default-src` up to the closing quote.
 fn with_policy(text: &str, policy: &str) -> String {
     let mut parts = text.split("default-src ");
-    let mut filled = parts.next().unwrap_or_default().to_owned();
+    let mut updated = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        filled += policy;
-        filled += part.find('"').map_or("", |end| &part[end..]);
+        updated += policy;
+        updated += part.find('"').map_or("", |end| &part[end..]);
     }
-    filled
+    updated
 }
 
 #[cfg(test)]
@@ -188,10 +189,10 @@ mod tests {
     }
 
     #[test]
-    fn replaces_the_policy_in_every_recipe() {
-        let recipes = "add \"default-src 'old'; x\";\nset \"default-src y\"";
+    fn replaces_the_policy_in_every_configuration() {
+        let configs = "add \"default-src 'old'; x\";\nset \"default-src y\"";
         assert_eq!(
-            with_policy(recipes, "default-src z"),
+            with_policy(configs, "default-src z"),
             "add \"default-src z\";\nset \"default-src z\""
         );
     }

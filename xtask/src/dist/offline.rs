@@ -12,7 +12,7 @@ use crate::project;
 /// The directory with the manifest, the icons and the service worker's template.
 const DIR: &str = "static/install";
 
-/// The service worker, which caches all other files.
+/// The file name of the service worker, which caches all other files.
 const WORKER: &str = "service-worker.js";
 
 /// Adds the manifest, the icons and the service worker to the built page.
@@ -35,12 +35,13 @@ pub fn add(dist: &Path) -> Result<()> {
         hashes.push(hex(&Sha256::digest(fs::read(dist.join(name))?)));
     }
     let worker = fs::read_to_string(source.join(WORKER))?;
-    fs::write(dist.join(WORKER), with_list(&worker, &files, &hashes)?)?;
+    fs::write(dist.join(WORKER), fill_template(&worker, &files, &hashes)?)?;
     Ok(())
 }
 
-/// Fills in the service worker's file list and a version derived from it.
-fn with_list(worker: &str, files: &[String], hashes: &[String]) -> Result<String> {
+/// Fills in the service worker's template with the name and hash of each file, and with a version
+/// that changes whenever one of them does.
+fn fill_template(worker: &str, files: &[String], hashes: &[String]) -> Result<String> {
     // File names and hashes are plain ASCII, so their `Debug` form is valid JavaScript.
     let list: Vec<String> =
         files.iter().zip(hashes).map(|(name, hash)| format!("{name:?}: {hash:?}")).collect();
@@ -72,8 +73,10 @@ mod tests {
         let worker = fs::read_to_string(project::root().join(DIR).join(WORKER));
         let worker = worker.expect("the template exists");
         let files = ["a.js".to_owned()];
-        let one = with_list(&worker, &files, &["12".to_owned()]).expect("the template is valid");
-        let two = with_list(&worker, &files, &["34".to_owned()]).expect("the template is valid");
+        let one =
+            fill_template(&worker, &files, &["12".to_owned()]).expect("the template is valid");
+        let two =
+            fill_template(&worker, &files, &["34".to_owned()]).expect("the template is valid");
         assert!(one.contains("const FILES = { \"a.js\": \"12\" };"), "{one}");
         let version =
             |text: &str| text.lines().find(|line| line.contains("VERSION =")).map(str::to_owned);
@@ -82,6 +85,6 @@ mod tests {
 
     #[test]
     fn a_template_without_placeholders_is_rejected() {
-        with_list("", &[], &[]).expect_err("the placeholders are missing");
+        fill_template("", &[], &[]).expect_err("the placeholders are missing");
     }
 }

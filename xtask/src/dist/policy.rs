@@ -24,7 +24,7 @@ pub fn for_pages_in(dir: &Path) -> Result<String> {
     Ok(policy(&hashes(pages.iter().map(String::as_str))))
 }
 
-/// Returns the policy, given the source expressions for the inline scripts.
+/// Returns the policy that allows the inline scripts with these hashes, as formatted by [`hashes`].
 fn policy(hashes: &str) -> String {
     // Yew sets style attributes, which only 'unsafe-inline' allows.
     format!(
@@ -60,8 +60,8 @@ fn hashes<'a>(pages: impl Iterator<Item = &'a str>) -> String {
 fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
     html.split("<script").skip(1).filter_map(|after| {
         let (attributes, rest) = after.split_once('>')?;
-        let runs = !attributes.contains("src=") && !attributes.contains("json");
-        rest.split_once("</script>").map(|(script, _)| script).filter(|_| runs)
+        let is_inline_code = !attributes.contains("src=") && !attributes.contains("json");
+        rest.split_once("</script>").map(|(script, _)| script).filter(|_| is_inline_code)
     })
 }
 
@@ -77,8 +77,8 @@ mod tests {
         assert_eq!(inline_scripts(page).collect::<Vec<_>>(), ["a", "b"]);
     }
 
-    /// These scripts show the "browser too old" message, so old browsers must be able to parse
-    /// them.
+    /// The classic (non-module) scripts in `index.html` show the "browser too old" message, so old
+    /// browsers must be able to parse them.
     #[test]
     fn classic_scripts_avoid_modern_syntax() {
         let page =
@@ -110,16 +110,16 @@ mod tests {
     #[test]
     fn the_documented_policy_is_current() {
         let policy = for_pages_in(&project::root()).expect("the page can be read");
-        let recipes = fs::read_to_string(project::root().join(super::super::files::RECIPES));
-        let recipes = recipes.expect("the doc page exists");
-        let found = recipes.matches(&policy).count();
+        let doc = fs::read_to_string(project::root().join(super::super::files::HOSTING_DOC));
+        let doc = doc.expect("the doc page exists");
+        let found = doc.matches(&policy).count();
         assert!(
             found >= 2,
             "run `cargo xtask dist` to write the current policy into {}: {policy}",
-            super::super::files::RECIPES
+            super::super::files::HOSTING_DOC
         );
         assert_eq!(
-            recipes.matches("default-src").count(),
+            doc.matches("default-src").count(),
             found,
             "the docs also contain an outdated policy"
         );

@@ -1,8 +1,9 @@
 //! Bundles the built page into one HTML file that works without a server or a network.
 //!
-//! Every file in the directory is compressed and embedded in the page, and a script ([`SHIM`])
-//! serves it to code that requests its relative URL. Resources that the browser fetches before any
-//! script can intercept them are inlined as `data:` URLs or disabled.
+//! Every file of the build is compressed and embedded in the HTML. A script ([`SHIM`]) intercepts
+//! the page's requests and answers them from the embedded files. It cannot intercept the requests
+//! that the browser makes on its own, so fonts and icons become `data:` URLs, and preload links are
+//! disabled.
 
 use std::{fs, path::Path};
 
@@ -29,8 +30,8 @@ pub fn bundle(dist: &Path) -> Result<String> {
         "dist/index.html has no <head> or no module script"
     );
     let mut page = html.replacen("<html ", "<html data-single ", 1);
-    // Keep the links so that the loader can find the file names, but stop the browser from fetching
-    // them.
+    // The page's loader reads file names from the preload links, so they have to stay. Change their
+    // `rel` so that the browser does not try to fetch the files.
     for kind in ["modulepreload", "preload"] {
         page = page.replace(&format!("rel=\"{kind}\""), &format!("rel=\"embedded-{kind}\""));
     }
@@ -46,8 +47,8 @@ pub fn bundle(dist: &Path) -> Result<String> {
             files.push(format!("{name:?}:{{\"type\":{kind:?},\"packed\":{packed:?}}}"));
         }
     }
-    // The app starts from a module script, which runs after the whole document is parsed and so
-    // after these.
+    // The embedded files and the shim can go at the end of the body. The app starts from a module
+    // script, and module scripts only run once the whole document has been parsed.
     let embedded = format!(
         "<script type=\"application/json\" id=\"embedded-files\">{{{}}}</script>\n<script>{shim}</script>\n</body>",
         files.join(",\n")
@@ -58,8 +59,8 @@ pub fn bundle(dist: &Path) -> Result<String> {
     Ok(page.replacen("<head>", &meta, 1))
 }
 
-/// Inlines a file wherever the browser would fetch it on its own: icons in links and fonts in
-/// styles. Returns whether the page had such a reference.
+/// Replaces the references to a file in icon links and in CSS `url()` values with a `data:` URL.
+/// Returns whether the page had such a reference.
 fn inline(page: &mut String, name: &str, bytes: &[u8]) -> bool {
     let data =
         format!("data:{};base64,{}", media_type(Path::new(name)), BASE64_STANDARD.encode(bytes));
@@ -70,10 +71,10 @@ fn inline(page: &mut String, name: &str, bytes: &[u8]) -> bool {
             found = true;
         }
     };
-    for before in ["", "./"] {
-        replace(format!("url(\"{before}{name}\")"), format!("url(\"{data}\")"));
+    for prefix in ["", "./"] {
+        replace(format!("url(\"{prefix}{name}\")"), format!("url(\"{data}\")"));
         replace(
-            format!("<link rel=\"icon\" href=\"{before}{name}\""),
+            format!("<link rel=\"icon\" href=\"{prefix}{name}\""),
             format!("<link rel=\"icon\" href=\"{data}\""),
         );
     }

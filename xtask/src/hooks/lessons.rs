@@ -1,5 +1,8 @@
-//! `cargo xtask lessons`: packs the lessons, the glossary and the redirects into one file per
-//! language, and the lab's example traces into another.
+//! `cargo xtask lessons`: packs the lessons into files that the page can download.
+//!
+//! Each language gets one file with its lessons, its glossary and the redirects from retired lesson
+//! IDs. A separate file holds the example traces from `examples/lab`, a deliberately buggy Raft
+//! implementation.
 
 use std::{collections::BTreeMap, fs};
 
@@ -40,6 +43,7 @@ fn glossary_in(lang: &str) -> Result<Glossary> {
     Glossary::read(&text).map_err(|error| anyhow!("{}:{error}", path.display()))
 }
 
+/// Parses the table that maps the IDs of retired lessons to their replacements.
 fn redirects() -> Result<Redirects> {
     let path = project::root().join("static/lessons/redirects.txt");
     let text =

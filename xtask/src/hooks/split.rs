@@ -1,9 +1,11 @@
-//! `cargo xtask split`: moves the code that the first paint does not need into a second WebAssembly
-//! file, and shrinks all modules.
+//! `cargo xtask split`: splits the page's WebAssembly module in two, and shrinks all modules. Code
+//! that is not needed for the first paint moves to the *deferred* module, which is downloaded
+//! later.
 //!
-//! Trunk cannot do this itself. It runs `wasm-bindgen` on the whole module, while the splitter
-//! needs the linker's output from before that step. For a release, this hook therefore runs both
-//! tools again and replaces Trunk's output. The split point is in `src/main.rs`.
+//! Trunk cannot do this itself: the splitter has to run between the linker and `wasm-bindgen`, and
+//! Trunk has no hook at that point. In a release build, this hook therefore starts over from the
+//! linker's output, runs the splitter and `wasm-bindgen`, and overwrites Trunk's files. The split
+//! point is in `src/main.rs`.
 
 use std::{
     env, fs,
@@ -21,10 +23,10 @@ use crate::{
 /// The script that fetches the deferred module. It is inlined into the `wasm-bindgen` glue code.
 const LOADER: &str = "static/deferred.js";
 
-/// The loader's placeholder for the deferred module's file name, which contains a hash.
+/// The placeholder in the loader that we replace with the deferred module's hashed file name.
 const DEFERRED_FILE: &str = "page_deferred.wasm";
 
-/// The import through which the glue code expects to get the loader.
+/// The end of the `import` statement with which the glue code refers to the loader.
 const LOADER_MODULE: &str = "from \"./__wasm_split.js\"";
 
 const NEEDS: &[Need] = &[Need::Tool(&tools::WASM_SPLIT), Need::Tool(&tools::WASM_BINDGEN)];
@@ -55,20 +57,21 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let toolbox = Toolbox::with(NEEDS)?;
     let page = project::page_dir();
     let name = module_name(&page)?;
-    // The directory is the Cargo profile that `index.html` selects, and the file is the binary.
+    // The path is `PROFILE/BINARY.wasm`. The Cargo profile, which `index.html` selects, and the
+    // binary are both called `page`.
     let module = project::target_dir().join(tools::WASM_TARGET).join("page/page.wasm");
-    let parts = project::target_dir().join("split");
+    let split_dir = project::target_dir().join("split");
 
     let mut split = toolbox.command("wasm-split-cli");
-    shell::run(split.arg(module).arg(&parts).args(["--out-name", "page"]))?;
+    shell::run(split.arg(module).arg(&split_dir).args(["--out-name", "page"]))?;
     let mut bindgen = toolbox.command("wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", "page"]);
-    // The two modules share memory and functions through these exports.
+    // Keep the linker's exports, through which the two modules share memory and functions.
     bindgen.arg("--keep-lld-exports");
-    shell::run(bindgen.arg("--out-dir").arg(&parts).arg(parts.join("page.wasm")))?;
+    shell::run(bindgen.arg("--out-dir").arg(&split_dir).arg(split_dir.join("page.wasm")))?;
 
-    let script =
-        fs::read_to_string(parts.join("page.js")).context("cannot read wasm-bindgen's page.js")?;
+    let script = fs::read_to_string(split_dir.join("page.js"))
+        .context("cannot read wasm-bindgen's page.js")?;
     let loader = fs::read_to_string(project::root().join(LOADER)).context(LOADER)?;
     let loader = loader.replace(DEFERRED_FILE, &format!("{name}_deferred.wasm"));
     fs::write(page.join(format!("{name}.js")), with_loader(&script, &loader)?)?;
@@ -77,7 +80,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     thread::scope(|scope| {
         let others = scope.spawn(|| others.iter().try_for_each(|it| optimizer.shrink(it, it, &[])));
         for (part, file) in [("page_bg", "bg"), ("split_deferred", "deferred")] {
-            let from = parts.join(part).with_extension("wasm");
+            let from = split_dir.join(part).with_extension("wasm");
             optimizer.shrink(&from, &page.join(format!("{name}_{file}.wasm")), &FEATURES)?;
         }
         others.join().map_err(|_| anyhow!("the optimizer's thread panicked"))?

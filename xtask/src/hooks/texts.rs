@@ -1,5 +1,5 @@
-//! `cargo xtask texts`: compiles each language's catalog into two lookup tables, one for the first
-//! paint and one that is loaded later.
+//! `cargo xtask texts`: compiles each language's Fluent messages into two lookup tables. The page
+//! loads one table before its first paint, and the other later.
 
 use std::fs;
 
@@ -29,8 +29,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     Ok(())
 }
 
-/// Concatenates a language's Fluent files. Each file is parsed alone first, so that a syntax error
-/// names the right file and line.
+/// Concatenates a language's Fluent files. Each file is first parsed on its own, so that a syntax
+/// error names the right file and line.
 fn read_catalog(lang: &str) -> Result<String> {
     let dir = project::root().join("static/texts").join(lang);
     let mut catalog = String::new();

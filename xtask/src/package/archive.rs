@@ -10,7 +10,7 @@ use anyhow::{Context, Result};
 
 use crate::shell;
 
-/// The extension of the binary's archive on this platform.
+/// The file extension of the archive that contains the binary on this platform.
 pub const EXTENSION: &str = if cfg!(windows) { "zip" } else { "tar.gz" };
 
 /// Packs the directory `name` in `parent`. The archive's extension selects its format.
@@ -31,11 +31,12 @@ pub fn unpack(archive: &Path, into: &Path) -> Result<()> {
 }
 
 fn tar() -> Command {
-    // Git for Windows puts GNU tar in PATH, which cannot write zip files.
+    // On Windows, use the system's own `tar.exe`. The `tar` in PATH may be GNU tar from Git for
+    // Windows, which cannot write zip files.
     let windows = env::var_os("SystemRoot").filter(|_| cfg!(windows)).map(PathBuf::from);
     let mut command =
         Command::new(windows.map_or_else(|| "tar".into(), |it| it.join("System32/tar.exe")));
-    // Otherwise macOS adds a `._` file with the extended attributes of each file.
+    // Stop macOS from adding a `._` file with the extended attributes of each file.
     command.env("COPYFILE_DISABLE", "1");
     command
 }

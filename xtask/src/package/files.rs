@@ -1,4 +1,5 @@
-//! Writes the release files.
+//! Writes the files of a release: an archive with the binary, an archive with the static site, the
+//! single-file page, and their checksums.
 
 use std::{
     env::consts::{ARCH, EXE_SUFFIX, OS},
@@ -20,7 +21,7 @@ pub const PROGRAM: &str = "raft-workshop";
 /// The license files in the workspace root.
 const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
-/// Each shell, and the file name under which it looks for completions.
+/// The supported shells, each with the name that it expects for the completion script.
 const COMPLETIONS: [(&str, &str); 4] = [
     ("bash", "raft-workshop.bash"),
     ("zsh", "_raft-workshop"),
@@ -39,7 +40,7 @@ pub struct Release {
 }
 
 impl Release {
-    /// Names the files of a version for this platform.
+    /// Derives the file names from the version and the current platform.
     pub fn new(dir: PathBuf, version: &str) -> Self {
         let binary_name = format!("{PROGRAM}-{version}-{OS}-{ARCH}");
         Self { dir, binary_name, site_name: format!("{PROGRAM}-{version}-site") }
@@ -55,7 +56,7 @@ impl Release {
         self.dir.join(format!("{}.tar.gz", self.site_name))
     }
 
-    /// Replaces the directory's contents with the release of this binary and page.
+    /// Clears the release directory and fills it, given the built binary and the page's directory.
     ///
     /// # Errors
     /// Fails if a file cannot be read or written, or the binary does not run.
@@ -64,16 +65,16 @@ impl Release {
             fs::remove_dir_all(&self.dir)?;
         }
         let staging = self.dir.join("staging");
-        let (home, site) = (staging.join(&self.binary_name), staging.join(&self.site_name));
-        fs::create_dir_all(home.join("completions"))?;
-        copy(binary, &home.join(format!("{PROGRAM}{EXE_SUFFIX}")))?;
+        let (binary_dir, site) = (staging.join(&self.binary_name), staging.join(&self.site_name));
+        fs::create_dir_all(binary_dir.join("completions"))?;
+        copy(binary, &binary_dir.join(format!("{PROGRAM}{EXE_SUFFIX}")))?;
         for (name, file) in COMPLETIONS {
             let script = shell::output(Command::new(binary).args(["completions", name]));
             let script = script.with_context(|| format!("cannot generate {name} completions"))?;
-            fs::write(home.join("completions").join(file), script)?;
+            fs::write(binary_dir.join("completions").join(file), script)?;
         }
         embed::copy(page, &site).context("cannot copy the page")?;
-        add_licenses(&home)?;
+        add_licenses(&binary_dir)?;
         add_licenses(&site)?;
         archive::pack(&staging, &self.binary_name, &self.binary_archive())?;
         archive::pack(&staging, &self.site_name, &self.site_archive())?;

@@ -43,6 +43,7 @@ pub fn smoke_test() -> Result<()> {
     package("debug", project::target_dir().join("tmp/release-files"))
 }
 
+/// Packages the binary that was built with this Cargo profile, and checks the result.
 fn package(profile: &str, dir: PathBuf) -> Result<()> {
     let binary = project::target_dir().join(profile).join(format!("{PROGRAM}{EXE_SUFFIX}"));
     let reported = shell::output(Command::new(&binary).arg("--version"));

@@ -20,15 +20,16 @@ use crate::shell;
 
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The headers that ask for a WebSocket, with the example key of RFC 6455.
+/// The headers of a WebSocket handshake, with the example key from RFC 6455.
 const UPGRADE: &str = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n\
                        Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==";
 
-/// Checks that the unpacked binary plays a script, serves the page and accepts room connections.
-/// Unless `embeds_page` is set, it serves the unpacked static site.
+/// Checks that the unpacked binary plays a script, serves the page and accepts a WebSocket
+/// connection for a room (a shared session). If `embeds_page` is false, the binary has no page of
+/// its own, so we point it at the unpacked static site.
 ///
 /// # Errors
-/// Fails if one of these does not work.
+/// Fails if any of these checks fails.
 pub fn run(release: &Release, embeds_page: bool) -> Result<()> {
     let dir = env::temp_dir().join(format!("raft-workshop-package-{}", process::id()));
     let result = check_in(&dir, release, embeds_page);
@@ -39,15 +40,15 @@ pub fn run(release: &Release, embeds_page: bool) -> Result<()> {
 fn check_in(dir: &Path, release: &Release, embeds_page: bool) -> Result<()> {
     archive::unpack(&release.binary_archive(), dir)?;
     archive::unpack(&release.site_archive(), dir)?;
-    let (home, site) = (dir.join(&release.binary_name), dir.join(&release.site_name));
+    let (binary_dir, site) = (dir.join(&release.binary_name), dir.join(&release.site_name));
     for name in
         ["licenses/LICENSE-MIT", "licenses/LICENSE-APACHE", "completions/raft-workshop.bash"]
     {
-        let size = home.join(name).metadata().map(|file| file.len());
+        let size = binary_dir.join(name).metadata().map(|file| file.len());
         ensure!(size.is_ok_and(|size| size > 0), "the archive has no {name}");
     }
     let program = |arguments: &[&str]| {
-        let mut command = Command::new(home.join(format!("{PROGRAM}{EXE_SUFFIX}")));
+        let mut command = Command::new(binary_dir.join(format!("{PROGRAM}{EXE_SUFFIX}")));
         command.current_dir(dir).args(arguments);
         command
     };
@@ -66,10 +67,11 @@ fn check_in(dir: &Path, release: &Release, embeds_page: bool) -> Result<()> {
     result
 }
 
-/// Checks that the server sends every file of the static site, and accepts a WebSocket.
+/// Checks that the server sends every file of the static site, and accepts a WebSocket. `banner` is
+/// the first line of the server's output, which contains its URL.
 fn check_server(banner: &str, site: &Path) -> Result<()> {
     let address = banner.split('/').nth(2).context("`serve` printed no address")?;
-    let files = crate::dist::parts(site)?;
+    let files = crate::dist::page_files(site)?;
     ensure!(files.iter().any(|name| name == "index.html"), "the static site has no index.html");
     for name in files.into_iter().filter(|name| !name.starts_with("licenses/")) {
         let mut response = Vec::new();

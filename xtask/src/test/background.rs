@@ -1,5 +1,5 @@
-//! A second `xtask` process that runs in the background, with its output buffered until we are
-//! ready to print it.
+//! Runs some test steps in a second `xtask` process. Its output is buffered until the foreground
+//! steps have finished, so that the two outputs do not interleave.
 
 use std::{
     env,

@@ -1,4 +1,8 @@
-//! `cargo xtask test`: all checks and tests, exactly as CI runs them.
+//! `cargo xtask test`: runs all checks and tests, exactly as CI does.
+//!
+//! The work is divided into the named [`STEPS`]. The lints run first. After them, the native and
+//! WebAssembly tests run in this process, while a second process builds the page and tests it in
+//! browsers.
 
 mod background;
 mod skips;
@@ -34,7 +38,9 @@ struct TestStep {
     about: &'static str,
     /// A step that must run first because this one uses its output.
     depends_on: Option<&'static str>,
+    /// The prerequisites without which the whole step is skipped.
     needs: &'static [&'static [Need]],
+    /// The prerequisites that only some of the step's tests need.
     optional: &'static [Optional],
     run: fn(&mut Session) -> Result<()>,
 }
@@ -156,16 +162,16 @@ const LINTER: &[Need] = &[Need::Component(&tools::CLIPPY)];
 const WASM: &[Need] = &[Need::Target(tools::WASM_TARGET)];
 const BROWSER: &[Need] = &[Need::System(&tools::BROWSER)];
 
-/// The first step that runs in parallel with the page's build and browser tests.
+/// The step that runs the native tests. It and the steps up to [`DIST`] run in the foreground.
 const NATIVE: &str = "native";
 
-/// The step that builds the page.
+/// The step that builds the page. It and all later steps can run in the background.
 const DIST: &str = "dist";
 
 /// The option that rewrites snapshots and golden files.
 const UPDATE: &str = "--update";
 
-/// The steps that [`UPDATE`] runs if none are named. No other step has snapshots.
+/// The steps that have snapshots. [`UPDATE`] runs these if the user names no steps.
 const SNAPSHOT_STEPS: [&str; 2] = [NATIVE, "browser"];
 
 /// The package whose determinism tests also run in WebAssembly.
@@ -174,13 +180,14 @@ const WASM_TESTED: &str = "cluster";
 /// The page's package.
 const PACKAGE: &str = "raft-workshop";
 
-/// The binary that hosts rooms.
+/// The name of the CLI binary. Browser tests start it as the server for rooms (shared sessions).
 const HOST: &str = "raft-workshop";
 
 /// The path to Chromium's headless shell on Debian. Most browser tests use it if it is installed.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
-/// The API docs are for contributors and include private items, so links to those are allowed.
+/// The lint flags for rustdoc. The API docs are for contributors and include private items, so
+/// links to private items are allowed.
 const DOC_LINTS: &str = "--deny warnings --allow rustdoc::private-intra-doc-links";
 
 /// The pattern that selects the integration tests to run in WebAssembly.
@@ -192,7 +199,7 @@ const DRIVER_TIMEOUT_S: &str = "30";
 /// The time limit for one WebAssembly test binary, in seconds.
 const WASM_TIMEOUT_S: &str = "300";
 
-/// The module of the browser tests that run in Firefox and WebKit.
+/// The name prefix of the browser tests that run in Firefox and WebKit.
 const ENGINES: &str = "engines::";
 
 /// The number of slowest browser tests to list.
@@ -207,20 +214,22 @@ pub fn step_names() -> Vec<&'static str> {
 /// that are already running in the background are allowed to finish.
 ///
 /// # Errors
-/// Fails if a step name is unknown or a step fails. A missing prerequisite is an error under CI or
-/// if a named step cannot run. Otherwise the tests that need it are skipped and reported.
+/// Fails if a step name is unknown or a step fails. A missing prerequisite is an error in CI, or if
+/// it blocks a step that the user asked for by name. In all other cases, the tests that need it are
+/// skipped and listed in the summary.
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let Options { names, update, runner_arguments } = parse(arguments)?;
     let mut steps = select(&names)?;
-    let needs_of =
+    let all_needs =
         |step: &&'static TestStep| step.required().chain(step.optional.iter().map(|it| it.need));
-    let (toolbox, missing) = Toolbox::provide(&steps.iter().flat_map(needs_of).collect::<Vec<_>>());
+    let (toolbox, missing) =
+        Toolbox::provide(&steps.iter().flat_map(all_needs).collect::<Vec<_>>());
     let (advice, skipped) = (missing.describe(Platform::current()), skipped(&steps, &missing));
     let selected = steps.len();
     steps.retain(|step| step.blockers(&missing).is_empty());
     if !missing.is_empty() {
-        let lacks_named_step = !names.is_empty() && steps.len() < selected;
-        if lacks_named_step || skips::is_strict(env::var("CI").ok().as_deref()) {
+        let is_named_step_blocked = !names.is_empty() && steps.len() < selected;
+        if is_named_step_blocked || skips::is_strict(env::var("CI").ok().as_deref()) {
             bail!(advice);
         }
         say!("warning: {advice}");
@@ -231,8 +240,8 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     result
 }
 
-/// Records the README's animation. The recorder is an ignored browser test, because it drives the
-/// page in the same way.
+/// Records the README's animation. The recorder needs the same setup as the browser tests, so it is
+/// written as an `#[ignore]`d browser test.
 ///
 /// # Errors
 /// Fails if it is given an argument or the recording fails.
@@ -259,9 +268,10 @@ fn skipped(steps: &[&TestStep], missing: &Missing) -> Vec<String> {
     lines
 }
 
-/// Splits the steps into three groups: those that run first, and two that then run in parallel. The
-/// native build and tests leave a core idle a quarter of the time, which the page's steps can use.
-fn lanes<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestStep]; 3] {
+/// Splits the steps into `[first, foreground, background]`. The last two groups run in parallel
+/// once the first has finished. This saves time because the native build and tests leave a core
+/// idle about a quarter of the time.
+fn split_into_groups<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestStep]; 3] {
     let position = |name| steps.iter().position(|step| step.name == name);
     match (position(NATIVE), position(DIST)) {
         (Some(native), Some(dist)) => [&steps[..native], &steps[native..dist], &steps[dist..]],
@@ -311,8 +321,8 @@ fn select(names: &[String]) -> Result<Vec<&'static TestStep>> {
         };
         wanted.extend([Some(step.name), step.depends_on].into_iter().flatten());
     }
-    let chosen = |step: &&TestStep| names.is_empty() || wanted.contains(&step.name);
-    Ok(STEPS.iter().filter(chosen).collect())
+    let is_selected = |step: &&TestStep| names.is_empty() || wanted.contains(&step.name);
+    Ok(STEPS.iter().filter(is_selected).collect())
 }
 
 /// Prints the duration of each step, what was skipped, and the test counts.
@@ -343,7 +353,7 @@ struct Session {
 
 impl Session {
     fn run_all(&mut self, steps: &[&'static TestStep]) -> Result<()> {
-        let [first, foreground, background] = lanes(steps);
+        let [first, foreground, background] = split_into_groups(steps);
         first.iter().try_for_each(|step| self.run(step))?;
         if background.is_empty() {
             return Ok(());
@@ -395,7 +405,8 @@ impl Session {
         command
     }
 
-    /// Returns the user's runner arguments, followed by those that skip the tests that cannot run.
+    /// Returns the arguments for a test runner: first the user's, then a `--skip` for each group of
+    /// tests whose prerequisite is missing.
     fn filters(&self, optional: &[Optional]) -> Vec<OsString> {
         let tests = skips::unmet(optional, &self.missing).into_iter().flat_map(|it| it.tests);
         let skips = tests.flat_map(|test| ["--skip", test]).map(OsString::from);
@@ -451,10 +462,12 @@ fn docs(session: &mut Session) -> Result<()> {
 fn native(session: &mut Session) -> Result<()> {
     // Do not add a target filter such as `--all-targets`: Cargo would skip the doc tests.
     let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
-    // The OS divides CPU time among threads, and the browsers running in parallel have many. With
-    // fewer threads, the native tests would finish last.
+    // The OS shares CPU time per thread, and the browsers of the background steps have many
+    // threads. Use several threads per core, so that the native tests get a fair share and do not
+    // finish last.
     set_threads_per_core(&mut command, 4);
-    // The documented `serve --open` is run as a test, and must not open a real browser.
+    // One test runs the `serve --open` example from the docs. Make it start `true` instead of a
+    // real browser.
     command.env("BROWSER", "true");
     session.count_tests(&mut command, session.filters(skips::NATIVE))
 }
@@ -467,7 +480,8 @@ fn set_threads_per_core(command: &mut Command, tests: usize) {
 fn wasm(session: &mut Session) -> Result<()> {
     let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
     let tests = ["--no-fail-fast", "--lib", "--test", WASM_TESTS];
-    // These tests run for seconds, while optimizing all crates again for them would take a minute.
+    // Build without optimization. The tests only take seconds, whereas optimizing every crate for
+    // them would take a minute.
     let test = ["test", "--profile", "dev", "--config", "profile.dev.opt-level=0"];
     let mut command = session.cargo(&[&test[..], &target[..], &tests[..]].concat());
     command
@@ -482,15 +496,16 @@ fn wasm(session: &mut Session) -> Result<()> {
 /// Builds the release page and checks its download budget.
 fn release(session: &mut Session) -> Result<()> {
     dist::build(&session.toolbox)?;
-    budget::check(&project::dist_dir(), &dist::parts(&project::dist_dir())?)
+    budget::check(&project::dist_dir(), &dist::page_files(&project::dist_dir())?)
 }
 
-/// Builds the room host with `cargo test --no-run`. `cargo build` would resolve different features
-/// and recompile everything.
+/// Builds the CLI binary as a side effect of `cargo test --no-run`. This reuses the build of the
+/// native tests, whereas `cargo build` would enable different features and recompile everything.
 fn build_host(session: &Session) -> Result<()> {
     shell::run(&mut session.cargo(&["test", "--workspace", "--test", "program", "--no-run"]))
 }
 
+/// Packages the debug binary with the page, and checks that the packaged files work.
 fn release_files(session: &mut Session) -> Result<()> {
     build_host(session)?;
     package::smoke_test()
@@ -515,7 +530,9 @@ fn engine(session: &mut Session, name: &str) -> Result<()> {
     session.count_tests(&mut command, engine_filters(name, &session.runner_arguments))
 }
 
-/// Restricts the test filters, which precede any options, to one engine's tests.
+/// Restricts the user's runner arguments to the tests of one browser engine. The leading arguments
+/// are name filters, and each gets the engine's prefix: `menus` becomes `engines::webkit::menus`.
+/// The options after them are unchanged.
 fn engine_filters(name: &str, given: &[OsString]) -> Vec<OsString> {
     let count = given.iter().take_while(|it| !it.to_string_lossy().starts_with('-')).count();
     let (filters, options) = given.split_at(count);
@@ -527,8 +544,8 @@ fn engine_filters(name: &str, given: &[OsString]) -> Vec<OsString> {
 /// Serves the release page, starts ChromeDriver and runs the browser tests against them.
 fn browser(session: &mut Session) -> Result<()> {
     let mut command = browser_tests(session)?;
-    // Browser threads wake each other for every message. Batch scheduling saves about 5% of the
-    // time.
+    // A browser's threads wake each other constantly. Batch scheduling avoids many of the resulting
+    // context switches, and makes the tests about 5% faster.
     shell::prefer_throughput();
     let server = StaticServer::start(project::dist_dir())?;
     let driver = Driver::start()?;
@@ -537,10 +554,10 @@ fn browser(session: &mut Session) -> Result<()> {
         command.env("RAFT_WORKSHOP_HEADLESS_SHELL", HEADLESS_SHELL);
     }
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
-    // A test spends half its time waiting for frames and timers.
+    // A test spends half its time waiting for frames and timers, so run two per core.
     set_threads_per_core(&mut command, 2);
     let times = project::target_dir().join("browser-times");
-    // The file does not exist on the first run.
+    // Delete the previous run's timings, if there are any.
     let _ = fs::remove_file(&times);
     command.env("RAFT_WORKSHOP_TIMES", &times);
     let mut filters = session.filters(skips::BROWSER);
@@ -552,8 +569,8 @@ fn browser(session: &mut Session) -> Result<()> {
     result
 }
 
-/// Returns the slowest tests. The input has one line per browser tab, such as
-/// `2.5 timeline::zooms`. Times are summed per test.
+/// Returns the slowest tests with their durations in seconds. `times` has one line per browser tab,
+/// such as `2.5 timeline::zooms`. If a test opened several tabs, their times are added up.
 fn slowest(times: &str) -> Vec<(&str, f64)> {
     let mut tests = BTreeMap::new();
     for (seconds, test) in times.lines().filter_map(|line| line.split_once(' ')) {
@@ -599,16 +616,17 @@ mod tests {
 
     #[test]
     fn page_steps_run_in_parallel_with_native_tests() {
-        let in_lanes = |names: &[&str]| {
+        let groups = |names: &[&str]| {
             let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
             let steps = select(&names).expect("all exist");
-            lanes(&steps).map(|lane| lane.iter().map(|it| it.name).collect::<Vec<_>>().join(" "))
+            split_into_groups(&steps)
+                .map(|group| group.iter().map(|it| it.name).collect::<Vec<_>>().join(" "))
         };
         assert_eq!(
-            in_lanes(&[]),
+            groups(&[]),
             ["fmt clippy clippy-wasm docs", "native wasm", "dist package browser firefox webkit"]
         );
-        assert_eq!(in_lanes(&["browser"]), ["dist browser", "", ""]);
+        assert_eq!(groups(&["browser"]), ["dist browser", "", ""]);
     }
 
     #[test]
@@ -652,7 +670,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_needs_a_missing_program_is_skipped() {
+    fn a_missing_program_skips_only_the_tests_that_need_it() {
         let mut missing = Missing::default();
         missing.add(Need::System(&tools::GO), String::new());
         missing.add(Need::System(&tools::XVFB), String::new());
@@ -669,7 +687,7 @@ mod tests {
     }
 
     #[test]
-    fn filters_stay_within_an_engine() {
+    fn filters_select_only_the_tests_of_one_engine() {
         assert_eq!(engine_filters("webkit", &[]), ["engines::webkit::"]);
         let given = ["menus", "--nocapture"].map(OsString::from);
         assert_eq!(engine_filters("webkit", &given), ["engines::webkit::menus", "--nocapture"]);

@@ -1,13 +1,15 @@
-//! Decides what to skip when prerequisites are missing.
+//! Decides which tests to skip when prerequisites are missing.
 
 use crate::tools::{self, Need, missing::Missing};
 
-/// A prerequisite that only some tests of a step need, with filters that match their names.
+/// A prerequisite that only some of a step's tests need.
 pub struct Optional {
     pub need: Need,
+    /// The name filters that match those tests.
     pub tests: &'static [&'static str],
 }
 
+/// The test that runs the shell examples in the docs.
 const DOC_EXAMPLES: &str = "every_shell_example_runs";
 
 /// The optional prerequisites of the native tests.
@@ -43,7 +45,8 @@ pub fn unmet<'a>(optional: &'a [Optional], missing: &Missing) -> Vec<&'a Optiona
     optional.iter().filter(|it| missing.contains(it.need)).collect()
 }
 
-/// Returns whether the value of `CI` forbids skipping anything.
+/// Returns whether we run in CI, given the value of the `CI` environment variable. In CI, a missing
+/// prerequisite is an error rather than a reason to skip tests.
 pub fn is_strict(ci: Option<&str>) -> bool {
     ci.is_some_and(|value| !["", "0", "false"].contains(&value))
 }

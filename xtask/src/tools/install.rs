@@ -20,7 +20,8 @@ use crate::shell;
 /// The hint that is shown when a download fails.
 const NETWORK_HINT: &str = "see the output above; if you are offline, connect and try again";
 
-/// Settings for a fast build. Most of a tool's code gains nothing from optimization.
+/// Settings for a fast build. They turn optimization off, because little of a tool's code benefits
+/// from it.
 const QUICK_BUILD: [(&str, &str); 3] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -52,10 +53,10 @@ pub fn component(component: &Component) -> Result<()> {
 }
 
 fn rustup(what: &str, arguments: &[&str]) -> Result<()> {
-    add_with(shell::find("rustup"), what, arguments)
+    run_rustup(shell::find("rustup"), what, arguments)
 }
 
-fn add_with(rustup: Option<PathBuf>, what: &str, arguments: &[&str]) -> Result<()> {
+fn run_rustup(rustup: Option<PathBuf>, what: &str, arguments: &[&str]) -> Result<()> {
     let command = format!("rustup {}", arguments.join(" "));
     let Some(rustup) = rustup else {
         bail!("{what} is missing; install Rust from https://rustup.rs, then run `{command}`");
@@ -79,11 +80,14 @@ pub fn system(system: &System) -> Result<()> {
 }
 
 /// Makes a system package available without installing it, and returns the directories to prepend
-/// to `PATH`. With apt, the package is unpacked even if it is already installed, because the
-/// installed copy may lack a module.
+/// to `PATH`.
+///
+/// With apt, this downloads the package and unpacks it into the tool directory. It does so even if
+/// the package is installed, because the installed copy may lack a module that the tests need, such
+/// as Brotli support in nginx. On other systems, the program must already be installed.
 ///
 /// # Errors
-/// Fails with apt if the download fails, and on other systems if the program is missing.
+/// Fails if apt cannot download the package or, on other systems, if the program is missing.
 pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
     let platform = Platform::current();
     if !platform.uses_apt() {
@@ -91,7 +95,7 @@ pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
     }
     let (what, packages) = (system.what, platform.packages(system));
     let home = tool_dir()?.join(packages.join("+"));
-    let scratch = Scratch::of(&home)?;
+    let scratch = Scratch::next_to(&home)?;
     let _lock = scratch.lock()?;
     if !home.is_dir() {
         say!("Unpacking {what} into {} (one time, a few seconds).", home.display());
@@ -107,14 +111,14 @@ fn unpack(packages: &[&str], scratch: &Scratch) -> Result<()> {
     if shell::is_root() {
         update_package_lists()?;
     }
-    remove(&scratch.part)?;
+    remove(&scratch.staging)?;
     remove(&scratch.build)?;
     fs::create_dir_all(&scratch.build)?;
     let mut download = Command::new("apt-get");
     shell::run(download.args(["download", "--quiet"]).args(packages).current_dir(&scratch.build))?;
     for package in fs::read_dir(&scratch.build)? {
         let package = package?.path();
-        shell::run(Command::new("dpkg-deb").arg("--extract").arg(package).arg(&scratch.part))?;
+        shell::run(Command::new("dpkg-deb").arg("--extract").arg(package).arg(&scratch.staging))?;
     }
     Ok(())
 }
@@ -124,8 +128,8 @@ fn require(system: &System) -> Result<()> {
     system.find().map(drop).with_context(|| format!("no `{names}` in PATH"))
 }
 
-/// Ensures that Debian or Ubuntu has a font for the language. Other systems are left alone: a
-/// browser test reports a missing font.
+/// Ensures that a font for the language is installed, on Debian and Ubuntu only. On other systems
+/// this does nothing, and a browser test fails if the font is missing.
 ///
 /// # Errors
 /// Fails if the font is missing and cannot be installed.
@@ -153,7 +157,7 @@ fn apt_install(packages: &[&str]) -> Result<()> {
         .context(NETWORK_HINT)
 }
 
-/// Updates the package lists, which a fresh machine lacks, unless this process has already done so.
+/// Runs `apt-get update`, at most once per process. A fresh machine has no package lists.
 fn update_package_lists() -> Result<()> {
     static UPDATED: OnceLock<()> = OnceLock::new();
     if UPDATED.get().is_none() {
@@ -167,15 +171,15 @@ fn apt_get(arguments: &[&str]) -> Result<()> {
     shell::run(Command::new("apt-get").args(arguments).env("DEBIAN_FRONTEND", "noninteractive"))
 }
 
-/// Installs a tool into `home`.
+/// Installs a tool into `home`, the directory for this version of the tool.
 ///
 /// # Errors
 /// Fails if the tool cannot be downloaded or built, or does not run afterwards.
 pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
-    let scratch = Scratch::of(home)?;
+    let scratch = Scratch::next_to(home)?;
     let _lock = scratch.lock()?;
     // Another checkout may have installed it while we waited for the lock.
-    if tool.is_in(home, version) {
+    if tool.is_installed_in(home, version) {
         return Ok(());
     }
     say!(
@@ -188,7 +192,7 @@ pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
     let start = Instant::now();
     fetch(tool, version, &scratch)
         .with_context(|| format!("cannot install {} {version}", tool.name))?;
-    if !tool.is_in(&scratch.part, version) {
+    if !tool.is_installed_in(&scratch.staging, version) {
         bail!("{} was installed but does not report version {version}", tool.name);
     }
     scratch.move_to(home)?;
@@ -196,13 +200,14 @@ pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Downloads or builds a tool into the staging directory.
 fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
-    remove(&scratch.part)?;
-    fs::create_dir_all(&scratch.part)
-        .with_context(|| format!("cannot create {}", scratch.part.display()))?;
+    remove(&scratch.staging)?;
+    fs::create_dir_all(&scratch.staging)
+        .with_context(|| format!("cannot create {}", scratch.staging.display()))?;
     let mut command = match tool.source {
         ToolSource::Crate { is_on_conda_forge: true, .. }
-            if cfg!(unix) && conda_install(tool.name, version, &scratch.part) =>
+            if cfg!(unix) && conda_install(tool.name, version, &scratch.staging) =>
         {
             return Ok(());
         }
@@ -213,7 +218,7 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
             }
             command
         }
-        ToolSource::Npm => npm_install(tool.name, version, &scratch.part),
+        ToolSource::Npm => npm_install(tool.name, version, &scratch.staging),
     };
     shell::run(&mut command).context(NETWORK_HINT)
 }
@@ -227,8 +232,8 @@ fn conda_install(name: &str, version: &str, dir: &Path) -> bool {
     shell::succeeds(&mut command)
 }
 
-/// Returns the `cargo install` command. It disables the default features, which add Trunk's own
-/// downloader and TLS. We use neither, and they double the build time.
+/// Returns the `cargo install` command. It disables the crate's default features. For Trunk, those
+/// are a downloader and TLS support, which we do not use and which double the build time.
 fn cargo_install(
     name: &str,
     version: &str,
@@ -242,10 +247,10 @@ fn cargo_install(
     if locked {
         command.arg("--locked");
     }
-    command.arg("--root").arg(&scratch.part).arg("--target-dir").arg(&scratch.build);
+    command.arg("--root").arg(&scratch.staging).arg("--target-dir").arg(&scratch.build);
     command.envs(QUICK_BUILD);
     // Suppresses Cargo's advice to add the scratch directory to PATH.
-    shell::prepend_path(&mut command, &[scratch.part.join("bin")]);
+    shell::prepend_path(&mut command, &[scratch.staging.join("bin")]);
     command
 }
 
@@ -260,24 +265,28 @@ fn npm_install(name: &str, version: &str, dir: &Path) -> Command {
 /// The scratch paths of one installation, next to the tool's final directory.
 struct Scratch {
     /// The directory in which the tool is assembled.
-    part: PathBuf,
+    staging: PathBuf,
     /// The directory in which apt downloads or Cargo builds. An interrupted build resumes from it.
     build: PathBuf,
     lock: PathBuf,
 }
 
 impl Scratch {
-    fn of(home: &Path) -> Result<Scratch> {
+    fn next_to(home: &Path) -> Result<Scratch> {
         let name = home.file_name().context("the tool directory has no name")?;
         let dir = home.with_file_name(".partial");
         fs::create_dir_all(&dir)
             .with_context(|| format!("cannot create the tool directory {}", dir.display()))?;
-        let with = |suffix| {
+        let with_suffix = |suffix| {
             let mut name = name.to_os_string();
             name.push(suffix);
             dir.join(name)
         };
-        Ok(Scratch { part: with(""), build: with(".build"), lock: with(".lock") })
+        Ok(Scratch {
+            staging: with_suffix(""),
+            build: with_suffix(".build"),
+            lock: with_suffix(".lock"),
+        })
     }
 
     /// Waits until no other checkout is installing the same tool. Dropping the file releases the
@@ -291,7 +300,7 @@ impl Scratch {
     /// Moves the finished tool into place and cleans up.
     fn move_to(&self, home: &Path) -> Result<()> {
         remove(home)?;
-        fs::rename(&self.part, home)
+        fs::rename(&self.staging, home)
             .with_context(|| format!("cannot move the finished tool to {}", home.display()))?;
         remove(&self.build)
     }
@@ -312,7 +321,7 @@ mod tests {
     #[test]
     fn a_target_that_cannot_be_added_is_reported_with_the_command() {
         for rustup in [None, Some("no-such-rustup".into())] {
-            let error = add_with(rustup, "the target", &["target", "add", "wasm32"]);
+            let error = run_rustup(rustup, "the target", &["target", "add", "wasm32"]);
             let error = error.expect_err("rustup does not run").to_string();
             assert!(error.contains("run `rustup target add wasm32`"), "{error}");
         }

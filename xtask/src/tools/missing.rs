@@ -17,7 +17,7 @@ impl Missing {
         self.0.is_empty()
     }
 
-    /// Returns whether this prerequisite is unmet.
+    /// Returns whether the given prerequisite is missing.
     pub fn contains(&self, need: Need) -> bool {
         self.0.iter().any(|(missing, _)| missing.name() == need.name())
     }

@@ -33,8 +33,8 @@ pub enum Need {
     Tool(&'static Tool),
     /// A system package.
     System(&'static System),
-    /// A system package that Debian would start as a network-facing service. It is unpacked into
-    /// the tool directory instead of being installed.
+    /// A system package such as nginx, which Debian would start as a network service if we
+    /// installed it. We only unpack it into the tool directory.
     Unpacked(&'static System),
     /// A font that Debian does not install by default.
     Font(&'static Font),
@@ -91,7 +91,8 @@ enum ToolSource {
         locked: bool,
         features: &'static str,
         is_on_conda_forge: bool,
-        /// The packages in which the tool spends its time. Only these are optimized.
+        /// The packages that dominate the tool's running time. Only these are compiled with
+        /// optimization.
         optimized: &'static [&'static str],
     },
     /// An npm package.
@@ -211,7 +212,8 @@ pub static GECKODRIVER: Tool = Tool {
     install_time: "a few seconds with micromamba, otherwise a few minutes",
 };
 
-/// Without this font, Chinese text renders as empty boxes about a third of the proper width.
+/// The font for the layout tests in Chinese. Without it, each character renders as an empty box of
+/// about a third of the proper width.
 pub static CHINESE_FONT: Font = Font {
     what: "a Chinese font",
     language: "zh-cn",
@@ -291,7 +293,8 @@ pub static CURL: System = System {
     homebrew: &["curl"],
 };
 
-/// Go, which compiles the tracing file for the MIT lab in its test.
+/// The Go toolchain. One test uses it to compile `examples/trace/trace.go`, the tracing helper for
+/// the MIT 6.5840 Raft lab.
 pub static GO: System = System {
     what: "Go",
     programs: &["go"],
@@ -322,7 +325,8 @@ pub static NODE: System = System {
 impl System {
     /// Returns the path of the installed program.
     pub fn find(&self) -> Option<PathBuf> {
-        // Debian installs servers in /usr/sbin, which is only in root's PATH. The tests look there too.
+        // Also search /usr/sbin, as the tests do. Debian installs servers there, and the directory
+        // is only in root's PATH.
         let find = |name| shell::find(name).or_else(|| shell::find_in("/usr/sbin".as_ref(), name));
         self.programs.iter().copied().find_map(find)
     }
@@ -335,14 +339,15 @@ impl Tool {
     /// # Errors
     /// Fails if the tool directory cannot be determined.
     pub fn package_dir(&self) -> Result<PathBuf> {
-        Ok(self.home_of(&self.version()?)?.join("node_modules").join(self.name))
+        Ok(self.install_dir(&self.version()?)?.join("node_modules").join(self.name))
     }
 
-    /// Returns whether npm is needed to install or run the tool.
+    /// Returns whether the tool still has to be installed with npm.
     pub fn needs_node(&self) -> bool {
         matches!(self.source, ToolSource::Npm) && !self.is_available()
     }
 
+    /// Returns the required version.
     pub fn version(&self) -> Result<String> {
         match self.version {
             Version::Pinned(version) => Ok(version.to_owned()),
@@ -351,12 +356,12 @@ impl Tool {
     }
 
     /// Returns the installation directory for the given version.
-    pub fn home_of(&self, version: &str) -> Result<PathBuf> {
+    pub fn install_dir(&self, version: &str) -> Result<PathBuf> {
         Ok(tool_dir()?.join(format!("{}-{version}", self.name)))
     }
 
     /// Returns the directory that contains the tool's binaries.
-    pub fn programs_in(&self, home: &Path) -> PathBuf {
+    pub fn bin_dir(&self, home: &Path) -> PathBuf {
         match self.source {
             ToolSource::Crate { .. } => home.join("bin"),
             ToolSource::Npm => home.join("node_modules").join(".bin"),
@@ -365,35 +370,39 @@ impl Tool {
 
     /// Returns whether a working copy of the tool is installed in `home`. Installations are moved
     /// into place atomically, so a package without binaries only has to exist.
-    pub fn is_in(&self, home: &Path, version: &str) -> bool {
-        let dir = self.programs_in(home);
+    pub fn is_installed_in(&self, home: &Path, version: &str) -> bool {
+        let dir = self.bin_dir(home);
         let present = match self.source {
             ToolSource::Crate { .. } => dir.is_dir(),
             ToolSource::Npm => home.join("node_modules").join(self.name).is_dir(),
         };
-        let runs = |program| self.runs(shell::find_in(&dir, program), version);
+        let runs = |program| self.reports_version(shell::find_in(&dir, program), version);
         present && self.programs.iter().copied().all(runs)
     }
 
-    /// Returns whether the right version works without installing anything.
+    /// Returns whether the required version is already in the tool directory or in `PATH`.
     pub fn is_available(&self) -> bool {
         self.version().is_ok_and(|version| {
-            self.home_of(&version).is_ok_and(|home| self.is_in(&home, &version))
+            self.install_dir(&version).is_ok_and(|home| self.is_installed_in(&home, &version))
                 || self.is_on_path(&version)
         })
     }
 
+    /// Returns whether all of the tool's binaries are in `PATH` and have this version.
     pub fn is_on_path(&self, version: &str) -> bool {
         !self.programs.is_empty()
-            && self.programs.iter().all(|program| self.runs(shell::find(program), version))
+            && self
+                .programs
+                .iter()
+                .all(|program| self.reports_version(shell::find(program), version))
     }
 
-    fn runs(&self, program: Option<PathBuf>, version: &str) -> bool {
+    fn reports_version(&self, program: Option<PathBuf>, version: &str) -> bool {
         program
             .and_then(|program| shell::output(Command::new(program).arg("--version")))
             .as_deref()
             .and_then(version::reported)
-            .is_some_and(|reported| version::agree(reported, version))
+            .is_some_and(|reported| version::matches(reported, version))
     }
 }
 
@@ -423,8 +432,8 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_tool_is_not_installed() {
-        assert!(!TRUNK.is_in(Path::new("/no/such/dir"), "0.21.14"));
-        assert!(!AXE.is_in(Path::new("/no/such/dir"), "4.14.1"));
+    fn a_missing_directory_holds_no_tool() {
+        assert!(!TRUNK.is_installed_in(Path::new("/no/such/dir"), "0.21.14"));
+        assert!(!AXE.is_installed_in(Path::new("/no/such/dir"), "4.14.1"));
     }
 }

@@ -1,4 +1,5 @@
-//! Shrinks WebAssembly modules with `wasm-opt`, which is optional because it needs Node.js.
+//! Shrinks WebAssembly modules with `wasm-opt`, if it is available. We install it from npm, and the
+//! build should also work without Node.js.
 
 use std::{fs, path::Path};
 
@@ -10,10 +11,10 @@ use crate::shell;
 /// The magic number and version that precede a module's sections.
 const HEADER_BYTES: usize = 8;
 
-/// The start of the custom section with the function names.
+/// The first bytes of the custom section that holds the function names.
 const NAME_SECTION: &[u8] = b"\x04name";
 
-/// `wasm-opt`, or a fallback that only removes function names.
+/// The optimizer in use: `wasm-opt`, or else a fallback that only removes function names.
 pub struct Optimizer(Option<Toolbox>);
 
 impl Optimizer {
@@ -29,7 +30,7 @@ impl Optimizer {
         self.0.is_some()
     }
 
-    /// Writes a smaller version of the module `from` to `to`, which may be the same file.
+    /// Reads the module at `from` and writes a smaller version at `to`. The two paths may be equal.
     ///
     /// # Errors
     /// Fails if the module is invalid, or cannot be read or written.
@@ -45,22 +46,22 @@ impl Optimizer {
     }
 }
 
-/// Returns the module without its name section, or `None` if it is truncated.
+/// Returns the module without its name section, or `None` if the module is truncated.
 fn without_names(module: &[u8]) -> Option<Vec<u8>> {
     let (header, mut rest) = module.split_at_checked(HEADER_BYTES)?;
-    let mut kept = header.to_vec();
+    let mut stripped = header.to_vec();
     while let Some((&id, after_id)) = rest.split_first() {
         // The section's size is in LEB128: seven bits per byte, least significant first.
-        let digits = after_id.iter().position(|byte| byte & 0x80 == 0)? + 1;
+        let size_len = after_id.iter().position(|byte| byte & 0x80 == 0)? + 1;
         let size =
-            after_id[..digits].iter().rfold(0, |size, byte| size << 7 | usize::from(byte & 0x7f));
-        let (section, next) = rest.split_at_checked((1 + digits).checked_add(size)?)?;
-        if id != 0 || !section[1 + digits..].starts_with(NAME_SECTION) {
-            kept.extend(section);
+            after_id[..size_len].iter().rfold(0, |size, byte| size << 7 | usize::from(byte & 0x7f));
+        let (section, next) = rest.split_at_checked((1 + size_len).checked_add(size)?)?;
+        if id != 0 || !section[1 + size_len..].starts_with(NAME_SECTION) {
+            stripped.extend(section);
         }
         rest = next;
     }
-    Some(kept)
+    Some(stripped)
 }
 
 #[cfg(test)]

@@ -27,7 +27,7 @@ impl Platform {
         let values =
             text.lines().filter_map(|it| it.strip_prefix("ID=").or(it.strip_prefix("ID_LIKE=")));
         let ids: Vec<&str> = values.flat_map(|value| value.trim_matches('"').split(' ')).collect();
-        // Ubuntu is also like Debian, so it comes first.
+        // Test for Ubuntu first, because it also declares `ID_LIKE=debian`.
         [("ubuntu", Self::Ubuntu), ("debian", Self::Debian), ("fedora", Self::Fedora)]
             .into_iter()
             .find_map(|(id, platform)| ids.contains(&id).then_some(platform))
@@ -39,7 +39,8 @@ impl Platform {
         matches!(self, Self::Debian | Self::Ubuntu)
     }
 
-    /// Returns the packages that provide a program here, or none if they are unknown.
+    /// Returns the packages that provide a program on this platform. The list is empty if we do not
+    /// know them.
     pub fn packages(self, system: &System) -> &'static [&'static str] {
         match self {
             Self::Debian => system.debian,
@@ -50,7 +51,7 @@ impl Platform {
         }
     }
 
-    /// Returns the command with which a user installs packages, without their names.
+    /// Returns the command that installs packages. The caller appends the package names.
     pub fn install_command(self) -> Option<&'static str> {
         match self {
             Self::Debian | Self::Ubuntu => Some("sudo apt-get update && sudo apt-get install"),

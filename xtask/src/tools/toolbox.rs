@@ -25,7 +25,8 @@ impl Toolbox {
         Ok(toolbox)
     }
 
-    /// Installs as many of the prerequisites as possible, and also returns the rest.
+    /// Installs as many of the prerequisites as possible. Returns the installed tools and the list
+    /// of prerequisites that are still missing.
     pub fn provide(needs: &[Need]) -> (Toolbox, Missing) {
         let (mut toolbox, mut missing) = (Toolbox::default(), Missing::default());
         let mut seen = Vec::new();
@@ -84,15 +85,15 @@ impl Toolbox {
 /// right version is already in `PATH`.
 fn ensure(tool: &Tool) -> Result<Option<PathBuf>> {
     let version = tool.version()?;
-    let home = tool.home_of(&version)?;
-    if tool.is_in(&home, &version) {
-        return Ok(Some(tool.programs_in(&home)));
+    let home = tool.install_dir(&version)?;
+    if tool.is_installed_in(&home, &version) {
+        return Ok(Some(tool.bin_dir(&home)));
     }
     if tool.is_on_path(&version) {
         return Ok(None);
     }
     install::tool(tool, &version, &home)?;
-    Ok(Some(tool.programs_in(&home)))
+    Ok(Some(tool.bin_dir(&home)))
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ pub const NEEDS_DEBUG: &[Need] = &[
     Need::Tool(&tools::WASM_BINDGEN),
 ];
 
-/// The prerequisites of a release build that may do without `wasm-opt`.
+/// The prerequisites of a release build for which `wasm-opt` is optional.
 pub const NEEDS_UNOPTIMIZED: &[Need] = &[
     Need::Target(tools::WASM_TARGET),
     Need::Tool(&tools::TRUNK),
@@ -36,7 +36,7 @@ pub const NEEDS_RELEASE: &[Need] = &[
 pub fn command(toolbox: &Toolbox, subcommand: &str) -> Command {
     let mut command = toolbox.command("trunk");
     command.current_dir(project::root()).arg(subcommand);
-    // Otherwise Trunk checks online for a newer version.
+    // Stop Trunk from checking online for a newer version.
     command.env("TRUNK_SKIP_VERSION_CHECK", "true");
     // Trunk's error messages are clear enough without a backtrace.
     command.env("RUST_LIB_BACKTRACE", "0");

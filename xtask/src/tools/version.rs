@@ -14,7 +14,7 @@ pub fn reported(output: &str) -> Option<&str> {
 
 /// Returns whether a reported version is the wanted one. Trailing zeros may be omitted: package
 /// `132.0.0` reports itself as `132`.
-pub fn agree(reported: &str, wanted: &str) -> bool {
+pub fn matches(reported: &str, wanted: &str) -> bool {
     let rest = wanted.strip_prefix(reported);
     rest.is_some_and(|rest| {
         rest.is_empty() || (rest.starts_with('.') && rest.replace(".0", "").is_empty())
@@ -74,12 +74,12 @@ mod tests {
 
     #[test]
     fn only_trailing_zeros_may_be_omitted() {
-        assert!(agree("132", "132.0.0"));
-        assert!(agree("0.21.14", "0.21.14"));
+        assert!(matches("132", "132.0.0"));
+        assert!(matches("0.21.14", "0.21.14"));
         for (reported, wanted) in
             [("0.21.1", "0.21.14"), ("0.21", "0.21.14"), ("13", "132.0.0"), ("0.22.0", "0.21.14")]
         {
-            assert!(!agree(reported, wanted), "{reported} is not {wanted}");
+            assert!(!matches(reported, wanted), "{reported} is not {wanted}");
         }
     }
 
