@@ -3,7 +3,8 @@
 use std::process::{Command, Stdio};
 use std::{env, io, thread};
 
-/// Starts the command in `BROWSER`, or else the default browser, without waiting for it.
+/// Opens a URL with the command in the `BROWSER` environment variable, or else with the default
+/// browser. Does not wait for the browser to exit.
 ///
 /// # Errors
 /// Fails if there is no display or the command cannot be started.
@@ -16,7 +17,7 @@ pub fn open_in_browser(url: &str) -> io::Result<()> {
         _ if variable("DISPLAY").or(variable("WAYLAND_DISPLAY")).is_some() => "xdg-open".to_owned(),
         _ => return Err(io::Error::other("there is no display")),
     };
-    // The variable is either a path, which may contain spaces, or a command with arguments.
+    // `BROWSER` is either a path, which may contain spaces, or a command with arguments.
     let is_path = std::path::Path::new(&line).is_file();
     let words: Vec<&str> = if is_path { vec![&line] } else { line.split_whitespace().collect() };
     let mut command = Command::new(words[0]);

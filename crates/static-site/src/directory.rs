@@ -1,4 +1,4 @@
-//! A site that is read from disk on every request.
+//! Serves the built page from a directory, reading each file from disk on every request.
 
 use std::path::PathBuf;
 use std::{fs, io};
@@ -6,8 +6,8 @@ use std::{fs, io};
 use crate::headers::{HEADERS, SiteHeaders};
 use crate::response::{INDEX, SiteFile, respond};
 
-/// A built page on disk. Unlike [`Site`](crate::Site), it sees files change while it is being
-/// served, which lets the browser tests deploy a new version.
+/// A built page on disk. Unlike [`Site`](crate::Site), it picks up changes to the files while the
+/// server is running. The browser tests rely on this to simulate the deployment of a new version.
 #[derive(Debug)]
 pub struct Directory {
     root: PathBuf,

@@ -9,7 +9,8 @@ pub const HEADERS: &str = "_headers";
 #[derive(Debug, Default)]
 pub struct SiteHeaders(BTreeMap<String, Vec<(String, String)>>);
 
-/// The default caching: a file without its own `Cache-Control` is revalidated each time.
+/// The header for files that have no `Cache-Control` rule. It makes browsers revalidate the file on
+/// every use.
 const REVALIDATE: (&str, &str) = ("Cache-Control", "no-cache");
 
 impl SiteHeaders {
@@ -30,7 +31,7 @@ impl SiteHeaders {
     }
 
     /// Returns the response headers for a file.
-    pub fn of(&self, name: &str) -> Vec<(&str, &str)> {
+    pub fn for_file(&self, name: &str) -> Vec<(&str, &str)> {
         let configured = ["*", name].into_iter().filter_map(|name| self.0.get(name)).flatten();
         let mut headers: Vec<_> = configured.map(|(name, value)| (&**name, &**value)).collect();
         if !headers.iter().any(|(name, _)| *name == REVALIDATE.0) {

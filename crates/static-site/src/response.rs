@@ -1,4 +1,5 @@
-//! Content negotiation and response headers.
+//! Builds the response for one file: picks the best encoding that the client accepts, and adds the
+//! headers.
 
 use std::path::Path;
 
@@ -30,7 +31,7 @@ pub fn respond<'a, Body>(
 ) -> Option<SiteFile<'a, Body>> {
     let plain = read(name)?;
     let mut headers = vec![("Content-Type", media_type(Path::new(name)))];
-    headers.extend(site_headers.of(name));
+    headers.extend(site_headers.for_file(name));
     headers.push(("Vary", "Accept-Encoding"));
     let compressed = CODINGS
         .into_iter()
@@ -45,8 +46,8 @@ pub fn respond<'a, Body>(
 
 /// Returns whether the `Accept-Encoding` value `accepted` allows the given coding.
 pub fn accepts(accepted: &str, coding: &str) -> bool {
-    accepted.split(',').any(|one| {
-        let mut parts = one.split(';').map(str::trim);
+    accepted.split(',').any(|item| {
+        let mut parts = item.split(';').map(str::trim);
         parts.next() == Some(coding) && parts.all(|weight| weight.replace(' ', "") != "q=0")
     })
 }

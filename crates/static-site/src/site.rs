@@ -1,4 +1,4 @@
-//! A site that is held in memory.
+//! Serves the built page from files that are held in memory.
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,5 +1,5 @@
-//! The number of cases and the seed for property tests. Both are fixed, unless `PROPTEST_CASES` or
-//! `PROPTEST_RNG_SEED` overrides them.
+//! Configures the property tests. The number of cases and the seed are both fixed, unless
+//! `PROPTEST_CASES` or `PROPTEST_RNG_SEED` overrides them.
 
 use proptest::test_runner::{Config, RngSeed};
 

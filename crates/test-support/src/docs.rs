@@ -7,7 +7,7 @@ use std::path::PathBuf;
 pub struct CodeBlock {
     /// The location of its first line, as `page:line`.
     pub location: String,
-    /// The text after the opening fence, or empty for an indented block.
+    /// The language named after the opening fence. It is empty for an indented block.
     pub language: String,
     pub text: String,
 }
@@ -38,7 +38,7 @@ pub struct Invocation {
     pub arguments: Vec<String>,
 }
 
-/// Returns the file name and text of each page.
+/// Returns the file name and text of each documentation page.
 fn pages() -> Vec<(String, String)> {
     let root = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
     let docs = fs::read_dir(root.join("docs")).expect("the docs can be read");
@@ -56,11 +56,11 @@ fn pages() -> Vec<(String, String)> {
 
 /// Returns the code blocks of all pages.
 pub fn blocks() -> Vec<CodeBlock> {
-    pages().iter().flat_map(|(name, page)| blocks_of(name, page)).collect()
+    pages().iter().flat_map(|(name, page)| parse_blocks(name, page)).collect()
 }
 
 /// Returns the fenced and indented code blocks of a page.
-fn blocks_of(name: &str, page: &str) -> Vec<CodeBlock> {
+fn parse_blocks(name: &str, page: &str) -> Vec<CodeBlock> {
     let mut blocks: Vec<CodeBlock> = Vec::new();
     let lines: Vec<&str> = page.lines().collect();
     let mut at = 0;
@@ -74,11 +74,11 @@ fn blocks_of(name: &str, page: &str) -> Vec<CodeBlock> {
             }
         };
         let is_fenced = first > at;
-        let ends = |line: &&&str| match is_fenced {
+        let ends_block = |line: &&&str| match is_fenced {
             true => **line == "```",
             false => !line.is_empty() && !line.starts_with("    "),
         };
-        let count = lines[first..].iter().take_while(|line| !ends(line)).count();
+        let count = lines[first..].iter().take_while(|line| !ends_block(line)).count();
         let strip = |line: &&str| match is_fenced {
             true => format!("{line}\n"),
             false => line.strip_prefix("    ").unwrap_or(line).to_owned() + "\n",

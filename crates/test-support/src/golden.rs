@@ -2,8 +2,8 @@
 //!
 //! Set `UPDATE_EXPECT=1` or `UPDATE_GOLDENS=1` to regenerate them, and review the diff.
 //!
-//! A golden script holds each command's expected output in comments after that command. It
-//! therefore remains a valid script, which `cargo xtask play FILE` can run.
+//! A *golden script* is a simulator script in which each command is followed by its expected
+//! output. The output is written as comments, so `cargo xtask play FILE` can still run the file.
 
 use std::fs;
 use std::path::Path;
@@ -11,19 +11,19 @@ use std::path::Path;
 /// The prefixes of the generated lines in a golden script.
 const GENERATED: [&str; 2] = [OUTPUT, ERROR];
 
-/// The prefix of a line of output from the preceding command.
+/// The prefix of a line that holds output from the preceding command.
 pub const OUTPUT: &str = "#|";
 
-/// The prefix of the preceding command's error.
+/// The prefix of a line that holds the preceding command's error message.
 pub const ERROR: &str = "#!";
 
 /// Compares `actual` with a golden file, or overwrites the file if an update was requested.
 ///
 /// # Errors
-/// Describes the first line that differs.
+/// Fails if the two differ. The error shows the first line that does not match.
 pub fn check(golden: &Path, actual: &str) -> Result<(), String> {
     let expected = fs::read_to_string(golden).unwrap_or_default();
-    // Other tests may be reading the file, so an unchanged one is never rewritten.
+    // Do not rewrite a file that already matches, because other tests may be reading it.
     if expected == actual {
         return Ok(());
     }
@@ -50,8 +50,9 @@ pub fn check(golden: &Path, actual: &str) -> Result<(), String> {
     }
 }
 
-/// Regenerates the output lines of a golden script and keeps all other lines. `output_of` receives
-/// each kept line with its 1-based number and returns the lines to insert after it.
+/// Regenerates the output lines of a golden script and keeps all other lines. `output_of` is called
+/// with each of those other lines and its 1-based number, and returns the output lines to insert
+/// after it.
 pub fn with_output(golden: &str, mut output_of: impl FnMut(usize, &str) -> Vec<String>) -> String {
     let mut output = String::new();
     for (number, line) in (1..).zip(golden.lines()) {

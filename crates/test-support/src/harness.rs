@@ -1,4 +1,7 @@
-//! A test harness for a cluster, which records all of its events.
+//! A test harness that drives a simulated cluster and records all of its events.
+//!
+//! Servers are referred to by number, so `1` means S1. In *hold mode* the clock is stopped, and a
+//! message stays in flight until the test delivers or drops it.
 
 use std::rc::Rc;
 
@@ -26,13 +29,14 @@ impl TestCluster {
         Self::with(Settings { servers, ..Settings::default() })
     }
 
-    /// Like `of`, but in hold mode.
+    /// Creates a cluster of this size with the default settings, in hold mode.
     pub fn in_hold_mode(servers: usize) -> Self {
         let mut sim = Self::of(servers);
         sim.apply(Command::Hold);
         sim
     }
 
+    /// Creates a cluster with these settings.
     pub fn with(settings: Settings) -> Self {
         let cluster = Cluster::new(settings).expect("the settings are valid");
         Self { cluster, events: Vec::new() }
@@ -79,9 +83,9 @@ impl TestCluster {
 
     /// Steps until the condition holds. Panics after too many steps.
     #[track_caller]
-    pub fn until(&mut self, what: &str, holds: impl Fn(&Self) -> bool) {
+    pub fn until(&mut self, what: &str, condition: impl Fn(&Self) -> bool) {
         for _ in 0..100_000 {
-            if holds(self) {
+            if condition(self) {
                 return;
             }
             self.apply(Command::Step);
@@ -89,14 +93,15 @@ impl TestCluster {
         panic!("timed out waiting for {what} at {} us: {:?}", self.cluster.now(), self.cluster);
     }
 
-    /// Runs until there is a leader that all running servers follow.
+    /// Runs until there is a leader that all running servers follow, and returns that leader.
     #[track_caller]
     pub fn elect(&mut self) -> ServerId {
         self.until("an agreed leader", Self::has_agreed_leader);
         self.leader()
     }
 
-    /// Elects this server in hold mode, by timing it out and delivering all messages.
+    /// Makes this server the leader by firing its election timer and delivering all messages. The
+    /// cluster must be in hold mode.
     #[track_caller]
     pub fn elect_manually(&mut self, server: usize) {
         self.apply(Command::Timeout(s(server)));
@@ -104,7 +109,7 @@ impl TestCluster {
         assert_eq!(self.cluster.leader(), Some(s(server)));
     }
 
-    /// Delivers messages, oldest first, until none is deliverable or a property is violated.
+    /// Delivers messages, oldest first, until none is deliverable or a safety property is violated.
     #[track_caller]
     pub fn settle(&mut self) {
         for _ in 0..100_000 {
@@ -168,10 +173,12 @@ impl TestCluster {
         self.node(number).persistent().current_term
     }
 
+    /// Returns the term of each entry in a server's log.
     pub fn log(&self, number: usize) -> Vec<Term> {
         terms(&self.node(number).persistent().log)
     }
 
+    /// Returns a server's `commitIndex`.
     pub fn commit(&self, number: usize) -> Index {
         self.server(number).volatile().commit_index
     }
@@ -204,7 +211,7 @@ impl TestCluster {
         self.apply(Command::Deliver(self.envelope(from, to)))
     }
 
-    /// Forges a message and delivers it.
+    /// Delivers a message that the test has made up, as if server `from` had sent it.
     #[track_caller]
     pub fn forge(&mut self, from: usize, to: usize, message: Message) -> Vec<EventKind> {
         self.apply(Command::Forge(s(from), s(to), message));

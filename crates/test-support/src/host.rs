@@ -1,4 +1,5 @@
-//! Output and CPU time for benchmarks, both natively and under Node.js.
+//! Lets a benchmark print its results and read its CPU time, whether it runs natively or as
+//! WebAssembly under Node.js.
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use native::{cpu_seconds, print_line};
@@ -15,8 +16,8 @@ mod native {
         println!("{line}");
     }
 
-    /// Returns this thread's CPU time, or the elapsed wall-clock time if the system does not report
-    /// it.
+    /// Returns this thread's CPU time, or the elapsed wall-clock time on systems that do not report
+    /// CPU time.
     pub fn cpu_seconds() -> f64 {
         static START: LazyLock<Instant> = LazyLock::new(Instant::now);
         let on_cpu_ns = std::fs::read_to_string("/proc/thread-self/schedstat")

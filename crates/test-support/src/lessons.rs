@@ -1,6 +1,7 @@
-//! Lesson fixtures for tests.
+//! Small lessons for use in tests. A lesson is a Markdown file of pages, each of which may have a
+//! multiple-choice question and a simulator script.
 
-/// Returns a lesson file with these pages.
+/// Joins these pages into the text of a lesson file, with placeholder front matter.
 pub fn lesson_file(pages: &[&str]) -> String {
     let front = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n";
     format!("{front}\n{}", pages.join("\n---\n\n"))
@@ -42,7 +43,7 @@ expect leader S1
 ",
 ];
 
-/// A task with several solutions, followed by a closing page.
+/// Two pages: a task that can be solved in several ways, and a closing remark.
 pub const TASK: [&str; 2] = [
     "Make S3 the leader.
 

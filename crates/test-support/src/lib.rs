@@ -37,7 +37,8 @@ pub fn servers(numbers: &[usize]) -> ServerSet {
     numbers.iter().map(|&number| s(number)).collect()
 }
 
-/// The terms of the logs in Figure 7: the leader's, then those of followers (a) to (f).
+/// The logs in Figure 7 of the paper, as the term of each entry. The leader's log comes first, then
+/// those of followers (a) to (f).
 pub const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
     &[1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -48,7 +49,7 @@ pub const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ];
 
-/// Builds a client value.
+/// Builds the value that a client submits for the log.
 pub fn value(text: &str) -> Value {
     Value::new(text).expect("the value is valid")
 }
@@ -63,8 +64,8 @@ pub fn at(index: Index, term: Term) -> EntryId {
     EntryId { index, term }
 }
 
-/// Builds an entry whose value is derived from its index and term, so that equal IDs have equal
-/// values.
+/// Builds an entry whose value is `INDEX.TERM`. Two entries with the same index and term are
+/// therefore equal, as Log Matching requires.
 pub fn entry(index: Index, term: Term) -> Entry {
     Entry { term, payload: Payload::Value(value(&format!("{index}.{term}"))) }
 }
@@ -98,7 +99,8 @@ pub fn request_vote(term: Term, last: EntryId) -> Message {
     Message::RequestVote(RequestVote { term, last, forced: false })
 }
 
-/// Builds the `RequestVote` of a forced election.
+/// Builds a `RequestVote` for an election that an operator or a leadership transfer has forced.
+/// Such a request overrides leader stickiness.
 pub fn forced_request_vote(term: Term, last: EntryId) -> Message {
     Message::RequestVote(RequestVote { term, last, forced: true })
 }
@@ -113,7 +115,7 @@ pub fn denied(term: Term) -> Message {
     Message::RequestVoteReply(RequestVoteReply { term, granted: false })
 }
 
-/// Builds an `AppendEntries` with entries of these terms after `prev`.
+/// Builds an `AppendEntries` that carries one entry for each of `terms`, starting after `prev`.
 pub fn append_entries(term: Term, prev: EntryId, terms: &[Term], commit: Index) -> Message {
     Message::AppendEntries(AppendEntries {
         term,
@@ -133,7 +135,7 @@ pub fn accepted(term: Term, match_index: Index) -> Message {
     })
 }
 
-/// Builds the rejection of an `AppendEntries` whose consistency check failed at `prev_index`.
+/// Builds an `AppendEntries` reply that reports a failed consistency check at `prev_index`.
 pub fn rejected_at(term: Term, prev_index: Index) -> Message {
     Message::AppendEntriesReply(AppendEntriesReply {
         term,
@@ -143,12 +145,12 @@ pub fn rejected_at(term: Term, prev_index: Index) -> Message {
     })
 }
 
-/// Builds the rejection of an `AppendEntries` from an earlier term.
+/// Builds an `AppendEntries` reply that rejects the request because its term is stale.
 pub fn rejected(term: Term) -> Message {
     rejected_at(term, 0)
 }
 
-/// Builds a configuration with these voters.
+/// Builds a simple (not joint) configuration with these voters.
 pub fn simple(numbers: &[usize]) -> Configuration {
     Configuration::simple(servers(numbers))
 }
@@ -168,7 +170,7 @@ pub fn append(term: Term, prev: EntryId, entries: &[Entry], commit: Index) -> Me
     Message::AppendEntries(AppendEntries { term, prev, entries: entries.into(), commit })
 }
 
-/// Returns the values of a log with these terms, as built by [`entry`].
+/// Returns the client values in the log that [`log`] builds from these terms.
 pub fn values(terms: &[Term]) -> Vec<Value> {
     let payloads = (1..).zip(terms).map(|(index, &term)| entry(index, term).payload);
     payloads.filter_map(|payload| payload.value().copied()).collect()
@@ -189,7 +191,8 @@ pub fn compacted(
     persistent
 }
 
-/// Builds an `InstallSnapshot` with the values `offset..end` of a log with these terms.
+/// Builds one chunk of an `InstallSnapshot`. The snapshot covers a whole log whose entries have
+/// these terms, and the chunk carries the values in the range `offset..end`.
 pub fn chunk(
     term: Term,
     terms: &[Term],
@@ -211,7 +214,7 @@ pub fn installed(term: Term, last: EntryId, received: u64, done: bool) -> Messag
     Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received, done })
 }
 
-/// Builds the session ID of a client's command.
+/// Builds the client ID and serial number that identify a client's command.
 pub fn session(client: u16, serial: u32) -> ClientSession {
     ClientSession { client: ClientId(client), serial }
 }

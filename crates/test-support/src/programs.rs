@@ -1,4 +1,7 @@
-//! Child processes that live as long as a test: the room host, NATS and web servers.
+//! Temporary directories and child processes that last as long as a test.
+//!
+//! The processes are web servers, NATS, and the *room host*: `raft-workshop serve`, the server for
+//! sessions that several browsers share.
 
 use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
@@ -60,8 +63,8 @@ impl Drop for ChildProcess {
     }
 }
 
-/// Starts the room host on this port, or on a free one for 0. Returns it with its address, such as
-/// `127.0.0.1:40123`.
+/// Starts the room host on this port, or on a free port if `port` is `"0"`. Returns the process and
+/// its address, such as `127.0.0.1:40123`.
 pub fn serve(program: &str, port: &str, arguments: &[String]) -> (ChildProcess, String) {
     let mut command = Command::new(program);
     command.args(["serve", "--port", port]).args(arguments);
@@ -76,8 +79,8 @@ pub fn start_host(mut command: Command) -> (ChildProcess, String) {
     (ChildProcess(program), address.split('/').next().unwrap_or_default().to_owned())
 }
 
-/// Spawns a command and waits for `marker` on its standard error. Also returns the rest of that
-/// line.
+/// Spawns a command and waits until it prints `marker` to standard error. Returns the process and
+/// the text that follows `marker` on that line.
 pub fn start_until(command: &mut Command, marker: &str) -> (ChildProcess, String) {
     let program = command.stderr(Stdio::piped()).spawn();
     let mut program = program.unwrap_or_else(|error| panic!("{command:?}: {error}"));

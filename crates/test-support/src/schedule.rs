@@ -1,4 +1,5 @@
-//! Random schedules of commands and faults for property tests.
+//! Generates random schedules for property tests. A *schedule* consists of a cluster's settings and
+//! a sequence of actions, such as client requests, crashes and partitions.
 
 use cluster::{Cluster, Command, Event, Mode, Settings};
 use proptest::collection::vec;
@@ -7,8 +8,11 @@ use raft::{Config, LearnerChange, MAX_SERVERS, Micros, ServerId, ServerSet};
 
 use super::{s, value};
 
-/// One action in a schedule. A `usize` selects a server or message, modulo the number that exist
-/// when the action runs.
+/// One action in a schedule.
+///
+/// Actions are generated before the cluster exists, so they pick a server or message by an
+/// arbitrary number. When the action runs, that number is reduced modulo the number of servers, or
+/// of messages in flight.
 #[derive(Clone, Debug)]
 pub enum RandomAction {
     /// Takes this many steps.
@@ -32,9 +36,12 @@ pub enum RandomAction {
     Resume(usize),
     /// Partitions the network, assigning each server to one of three groups.
     Split([u8; MAX_SERVERS]),
+    /// Cuts the one-way link from the first server to the second.
     Cut(usize, usize),
     Heal,
+    /// Stops the clock, so that messages stay in flight until they are delivered explicitly.
     Hold,
+    /// Restarts the clock after [`Hold`](Self::Hold).
     Flow,
     SplitVote,
     /// Sets the loss and duplication rates, in percent.
@@ -43,14 +50,16 @@ pub enum RandomAction {
     NoOp(bool),
     /// Reads from the leader.
     Read,
-    /// Reads from a server.
+    /// Sends a read to a server, which need not be the leader.
     ReadFrom(usize),
+    /// Sends a read that the server serves itself, even if it is a follower.
     ReadHere(usize),
     /// Adds a voter: a new server, or an existing one that is not a member.
     Add(usize),
     /// Removes a voter.
     Remove(usize),
-    /// Changes the voters to this bitmask of the existing servers and one new one.
+    /// Replaces the voters with the servers in this bitmask. Only the bits of the existing servers
+    /// and of one new server count.
     Members(u16),
     /// Adds, removes, promotes or demotes a learner.
     Learner(usize),
@@ -60,12 +69,13 @@ pub enum RandomAction {
     PreVote(bool),
     CheckQuorum(bool),
     LeaderStickiness(bool),
-    /// Sets whether the leader backs up by terms.
+    /// Sets whether a rejection moves `nextIndex` back by a whole term instead of by one entry.
     BackUpByTerms(bool),
     /// Sets the pipeline depth.
     Pipeline(usize),
     /// Sets whether membership changes one server at a time.
     SingleServerChanges(bool),
+    /// Sets the number of applied entries that triggers a snapshot. `None` turns that off.
     SnapshotAt(Option<usize>),
     SnapshotChunk(usize),
     ClientRetry(Option<Micros>),
@@ -91,7 +101,7 @@ pub struct Schedule {
     pub actions: Vec<RandomAction>,
 }
 
-/// Generates general schedules whose length is in the range `actions`.
+/// Generates schedules with a broad mix of actions. `actions` is the range of their lengths.
 pub fn schedules(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     (any_settings(), vec(any_action(), actions))
         .prop_map(|(settings, actions)| Schedule { settings, actions })
@@ -165,7 +175,7 @@ pub fn slow_disks(actions: std::ops::Range<usize>) -> impl Strategy<Value = Sche
     (settings, vec(action, actions)).prop_map(|(settings, actions)| Schedule { settings, actions })
 }
 
-/// Generates schedules with competing candidates and voters that crash between requests.
+/// Generates schedules in which candidates compete, and voters crash between two vote requests.
 pub fn contested_elections(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
@@ -466,8 +476,8 @@ impl RandomAction {
         )
     }
 
-    /// Applies the action's commands one at a time, skipping rejected ones. Calls `after` with the
-    /// events of each command.
+    /// Applies the action's commands one at a time, skipping rejected ones. After each command,
+    /// calls `after` with the cluster and that command's events.
     pub fn apply(
         &self,
         cluster: &mut Cluster,
@@ -476,9 +486,9 @@ impl RandomAction {
     ) {
         let mut apply = |cluster: &mut Cluster, command: &Command| {
             let before = events.len();
-            let done = cluster.apply(command, events).is_ok();
+            let is_accepted = cluster.apply(command, events).is_ok();
             after(cluster, &events[before..]);
-            done
+            is_accepted
         };
         match *self {
             Self::Steps(count) => {
@@ -506,15 +516,15 @@ impl RandomAction {
         match *self {
             Self::Steps(count) => vec![Command::Step; usize::from(count)],
             Self::Run(span_us) => {
-                let (mut ahead, until) = (cluster.clone(), cluster.now() + span_us);
+                let (mut preview, until) = (cluster.clone(), cluster.now() + span_us);
                 let mut commands = Vec::new();
-                while ahead.next().is_some_and(|(at, _)| at <= until)
-                    && ahead.apply(&Command::Step, &mut Vec::new()).is_ok()
+                while preview.next().is_some_and(|(at, _)| at <= until)
+                    && preview.apply(&Command::Step, &mut Vec::new()).is_ok()
                 {
                     commands.push(Command::Step);
                 }
-                let flowing = ahead.mode() == Mode::Flow;
-                commands.extend(flowing.then(|| Command::Run(until.max(ahead.now()))));
+                let flowing = preview.mode() == Mode::Flow;
+                commands.extend(flowing.then(|| Command::Run(until.max(preview.now()))));
                 commands
             }
             Self::DropAll => {
@@ -524,7 +534,8 @@ impl RandomAction {
         }
     }
 
-    /// Returns the command for an action that maps to a single command.
+    /// Returns the single command that this action maps to. Returns `None` if the action expands to
+    /// several commands or has no target, such as a delivery with no message in flight.
     pub fn command(&self, cluster: &Cluster) -> Option<Command> {
         let server = |number: usize| s(1 + number % cluster.nodes().len());
         let message = |number: usize| {
@@ -562,7 +573,7 @@ impl RandomAction {
             Self::ReadFrom(number) => Command::Read(Some(server(number))),
             Self::ReadHere(number) => Command::ReadHere(server(number)),
             Self::Add(number) => {
-                let new = new_server(cluster, number)?;
+                let new = server_to_add(cluster, number)?;
                 Command::ChangeMembers(members(cluster).union(ServerSet::from_iter([new])))
             }
             Self::Remove(number) => {
@@ -591,7 +602,8 @@ impl RandomAction {
         Some(command)
     }
 
-    /// Returns the new config if this action changes it.
+    /// Returns the updated Raft configuration, or `None` if this action does not set one of its
+    /// options.
     fn config(&self, raft: Config) -> Option<Config> {
         Some(match *self {
             Self::MaxEntries(max_entries) => Config { max_entries, ..raft },
@@ -613,17 +625,18 @@ impl RandomAction {
     }
 }
 
-/// Returns the voters, or those of C-new during a membership change.
+/// Returns the current voters. During joint consensus, these are the voters of C-new.
 fn members(cluster: &Cluster) -> ServerSet {
     let configuration = cluster.configuration();
     configuration.new_members().unwrap_or(configuration.old())
 }
 
-/// Picks a non-member, usually a new server if there is room for one.
-fn new_server(cluster: &Cluster, number: usize) -> Option<ServerId> {
-    let outsiders: Vec<ServerId> = cluster.servers().difference(members(cluster)).iter().collect();
+/// Picks a server to add as a voter. Two times out of three it prefers a brand-new server, and
+/// otherwise an existing server that is not a voter.
+fn server_to_add(cluster: &Cluster, number: usize) -> Option<ServerId> {
+    let non_voters: Vec<ServerId> = cluster.servers().difference(members(cluster)).iter().collect();
     let new = ServerId::new(cluster.nodes().len() + 1);
-    let old = outsiders.get(number % outsiders.len().max(1)).copied();
+    let old = non_voters.get(number % non_voters.len().max(1)).copied();
     if number.is_multiple_of(3) { old.or(new) } else { new.or(old) }
 }
 
@@ -639,10 +652,11 @@ fn next_value(cluster: &Cluster) -> raft::Value {
     value(&format!("v{}", cluster.steps()))
 }
 
+/// Groups the servers by their side of a partition, and omits empty sides.
 fn split(side_of: &[u8], members: ServerSet) -> Vec<ServerSet> {
-    let on = |side: u8| {
+    let servers_on = |side: u8| {
         let is_on_side = move |server: &ServerId| side_of[server.slot()] == side;
         members.iter().filter(is_on_side).collect::<ServerSet>()
     };
-    (0..3).map(on).filter(|side| !side.is_empty()).collect()
+    (0..3).map(servers_on).filter(|side| !side.is_empty()).collect()
 }

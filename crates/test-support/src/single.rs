@@ -1,4 +1,8 @@
-//! A harness for a single server. The test plays the rest of the cluster.
+//! A harness for testing a single Raft server, `S1`, without the simulator. The test stands in for
+//! the rest of the cluster: it feeds messages to `S1` and inspects the responses.
+//!
+//! Other servers are referred to by number, so `2` means S2. Methods that step the server return
+//! the messages it sent, each with the number of its receiver.
 
 use raft::{
     Config, Effect, Index, Input, Leader, Message, Micros, Persistent, Role, RoleKind, Rule,
@@ -42,7 +46,7 @@ impl TestServer {
         Self { server, now: 0, step_events: Vec::new(), members, config }
     }
 
-    /// Returns `S1` as the newly elected leader of `term`, with a log of these terms.
+    /// Returns `S1` as the newly elected leader of `term`. `log` gives the term of each entry.
     pub fn leader(count: usize, term: Term, log: &[Term]) -> Self {
         Self::configured_leader(count, Config::default(), term, log)
     }
@@ -59,7 +63,7 @@ impl TestServer {
         harness
     }
 
-    /// Returns `S1` as a candidate in `term`, with a log of these terms.
+    /// Returns `S1` as a candidate in `term`. `log` gives the term of each entry.
     pub fn candidate(count: usize, term: Term, log: &[Term]) -> Self {
         let mut harness = Self::with(count, super::persistent_state(term - 1, None, log));
         harness.fire(Timer::Election);
@@ -105,7 +109,8 @@ impl TestServer {
         self.step(Input::Receive { from: s(from), message: &message })
     }
 
-    /// Delivers a reply in which `follower` rejects the entries from its current `nextIndex`.
+    /// Delivers a reply in which `follower` reports a failed consistency check for the entries that
+    /// start at its current `nextIndex`.
     pub fn receive_rejection(&mut self, follower: usize, term: Term) -> Vec<(usize, Message)> {
         let leader = self.server.role().as_leader();
         let next = leader.map_or(1, |leader| leader.progress[s(follower).slot()].next_index);
@@ -185,16 +190,18 @@ impl TestServer {
         self.server.persistent().voted_for
     }
 
+    /// Returns the term of each log entry.
     pub fn log(&self) -> Vec<Term> {
         terms(&self.server.persistent().log)
     }
 
+    /// Returns `commitIndex`.
     pub fn commit(&self) -> Index {
         self.server.volatile().commit_index
     }
 
     pub fn as_leader(&self) -> &Leader {
-        self.server.role().as_leader().expect("S1 leads")
+        self.server.role().as_leader().expect("S1 is the leader")
     }
 
     /// Returns a follower's `nextIndex` and `matchIndex`.

@@ -1,16 +1,17 @@
-//! Fixed runs and the digests of their events, which must be the same in every build, native or
-//! WebAssembly.
+//! Checks that the simulator is deterministic across platforms. Each scenario below runs a fixed
+//! sequence of commands, and the hash of its events must match a recorded digest both natively and
+//! in WebAssembly.
 
 use cluster::{Cluster, Command, Event, Settings};
 use raft::{Config, ServerSet};
 
 use super::{append_entries, at, persistent_state, request, s, servers};
 
-/// A run's name, the function that performs it, and the digest of its events.
-type FixedRun = (&'static str, fn() -> Vec<Event>, u64);
+/// A scenario's name, the function that runs it, and the expected digest of its events.
+type Scenario = (&'static str, fn() -> Vec<Event>, u64);
 
-/// The runs. A digest changes only if the algorithm, the simulator or an event type changes.
-const RUNS: [FixedRun; 11] = [
+/// The scenarios. A digest changes only if the algorithm, the simulator or an event type changes.
+const SCENARIOS: [Scenario; 11] = [
     ("five servers under load", five_under_load, 0x4629_ed1a_364d_1a77),
     ("nine servers on a bad network", nine_on_a_bad_network, 0xec86_2294_0774_dd8b),
     ("crashes, pauses and partitions", crashes_pauses_and_partitions, 0xea8c_0eab_ce5d_fa41),
@@ -28,17 +29,20 @@ const RUNS: [FixedRun; 11] = [
     ("client retries", client_retries, 0x945b_c81c_ad83_e6fa),
 ];
 
-/// Checks each run against its digest.
+/// Runs every scenario and panics if a digest does not match.
 pub fn check() {
-    let found: Vec<(&str, String)> =
-        RUNS.iter().map(|(name, run, _)| (*name, format!("{:#018x}", digest(&run())))).collect();
+    let found: Vec<(&str, String)> = SCENARIOS
+        .iter()
+        .map(|(name, run, _)| (*name, format!("{:#018x}", digest(&run()))))
+        .collect();
     let expected: Vec<(&str, String)> =
-        RUNS.iter().map(|(name, _, digest)| (*name, format!("{digest:#018x}"))).collect();
+        SCENARIOS.iter().map(|(name, _, digest)| (*name, format!("{digest:#018x}"))).collect();
     assert_eq!(found, expected);
 }
 
-/// Returns the FNV-1a hash of the events' `Debug` output. Two fields that are always empty in these
-/// runs are left out, because the digests predate them.
+/// Returns the FNV-1a hash of the events' `Debug` output. The fields `hint` and `learners` are
+/// always empty in these scenarios. They are removed from the text, because the recorded digests do
+/// not cover them.
 fn digest(events: &[Event]) -> u64 {
     let text = |event: &Event| {
         format!("{event:?}\n").replace(", hint: None", "").replace(", learners: {}", "")
@@ -50,19 +54,23 @@ fn digest(events: &[Event]) -> u64 {
 }
 
 /// A cluster and its event log. Rejected commands are skipped.
-struct RunRecorder(Cluster, Vec<Event>);
+struct RunRecorder {
+    cluster: Cluster,
+    events: Vec<Event>,
+}
 
 impl RunRecorder {
     fn new(settings: Settings) -> Self {
-        Self(Cluster::new(settings).expect("the settings are valid"), Vec::new())
+        let cluster = Cluster::new(settings).expect("the settings are valid");
+        Self { cluster, events: Vec::new() }
     }
 
     fn apply(&mut self, command: &Command) {
-        let _ = self.0.apply(command, &mut self.1);
+        let _ = self.cluster.apply(command, &mut self.events);
     }
 
     fn run(&mut self, span_us: u64) {
-        self.apply(&Command::Run(self.0.now() + span_us));
+        self.apply(&Command::Run(self.cluster.now() + span_us));
     }
 }
 
@@ -72,8 +80,8 @@ fn five_under_load() -> Vec<Event> {
         recorder.run(50_000);
         recorder.apply(&request(&format!("v{nth}")));
     }
-    assert!(recorder.0.safety().is_some_and(|safety| safety.committed_len() > 80));
-    recorder.1
+    assert!(recorder.cluster.safety().is_some_and(|safety| safety.committed_len() > 80));
+    recorder.events
 }
 
 fn nine_on_a_bad_network() -> Vec<Event> {
@@ -91,8 +99,8 @@ fn nine_on_a_bad_network() -> Vec<Event> {
         recorder.run(70_000 + nth * 1_001);
         recorder.apply(&request(&format!("v{nth}")));
     }
-    assert!(recorder.0.safety().is_some_and(|safety| safety.committed_len() > 10));
-    recorder.1
+    assert!(recorder.cluster.safety().is_some_and(|safety| safety.committed_len() > 10));
+    recorder.events
 }
 
 fn crashes_pauses_and_partitions() -> Vec<Event> {
@@ -107,7 +115,7 @@ fn crashes_pauses_and_partitions() -> Vec<Event> {
             3 => Command::Restart(server(nth)),
             4 => Command::Cut(server(2), server(3)),
             5 => Command::Heal,
-            6 => Command::Crash(recorder.0.leader().unwrap_or(s(1))),
+            6 => Command::Crash(recorder.cluster.leader().unwrap_or(s(1))),
             _ => Command::SetTimer(server(4), 10_000),
         };
         recorder.apply(&fault);
@@ -118,7 +126,7 @@ fn crashes_pauses_and_partitions() -> Vec<Event> {
             recorder.apply(&Command::Resume(server));
         }
     }
-    recorder.1
+    recorder.events
 }
 
 fn split_votes() -> Vec<Event> {
@@ -129,7 +137,7 @@ fn split_votes() -> Vec<Event> {
             recorder.apply(&Command::SplitVote);
             recorder.run(900_000);
         }
-        events.append(&mut recorder.1);
+        events.append(&mut recorder.events);
     }
     events
 }
@@ -141,7 +149,7 @@ fn manual_delivery() -> Vec<Event> {
     recorder.apply(&Command::Timeout(s(2)));
     recorder.apply(&Command::Timeout(s(4)));
     for nth in 0..300_usize {
-        let messages = recorder.0.network().envelopes();
+        let messages = recorder.cluster.network().envelopes();
         let message = (!messages.is_empty()).then(|| messages[nth * 7 % messages.len()].id);
         let command = match (nth % 9, message) {
             (0, Some(message)) => Command::Drop(message),
@@ -153,7 +161,7 @@ fn manual_delivery() -> Vec<Event> {
         };
         recorder.apply(&command);
     }
-    recorder.1
+    recorder.events
 }
 
 fn initial_states_and_forged_messages() -> Vec<Event> {
@@ -163,11 +171,11 @@ fn initial_states_and_forged_messages() -> Vec<Event> {
     recorder.run(700_000);
     recorder.apply(&request("x"));
     recorder.run(300_000);
-    let term = recorder.0.leaders().next().map_or(9, |leader| leader.current_term() + 1);
+    let term = recorder.cluster.leaders().next().map_or(9, |leader| leader.current_term() + 1);
     recorder.apply(&Command::Forge(s(1), s(3), append_entries(term, at(0, 0), &[term, term], 2)));
     recorder.run(1_000_000);
-    assert!(recorder.0.violation().is_some(), "the forged message violates safety");
-    recorder.1
+    assert!(recorder.cluster.violation().is_some(), "the forged message violates safety");
+    recorder.events
 }
 
 fn membership_changes() -> Vec<Event> {
@@ -193,13 +201,13 @@ fn membership_changes() -> Vec<Event> {
         recorder.run(200_000 + nth as u64 * 10_007);
         recorder.apply(&request(&format!("v{nth}")));
         if nth % 7 == 3 {
-            recorder.apply(&Command::Crash(recorder.0.leader().unwrap_or(s(1))));
+            recorder.apply(&Command::Crash(recorder.cluster.leader().unwrap_or(s(1))));
             recorder.run(50_000);
             ServerSet::first(9).iter().for_each(|server| recorder.apply(&Command::Restart(server)));
         }
     }
-    assert!(recorder.0.servers().len() > 6);
-    recorder.1
+    assert!(recorder.cluster.servers().len() > 6);
+    recorder.events
 }
 
 fn snapshots_on_a_bad_network() -> Vec<Event> {
@@ -220,8 +228,8 @@ fn snapshots_on_a_bad_network() -> Vec<Event> {
             _ => Command::Restart(server),
         });
     }
-    assert!(recorder.0.nodes().iter().any(|node| node.persistent().snapshot.is_some()));
-    recorder.1
+    assert!(recorder.cluster.nodes().iter().any(|node| node.persistent().snapshot.is_some()));
+    recorder.events
 }
 
 fn pre_vote_and_check_quorum() -> Vec<Event> {
@@ -239,7 +247,7 @@ fn pre_vote_and_check_quorum() -> Vec<Event> {
             _ => Command::Restart(s((nth - 2) % 5 + 1)),
         });
     }
-    recorder.1
+    recorder.events
 }
 
 fn leadership_transfers() -> Vec<Event> {
@@ -248,11 +256,11 @@ fn leadership_transfers() -> Vec<Event> {
     for nth in 0..60_usize {
         recorder.run(60_000);
         recorder.apply(&request(&format!("v{nth}")));
-        if let Some(leader) = recorder.0.leader() {
+        if let Some(leader) = recorder.cluster.leader() {
             recorder.apply(&Command::Transfer(leader, s(leader.number() % 5 + 1)));
         }
     }
-    recorder.1
+    recorder.events
 }
 
 fn client_retries() -> Vec<Event> {
@@ -266,13 +274,13 @@ fn client_retries() -> Vec<Event> {
         recorder.run(50_000);
         recorder.apply(&request(&format!("v{nth}")));
         recorder.apply(&Command::Read(Some(s(nth % 5 + 1))));
-        let leader = recorder.0.leader().unwrap_or(s(1));
+        let leader = recorder.cluster.leader().unwrap_or(s(1));
         match nth % 9 {
             2 => recorder.apply(&Command::Crash(leader)),
             6 => ServerSet::first(5).iter().for_each(|it| recorder.apply(&Command::Restart(it))),
             _ => {}
         }
     }
-    assert!(recorder.0.clients().last_read().is_some());
-    recorder.1
+    assert!(recorder.cluster.clients().last_read().is_some());
+    recorder.events
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::graph::Files;
 use super::paths::Segments;
 
-/// A directed graph: each module and the modules it uses.
+/// A directed graph that maps each module to the modules it uses.
 type Graph = BTreeMap<Segments, BTreeSet<Segments>>;
 
 /// Returns the cycles between files, each as a list of module paths.
@@ -14,20 +14,24 @@ type Graph = BTreeMap<Segments, BTreeSet<Segments>>;
 /// number must match, so that no file can join the cycle unnoticed.
 #[must_use]
 pub fn file_cycles(files: &Files) -> Vec<Vec<String>> {
-    let edges =
-        |module: &Segments| (module.clone(), files.used_by(module).into_iter().cloned().collect());
+    let edges = |module: &Segments| {
+        (module.clone(), files.dependencies(module).into_iter().cloned().collect())
+    };
     let mut cycles = cycles(&files.modules().map(edges).collect());
     cycles.retain(|cycle| !cycle.iter().any(|module| files.justifies_cycle(module, cycle.len())));
     names(&cycles)
 }
 
-/// Returns the cycles between sibling modules that include a directory, counting each directory as
-/// one node. Such a cycle can exist even if no two files use each other.
+/// Returns the cycles that involve a directory. Each directory counts as one node, and is compared
+/// with its sibling files and directories.
+///
+/// Such a cycle can exist without any cycle between files: `app/root.rs` may use `room.rs`, which
+/// in turn uses `app/keys.rs`.
 #[must_use]
 pub fn dir_cycles(files: &Files) -> Vec<Vec<String>> {
     let mut siblings = Graph::new();
     for user in files.modules() {
-        for used in files.used_by(user) {
+        for used in files.dependencies(user) {
             let depth = user.iter().zip(used).take_while(|(a, b)| a == b).count();
             if let (Some(from), Some(to)) = (user.get(..=depth), used.get(..=depth)) {
                 siblings.entry(from.to_vec()).or_default().insert(to.to_vec());

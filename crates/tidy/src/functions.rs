@@ -51,6 +51,7 @@ pub fn functions_in(file: &Path, code: &str) -> io::Result<Vec<Function>> {
     Ok(finder.functions)
 }
 
+/// A syntax tree visitor that collects the functions of one file.
 struct Finder<'a> {
     functions: Vec<Function>,
     file: &'a Path,

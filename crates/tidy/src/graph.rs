@@ -1,4 +1,5 @@
-//! The dependency graph of a crate's files.
+//! Works out which of a crate's source files depend on which others, by resolving the paths that
+//! each file mentions.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -18,7 +19,7 @@ pub struct Files(BTreeMap<Segments, File>);
 #[derive(Default, Debug)]
 struct File {
     mentions: Mentions,
-    /// The size of the cycle that a comment in this file justifies, if any.
+    /// The `N` of a `// Cycle of N files: …` comment in this file, which permits such a cycle.
     justified_cycle_size: Option<usize>,
 }
 
@@ -49,7 +50,7 @@ impl Files {
         let tokens: TokenStream = code
             .parse()
             .map_err(|error: proc_macro2::LexError| io::Error::other(format!("{error}")))?;
-        // A package's library and binary share the root module path.
+        // `lib.rs` and `main.rs` both have the empty module path, so merge with any existing entry.
         let file = self.0.entry(module).or_default();
         let mentions = Mentions::in_tokens(tokens);
         file.mentions.used.extend(mentions.used);
@@ -72,7 +73,7 @@ impl Files {
     }
 
     /// Returns the files that this module's file depends on.
-    pub(crate) fn used_by(&self, module: &Segments) -> BTreeSet<&Segments> {
+    pub(crate) fn dependencies(&self, module: &Segments) -> BTreeSet<&Segments> {
         let mut used = BTreeSet::new();
         if let Some(file) = self.0.get(module) {
             self.collect(module, &file.mentions, &mut used);
@@ -81,6 +82,7 @@ impl Files {
         used
     }
 
+    /// Adds to `used` the files that the module `current` and its inline modules refer to.
     fn collect<'a>(
         &'a self,
         current: &[String],
@@ -88,18 +90,19 @@ impl Files {
         used: &mut BTreeSet<&'a Segments>,
     ) {
         let paths = mentions.used.iter().filter_map(|path| self.absolute(current, path));
-        used.extend(paths.filter_map(|path| self.file_of(&path, 0)));
+        used.extend(paths.filter_map(|path| self.defining_file(&path, 0)));
         // A re-export is a dependency only if the file also uses the name itself.
         let used_reexports =
             mentions.reexports.iter().filter(|(name, _)| mentions.identifiers.contains(*name));
         let used_reexports = used_reexports.filter_map(|(_, path)| self.absolute(current, path));
-        used.extend(used_reexports.filter_map(|path| self.file_of(&path, 0)));
+        used.extend(used_reexports.filter_map(|path| self.defining_file(&path, 0)));
         for (name, inner) in &mentions.inner {
             self.collect(&[current, std::slice::from_ref(name)].concat(), inner, used);
         }
     }
 
-    /// Resolves a path relative to the crate root. Returns `None` if it refers to another crate.
+    /// Converts a path that appears in the module `current` into a path from the crate root.
+    /// Returns `None` if the path refers to another crate.
     fn absolute(&self, current: &[String], path: &[String]) -> Option<Segments> {
         let first = path.first()?.as_str();
         let supers = path.iter().take_while(|segment| *segment == "super").count();
@@ -117,7 +120,7 @@ impl Files {
     }
 
     /// Returns the file that defines the item at an absolute path, following re-exports.
-    fn file_of(&self, path: &[String], hops: usize) -> Option<&Segments> {
+    fn defining_file(&self, path: &[String], hops: usize) -> Option<&Segments> {
         let (module, file) =
             (0..=path.len()).rev().find_map(|length| self.0.get_key_value(&path[..length]))?;
         let rest = &path[module.len()..];
@@ -125,7 +128,7 @@ impl Files {
         let reexport_target = reexports.and_then(|target| self.absolute(module, target));
         match reexport_target {
             Some(target) if hops < MAX_HOPS => {
-                self.file_of(&[&target, &rest[1..]].concat(), hops + 1)
+                self.defining_file(&[&target, &rest[1..]].concat(), hops + 1)
             }
             _ => Some(module),
         }

@@ -1,4 +1,4 @@
-//! Finds the paths that a source file mentions.
+//! Finds the Rust paths, such as `super::log::Log`, that a source file mentions.
 //!
 //! This scans tokens rather than a syntax tree, so that it also sees inside macros such as `html!`.
 
@@ -14,7 +14,7 @@ pub type Segments = Vec<String>;
 /// The paths and identifiers that one module mentions.
 #[derive(Default, Debug)]
 pub struct Mentions {
-    /// The paths that it imports or spells out.
+    /// The paths that the module imports with `use` or writes out in its code.
     pub used: BTreeSet<Segments>,
     /// Its `pub use` re-exports, by exported name.
     pub reexports: BTreeMap<String, Segments>,
@@ -41,7 +41,7 @@ impl Mentions {
             match token {
                 TokenTree::Ident(ident) if ident == "use" => self.read_use(&mut tokens, is_public),
                 TokenTree::Ident(ident) if ident == "mod" => self.read_module(&mut tokens),
-                // Skip a restriction such as `(crate)`.
+                // Also skip a visibility restriction such as the `(crate)` in `pub(crate)`.
                 TokenTree::Ident(ident) if ident == "pub" => {
                     tokens.next_if(|next| is_group(next, Delimiter::Parenthesis));
                     is_public = true;
@@ -61,7 +61,8 @@ impl Mentions {
         }
     }
 
-    /// Reads an inline module. File modules are read separately, and test modules may depend on
+    /// Reads the module that follows a `mod` keyword, if its body is inline. A module in its own
+    /// file is read separately. A module named `tests` is skipped, because tests may depend on
     /// anything.
     fn read_module(&mut self, tokens: &mut Tokens) {
         let Some(TokenTree::Ident(name)) = tokens.next() else { return };
@@ -81,7 +82,7 @@ impl Mentions {
             }
             tree.push(token);
         }
-        for (path, name) in leaves(&[], tree) {
+        for (path, name) in flatten_use_tree(&[], tree) {
             if is_public {
                 self.reexports.insert(name, path);
             } else {
@@ -92,7 +93,7 @@ impl Mentions {
 }
 
 /// Returns each path in a `use` tree, with the name that it is imported as.
-fn leaves(prefix: &[String], tree: Vec<TokenTree>) -> Vec<(Segments, String)> {
+fn flatten_use_tree(prefix: &[String], tree: Vec<TokenTree>) -> Vec<(Segments, String)> {
     let mut found = Vec::new();
     let mut path = prefix.to_vec();
     let mut name = None;
@@ -108,7 +109,7 @@ fn leaves(prefix: &[String], tree: Vec<TokenTree>) -> Vec<(Segments, String)> {
                 let branches = group.stream().into_iter().collect::<Vec<_>>();
                 let is_comma = |token: &TokenTree| token.to_string() == ",";
                 let branches = branches.split(is_comma).filter(|branch| !branch.is_empty());
-                found.extend(branches.flat_map(|branch| leaves(&path, branch.to_vec())));
+                found.extend(branches.flat_map(|branch| flatten_use_tree(&path, branch.to_vec())));
                 return found;
             }
             TokenTree::Punct(punct) if punct.as_char() == '*' => path.push("*".to_owned()),
@@ -128,7 +129,7 @@ fn path_from(first: String, tokens: &mut Tokens) -> Segments {
     let is_colon =
         |token: &TokenTree| matches!(token, TokenTree::Punct(punct) if punct.as_char() == ':');
     while tokens.next_if(is_colon).is_some() {
-        // A single colon ends the path: it follows a variable, field or label.
+        // A single colon, as in `name: Type`, is not a path separator, so the path ends here.
         if tokens.next_if(is_colon).is_none() {
             break;
         }

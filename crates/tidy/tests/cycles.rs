@@ -5,18 +5,18 @@ use std::path::PathBuf;
 use tidy::{Files, dir_cycles, file_cycles};
 
 /// Builds a crate from pairs of module path and code.
-fn crate_of(files: &[(&str, &str)]) -> Files {
+fn build_crate(files: &[(&str, &str)]) -> Files {
     let mut all = Files::default();
     for (module, code) in files {
         let module = module.split("::").filter(|part| !part.is_empty()).map(str::to_owned);
-        all.add(module.collect(), code).expect("the code is Rust");
+        all.add(module.collect(), code).expect("the code is valid Rust");
     }
     all
 }
 
 #[test]
 fn two_files_that_use_each_other_form_a_cycle() {
-    let files = crate_of(&[
+    let files = build_crate(&[
         ("", "mod a; mod b;"),
         ("a", "use super::b::B; pub struct A(B);"),
         ("b", "pub struct B; impl B { fn a(&self) -> crate::a::A { todo() } }"),
@@ -30,21 +30,21 @@ fn a_re_exported_item_belongs_to_the_file_that_defines_it() {
         ("", "mod a; mod b; pub use a::A; pub use b::B as Bee;"),
         ("a", "use crate::Bee; pub struct A(Bee);"),
     ];
-    let one_way = crate_of(&[through_the_root[0], through_the_root[1], ("b", "pub struct B;")]);
+    let one_way = build_crate(&[through_the_root[0], through_the_root[1], ("b", "pub struct B;")]);
     assert!(file_cycles(&one_way).is_empty());
     let both = [through_the_root[0], through_the_root[1], ("b", "use super::A; struct B(A);")];
-    assert_eq!(file_cycles(&crate_of(&both)), [["a", "b"]]);
+    assert_eq!(file_cycles(&build_crate(&both)), [["a", "b"]]);
 }
 
 #[test]
 fn macros_and_inline_modules_are_scanned() {
-    let files = crate_of(&[
+    let files = build_crate(&[
         ("", "mod a; mod b;"),
         ("a", "fn a() { html! { <p>{ crate::b::word() }</p> } }"),
         ("b", "pub fn word() {} mod inner { use super::super::a::a; }"),
     ]);
     assert_eq!(file_cycles(&files), [["a", "b"]]);
-    let alone = crate_of(&[
+    let alone = build_crate(&[
         ("", "mod a;"),
         ("a", "fn a() {} mod inner { use super::a; } mod tests { use crate::*; }"),
     ]);
@@ -53,7 +53,7 @@ fn macros_and_inline_modules_are_scanned() {
 
 #[test]
 fn a_comment_can_justify_a_cycle() {
-    let files = crate_of(&[
+    let files = build_crate(&[
         ("", "mod a; mod b;"),
         ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
         ("b", "use super::a::A; pub struct B(Box<A>);"),
@@ -63,7 +63,7 @@ fn a_comment_can_justify_a_cycle() {
 
 #[test]
 fn a_justification_does_not_cover_a_larger_cycle() {
-    let files = crate_of(&[
+    let files = build_crate(&[
         ("", "mod a; mod b; mod c;"),
         ("a", "// Cycle of 2 files: a tree and its leaves.\nuse super::b::B; pub struct A(B);"),
         ("b", "use super::{a::A, c::C}; pub struct B(Box<A>, C);"),
@@ -81,17 +81,17 @@ fn directories_form_a_cycle_even_if_their_files_do_not() {
         ("app::keys", "pub fn key() {}"),
         ("room", "use crate::app::keys::key; pub struct Lobby;"),
     ];
-    assert!(file_cycles(&crate_of(&modules)).is_empty());
-    assert_eq!(dir_cycles(&crate_of(&modules)), [["app", "room"]]);
+    assert!(file_cycles(&build_crate(&modules)).is_empty());
+    assert_eq!(dir_cycles(&build_crate(&modules)), [["app", "room"]]);
     modules[4].1 = "pub struct Lobby;";
-    assert!(dir_cycles(&crate_of(&modules)).is_empty());
+    assert!(dir_cycles(&build_crate(&modules)).is_empty());
 }
 
 /// Runs a cycle check on every package and returns one line per cycle.
 fn cycles_in_workspace(check: fn(&Files) -> Vec<Vec<String>>) -> String {
     let sources = tidy::packages().into_iter().map(|package| package.join("src"));
     let packages: Vec<PathBuf> = sources.filter(|src| src.is_dir()).collect();
-    assert!(packages.len() > 12, "the packages were found");
+    assert!(packages.len() > 12, "found too few packages");
     let mut found = String::new();
     for src in packages {
         let files = Files::read(&src).unwrap_or_else(|error| panic!("{}: {error}", src.display()));

@@ -97,8 +97,8 @@ fn anchors(markdown: &str) -> Vec<String> {
     anchors
 }
 
-/// Returns whether a link in `document` leads to an existing file and, if it names a heading of a
-/// Markdown file, to an existing heading.
+/// Returns whether a link in `document` points to an existing file. If the link has an anchor and
+/// the file is Markdown, the heading must exist too.
 fn resolves(document: &Path, link: &str) -> bool {
     let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
     let target = if file.is_empty() { document.to_owned() } else { document.with_file_name(file) };

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use tidy::Function;
 
-/// The maximum length of a function body, unless the function justifies being longer.
+/// The maximum length of a function body, unless a comment or an attribute justifies more.
 const MAX_LINES: usize = 70;
 
 fn is_too_long(function: &Function) -> bool {

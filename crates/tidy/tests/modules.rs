@@ -18,7 +18,7 @@ fn files_beside_their_dirs(dir: &Path) -> Vec<PathBuf> {
 fn modules_with_submodules_use_mod_rs() {
     let sources = tidy::packages().into_iter().map(|package| package.join("src"));
     let sources: Vec<PathBuf> = sources.filter(|src| src.is_dir()).collect();
-    assert!(sources.len() > 12, "the packages were found");
+    assert!(sources.len() > 12, "found too few packages");
     let found: Vec<PathBuf> = sources.iter().flat_map(|src| files_beside_their_dirs(src)).collect();
     assert!(found.is_empty(), "move these into their folders as `mod.rs`: {found:#?}");
 }

@@ -1,4 +1,7 @@
-//! Chooses, builds and lists the page that the `raft-workshop` binary embeds.
+//! Helpers for the CLI's build script, which embeds the web page in the `raft-workshop` binary.
+//!
+//! They decide whether `dist/` can be reused, build the page if not, and generate the Rust code
+//! that includes its files.
 
 use std::ffi::OsStr;
 use std::fmt::Write;
@@ -8,15 +11,15 @@ use std::{env, fs, io};
 
 use super::stamp::Stamp;
 
-/// The environment variable that leaves the page out of a release binary if it is not empty.
+/// An environment variable. If it has a non-empty value, the release binary embeds no page.
 pub const NO_PAGE: &str = "RAFT_WORKSHOP_NO_PAGE";
 
 /// The notice for a page that was built without `wasm-opt`.
 pub const UNOPTIMIZED: &str = "The page was built without wasm-opt. It works the same but is a \
     larger download. For the smaller page, install Node.js with npm and build again.";
 
-/// The prefixes of the variables with which Cargo configures a native build. They would break a
-/// nested WebAssembly build, or make it wait for the outer one.
+/// The prefixes of the environment variables that Cargo sets for the outer, native build. If the
+/// nested WebAssembly build inherited them, it would fail or wait for the outer build.
 const OUTER_VARIABLES: [&str; 10] = [
     "CARGO_BUILD_RUSTFLAGS",
     "CARGO_BUILD_TARGET",
@@ -33,7 +36,7 @@ const OUTER_VARIABLES: [&str; 10] = [
 /// The source of the embedded page.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Source {
-    /// No page. The binary serves one only with `--dir`.
+    /// No page is embedded. The binary can still serve a page from disk with `--dir`.
     Nothing,
     /// The workspace's `dist/`, which is an up-to-date release build.
     Dist,
@@ -54,8 +57,9 @@ impl Source {
     }
 }
 
-/// Returns the command that builds the page into `page` from within a build script. It compiles in
-/// `scratch`, because the outer Cargo has locked its own target directory.
+/// Returns the command with which a build script builds the page into the directory `page`. The
+/// command uses `scratch` as its target directory, because the outer Cargo process holds the lock
+/// on the usual one.
 pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(root).args(["xtask", "dist", "--out"]).arg(page);
@@ -69,10 +73,11 @@ pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
     command
 }
 
-/// Copies a page to the new directory `to`, without hidden files. Returns the items of a Rust array
-/// of `(name, contents)` pairs that includes the copies.
+/// Copies a built page to the new directory `to`, skipping hidden files. Returns Rust source code
+/// for the elements of an array, with one `(name, include_bytes!(path))` pair per file.
 ///
-/// Including the originals would let a later debug build of the page into the binary.
+/// The paths refer to the copies. A debug build of the page may later overwrite the originals, and
+/// must not end up in the binary.
 ///
 /// # Errors
 /// Fails if a file cannot be copied.

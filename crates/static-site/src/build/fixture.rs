@@ -17,8 +17,9 @@ impl Workspace {
 
     pub(super) fn write(&self, name: &str, text: &str) {
         let path = self.0.join(name);
-        fs::create_dir_all(path.parent().expect("a file has a parent")).expect("it is writable");
-        fs::write(path, text).expect("it is writable");
+        fs::create_dir_all(path.parent().expect("a file has a parent"))
+            .expect("the directory is writable");
+        fs::write(path, text).expect("the file is writable");
     }
 }
 

@@ -1,7 +1,8 @@
 //! Detects whether a directory holds a release build of the current sources.
 //!
-//! A release build ends by writing a stamp with hashes of its sources and its output. A debug build
-//! writes none, and any later change to either side invalidates it.
+//! The last step of a release build writes a *stamp*: a small file with hashes of the sources and
+//! of the output. The stamp is no longer valid once the sources or the output change. Debug builds
+//! write no stamp.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
@@ -10,10 +11,10 @@ use std::{fs, io};
 /// The name of the stamp file in the page's directory.
 pub(crate) const FILE: &str = ".stamp";
 
-/// The directories that do not affect the page, at any depth.
+/// The names of directories that do not affect the page. They are ignored at any depth.
 const IGNORED: [&str; 7] = ["target", "dist", "tests", "benches", "docs", "cli", "node_modules"];
 
-/// The extensions of the files in the workspace root that affect the page.
+/// A file directly in the workspace root affects the page only if it has one of these extensions.
 const ROOT_EXTENSIONS: [&str; 4] = ["toml", "lock", "html", "rs"];
 
 /// The inputs of a release build.
@@ -25,8 +26,8 @@ pub struct Stamp {
 }
 
 impl Stamp {
-    /// Describes a build of the workspace at `root`. `toolchain` identifies the compiler and its
-    /// flags, and `is_optimized` is whether the build uses `wasm-opt`.
+    /// Computes the stamp for a build of the workspace at `root`. `toolchain` identifies the
+    /// compiler and its flags, and `is_optimized` indicates whether the build uses `wasm-opt`.
     ///
     /// # Errors
     /// Fails if a source file cannot be read.
@@ -36,7 +37,8 @@ impl Stamp {
         Ok(Self { sources: hash(&sources(root)?)?, toolchain: hasher.finish(), is_optimized })
     }
 
-    /// Returns the stamp of the page in `page`, unless there is none or the page was modified.
+    /// Reads the stamp in the directory `page`. Returns `None` if there is no stamp, or if the
+    /// directory's files have changed since it was written.
     pub fn read(page: &Path) -> Option<Self> {
         let text = fs::read_to_string(page.join(FILE)).ok()?;
         let numbers: Option<Vec<u64>> = text.lines().map(|line| line.parse().ok()).collect();
@@ -45,7 +47,7 @@ impl Stamp {
         is_intact.then_some(Self { sources, toolchain, is_optimized: optimized == 1 })
     }
 
-    /// Marks the page in `page` as the finished output of this build.
+    /// Writes the stamp, with a hash of the built files, into the directory `page`.
     ///
     /// # Errors
     /// Fails if the page cannot be read or the stamp cannot be written.
@@ -78,14 +80,14 @@ pub fn sources(root: &Path) -> io::Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-/// Lists a directory in sorted order, without ignored directories and hidden entries other than
+/// Lists a directory in sorted order. Skips ignored directories, and all hidden entries except
 /// `.cargo`.
 fn entries(dir: &Path) -> io::Result<Vec<PathBuf>> {
     let paths = fs::read_dir(dir)?.map(|entry| Ok(entry?.path()));
     let mut paths: Vec<PathBuf> = paths.collect::<io::Result<_>>()?;
     paths.retain(|path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        // Cargo tags its target directory, whatever its name is.
+        // Cargo's target directory can have any name, but it always contains `CACHEDIR.TAG`.
         let is_ignored = IGNORED.contains(&&*name) || path.join("CACHEDIR.TAG").exists();
         (name == ".cargo" || !name.starts_with('.')) && !is_ignored
     });
@@ -93,8 +95,8 @@ fn entries(dir: &Path) -> io::Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-/// Hashes the names and contents of files and directories. The algorithm may change with the
-/// compiler, which only causes a rebuild.
+/// Hashes the names and contents of files and directories. The hash function may differ between
+/// Rust versions. That is harmless: at worst, the page is rebuilt.
 fn hash(paths: &[PathBuf]) -> io::Result<u64> {
     let mut hasher = DefaultHasher::new();
     for path in paths {
@@ -118,13 +120,14 @@ mod tests {
         pub(crate) fn build(&self, is_optimized: bool) {
             self.write("dist/index.html", "release");
             self.write("dist/texts/en.txt", "texts");
-            let stamp = Stamp::new(&self.0, "cargo 1", is_optimized).expect("it is readable");
-            stamp.write(&self.0.join("dist")).expect("it is writable");
+            let stamp =
+                Stamp::new(&self.0, "cargo 1", is_optimized).expect("the sources are readable");
+            stamp.write(&self.0.join("dist")).expect("the stamp is writable");
         }
     }
 
     #[test]
-    fn only_the_sources_of_the_page_affect_the_stamp() {
+    fn only_page_sources_affect_the_stamp() {
         let workspace = Workspace::new("stamp-sources");
         workspace.build(true);
         let stamp = Stamp::read(&workspace.0.join("dist")).expect("the page is stamped");
@@ -135,7 +138,7 @@ mod tests {
             assert!(stamp.is_current(&workspace.0), "{name}");
         }
         for name in ["src/lib.rs", "static/a.css", "index.html", "Cargo.lock", ".cargo/a.toml"] {
-            let before = Stamp::new(&workspace.0, "", true).expect("it is readable");
+            let before = Stamp::new(&workspace.0, "", true).expect("the sources are readable");
             workspace.write(name, "new");
             assert!(!before.is_current(&workspace.0), "{name}");
         }
