@@ -2,7 +2,7 @@
 //!
 //! `cargo xtask bench diagram` builds and serves the page and runs this benchmark in Chromium. Each
 //! result is printed as a `name: value` line. Frame times depend on the machine, so a plain list
-//! with as many rows is measured as a baseline.
+//! with the same number of rows is measured as a baseline.
 
 #[path = "../tests/browser/driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
@@ -24,7 +24,7 @@ const ROWS: u64 = 100_000;
 /// The time limit for replaying the run, and for each scroll.
 const DEADLINE: Duration = Duration::from_secs(60);
 
-/// Builds the baseline: the same number of rows as plain text.
+/// A script that builds the baseline: a list of plain text rows, as many as the diagram has.
 const LIST: &str = "
     document.body.innerHTML = '<div class=\"diagram-scroll\" style=\"height:800px;overflow:auto\"></div>';
     const rows = Array.from({ length: arguments[0] }, (_, nth) =>
@@ -33,8 +33,8 @@ const LIST: &str = "
     return null;
 ";
 
-/// Scrolls by `pixels` per frame, or to a random position if it is 0, and stores the frame times in
-/// `window.frameMs`.
+/// A script that scrolls by `pixels` per frame, or jumps to random positions if `pixels` is 0. It
+/// stores the frame times in `window.frameMs`.
 const SCROLL: &str = "
     const [frames, pixels] = arguments;
     const view = document.querySelector('.diagram-scroll');
@@ -89,7 +89,8 @@ fn main() {
     print("elements in the document, of 100,000 rows", nodes);
 }
 
-/// Returns a run without user actions, positioned at its end in the diagram view.
+/// Returns a saved simulation of [`ROWS`] events without user actions. It opens in the diagram
+/// view, at the last event.
 fn long_run() -> Saved {
     let run = Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: ROWS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
@@ -124,6 +125,7 @@ fn wait_for_run(browser: &Browser) {
 struct Frames {
     median_ms: f64,
     p99_ms: f64,
+    /// The main thread's mean busy time per frame.
     busy_ms: f64,
 }
 

@@ -1,8 +1,9 @@
-//! Measures how long the election experiment takes in the page, and whether it drops frames.
+//! Measures how long the election experiment takes in the page, and whether it drops frames. The
+//! experiment crashes the leader in many trials and measures the downtime, as in §9.3 of the paper.
 //!
 //! `cargo xtask bench experiment` builds and serves the page and runs this benchmark in Chromium.
-//! Each result is printed as a `name: value` line. The time runs from the click on Run until the
-//! last trial is shown, so it includes starting the worker.
+//! Each result is printed as a `name: value` line. The time is measured from the click on Run until
+//! the last trial is shown, so it includes starting the worker.
 
 #[path = "../tests/browser/driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
@@ -22,8 +23,8 @@ const RUNS: usize = 5;
 /// The time limit for loading the page, and for each run.
 const DEADLINE: Duration = Duration::from_secs(120);
 
-/// Enters a timeout range, clicks Run, and stores the duration of every frame until the end in
-/// `window.frameMs`.
+/// A script that enters a timeout range and clicks Run. When the experiment has finished, it stores
+/// the duration of every frame in `window.frameMs`.
 const RUN: &str = "
     const field = document.querySelector('.experiment [name=timeout]');
     field.value = arguments[0];
@@ -55,7 +56,8 @@ fn main() {
         totals.sort_by(f64::total_cmp);
         let frames = runs.concat();
         let longest = frames.iter().copied().fold(0.0, f64::max);
-        // At 60 Hz, a frame that takes one and a half intervals counts as dropped.
+        // At 60 Hz, a frame is due every 16.7 ms. One that takes 1.5 times as long counts as
+        // dropped.
         let dropped = frames.iter().filter(|ms| **ms > 25.0).count();
         let name = format!("page, 1,000 trials at {timeout} ms");
         println!("{name}, median ms: {:.0}", totals[RUNS / 2]);

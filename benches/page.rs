@@ -26,7 +26,8 @@ use driver::{Browser, required_env};
 /// The time limit for any wait.
 const DEADLINE: Duration = Duration::from_secs(60);
 
-/// Runs before the page's scripts and records when the first server, candidate and leader appear.
+/// A script that runs before the page's own scripts and records when the first server, candidate
+/// and leader appear.
 const WATCH: &str = "
     window.firstSeen = {};
     const see = () => {
@@ -68,12 +69,13 @@ fn print(name: &str, value: f64) {
     println!("{name}: {value:.2}");
 }
 
-/// Prints a result with an upper bound as its target.
+/// Prints a result and whether it meets its target of at most `max`.
 fn print_at_most(name: &str, value: f64, max: f64) {
     println!("{name}: {value:.2} (target: at most {max}, {})", verdict(value <= max));
 }
 
-/// Prints a result with a lower bound as its target. Rounds it first to allow for clock error.
+/// Prints a result and whether it meets its target of at least `min`. The comparison uses the
+/// rounded value, to allow for clock error.
 fn print_at_least(name: &str, value: f64, min: f64) {
     println!("{name}: {value:.2} (target: at least {min}, {})", verdict(value.round() >= min));
 }
@@ -127,8 +129,8 @@ fn first_election(browser: &Browser) {
 /// The script that registers the service worker a few seconds after the page loads.
 const OFFLINE_SCRIPT: &str = "offline.js";
 
-/// Prints the Brotli size of every file that a first visit fetches, including the deferred ones,
-/// and returns their URLs.
+/// Prints the Brotli size of every file that a first visit fetches, including those that load after
+/// the first paint. Returns the files' URLs.
 fn first_visit(browser: &Browser) -> Vec<String> {
     let mut files: Vec<String> = browser.script(
         "return [location.href, ...performance.getEntriesByType('resource').map(it => it.name)]",

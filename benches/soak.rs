@@ -1,10 +1,10 @@
 //! Measures memory use and dropped frames while the page runs unattended at full speed.
 //!
 //! `cargo xtask bench soak` builds and serves the page and runs this benchmark in Chromium for one
-//! minute. Set `RAFT_WORKSHOP_SOAK_MINUTES=60` for an hour. Each result is printed as a `name:
-//! value` line. A frame counts as dropped if 1/60 s passes without one. The JavaScript heap is
-//! measured after garbage collection, at the start and at the end. WebAssembly memory is separate
-//! from that heap and never shrinks.
+//! minute. Set `RAFT_WORKSHOP_SOAK_MINUTES=60` for an hour. Each result is printed as a
+//! `name: value` line. The number of dropped frames is the shortfall from 60 frames per second. The
+//! JavaScript heap is measured after garbage collection, at the start and at the end. WebAssembly
+//! memory is separate from that heap and never shrinks.
 
 #[path = "../tests/browser/driver.rs"]
 #[allow(dead_code, reason = "shared with the browser tests, which use the rest")]
@@ -21,7 +21,8 @@ use driver::{Browser, required_env};
 /// The time that the page runs before measuring starts.
 const WARM_UP: Duration = Duration::from_secs(20);
 
-/// Runs before the page's scripts and captures the WebAssembly memory.
+/// A script that runs before the page's own scripts and saves a reference to the WebAssembly
+/// memory.
 const WATCH: &str = "
     const instantiate = WebAssembly.instantiateStreaming;
     WebAssembly.instantiateStreaming = async (...all) => {
@@ -33,7 +34,7 @@ const WATCH: &str = "
 
 const MINUTE: Duration = Duration::from_secs(60);
 
-/// Counts frames and records the longest gap between two of them.
+/// A script that counts frames and records the longest gap between two of them.
 const COUNT: &str = "
     window.frames = 0; window.longest = 0;
     let last = performance.now();

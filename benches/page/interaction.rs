@@ -1,5 +1,5 @@
-//! Measures input latency with the CPU throttled 4×: scrubbing the timeline and opening the
-//! printable props.
+//! Measures input latency with the CPU throttled 4×, for two actions: scrubbing the timeline, and
+//! opening the print preview of the props (the paper cards for the role-play).
 
 use cluster::history::Run;
 use cluster::{Mode, Settings};
@@ -12,15 +12,16 @@ use crate::{open, page, print, print_at_most, quantile, throttle_cpu, wait_for};
 /// The CPU throttling factor.
 const CPU_THROTTLING: u32 = 4;
 
-/// The length of the run, and the number of frames that scrubbing through it takes.
-const MOMENTS: u64 = 10_000;
+/// The number of events in the simulation that we scrub through.
+const EVENTS: u64 = 10_000;
+/// The number of frames that the scrubbing gesture lasts.
 const FRAMES: u32 = 300;
 
 /// The target for the slowest frame, in milliseconds.
 const MAX_FRAME_MS: f64 = 50.0;
 
-/// Drags the timeline from the end of the run to its start and back, and stores the frame times in
-/// `window.gaps`.
+/// A script that drags the timeline from its end to its start and back. It stores the frame times
+/// in `window.gaps`.
 const SCRUB: &str = "
     const [frames] = arguments;
     window.gaps = null;
@@ -43,8 +44,8 @@ const SCRUB: &str = "
     return null;
 ";
 
-/// Opens the props and stores the milliseconds until the first page and all pages are drawn in
-/// `window.drawn`.
+/// A script that opens the print preview. It stores two times in `window.drawn`: the milliseconds
+/// until the first page is drawn, and until all pages are.
 const PRINT: &str = "
     window.drawn = null;
     const pages = () => document.querySelectorAll('.props-page:has(.props-piece)').length;
@@ -68,7 +69,8 @@ pub fn measure(browser: &Browser) {
     open(browser, &format!("{}{fragment}", required_env("RAFT_WORKSHOP_URL")));
     let has_leader = "return document.querySelector('[data-role=leader]') && true";
     wait_for::<bool>(browser, "the run", has_leader);
-    // The timeline is in the deferred module. Its first render counts as loading, not scrubbing.
+    // The timeline's code is downloaded after the first paint. Wait for it to render, so that its
+    // loading time does not count as scrubbing.
     wait_for::<bool>(
         browser,
         "the timeline",
@@ -80,7 +82,7 @@ pub fn measure(browser: &Browser) {
     let mut gaps: Vec<f64> = wait_for(browser, "the end of scrubbing", "return window.gaps");
     print("scrubbing, frame, median ms", quantile(&mut gaps, 0.5));
     print("scrubbing, frame, 95th percentile ms", quantile(&mut gaps, 0.95));
-    // Browsers deliberately add about 0.1 ms of jitter to their clocks.
+    // Round the result, because browsers deliberately add about 0.1 ms of jitter to their clocks.
     print_at_most("scrubbing, frame, worst ms", quantile(&mut gaps, 1.0).round(), MAX_FRAME_MS);
 
     throttle_cpu(browser, 1);
@@ -94,11 +96,10 @@ pub fn measure(browser: &Browser) {
     throttle_cpu(browser, 1);
 }
 
-/// Returns a run without user actions, positioned at its end.
+/// Returns a saved simulation without user actions, which opens at its last event.
 fn run() -> Saved {
-    let run =
-        Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: MOMENTS };
+    let run = Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: EVENTS };
     let end = run.play(|_, _| ()).expect("a run without actions is valid");
-    let shown = Shown { place: MOMENTS, at: end.now(), mode: Mode::Flow, view: View::Table };
+    let shown = Shown { place: EVENTS, at: end.now(), mode: Mode::Flow, view: View::Table };
     Saved { run, shown, bookmarks: Vec::new(), name: None }
 }

@@ -1,5 +1,6 @@
-//! Measures the time to the first paint and to the first server on an emulated phone. The baseline
-//! is the time that an empty page takes to download the same files.
+//! Measures the load time on an emulated phone, up to the first paint and up to the moment when the
+//! first Raft server is drawn. The baseline is the time that an empty page takes to download the
+//! same files.
 
 use serde_json::json;
 
@@ -13,26 +14,29 @@ const LATENCY_MS: u32 = 150;
 /// The CPU throttling factor.
 const CPU_THROTTLING: u32 = 4;
 
-/// The number of loads, of which the median is reported.
+/// The number of times to load the page. The median is reported.
 const LOADS: usize = 3;
 
-/// The targets, in seconds.
+/// The target for the first paint, in seconds.
 const PAINT_S: f64 = 1.0;
+/// The target for drawing the first server, in seconds.
 const SERVER_S: f64 = 3.0;
 
-/// Returns the times of the first paint and of the first server, in milliseconds.
+/// A script that returns when the first paint happened and when the first server was drawn, in
+/// milliseconds.
 const FIRST_SEEN: &str = "
     const paint = performance.getEntriesByName('first-contentful-paint')[0]?.startTime;
     return paint && firstSeen.server ? [paint, firstSeen.server] : null;
 ";
 
-/// Checks that loading has finished. Pending downloads would compete for bandwidth, and leaving the
-/// page early can make the next load wait for the same file.
+/// A script that checks whether all of the page's code has loaded. We wait for that before the next
+/// measurement, because an unfinished download would compete for bandwidth and could block the next
+/// request for the same file.
 const IS_LOADED: &str = "
     return document.querySelector('[data-deferred=here]') ? true : null;
 ";
 
-/// Downloads the given files in parallel and returns the elapsed milliseconds.
+/// A script that downloads the given files in parallel and returns the elapsed milliseconds.
 const DOWNLOAD: &str = "
     const start = performance.now();
     const all = arguments[0].map(file => fetch(file).then(it => it.arrayBuffer()));
@@ -52,7 +56,8 @@ pub fn measure(browser: &Browser, files: &[String]) {
         paints.push(paint / 1000.0);
         servers.push(server / 1000.0);
         let _: bool = wait_for(browser, "the deferred module", IS_LOADED);
-        // The browser shows this file as text, which gives us an idle same-origin page.
+        // The baseline needs an idle page on the same origin. Any file that the browser displays as
+        // plain text will do.
         open(browser, &format!("{}service-worker.js", required_env("RAFT_WORKSHOP_URL")));
         downloads.push(browser.script::<f64>(DOWNLOAD, &[json!(files)]) / 1000.0);
     }

@@ -17,14 +17,14 @@ const WARM_UP: Duration = Duration::from_secs(6);
 /// The duration of each measurement.
 const MEASURED: Duration = Duration::from_secs(10);
 
-/// The playback speeds, in wall-clock seconds per simulated second. Raster time is reported
-/// relative to the first.
+/// The playback speeds, in wall-clock seconds per simulated second. The raster time at each speed
+/// is also reported relative to that at the first speed.
 const SPEEDS: [u32; 3] = [100, 10, 1];
 
 /// The target frame rate.
 const FRAMES_PER_S: f64 = 60.0;
 
-/// Builds the baseline page.
+/// A script that builds the baseline page.
 const BOXES: &str = "
     document.body.replaceChildren(...Array.from({ length: 8 }, () => {
         const box = document.createElement('div');
@@ -40,7 +40,7 @@ const BOXES: &str = "
     requestAnimationFrame(move);
 ";
 
-/// Starts recording the time spent in each animation frame callback.
+/// A script that starts recording the time spent in each animation frame callback.
 const COUNT: &str = "
     if (!window.frameMs) {
         const request = window.requestAnimationFrame.bind(window);
@@ -124,11 +124,12 @@ fn metrics(browser: &Browser) -> (f64, f64) {
     (metric("Timestamp"), metric("TaskDuration"))
 }
 
-/// The name of the threads on which Chromium rasterizes without a GPU, as truncated by Linux. They
-/// also collect garbage and compile, but that is negligible after the warm-up.
+/// The name of the threads on which Chromium rasterizes when it has no GPU. Linux truncates thread
+/// names to 15 characters. These threads also collect garbage and compile code, but that work is
+/// negligible after the warm-up.
 const RASTER_THREAD: &str = "ThreadPoolForeg";
 
-/// The unit of CPU time in `/proc`.
+/// The number of clock ticks per second. `/proc` reports CPU time in ticks.
 const TICKS_PER_S: f64 = 100.0;
 
 /// Returns the CPU seconds that this browser's renderers have spent rasterizing. Only works on

@@ -27,8 +27,8 @@ fn check(page: &Page, when: &str) {
     page.emulate_media(&[("prefers-color-scheme", "light")]);
 }
 
-/// Checks that every role and name that `plain.js` derives from the markup appears as often
-/// in the browser's accessibility tree.
+/// For speed, the tests derive each element's role and name from the markup, with `plain.js`.
+/// Returns whether the browser's accessibility tree has a matching node for each such element.
 fn markup_names_match(page: &Page) -> bool {
     let script = concat!(
         include_str!("scripts/plain.js"),
@@ -39,8 +39,8 @@ fn markup_names_match(page: &Page) -> bool {
     );
     let mut from_markup: Vec<(String, String)> = page.script(script, &[]);
     assert!(!from_markup.is_empty(), "found no buttons");
-    for known in page.roles_and_names() {
-        if let Some(nth) = from_markup.iter().position(|it| *it == known) {
+    for node in page.roles_and_names() {
+        if let Some(nth) = from_markup.iter().position(|it| *it == node) {
             from_markup.swap_remove(nth);
         }
     }
@@ -50,8 +50,8 @@ fn markup_names_match(page: &Page) -> bool {
     from_markup.is_empty()
 }
 
-/// Runs axe-core on the current page, and checks that the names the tests use are those a screen
-/// reader gets.
+/// Runs axe-core on the current page, and checks that the tests see the same element names as a
+/// screen reader does.
 pub(crate) fn check_now(page: &Page, when: &str) {
     run_axe(page, &json!(null), when);
     // Retry, because the simulation may advance between the two reads.
@@ -90,7 +90,7 @@ fn check_all_states(screen: Screen) {
     check(&page, "in hold mode");
     for (key, panel) in [("n", "split"), ("w", "new cluster"), ("?", "keys")] {
         page.press(&[key]);
-        check(&page, &format!("with the panel {panel}"));
+        check(&page, &format!("with the {panel} panel open"));
         page.press(&["Escape"]);
     }
     page.select_message(page.state().messages[0].id);

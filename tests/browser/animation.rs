@@ -12,7 +12,7 @@ use crate::page::{LAPTOP, Page, State};
 
 const OUTPUT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/static/demo.gif");
 
-/// The page time between two frames, in milliseconds.
+/// How far the page's clock advances between two frames, in milliseconds.
 const FRAME_MS: u16 = 100;
 
 /// The maximum number of frames, in case a scene never ends.
@@ -21,8 +21,8 @@ const MAX_FRAMES: usize = 400;
 /// The palette index of pixels that have not changed since the previous frame.
 const UNCHANGED: u8 = 255;
 
-/// Runs the page's animation frames only on request, so that the result does not depend on the
-/// machine's speed.
+/// A script that makes the page draw a frame only when we call `advance`, so that the result does
+/// not depend on the machine's speed.
 const TAKE_OVER_FRAMES: &str = "
     const waiting = [];
     let time = 1e9;
@@ -30,7 +30,7 @@ const TAKE_OVER_FRAMES: &str = "
     window.advance = (ms) => { time += ms; waiting.splice(0).forEach((paint) => paint(time)); };
     skip(0);";
 
-/// The frames so far, as RGBA pixels.
+/// The frames recorded so far, as RGBA pixels.
 struct Recording<'a> {
     page: &'a Page,
     frames: Vec<Vec<u8>>,

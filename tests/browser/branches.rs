@@ -1,4 +1,5 @@
-//! Undo, redo and timeline branches.
+//! Tests undo, redo and branches. Acting after an undo starts a new branch of the timeline, and the
+//! old branch is kept.
 
 use crate::catalog::{pattern, t};
 use crate::page::{Element, Page, State};
@@ -26,7 +27,8 @@ fn labels(list: &Element) -> Vec<String> {
     list.buttons().iter().map(Element::label).collect()
 }
 
-/// Creates one branch with a crash and one with a request, and opens the branch panel.
+/// Creates one branch with a crash and one with a request, and opens the branch panel. Returns the
+/// page and the final state of each branch.
 fn two_branches() -> (Page, State, State) {
     let (page, _) = open_paused();
     page.click("Crash leader");

@@ -1,4 +1,4 @@
-//! A button that would have no effect is disabled and explains why.
+//! Tests that a button that would have no effect is disabled and explains why.
 
 use serde::Deserialize;
 
@@ -57,6 +57,7 @@ fn every_disabled_button_gives_a_reason() {
     check_reasons(&page, "after the restart");
 }
 
+/// Asserts that a button is disabled for this reason. With `server`, looks in that server's menu.
 fn check(page: &Page, server: Option<&str>, button: &str, reason: &str) {
     let part = server.map_or_else(|| page.whole(), |server| page.server_menu(server));
     let button = part.button(button);

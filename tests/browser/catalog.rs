@@ -1,7 +1,8 @@
-//! Looks up the page's wording by key, so that tests do not depend on it.
+//! Looks up the page's texts in the message catalog by key, so that rewording breaks no test.
 //!
 //! Use [`t!`] for a label or a message whose arguments are all known, and [`pattern!`] if some are
-//! not. Only the labels that are a stable interface, such as "Crash leader", are written out.
+//! not. Tests use literal text only for labels that are part of the stable interface, such as
+//! "Crash leader".
 
 use std::fmt;
 use std::fs;
@@ -26,8 +27,8 @@ macro_rules! t {
     ($($message:tt)*) => { $crate::catalog::t!("en" => $($message)*) };
 }
 
-/// Like [`t!`], but returns a [`Pattern`] in which each omitted argument matches any text. An
-/// omitted selector, such as a plural, takes its default variant.
+/// Like [`t!`], but returns a [`Pattern`] in which each omitted argument matches any text. If the
+/// omitted argument selects a variant, such as a plural form, the default variant is used.
 macro_rules! pattern {
     ($($message:tt)*) => { $crate::catalog::Pattern($crate::catalog::t!($($message)*)) };
 }
@@ -81,12 +82,12 @@ fn contains_pattern(pattern: &str, text: &str) -> bool {
 
 const INDEX_HTML: &str = include_str!("../../index.html");
 
-/// Returns a message of the loading screen, which has its own texts in `index.html`.
+/// Returns a loading screen message. These are defined in `index.html`, not in the catalog.
 pub fn loader_text(lang: &str, key: &str) -> &'static str {
     script_text(INDEX_HTML, lang, key)
 }
 
-/// Returns a message of the update prompt, which has its own texts in `offline.js`.
+/// Returns an update prompt message. These are defined in `offline.js`, not in the catalog.
 pub fn update_text(lang: &str, key: &str) -> &'static str {
     script_text(include_str!("../../static/install/offline.js"), lang, key)
 }

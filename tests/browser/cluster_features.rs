@@ -1,4 +1,5 @@
-//! Membership changes, snapshots, leadership transfer, reads, settings and disabled rules.
+//! Tests membership changes, snapshots, leadership transfer, reads and settings in the page, and
+//! what happens when the user disables one of Raft's rules.
 
 use crate::catalog::{pattern, t};
 use crate::page::{PROJECTOR, Page, REDUCED_MOTION, State};
@@ -137,7 +138,7 @@ fn a_banner_shows_until_all_rules_are_restored() {
 
 #[test]
 fn voting_twice_violates_election_safety() {
-    // Run slowly enough that no election starts before the messages are held.
+    // Run slowly enough that no election starts before `h` stops the clock.
     let page = Page::open("seed=42&servers=3&speed=1000");
     page.press(&["h", "+", "+", "+", "x"]);
     page.find("switch", t!("rule-vote-once")).click();

@@ -1,19 +1,20 @@
-//! The deferred WebAssembly module, which loads after the first paint.
+//! Tests how the page copes when it cannot load its deferred WebAssembly module, which holds the
+//! code that the first paint does not need.
 
 use crate::accessibility;
 use crate::catalog::{loader_text, pattern, t};
 use crate::page::{LAPTOP, Page};
 
-/// Opens the page with the deferred module blocked.
-fn without_deferred_part(rest: &str) -> Page {
-    Page::open_prepared(LAPTOP, |page| page.block_urls(&["*_deferred.wasm"]), rest)
+/// Opens the page, with `suffix` appended to its URL, while the deferred module is blocked.
+fn open_without_deferred_module(suffix: &str) -> Page {
+    Page::open_prepared(LAPTOP, |page| page.block_urls(&["*_deferred.wasm"]), suffix)
 }
 
 #[test]
 fn the_cluster_runs_without_the_module_and_an_error_is_shown() {
     for language in ["en", "ru", "zh"] {
         let error = pattern!(language => "deferred-missing");
-        let page = without_deferred_part(&format!("?seed=42&speed=10&lang={language}"));
+        let page = open_without_deferred_module(&format!("?seed=42&speed=10&lang={language}"));
         page.until("an error is shown", |page| error.is_in(&page.body()));
         page.wait_until("the simulation continues", |state| state.events > 3);
         accessibility::check_now(&page, "without the deferred module");
@@ -23,7 +24,7 @@ fn the_cluster_runs_without_the_module_and_an_error_is_shown() {
 
 #[test]
 fn retrying_loads_the_module() {
-    let page = without_deferred_part("?seed=42&speed=1000");
+    let page = open_without_deferred_module("?seed=42&speed=1000");
     page.until("the retry button appears", |page| page.body().contains(t!("deferred-again")));
     page.click(t!("button-menu"));
     page.click(t!("button-rules"));
@@ -42,7 +43,7 @@ fn retrying_loads_the_module() {
 
 #[test]
 fn a_link_that_needs_the_module_is_not_replaced_by_a_fresh_cluster() {
-    let page = without_deferred_part("#run");
+    let page = open_without_deferred_module("#run");
     page.until("an error is shown", |page| {
         page.script("return !!document.querySelector('#opening [role=alert]');", &[])
     });

@@ -1,4 +1,5 @@
-//! The space-time diagram: rendering, screen reader labels, navigation, export and comparison.
+//! Tests the space-time diagram: rendering, screen reader labels, navigation, export and
+//! comparison.
 
 use crate::catalog::{pattern, t};
 use crate::page::{PROJECTOR, Page, REDUCED_MOTION};
@@ -8,15 +9,15 @@ fn open() -> Page {
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=7&speed=5");
     page.wait_for_leader();
     page.click("Client request");
-    // Wait for the followers too, so that the leader's commit is before the current position rather
-    // than at it.
+    // Wait until the followers have committed too. The leader's commit is then in the past, so a
+    // test can jump back to it.
     page.wait_until("the entry is committed", |state| state.servers.iter().all(|it| it.commit > 0));
     page.click("Pause");
     page.select_view(t!("view-diagram"));
     page
 }
 
-/// Captures downloads in `window.saved` instead of saving them.
+/// A script that captures downloads in `window.saved` instead of saving them.
 const CAPTURE_DOWNLOADS: &str = "
     window.saved = [];
     const make = URL.createObjectURL;
@@ -43,7 +44,7 @@ fn wait(page: &Page, what: &str) {
 #[test]
 fn shows_the_run_and_describes_each_event() {
     let page = open();
-    // The run may have continued well past the commit.
+    // Jump back to the commit, because the simulation may have run well past it.
     page.click(t!("tape-more"));
     page.find("combobox", t!("jump-what")).choose(t!("jump-commit"));
     page.click(t!("jump-previous", what = t!("jump-commit")));
@@ -128,7 +129,8 @@ fn scrolling_during_an_event_is_not_undone() {
     page.wait_until("the diagram is taller than the screen", |state| state.events > 60);
     page.click("Pause");
     wait(&page, "document.querySelector('.diagram-scroll').scrollTop > 0");
-    // The browser only fires the scroll event in the next frame.
+    // Scroll to the top just as the page renders the next event. The browser does not fire the
+    // scroll event until the next frame, so the diagram learns of the scroll late.
     page.script::<()>(
         "const set = Element.prototype.setAttribute;
          Element.prototype.setAttribute = function (name, value) {

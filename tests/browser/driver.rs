@@ -10,12 +10,12 @@ use serde_json::{Value, json};
 /// The time limit for one command. Starting a browser is the slowest.
 const COMMAND_DEADLINE: Duration = Duration::from_secs(180);
 
-/// The time limit for a script, in milliseconds. It separates a hung page from one that is slow
-/// because the machine is busy.
+/// The time limit for a script, in milliseconds. It is long enough that only a hung page reaches
+/// it, even on a busy machine.
 const SCRIPT_DEADLINE_MS: u64 = 90_000;
 
-/// Exposes `computedRole` and `computedName` on every element. Asking the driver for them would
-/// take two round trips per element.
+/// A Chromium flag that exposes `computedRole` and `computedName` on every element. Asking the
+/// driver for these values would take two round trips per element.
 const EXPOSE_ROLES: &str = "--enable-blink-features=ComputedAccessibilityInfo";
 
 /// The key under which the WebDriver standard serializes an element reference.
@@ -74,7 +74,7 @@ impl Browser {
     /// Starts a browser that logs its console output and requests.
     ///
     /// # Panics
-    /// Panics if it does not start.
+    /// Panics if the browser does not start.
     pub fn start() -> Self {
         Self::start_binary("", &[])
     }
@@ -83,7 +83,7 @@ impl Browser {
     /// the driver looks for Chromium.
     ///
     /// # Panics
-    /// Panics if it does not start.
+    /// Panics if the browser does not start.
     pub fn start_binary(program: &str, more_flags: &[&str]) -> Self {
         let flags = required_env("RAFT_WORKSHOP_CHROMIUM_FLAGS");
         let mut flags: Vec<&str> = flags.split_whitespace().chain([EXPOSE_ROLES]).collect();
@@ -103,7 +103,7 @@ impl Browser {
     /// Starts a browser with these capabilities through the driver at this URL.
     ///
     /// # Panics
-    /// Panics if it does not start.
+    /// Panics if the browser does not start.
     pub fn connect(driver: &str, mut capabilities: Value) -> Self {
         let config = ureq::Agent::config_builder()
             .http_status_as_error(false)
@@ -167,9 +167,9 @@ impl Browser {
         deserialize_result(&result, script)
     }
 
-    /// Like [`script`](Self::script), but only for the top-level document and without element
-    /// references. It takes three round trips to the browser, whereas WebDriver takes five and
-    /// injects a library each time.
+    /// A faster variant of [`script`](Self::script) that uses the DevTools protocol. It needs three
+    /// round trips to the browser, whereas WebDriver needs five and injects a helper library each
+    /// time. It only works in the top-level document, and cannot pass element references.
     ///
     /// # Panics
     /// Panics if the script throws, times out or returns the wrong type.

@@ -1,4 +1,4 @@
-//! Leader elections after crashes, partitions and timeouts.
+//! Tests leader elections after crashes, partitions and timeouts.
 
 use crate::catalog::t;
 use crate::layout::CUT_OFF;
@@ -49,7 +49,7 @@ fn a_crash_keeps_persistent_state_and_loses_volatile_state() {
     assert!(card.contains(t!("state-crashed")), "{card}");
     assert_eq!(page.texts(&format!("[data-log-row={}] .log-extra", follower.name))[0], "–");
 
-    // The card offers Restart without its menu.
+    // A crashed server's card has its own Restart button, so there is no need to open the menu.
     page.click(t!("server-restart"));
     let restarted = page.state().server(&follower.name).clone();
     assert_eq!((restarted.alive.as_str(), restarted.role.as_str()), ("up", "follower"));
@@ -154,7 +154,8 @@ fn a_custom_partition_has_any_number_of_sides() {
     assert_eq!(page.count(".group"), 0);
 }
 
-/// Returns the servers whose cards are inside each frame of the partition.
+/// Returns the servers on each side of the partition, judging by which box their cards are drawn
+/// in.
 fn groups(page: &Page) -> Vec<Vec<String>> {
     page.state();
     page.script(

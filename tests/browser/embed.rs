@@ -1,4 +1,5 @@
-//! The page embedded in another one, such as a slide deck.
+//! Tests embedded mode (`?embed`), in which the app runs inside another page such as a slide deck.
+//! It then shows only the *stage* (the drawing of the cluster), the logs and the playback buttons.
 
 use std::fs;
 
@@ -100,7 +101,7 @@ fn the_url_selects_the_speed() {
     let page = Page::open("embed&seed=42&speed=50");
     page.state();
     let pace: f64 = page.script(include_str!("scripts/pace.js"), &[]);
-    // Playback slows down when the events of one frame take longer than the frame.
+    // Allow down to half the speed: on a busy machine, the simulation cannot always keep up.
     assert!((0.5..=1.1).contains(&(pace * 50.0)), "{pace}");
 }
 
@@ -109,7 +110,7 @@ fn neither_restores_nor_overwrites_the_last_session() {
     let page = Page::open("seed=42&servers=4&speed=5");
     page.wait_for_leader();
     page.press(&["Space"]);
-    let own = page.wait_until("playback is paused", |state| !state.playing);
+    let standalone = page.wait_until("playback is paused", |state| !state.playing);
     page.go_to("?embed&seed=42&servers=3&speed=5");
     page.wait_for_leader();
     page.press(&["c", "Space"]);
@@ -121,7 +122,7 @@ fn neither_restores_nor_overwrites_the_last_session() {
     page.go_to("?seed=7&speed=5");
     page.press(&["f"]);
     page.click(t!("futures-last"));
-    page.wait_until("the non-embedded session is restored", |state| *state == own);
+    page.wait_until("the non-embedded session is restored", |state| *state == standalone);
 }
 
 #[test]
@@ -135,7 +136,8 @@ fn an_invalid_link_is_reported() {
     assert_eq!(status.text(), t!("refusal-nothing-to-heal"));
 }
 
-/// Uses the documented block as it is, filling in only the URL and the run.
+/// Uses the `<iframe>` example from the docs unchanged, except for its placeholders for the URL and
+/// the shared run.
 #[test]
 fn the_documented_iframe_shows_a_run() {
     let frames: Vec<CodeBlock> = blocks().into_iter().filter(CodeBlock::is_iframe).collect();

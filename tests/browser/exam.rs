@@ -1,4 +1,4 @@
-//! The exam's practice mode: answering, scoring and replaying questions about logs.
+//! Tests the exam's practice mode: answering, scoring and replaying questions about logs.
 
 use crate::catalog::{pattern, t};
 use crate::page::Page;

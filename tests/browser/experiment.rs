@@ -1,4 +1,5 @@
-//! The election experiment: running and cancelling it, opening a trial, exporting, and its lesson.
+//! Tests the election experiment, which crashes the leader in many trials and charts the downtime.
+//! Covers running and canceling it, opening one trial, exporting the results, and its lesson.
 
 use experiment::{CSV_HEADER, Results, Setup};
 
@@ -7,9 +8,10 @@ use crate::catalog::{self, pattern, t};
 use crate::homework::download;
 use crate::page::{Page, State};
 
+/// The settings of an experiment with a narrow range of election timeouts.
 const NARROW: &str = "timeout=150-155&trials=40&seed=3";
 
-/// Runs an experiment natively.
+/// Runs an experiment natively, to get the results that the page should show.
 fn expected(query: &str) -> (Setup, Results) {
     let setup: Setup = query.parse().expect("the setup is valid");
     (setup, (1..=setup.trials).filter_map(|number| setup.trial(number).ok()).collect())
@@ -27,7 +29,7 @@ fn enter(page: &Page, label: &str, text: &str) {
     field.type_text(text);
 }
 
-/// Waits until the stage shows the crash of the trial at this percentile.
+/// Waits until the page shows the trial at this percentile, paused at the leader's crash.
 fn wait_for_crash(page: &Page, results: &Results, percent: usize) {
     let crash_us = results.percentile(percent).expect("there are trials").crash_us;
     let is_crash = |it: &State| it.time_us == crash_us && it.server("S1").alive != "up";

@@ -1,4 +1,5 @@
-//! The first visit: a live cluster, and the offer of a one-minute introduction.
+//! Tests a user's first visit: the cluster runs right away, and a prompt (the *offer*) suggests a
+//! one-minute introduction.
 
 use crate::accessibility;
 use crate::catalog::{lesson, lesson_catalog, t};

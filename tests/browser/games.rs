@@ -1,4 +1,6 @@
-//! The five role-play games, played to the end in a room where every component fails once.
+//! Plays the five game lessons to the end in a *room*, a session that a presenter shares with
+//! phones. Each phone has a *seat*: it answers the questions for one server. Along the way, a phone
+//! reloads, the presenter's page reloads, and the room's host is killed.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -18,7 +20,8 @@ const GAMES: [&str; 5] = ["game-1", "game-2", "game-3", "game-4", "game-5"];
 /// An upper bound on the turns, so that a stuck game ends the test.
 const MAX_TURNS: usize = 1_000;
 
-/// Runs one room at a time, so that the next one reuses the eight browsers and the compiled module.
+/// A lock that makes these tests run one at a time, so that the second test reuses the first one's
+/// eight browsers and their compiled WebAssembly.
 static PLAYING: Mutex<()> = Mutex::new(());
 
 /// The state of the presenter's page.
@@ -41,12 +44,13 @@ fn turn(presenter: &Page) -> GameTurn {
     )
 }
 
-/// Opens the invitation link on a phone. Animations on seven phones would use most of the CPU.
+/// Opens the invitation link on a phone. Motion is reduced, because animations on seven phones
+/// would use most of the CPU.
 fn open_invitation(host: &RoomHost, code: &str) -> Page {
     Page::visit_with_reduced_motion(&host.url, PHONE, &format!("lang=en&room={code}"))
 }
 
-/// Seats five phones and returns them in server order.
+/// Joins with five phones and assigns a server to each. Returns the phones in server order.
 fn seat_five(host: &RoomHost, presenter: &Page, code: &str) -> [Page; 5] {
     let mut phones = ["Ann", "Bob", "Cem", "Dan", "Eve"]
         .map(|name| enter_room(open_invitation(host, code), name));
@@ -59,8 +63,8 @@ fn seat_five(host: &RoomHost, presenter: &Page, code: &str) -> [Page; 5] {
     phones
 }
 
-/// Picks the first choice of each question, which is sometimes right, once the phone has caught up
-/// with the presenter.
+/// Waits until the phone has caught up with the presenter, then picks the first choice of each
+/// question. That choice is only sometimes right.
 fn guess(phone: &Page, events: u64) {
     phone.until("the phone shows a question", |page| {
         page.script(include_str!("scripts/guess.js"), &[events.into()])
@@ -72,11 +76,11 @@ fn play_all_games(host: &mut RoomHost, fail_host: fn(&mut RoomHost), prepare: fn
     let _guard = PLAYING.lock().unwrap_or_else(PoisonError::into_inner);
     let (presenter, code) = open_room(host, "seed=7");
     let phones = seat_five(host, &presenter, &code);
-    let followers = [open_invitation(host, &code), open_invitation(host, &code)];
-    followers[0].throttle_network();
-    let followers = followers.map(|page| enter_room(page, ""));
-    let all: Vec<&Page> = [&presenter].into_iter().chain(&phones).chain(&followers).collect();
-    phones.iter().chain(&followers).for_each(prepare);
+    let spectators = [open_invitation(host, &code), open_invitation(host, &code)];
+    spectators[0].throttle_network();
+    let spectators = spectators.map(|page| enter_room(page, ""));
+    let all: Vec<&Page> = [&presenter].into_iter().chain(&phones).chain(&spectators).collect();
+    phones.iter().chain(&spectators).for_each(prepare);
     presenter.emulate_media(REDUCED_MOTION);
     presenter.resize(LAPTOP);
     presenter.go_to(&format!("?lang=en&plan={}", GAMES.join(",")));
@@ -87,15 +91,15 @@ fn play_all_games(host: &mut RoomHost, fail_host: fn(&mut RoomHost), prepare: fn
     presenter.click(t!("plan-start"));
 
     let (mut games, mut answers) = (Vec::new(), 0);
-    for now in (0..MAX_TURNS).map(|_| turn(&presenter)).take_while(|now| !now.is_over) {
-        let Some(phone) = now.asked.map(|server| &phones[server - 1]) else {
+    for current in (0..MAX_TURNS).map(|_| turn(&presenter)).take_while(|current| !current.is_over) {
+        let Some(phone) = current.asked.map(|server| &phones[server - 1]) else {
             presenter.press(&["PageDown"]);
             continue;
         };
-        if games.last() != Some(&now.lesson) {
+        if games.last() != Some(&current.lesson) {
             wait_until_in_sync(&all);
             phone.until("the phone shows a question", has_question);
-            match now.lesson.as_str() {
+            match current.lesson.as_str() {
                 "game-2" => {
                     phone.reload();
                     prepare(phone);
@@ -104,11 +108,11 @@ fn play_all_games(host: &mut RoomHost, fail_host: fn(&mut RoomHost), prepare: fn
                 "game-4" => fail_host(host),
                 _ => {}
             }
-            presenter.until("the question is still open", |page| turn(page) == now);
-            games.push(now.lesson);
+            presenter.until("the question is still open", |page| turn(page) == current);
+            games.push(current.lesson);
         }
-        guess(phone, now.events);
-        presenter.until("the answer is applied", |page| turn(page).events != now.events);
+        guess(phone, current.events);
+        presenter.until("the answer is applied", |page| turn(page).events != current.events);
         answers += 1;
     }
     assert_eq!(games, GAMES);
@@ -143,9 +147,9 @@ fn with_a_host_that_is_killed_and_restarted() {
 }
 
 #[test]
-fn with_two_hosts_of_which_one_is_killed() {
+fn with_two_hosts_when_one_is_killed() {
     let nats = Nats::start("games");
     let [mut host, _other] = RoomHost::pair(&nats);
-    // The single-host test already covers the phones' layout.
+    // Skip layout to save time. The single-host test already covers the phones' layout.
     play_all_games(&mut host, RoomHost::kill, Page::skip_layout);
 }

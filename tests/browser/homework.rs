@@ -1,4 +1,5 @@
-//! An exam of fixed length: its link, its score, the saved review and the printouts.
+//! Tests an exam with a fixed set of questions: its link, its score, the saved review and the
+//! printouts.
 
 use std::fs;
 use std::path::Path;
@@ -13,10 +14,10 @@ fn wait_for_text(page: &Page, text: &str) {
     page.until(text, |page| page.body().contains(text));
 }
 
-/// Returns the content of the file that a click on this button downloads.
+/// Clicks a download button, and returns the content of the downloaded file `name`.
 pub(crate) fn download(page: &Page, button: &str, name: &str) -> String {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("download-{name}"));
-    // It only exists if the test has run before.
+    // Remove any files from an earlier test run.
     let _ = fs::remove_dir_all(&dir);
     fs::create_dir_all(&dir).expect("the directory is writable");
     page.set_download_dir(&dir);
@@ -25,7 +26,7 @@ pub(crate) fn download(page: &Page, button: &str, name: &str) -> String {
 }
 
 #[test]
-fn a_link_fixes_the_exam_which_ends_with_a_score_and_a_review() {
+fn a_link_defines_an_exam_that_ends_with_a_score_and_a_review() {
     let plan = ExamPlan::parse(["logs,clients", "3", "7"]).expect("the plan is valid");
     let questions = plan.questions();
     let label = |yes: bool| if yes { t!("exam-yes") } else { t!("exam-no") };
@@ -60,7 +61,7 @@ fn a_link_fixes_the_exam_which_ends_with_a_score_and_a_review() {
 }
 
 #[test]
-fn an_invalid_link_opens_the_form_where_the_exam_can_be_fixed_printed_and_started() {
+fn an_invalid_link_opens_the_form_where_the_exam_can_be_corrected_printed_and_started() {
     let page = Page::open("exam&topics=clients&questions=99&seed=7");
     wait_for_text(&page, t!("exam-error-questions", max = 15));
     assert!(!page.button(t!("exam-start")).is_enabled());

@@ -1,4 +1,6 @@
-//! Runs `raft-workshop serve` with the built app, alone or behind a load balancer or a relay.
+//! Starts the *room host*, `raft-workshop serve`, which serves the built app and its shared
+//! sessions. Tests reach the host directly, through a load balancer, or through a relay that can
+//! drop traffic.
 
 use std::io::{Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -43,8 +45,9 @@ impl RoomHost {
         Self { process, url: format!("http://{address}/"), address, arguments, _dir: dir }
     }
 
-    /// Starts a host, and returns it with a function that makes its disk full or frees it again. A
-    /// file size limit of zero fails every write, and setting it needs no privileges.
+    /// Starts a host, and returns it with a function that turns a simulated full disk on or off.
+    /// The function sets the process's file size limit to zero, which makes every write fail and
+    /// needs no privileges.
     #[cfg(target_os = "linux")]
     pub fn with_fillable_disk() -> (Self, impl Fn(bool)) {
         use std::process::Command;
@@ -103,7 +106,7 @@ fn balance(mut hosts: [String; 2]) -> String {
 fn pipe(from: &TcpStream, to: &TcpStream) {
     let [mut from, mut to] = [from, to].map(|it| it.try_clone().expect("the socket can be cloned"));
     thread::spawn(move || {
-        // Close the other side however the copy ends.
+        // Close the other side whether the copy ends normally or with an error.
         let _ = to.set_nodelay(true).and_then(|()| io::copy(&mut from, &mut to));
         let _ = to.shutdown(Shutdown::Both);
     });
@@ -187,7 +190,7 @@ impl Relay {
         self.set_stalled(true);
     }
 
-    /// Forwards new WebSockets again. The earlier ones stay dead.
+    /// Starts forwarding again. WebSockets that were opened before this call stay dead.
     pub fn resume(&self) {
         self.set_stalled(false);
     }

@@ -1,5 +1,6 @@
-//! Tests the documented nginx and Caddy configurations with the real servers: those in
-//! `docs/hosting.md` serve the built page, and those in `docs/room.md` proxy the room host.
+//! Tests the documented nginx and Caddy configurations against the real servers. The configurations
+//! in `docs/hosting.md` serve the built page. Those in `docs/room.md` are reverse proxies for the
+//! room host, `raft-workshop serve`.
 
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
@@ -95,8 +96,8 @@ fn check_websocket_proxy(start: Start) {
     assert_eq!(server.websocket_status("https://example.com"), "403 Forbidden");
 }
 
-/// The host rate-limits wrong room codes by the last forwarded address, so a client must not be
-/// able to forge it.
+/// Checks that a client cannot forge the last address in `X-Forwarded-For`. The room host uses that
+/// address to rate-limit guesses of room codes.
 fn check_forwarded_address(start: Start) {
     let server = start("room.md", ("127.0.0.1:8080", &start_echo_server()));
     let echo = server.get(&[""], "X-Forwarded-For: 192.0.2.7").remove(0).body;

@@ -1,4 +1,4 @@
-//! Limits on the number of clicks and key presses that common demonstrations take.
+//! Tests that common demonstrations take only a few clicks and key presses.
 
 use std::cell::Cell;
 

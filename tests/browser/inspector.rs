@@ -1,10 +1,12 @@
-//! The step inspector and the narration line.
+//! Tests the step inspector, which shows the checks that a server made in the last step, and the
+//! narration line, which describes that step in a sentence.
 
 use crate::accessibility;
 use crate::catalog::t;
 use crate::page::{PROJECTOR, Page, REDUCED_MOTION};
 
-fn milestone(page: &Page) -> String {
+/// Returns the kind of event that the narration line describes, such as `timeout`.
+fn narration_kind(page: &Page) -> String {
     page.script("return document.querySelector('[data-narration]')?.dataset.narration ?? '';", &[])
 }
 
@@ -17,11 +19,11 @@ fn a_step_shows_its_checks_and_going_back_shows_the_step_before() {
         page.wait_until("the step is taken", |state| state.events == step);
     }
     page.until("the vote is inspected", |page| page.body().contains(t!("step-check-up-to-date")));
-    assert_eq!(milestone(&page), "step");
+    assert_eq!(narration_kind(&page), "step");
     accessibility::check_now(&page, "with a vote in the inspector");
 
     page.press(&["ArrowLeft"]);
-    page.until("the timeout is narrated", |page| milestone(page) == "timeout");
+    page.until("the timeout is narrated", |page| narration_kind(page) == "timeout");
     assert!(page.body().contains(t!("step-check-timer")));
 }
 

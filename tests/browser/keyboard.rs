@@ -1,4 +1,4 @@
-//! Operating the page with the keyboard alone.
+//! Tests that the page can be operated with the keyboard alone.
 
 use crate::catalog::t;
 use crate::messages::{next_messages, open_with_held_messages};
@@ -214,7 +214,7 @@ fn every_button_shows_its_shortcut() {
     ] {
         let button = page.button(name);
         assert_eq!(button.property("ariaKeyShortcuts"), key, "{name}");
-        // The tooltip of a disabled button has the reason instead.
+        // A disabled button's tooltip says why it is disabled, instead of showing the shortcut.
         if button.is_enabled() {
             assert_eq!(button.property("title"), format!("{name} ({key})"));
         }

@@ -1,4 +1,4 @@
-//! The page in languages other than English.
+//! Tests the page in languages other than English.
 
 use crate::catalog::t;
 use crate::page::{Element, Page};
@@ -28,8 +28,8 @@ fn loaded(page: &Page) -> Vec<String> {
     page.script("return performance.getEntriesByType('resource').map((it) => it.name)", &[])
 }
 
-/// Without a Chinese font, all layout tests in Chinese would measure empty boxes, which are
-/// narrower.
+/// Without a Chinese font, the browser draws empty boxes that are narrower than the real
+/// characters. The Chinese layout tests could then pass by mistake.
 #[test]
 fn a_chinese_font_is_installed() {
     let page = Page::open("lang=zh&seed=42");
@@ -95,7 +95,7 @@ fn switching_languages_keeps_the_run() {
         wait_for(&page, lang);
         assert_eq!(page.state(), before);
         assert_eq!(page.browser_errors(), [""; 0]);
-        // The history stays open and is translated too.
+        // The event history stays open and is translated too.
         let title = t!(lang => "why-title");
         assert_eq!(page.find("log", title).text() == history, lang == "en");
     }
@@ -148,7 +148,8 @@ fn late_texts_are_still_applied() {
     page.go_to("?lang=ru&seed=42");
     wait_for(&page, "ru");
     assert_eq!(page.status(), "");
-    // The user did not choose this language, so the next visit follows the browser again.
+    // Russian came from the URL rather than from the language picker, so it is not saved. The next
+    // visit uses the browser's language again.
     page.go_to("?seed=42");
     wait_for(&page, "en");
 }

@@ -1,4 +1,5 @@
-//! Layout checks: nothing scrolls, is clipped, is too small or is covered.
+//! Tests the layout: nothing should scroll, be clipped, be too small or be covered. The *stage* is
+//! the drawing of the cluster, and a *card* is one server on it.
 
 mod matrix;
 
@@ -38,8 +39,12 @@ fn nothing_scrolls_and_no_panel_covers_the_stage() {
             let is_long = |problem: &String| problem.starts_with("SECTION panel");
             let mut scrolling = problems(&page, SCROLLING);
             scrolling.retain(|problem| !("xs?".contains(key) && is_long(problem)));
-            assert!(scrolling.is_empty(), "panel of {key} at {screen:?}: {scrolling:#?}");
-            check(&page, include_str!("scripts/panel_over_table.js"), &format!("panel of {key}"));
+            assert!(scrolling.is_empty(), "the panel for key {key} at {screen:?}: {scrolling:#?}");
+            check(
+                &page,
+                include_str!("scripts/panel_over_table.js"),
+                &format!("the panel for key {key}"),
+            );
             page.press(&["Escape"]);
         }
         crowd_with_messages(&page);
@@ -193,7 +198,7 @@ fn five_cards_are_not_clipped_on_a_phone() {
 }
 
 #[test]
-fn a_seated_card_is_not_clipped() {
+fn the_card_of_a_server_played_by_the_user_is_not_clipped() {
     for language in ["en", "ru", "zh"] {
         let seat = t!(language => "seat-take", server = "S3");
         for screen in [PROJECTOR, LAPTOP, PHONE] {
@@ -214,14 +219,14 @@ fn no_message_covers_a_servers_text() {
         for _ in 0..4 {
             let state = page.state();
             let newest = state.messages.last().expect("messages are in flight").id;
-            // The selected message may cover its duplicate.
+            // Deselect first, because the selected message may cover its duplicate.
             page.press(&["Escape"]);
             page.select_message(newest);
             check(&page, COVERED, &format!("with a message selected at {screen:?}"));
             page.message_action(newest, "Duplicate").click();
             check(&page, COVERED, &format!("with a duplicate at {screen:?}"));
         }
-        // Release the messages.
+        // Leave hold mode, so that the messages move again.
         page.press(&["Escape", "h", "+", "+", "+"]);
         for _ in 0..20 {
             check(&page, COVERED, &format!("in flight at {screen:?}"));
@@ -229,8 +234,9 @@ fn no_message_covers_a_servers_text() {
     }
 }
 
-/// Holds the messages at a moment when one can be tapped, and returns its ID. On a phone, nine
-/// servers leave so little space that messages are often hidden behind one.
+/// Stops the clock while some message can be tapped, and returns that message's ID. This may take
+/// several tries: on a phone, nine server cards leave so little space that they often hide the
+/// messages.
 fn hold_with_tappable_message(page: &Page) -> u64 {
     for _ in 0..50 {
         page.wait_until("messages are in flight", |state| state.messages.len() >= 4);
@@ -269,7 +275,7 @@ fn every_button_is_large_enough_to_tap() {
         assert!(!page.has("button", "Deliver"), "a tap on the background should deselect");
         for key in ["n", "w", "g", "x", "s", "b", "?"] {
             page.press(&[key]);
-            check(&page, TARGETS, &format!("with the panel of {key}"));
+            check(&page, TARGETS, &format!("with the panel for key {key}"));
             page.press(&["Escape"]);
         }
     }

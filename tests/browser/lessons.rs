@@ -1,4 +1,7 @@
-//! Finding, reading and leaving lessons, and a walk through every page of every lesson.
+//! Tests finding, reading and leaving lessons, and walks through every page of every lesson.
+//!
+//! A *clicker* is a presentation remote, which sends PageDown and PageUp. In *free play*, the user
+//! has left the lesson's script and controls the cluster directly.
 
 use lesson::{Lesson, Redirects};
 use serde::Deserialize;
@@ -21,7 +24,7 @@ fn is_explained(page: &Page) -> bool {
 }
 
 #[test]
-fn after_the_task_the_page_plays_by_itself_and_explains() {
+fn finishing_the_task_plays_the_rest_of_the_page_and_shows_the_explanation() {
     for (screen, lang) in [(LAPTOP, "en"), (PHONE, "ru")] {
         let page = Page::open_with(screen, REDUCED_MOTION, &format!("lang={lang}&lesson=old-term"));
         wait_for(&page, "old-term", 1);
@@ -35,7 +38,7 @@ fn after_the_task_the_page_plays_by_itself_and_explains() {
 }
 
 #[test]
-fn a_digit_picks_the_choice_that_is_shown_with_it() {
+fn a_digit_key_picks_the_choice_with_that_number() {
     let terms = lesson("terms");
     let (order, choices) = (terms.choice_order(3), terms.pages[3].choices());
     let position = order.iter().position(|&nth| choices[nth].is_right).expect("one is correct");
@@ -136,7 +139,7 @@ fn search_matches_inflected_russian_words() {
 }
 
 #[test]
-fn a_clicker_goes_forward_and_exactly_back() {
+fn going_back_with_a_clicker_restores_each_earlier_state() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=leader-fails");
     wait_for(&page, "leader-fails", 1);
     let seen = || {
@@ -201,7 +204,7 @@ fn the_lesson_position_survives_a_crash_and_a_session_restore() {
     wait_for(&page, "game-1", 1);
     page.press(&["PageDown"; 6]);
     let (before, position) = (page.state(), page.lesson_position());
-    // A tab that crashes does not fire `pagehide`.
+    // Simulate a tab crash by suppressing `pagehide`, which a crashing tab does not fire.
     let suppress_pagehide =
         "addEventListener('pagehide', (event) => event.stopImmediatePropagation(), true);";
     page.script::<()>(suppress_pagehide, &[]);
@@ -244,8 +247,8 @@ fn a_dropped_lesson_opens_or_reports_its_error_line() {
     assert!(error.matches(&page.status()), "{}", page.status());
 }
 
-/// Presses PageDown up to 100 times and returns the lesson pages it visited. Each press waits for
-/// its effect, because rendering can lag on a busy machine.
+/// A script that presses PageDown up to 100 times and returns the lesson pages it visited. It waits
+/// for the effect of each press, because rendering can lag on a busy machine.
 const CLICK_THROUGH: &str = r#"
 const place = () => {
   const it = document.querySelector("[data-lesson]");
@@ -291,7 +294,8 @@ fn click_through(lang: &str) {
     let first = &catalog.lessons()[0].slug;
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang={lang}&lesson={first}"));
     wait_for(&page, first, 1);
-    // Nothing here inspects the layout. One language is enough to show that it logs no warnings.
+    // This test does not inspect the layout, so skip it to save time. English keeps it on, to check
+    // that laying out the lessons logs no warnings.
     if lang != "en" {
         page.skip_layout();
     }

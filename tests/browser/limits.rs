@@ -1,4 +1,5 @@
-//! A run that has reached its action limit, and continuing it in a new cluster.
+//! Tests the limit on the number of user actions in one run (a recorded simulation). At the limit,
+//! the user can continue in a new run that starts from the current state.
 
 use std::fmt::Write;
 use std::fs;
@@ -26,9 +27,9 @@ fn write_full_run() -> PathBuf {
     path
 }
 
-/// Opens that run, paused.
-fn open_full(rest: &str) -> (Page, State) {
-    let page = Page::open(rest);
+/// Opens the page with this query, and loads the run from [`write_full_run`]. The run is paused.
+fn open_full(query: &str) -> (Page, State) {
+    let page = Page::open(query);
     page.state();
     page.press(&["u"]);
     page.file_input().type_text(&write_full_run().to_string_lossy());

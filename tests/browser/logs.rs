@@ -1,11 +1,11 @@
-//! The log view and the server inspector.
+//! Tests the log table, the full-size Logs view and the server inspector.
 
 use crate::catalog::{pattern, t};
 use crate::layout::{SCROLLING, TARGETS};
 use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, REDUCED_MOTION};
 
 /// Returns the first visible log index.
-fn first_shown(page: &Page) -> u64 {
+fn first_visible_index(page: &Page) -> u64 {
     let script = "return Number(document.querySelector('.log-index').firstChild.textContent);";
     page.state();
     page.script(script, &[])
@@ -49,7 +49,7 @@ fn two_leaders_hold_different_entries_at_one_index() {
     page.click("Pause");
     let conflict = format!("1 {}", t!("logs-conflict"));
     assert!(page.find("columnheader", &conflict).is_enabled());
-    assert_eq!(first_shown(&page), 1);
+    assert_eq!(first_visible_index(&page), 1);
     page.log_row(&old.name).find("cell", t!("logs-entry", known = "doomed", value = "a", term = 1));
     let state = page.state();
     let newest = state.leaders().into_iter().max_by_key(|leader| leader.term);
@@ -73,36 +73,36 @@ fn a_long_log_scrolls() {
     with_entries(&page, 60);
     let (events, columns) = (page.state().events, columns(&page));
     let end = 62 - columns;
-    assert_eq!(first_shown(&page), end, "the view follows the end of the log");
+    assert_eq!(first_visible_index(&page), end, "the view follows the end of the log");
     assert!(!page.button(t!("logs-later", count = 0)).is_enabled());
 
     page.click(t!("logs-earlier", count = end - 1));
     let back = end - (columns - 1);
-    assert_eq!(first_shown(&page), back);
+    assert_eq!(first_visible_index(&page), back);
     page.find("region", t!("logs-scroll")).type_text("\u{e012}");
-    assert_eq!(first_shown(&page), back - 1);
+    assert_eq!(first_visible_index(&page), back - 1);
     page.press(&["ArrowRight", "ArrowRight"]);
-    assert_eq!(first_shown(&page), back + 1);
+    assert_eq!(first_visible_index(&page), back + 1);
     assert_eq!(page.state().events, events, "the arrow keys must not step the simulation");
 
     let wheel = "document.querySelector('.logs-scroll').dispatchEvent(
         new WheelEvent('wheel', { deltaX: -80, bubbles: true }));";
     page.script::<Option<u64>>(wheel, &[]);
-    assert_eq!(first_shown(&page), back - 1);
+    assert_eq!(first_visible_index(&page), back - 1);
     page.find("slider", t!("logs-window")).type_text("\u{e011}");
-    assert_eq!(first_shown(&page), 1);
+    assert_eq!(first_visible_index(&page), 1);
     page.click(t!("logs-latest"));
-    assert_eq!(first_shown(&page), end);
+    assert_eq!(first_visible_index(&page), end);
     page.press(&["Escape", "r"]);
-    page.wait_until("the view follows the new entry", |_| first_shown(&page) == end + 1);
+    page.wait_until("the view follows the new entry", |_| first_visible_index(&page) == end + 1);
     page.press(&["l"]);
     assert!(!page.has("slider", t!("logs-window")), "the Logs view should have closed");
 
-    // The table next to the stage follows the end too, and has its own paging.
-    let end = first_shown(&page);
+    // The small log table also follows the end of the log, and has its own paging buttons.
+    let end = first_visible_index(&page);
     assert_eq!(end + self::columns(&page), 63);
     page.click(t!("logs-earlier", count = end - 1));
-    assert!(first_shown(&page) < end);
+    assert!(first_visible_index(&page) < end);
 }
 
 #[test]

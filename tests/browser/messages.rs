@@ -1,4 +1,7 @@
-//! Reading, delivering, dropping and duplicating messages.
+//! Tests reading, delivering, dropping and duplicating messages.
+//!
+//! Most tests use *hold mode*, in which the clock is stopped and messages stay in flight until the
+//! user acts on them. A message is drawn either as a readable card or as a small dot.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +17,8 @@ pub fn open_with_held_messages() -> (Page, State) {
     (page, state)
 }
 
-/// Returns the IDs of the messages that are marked as the one that Step delivers.
+/// Returns the IDs of all messages marked as next. The Step button delivers the marked message, so
+/// there should be at most one.
 pub fn next_messages(page: &Page) -> Vec<u64> {
     ids(page, "[data-next]")
 }
@@ -242,7 +246,7 @@ pub fn crowd_with_messages(page: &Page) {
 }
 
 #[test]
-fn a_message_keeps_its_form_in_flight() {
+fn a_message_does_not_switch_between_card_and_dot_in_flight() {
     let page = Page::open("seed=7&speed=100");
     // Look at every frame of an election, a request and the heartbeats that follow.
     let forms: Vec<Vec<String>> = page.script(

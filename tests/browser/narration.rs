@@ -1,4 +1,6 @@
-//! The history, which links each event to its moment, its cause and a what-if branch.
+//! Tests the History tab, which describes each event in a sentence. Selecting a sentence goes back
+//! to that event, shows its cause, and offers a what-if branch in which the server decides
+//! differently.
 
 use crate::accessibility;
 use crate::catalog::{Pattern, pattern, t};

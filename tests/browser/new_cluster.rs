@@ -1,4 +1,4 @@
-//! The form for a new cluster and its validation.
+//! Tests the form for a new cluster, including its validation.
 
 use crate::catalog::t;
 use crate::page::Page;

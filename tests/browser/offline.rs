@@ -1,4 +1,4 @@
-//! Offline use through the service worker, and updates to a new version.
+//! Tests offline use through the service worker, and updates to a new version.
 
 use serde_json::{Value, json};
 
@@ -6,9 +6,10 @@ use crate::catalog::{pattern, t, update_text};
 use crate::page::{LAPTOP, Page};
 use crate::site_copy::SiteCopy;
 
-/// Returns whether a service worker is active.
-const HAS_SERVICE_WORKER: &str = "const kept = await navigator.serviceWorker.getRegistration();
-    return !!kept?.active;";
+/// A script that returns whether a service worker is active.
+const HAS_SERVICE_WORKER: &str =
+    "const registration = await navigator.serviceWorker.getRegistration();
+    return !!registration?.active;";
 
 fn is_cached(page: &Page) -> bool {
     page.script(HAS_SERVICE_WORKER, &[])
@@ -52,11 +53,11 @@ fn an_update_waits_for_the_user() {
     wait_until_cached(&page);
     // After this reload, the page comes from the service worker's cache.
     page.reload();
-    page.script::<()>("window.isTheSame = true; return null;", &[]);
+    page.script::<()>("window.isSameDocument = true; return null;", &[]);
     copy.deploy_update(&[]);
     check_for_update(&page);
     let is_same_document =
-        |page: &Page| page.script::<bool>("return window.isTheSame === true;", &[]);
+        |page: &Page| page.script::<bool>("return window.isSameDocument === true;", &[]);
     let before = page.state();
     assert!(is_same_document(&page), "the page must not reload by itself");
 
@@ -71,26 +72,27 @@ fn an_update_waits_for_the_user() {
     assert!(!waiting, "the new version should be active");
 }
 
-/// Files that a tab requests later, even from a worker, must match the version it was opened with.
+/// A tab loads some files on demand, from the page or from a worker. They must belong to the
+/// version that the tab started with.
 #[test]
 fn a_tab_keeps_its_version_when_another_tab_updates() {
     let copy = SiteCopy::new("tabs");
     let page = Page::open_with_service_worker(&format!("{}/?seed=42&speed=1000", copy.name));
     wait_until_cached(&page);
     page.reload();
-    let here = page.window();
+    let first_tab = page.window();
     page.script::<()>("window.open(location.href); return null;", &[]);
     page.until("there are two tabs", |page| page.windows().len() == 2);
-    let other = page.windows().into_iter().find(|window| *window != here);
+    let other = page.windows().into_iter().find(|window| *window != first_tab);
     page.switch_to_window(&other.expect("there is a second window"));
     page.state();
     let lazy_files = ["texts/ru.txt", "search-worker_bg.wasm"];
     copy.deploy_update(&lazy_files);
     check_for_update(&page);
-    page.script::<()>("window.isTheSame = true; return null;", &[]);
+    page.script::<()>("window.isSameDocument = true; return null;", &[]);
     page.click(update_text("en", "load"));
     page.until("the page has reloaded", |page| {
-        !page.script::<bool>("return !!window.isTheSame", &[])
+        !page.script::<bool>("return !!window.isSameDocument", &[])
     });
     page.state();
     let is_new = |page: &Page, file: &str| -> bool {
@@ -100,7 +102,7 @@ fn a_tab_keeps_its_version_when_another_tab_updates() {
     assert!(lazy_files.iter().all(|file| is_new(&page, file)), "the other tab has the new version");
 
     page.close_window();
-    page.switch_to_window(&here);
+    page.switch_to_window(&first_tab);
     assert!(!lazy_files.iter().any(|file| is_new(&page, file)), "this tab keeps its version");
     page.press(&["x"]);
     page.find("tab", t!("search-title")).click();
@@ -113,11 +115,12 @@ fn a_tab_keeps_its_version_when_another_tab_updates() {
     page.script::<Value>(choose, &[]);
     page.until("the page is in Russian", |page| page.body().contains(t!("ru" => "logs-title")));
 
-    // This tab can update too. Its prompt appeared before the switch to Russian.
-    page.script::<()>("window.isTheSame = true; return null;", &[]);
+    // This tab can update too. Its prompt is in English, because it appeared before the switch to
+    // Russian.
+    page.script::<()>("window.isSameDocument = true; return null;", &[]);
     page.click(update_text("en", "load"));
     page.until("the page has reloaded", |page| {
-        !page.script::<bool>("return !!window.isTheSame", &[])
+        !page.script::<bool>("return !!window.isSameDocument", &[])
     });
     assert!(is_new(&page, lazy_files[0]));
 }
@@ -128,13 +131,13 @@ fn an_embedded_page_installs_no_service_worker() {
     page.add_init_script(
         "const later = setTimeout;
          window.setTimeout = (act, ...rest) => {
-             window.asksToBeKept ||= String(act).includes('offline.js');
+             window.registersWorker ||= String(act).includes('offline.js');
              return later(act, ...rest);
          };",
     );
     let registers_worker = |query: &str| {
         page.go_to(&format!("?{query}&seed=42"));
-        page.script::<bool>("return !!window.asksToBeKept;", &[])
+        page.script::<bool>("return !!window.registersWorker;", &[])
     };
     assert!(!registers_worker("embed"));
     assert!(registers_worker("servers=3"));

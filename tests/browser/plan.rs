@@ -1,4 +1,7 @@
-//! Tracks and lesson plans: creating, sharing, following with a clicker, printing, and leaving.
+//! Tests creating, sharing, following, printing and leaving a sequence of lessons.
+//!
+//! A *track* is a built-in sequence, and a *plan* is one that the user puts together. A *clicker*
+//! is a presentation remote, which sends PageDown and PageUp.
 
 use std::rc::Rc;
 
@@ -13,7 +16,7 @@ use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, REDUCED_MOTION};
 /// The lessons of the role-play workshop.
 const ROLE_PLAY: &str = "game-0,your-sheet,game-1,game-2,game-3,game-4,game-5";
 
-/// Counts the presses of the forward key that it takes to finish a plan.
+/// Returns how many times the user has to press PageDown to finish a plan.
 fn count_presses(catalog: Catalog, plan: &str) -> usize {
     let plan = Plan::read(plan, &catalog).0;
     let curriculum = Rc::new(Curriculum { catalog: catalog.into(), plan });

@@ -1,4 +1,5 @@
-//! The presenter window and the audience view that it controls.
+//! Tests the presenter window, a second window with speaker notes and controls. It drives the main
+//! window, which the audience sees on the projector.
 
 use crate::accessibility;
 use crate::catalog::{lesson, pattern, t};
@@ -12,7 +13,7 @@ fn first_speaker_note() -> &'static str {
     notes.split('.').next().expect("the notes have a sentence").trim()
 }
 
-/// Returns the number of the page that has those notes.
+/// Returns the number of the first lesson page that has speaker notes.
 fn page_with_notes() -> usize {
     TERMS.split("???").next().unwrap_or_default().matches("\n---\n").count()
 }
@@ -38,9 +39,9 @@ fn open_lesson(query: &str) -> (Page, String) {
 /// Opens the presenter window and switches to it.
 fn open_presenter(page: &Page, title: &str) -> String {
     page.find("region", title).inside().button(t!("presenter-open")).click();
-    let stage = page.window();
+    let main_window = page.window();
     page.until("there are two windows", |page| page.windows().len() == 2);
-    let presenter = page.windows().into_iter().find(|window| *window != stage);
+    let presenter = page.windows().into_iter().find(|window| *window != main_window);
     let presenter = presenter.expect("there is a second window");
     page.switch_to_window(&presenter);
     page.until("the presenter window is connected", |page| {
@@ -52,11 +53,11 @@ fn open_presenter(page: &Page, title: &str) -> String {
 
 #[test]
 fn speaker_notes_are_hidden_from_the_audience() {
-    let (page, stage) = open_lesson(&format!("lesson=terms&page={}", page_with_notes()));
+    let (page, main_window) = open_lesson(&format!("lesson=terms&page={}", page_with_notes()));
     assert!(!page.body().contains(first_speaker_note()));
     open_presenter(&page, &lesson("terms").title);
     page.until("the presenter sees the notes", |page| page.body().contains(first_speaker_note()));
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     page.button(t!("present-exit"));
     assert!(!page.body().contains(first_speaker_note()));
 }
@@ -64,11 +65,11 @@ fn speaker_notes_are_hidden_from_the_audience() {
 #[test]
 fn either_window_can_close_without_losing_the_position() {
     let terms = lesson("terms");
-    let (page, stage) = open_lesson("lesson=terms");
+    let (page, main_window) = open_lesson("lesson=terms");
     open_presenter(&page, &terms.title);
     page.until("a step can be taken", |page| page.has("button", t!("lesson-step")));
     page.click(t!("lesson-step"));
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     let moved = page.wait_until("the main window has stepped", |state| state.events > 0);
     page.until("the audience view hides the controls", |page| !page.has("button", "Crash leader"));
     assert!(page.has("region", &terms.title));
@@ -79,12 +80,13 @@ fn either_window_can_close_without_losing_the_position() {
     assert!(share > 0.75, "the stage should have most of the height: {share}");
     assert!(page.has("slider", ""), "the timeline should be visible");
 
-    let presenter = page.windows().into_iter().find(|window| *window != stage);
+    let presenter = page.windows().into_iter().find(|window| *window != main_window);
     page.switch_to_window(&presenter.expect("the presenter window is open"));
-    // A busy browser may close the window before it can send its goodbye message.
+    // Suppress the window's goodbye message, because a busy browser may close the window before
+    // that message is sent.
     page.script::<()>("BroadcastChannel.prototype.postMessage = () => {}", &[]);
     page.close_window();
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     page.until("the controls are back", |page| page.has("button", "Crash leader"));
 
     let presenter = open_presenter(&page, &terms.title);
@@ -94,7 +96,7 @@ fn either_window_can_close_without_losing_the_position() {
     page.press(&["PageDown"]);
     page.until("the step is taken again", |page| has_done_steps(page, 1));
 
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     page.reload();
     page.until("the lesson is restored", |page| page.lesson_position().is_some());
     page.until("the audience view is restored", |page| !page.has("button", "Crash leader"));
@@ -102,7 +104,7 @@ fn either_window_can_close_without_losing_the_position() {
     page.switch_to_window(&presenter);
     page.until("the presenter window is connected", |page| has_done_steps(page, 1));
     page.click(t!("lesson-leave"));
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     page.until("the lesson is closed", |page| page.lesson_position().is_none());
     page.press(&["Escape"]);
     page.until("the controls are shown", |page| page.has("button", "Crash leader"));
@@ -111,10 +113,10 @@ fn either_window_can_close_without_losing_the_position() {
 #[test]
 fn the_presenter_controls_the_audience_view_and_the_cluster() {
     let terms = lesson("terms");
-    let (page, stage) = open_lesson("lesson=terms");
+    let (page, main_window) = open_lesson("lesson=terms");
     let presenter = open_presenter(&page, &terms.title);
     page.click(t!("view-logs"));
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     page.until("the audience sees the logs", |page| {
         page.script("return !!document.querySelector('main.logs')", &[])
     });
@@ -123,7 +125,7 @@ fn the_presenter_controls_the_audience_view_and_the_cluster() {
     page.click(t!("view-table"));
     page.click(t!("presenter-reveal"));
     page.click(t!("presenter-blank"));
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     page.until("the screen is blank", |page| {
         page.script("return !!document.querySelector('.room-blank')", &[])
     });
@@ -138,7 +140,7 @@ fn the_presenter_controls_the_audience_view_and_the_cluster() {
     let is_down =
         "return !!frames[0].document.querySelector('[data-server=S1][data-alive=crashed]');";
     page.until("the preview shows the crash", |page| page.script(is_down, &[]));
-    page.switch_to_window(&stage);
+    page.switch_to_window(&main_window);
     page.wait_until("S1 has crashed", |state| state.server("S1").alive == "crashed");
     page.until("the audience sees the answer", shows_answer);
     assert_eq!(page.browser_errors(), [""; 0]);
@@ -177,7 +179,7 @@ fn the_audience_sees_the_disabled_rule_and_the_violation() {
 }
 
 #[test]
-fn present_enlarges_this_window_until_it_is_left() {
+fn the_present_button_enlarges_the_cards_until_the_user_exits() {
     let page = Page::open("seed=42&speed=1000");
     page.click("Pause");
     let card_width = || -> f64 {

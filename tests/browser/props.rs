@@ -1,9 +1,10 @@
-//! The printable props for the role-play, on screen and on paper.
+//! Tests the preview and the printout of the *props*: the cards and forms with which a group acts
+//! out Raft on paper.
 
 use crate::catalog::t;
 use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, Screen};
 
-/// Returns each paper's label, and its width and height in tenths of a millimeter.
+/// Returns each paper size's label, and its width and height in tenths of a millimeter.
 fn papers() -> [(&'static str, f64, f64); 2] {
     [(t!("props-paper-a4"), 2100.0, 2970.0), (t!("props-paper-letter"), 2159.0, 2794.0)]
 }

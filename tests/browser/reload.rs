@@ -1,10 +1,11 @@
-//! Restoring the session after a reload.
+//! Tests that a reload restores the *session*: the recorded simulation with all of its branches,
+//! which the page saves in browser storage.
 
 use crate::catalog::{pattern, t};
 use crate::page::{Page, State};
 
-const SESSION: &str = "raft-workshop-session";
-const ASIDE: &str = "raft-workshop-session-aside";
+const SESSION_KEY: &str = "raft-workshop-session";
+const BACKUP_KEY: &str = "raft-workshop-session-aside";
 
 /// Creates two branches and stays on the second, in which a client has sent a request.
 fn create_branches(page: &Page) -> State {
@@ -35,7 +36,7 @@ fn store_session(page: &Page, text: &str) {
     page.script::<()>(
         "sessionStorage.setItem(arguments[0], arguments[1]);
          localStorage.setItem(arguments[0], arguments[1]);",
-        &[SESSION.into(), text.into()],
+        &[SESSION_KEY.into(), text.into()],
     );
 }
 
@@ -72,7 +73,7 @@ fn a_reload_restores_the_session() {
 }
 
 #[test]
-fn a_playing_run_is_restored_up_to_where_it_was() {
+fn a_reload_during_playback_loses_no_events() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
     let before = page.state();
@@ -83,7 +84,7 @@ fn a_playing_run_is_restored_up_to_where_it_was() {
 }
 
 #[test]
-fn an_unreadable_session_is_set_aside() {
+fn an_unreadable_session_is_backed_up() {
     for text in ["s1.no", "s9.AAAA", "<b>"] {
         let page = Page::open("seed=42&speed=5");
         create_branches(&page);
@@ -92,9 +93,9 @@ fn an_unreadable_session_is_set_aside() {
         let status = page.status();
         assert!(pattern!("notice-kept-unreadable").matches(&status), "{status}");
 
-        let aside: Option<String> =
-            page.script("return localStorage.getItem(arguments[0]);", &[ASIDE.into()]);
-        assert_eq!(aside.as_deref(), Some(text));
+        let backup: Option<String> =
+            page.script("return localStorage.getItem(arguments[0]);", &[BACKUP_KEY.into()]);
+        assert_eq!(backup.as_deref(), Some(text));
         assert!(page.state().playing);
         assert_eq!(branches(&page), [format!("[{}]", t!("run-name", number = 1))]);
         page.wait_for_leader();
@@ -142,7 +143,7 @@ fn restoring_the_last_session_can_be_undone() {
 }
 
 #[test]
-fn an_unreadable_last_session_leaves_the_current_one() {
+fn an_unreadable_last_session_does_not_replace_the_current_one() {
     let page = Page::open("seed=42&speed=5");
     create_branches(&page);
     store_session(&page, "s1.no");

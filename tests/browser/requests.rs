@@ -1,4 +1,4 @@
-//! Client requests.
+//! Tests submitting client requests from the page.
 
 use crate::catalog::{pattern, t};
 use crate::page::{Page, State};

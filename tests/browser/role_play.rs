@@ -1,4 +1,5 @@
-//! Tests the role-play games in a room, in which all phones act at the same time.
+//! Tests the role-play games in a *room*, a session that a presenter shares with phones. The
+//! players are split into groups, each phone plays one server, and all phones act at the same time.
 
 use std::fs;
 
@@ -44,13 +45,14 @@ fn titles() -> [&'static str; 5] {
     ]
 }
 
-/// Starts a game, which takes the presenter one click.
+/// Starts a game from the presenter's page.
 fn start(presenter: &Page, title: &str) {
     presenter.click(title);
     presenter.until("the game has started", |page| page.button(title).is_pressed());
 }
 
-/// Returns each group's outcome, which is empty while it plays, and the text of its card.
+/// Returns the outcome and the displayed text of each group. The outcome is empty while the group
+/// is still playing.
 fn groups(presenter: &Page) -> Vec<(String, String)> {
     presenter.script(
         "return [...document.querySelectorAll('[data-group]')].map((it) => [it.dataset.outcome ?? '', it.textContent]);",
@@ -58,7 +60,8 @@ fn groups(presenter: &Page) -> Vec<(String, String)> {
     )
 }
 
-/// Waits until this many groups have reached the goal. Only a lack of progress times out.
+/// Waits until this many groups have reached the goal. The time limit restarts whenever a group
+/// makes progress.
 fn wait_for_goals(presenter: &Page, count: usize) {
     loop {
         let before = groups(presenter);
@@ -79,7 +82,8 @@ fn export(presenter: &Page, code: &str) -> String {
     fs::read_to_string(file).expect("the file is UTF-8")
 }
 
-/// Lets a phone sleep through the start of a game. Its group must wait while the other finishes.
+/// Starts a game while one phone is asleep and disconnected. Wakes the phone once the other group
+/// has finished. The phone's own group has to wait until then.
 fn sleep_through(presenter: &Page, title: &str, phone: &Page, relay: &Relay) {
     phone.script::<()>("window.isAsleep = arguments[0];", &[json!(true)]);
     start(presenter, title);
@@ -139,7 +143,7 @@ fn seven_phones_play_all_five_games_in_two_groups() {
 }
 
 #[test]
-fn the_presenter_pauses_crashes_watches_and_is_warned_before_moving_on() {
+fn the_presenter_controls_a_game_and_is_warned_before_leaving_it_unfinished() {
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "seed=7");
     let ann = join(&host, &code, "Ann");
@@ -185,10 +189,10 @@ fn the_presenter_pauses_crashes_watches_and_is_warned_before_moving_on() {
 }
 
 #[test]
-fn a_closed_presenter_tab_is_offered_its_room() {
+fn a_presenter_who_closed_the_tab_can_resume_the_room() {
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "seed=7");
-    // Closing a tab clears its session storage.
+    // Make the reload act like closing and reopening the tab, which clears the session storage.
     presenter.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
     presenter.reload();
     presenter.click(t!("room-resume", code = code));

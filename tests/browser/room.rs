@@ -1,4 +1,9 @@
-//! Tests rooms with a presenter, phones that play servers, and followers.
+//! Tests *rooms*: sessions that a presenter shares with other browsers through a server, the
+//! *host*.
+//!
+//! A participant with a *seat* plays one Raft server and answers questions on its behalf. A
+//! participant without a seat only watches, and has the room role `follower`, which is unrelated to
+//! Raft's follower role.
 
 use serde_json::json;
 
@@ -33,7 +38,8 @@ fn lesson_text(page: &Page) -> String {
     page.script("return document.querySelector('.lesson-text')?.innerText ?? '';", &[])
 }
 
-/// Opens a room with messages held. Returns the presenter's page and the room's code.
+/// Opens a room in hold mode, where messages wait to be delivered by hand. Returns the presenter's
+/// page and the room's code.
 pub fn open_room(host: &RoomHost, query: &str) -> (Page, String) {
     let page = Page::visit(&host.url, PROJECTOR, &format!("lang=en&{query}"));
     if query.contains("lesson=") {
@@ -61,7 +67,7 @@ pub fn enter_room(page: Page, name: &str) -> Page {
     page
 }
 
-/// Opens a room with two phones and returns the presenter to the stage.
+/// Opens a room with two phones and switches the presenter's page back to the cluster view.
 fn open_room_for_two(host: &RoomHost, query: &str) -> (Page, [Page; 2]) {
     let (presenter, code) = open_room(host, query);
     let phones = ["Ann", "Bob"].map(|name| join(host, &code, name));
@@ -83,7 +89,7 @@ pub fn wait_for_seats(presenter: &Page) {
     });
 }
 
-/// Waits until all pages show the same moment of the same run.
+/// Waits until all pages show the same event count and the same cluster checksum.
 pub fn wait_until_in_sync(pages: &[&Page]) {
     let now = |page: &Page| {
         let (_, events, checksum) = room_status(page);
@@ -126,11 +132,11 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
     let mut host = RoomHost::start();
     let (presenter, code) = open_room(&host, "servers=3&seed=7&speed=1000");
     let phones: Vec<Page> = ["Ann", "<b>Bob</b>", ""].map(|name| join(&host, &code, name)).into();
-    let follower = join(&host, &code, "Eve");
+    let spectator = join(&host, &code, "Eve");
     wait_for_participants(&presenter, 4);
     assert!(presenter.body().contains("<b>Bob</b>"), "a name is not treated as markup");
     presenter.click(t!("room-remove", name = "Eve"));
-    follower.until("Eve is removed", |page| page.body().contains(t!("room-sent-out")));
+    spectator.until("Eve is removed", |page| page.body().contains(t!("room-sent-out")));
 
     presenter.click(t!("room-lots"));
     for phone in &phones {
@@ -171,7 +177,7 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
     }
     wait_until_in_sync(&all);
     expect_only_connection_errors(&all);
-    expect_only_connection_errors(&[&follower]);
+    expect_only_connection_errors(&[&spectator]);
 }
 
 fn is_reconnecting(page: &Page) -> bool {
@@ -224,7 +230,7 @@ fn the_presenter_sees_a_full_disk_until_it_is_freed() {
     expect_only_connection_errors(&[&presenter, &phone, &other]);
 }
 
-/// A script that makes the page believe that it has just been shown after a minute of suspension.
+/// A script that simulates a phone waking up after a minute of sleep.
 pub const WAKE_UP: &str = "
     const now = Date.now;
     Date.now = () => now() + 60000;
@@ -316,7 +322,7 @@ fn reopening_the_link_restores_the_participant() {
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "servers=3&seed=7");
     let phone = join(&host, &code, "Ann");
-    // Closing a tab clears its session storage.
+    // Make the reload act like closing and reopening the tab, which clears the session storage.
     phone.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
     phone.reload();
     phone.until("the page has joined", |page| {
@@ -368,8 +374,8 @@ fn send_to_s2_button(phone: &Page) -> Element<'_> {
     phone.find("button", t!("room-hand", note = "AppendEntries → S2"))
 }
 
-/// As in the paper game, a message that a player sends too early is delivered only when the game
-/// reaches it.
+/// If a player delivers a message earlier than the lesson's script does, the delivery is held back
+/// until the script reaches it.
 #[test]
 fn an_early_delivery_does_not_derail_a_game() {
     let host = RoomHost::start();
@@ -476,8 +482,8 @@ fn only_unaided_solutions_to_a_challenge_count() {
     wait_for_text(&presenter, "1/1");
 }
 
-/// Returns the part of an exam question that follows its last number. The numbers vary, so the
-/// caller passes 5 for each.
+/// Returns the part of an exam question that follows its last number. The test does not know the
+/// actual numbers, so the caller formats the question with 5 for each of them.
 fn question_ending(question: &str) -> String {
     let ending = question.rsplit('5').next().unwrap_or_default().trim();
     assert!(ending.len() > 10, "the ending must identify the question: {question}");
@@ -506,10 +512,10 @@ fn the_exam_runs_from_either_device_and_is_scored() {
     for (phone, servers) in [(&ann, &["S1", "S2"][..]), (&bob, &["S3"])] {
         servers.iter().for_each(|server| phone.click(server));
         phone.click(t!("exam-answer"));
-        phone.until("the answer is in", |page| exam(page).contains(t!("room-voted")));
+        phone.until("the answer is submitted", |page| exam(page).contains(t!("room-voted")));
     }
     ann.reload();
-    ann.until("the answer is still in", |page| exam(page).contains(t!("room-voted")));
+    ann.until("the answer is still submitted", |page| exam(page).contains(t!("room-voted")));
     let marked = "return [...document.querySelectorAll('.exam [aria-pressed=true]')].map((it) => it.innerText);";
     assert_eq!(ann.script::<Vec<String>>(marked, &[]), ["S1", "S2"]);
     let late = join(&host, &code, "Eve");

@@ -1,5 +1,5 @@
-//! The page on every screen size: no horizontal scrolling, no unreachable controls, and a large
-//! enough stage.
+//! Tests the page on every screen size. It must not scroll horizontally, every control must be
+//! reachable, and the *stage* (the drawing of the cluster) must be large enough.
 
 use serde_json::json;
 
@@ -31,7 +31,7 @@ const SCREENS: [Screen; 15] = [
     screen(3840, 2160, false),
 ];
 
-/// The smallest share of the window that the stage and the log table must take.
+/// The minimum fraction of the window that the stage and the log table must cover.
 struct MinShare {
     portrait: f64,
     landscape: f64,
@@ -72,8 +72,8 @@ fn in_free_play() {
     }
 }
 
-/// Everything else is one click away. The server cards are clickable too, but they are not counted
-/// as controls.
+/// The first screen shows only the main controls, and the others are one click away. The server
+/// cards are clickable too, but they are not counted as controls.
 #[test]
 fn a_newcomer_sees_few_controls() {
     let page = Page::open("");
@@ -114,12 +114,13 @@ fn in_a_lesson_with_a_task() {
 }
 
 #[test]
-fn at_a_seat() {
+fn while_playing_a_server() {
     let page = open_task("en");
     let message = page.state().messages[0].id;
     page.message_action(message, "Deliver").click();
     page.until("the question is shown", |page| page.body().contains(t!("seat-ask-response")));
-    // In a short window, the question takes the log table's place so that all of it is visible.
+    // Allow a smaller fraction here. In a short window, the question replaces the log table so that
+    // the whole question is visible.
     check_with(&page, "at a seat", &MinShare { portrait: 0.3, landscape: 0.4 });
 }
 

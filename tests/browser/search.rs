@@ -1,4 +1,5 @@
-//! The counterexample search, which runs in a worker, and replaying its results.
+//! Tests the model checker in the page. It searches for a counterexample in a web worker, and the
+//! page replays the result as a script.
 
 use crate::catalog::{Pattern, pattern, t};
 use crate::page::Page;
@@ -32,7 +33,7 @@ fn count_in_view(page: &Page, selector: &str) -> usize {
 }
 
 #[test]
-fn a_small_panel_opens_on_several_switches_and_scrolls_to_the_result() {
+fn a_small_panel_shows_several_switches_and_scrolls_to_the_result() {
     let page = Page::open("seed=42&servers=5&speed=100");
     page.press(&["x"]);
     page.find("switch", t!("rule-vote-once"));

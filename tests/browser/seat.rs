@@ -1,9 +1,11 @@
-//! Playing a server: the user decides how to handle each message, and then sees what Raft does.
+//! Tests taking a *seat*, which means playing one of the servers. The user decides how that server
+//! handles each message, and then sees what Raft would do.
 
 use crate::catalog::{pattern, t};
 use crate::page::{LAPTOP, Message, PHONE, PROJECTOR, Page, REDUCED_MOTION, State};
 
-/// Holds the messages. A phone hides that button at first, so this uses its shortcut.
+/// Enters hold mode, in which messages wait to be delivered by hand. This uses the keyboard
+/// shortcut, because a phone hides the Hold button at first.
 fn hold(page: &Page) {
     page.press(&["h"]);
     page.wait_until("the messages are held", |state| state.mode == "hold");
@@ -32,7 +34,7 @@ fn answer(page: &Page, names: &[&str]) {
     seat.button(t!("seat-answer")).click();
 }
 
-/// Returns the state after the same delivery with no seat taken.
+/// Returns the state after S3 handles S1's RequestVote on its own, with no seat taken.
 fn state_without_seat() -> State {
     let page = Page::open("seed=42&lang=en&speed=1000");
     hold(&page);
@@ -120,7 +122,7 @@ fn playback_stops_at_a_seat_and_a_step_shows_what_raft_does() {
 }
 
 #[test]
-fn a_lesson_step_stops_at_a_seat_and_back_leaves_it() {
+fn a_lesson_step_stops_at_a_seats_question_and_going_back_closes_it() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lang=en&lesson=leader-fails");
     page.wait_until("the lesson is open", |state| state.servers.len() == 5);
     page.find("button", t!("lesson-step"));
@@ -180,7 +182,7 @@ fn vote_questions_fit_on_every_screen() {
     }
 }
 
-/// Returns the answer choices that are covered by the buttons below them.
+/// A script that returns the answer choices that are covered by the buttons below them.
 const HIDDEN: &str = "
     const below = document.querySelector('.seat-buttons').getBoundingClientRect().top;
     const choices = [...document.querySelectorAll('.seat-question button')];
@@ -207,8 +209,8 @@ fn all_questions_of_a_lesson_are_visible_at_once() {
     }
 }
 
-/// Has S3 vote for S1, then answer S2's RequestVote with `second` and apply that answer even if it
-/// deviates from Raft.
+/// Plays S3 against two candidates. It votes for S1, and then answers S2's RequestVote with
+/// `second`. That answer is applied even if it breaks Raft's rules.
 fn answer_two_candidates(page: &Page, second: &str) {
     take_seat(page);
     page.server_action("S2", t!("server-timeout")).click();

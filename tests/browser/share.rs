@@ -1,4 +1,4 @@
-//! Sharing a run as a link, QR code, script or file.
+//! Tests sharing a run (a recorded simulation) as a link, QR code, script or file.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -36,7 +36,7 @@ fn link(page: &Page) -> String {
 /// Creates an empty directory for one test.
 fn empty_dir(name: &str) -> PathBuf {
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    // It only exists if the test has run before.
+    // Remove any files from an earlier test run.
     let _ = fs::remove_dir_all(&dir);
     fs::create_dir_all(&dir).expect("the directory is writable");
     dir
@@ -100,7 +100,7 @@ fn closing_the_panel_resumes_playback() {
 }
 
 #[test]
-fn a_link_restores_the_same_moment() {
+fn a_link_restores_the_same_state() {
     let page = Page::open("seed=42&speed=5");
     run_until_busy(&page);
     let (state, fragment) = share(&page);
@@ -360,7 +360,7 @@ fn a_run_from_the_first_release_opens_with_a_warning() {
 }
 
 #[test]
-fn leases_without_leader_stickiness_are_called_unsafe() {
+fn leases_without_leader_stickiness_are_flagged_as_unsafe() {
     let page = Page::open("seed=42&speed=5");
     drop_file(&page, "cluster 3\nset lease on\nset leader-stickiness off\nuntil leader");
     page.wait_until("the banner appears", |_| page.body().contains(t!("banner-unsafe-lease")));

@@ -1,4 +1,5 @@
-//! The single-file build, opened from disk without a server or a network.
+//! Tests the single-file build of the page, which is opened from disk without a server or a
+//! network.
 
 use crate::catalog::{pattern, t};
 use crate::page::{LAPTOP, Page};
@@ -41,7 +42,8 @@ fn the_search_runs_in_its_worker() {
 #[test]
 fn a_worker_that_cannot_load_is_reported() {
     let page = Page::open_file(LAPTOP, "?seed=42&servers=5&speed=100");
-    // Breaks the copy of the shim that the worker runs.
+    // The worker's script is built from a `Blob` and unpacks the embedded files. Patch `Blob` so
+    // that the unpacking fails.
     page.script::<()>(
         "window.Blob = class extends Blob {
              constructor(parts, options) { super(['DecompressionStream = null;', ...parts], options); }
@@ -61,24 +63,24 @@ fn a_worker_that_cannot_load_is_reported() {
 fn the_presenter_window_works() {
     let page = Page::open_file(LAPTOP, "?lesson=terms");
     page.until("the lesson is open", |page| page.lesson_position().is_some());
-    let stage = page.window();
+    let main_window = page.window();
     page.until("the presenter button appears", |page| page.has("button", t!("presenter-open")));
     page.click(t!("presenter-open"));
     page.until("there are two windows", |page| page.windows().len() == 2);
-    let presenter = page.windows().into_iter().find(|window| *window != stage);
+    let presenter = page.windows().into_iter().find(|window| *window != main_window);
     page.switch_to_window(&presenter.expect("there is a second window"));
     page.until("the presenter window is connected", |page| {
         page.has("region", t!("presenter-notes"))
     });
-    let before = stage_state(&page, &stage);
+    let before = main_window_state(&page, &main_window);
     page.click(t!("lesson-step"));
-    page.until("the main window follows", |page| stage_state(page, &stage) != before);
+    page.until("the main window follows", |page| main_window_state(page, &main_window) != before);
 }
 
 /// Returns the main window's lesson position and event count.
-fn stage_state(page: &Page, stage: &str) -> (Option<(String, usize)>, String) {
+fn main_window_state(page: &Page, main_window: &str) -> (Option<(String, usize)>, String) {
     let presenter = page.window();
-    page.switch_to_window(stage);
+    page.switch_to_window(main_window);
     let seen = (
         page.lesson_position(),
         page.script("return document.querySelector('[data-events]').dataset.events;", &[]),

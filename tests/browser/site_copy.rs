@@ -1,4 +1,4 @@
-//! A modifiable copy of the built page.
+//! A copy of the built page that a test can modify, to simulate an update or a broken deployment.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -42,7 +42,7 @@ impl SiteCopy {
         let before = String::from_utf8_lossy(&before).into_owned();
         let after = change(before.clone());
         assert_ne!(after, before, "{file} did not change");
-        // The precompressed copies are now stale.
+        // Remove the precompressed copies, which would still have the old content.
         for coding in ["br", "gz"] {
             let _ = fs::remove_file(self.dir.join(format!("{file}.{coding}")));
         }
@@ -52,7 +52,7 @@ impl SiteCopy {
         fs::rename(temporary, path).expect("the file is writable");
     }
 
-    /// Deploys a new version in which the given files contain
+    /// Simulates the deployment of a new version, in which the content of each given file is
     /// [`ANOTHER_VERSION`](Self::ANOTHER_VERSION).
     pub fn deploy_update(&self, files: &[&str]) {
         let hash = format!("{:x}", Sha256::digest(Self::ANOTHER_VERSION));
@@ -81,7 +81,7 @@ impl SiteCopy {
 
 impl Drop for SiteCopy {
     fn drop(&mut self) {
-        // The next build of the page removes anything left over.
+        // Ignore errors, because the next build of the page removes anything left over.
         let _ = fs::remove_dir_all(&self.dir);
     }
 }

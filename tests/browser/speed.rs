@@ -1,4 +1,4 @@
-//! Playback speed.
+//! Tests the playback speed and its controls.
 
 use crate::catalog::t;
 use crate::page::Page;
@@ -8,7 +8,7 @@ fn pace(page: &Page) -> f64 {
     page.script(include_str!("scripts/pace.js"), &[])
 }
 
-fn shown(page: &Page) -> String {
+fn speed_label(page: &Page) -> String {
     page.texts("[data-action=speed] .button-name").concat()
 }
 
@@ -16,19 +16,19 @@ fn shown(page: &Page) -> String {
 fn the_buttons_change_the_speed() {
     let page = Page::open("seed=42");
     page.state();
-    assert_eq!(shown(&page), t!("speed-auto"));
+    assert_eq!(speed_label(&page), t!("speed-auto"));
     for factor in [50, 20, 10] {
         page.click(t!("button-faster"));
-        assert_eq!(shown(&page), t!("speed-fixed", factor = factor));
+        assert_eq!(speed_label(&page), t!("speed-fixed", factor = factor));
     }
     check_pace(&page, 10.0);
     for factor in [20, 50, 100, 200] {
         page.click(t!("button-slower"));
-        assert_eq!(shown(&page), t!("speed-fixed", factor = factor));
+        assert_eq!(speed_label(&page), t!("speed-fixed", factor = factor));
     }
     check_pace(&page, 200.0);
     page.click(t!("speed-fixed", factor = 200));
-    assert_eq!(shown(&page), t!("speed-auto"));
+    assert_eq!(speed_label(&page), t!("speed-auto"));
     page.click("Pause");
     page.state();
     assert_eq!(pace(&page), 0.0);
@@ -51,7 +51,7 @@ fn auto_speed_fast_forwards_from_a_crash_to_the_first_timeout() {
 
 fn check_pace(page: &Page, factor: f64) {
     let pace = pace(page) * factor;
-    // Playback slows down when the events of one frame take longer than the frame.
+    // Allow down to half the speed: on a busy machine, the simulation cannot always keep up.
     assert!((0.5..=1.1).contains(&pace), "the speed is {pace} times the expected 1 : {factor}");
 }
 
@@ -65,14 +65,14 @@ fn the_speed_has_limits() {
     for _ in 0..9 {
         page.click(t!("button-slower"));
     }
-    assert_eq!(shown(&page), t!("speed-fixed", factor = 1000));
+    assert_eq!(speed_label(&page), t!("speed-fixed", factor = 1000));
     assert!(!page.button(t!("button-slower")).is_enabled());
     page.press(&["-", "-"]);
-    assert_eq!(shown(&page), t!("speed-fixed", factor = 1000));
+    assert_eq!(speed_label(&page), t!("speed-fixed", factor = 1000));
 }
 
 #[test]
-fn real_time_keeps_up() {
+fn nine_servers_keep_working_at_real_time_speed() {
     let page = Page::open("seed=42&speed=1&servers=9");
     page.wait_for_leader();
     for _ in 0..3 {

@@ -1,4 +1,5 @@
-//! Forcing a split vote ends a term without a leader, for every cluster size and starting state.
+//! Tests that the Force split vote button produces a term without a leader, for several cluster
+//! sizes and starting states.
 
 use crate::catalog::t;
 use crate::page::Page;
@@ -63,7 +64,7 @@ fn split_with_leader(servers: u32) {
     assert!(page.wait_for_leader().term > leader.term);
 }
 
-/// Forces a split vote, clicks the speed up `faster` times, and waits for a new leader.
+/// Forces a split vote, clicks the Faster button `faster` times, and waits for a new leader.
 fn split(page: &Page, faster: usize) {
     // Pause, so that no election starts between reading the term and clicking.
     page.click("Pause");

@@ -1,4 +1,4 @@
-//! Startup: the loading screen, load errors and the initial cluster.
+//! Tests startup: the loading screen, load errors and the initial cluster.
 
 use std::collections::BTreeSet;
 
@@ -8,8 +8,8 @@ use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, Screen};
 use crate::site_copy::SiteCopy;
 
 /// Opens the page with all WebAssembly blocked.
-fn without_wasm(screen: Screen, rest: &str) -> Page {
-    Page::open_prepared(screen, |page| page.block_urls(&["*.wasm"]), rest)
+fn without_wasm(screen: Screen, suffix: &str) -> Page {
+    Page::open_prepared(screen, |page| page.block_urls(&["*.wasm"]), suffix)
 }
 
 /// Waits for the loading screen to show an error, and returns the page's text.
@@ -55,7 +55,7 @@ fn blocked_texts_are_reported_in_every_language() {
     }
 }
 
-/// This happens when a phone switches networks.
+/// A request can fail once and then succeed, for example when a phone switches networks.
 #[test]
 fn a_failed_request_is_retried() {
     let prepare = |page: &Page| {
@@ -173,7 +173,7 @@ fn without_javascript_the_page_says_that_it_is_required() {
 }
 
 #[test]
-fn the_loading_screen_has_a_header_only_if_the_app_will() {
+fn the_loading_screen_has_a_header_only_if_the_app_has_one() {
     for (query, header) in [
         ("?embed", false),
         ("?presenter=nobody", false),
@@ -209,8 +209,8 @@ fn logs_no_warnings_and_makes_no_cross_origin_requests() {
     assert!(browser_errors.is_empty(), "{browser_errors:#?}");
 }
 
-/// The app state's tests check the delay in simulated time, and `cargo xtask bench page` measures
-/// it in real time.
+/// This does not check how long the election takes. The tests of `app-state` check that in
+/// simulated time, and `cargo xtask bench page` measures it in real time.
 #[test]
 fn a_first_leader_is_elected_without_a_click() {
     let page = Page::open("");

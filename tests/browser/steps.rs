@@ -1,9 +1,9 @@
-//! Stepping forward and back by one event.
+//! Tests stepping forward and back by one event.
 
 use crate::catalog::t;
 use crate::page::{PROJECTOR, Page, REDUCED_MOTION};
 
-/// Captures everything the page shows of the cluster.
+/// Captures everything that the page displays about the cluster.
 fn snapshot(page: &Page) -> Vec<String> {
     page.script(include_str!("scripts/picture.js"), &[])
 }

@@ -1,5 +1,5 @@
-//! A pool of browsers from which each test borrows a tab. Starting a browser takes longer than most
-//! tests.
+//! A pool of browsers from which each test borrows a tab. Browsers are reused because starting one
+//! takes longer than most tests do.
 
 use std::env;
 use std::fs::{self, File};
@@ -14,7 +14,8 @@ use serde_json::{Value, json};
 
 use crate::driver::{Browser, required_env};
 
-/// The browsers that no test is using, each with the window that keeps it open.
+/// The browsers that no test is using. Each comes with the handle of its *anchor*, the initial
+/// window, which stays open so that the browser does not exit.
 static IDLE: Mutex<Vec<(Browser, String)>> = Mutex::new(Vec::new());
 
 /// The number of tabs opened so far.
@@ -30,7 +31,7 @@ pub const SKIP_LAYOUT: &str = "document.body?.style.setProperty('content-visibil
 /// new origin, so it shares no storage, caches, workers or broadcast channels with earlier tests.
 /// Emulation settings end with the tab.
 pub struct Tab {
-    /// The browser and the window that keeps it open, or `None` after it is returned to the pool.
+    /// The browser and its anchor window, or `None` once the browser is back in the pool.
     borrowed: Option<(Browser, String)>,
     /// Whether the browser goes back to the pool afterwards.
     is_shared: bool,
@@ -106,8 +107,8 @@ impl Tab {
 }
 
 impl Tab {
-    /// Appends this tab's lifetime to the file from which `cargo xtask test browser` lists the
-    /// slowest tests.
+    /// Appends this tab's lifetime to a file. `cargo xtask test browser` reads that file to list
+    /// the slowest tests.
     fn record_time(&self) {
         let times = env::var("RAFT_WORKSHOP_TIMES").ok();
         let times =
@@ -138,7 +139,8 @@ impl Drop for Tab {
         }
         for window in self.windows() {
             self.switch_to(&window);
-            // Closing restores the window's real size, which would trigger a layout.
+            // Turn layout off first. Closing a window restores its real size, which would trigger a
+            // needless layout.
             self.evaluate::<()>(SKIP_LAYOUT, &[]);
             self.close_window();
         }
@@ -148,9 +150,11 @@ impl Drop for Tab {
     }
 }
 
-/// Starts Chromium's headless shell if it is installed. It has the same engine but no window
-/// chrome, which takes a third of the time. In single-process mode, a new tab needs no new process
-/// and finds fonts loaded and WebAssembly compiled.
+/// Starts Chromium's headless shell, or the full browser if the shell is not installed.
+///
+/// The shell has the same engine but no browser UI, which saves a third of the time. It runs in
+/// single-process mode, so a new tab starts no process and reuses the fonts and the WebAssembly
+/// that earlier tabs have loaded.
 fn start_headless_shell() -> Browser {
     let Ok(shell) = env::var("RAFT_WORKSHOP_HEADLESS_SHELL") else { return Browser::start() };
     let browser = Browser::start_binary(&shell, &["--single-process", "--remote-debugging-pipe"]);
@@ -158,8 +162,8 @@ fn start_headless_shell() -> Browser {
     browser
 }
 
-/// Keeps the WebAssembly modules compiled. Tabs share the machine code of identical modules for as
-/// long as one tab holds a reference.
+/// Compiles the WebAssembly modules in the anchor window and keeps them there. Tabs share a
+/// module's machine code as long as any tab refers to it, so later tabs need not compile it.
 fn keep_modules_compiled(browser: &Browser) {
     let files = fs::read_dir(required_env("RAFT_WORKSHOP_DIST")).expect("the page is built");
     let names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());

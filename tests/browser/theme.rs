@@ -1,4 +1,4 @@
-//! The light and dark themes.
+//! Tests the light and dark themes.
 
 use crate::catalog::t;
 use crate::page::{PROJECTOR, Page};

@@ -1,4 +1,4 @@
-//! The timeline: seeking, zooming, jumping and bookmarks.
+//! Tests the timeline: seeking, zooming, jumping and bookmarks.
 
 use crate::catalog::{pattern, t};
 use crate::page::{PHONE, PROJECTOR, Page, State};
@@ -9,7 +9,7 @@ fn value_text(page: &Page) -> String {
 }
 
 /// Returns the coordinates of a point at the given fraction of the timeline's width.
-fn on_strip(page: &Page, fraction: f64) -> (f64, f64) {
+fn timeline_point(page: &Page, fraction: f64) -> (f64, f64) {
     page.script(
         "const at = document.querySelector('[role=slider]').getBoundingClientRect();
          return [at.left + at.width * arguments[0], at.bottom - 24];",
@@ -17,8 +17,8 @@ fn on_strip(page: &Page, fraction: f64) -> (f64, f64) {
     )
 }
 
-fn click_strip(page: &Page, fraction: f64) {
-    let (x, y) = on_strip(page, fraction);
+fn click_timeline(page: &Page, fraction: f64) {
+    let (x, y) = timeline_point(page, fraction);
     page.click_at(x, y);
 }
 
@@ -75,9 +75,9 @@ fn clicking_the_timeline_seeks() {
     for screen in [PROJECTOR, PHONE] {
         let page = Page::open_on(screen, "seed=42&speed=5");
         let end = play_eventful_run(&page).events;
-        click_strip(&page, 0.01);
+        click_timeline(&page, 0.01);
         page.wait_until("the run is at its start", |state| state.events == 0);
-        click_strip(&page, 0.4);
+        click_timeline(&page, 0.4);
         page.wait_until("the run is in the middle", |state| (1..end).contains(&state.events));
         assert!(!page.state().playing);
     }
@@ -87,10 +87,10 @@ fn clicking_the_timeline_seeks() {
 fn the_timeline_keeps_its_width_while_seeking() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
-    let right_end = on_strip(&page, 1.0);
-    click_strip(&page, 0.01);
+    let right_end = timeline_point(&page, 1.0);
+    click_timeline(&page, 0.01);
     page.find("button", t!("tape-live"));
-    assert_eq!(on_strip(&page, 1.0), right_end);
+    assert_eq!(timeline_point(&page, 1.0), right_end);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn the_history_updates_when_dragging_stops() {
     play_eventful_run(&page);
     page.find("tab", t!("why-title")).click();
     assert!(!page.narration().contains(t!("why-empty")));
-    page.drag(on_strip(&page, 0.9), on_strip(&page, 0.01));
+    page.drag(timeline_point(&page, 0.9), timeline_point(&page, 0.01));
     page.wait_until("the run is at its start", |state| state.events == 0);
     page.until("the history is empty", |page| page.narration().contains(t!("why-empty")));
 }
@@ -116,14 +116,14 @@ fn timers_update_when_dragging_stops() {
     };
     play_eventful_run(&page);
     // The first seek adds the Latest button, which narrows the timeline and changes its scale.
-    click_strip(&page, 0.4);
+    click_timeline(&page, 0.4);
     page.button(t!("tape-live"));
-    click_strip(&page, 0.01);
+    click_timeline(&page, 0.01);
     page.wait_until("the run is at its start", |state| state.events == 0);
     let at_the_start = timers(&page);
-    click_strip(&page, 0.4);
+    click_timeline(&page, 0.4);
     page.until("the timers have moved", |page| timers(page) != at_the_start);
-    page.drag(on_strip(&page, 0.4), on_strip(&page, 0.01));
+    page.drag(timeline_point(&page, 0.4), timeline_point(&page, 0.01));
     page.until("the timers show their initial values", |page| timers(page) == at_the_start);
 }
 

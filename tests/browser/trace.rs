@@ -1,4 +1,5 @@
-//! The trace viewer, with traces dropped on the page.
+//! Tests the trace viewer. A *trace* is an event log from another Raft implementation. The user
+//! drops it on the page, and the viewer checks it against the paper.
 
 use serde_json::json;
 
@@ -8,7 +9,7 @@ use crate::layout::{self, CUT_OFF, OVERLAPS};
 use crate::page::{LAPTOP, PHONE, PROJECTOR, Page};
 use crate::share::drop_file;
 
-/// A server forgets its vote in a crash.
+/// A trace with a violation on line 3: server 2 forgets its vote when it restarts.
 pub const TRACE: &str = r#"{"server":1,"event":"candidate","term":1,"votedFor":1,"log":[],"commit":0}
 {"server":2,"event":"receive","from":1,"message":{"type":"RequestVote","term":1,"lastLogIndex":0,"lastLogTerm":0},"term":1,"votedFor":1,"log":[1],"commit":0}
 {"server":2,"event":"restart","term":1,"votedFor":null,"log":[1],"commit":0}
@@ -27,7 +28,7 @@ fn second_line() -> &'static str {
     t!("trace-event-received", server = 2, message = message, other = 1)
 }
 
-/// Returns the descriptions of a vote for server 1 and of no vote.
+/// Returns the two texts that a card shows for having voted for server 1 and for not having voted.
 fn votes() -> [&'static str; 2] {
     [t!("sheet-voted", server = 1), t!("sheet-voted-nobody")]
 }
@@ -116,7 +117,7 @@ fn several_dropped_files_are_one_trace() {
 }
 
 #[test]
-fn the_log_table_opens_at_the_entry_of_a_violation() {
+fn the_log_table_opens_at_the_violating_entry() {
     let page = Page::open("seed=7&speed=1000");
     drop_file(&page, include_str!("../../crates/observed/tests/cases/27-far-apart-logs.jsonl"));
     let marked = "return [...new Set([...document.querySelectorAll('td:has(.trace-at-issue)')].map((it) => it.dataset.index))];";
@@ -127,7 +128,7 @@ fn the_log_table_opens_at_the_entry_of_a_violation() {
     page.until("the log view shows it too", |page| {
         page.count(".trace-stage") == 0 && page.script::<Vec<String>>(marked, &[]) == ["3"]
     });
-    accessibility::check_now(&page, "with the entry of a violation");
+    accessibility::check_now(&page, "with the violating entry");
 }
 
 #[test]
@@ -184,7 +185,7 @@ fn an_exercise_asks_for_the_line_and_the_rule() {
     page.click(t!("trace-rule-vote-once"));
     wait_for(&page, t!("trace-forbidden"));
     assert!(page.body().contains(t!("trace-lab-vote-not-persisted")));
-    accessibility::check_now(&page, "with an exercise that is done");
+    accessibility::check_now(&page, "with a finished exercise");
     page.click(t!("button-close"));
     wait_for(&page, &format!("✓ {}", t!("trace-rule-vote-once")));
     accessibility::check_now(&page, "with the course");
@@ -202,7 +203,7 @@ fn changing_an_option_checks_the_trace_again() {
         page.script::<bool>(click, &[json!("[name=snapshots]")]);
         page.until("the trace is checked again", |page| status(page) == verdict);
     }
-    accessibility::check_now(&page, "with the options of a trace");
+    accessibility::check_now(&page, "with the trace options");
 }
 
 /// Returns the labels of the diagram's rows.
@@ -325,7 +326,7 @@ fn vector_clocks_are_drawn_as_a_diagram_and_reading_can_be_canceled() {
     page.click(t!("trace-describe"));
     page.click(t!("trace-editor-read"));
     page.until("the default expression gives the same rows", |page| rows(page).len() == 2);
-    // Ten million lines that share one small blob.
+    // Drop a file of ten million lines. It repeats one small blob, so it takes little memory.
     page.script::<()>(
         "const data = new DataTransfer(), part = new Blob([arguments[0].repeat(100_000)]);
          data.items.add(new File(Array(100).fill(part), 'long.jsonl'));

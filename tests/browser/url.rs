@@ -1,4 +1,4 @@
-//! URL parameters, and how the URL tracks the current lesson.
+//! Tests the URL parameters, and that the URL tracks the current lesson.
 
 use crate::catalog::{lesson, pattern, t};
 use crate::page::{LAPTOP, Page, REDUCED_MOTION};
@@ -43,7 +43,7 @@ fn next_page(page: &Page) {
     });
 }
 
-/// Searches the open list of lessons for a lesson, and opens it.
+/// Finds a lesson in the lesson list, which must be open, and opens the lesson.
 fn open_from_list(page: &Page, slug: &str) {
     let title = &lesson(slug).title;
     page.find("searchbox", t!("lessons-search")).type_text(title);

@@ -10,9 +10,11 @@ use test_support::docs::blocks;
 use test_support::programs::{ChildProcess, TempDir, start_until};
 use tokio::net::TcpSocket;
 
-/// The main configuration around a documented server block, with all files in the test's directory.
-/// Without `user root`, an nginx started by root would chown that directory. Other users ignore the
-/// directive.
+/// The main nginx configuration. It includes the `server` block from the docs, and keeps all files
+/// in the test's directory.
+///
+/// Without `user root`, an nginx that was started by root would change that directory's owner.
+/// nginx ignores the directive when another user starts it.
 const NGINX_MAIN: &str = "
     user root; daemon off; master_process off; pid nginx.pid; error_log stderr notice; events {}
     http {
@@ -151,8 +153,8 @@ fn documented_config(page: &str, language: &str, replacements: &[Replacement]) -
 struct Port {
     number: u16,
     /// A socket that is bound but not listening. The OS does not assign the port to anyone else,
-    /// but a server can still bind it explicitly. If we released it early, another test could take
-    /// it.
+    /// but a server can still bind it explicitly. If we closed this socket before the server
+    /// starts, another test could take the port.
     _reservation: TcpSocket,
 }
 
@@ -168,7 +170,7 @@ impl Port {
     }
 }
 
-/// Finds a file in the installation that the `nginx` in `PATH` belongs to.
+/// Finds a file that belongs to the same installation as the `nginx` binary in `PATH`.
 fn nginx_file(file: &str) -> Option<PathBuf> {
     let path = env::var_os("PATH")?;
     let dir = env::split_paths(&path).find(|dir| dir.join("nginx").is_file())?;

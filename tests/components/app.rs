@@ -1,4 +1,5 @@
-//! The whole page: the attributes and names that tests, screen readers and extensions rely on.
+//! Tests the whole page: the attributes and names that tests, screen readers and extensions rely
+//! on.
 
 use std::collections::BTreeSet;
 
@@ -202,13 +203,13 @@ fn every_button_that_a_lesson_can_point_at_has_a_data_action() {
     let leader = state.cluster().leader().expect("there is a leader");
     let follower = state.cluster().servers().without(leader).iter().next();
     let open = |server| page(&apply(state.clone(), [UiAction::SelectServer(server)]));
-    let (of_leader, of_follower) = (open(Some(leader)), open(follower));
+    let (leader_menu, follower_menu) = (open(Some(leader)), open(follower));
     let paused = page(&apply(state.clone(), [ClusterAction::Execute(Command::Pause(leader))]));
     let crashed = page(&apply(state, [ClusterAction::CrashLeader]));
     let running =
-        ["crash", "pause", "heartbeat", "request", "more"].map(|it| (&of_leader, leader, it));
+        ["crash", "pause", "heartbeat", "request", "more"].map(|it| (&leader_menu, leader, it));
     let others = [
-        (&of_follower, follower.expect("there is a follower"), "timeout"),
+        (&follower_menu, follower.expect("there is a follower"), "timeout"),
         (&paused, leader, "resume"),
         (&crashed, leader, "restart"),
     ];

@@ -1,4 +1,4 @@
-//! A button.
+//! Tests the shared `Button` component.
 
 use raft_workshop::ui::button::Button;
 use raft_workshop::ui::icon::Icon;
@@ -19,7 +19,7 @@ fn noop() -> Callback<MouseEvent> {
 fn a_button_shows_its_name_and_shortcut() {
     let rendered = render(html! { <Button name="Step" key_name="→" onclick={noop()} /> });
     let button = rendered.button("Step");
-    assert_eq!(button.attr("type"), Some("button"), "it does not submit a form");
+    assert_eq!(button.attr("type"), Some("button"), "the button must not submit a form");
     assert_eq!(plain_text(button), "Step→");
     assert_eq!(
         rendered.attr("kbd", "aria-hidden"),
@@ -36,7 +36,7 @@ fn a_compact_button_shows_an_icon_and_keeps_its_name() {
         render(html! { <Button name="Drop" icon={Icon::Cross} compact=true onclick={noop()} /> });
     let button = rendered.one("button");
     assert_eq!((plain_text(button).as_str(), name(button).as_str()), ("", "Drop"));
-    assert_eq!(button.attr("title"), Some("Drop"), "the tooltip");
+    assert_eq!(button.attr("title"), Some("Drop"), "the name is shown as a tooltip");
     assert_eq!(rendered.attr("svg", "aria-hidden"), Some("true"));
 }
 

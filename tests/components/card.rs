@@ -1,4 +1,4 @@
-//! A server card: its attributes, its role, its vote and its timer.
+//! Tests the card that represents a server: its attributes, role, vote and timer.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -27,7 +27,8 @@ fn card(sim: &TestCluster, number: usize) -> Rendered {
     )
 }
 
-/// Returns three servers with held messages. S1 leads, `x` is committed, and S3 lacks it.
+/// Returns a cluster of three with the clock stopped. S1 is the leader and has committed `x`, which
+/// S3 has not received yet.
 fn with_leader_s1() -> TestCluster {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.elect_manually(1);
@@ -150,7 +151,7 @@ fn term_colors_repeat_after_six() {
     assert_eq!(rendered.plain_text(".card-term"), format!("{} 27", en!("sheet-term")));
 }
 
-/// Color is never the only cue.
+/// Users must be able to tell the states apart without relying on color.
 #[test]
 fn every_state_has_its_own_word_and_symbol() {
     let mut sim = TestCluster::in_hold_mode(5);

@@ -1,4 +1,5 @@
-//! The display of membership changes, snapshots, leadership transfers, clients, settings and rules.
+//! Tests how the page displays membership changes, snapshots, leadership transfers, clients,
+//! settings and disabled Raft rules.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, Panel, UiAction};
 use cluster::{Command, Settings};
@@ -40,7 +41,7 @@ fn without_a_change_no_quorum_is_shown() {
     let (state, _) = with_leader(5);
     assert!(!page(&state).has("[data-quorum]"));
     let state = step(joint(), 40);
-    assert!(!page(&state).has("[data-quorum]"), "all four vote");
+    assert!(!page(&state).has("[data-quorum]"), "the change is complete");
 }
 
 #[test]
@@ -163,11 +164,11 @@ fn unsynced_entries_are_marked_until_they_are_written() {
 fn leadership_can_be_transferred_to_each_follower() {
     let (state, leader) = with_leader(3);
     let other = s(1 + leader.number() % 3);
-    let of_leader = page(&apply(state.clone(), [UiAction::TogglePanel(Panel::Server(leader))]));
+    let leader_panel = page(&apply(state.clone(), [UiAction::TogglePanel(Panel::Server(leader))]));
     let transfer = en!("server-transfer", server = other);
-    assert_eq!(of_leader.reason(transfer), None);
-    let of_other = page(&apply(state.clone(), [UiAction::TogglePanel(Panel::Server(other))]));
-    assert_eq!(of_other.reason(transfer), None);
+    assert_eq!(leader_panel.reason(transfer), None);
+    let follower_panel = page(&apply(state.clone(), [UiAction::TogglePanel(Panel::Server(other))]));
+    assert_eq!(follower_panel.reason(transfer), None);
     let state = apply(state, [ClusterAction::Execute(Command::Transfer(leader, other))]);
     assert!(page(&state).has("[data-kind=TimeoutNow]"));
 }

@@ -1,4 +1,5 @@
-//! The bottom bar: the clock controls, the cluster commands, and the reasons why they are disabled.
+//! Tests the bottom bar: the playback controls, the cluster commands, and the reason that each
+//! button gives when it is disabled.
 
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, Notice, RunLimit, TravelAction, UiAction,
@@ -200,7 +201,7 @@ fn a_failed_action_is_reported_in_the_status_line() {
 }
 
 #[test]
-fn a_full_run_offers_a_new_cluster_from_here() {
+fn a_run_at_its_limit_offers_to_continue_in_a_new_cluster() {
     let with_notice = |notice: Notice| render(&fresh(3).after(UiAction::Notify(notice)));
     let commands = with_notice(Notice::LimitReached(RunLimit::Commands));
     let notice = en!("notice-full-acts", most = MAX_ACTS);

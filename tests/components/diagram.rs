@@ -1,4 +1,4 @@
-//! The diagram's rows and toolbar, including their accessible names.
+//! Tests the space-time diagram's rows and toolbar, including their accessible names.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction};
 use cluster::Command;
@@ -17,7 +17,8 @@ fn render(state: &AppState) -> Rendered {
     render::fragment(state, content)
 }
 
-/// Returns three servers with held messages, one of which starts an election and crashes.
+/// Returns a cluster of three with the clock stopped, in which S1 has started an election and then
+/// crashed.
 fn short_run() -> AppState {
     let crash = Action::Cluster(ClusterAction::Execute(Command::Crash(s(1))));
     apply(

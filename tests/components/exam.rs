@@ -1,4 +1,5 @@
-//! Exam questions on the screen and on paper, and the replay of their scenarios.
+//! Tests exam questions on screen and in print, and the replay that shows how their logs came
+//! about.
 
 use app_state::{AppState, ClockAction};
 use exam::{ExamPlan, ExamScore};
@@ -59,7 +60,7 @@ fn a_printout_has_the_answers_only_if_the_key_is_requested() {
 }
 
 #[test]
-fn a_replay_skips_the_history_and_steps_to_the_logs_of_the_question() {
+fn a_replay_skips_the_setup_and_ends_at_the_questions_logs() {
     let logs = |state: &AppState| -> Vec<Vec<u64>> {
         let nodes = state.cluster().nodes().iter();
         nodes.map(|node| node.persistent().log.entries().map(|it| it.term).collect()).collect()
@@ -74,7 +75,7 @@ fn a_replay_skips_the_history_and_steps_to_the_logs_of_the_question() {
         assert_eq!(next.as_deref(), task.split_script().and_then(|(_, last)| last.lines().next()));
         assert!(has_line(&state) && logs(&state) != task.logs, "{task:?}");
         if task.figure == Some("7") {
-            assert!(logs(&state).iter().all(|log| log.len() >= 4), "the history has been played");
+            assert!(logs(&state).iter().all(|log| log.len() >= 4), "the setup has been run");
         }
         while has_line(&state) {
             assert!(state.ui().notice().is_none(), "{:?}", task.logs);

@@ -1,4 +1,4 @@
-//! The header.
+//! Tests the page's header.
 
 use raft_workshop::app::header::Header;
 use raft_workshop::status::safety::SafetyProps;

@@ -1,4 +1,5 @@
-//! The server inspector: the last change, the role, the state and the received messages.
+//! Tests the server inspector, which shows one server's last change, role, state and received
+//! messages.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 use cluster::Command;
@@ -24,7 +25,7 @@ fn rows(rendered: &Rendered, list: &str) -> Vec<String> {
     names.iter().zip(&values).map(|(name, value)| format!("{name}: {value}")).collect()
 }
 
-/// Returns a cluster with held messages in which S1 is a candidate.
+/// Returns a cluster with the clock stopped, in which S1 is a candidate.
 fn with_candidate() -> AppState {
     apply(
         fresh(3),
@@ -115,7 +116,7 @@ fn a_crash_clears_the_volatile_state() {
     .assert_eq(&rows.join("\n"));
     assert!(!rows.iter().any(|row| row.starts_with("currentTerm")), "{rows:#?}");
     assert!(rendered.html().contains(en!("inspector-forgotten")));
-    assert!(!rendered.has("[aria-current]"), "it has no role");
+    assert!(!rendered.has("[aria-current]"), "a crashed server has no role");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! A lesson's page: its task, its question, and its hints when the run leaves the path.
+//! Tests a lesson page: its task, its question, and the hints that appear when the user does
+//! something that the lesson's script does not expect.
 
 use std::rc::Rc;
 
@@ -56,7 +57,7 @@ fn a_page_shows_its_task_and_reports_dropped_messages() {
 }
 
 #[test]
-fn leaving_the_path_offers_to_undo() {
+fn an_unexpected_action_offers_an_undo() {
     let crash = Action::Cluster(ClusterAction::Execute(Command::Crash(s(2))));
     let crashed = apply(reading_second_page(), [crash]);
     let rendered = render(&crashed);
@@ -87,7 +88,7 @@ fn a_question_reveals_nothing_before_it_is_answered() {
     );
     assert!(!rendered.has(".choices p"));
     let rendered = question_page(&[LessonAction::SetPresented(true), LessonAction::Choose(1)]);
-    assert!(!rendered.has(".choices p"), "an audience discusses it first");
+    assert!(!rendered.has(".choices p"), "the presenter has not revealed the answer yet");
     assert_eq!(
         navigation_buttons(&rendered).last().map(String::as_str),
         Some(en!("presenter-reveal"))
@@ -130,12 +131,12 @@ deliver S2->S1
 Poll the class.
 ";
 
-fn lesson_of(page: &str) -> Rc<lesson::Lesson> {
+fn single_page_lesson(page: &str) -> Rc<lesson::Lesson> {
     Rc::new(lesson::read("t", &lesson_file(&[page])).expect("the lesson is valid"))
 }
 
 fn opened(text: &str, page: usize) -> Rendered {
-    render(&apply(fresh(3), [Action::Lesson(LessonAction::Open(lesson_of(text), page))]))
+    render(&apply(fresh(3), [Action::Lesson(LessonAction::Open(single_page_lesson(text), page))]))
 }
 
 #[test]
@@ -154,7 +155,7 @@ fn a_lesson_without_explanations_keeps_its_notes_reachable() {
 
 #[test]
 fn a_handout_has_the_explanation_and_a_picture_of_the_logs() {
-    let lessons = vec![lesson_of(EXPLAINED)];
+    let lessons = vec![single_page_lesson(EXPLAINED)];
     let handout = html! { <Handout track={None} {lessons} onclose={Callback::noop()} /> };
     let rendered = render::fragment(&fresh(3), handout);
     assert_eq!(rendered.plain_text(".explanation"), "A majority is enough.");

@@ -1,4 +1,4 @@
-//! The log table next to the stage, and the Logs view.
+//! Tests the small log table next to the cluster, and the full-size Logs view.
 
 use std::rc::Rc;
 
@@ -87,7 +87,7 @@ fn a_rollback_shows_the_overwritten_and_the_truncated_entry_for_one_step() {
 }
 
 #[test]
-fn the_logs_view_shows_the_progress_that_each_side_s_leader_knows() {
+fn the_logs_view_shows_each_followers_progress_as_known_to_its_own_leader() {
     let rendered = large(apply(partitioned(), [ClusterAction::Execute(Command::Crash(s(5)))]));
     let extra = |server: &str| rendered.all_texts(&format!("[data-log-row={server}] .log-extra"));
     let titles = [

@@ -1,4 +1,5 @@
-//! The controls on top of the stage: a server's menu, the shortcuts on its card, and the legend.
+//! Tests the controls that overlay the *stage*, the drawing of the cluster: a server's menu, the
+//! shortcut buttons on its card, and the legend.
 
 use app_state::{AppState, ClusterAction, UiAction};
 use cluster::{Command, Refusal};
@@ -12,7 +13,7 @@ use text::Texts;
 use super::render::{Rendered, en, name, page, reason};
 use super::states::{apply, held, settled};
 
-/// Returns three servers with held messages, whose leader S1 has committed one entry.
+/// Returns a cluster of three with the clock stopped. S1 is the leader and has committed one entry.
 fn with_leader_s1() -> AppState {
     settled(apply(settled(held(3, [Command::Timeout(s(1))])), [ClusterAction::Request(None)]))
 }
@@ -79,14 +80,18 @@ fn an_action_that_the_cluster_would_reject_says_why() {
 }
 
 #[test]
-fn a_stopped_server_offers_to_continue_without_its_menu() {
+fn a_stopped_servers_card_has_a_restart_or_resume_button() {
     assert!(!page(&with_leader_s1()).has(".card-shortcuts button"));
     let state = apply(
         with_leader_s1(),
         [Command::Crash(s(1)), Command::Pause(s(3))].map(ClusterAction::Execute),
     );
     assert_eq!(actions(&page(&state), ".card-shortcuts"), ["S1-restart", "S3-resume"]);
-    assert_eq!(actions(&menu(state, s(1)), ".card-shortcuts"), ["S3-resume"], "the menu has it");
+    assert_eq!(
+        actions(&menu(state, s(1)), ".card-shortcuts"),
+        ["S3-resume"],
+        "S1's button is in its menu"
+    );
 }
 
 #[test]

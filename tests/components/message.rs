@@ -1,4 +1,5 @@
-//! A message on the stage: its attributes, its two forms and its buttons.
+//! Tests how a message in flight is drawn, either as a readable card or as a small dot, and its
+//! attributes and buttons.
 
 use std::rc::Rc;
 
@@ -23,7 +24,7 @@ fn render(sim: &TestCluster, form: Form) -> Rendered {
     render::fragment(&fresh(3), html! { <MessageView message={newest(sim)} form={Some(form)} /> })
 }
 
-/// Returns three servers with held messages, in which S1 is requesting votes.
+/// Returns a cluster of three with the clock stopped, in which S1 is requesting votes.
 fn election() -> TestCluster {
     let mut sim = TestCluster::in_hold_mode(3);
     sim.apply(Command::Timeout(s(1)));

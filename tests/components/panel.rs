@@ -1,4 +1,4 @@
-//! The panels that open next to the stage.
+//! Tests the side panels, such as those for partitions, new clusters, branches and Raft's rules.
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, TravelAction, UiAction,
@@ -40,7 +40,7 @@ fn every_panel_has_a_title_and_can_be_closed() {
     for (panel, title) in panels {
         let rendered = render(&open(panel));
         let section = rendered.one("section");
-        let labelled_by = section.attr("aria-labelledby").expect("it has a name");
+        let labelled_by = section.attr("aria-labelledby").expect("the panel has a name");
         assert_eq!(rendered.plain_text(&format!("h2#{labelled_by}")), title);
         assert_eq!(rendered.reason(en!("button-close")), None);
     }
@@ -78,7 +78,8 @@ fn a_partition_is_set_up_by_preset_or_server_by_server() {
     assert_eq!(render(&state).reason(en!("split-apply")), None);
 }
 
-/// The grid opens if a link is cut, and it marks the links that cross a partition.
+/// The grid of links is expanded whenever a link is cut. It also marks the links that cross a
+/// partition.
 #[test]
 fn each_link_can_be_cut_and_shows_its_state() {
     let state = apply(
@@ -238,7 +239,7 @@ fn each_branch_describes_its_first_event() {
 }
 
 #[test]
-fn the_rules_panel_opens_on_the_switches() {
+fn the_rules_panel_opens_with_the_switches_tab_selected() {
     let rendered = render(&open(app_state::Panel::Rules));
     assert_eq!(rendered.all_texts("[role=tab]"), [en!("rules-title"), en!("search-title")]);
     assert_eq!(rendered.all_texts("[role=tab][aria-selected=true]"), [en!("rules-title")]);

@@ -1,4 +1,5 @@
-//! Tests of the presenter's window.
+//! Tests the presenter window, which shows speaker notes and controls while the main window is on
+//! the projector.
 
 use std::rc::Rc;
 

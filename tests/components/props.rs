@@ -1,4 +1,5 @@
-//! The props of the paper game.
+//! Tests the print view of the *props*: the cards and forms with which a group acts out Raft on
+//! paper.
 
 use std::rc::Rc;
 
@@ -82,11 +83,15 @@ fn the_paper_size_is_passed_to_the_printer() {
 fn every_player_gets_an_id_card() {
     let rendered = props(4);
     let lots = rendered.all_texts(".props-lot b");
-    assert_eq!(lots, ["S1", "S1", "S2", "S2", "S3", "S3", "S4", "S4"], "a tent has two sides");
+    assert_eq!(
+        lots,
+        ["S1", "S1", "S2", "S2", "S3", "S3", "S4", "S4"],
+        "a folded card has two sides"
+    );
 }
 
 #[test]
-fn notes_have_the_arguments_of_figure_2() {
+fn message_forms_have_the_arguments_from_figure_2() {
     let rendered = props(3);
     let names = |selector: &str| {
         let note = rendered.all(selector).into_iter().next();

@@ -58,7 +58,7 @@ fn english() -> Rc<Texts> {
     Rc::new(Texts::english())
 }
 
-/// Renders a fragment with the shared context for this state.
+/// Renders part of the page, inside the context that the app would provide for this state.
 pub fn fragment(state: &AppState, content: Html) -> Rendered {
     render::<WithContext>(WithContextProps { state: state.clone(), content })
 }
@@ -165,8 +165,8 @@ impl Rendered {
     }
 }
 
-/// Returns the reason why a button is disabled, and asserts that it is both the tooltip and the
-/// accessible description.
+/// Returns the reason why a button is disabled, or `None` if it is enabled. Also asserts that the
+/// tooltip and the accessible description both give that reason.
 #[track_caller]
 pub fn reason(button: ElementRef<'_>) -> Option<&str> {
     let reason = button.attr("aria-description");

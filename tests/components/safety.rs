@@ -1,4 +1,4 @@
-//! The safety chip and its list of properties.
+//! Tests the safety indicator in the header, and its list of safety properties.
 
 use app_state::{AppState, ClusterAction};
 use cluster::Property;

@@ -1,4 +1,4 @@
-//! The search form, and the script that a search produces.
+//! Tests the model checker's search form, and the script that a successful search produces.
 
 use app_state::Program;
 use app_state::{Action, AppState, ClockAction};
@@ -50,7 +50,8 @@ fn an_error_is_shown_next_to_the_conditions() {
     assert!(!rendered.has("button[aria-pressed=true]"));
 }
 
-/// Returns the conditions after clicks on these cells, each given as server and position.
+/// Clicks these cells of the log editor, and returns the resulting search conditions. Each cell is
+/// a server number and a 0-based position in that server's log.
 fn conditions_after(clicks: &[(usize, usize)]) -> String {
     let click = |until: String, &(server, nth): &(usize, usize)| {
         conditions_after_click(&until, ServerId::new(server).expect("the server id is valid"), nth)
@@ -61,10 +62,11 @@ fn conditions_after(clicks: &[(usize, usize)]) -> String {
 #[test]
 fn edited_logs_become_conditions() {
     assert_eq!(conditions_after(&[(1, 0), (1, 1), (1, 1), (2, 0)]), "S1 terms 1 2 and S2 terms 1");
-    // Raising an entry also raises the later ones, because terms never decrease along a log.
+    // Raising an entry's term also raises the terms of later entries, because terms never decrease
+    // along a log.
     assert_eq!(conditions_after(&[(1, 0), (1, 1), (1, 0)]), "S1 terms 2 2");
-    // A click past the highest term removes the entry and all later ones. An empty log is
-    // unconstrained.
+    // Clicking an entry that already has the highest term removes it and all later entries. An
+    // empty log produces no condition.
     assert_eq!(conditions_after(&[(1, 0), (1, 1), (1, 1), (1, 1), (1, 1), (1, 1)]), "S1 terms 1");
     assert_eq!(conditions_after(&[(1, 0); 5]), "");
     assert_eq!(conditions_after(&[(3, 2)]), "S3 terms 1 1 1");
@@ -93,7 +95,7 @@ fn the_log_editor_reflects_the_conditions() {
     );
 }
 
-/// A schedule that the search finds is an ordinary run.
+/// The search's result replays like any other simulation, so it can be shared as a link.
 #[test]
 fn a_found_schedule_can_be_played_and_shared() {
     let goal = SearchGoal::read("overwritten-entry", 3).expect("the preset exists");

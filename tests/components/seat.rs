@@ -1,4 +1,5 @@
-//! The seat panel: the prompt and the verdict.
+//! Tests the panel for a *seat*, a server that the user plays. The *prompt* asks how the server
+//! should react to an event, and the *verdict* compares the answers with what Raft does.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, SeatAction};
 use cluster::Command;
@@ -91,7 +92,8 @@ fn the_verdict_shows_what_raft_does_and_why() {
     assert_eq!(rendered.reason(en!("seat-go-on")), None);
 }
 
-/// Returns three servers with held messages. S1 leads, and the user plays S1 and S2.
+/// Returns a cluster of three with the clock stopped. S1 is the leader, and the user plays S1 and
+/// S2.
 fn with_leader_s1() -> AppState {
     let start = [
         Action::Clock(ClockAction::ToggleHold),

@@ -1,4 +1,4 @@
-//! The Share panel.
+//! Tests the Share panel, which turns the current simulation into a link or a QR code.
 
 use app_state::{AppState, ClockAction, UiAction};
 use layout::qr::{Code, MAX_QR_CHARS};
@@ -17,7 +17,7 @@ fn opened() -> AppState {
 }
 
 #[test]
-fn each_moment_has_its_own_link() {
+fn the_link_changes_with_each_step() {
     let state = opened();
     let rendered = render(&state);
     let link = rendered.attr(".share-link", "value").unwrap_or_default();
@@ -50,7 +50,8 @@ fn sharing_requires_a_paused_clock() {
     assert!(!rendered.has("input"));
 }
 
-/// Decodes the QR code as a camera would, with each module `pixels` wide.
+/// Decodes the QR code as a camera would, from a bitmap in which each of the code's squares
+/// (modules) is `pixels` wide.
 fn decode(code: &Code, pixels: usize) -> String {
     let size = code.size as usize;
     let mut dark = vec![false; size * size];

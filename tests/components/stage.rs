@@ -1,4 +1,5 @@
-//! The stage: partitions, the marked message, lost messages and the clock indicator.
+//! Tests the *stage*, the drawing of the cluster: partitions, the next message to be delivered,
+//! lost messages and the clock indicator.
 
 use app_state::{AppState, ClockAction, ClusterAction, UiAction};
 use cluster::{Command, EnvelopeId, Refusal};

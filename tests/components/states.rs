@@ -1,4 +1,4 @@
-//! App states for the tests.
+//! Builds the app states that the component tests render.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, Notice};
 use cluster::{Command, Settings};
@@ -12,6 +12,7 @@ pub fn fresh(servers: usize) -> AppState {
     state.after(ClockAction::Animate(false))
 }
 
+/// Applies the actions in order. Panics if one of them produces an error or warning.
 pub fn apply(state: AppState, actions: impl IntoIterator<Item = impl Into<Action>>) -> AppState {
     actions.into_iter().map(Into::into).fold(state, |state, action: Action| {
         let state = state.after(action.clone());
@@ -21,13 +22,14 @@ pub fn apply(state: AppState, actions: impl IntoIterator<Item = impl Into<Action
     })
 }
 
-/// Returns a cluster that holds its messages, after these commands.
+/// Returns a cluster after these commands, in *hold mode*: the clock is stopped, and messages stay
+/// in flight until they are delivered by hand.
 pub fn held(servers: usize, commands: impl IntoIterator<Item = Command>) -> AppState {
     let state = apply(fresh(servers), [ClockAction::ToggleHold]);
     apply(state, commands.into_iter().map(ClusterAction::Execute))
 }
 
-/// Steps until no held message is left.
+/// Steps until no message is left to deliver.
 pub fn settled(mut state: AppState) -> AppState {
     while state.next_message().is_some() {
         state = apply(state, [ClockAction::Step]);
@@ -52,7 +54,8 @@ pub fn with_leader(servers: usize) -> (AppState, ServerId) {
     (state, leader)
 }
 
-/// Returns three servers, two of which were elected in the same term by forged votes.
+/// Returns a cluster of three that violates Election Safety: forged votes have elected both S1 and
+/// S2 in term 1.
 pub fn violated() -> AppState {
     let mut state = apply(fresh(3), [ClockAction::ToggleHold]);
     for server in [1, 2] {
@@ -69,7 +72,7 @@ pub fn violated() -> AppState {
     state
 }
 
-/// Returns a variety of states.
+/// Returns a variety of states, for tests of properties that should hold in every state.
 pub fn sample_states() -> Vec<AppState> {
     let (elected, leader) = with_leader(5);
     let requested = apply(

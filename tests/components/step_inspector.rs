@@ -1,4 +1,5 @@
-//! The inspector and the narration line.
+//! Tests the inspector, whose tabs explain the last step and list the event history and the client
+//! requests. Also tests the narration line, which describes the current step in a sentence.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, TravelAction, UiAction};
 use cluster::Command;
@@ -29,7 +30,7 @@ fn render_with_hint(state: &AppState, idle_hint: Option<AttrValue>) -> Rendered 
 }
 
 #[test]
-fn the_history_is_a_log_that_leaves_announcements_to_the_narration() {
+fn the_history_is_an_aria_log_that_screen_readers_do_not_announce() {
     let rendered = render(&fresh(3));
     let log = rendered.one("[role=log]");
     assert_eq!(log.attr("aria-live"), Some("off"));
@@ -135,7 +136,7 @@ fn each_line_is_a_button_with_one_tab_stop() {
 }
 
 #[test]
-fn one_topic_can_be_chosen() {
+fn the_history_can_be_filtered_by_topic() {
     let rendered = render(&fresh(3));
     assert_eq!(name(rendered.one("select.why-topic")), en!("why-topic"));
     let topics = rendered.all_texts("select.why-topic option");
@@ -150,7 +151,8 @@ fn one_topic_can_be_chosen() {
     );
 }
 
-/// S3 has voted for S1 and denies S2. The evidence shows why, and offers the alternative.
+/// S3 has voted for S1 and denies S2. The `Evidence` component shows why, and offers a branch in
+/// which S3 grants the vote instead.
 #[test]
 fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     let mut state = apply(fresh(3), [ClockAction::ToggleHold]);
@@ -180,7 +182,7 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     );
 }
 
-/// Returns a held cluster in which S1 has just asked for votes.
+/// Returns a cluster with the clock stopped, in which S1 has just asked for votes.
 fn with_vote_requests() -> AppState {
     let held = apply(fresh(3), [ClockAction::ToggleHold]);
     apply(held, [ClusterAction::Execute(Command::Timeout(s(1)))])

@@ -1,4 +1,4 @@
-//! The timeline: its slider, markers, jump buttons and bookmarks.
+//! Tests the timeline: its slider, markers, jump buttons and bookmarks.
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Panel, TravelAction, UiAction,
@@ -119,7 +119,7 @@ fn later_markers_are_dimmed() {
 }
 
 #[test]
-fn live_is_shown_only_in_the_past() {
+fn the_latest_button_is_shown_only_after_seeking_back() {
     let has_live_button = |state: &AppState| {
         page(state).all_texts("button:not(.tape-at-end)").contains(&en!("tape-live").to_owned())
     };

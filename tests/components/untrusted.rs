@@ -1,11 +1,12 @@
-//! Untrusted text is displayed literally and never becomes markup.
+//! Tests that untrusted text is displayed literally and never becomes markup.
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, UiAction};
 
 use super::render::{Rendered, en, name, page};
 use super::states::{apply, settled, with_leader};
 
-/// A valid value that looks like markup. The page itself has no such element.
+/// A valid value that looks like markup. The page never uses `<u>` itself, so any such element must
+/// have come from this value.
 const VALUE: &str = "<u>&lt;";
 
 fn requested() -> AppState {
@@ -36,7 +37,7 @@ fn a_value_is_plain_text_wherever_it_is_shown() {
     for selector in [".client-pending", ".client-traffic", "[data-narration]", ".why"] {
         assert!(rendered.plain_text(selector).contains(VALUE), "{selector}");
     }
-    assert!(!rendered.html().contains(VALUE), "it is escaped everywhere");
+    assert!(!rendered.html().contains(VALUE), "the value is escaped everywhere");
 }
 
 #[test]

@@ -11,7 +11,8 @@ use test_support::programs::TempDir;
 
 use crate::driver::{Browser, required_env};
 
-/// The time limit for one condition. It only separates a hang from a busy machine.
+/// The time limit for one wait. It is long enough that only a hang reaches it, even on a busy
+/// machine.
 const DEADLINE: Duration = Duration::from_secs(120);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -53,7 +54,8 @@ impl Drop for HelperProcess {
 }
 
 impl Engine {
-    /// Starts the browser with its profile in `home`. The helpers must outlive the browser.
+    /// Starts the browser with its profile in `home`. Also returns the driver and display
+    /// processes, which must outlive the browser.
     pub(super) fn start(self, home: &TempDir) -> (Browser, Vec<HelperProcess>) {
         match self {
             Self::Chromium => (Browser::start(), Vec::new()),

@@ -1,8 +1,9 @@
 //! A short suite that runs in Firefox and in WebKit, the engine of Safari.
 //!
 //! The main suite depends on Chromium's DevTools protocol, so this one uses only standard
-//! WebDriver. Layout bugs in these engines pass every click test, so the scenarios also assert
-//! sizes. Set `RAFT_WORKSHOP_SCREENSHOTS` to a directory to save a screenshot at each checkpoint.
+//! WebDriver. A broken layout can still respond to every click, so the scenarios also check the
+//! sizes of elements. Set `RAFT_WORKSHOP_SCREENSHOTS` to a directory to save a screenshot at each
+//! checkpoint.
 
 mod launch;
 pub mod scenarios;

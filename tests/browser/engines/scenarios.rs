@@ -1,4 +1,5 @@
-//! The scenarios. Each one starts its own host and browser.
+//! The test scenarios that run in Firefox and WebKit. Each one starts its own browser and, if it
+//! needs a server, its own `raft-workshop serve`.
 
 use test_support::programs::{TempDir, serve};
 
@@ -28,8 +29,8 @@ fn pause(window: &Window) {
     window.until(&format!("{APP}.playing === 'false'"));
 }
 
-/// Waits until the five server cards are legible, on screen and apart from each other. They move
-/// for a moment after the layout changes.
+/// Waits until the five server cards are legible, on screen and not overlapping. This has to poll,
+/// because the cards keep moving briefly after the layout changes.
 fn assert_cards_fit(window: &Window, viewport: (u32, u32)) {
     eventually("the cards fit", || {
         let cards = window.rects("[data-server]");
@@ -86,7 +87,7 @@ pub fn main_buttons_and_stepping(engine: Engine) {
     window.until(&format!("{APP}.events == {events}"));
 }
 
-/// Disables a rule and waits for the worker to find a counterexample.
+/// Disables one of Raft's rules, and waits for the model checker to find a safety violation.
 fn search(window: &Window) {
     window.press('x');
     window.click("[role=switch]", t!("rule-current-term"));
@@ -130,7 +131,8 @@ pub fn a_lesson(engine: Engine) {
     });
 }
 
-/// Also checks `--address`, and copying without the Clipboard API, as over plain HTTP.
+/// Shares a run and opens the link. Also checks that the link uses the server's `--address`, and
+/// that copying works without the Clipboard API, which browsers withhold over plain HTTP.
 pub fn a_shared_link(engine: Engine) {
     const PUBLIC: &str = "https://raft.example.org/";
     const SERVERS: &str = "return [...document.querySelectorAll('[data-server]')]
@@ -167,7 +169,8 @@ pub fn a_shared_link(engine: Engine) {
     let code = window.rects(".qr > svg")[0];
     assert!(code.fits(PROJECTOR) && code.width.min(code.height) > 500.0, "{code:?}");
 
-    // Another origin has no saved session, so the run can only come from the link.
+    // Open the link on another origin. That origin has no saved session, so the run can only come
+    // from the link.
     window.open(
         &link.replace(PUBLIC, &format!("http://{}/", address.replace("127.0.0.1", "localhost"))),
     );
@@ -189,7 +192,7 @@ pub fn a_room_on_a_phone(engine: Engine) {
     let phone = Window::start(engine);
     phone.open_on_phone(&format!("{}?lang=en&room={}", host.url, presenter.data("room")));
     phone.type_into(".room-join input", "Ann");
-    // iOS zooms into a field with a smaller font.
+    // iOS zooms in on a focused field if its font is smaller than 16 px.
     phone.until("parseFloat(getComputedStyle(find('.room-join input')).fontSize) >= 16");
     phone.click(".room-join button", t!("room-join"));
     phone.until(&format!("{APP}.roomRole"));
@@ -215,7 +218,7 @@ pub fn the_single_file(engine: Engine) {
              new DragEvent('drop', {{ dataTransfer, bubbles: true, cancelable: true }}));",
         crate::trace::TRACE
     ));
-    // The verdict is the line of the first violation.
+    // `data-verdict` holds the line number of the trace's first violation.
     window.until("find('[data-run=trace]').dataset.verdict === '3'");
     window.checkpoint("trace");
 }
@@ -253,7 +256,8 @@ pub fn slides(engine: Engine) {
     let scale: f64 = window.script("return Reveal.getScale();");
     let (x, y) = (step.left + step.width / 2.0, step.top + step.height / 2.0);
     if engine == Engine::Firefox {
-        // Its driver does not route a click on the top-level document into a cross-origin frame.
+        // Firefox's driver does not route a click on the top-level document into a cross-origin
+        // frame.
         window.enter_frame(Some(0));
         window.click_action("step");
         window.enter_frame(None);
@@ -264,7 +268,8 @@ pub fn slides(engine: Engine) {
     window.until("document.activeElement.tagName !== 'IFRAME'");
     in_frame(&format!("{APP}.playing === 'false'"));
 
-    // A clicker key that reaches the playing frame anyway is passed on to the deck.
+    // If a key from a presentation remote still reaches the frame during playback, the app forwards
+    // it to the deck.
     window.enter_frame(Some(0));
     window.script::<bool>("find('[data-action=play]').click(); return true;");
     window.until(&format!("{APP}.playing === 'true'"));

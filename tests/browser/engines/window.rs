@@ -14,10 +14,11 @@ use crate::driver::{Browser, ElementId};
 /// The size of a projector's viewport.
 pub const PROJECTOR: (u32, u32) = (1280, 720);
 
-/// The size of the viewport that Safari leaves on an iPhone.
+/// The size of Safari's viewport on an iPhone.
 pub const PHONE: (u32, u32) = (393, 659);
 
-/// Defines `find`, which returns the first visible match of a selector that has the given label.
+/// A script that defines `find(selector, label)`. It returns the first visible element that matches
+/// the selector and whose label starts with `label`, if one is given.
 const FIND: &str = "const find = (selector, label) => [...document.querySelectorAll(selector)]
     .find(it => it.getClientRects().length && (!label ||
         (it.getAttribute('aria-label') ?? it.textContent).trim().startsWith(label)));";
@@ -63,8 +64,9 @@ impl Window {
         let (browser, _helpers) = engine.start(&home);
         let window = Self { browser, _helpers, home, engine };
         let (width, height) = PROJECTOR;
-        // The window's frame may be laid out late, so measure it again until the size is right.
-        eventually("the viewport has its size", || {
+        // The size of the window's borders and toolbars may not be known at first, so keep
+        // measuring and resizing until the viewport is right.
+        eventually("the viewport has the right size", || {
             let [inner_width, inner_height, outer_width, outer_height]: [u32; 4] =
                 window.script("return [innerWidth, innerHeight, outerWidth, outerHeight];");
             if (inner_width, inner_height) == PROJECTOR {
@@ -164,11 +166,11 @@ impl Window {
         self.click(&format!("[data-action={action}]"), "");
     }
 
-    /// Clicks the first match of a selector whose label starts with `label`. Retries while it is
-    /// missing, disabled or being replaced.
+    /// Clicks the first element that matches the selector and whose label starts with `label`.
+    /// Retries while the element is missing, disabled or being replaced.
     #[track_caller]
     pub fn click(&self, selector: &str, label: &str) {
-        // WebKit's driver does not scroll a panel to reach an element.
+        // Scroll the element into view, because WebKit's driver does not scroll panels by itself.
         let script = format!(
             "const it = find({:?}, {label:?}); it.scrollIntoView({{ block: 'nearest' }}); return it;",
             format!("{selector}:enabled")
@@ -216,7 +218,8 @@ impl Window {
     }
 
     fn save_screenshot(&self, dir: &Path, name: &str) {
-        // WebKit takes a screenshot only when it paints, which a paused page does not do.
+        // WebKit only takes a screenshot when it repaints, and a paused page never repaints. Start
+        // a barely visible animation to force repaints.
         self.try_script(
             "document.body.animate({ outline: ['1px solid #0001', '1px solid #0002'] }, 60000);",
         );
@@ -234,7 +237,8 @@ impl Drop for Window {
     fn drop(&mut self) {
         if thread::panicking() {
             let test = thread::current().name().unwrap_or("test").replace("::", "-");
-            // A test may have two windows, and their profiles' names distinguish them.
+            // A test may have two windows, so add the profile's name to keep the file names
+            // distinct.
             let profile = self.home.0.file_name().unwrap_or_default().display();
             self.save_screenshot(
                 env!("CARGO_TARGET_TMPDIR").as_ref(),

@@ -1,5 +1,5 @@
-//! Layout checks for each cluster size with long logs on each screen. Each size uses a different
-//! combination of language and theme.
+//! Checks the layout of clusters with long logs, for several cluster sizes and on every screen.
+//! Each cluster size uses a different combination of language and theme.
 
 use serde_json::Value;
 
@@ -11,7 +11,8 @@ use crate::page::{LAPTOP, PHONE, PHONE_SIDEWAYS, PROJECTOR, Page, REDUCED_MOTION
 
 const SCREENS: [Screen; 5] = [PHONE, PHONE_SIDEWAYS, TABLET, LAPTOP, PROJECTOR];
 
-/// Checks a cluster with 60 entries during an election after a crash, and then in a partition.
+/// Commits 60 entries and crashes the leader. Checks the layout during the election that follows,
+/// and again after a partition.
 fn check(servers: usize, lang: &str, theme: &str) {
     let query = format!("seed=42&speed=1&servers={servers}&lang={lang}&theme={theme}");
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, &query);

@@ -1,4 +1,5 @@
-//! Helpers for the parts of the app that many tests use.
+//! [`Page`] methods for the parts of the app that many tests use: server cards, messages, menus,
+//! the log table and the status line.
 
 use serde_json::Value;
 
@@ -19,7 +20,8 @@ impl Page {
 
     /// Selects a message, which reveals its details and buttons.
     pub fn select_message(&self, id: u64) {
-        // Focusing works even where another message covers this one.
+        // Select by focusing rather than clicking, which also works if another message covers this
+        // one.
         self.script::<()>("document.activeElement.blur();", &[]);
         self.message(id).element().focus();
         self.has_pending_input.set(true);
@@ -31,11 +33,11 @@ impl Page {
         self.message(id).button(label)
     }
 
-    /// Opens a server's menu, unless it is open, and returns it.
+    /// Opens a server's menu if it is not already open, and returns the menu.
     pub fn server_menu(&self, name: &str) -> Scope<'_> {
         let opener = self.part(&format!("[data-server={name}] .card-open"), name).element();
         if opener.property("ariaExpanded") != "true" {
-            // Another server's menu may cover the card.
+            // Close any other server's menu first, because it may cover this card.
             if self.count(".server-menu") > 0 {
                 self.part(".card-open[aria-expanded=true]", "the open card").element().click();
             }
@@ -60,7 +62,7 @@ impl Page {
         self.part("[data-action=more-controls]", "the button for more controls").element().click();
     }
 
-    /// Opens the menu, in any language.
+    /// Opens the page's menu. This does not use the button's label, so it works in any language.
     pub fn open_menu(&self) {
         let _: Value = self.script("document.getElementById('menu').showPopover();", &[]);
         self.has_pending_input.set(true);
@@ -111,7 +113,7 @@ impl Page {
         self.part(&format!("[data-log-row={name}]"), &format!("the log of {name}"))
     }
 
-    /// Returns the history of recent events, newest first. Opens the inspector's tab if necessary.
+    /// Returns the history of recent events, newest first. Opens the History tab if necessary.
     pub fn narration(&self) -> String {
         if !self.has("log", t!("why-title")) {
             self.find("tab", t!("why-title")).click();

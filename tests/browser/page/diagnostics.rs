@@ -1,5 +1,5 @@
-//! The checks that run when a test ends: console warnings, failed requests, and a screenshot on
-//! failure.
+//! Runs when a test drops its [`Page`]. A passing test is checked for console warnings and failed
+//! requests, and a failing test gets a screenshot.
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -15,7 +15,8 @@ impl Page {
     /// call.
     pub fn browser_errors(&self) -> Vec<String> {
         let console = self.browser.log("browser");
-        // On a busy machine the app starts late enough to trigger the unused-preload warning.
+        // Ignore the warning about unused preloads, which appears whenever a busy machine starts
+        // the app late.
         let is_preload_warning = |line: &&Value| {
             line["message"].as_str().is_some_and(|it| it.contains("preloaded using link preload"))
         };
@@ -41,9 +42,9 @@ impl Page {
                 Some("Network.requestWillBeSent") => {
                     let url = params["request"]["url"].as_str().unwrap_or_default().to_owned();
                     // These schemes do not touch the network.
-                    let inside = ["data:", "blob:", "file:"];
+                    let local_schemes = ["data:", "blob:", "file:"];
                     let is_same_origin = url.starts_with(&origin)
-                        || inside.iter().any(|scheme| url.starts_with(scheme));
+                        || local_schemes.iter().any(|scheme| url.starts_with(scheme));
                     if !is_same_origin {
                         failed.push(format!("cross-origin request to {url}"));
                     }
@@ -57,7 +58,7 @@ impl Page {
                 }
                 Some("Network.loadingFailed") => {
                     let address = addresses.get(&request);
-                    failed.push(format!("{address:?} fails: {}", params["errorText"]));
+                    failed.push(format!("{address:?} failed: {}", params["errorText"]));
                 }
                 _ => {}
             }
@@ -75,7 +76,8 @@ impl Page {
     /// Saves a screenshot to help debug a failed test.
     fn save_screenshot(&self) {
         let name = thread::current().name().unwrap_or("test").replace("::", "-");
-        // A test may have several pages. Their host names distinguish them.
+        // A test may have several pages, so add the tab's host name to keep the file names
+        // distinct.
         let (_, tab) = self.browser.url().split_once("//").unwrap_or_default();
         let tab = tab.split('.').next().unwrap_or_default();
         let path = format!("{}/{name}-{tab}.png", env!("CARGO_TARGET_TMPDIR"));

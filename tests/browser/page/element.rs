@@ -1,4 +1,4 @@
-//! Finding elements by role and accessible name, and interacting with them.
+//! Finds elements by ARIA role and accessible name, and interacts with them.
 
 use std::fmt;
 use std::time::Instant;
@@ -35,6 +35,8 @@ impl Page {
         Scope { page: self, scope: None, name: "the page".to_owned() }
     }
 
+    /// Returns the first element that matches a CSS selector as a search scope. `name` describes it
+    /// in failure messages.
     pub fn part(&self, selector: &str, name: &str) -> Scope<'_> {
         let script = "const it = document.querySelector(arguments[0]); return it && handleOf(it);";
         let scope: Option<Handle> = self.script(script, &[selector.into()]);
@@ -141,7 +143,7 @@ impl<'a> Scope<'a> {
             &[self.scope.into(), selector(role).into(), role.into(), name.into()],
         );
         let element =
-            |handle| Element { page: self.page, handle, name: format!("{name} of {}", self.name) };
+            |handle| Element { page: self.page, handle, name: format!("{name} in {}", self.name) };
         found.into_iter().map(element).collect()
     }
 }
@@ -162,8 +164,8 @@ impl<'a> Element<'a> {
         self.page.click_at(x, y);
     }
 
-    /// Selects the option that starts with the given text. It clicks rather than types, because
-    /// type-ahead would combine the letters with those typed just before.
+    /// Selects the option that starts with the given text. This clicks the option instead of typing
+    /// its text, because the browser would append the letters to any that were typed just before.
     ///
     /// # Panics
     /// Panics if there is no such option.
@@ -173,7 +175,7 @@ impl<'a> Element<'a> {
             return it && handleOf(it);";
         let handle: Option<Handle> = self.run(script, &[option.into()]);
         let handle = handle.unwrap_or_else(|| panic!("{} has no option {option}", self.name));
-        let name = format!("{option} of {}", self.name);
+        let name = format!("{option} in {}", self.name);
         Element { page: self.page, handle, name }.send("click", &json!({}));
     }
 
@@ -236,7 +238,8 @@ impl<'a> Element<'a> {
         self.run("return document.activeElement === element;", &[])
     }
 
-    /// Runs a script with this element bound to `element`. Its own arguments start at index 1.
+    /// Runs a script with this element bound to `element`. The script sees the first of `arguments`
+    /// as `arguments[1]`.
     fn run<T: DeserializeOwned>(&self, script: &str, arguments: &[Value]) -> T {
         let stale = json!(self.stale_message());
         let script = format!(
@@ -245,8 +248,8 @@ impl<'a> Element<'a> {
         self.page.script(&script, &[&[self.handle.into()], arguments].concat())
     }
 
-    /// Returns the WebDriver ID after pending input is rendered, or `None` if the element has been
-    /// removed.
+    /// Waits until pending input is rendered, and returns the element's WebDriver ID. Returns
+    /// `None` if the element has been removed.
     fn id(&self) -> Option<ElementId> {
         let script = self.page.with_prelude("return elementOf(arguments[0]);");
         ElementId::from_json(&self.page.browser.script(&script, &[self.handle.into()]))
@@ -269,7 +272,7 @@ impl fmt::Display for Element<'_> {
     }
 }
 
-/// Returns the CSS selector for candidate elements of a role.
+/// Returns a CSS selector for the elements that may have this role.
 fn selector(role: &str) -> &'static str {
     match role {
         "button" => "button, [role=button]",

@@ -9,8 +9,8 @@ use super::screen::{SET_METRICS, Screen};
 use super::session::{Page, origin};
 use crate::tab::SKIP_LAYOUT;
 
-/// The media features of a user who prefers reduced motion. With them, steps are instant and
-/// lessons do not advance by themselves.
+/// The media features that emulate a preference for reduced motion. With this preference, steps are
+/// instant and lessons do not advance by themselves.
 pub const REDUCED_MOTION: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
 
 impl Page {
@@ -67,7 +67,8 @@ impl Page {
     }
 
     /// Resizes the viewport. The whole page is laid out and clickable, but only one pixel is
-    /// rasterized: no test reads pixels, and without a GPU they take a third of the time.
+    /// rasterized: no test reads pixels, and without a GPU, drawing them takes a third of the test
+    /// time.
     pub fn resize(&self, screen @ Screen { touch, .. }: Screen) {
         self.screen.set(screen);
         let mut metrics = screen.metrics();

@@ -1,4 +1,4 @@
-//! Keyboard and mouse input.
+//! Sends keyboard and mouse input to the page.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Opening the page, navigating, and switching windows.
+//! Opens the page, navigates, and switches between windows.
 
 use std::cell::Cell;
 use std::path::Path;
@@ -10,8 +10,9 @@ use super::screen::{PROJECTOR, Screen};
 use super::session::Page;
 use crate::tab::Tab;
 
-/// Disables service workers. Every test uses a new origin, so any test that ran for more than a few
-/// seconds would download, verify and cache all files again.
+/// A script that disables service workers. Every test uses a new origin, so without this script,
+/// every test that lasts more than a few seconds would install a worker that downloads and caches
+/// all files.
 const NO_SERVICE_WORKER: &str = "delete Navigator.prototype.serviceWorker;";
 
 impl Page {
@@ -31,7 +32,7 @@ impl Page {
         Self::open_in(Tab::open(), screen, features, query)
     }
 
-    /// Opens the page that a room host serves at `address`.
+    /// Opens the page from the `raft-workshop serve` process at `address`.
     pub fn visit(address: &str, screen: Screen, query: &str) -> Self {
         Self::open_in(Tab::open_at(address), screen, &[], query)
     }
@@ -58,7 +59,7 @@ impl Page {
         let (watch, calm) =
             (include_str!("../scripts/watch.js"), include_str!("../scripts/calm.js"));
         page.add_init_script(&[watch, calm, NO_SERVICE_WORKER].concat());
-        // On the loopback interface, decompressing takes longer than it saves.
+        // Ask for uncompressed files. Over loopback, decompression costs more time than it saves.
         let uncompressed = json!({ "headers": { "Accept-Encoding": "identity" } });
         page.browser.devtools("Network.setExtraHTTPHeaders", uncompressed);
         page.navigate(&format!("?{query}"));
@@ -72,29 +73,31 @@ impl Page {
         page
     }
 
-    /// Opens the page with its service worker enabled. `rest` is appended to the URL, and may be a
-    /// query or the directory of a copy. The test gets its own browser, because a service worker
-    /// would also intercept requests for the copies below its path.
-    pub fn open_with_service_worker(rest: &str) -> Self {
+    /// Opens the page with its service worker enabled. `suffix` is appended to the URL. It is a
+    /// query, or a path into a [`SiteCopy`](crate::site_copy::SiteCopy).
+    ///
+    /// The test gets a browser of its own, because a service worker also intercepts requests for
+    /// the site copies in subdirectories of its scope.
+    pub fn open_with_service_worker(suffix: &str) -> Self {
         let page = Self::empty(Tab::dedicated(), PROJECTOR);
-        page.go_to(rest);
+        page.go_to(suffix);
         page
     }
 
     /// Calls `prepare` and then opens the page without waiting for the app, which may never start.
     /// The test must drain the expected errors with [`browser_errors`](Self::browser_errors).
-    pub fn open_prepared(screen: Screen, prepare: impl FnOnce(&Self), rest: &str) -> Self {
+    pub fn open_prepared(screen: Screen, prepare: impl FnOnce(&Self), suffix: &str) -> Self {
         let page = Self::empty(Tab::open(), screen);
         prepare(&page);
-        page.navigate(rest);
+        page.navigate(suffix);
         page
     }
 
-    /// Opens the single-file build from disk, with `rest` appended to its URL.
-    pub fn open_file(screen: Screen, rest: &str) -> Self {
+    /// Opens the single-file build from disk, with `suffix` appended to its URL.
+    pub fn open_file(screen: Screen, suffix: &str) -> Self {
         let page = Self::empty(Tab::dedicated(), screen);
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("dist/raft-workshop.html");
-        let address = format!("file://{}{rest}", file.display());
+        let address = format!("file://{}{suffix}", file.display());
         let opened = page.browser.post("url", &json!({ "url": address }));
         opened.unwrap_or_else(|error| panic!("cannot open the file: {error}"));
         page.state();
@@ -102,18 +105,18 @@ impl Page {
     }
 
     /// Loads the page again in the same tab, with a query or fragment appended to its URL.
-    pub fn go_to(&self, rest: &str) {
+    pub fn go_to(&self, suffix: &str) {
         // Go through about:blank, since changing only the fragment would not reload the page.
-        for address in ["about:blank".to_owned(), format!("{}{rest}", self.browser.url())] {
+        for address in ["about:blank".to_owned(), format!("{}{suffix}", self.browser.url())] {
             let opened = self.browser.post("url", &json!({ "url": address }));
             opened.unwrap_or_else(|error| panic!("cannot open the page: {error}"));
         }
         self.state();
     }
 
-    /// Navigates to the page's URL plus `rest`, without waiting for a cluster to appear.
-    pub fn navigate(&self, rest: &str) {
-        let address = format!("{}{rest}", self.browser.url());
+    /// Navigates to the page's URL plus `suffix`, without waiting for a cluster to appear.
+    pub fn navigate(&self, suffix: &str) {
+        let address = format!("{}{suffix}", self.browser.url());
         let opened = self.browser.post("url", &json!({ "url": address }));
         opened.unwrap_or_else(|error| panic!("cannot open the page: {error}"));
     }

@@ -26,7 +26,7 @@ pub const PROJECTOR: Screen = Screen { width: 1920, height: 1080, touch: false }
 
 pub const LAPTOP: Screen = Screen { width: 1280, height: 720, touch: false };
 
-/// The part of an iPhone 15's screen that Safari leaves to the page.
+/// Safari's viewport on an iPhone 15.
 pub const PHONE: Screen = Screen { width: 393, height: 659, touch: true };
 
 pub const PHONE_SIDEWAYS: Screen = Screen { width: 844, height: 390, touch: true };

@@ -1,4 +1,4 @@
-//! The [`Page`] type, and running scripts in it.
+//! Defines [`Page`], and the methods that run scripts in it and poll it.
 
 use std::cell::Cell;
 use std::thread;
@@ -30,7 +30,8 @@ pub struct Page {
 }
 
 impl Page {
-    /// Sends a WebDriver input command. The next script waits until its effect is rendered.
+    /// Sends a WebDriver input command. The next script first waits until the page has rendered the
+    /// input's effect.
     pub(super) fn send_input(
         &self,
         command: &str,
@@ -40,10 +41,11 @@ impl Page {
         self.browser.post(command, arguments)
     }
 
-    /// Pauses between polls and makes the next one wait for a frame. The pause grows with the time
-    /// since `since`, because each poll takes CPU time away from the page.
-    pub(super) fn pause_before_retry(&self, since: Instant) {
-        thread::sleep((since.elapsed() / 10).min(LONGEST_POLL));
+    /// Sleeps between two polls, and makes the next poll wait for a frame. The longer we have been
+    /// waiting since `start`, the longer it sleeps, because each poll takes CPU time away from the
+    /// page.
+    pub(super) fn pause_before_retry(&self, start: Instant) {
+        thread::sleep((start.elapsed() / 10).min(LONGEST_POLL));
         self.has_pending_input.set(true);
     }
 
@@ -57,8 +59,8 @@ impl Page {
         }
     }
 
-    /// Prepends the shared helper functions to a script, and a wait for rendering if there was
-    /// input.
+    /// Wraps a script so that it can use the shared helper functions. If there was input since the
+    /// last script, the wrapper first waits for the page to render.
     pub(super) fn with_prelude(&self, script: &str) -> String {
         let helpers =
             concat!(include_str!("../scripts/frames.js"), include_str!("../scripts/handles.js"));
@@ -70,9 +72,9 @@ impl Page {
     ///
     /// # Panics
     /// Panics at the deadline.
-    pub fn until(&self, what: &str, holds: impl Fn(&Self) -> bool) {
+    pub fn until(&self, what: &str, condition: impl Fn(&Self) -> bool) {
         let start = Instant::now();
-        while !holds(self) {
+        while !condition(self) {
             self.pause_before_retry(start);
             assert!(start.elapsed() < DEADLINE, "timed out after {DEADLINE:?} waiting for: {what}");
         }

@@ -1,4 +1,4 @@
-//! Reading the cluster state from the page's `data-*` attributes, and waiting for it to change.
+//! Reads the cluster state from the page's `data-*` attributes, and waits for it to change.
 
 use std::time::Instant;
 
@@ -9,7 +9,7 @@ use super::session::{DEADLINE, Page};
 /// The cluster state, as read from the page's `data-*` attributes.
 #[derive(Clone, PartialEq, Debug, Deserialize)]
 pub struct State {
-    /// `flow` or `hold`.
+    /// `flow` if the clock runs normally, or `hold` if messages wait for the user to deliver them.
     pub mode: String,
     /// Whether the simulation is playing.
     pub playing: bool,
@@ -117,7 +117,7 @@ impl Page {
     fn read_state(&self, wait_for_change: bool) -> State {
         let deadline = Instant::now() + DEADLINE;
         loop {
-            // The script waits for rendering itself.
+            // `state.js` waits for rendering on its own, so skip the usual wait.
             self.has_pending_input.set(false);
             if let Some(state) =
                 self.script(include_str!("../scripts/state.js"), &[wait_for_change.into()])
@@ -128,8 +128,8 @@ impl Page {
         }
     }
 
-    /// Polls the cluster state until `found` returns a value. While nothing changes, the page's
-    /// clock skips ahead.
+    /// Polls the cluster state until `found` returns a value. To save time, the page's clock is
+    /// fast-forwarded while nothing changes.
     ///
     /// # Panics
     /// Panics at the deadline.
@@ -150,8 +150,8 @@ impl Page {
     }
 
     /// Polls the cluster state until a condition holds, and returns that state.
-    pub fn wait_until(&self, what: &str, holds: impl Fn(&State) -> bool) -> State {
-        self.wait(what, |state| holds(state).then(|| state.clone()))
+    pub fn wait_until(&self, what: &str, condition: impl Fn(&State) -> bool) -> State {
+        self.wait(what, |state| condition(state).then(|| state.clone()))
     }
 
     /// Waits until there is one leader and all running servers agree with it.
