@@ -1,5 +1,5 @@
-//! Measures the speed of reading and checking, the memory per line and the number of possible
-//! states.
+//! Benchmarks the trace checker: lines per second, memory per line, and the number of possible
+//! states that it has to track for one server.
 //!
 //! `cargo xtask bench trace` runs it on two generated traces, of 10 MB and of 500 MB (a million
 //! lines), which `benches/trace.rs` then opens in Chromium. `cargo bench -p observed --bench
@@ -30,7 +30,7 @@ fn measure(file: &Path) -> io::Result<()> {
     let name = file.file_name().unwrap_or_default().display();
     let open = || File::open(file).map(BufReader::new);
     let start = host::cpu_seconds();
-    let summary = check(&mut open()?, |_, _| ()).expect("it is a trace");
+    let summary = check(&mut open()?, |_, _| ()).expect("the file is a valid trace");
     let checked = host::cpu_seconds();
     let mut run = ObservedRun::default();
     let piece = TraceReading::new(TraceReader::default(), &mut open()?).next_piece(&|| false);

@@ -57,8 +57,8 @@ pub use self::view::run::ObservedRun;
 
 /// Checks a whole trace and calls `found` with the line number and details of each violation.
 ///
-/// # Errors
-/// Fails if the trace cannot be read. The violations reported before that remain valid.
+/// # Errors Fails if the trace cannot be read. Any violations reported before the error remain
+/// valid.
 pub fn check(
     trace: &mut impl BufRead,
     found: impl FnMut(usize, TraceBreach),
@@ -68,8 +68,8 @@ pub fn check(
 
 /// Checks a trace like [`check`], with a custom reader.
 ///
-/// # Errors
-/// Fails if the trace cannot be read. The violations reported before that remain valid.
+/// # Errors Fails if the trace cannot be read. Any violations reported before the error remain
+/// valid.
 pub fn check_read_by(
     reader: TraceReader,
     trace: &mut impl BufRead,
@@ -85,16 +85,16 @@ pub fn check_read_by(
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct TraceOutcome {
-    /// The totals.
+    /// The numbers of events and violations.
     pub summary: TraceSummary,
-    /// The coverage and the warnings.
+    /// The rules that could be checked, and the warnings.
     pub report: TraceReport,
-    /// The index of the file and the error, if reading stopped early.
+    /// If reading stopped early, the index of the file that failed and the error.
     pub error: Option<(usize, TraceMistake)>,
 }
 
-/// Checks a trace of one or several files, which are merged by time. Calls `found` with each
-/// violation and its run.
+/// Checks a trace that consists of one or more files, merging their lines by timestamp. Calls
+/// `found` with each violation and the run (the test or Raft group) in which it occurred.
 pub fn check_files(
     reader: TraceReader,
     files: Vec<TraceFile<'_>>,

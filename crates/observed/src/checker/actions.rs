@@ -1,5 +1,8 @@
-//! The actions of Figure 2, applied to partly known states. Majority conditions are checked in
-//! `rules.rs`. `docs/trace-format.md` lists what the actions allow beyond the figure.
+//! The state transitions ("actions") that Figure 2 of the paper allows, applied to server states
+//! that are only partly known. `states.rs` uses them to decide whether a trace line is possible.
+//!
+//! Conditions that involve a majority are checked in `rules.rs` instead. `docs/trace-format.md`
+//! lists the behavior that the actions allow in addition to Figure 2.
 
 use std::rc::Rc;
 
@@ -8,7 +11,8 @@ use crate::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState,
 };
 
-/// The number of trailing entries tracked in a log that the trace does not report.
+/// The number of entries kept at the end of a log that the checker infers from AppendEntries
+/// requests because the trace does not report it.
 const TRACKED_ENTRIES: usize = 256;
 
 /// An inclusive range of possible values.
@@ -109,7 +113,7 @@ impl PossibleState {
         [Follower, Candidate, Leader].map(any).into()
     }
 
-    /// Returns whether this state includes every concrete state that `other` does.
+    /// Returns whether this state is at least as general as `other`, which makes `other` redundant.
     pub(crate) fn covers(&self, other: &Self) -> bool {
         self.role == other.role
             && self.term.covers(other.term)
@@ -138,9 +142,10 @@ impl PossibleState {
             .is_some()
     }
 
-    /// Returns whether a server in this state can send the message. A send may be logged late,
-    /// after the server has moved to another term.
-    pub(crate) fn sends(&mut self, message: &ObservedMessage, is_complete: bool) -> bool {
+    /// Returns whether a server in this state can send the message, and narrows the state to what
+    /// the message implies. Unless the trace is complete, a send may be logged late, after the
+    /// server has moved to another term.
+    pub(crate) fn can_send(&mut self, message: &ObservedMessage, is_complete: bool) -> bool {
         let Some(term) = message.term else { return true };
         if self.term.1 > term && !is_complete {
             return true;
@@ -209,8 +214,8 @@ impl PossibleState {
         self.commit = self.commit.or_more();
     }
 
-    /// Grants a vote or appends entries for a request of the current term, if allowed (§5.2 to
-    /// §5.4).
+    /// Handles a request of the current term by granting the vote or appending the entries (§5.2 to
+    /// §5.4). Returns `None` if the server is not allowed to do so.
     fn handles_request(&self, message: &ObservedMessage) -> Option<Self> {
         let mut next = self.becomes(Follower);
         if self.role == Leader || !next.term.narrow_to(message.term) {
@@ -233,8 +238,9 @@ impl PossibleState {
         if self.log.as_ref().zip(*prev).is_some_and(|(log, prev)| !log.has(prev)) {
             return self;
         }
-        let compared = prev.zip(entries.as_ref()).map(|(prev, new)| prev.index + new.len() as u64);
-        let max = commit.unwrap_or(u64::MAX).min(compared.unwrap_or(u64::MAX));
+        let last_new_index =
+            prev.zip(entries.as_ref()).map(|(prev, new)| prev.index + new.len() as u64);
+        let max = commit.unwrap_or(u64::MAX).min(last_new_index.unwrap_or(u64::MAX));
         self.commit.1 = self.commit.1.max(max);
         if entries.as_ref().is_none_or(|entries| !entries.is_empty()) {
             let log = self.log.and_then(|log| log.appended(rpc));
@@ -257,7 +263,7 @@ impl Stepper<'_> {
     fn add_optional_step(&mut self, action: &dyn Fn(&PossibleState) -> Option<PossibleState>) {
         for nth in 0..self.states.len() {
             let state = &self.states[nth];
-            // Terms never decrease, so a state above the reported term can be dropped now.
+            // Terms never decrease, so drop any state whose term already exceeds the reported one.
             let can_fit = |next: &PossibleState| {
                 self.line.state.term.is_none_or(|reported| next.term.0 <= reported)
                     && !state.covers(next)
@@ -282,8 +288,8 @@ impl Stepper<'_> {
             ObservedEvent::TimedOut if self.is_complete => {
                 *self.states = self.states.iter().filter_map(|it| it.campaigns(name)).collect();
             }
-            // The term increment is one of the unreported steps. With pre-vote, the server may also
-            // stay in its term.
+            // `take_unreported_steps` has already added the states with a higher term. With
+            // pre-vote, the server may also become a candidate without leaving its term.
             ObservedEvent::TimedOut => {
                 self.add_optional_step(&|state| Some(state.becomes(Candidate)))
             }
@@ -292,8 +298,10 @@ impl Stepper<'_> {
         }
     }
 
-    /// Adds the steps that may have happened since the previous line. These are all the steps of
-    /// Figure 2, except for log changes if the trace reports every `AppendEntries`.
+    /// Adds the states reachable through steps that the trace may have omitted since the server's
+    /// previous line. Any step of Figure 2 is possible, with one exception: `keeps_log` means that
+    /// the trace reports every `AppendEntries`, so the log cannot have changed unnoticed before a
+    /// message or a timeout.
     pub(crate) fn take_unreported_steps(
         &mut self,
         received: Option<&ObservedMessage>,
@@ -333,8 +341,8 @@ impl Stepper<'_> {
         leaders.for_each(|state| state.advance_as_leader(&self.line.state));
     }
 
-    /// Adds the effects of a message. Ignoring it is always allowed, because it could have been
-    /// lost.
+    /// Adds the states that result from handling a message. The current states remain possible,
+    /// because ignoring a message is equivalent to the network losing it.
     fn receive(&mut self, message: &ObservedMessage) {
         let Some(term) = message.term.filter(|_| message.rpc != ObservedRpc::Other) else {
             // Figure 2 does not define the effect of a snapshot, a pre-vote or a client command.

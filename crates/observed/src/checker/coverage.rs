@@ -1,11 +1,11 @@
-//! Decides whether a step has the data that a rule needs. A rule that no step has the data for is
-//! reported as unchecked, never as passed.
+//! The data that each rule needs from a trace line (a "step"). If no step in the trace has that
+//! data, the rule is reported as unchecked, never as passed.
 
 use super::knowledge::{ObservedStep, newly_committed};
 use crate::model::observation::{ObservedEvent, ObservedRpc};
 use crate::model::options::TraceOptions;
 
-/// The events and fields that a rule needs, and a test for a step that has them.
+/// The events and fields that a rule needs, and a predicate that tests whether a step has them.
 #[derive(Debug)]
 pub(super) struct Needs {
     pub(super) fields: &'static str,
@@ -27,19 +27,19 @@ fn leader_commits(step: &ObservedStep) -> Option<bool> {
 }
 
 pub(super) const TWO_TERMS: Needs =
-    needs("term (2×)", |step| step.before.last.term.and(step.term()).map(|_| true));
+    needs("term (2×)", |step| step.before.last_known.term.and(step.term()).map(|_| true));
 pub(super) const MESSAGE_TERM: Needs = needs("receive, term, message.term", |step| {
     let message = step.received()?;
     message.term.and(step.term()).map(|_| !matches!(message.rpc, ObservedRpc::RequestVote { .. }))
 });
 pub(super) const STEP_DOWN: Needs = needs("receive, term, role, votedFor, message.term", |step| {
-    step.received()?.term.and(step.before.last.term).and(step.term()).and(step.after.role)?;
+    step.received()?.term.and(step.before.last_known.term).and(step.term()).and(step.after.role)?;
     Some(step.after.voted_for.is_some())
 });
 pub(super) const TWO_VOTES: Needs = needs("term, votedFor (2×)", |step| {
     Some(
         step.is_same_term()
-            && step.before.last.voted_for.is_some()
+            && step.before.last_known.voted_for.is_some()
             && step.after.voted_for.is_some(),
     )
 });
@@ -62,7 +62,11 @@ pub(super) const APPEND_ROLE: Needs = needs("receive AppendEntries, term, role",
     step.term().and(step.after.role).map(|_| receives_append(step))
 });
 pub(super) const TIMER_RESET: Needs = needs("receive, term, role, newTimeout", |step| {
-    step.received()?.term.and(step.term()).and(step.before.now.role).and(step.after.role)?;
+    step.received()?
+        .term
+        .and(step.term())
+        .and(step.before.previous_line.role)
+        .and(step.after.role)?;
     Some(step.after.new_timeout.is_some())
 });
 pub(super) const TIMER: Needs = needs("time, role, newTimeout", |step| {
@@ -71,7 +75,7 @@ pub(super) const TIMER: Needs = needs("time, role, newTimeout", |step| {
 pub(super) const APPEND_LOG: Needs = needs(
     "receive AppendEntries, term, log, message.prevLogIndex, message.prevLogTerm, message.entries",
     |step| {
-        step.before.now.log.as_ref()?.appended(&step.received()?.rpc)?;
+        step.before.previous_line.log.as_ref()?.appended(&step.received()?.rpc)?;
         Some(receives_append(step) && step.term().is_some() && step.after.log.is_some())
     },
 );
@@ -82,12 +86,12 @@ pub(super) const MATCH_INDEX: Needs =
             return None;
         };
         step.after.log.as_ref()?.term_at(match_index?)?;
-        Some(step.is_leader() && step.others.get(&message.from)?.now.log.is_some())
+        Some(step.is_leader() && step.others.get(&message.from)?.previous_line.log.is_some())
     });
 pub(super) const LEADER_COMMIT: Needs = needs(
     "receive AppendEntries, commit, message.prevLogIndex, message.entries, message.leaderCommit",
     |step| {
-        step.before.now.commit.and(step.after.commit)?;
+        step.before.previous_line.commit.and(step.after.commit)?;
         let rpc = &step.received()?.rpc;
         Some(matches!(
             rpc,
@@ -102,8 +106,9 @@ pub(super) const REPLICAS: Needs =
             step.counts_acks() && step.before.matches.values().all(|it| *it != u64::MAX);
         Some(has_indexes || step.others.keys().any(|name| step.peer_has(name, commit).is_some()))
     });
-pub(super) const TWO_COMMITS: Needs =
-    needs("commit (2×)", |step| step.before.last.commit.and(step.after.commit).map(|_| true));
+pub(super) const TWO_COMMITS: Needs = needs("commit (2×)", |step| {
+    step.before.last_known.commit.and(step.after.commit).map(|_| true)
+});
 pub(super) const COMMIT_AND_LOG: Needs =
     needs("commit, log", |step| step.after.commit.map(|_| step.after.log.is_some()));
 pub(super) const APPLIED: Needs =
@@ -112,7 +117,7 @@ pub(super) const APPLY: Needs = needs("apply, index", |step| {
     Some(step.applies().is_some() && step.before.applies.highest.is_some())
 });
 pub(super) const LEADER_LOGS: Needs = needs("leader, term, log (2×)", |step| {
-    Some(step.is_still_leader() && step.before.last.log.is_some() && step.after.log.is_some())
+    Some(step.is_still_leader() && step.before.last_known.log.is_some() && step.after.log.is_some())
 });
 pub(super) const SHARED_ENTRY: Needs = needs("term, log (2×)", |step| {
     let log = step.after.log.as_ref()?;
@@ -122,7 +127,7 @@ pub(super) const SHARED_ENTRY: Needs = needs("term, log (2×)", |step| {
     Some(step.change.new_entries(log).any(is_known))
 });
 pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
-    Some(step.restarts() && step.before.last.log.is_some() && step.after.log.is_some())
+    Some(step.restarts() && step.before.last_known.log.is_some() && step.after.log.is_some())
 });
 pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", |step| {
     Some(step.wins() && step.after.log.is_some() && !step.after.next_index.is_empty())
@@ -130,7 +135,7 @@ pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", 
 pub(super) const VOTE_REQUEST: Needs = needs(
     "receive RequestVote, votedFor, log, message.lastLogIndex, message.lastLogTerm",
     |step| {
-        step.before.now.log.as_ref()?.last()?;
+        step.before.previous_line.log.as_ref()?.last()?;
         let (term, _) = step.before.vote_requests.get(step.after.voted_for.as_ref()?.as_ref()?)?;
         Some(Some(*term) == step.term())
     },
@@ -149,11 +154,12 @@ pub(super) const COMMITTED_TWICE: Needs =
         let mut entries = newly_committed(step.before, step.after);
         let is_shared = entries.any(|(index, _)| step.cluster.committed.contains_key(&index));
         let has_entries = step.after.log.as_ref().is_some_and(|log| log.terms.len() > 1);
-        let is_retained = step.before.compared > 0 && step.before.last.log.is_some() && has_entries;
+        let is_retained =
+            step.before.compared > 0 && step.before.last_known.log.is_some() && has_entries;
         Some(is_shared || is_retained || matches!(step.event, ObservedEvent::Applied(..)))
     });
 pub(super) const MEMBERS: Needs = needs("complete, leader, log, members", |step| {
-    let has_members = !step.before.last.members.is_empty() && !step.after.members.is_empty();
+    let has_members = !step.before.last_known.members.is_empty() && !step.after.members.is_empty();
     Some(step.cluster.is_complete && step.was_leader() && has_members && step.after.log.is_some())
 });
 pub(super) const COMMAND: Needs =
@@ -173,9 +179,9 @@ pub(super) const OPTIONS: Needs = needs("options", |step| {
 });
 pub(super) const TWO_STATES: Needs = needs("term, role (2×)", |step| {
     step.before
-        .now
+        .previous_line
         .term
-        .and(step.before.now.role)
+        .and(step.before.previous_line.role)
         .and(step.term())
         .and(step.after.role)
         .map(|_| true)

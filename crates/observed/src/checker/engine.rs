@@ -1,4 +1,5 @@
-//! Checks one run against the rules of Raft, one line at a time.
+//! Checks one run against the rules of Raft, one line at a time. A run is the part of a trace that
+//! belongs to one test and one Raft group.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -66,9 +67,9 @@ pub struct TraceSummary {
     pub lines: usize,
     /// The number of violations.
     pub breaches: usize,
-    /// Whether the events are vector clock events, which say nothing about Raft.
+    /// Whether the trace is a vector clock log. Such a log has no Raft state to check.
     pub has_clocks: bool,
-    /// The largest number of possible states of one server after any line.
+    /// The largest number of possible states that the checker had to track for one server.
     pub most_states: usize,
     /// The first line after which a server had more than [`MAX_STATES`] possible states.
     pub out_of_bound: Option<usize>,
@@ -79,7 +80,8 @@ pub struct TraceSummary {
 }
 
 impl TraceSummary {
-    /// Counts a line with this many violations. `run` is the summary of the line's run.
+    /// Adds line `number` and its violations to the totals. `run` is the summary of the run that
+    /// the line belongs to.
     pub(super) fn add_line(&mut self, run: Self, violations: usize, number: usize) {
         self.lines += 1;
         self.breaches += violations;
@@ -108,7 +110,8 @@ pub struct TraceChecker {
     cluster: ClusterKnowledge,
     summary: TraceSummary,
     stalls: Stalls,
-    /// The rule, server and term of each violation that would otherwise repeat with every message.
+    /// The violations already reported, by rule, server and term. Used only for the rules that
+    /// would otherwise report the same violation again for every message.
     reported: BTreeSet<(&'static str, String, Option<u64>)>,
     /// One bit for each of [`RULES`], set if some step had the data to check it.
     pub(super) checked: u64,
@@ -146,13 +149,13 @@ impl TraceChecker {
         }
     }
 
-    /// Ends the run and returns its stalls.
+    /// Ends the run and returns the periods in which it made no progress.
     pub(super) fn into_stalls(self) -> Vec<Stall> {
         self.stalls.finish()
     }
 
-    /// Checks a line. Returns its violations, each with the line at fault, which may be an earlier
-    /// one.
+    /// Checks a line and returns the violations that it reveals. Each violation comes with the
+    /// position of the line at fault, which may be an earlier line.
     pub(super) fn check_line(
         &mut self,
         content: &LineContent,
@@ -164,7 +167,7 @@ impl TraceChecker {
                 .at(position.location.line)
         };
         let members = |it: &Observation| it.state.members.iter().flatten().count();
-        // Joint consensus has two sets.
+        // Joint consensus lists two configurations, so allow twice as many names.
         if content.observations.iter().any(|it| members(it) > 2 * MAX_NAMES) {
             return Err(too_many());
         }
@@ -186,7 +189,7 @@ impl TraceChecker {
             time: content.time.as_ref().and_then(|time| time.parse().ok()),
             applied: metadata.applied,
             used_options: metadata.used_options.clone(),
-            // `raft.tla` has no options.
+            // `raft.tla` specifies only basic Raft, so ignore its errors if any extension is on.
             tla_error: metadata
                 .tla_error
                 .clone()
@@ -229,7 +232,7 @@ impl TraceChecker {
         known: &mut KnownServer,
     ) -> Vec<(Position, TraceBreach)> {
         let Observation { server, event, .. } = observation;
-        let after = &*observation.implied(known.last.term);
+        let after = &*observation.implied(known.last_known.term);
         known.enter_term(after.term, event);
         match event {
             ObservedEvent::Received(message) => known.receive(message, after),
@@ -238,7 +241,7 @@ impl TraceChecker {
         }
         let unexplained = known.possible.advance(observation, self.cluster.is_complete).err();
         let unexplained = unexplained.or(self.cluster.line.tla_error.take());
-        let change = LogChange::between(known.last.log.as_deref(), after.log.as_deref());
+        let change = LogChange::between(known.last_known.log.as_deref(), after.log.as_deref());
         let (before, cluster, others) = (&*known, &self.cluster, &self.servers);
         let step =
             ObservedStep { server, event, before, after, change, cluster, unexplained, others };
@@ -247,7 +250,8 @@ impl TraceChecker {
         let (applies, position) = (step.applies(), self.cluster.line.position);
         self.cluster.learn(server, known, after, change);
         self.cluster.learn_sender(event);
-        // A bare `apply` line comes from the state machine and says nothing about the Raft state.
+        // An `apply` line without state fields comes from the state machine, so it leaves the known
+        // Raft state unchanged.
         let is_bare = *after == ObservedState::default()
             && (applies.is_some() || self.cluster.line.applied.is_some());
         known.learn(
@@ -267,7 +271,8 @@ impl TraceChecker {
     }
 }
 
-/// Evaluates every rule on a step, and sets the bit in `checked` of each rule that had its data.
+/// Evaluates every rule on a step. If the step has the data that a rule needs, sets that rule's bit
+/// in `checked`.
 fn evaluate_rules(step: &ObservedStep, checked: &mut u64) -> Vec<(Position, TraceBreach)> {
     let mut found = Vec::new();
     for (bit, rule) in RULES.iter().enumerate() {
@@ -287,9 +292,9 @@ fn evaluate_rules(step: &ObservedStep, checked: &mut u64) -> Vec<(Position, Trac
     if step.received().is_some() && !step.is_leader() && found.iter().any(is_forged) {
         found.retain(is_forged);
     }
-    for general in [ANY_OPTION, ANY_ACTION] {
+    for catch_all in [ANY_OPTION, ANY_ACTION] {
         if found.len() > 1 {
-            found.retain(|(_, violation)| violation.rule.name != general);
+            found.retain(|(_, violation)| violation.rule.name != catch_all);
         }
     }
     found

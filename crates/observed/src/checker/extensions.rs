@@ -11,12 +11,13 @@ use crate::model::reason::TraceReason;
 /// Returns whether a step uses an extension, or `None` if its line lacks the data.
 type Detector = fn(&ObservedStep) -> Option<bool>;
 
-/// The detectors that look at behavior. Message and role names are matched by the parsers.
+/// The detectors that recognize an extension from a server's behavior. The parsers recognize other
+/// uses from the name of a message or role, such as `MsgPreVote`.
 const DETECTORS: [(TraceOption, Detector, Key); 10] = [
     (TraceOption::PreVote, campaigns_in_same_term, key!("trace-uses-same-term")),
     (TraceOption::NoOp, wins_with_an_entry, key!("trace-uses-no-op")),
     (TraceOption::Batches, carries_several_entries, key!("trace-uses-batch")),
-    (TraceOption::SingleServer, changes_members_at_once, key!("trace-uses-single-server")),
+    (TraceOption::SingleServer, changes_members_directly, key!("trace-uses-single-server")),
     (
         TraceOption::JointConsensus,
         |step| Some(step.after.members.len() > 1),
@@ -33,7 +34,7 @@ const DETECTORS: [(TraceOption, Detector, Key); 10] = [
     (TraceOption::Etcd, persists_commit_index, key!("trace-uses-persisted-commit")),
 ];
 
-/// Reports a step that needs a disabled option.
+/// Reports a violation if the step uses an extension whose option is switched off.
 pub(crate) fn option_is_on(step: &ObservedStep) -> Option<TraceReason> {
     let is_off = |option: &TraceOption| !step.cluster.options.has(*option);
     let detected =
@@ -51,11 +52,11 @@ pub(crate) fn option_is_on(step: &ObservedStep) -> Option<TraceReason> {
 
 fn campaigns_in_same_term(step: &ObservedStep) -> Option<bool> {
     let campaigns = *step.event == ObservedEvent::TimedOut;
-    Some(campaigns && step.is_same_term() && step.before.last.role? == Follower)
+    Some(campaigns && step.is_same_term() && step.before.last_known.role? == Follower)
 }
 
 fn wins_with_an_entry(step: &ObservedStep) -> Option<bool> {
-    let (before, after) = (step.before.now.log.as_ref()?, step.after.log.as_ref()?);
+    let (before, after) = (step.before.previous_line.log.as_ref()?, step.after.log.as_ref()?);
     Some(step.wins() && after.last_index() > before.last_index())
 }
 
@@ -66,17 +67,19 @@ fn carries_several_entries(step: &ObservedStep) -> Option<bool> {
     Some(entries.as_ref()?.len() > 1)
 }
 
-/// Only checks leaders: a follower can receive both entries of a joint consensus in one message.
-fn changes_members_at_once(step: &ObservedStep) -> Option<bool> {
-    let ([before], [after]) = (&step.before.last.members[..], &step.after.members[..]) else {
+/// Detects a membership change that skips joint consensus. Only leaders are checked, because a
+/// follower can receive both entries of a joint consensus in one message.
+fn changes_members_directly(step: &ObservedStep) -> Option<bool> {
+    let ([before], [after]) = (&step.before.last_known.members[..], &step.after.members[..]) else {
         return None;
     };
     Some(step.was_leader() && before != after)
 }
 
-/// Exempts a leader that was removed from the cluster, which steps down in basic Raft too (§6).
+/// Detects a leader that steps down without seeing a newer term. A leader that was removed from the
+/// cluster is exempt, because it steps down in basic Raft too (§6).
 fn steps_down_in_same_term(step: &ObservedStep) -> Option<bool> {
-    let mut members = step.after.members.iter().chain(&step.before.last.members);
+    let mut members = step.after.members.iter().chain(&step.before.last_known.members);
     let is_member = members.all(|members| members.contains(step.server));
     Some(
         step.was_leader()
@@ -86,8 +89,8 @@ fn steps_down_in_same_term(step: &ObservedStep) -> Option<bool> {
     )
 }
 
-/// Detects a server that ignores the term of a `RequestVote` or denies a vote without a reason. The
-/// `etcd` option allows ignoring any request.
+/// Detects a server that ignores the term of a `RequestVote` or denies a vote without a reason.
+/// Nothing is detected if the `etcd` option is on, because it lets a server ignore any request.
 fn ignores_vote_request(step: &ObservedStep) -> Option<bool> {
     let message = step.received().filter(|_| !step.cluster.options.has(TraceOption::Etcd))?;
     let ObservedRpc::RequestVote { last } = message.rpc else { return None };
@@ -96,7 +99,7 @@ fn ignores_vote_request(step: &ObservedStep) -> Option<bool> {
     Some(request_term > own_term || has_not_voted && last? >= step.after.log.as_ref()?.last()?)
 }
 
-/// Detects a server that does not append entries that match its log.
+/// Detects a server that does not append the entries of a valid `AppendEntries`.
 fn ignores_entries(step: &ObservedStep) -> Option<bool> {
     let message = step.received()?;
     let must_append =
@@ -108,9 +111,9 @@ fn ignores_entries(step: &ObservedStep) -> Option<bool> {
     Some(must_append && lacks_entries()?)
 }
 
-/// Detects a commit index that survives a restart. Entries in a snapshot count as committed from
-/// the start. A log with one entry may come from `lastIndex` and `lastTerm`, in which case the end
-/// of the snapshot is unknown.
+/// Detects a commit index that survives a restart. Entries in a snapshot are always committed, so
+/// only a commit index beyond the snapshot counts. A log with exactly one entry may have been built
+/// from the `lastIndex` and `lastTerm` fields, so it does not show where the snapshot ends.
 fn persists_commit_index(step: &ObservedStep) -> Option<bool> {
     let has_snapshots = step.cluster.options.has(TraceOption::Snapshots);
     let log = step.after.log.as_ref().filter(|log| log.terms.len() != 1);

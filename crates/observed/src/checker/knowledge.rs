@@ -1,4 +1,5 @@
-//! The state that the checker accumulates about each server and about the cluster.
+//! Everything that the checker has learned from a trace about each server and about the cluster.
+//! The rules read it through [`ObservedStep`], which describes one event at one server.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::mem::{Discriminant, discriminant};
@@ -16,18 +17,21 @@ use crate::model::reason::TraceReason;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownServer {
     /// The last reported value of each state variable.
-    pub(crate) last: ObservedState,
-    /// The state reported by the previous line. Variables that it omitted are unknown.
-    pub(crate) now: ObservedState,
+    pub(crate) last_known: ObservedState,
+    /// The state reported by the server's previous line only. Variables that the line omitted are
+    /// unknown here, because they may have changed since they were last reported.
+    pub(crate) previous_line: ObservedState,
     /// The highest commit index ever reported. Entries stay committed across a crash.
     pub(crate) committed: u64,
-    /// The index up to which its committed entries have been compared with other servers' entries.
+    /// The index up to which the server's committed entries have been compared with those of the
+    /// other servers.
     pub(crate) compared: u64,
     /// The last commit index reported in the current term.
     pub(crate) commit_in_term: Option<u64>,
-    /// Whether the trace shows the start of the current term, and so every message received in it.
+    /// Whether the trace shows the server entering its current term. If so, the trace covers all
+    /// the votes and acknowledgments that the server received in that term.
     pub(crate) saw_term_start: bool,
-    /// The servers that granted it a vote in the current term.
+    /// The servers that voted for this server in the current term.
     pub(crate) votes: BTreeSet<String>,
     /// The highest index that each follower acknowledged in the current term, or `u64::MAX` after
     /// an acknowledgment without an index.
@@ -36,15 +40,15 @@ pub(crate) struct KnownServer {
     pub(crate) vote_requests: BTreeMap<String, (u64, Place)>,
     /// The time of the last election timer reset, and the timeout that it set.
     pub(crate) timer: Option<(f64, f64)>,
-    /// The number of `AppendEntries` of the current term that it has received.
+    /// The number of `AppendEntries` received in the current term.
     appends_received: u64,
-    /// The number of acknowledgments of the current term that it has received, by follower.
+    /// The number of acknowledgments received from each follower in the current term.
     replies_received: BTreeMap<String, u64>,
-    /// The last index of its log when it last handled an `AppendEntries`. It had to persist that
-    /// much before it replied.
+    /// The last log index after the server's most recent `AppendEntries`. The server had to persist
+    /// its log up to this index before replying.
     pub(crate) durable: u64,
     pub(crate) applies: AppliedEntries,
-    /// The states that are consistent with its lines.
+    /// The states that the server may be in, given all its lines so far.
     pub(crate) possible: PossibleStates,
 }
 
@@ -59,12 +63,12 @@ pub(crate) struct Position {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AppliedEntries {
     pub(crate) highest: Option<u64>,
-    /// The latest gap in the applied indexes. It is valid as long as those entries are no-ops or
-    /// duplicates, so it becomes a violation only if one of them is applied later.
+    /// The latest gap in the applied indexes. A server may skip no-ops and duplicate commands, so a
+    /// gap that looks legitimate becomes a violation only if a skipped entry is applied later.
     gap: Option<Gap>,
 }
 
-/// A line that applied the entry at `to` without those between `from` and `to`.
+/// A jump in the applied indexes: the line at `at` applied entry `to` directly after entry `from`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Gap {
     from: u64,
@@ -93,7 +97,8 @@ impl AppliedEntries {
         self.highest = Some(from.max(index));
     }
 
-    /// Records that the latest gap has been reported at its own line.
+    /// Records that the latest gap has been reported, so that it is not reported again when a
+    /// skipped entry is applied.
     pub(crate) fn mark_reported(&mut self) {
         self.gap.iter_mut().for_each(|gap| gap.is_reported = true);
     }
@@ -110,13 +115,15 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) rival_leaders: BTreeSet<(u64, String)>,
     /// The first server to send an `AppendEntries` in each term.
     pub(crate) append_senders: BTreeMap<u64, String>,
-    /// Whether the trace reports received `AppendEntries`, and so every change to a log.
+    /// Whether the trace reports received `AppendEntries`, and therefore shows every log change.
     reports_entries: bool,
-    /// Whether the lines of different servers are ordered by their clocks, which may be skewed.
+    /// Whether the trace was merged from several files by timestamp. Clock skew may then put the
+    /// lines of different servers out of order.
     pub(crate) is_merged: bool,
     /// The committed entries by index.
     pub(crate) committed: BTreeMap<u64, CommittedEntry>,
-    /// The term of the preceding entry, by index and term. Log Matching makes it unique (§5.3).
+    /// Maps an entry's index and term to the term of the entry before it. By Log Matching, all logs
+    /// must agree on that term (§5.3).
     pub(crate) previous_terms: HashMap<(u64, u64), u64>,
     /// Whether the trace reports received votes.
     pub(crate) reports_votes: bool,
@@ -131,14 +138,14 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) line: KnownLine,
 }
 
-/// Facts about the line being checked, apart from its step.
+/// The metadata of the line being checked.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownLine {
     pub(crate) position: Position,
     pub(crate) applied: Option<Applied>,
     /// The line's time, if it is numeric.
     pub(crate) time: Option<f64>,
-    /// The options implied by the names in the line.
+    /// The extensions that the line's role or message type implies, such as pre-vote.
     pub(crate) used_options: Vec<TraceOption>,
     /// The reason why `raft.tla` rejects the line.
     pub(crate) tla_error: Option<TraceReason>,
@@ -178,8 +185,9 @@ impl KnownRequests {
 pub(crate) struct CommittedEntry {
     /// The entry's term.
     pub(crate) term: u64,
-    /// The first server to report it committed, and that server's term then.
+    /// The first server that reported the entry as committed.
     pub(crate) by: String,
+    /// That server's term when it did so.
     pub(crate) in_term: u64,
 }
 
@@ -191,33 +199,35 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) after: &'a ObservedState,
     pub(crate) change: LogChange,
     pub(crate) cluster: &'a ClusterKnowledge,
-    /// The expected behavior, if no action of Figure 2 explains this step.
+    /// If no action of Figure 2 explains this step, a description of what was expected instead.
     pub(crate) unexplained: Option<TraceReason>,
     /// The other servers, by name.
     pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
 }
 
 impl ObservedStep<'_> {
-    /// Returns the term after the step. If the line omits it, the term may have changed.
+    /// Returns the term after the step, or `None` if the line omits it. The last known term is no
+    /// substitute, because the term may have changed since.
     pub(crate) fn term(&self) -> Option<u64> {
         self.after.term
     }
 
     /// Returns whether the server is known to have stayed in its term.
     pub(crate) fn is_same_term(&self) -> bool {
-        self.term().is_some() && self.term() == self.before.last.term
+        self.term().is_some() && self.term() == self.before.last_known.term
     }
 
     pub(crate) fn was_leader(&self) -> bool {
-        self.before.last.role == Some(ObservedRole::Leader) && self.is_same_term()
+        self.before.last_known.role == Some(ObservedRole::Leader) && self.is_same_term()
     }
 
     pub(crate) fn is_leader(&self) -> bool {
         self.after.role == Some(ObservedRole::Leader)
     }
 
-    /// Returns whether the server led this term and has not reported another role. If it stepped
-    /// down unnoticed, its log and commit index cannot change in this term anyway.
+    /// Returns whether the server led this term and has not reported another role. It is safe to
+    /// treat a leader that stepped down without logging it as still leading, because its log and
+    /// commit index cannot change again in this term.
     pub(crate) fn is_still_leader(&self) -> bool {
         self.was_leader() && self.after.role.is_none_or(|role| role == ObservedRole::Leader)
     }
@@ -241,35 +251,39 @@ impl ObservedStep<'_> {
     }
 
     /// Returns whether the follower has logged a request for every reply that this leader has
-    /// received from it. It has not if its lines come later in the trace, or if it does not log
-    /// messages.
+    /// received from it. This is false if the follower's lines come later in the trace, or if the
+    /// follower does not log messages.
     pub(crate) fn has_seen_all_requests(&self, follower: &str) -> bool {
         let replies = self.before.replies_received.get(follower).copied().unwrap_or_default();
         self.others.get(follower).is_some_and(|it| {
             replies == 0
-                || it.last.term > self.term()
-                || it.last.term == self.term() && it.appends_received >= replies
+                || it.last_known.term > self.term()
+                || it.last_known.term == self.term() && it.appends_received >= replies
         })
     }
 
-    /// Returns whether a peer's log has this leader's entry at `index`, if the trace shows that.
+    /// Returns whether a peer's log has this leader's entry at `index`, or `None` if the trace does
+    /// not show the peer's log reliably.
     pub(crate) fn peer_has(&self, peer: &str, index: u64) -> Option<bool> {
         let cluster = self.cluster;
         let is_reliable = cluster.reports_entries && (cluster.reports_acks || !cluster.is_merged);
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;
         // In a later term, the peer may have lost an entry that it had when it replied.
-        let log = known.now.log.as_ref().filter(|_| known.last.term <= self.term())?;
+        let log =
+            known.previous_line.log.as_ref().filter(|_| known.last_known.term <= self.term())?;
         Some(match self.after.log.as_ref().and_then(|own| own.term_at(index)) {
             Some(term) => log.has(Place { term, index }),
             None => log.last_index() >= index,
         })
     }
 
-    /// Returns the voting servers, of which joint consensus has two sets.
+    /// Returns the voting servers: one set, or two during joint consensus. If the trace reports no
+    /// membership, every server seen so far counts as a voter.
     pub(crate) fn members(&self) -> &[BTreeSet<String>] {
-        let reported =
-            [&self.after.members, &self.before.last.members].into_iter().find(|it| !it.is_empty());
+        let reported = [&self.after.members, &self.before.last_known.members]
+            .into_iter()
+            .find(|it| !it.is_empty());
         reported.map_or_else(|| std::slice::from_ref(&self.cluster.names), |members| &members[..])
     }
 
@@ -277,12 +291,12 @@ impl ObservedStep<'_> {
     pub(crate) fn wins(&self) -> bool {
         self.is_leader()
             && self.is_same_term()
-            && self.before.last.role == Some(ObservedRole::Candidate)
+            && self.before.last_known.role == Some(ObservedRole::Candidate)
     }
 
     /// Returns whether the server is missing from the membership reported before or after the step.
     pub(crate) fn is_non_member(&self) -> bool {
-        [&self.before.last.members, &self.after.members]
+        [&self.before.last_known.members, &self.after.members]
             .iter()
             .any(|sets| !sets.is_empty() && !sets.iter().any(|set| set.contains(self.server)))
     }
@@ -318,21 +332,22 @@ impl KnownServer {
     /// Resets the vote and acknowledgment counts if the line starts another term.
     pub(crate) fn enter_term(&mut self, term: Option<u64>, event: &ObservedEvent) {
         let campaigns = *event == ObservedEvent::TimedOut;
-        if campaigns || term.is_some() && term != self.last.term {
+        if campaigns || term.is_some() && term != self.last_known.term {
             // If the previous line omitted the term, this term may have started earlier.
-            let is_seen = self.now.term.is_some() && self.now.term < term;
+            let is_first_line_of_term =
+                self.previous_line.term.is_some() && self.previous_line.term < term;
             self.votes.clear();
             self.matches.clear();
             self.replies_received.clear();
             (self.commit_in_term, self.appends_received) = (None, 0);
-            self.saw_term_start = campaigns || is_seen;
+            self.saw_term_start = campaigns || is_first_line_of_term;
         }
     }
 
     /// Records a received message. `after` is the receiver's state afterwards.
     pub(crate) fn receive(&mut self, message: &ObservedMessage, after: &ObservedState) {
         let term = after.term;
-        let is_current = message.term.is_none() || message.term == term.or(self.last.term);
+        let is_current = message.term.is_none() || message.term == term.or(self.last_known.term);
         match &message.rpc {
             ObservedRpc::RequestVote { last: Some(last) } => {
                 let request = (message.term.unwrap_or_default(), *last);
@@ -354,15 +369,15 @@ impl KnownServer {
     /// Forgets the volatile state: everything except term, vote and log (Figure 2).
     pub(crate) fn restart(&mut self, applied: Option<u64>) {
         self.applies = AppliedEntries { highest: applied, gap: None };
-        self.last.clear_volatile();
-        self.now.clear_volatile();
+        self.last_known.clear_volatile();
+        self.previous_line.clear_volatile();
         self.timer = None;
         self.votes.clear();
         self.matches.clear();
     }
 
-    /// Returns the time waited and the timeout, if the server has waited more than twice its
-    /// timeout. The margin allows for real timers firing late.
+    /// If the election timer has been running for more than twice its timeout, returns the elapsed
+    /// time and the timeout. The factor of two allows for real timers firing late.
     pub(crate) fn overdue(&self, time: Option<f64>) -> Option<(f64, f64)> {
         let (since, timeout) = self.timer?;
         Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
@@ -387,16 +402,16 @@ impl KnownServer {
 
     /// Updates the election timer after [`Self::learn`]. Leaders and crashed servers have no timer.
     pub(crate) fn update_timer(&mut self, event: &ObservedEvent, time: Option<f64>) {
-        let timeout = self.last.new_timeout.as_ref();
+        let timeout = self.last_known.new_timeout.as_ref();
         if timeout.is_some() || self.overdue(time).is_some() {
             self.timer = time.zip(timeout.and_then(|timeout| timeout.parse().ok()));
         }
-        let may_lead = self.last.role.is_none_or(|role| role == ObservedRole::Leader);
+        let may_lead = self.last_known.role.is_none_or(|role| role == ObservedRole::Leader);
         self.timer.take_if(|_| may_lead || *event == ObservedEvent::Crashed);
     }
 
     pub(crate) fn learn(&mut self, state: &ObservedState, is_unchanged: bool) {
-        self.last.learn(state);
+        self.last_known.learn(state);
         self.commit_in_term = state.commit.or(self.commit_in_term);
         self.committed = self.committed.max(state.commit.unwrap_or_default());
         if let Some(log) = &state.log {
@@ -405,7 +420,7 @@ impl KnownServer {
         if !is_unchanged || state.log.is_some() {
             let (voted_for, log) = (state.voted_for.clone(), state.log.clone());
             let ObservedState { term, role, commit, .. } = *state;
-            self.now =
+            self.previous_line =
                 ObservedState { term, role, voted_for, log, commit, ..ObservedState::default() };
         }
     }
@@ -450,13 +465,13 @@ impl ClusterKnowledge {
         }
     }
 
-    /// Records that a message was sent, so that it may be received from now on.
+    /// Records that a message was sent, so that receiving it later is not a violation.
     pub(crate) fn send(&mut self, message: &ObservedMessage) {
         self.sent.entry(discriminant(&message.rpc)).or_default().insert(message.digest());
     }
 
-    /// Records a server's state for comparison with the other servers. The first report of a fact
-    /// wins.
+    /// Records a server's state for comparison with the other servers. If two servers disagree
+    /// about a term's leader or an entry, the earlier report is kept.
     pub(crate) fn learn(
         &mut self,
         server: &str,

@@ -1,7 +1,7 @@
 //! Checks parsed lines against the rules of Raft.
 //!
-//! A `session` splits a trace into runs. For each run, the `engine` maintains `knowledge` of the
-//! servers and evaluates the `rules` on every step.
+//! A `session` splits a trace into runs, one for each test and Raft group. For each run, the
+//! `engine` maintains `knowledge` of the servers and evaluates the `rules` on every step.
 
 mod actions;
 mod coverage;

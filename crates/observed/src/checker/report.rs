@@ -1,4 +1,5 @@
-//! The result of a check: what was read, which rules had data, and the warnings.
+//! The report on a checked trace: how much of the input was used, which rules could be checked, and
+//! the warnings.
 
 use std::collections::BTreeSet;
 
@@ -15,9 +16,9 @@ use crate::model::reason::TraceReason;
 pub struct TraceWarning {
     /// A stable identifier, such as `unusable-value` or `repeated-rejection`.
     pub kind: String,
-    /// The first line concerned, if the warning is about a line.
+    /// The first line with the problem, if the warning is about a line.
     pub location: Option<TraceLocation>,
-    /// The position of that line among the events, if it is one.
+    /// The position of that line among the trace's events, if the line reports an event.
     pub place: Option<usize>,
     /// The index in [`TraceReport::runs`], if the warning is about one run.
     pub run: Option<usize>,
@@ -78,7 +79,7 @@ impl TraceRun {
     }
 }
 
-/// The coverage and the warnings of a check.
+/// The report on a checked trace: which lines and rules were covered, and the warnings.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TraceReport {
@@ -86,9 +87,10 @@ pub struct TraceReport {
     pub lines: usize,
     /// The number of those lines that report no event.
     pub skipped: usize,
-    /// The first fields that the format does not define.
+    /// The names of fields that the format does not define. Only the first few are kept.
     pub unknown_fields: BTreeSet<String>,
-    /// The first events and message types that have no special meaning.
+    /// The event names and message types that the checker does not recognize. Only the first few
+    /// are kept.
     pub unknown_events: BTreeSet<String>,
     /// The warnings. They are complete, and sorted by line, once reading has finished.
     pub warnings: Vec<TraceWarning>,
@@ -111,7 +113,7 @@ impl TraceReport {
         self.checked == 0
     }
 
-    /// Returns the rules that were checked, or those that were not.
+    /// Returns the rules that were checked if `checked` is true, and the remaining rules otherwise.
     pub fn rules(&self, checked: bool) -> impl Iterator<Item = &'static RaftRule> {
         let rules = RULES.iter().enumerate();
         rules

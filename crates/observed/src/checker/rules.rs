@@ -1,5 +1,7 @@
-//! The rules of the paper that a trace can violate. Each is a function that returns the reason for
-//! a violation.
+//! The rules of the Raft paper that a trace can violate. Each rule is a function that looks at one
+//! step (one event at one server) and returns a reason if the step violates the rule.
+//!
+//! A trace may omit any field, so `?` in a rule means "not enough data to find a violation".
 
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -22,7 +24,7 @@ pub struct RaftRule {
     pub section: &'static str,
     /// The ID of the lesson that teaches the rule.
     pub lesson: &'static str,
-    /// The key of the sentence that states the rule.
+    /// The catalog key of the sentence that states the rule.
     pub says: Key,
     needs: Needs,
     /// Checks a step and returns the reason if it violates the rule.
@@ -258,7 +260,7 @@ pub static RULES: [RaftRule; 32] = [
 
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
 fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
-    let (before, after) = (step.before.last.term?, step.after.term?);
+    let (before, after) = (step.before.last_known.term?, step.after.term?);
     let key = if step.restarts() { key!("trace-restart-term") } else { key!("trace-term-falls") };
     (after < before).then(|| TraceReason::new(key).with("before", before).with("after", after))
 }
@@ -276,7 +278,7 @@ fn adopts_newer_term(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a server becomes a follower when it sees a newer term.
 fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
-    let (received, before) = (step.received()?.term?, step.before.last.term?);
+    let (received, before) = (step.received()?.term?, step.before.last_known.term?);
     let stays = step.after.role.is_some_and(|role| role != ObservedRole::Follower);
     // A server that voted for itself reached this term through its own election timeout.
     let voted_for = step.after.voted_for.as_ref()?.as_deref();
@@ -288,7 +290,7 @@ fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a server votes once per term, even across a crash (Figure 2: votedFor is
 /// persistent).
 fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
-    let before = step.before.last.voted_for.as_ref()?.as_ref()?;
+    let before = step.before.last_known.voted_for.as_ref()?.as_ref()?;
     let after = step.after.voted_for.as_ref()?;
     if !step.is_same_term() || after.as_ref() == Some(before) {
         return None;
@@ -308,7 +310,7 @@ fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a new leader has received votes from a majority.
 fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
     let votes = &step.before.votes;
-    // A leader that merely kept its role in a new term is reported by another rule.
+    // `step_down_on_newer_term` already reports a leader that kept its role in a new term.
     let term = step.term()?;
     let is_elected = step.is_leader()
         && !step.was_leader()
@@ -347,7 +349,8 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
     let led_by = |sender, term, leader: &str| {
         reason(key!("trace-sender-not-leader"), sender, term).with("other", leader)
     };
-    // The messages may come earlier in the trace than the election of the real leader.
+    // Another server's `AppendEntries` may appear in the trace before the real leader is elected,
+    // so check the earlier sender when a term's first leader appears.
     if let Some(term) =
         step.term().filter(|term| step.is_leader() && !cluster.leaders.contains_key(term))
     {
@@ -360,12 +363,12 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
     let state = if sender == step.server {
         Some(step.after)
     } else {
-        step.others.get(sender).map(|it| &it.last)
+        step.others.get(sender).map(|it| &it.last_known)
     };
     let state = state.filter(|state| state.term == Some(term));
     match cluster.leaders.get(&term) {
         Some(leader) if leader == sender => None,
-        // Election Safety reports a second leader.
+        // If the sender claims to be a second leader, the Election Safety rule reports it.
         _ if state.is_some_and(|it| it.role == Some(ObservedRole::Leader)) => None,
         _ if cluster.rival_leaders.contains(&(term, sender.to_owned())) => None,
         Some(leader) => Some(led_by(sender, term, leader)),
@@ -379,13 +382,14 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
     }
 }
 
-/// Checks that a candidate steps down for the leader of its term. With the `etcd` option it may
-/// ignore the message, but then it must not act on it.
+/// Checks that a candidate steps down when it receives an `AppendEntries` of its own term. With the
+/// `etcd` option it may ignore the message instead, but then its log and commit index must not
+/// change.
 fn candidate_steps_down(step: &ObservedStep) -> Option<TraceReason> {
     let message =
         step.received().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }))?;
     let term = step.term().filter(|term| message.term == Some(*term))?;
-    let (before, after) = (&step.before.now, step.after);
+    let (before, after) = (&step.before.previous_line, step.after);
     let appends = before.log.is_some() && after.log.is_some() && before.log != after.log;
     let commits = before.commit.is_some() && after.commit > before.commit;
     let may_ignore = step.cluster.options.has(TraceOption::Etcd)
@@ -411,7 +415,7 @@ fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
         ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => false,
         ObservedRpc::Other => true,
     };
-    let has_other_cause = step.before.now.role? != step.after.role?
+    let has_other_cause = step.before.previous_line.role? != step.after.role?
         || !step.is_same_term() && step.cluster.options.has(TraceOption::Etcd);
     (!has_cause && !has_other_cause).then(|| {
         TraceReason::new(key!("trace-timer-restarted")).with("from", message.from.as_str())
@@ -420,7 +424,7 @@ fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that a server starts an election when its timeout elapses (Figure 2).
 fn timer_expires(step: &ObservedStep) -> Option<TraceReason> {
-    // These events may be logged by a test harness long after the server has stopped.
+    // A test harness may log a crash or a lost message long after the server has stopped.
     let is_from_server = !matches!(step.event, ObservedEvent::Lost(_) | ObservedEvent::Crashed);
     let (waited, timeout) = step
         .before
@@ -431,8 +435,9 @@ fn timer_expires(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("waited", rounded(waited)).with("timeout", rounded(timeout)))
 }
 
-/// Checks that nextIndex is "reinitialized after election" to the last log index + 1 (Figure 2),
-/// counted with or without a no-op.
+/// Checks that nextIndex is "reinitialized after election" to the last log index + 1 (Figure 2). If
+/// the new leader may already have appended a no-op, the index from before the no-op is accepted
+/// too.
 fn next_index(step: &ObservedStep) -> Option<TraceReason> {
     let log = step.after.log.as_ref().filter(|_| step.wins())?;
     let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
@@ -447,7 +452,7 @@ fn next_index(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that an AppendEntries changes the log as Figure 2 prescribes, or not at all.
 fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.received()?;
-    let (before, after) = (step.before.now.log.as_ref()?, step.after.log.as_ref()?);
+    let (before, after) = (step.before.previous_line.log.as_ref()?, step.after.log.as_ref()?);
     let is_from_earlier_term = message.term? < step.term()?;
     if before.first != after.first || after == before {
         return None;
@@ -467,8 +472,8 @@ fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("from", message.from.as_str()))
 }
 
-/// Checks that a follower that accepted an `AppendEntries` has the leader's log up to the message's
-/// last entry. This holds while both stay in the message's term.
+/// Checks that a follower acknowledges an index only if its entry at that index matches the
+/// leader's. This is checked only while both servers are still in the reply's term.
 fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.received()?;
     let ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } = message.rpc
@@ -478,7 +483,7 @@ fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
     if step.cluster.is_merged && !step.has_seen_all_requests(&message.from) {
         return None;
     }
-    let follower = &step.others.get(&message.from)?.now;
+    let follower = &step.others.get(&message.from)?.previous_line;
     let is_current = message.term.is_some() && [step.term(), follower.term] == [message.term; 2];
     let (own, theirs) = (step.after.log.as_ref()?, follower.log.as_ref()?);
     let term = own.term_at(index).filter(|_| is_current && step.is_leader())?;
@@ -499,18 +504,18 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
     else {
         return None;
     };
-    let (before, after) = (step.before.now.commit?, step.after.commit?);
-    let compared = prev.index + entries.len() as u64;
-    (after > before.max(compared.min(*commit))).then(|| {
+    let (before, after) = (step.before.previous_line.commit?, step.after.commit?);
+    let last_new_index = prev.index + entries.len() as u64;
+    (after > before.max(last_new_index.min(*commit))).then(|| {
         TraceReason::new(key!("trace-commits-unseen"))
             .with("after", after)
             .with("commit", *commit)
-            .with("compared", compared)
+            .with("compared", last_new_index)
     })
 }
 
-/// Checks that a leader commits only entries that are stored on a majority. Uses the acknowledgments, or the followers' logs if
-/// the acknowledgments have no index.
+/// Checks that a leader commits only entries that are stored on a majority. The evidence is the
+/// matchIndex in the followers' replies or, if the replies have none, the followers' logs.
 fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
     let commit = step.after.commit.filter(|_| step.is_still_leader())?;
     (commit > step.before.commit_in_term?).then_some(())?;
@@ -538,7 +543,7 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that commitIndex "increases monotonically" (Figure 2).
 fn commit_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
-    let (before, after) = (step.before.last.commit?, step.after.commit?);
+    let (before, after) = (step.before.last_known.commit?, step.after.commit?);
     (after < before).then(|| {
         TraceReason::new(key!("trace-commit-falls")).with("before", before).with("after", after)
     })
@@ -576,24 +581,28 @@ fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
         let reason = TraceReason::new(key!("trace-applies-again"));
         return Some(reason.with("entry", index).with("other", highest));
     }
-    // Apply events with a request ID may skip duplicate commands. Other apply events may skip only
-    // a no-op, which is the first entry of its term, and entries that a snapshot has replaced.
-    let log = step.after.log.as_ref().or(step.before.last.log.as_ref())?;
+    // Apply events with a request ID may skip entries, because those could be duplicate commands.
+    // So may a server that reports its membership, because its log has configuration entries.
+    // Otherwise only two kinds of entries may be skipped: a no-op, which is the first entry of its
+    // term, and entries that a snapshot has replaced.
+    let log = step.after.log.as_ref().or(step.before.last_known.log.as_ref())?;
     let is_command = |(at, term): &(u64, u64)| {
         !step.cluster.options.has(TraceOption::NoOp) || log.term_at(at - 1) == Some(*term)
     };
     let (skipped, _) =
         log.entries_from(highest + 1).take_while(|(at, _)| *at < index).find(is_command)?;
-    let may_skip =
-        matches!(step.event, ObservedEvent::Applied(..)) || !step.before.last.members.is_empty();
+    let may_skip = matches!(step.event, ObservedEvent::Applied(..))
+        || !step.before.last_known.members.is_empty();
     (!may_skip).then(|| out_of_order(index, skipped))
 }
 
 /// Checks that a restart preserves the entries that the server had persisted (Figure 2: the log is
 /// persistent). With the `etcd` option, a leader may lose entries that it was still writing.
 fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
-    let (before, after) =
-        (step.before.now.log.as_ref().filter(|_| step.restarts())?, step.after.log.as_ref()?);
+    let (before, after) = (
+        step.before.previous_line.log.as_ref().filter(|_| step.restarts())?,
+        step.after.log.as_ref()?,
+    );
     let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
     let lost = step.change.lost.or(cut_off)?;
     let must_persist = lost <= step.before.durable.max(step.before.committed)
@@ -604,12 +613,12 @@ fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
 /// Describes entries that are missing after a restart.
 fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
     let first = |log: &Option<Rc<ObservedLog>>| log.as_ref().map_or(1, |log| log.first);
-    let (before, after) = (first(&step.before.last.log), first(&step.after.log));
+    let (before, after) = (first(&step.before.last_known.log), first(&step.after.log));
     match after == 1
         && before > 1
         && step
             .before
-            .last
+            .last_known
             .log
             .as_ref()
             .is_some_and(|it| it.terms.len() != 1 || step.before.durable > 0)
@@ -621,7 +630,7 @@ fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
 
 /// Checks that a leader never overwrites or deletes entries in its log (Figure 3).
 fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
-    let (before, after) = (step.before.last.log.as_ref()?, step.after.log.as_ref()?);
+    let (before, after) = (step.before.last_known.log.as_ref()?, step.after.log.as_ref()?);
     let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
     let lost = step.change.lost.or(cut_off).filter(|_| step.is_still_leader())?;
     Some(TraceReason::new(key!("trace-leader-removes")).with("entry", lost))
@@ -643,11 +652,11 @@ fn log_matching(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a vote goes only to a candidate whose log is at least as up-to-date.
 fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
     let candidate = step.after.voted_for.as_ref()?.as_ref()?;
-    let now = &step.before.now;
-    let is_new = now.term.is_some() && now.term < step.term()
-        || now.voted_for.as_ref().is_some_and(|before| before.as_ref() != Some(candidate));
+    let previous = &step.before.previous_line;
+    let is_new = previous.term.is_some() && previous.term < step.term()
+        || previous.voted_for.as_ref().is_some_and(|before| before.as_ref() != Some(candidate));
     let (term, theirs) = step.before.vote_requests.get(candidate)?;
-    let own = now.log.as_ref()?.last()?;
+    let own = previous.log.as_ref()?.last()?;
     let is_stale = is_new && Some(*term) == step.term() && *theirs < own;
     is_stale.then(|| {
         let vote = TraceReason::new(key!("trace-vote-behind")).with("other", candidate.as_str());
@@ -656,7 +665,8 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a leader commits by counting replicas only in its own term (Figure 8).
+/// Checks that a leader never commits an entry from an earlier term by counting replicas (Figure
+/// 8).
 fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
     let commit = step.after.commit.filter(|_| step.is_still_leader())?;
     let (entry, term) = (step.after.log.as_ref()?.term_at(commit)?, step.term()?);
@@ -680,8 +690,8 @@ fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("term", term).with("own", entry.term).with("entry", *index))
 }
 
-/// Checks that no server loses a committed entry or commits a different one at its index (Figure
-/// 3).
+/// Checks that no server loses a committed entry, and that no two servers commit different entries
+/// at the same index (Figure 3).
 fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
     // If the commit index advanced on a line that omitted the log, we cannot know whether the old
     // entry or its replacement was committed.
@@ -707,10 +717,11 @@ fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a leader without joint consensus changes one member at a time, and only after it has
-/// committed an entry of its own term (dissertation §4.1, with the 2015 fix).
+/// Checks the rules for membership changes without joint consensus: the leader changes one member
+/// at a time, and only after it has committed an entry of its own term (dissertation §4.1, with the
+/// 2015 fix).
 fn members_change(step: &ObservedStep) -> Option<TraceReason> {
-    let ([before], [after]) = (&step.before.last.members[..], &step.after.members[..]) else {
+    let ([before], [after]) = (&step.before.last_known.members[..], &step.after.members[..]) else {
         return None;
     };
     let log = step
@@ -752,8 +763,9 @@ fn linearizability(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a received message was sent: the network may lose, delay and duplicate messages, but
-/// not invent them. This needs a complete trace. The evidence is a `send` line if the trace has any
-/// for this RPC type, or else the sender's state.
+/// not invent them. This can be checked only if the trace reports every step. If the trace has any
+/// `send` line for this RPC type, the message must match one. Otherwise it must be consistent with
+/// the sender's state.
 fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.event.message().filter(|it| it.rpc != ObservedRpc::Other)?;
     if !step.cluster.is_complete {
@@ -762,11 +774,11 @@ fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
     let was_sent = if let Some(sent) = step.cluster.sent.get(&discriminant(&message.rpc)) {
         sent.contains(&message.digest())
     } else {
-        let sender = &step.others.get(&message.from)?.now;
-        let (term, own) = (message.term?, sender.term?);
+        let sender = &step.others.get(&message.from)?.previous_line;
+        let (term, sender_term) = (message.term?, sender.term?);
         let grants = message.rpc == ObservedRpc::RequestVoteReply { granted: true };
         let has_voted = sender.voted_for.as_ref().is_none_or(|it| it.as_ref() == Some(&message.to));
-        term < own || term == own && (has_voted || !grants)
+        term < sender_term || term == sender_term && (has_voted || !grants)
     };
     (!was_sent)
         .then(|| TraceReason::new(key!("trace-never-sent")).with("from", message.from.as_str()))

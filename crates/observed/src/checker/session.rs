@@ -1,4 +1,5 @@
-//! Splits a trace into runs, checks each with its own checker, and collects the report.
+//! Splits a trace into runs, one for each test and Raft group. Checks each run with its own
+//! checker, and collects the results in one report.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,10 +16,11 @@ use crate::model::reason::{TraceMistake, TraceReason};
 /// The maximum number of tests and groups in a trace.
 const MAX_RUNS: usize = 100_000;
 
-/// The maximum number of warnings kept of each kind. Further ones are counted with the last.
+/// The maximum number of warnings of each kind. Any further warning only increments the count of
+/// the last one.
 const MAX_WARNINGS: usize = 100;
 
-/// The maximum number of unknown fields, and of unknown events, that are listed.
+/// The maximum length of the report's lists of unknown fields and unknown events.
 const MAX_UNKNOWN: usize = 20;
 
 /// A violation and its location in a trace of several files or runs.
@@ -42,11 +44,11 @@ pub(crate) struct Session {
     checkers: BTreeMap<(TestId, Option<String>), (usize, TraceChecker)>,
     is_merged: bool,
     is_complete: bool,
-    /// The index of the warning for each kind and subject.
+    /// The index in the report of each warning, by kind and subject (such as a field name).
     warned: BTreeMap<(&'static str, String), usize>,
     /// The run of the latest event.
     pub(crate) run: usize,
-    /// The first [`MAX_NAMES`] servers of all runs.
+    /// The server names from all runs. Collection stops once there are [`MAX_NAMES`].
     pub(crate) names: BTreeSet<String>,
     pub(crate) summary: TraceSummary,
     pub(crate) report: TraceReport,
@@ -112,7 +114,7 @@ impl Session {
         Ok(found.into_iter().map(finding).collect())
     }
 
-    /// Adds the warnings that depend on how the runs end.
+    /// Ends all runs, adds warnings for those that stalled, and sorts the warnings by line.
     pub(crate) fn finish(&mut self) {
         self.finish_runs();
         self.warned.clear();
@@ -167,7 +169,7 @@ impl Session {
         self.warn(kind, subject, TraceWarning { place: position, ..warning });
     }
 
-    /// Adds a warning, or counts it with an earlier one of the same kind and subject.
+    /// Adds a warning. If one with the same kind and subject exists, increments its count instead.
     fn warn(&mut self, kind: &'static str, subject: String, warning: TraceWarning) {
         let (key, warnings) = ((kind, subject), &mut self.report.warnings);
         let earlier = self.warned.get(&key).copied().or_else(|| {

@@ -1,5 +1,5 @@
-//! Detects runs that stop making progress. Raft's safety rules allow that, and so does a bad
-//! enough network, so these are warnings rather than violations.
+//! Detects stalls: periods in which the traced cluster makes no progress. A stall breaks no safety
+//! rule, and a bad enough network can cause one, so stalls are warnings rather than violations.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,10 +9,11 @@ use super::knowledge::{ObservedStep, Position};
 use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
 use crate::model::reason::TraceReason;
 
-/// The number of rounds or terms without progress that count as a stall at the end of a run.
+/// The number of rounds or terms without progress that count as a stall if the trace ends in them.
 const ROUNDS_AT_END: usize = 10;
 
-/// The number of rounds or terms without progress that count as a stall in the middle of a run.
+/// The number of rounds or terms without progress that count as a stall if the cluster moves on
+/// afterwards.
 const ROUNDS_MIDWAY: usize = 30;
 
 /// The maximum number of stalls kept per run.
@@ -28,11 +29,11 @@ pub(super) struct Stalls {
     rejections: BTreeMap<String, Rejections>,
     /// For each leader, the entry that it could have committed but has not.
     uncommitted: BTreeMap<String, Uncommitted>,
-    /// The first line of an election in each term.
+    /// The line at which each term's first election started.
     elections: BTreeMap<u64, Position>,
     terms_with_leader: BTreeSet<u64>,
     /// The servers that received a RequestVote of each term.
-    asked: BTreeMap<u64, BTreeSet<String>>,
+    vote_request_receivers: BTreeMap<u64, BTreeSet<String>>,
     /// The terms that each server has been in.
     terms: BTreeMap<String, BTreeSet<u64>>,
     found: Vec<Stall>,
@@ -45,10 +46,11 @@ struct Rejections {
     term: u64,
     prev_index: u64,
     count: usize,
-    /// The number of requests received after the leader had seen another rejection. Requests that
-    /// were sent in a burst do not show that the leader ignores rejections.
+    /// The number of times that the leader repeated the request after receiving a rejection.
+    /// Requests sent in a burst count once, since they do not show that the leader ignores
+    /// rejections.
     rounds: usize,
-    leader_knows: bool,
+    leader_saw_rejection: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -56,7 +58,8 @@ struct Uncommitted {
     since: Position,
     term: u64,
     index: u64,
-    /// The number of acknowledgments that the leader has received since.
+    /// The number of acknowledgments that the leader has received since it could have committed the
+    /// entry.
     replies: usize,
 }
 
@@ -101,15 +104,15 @@ impl Stalls {
         if let Some(message) = step.received()
             && let (ObservedRpc::RequestVote { .. }, Some(term)) = (&message.rpc, message.term)
         {
-            self.asked.entry(term).or_default().insert(step.server.to_owned());
+            self.vote_request_receivers.entry(term).or_default().insert(step.server.to_owned());
         }
         let append =
             step.event.message().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }));
         append.and_then(|message| message.term).into_iter().for_each(|term| self.saw_leader(term));
     }
 
-    /// Returns the stretches of elections without a winner in which a majority took part. A
-    /// partitioned minority holds such elections all the time.
+    /// Returns a stall for each long series of failed elections. A series counts only if a majority
+    /// took part in it, because failed elections are normal in a partitioned minority.
     fn leaderless(&self) -> Vec<Stall> {
         let failed =
             self.elections.iter().filter(|(term, _)| !self.terms_with_leader.contains(term));
@@ -120,8 +123,8 @@ impl Stalls {
             // If a leader was elected afterwards, the stretch may be due to a partition, so count
             // only the elections whose requests reached a majority.
             let reached_majority = |(term, _): &&(u64, Position)| {
-                let asked = self.asked.get(term).map_or(0, BTreeSet::len);
-                self.asked.is_empty() || (asked + 1) * 2 > self.terms.len()
+                let receivers = self.vote_request_receivers.get(term).map_or(0, BTreeSet::len);
+                self.vote_request_receivers.is_empty() || (receivers + 1) * 2 > self.terms.len()
             };
             let is_long = match next_leader(last) {
                 Some(_) => stretch.iter().filter(reached_majority).count() >= ROUNDS_MIDWAY,
@@ -160,19 +163,20 @@ impl Stalls {
                     prev_index: prev.index,
                     count: 0,
                     rounds: 0,
-                    leader_knows: false,
+                    leader_saw_rejection: false,
                 });
-                // Without replies, assume that the leader sees every second rejection.
+                // If the trace does not report replies, assume that the leader sees every second
+                // rejection.
                 let is_assumed =
                     !step.cluster.reports_acks && has_prev.is_some() && streak.count % 2 == 1;
                 streak.rounds +=
-                    usize::from(std::mem::take(&mut streak.leader_knows) || is_assumed);
+                    usize::from(std::mem::take(&mut streak.leader_saw_rejection) || is_assumed);
                 streak.count += 1;
                 self.rejections.insert(step.server.to_owned(), streak);
             }
             ObservedRpc::AppendEntriesReply { success, .. } => {
                 let streak = self.rejections.get_mut(&message.from).filter(|it| it.term == term)?;
-                streak.leader_knows = true;
+                streak.leader_saw_rejection = true;
                 if success {
                     self.rejections.remove(&message.from);
                 }
@@ -232,7 +236,7 @@ impl Rejections {
 
 impl Uncommitted {
     fn stall(&self, leader: &str, rounds: usize) -> Option<Stall> {
-        // Each round of heartbeats brings at least two replies in the usual clusters.
+        // With three or more servers, each round of heartbeats gets at least two replies.
         (self.replies >= 2 * rounds).then(|| {
             let reason = TraceReason::new(key!("trace-stall-commit")).with("server", leader);
             let reason = reason.with("entry", self.index).with("term", self.term);

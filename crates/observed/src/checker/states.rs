@@ -1,5 +1,6 @@
-//! Tracks the states that a server may be in. Each line advances them by the actions of Figure 2
-//! and keeps those that match the reported state. If none is left, no action explains the line.
+//! Tracks the set of states that a server may be in, since a trace reports only part of its state.
+//! For each line, the checker applies the actions of Figure 2 to every state in the set and keeps
+//! the results that match the line. If no state is left, the line violates Figure 2.
 
 use std::collections::BTreeSet;
 
@@ -11,23 +12,25 @@ use crate::model::observation::{
 };
 use crate::model::reason::TraceReason;
 
-/// The maximum number of possible states tracked per server. Beyond it, the checker keeps only what
-/// the current line reports.
+/// The maximum number of possible states tracked per server. If there are more, the checker
+/// discards them and starts over from the state that the current line reports.
 pub const MAX_STATES: usize = 64;
 
-/// The maximum number of expected values listed in a finding.
+/// The maximum number of expected values listed in a violation message.
 const LISTED_VALUES: usize = 4;
 
 /// The states of a server that are consistent with all its lines.
 #[derive(Clone, Debug)]
 pub(crate) struct PossibleStates {
     states: Vec<PossibleState>,
-    /// The last received message. Many implementations log a message before they handle it.
+    /// The last received message. Its effects may show up only on the next line, because many
+    /// implementations log a message before they handle it.
     received: Option<ObservedMessage>,
     /// Whether the server has reported an AppendEntries. If so, it is assumed to report every
     /// change to its log.
     reports_entries: bool,
-    /// The highest term of any AppendEntries that it has received. Another server leads that term.
+    /// The highest term of any AppendEntries that the server has received. That term must have a
+    /// different server as its leader.
     followed_term: Option<u64>,
 }
 
@@ -47,11 +50,10 @@ impl PossibleStates {
         self.states.len()
     }
 
-    /// Advances the states by one line. Unless the trace is complete, unreported steps may precede
-    /// it.
+    /// Advances the states by one line. Unless the trace is declared complete, the server may have
+    /// taken unreported steps before this line.
     ///
-    /// # Errors
-    /// Returns the expected behavior if no action explains the line.
+    /// # Errors Fails if no action of Figure 2 explains the line. The error says what was expected.
     pub(crate) fn advance(
         &mut self,
         line: &Observation,
@@ -75,12 +77,13 @@ impl PossibleStates {
             return Err(TraceReason::new(key!("trace-leader-campaigns")));
         }
         self.narrow(&line.state)?;
-        // Assume a second leader only if nothing else fits. Election Safety reports that case.
+        // Another server leads `followed_term`, so drop the states in which this server leads it
+        // too. If no other state fits, keep them: the Election Safety rule reports that case.
         if !self.states.iter().all(|state| state.is_leader_of(self.followed_term)) {
             self.states.retain(|state| !state.is_leader_of(self.followed_term));
         }
         if let ObservedEvent::Sent(message) = &line.event {
-            self.states.retain_mut(|state| state.sends(message, is_complete));
+            self.states.retain_mut(|state| state.can_send(message, is_complete));
             if self.states.is_empty() {
                 let reason = TraceReason::new(key!("trace-sends-unfit"));
                 return Err(reason.with("other", message.to.as_str()));
@@ -98,8 +101,8 @@ impl PossibleStates {
         });
     }
 
-    /// Keeps the states that match the report, one variable at a time. The first variable that
-    /// matches no state is reported as wrong.
+    /// Keeps the states that match the reported state, one variable at a time. The first variable
+    /// that matches no state is reported as wrong.
     fn narrow(&mut self, reported: &ObservedState) -> Result<(), TraceReason> {
         for variable in &PossibleState::VARIABLES {
             if !self.states.iter_mut().any(|state| (variable.narrow_to)(state, reported)) {
@@ -118,7 +121,7 @@ impl PossibleStates {
         Ok(())
     }
 
-    /// Removes the states that a more general state includes.
+    /// Removes each state that is a special case of another state in the set.
     fn drop_covered(&mut self) {
         let mut retained: Vec<PossibleState> = Vec::new();
         for state in self.states.drain(..) {

@@ -1,6 +1,7 @@
-//! The Raft trace of microsoft/CCF. A received message is logged with the state before it is
-//! handled. Log contents are ignored, because CCF drops unsigned entries, which Figure 2 does not
-//! allow. The 2023 version of the format uses other field names.
+//! Parses the Raft trace that microsoft/CCF writes. When CCF logs a received message, it reports
+//! the server's state from before the message is handled. Log contents are ignored, because CCF
+//! drops unsigned entries, which Figure 2 does not allow. The 2023 version of the format uses other
+//! field names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -78,7 +79,7 @@ pub(super) struct CcfFormat;
 
 impl TraceFormat for CcfFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
-        // In a node's other log lines, `msg` is a string.
+        // Skip the node's ordinary log lines. Their `msg` is a string, so they would not parse.
         if !has_tag(line) {
             return Ok(LineContent::default());
         }
@@ -109,17 +110,18 @@ fn observations(mut event: CcfEvent) -> Vec<Observation> {
     let message = |from: String, to: String| {
         message.map(|(term, rpc)| ObservedMessage { id: None, from, to, term, rpc })
     };
-    let own = server.clone();
+    let this_server = server.clone();
     match (event.from_node_id, event.to_node_id) {
         (Some(from), None) if event.function.starts_with("recv_") => {
-            let received = message(from, own).map(ObservedEvent::Received).unwrap_or_default();
+            let received =
+                message(from, this_server).map(ObservedEvent::Received).unwrap_or_default();
             vec![
                 observation(ObservedEvent::Other, after),
                 observation(received, ObservedState::default()),
             ]
         }
         (None, Some(to)) if event.function.starts_with("send_") => {
-            let sent = message(own, to).map(ObservedEvent::Sent).unwrap_or_default();
+            let sent = message(this_server, to).map(ObservedEvent::Sent).unwrap_or_default();
             vec![observation(sent, after)]
         }
         (from, to) if event.function.starts_with("drop_") => {
@@ -158,7 +160,7 @@ impl CcfPacket {
         self.election_type.as_deref() == Some("PreVote") || plain(&self.msg).contains("pre_vote")
     }
 
-    /// Returns the term, if the receiver must adopt it, and the RPC.
+    /// Returns the packet's term and RPC. The term is `None` if the receiver need not adopt it.
     fn rpc(self) -> (Option<u64>, ObservedRpc) {
         let rpc = match (plain(&self.msg).as_str(), self.vote_granted) {
             _ if self.is_pre_vote() => ObservedRpc::Other,

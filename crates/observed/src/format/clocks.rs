@@ -13,10 +13,10 @@ use crate::model::reason::TraceReason;
 /// The memory limit for buffered events, in bytes.
 const MAX_BUFFERED_BYTES: usize = 600 << 20;
 
-/// The number of characters kept of an event's text.
+/// The length, in characters, to which an event's text is truncated.
 const MAX_CHARS: usize = 200;
 
-/// The number of known events of each host.
+/// A vector clock: one event counter for each host.
 pub(super) type VectorClock = BTreeMap<String, u64>;
 
 /// Parses a vector clock, whose quotes may be escaped.
@@ -44,12 +44,13 @@ impl ClockedEvent {
     }
 }
 
-/// The events of a log.
+/// The buffered events of a log. A log may hold several executions of the traced program, each with
+/// its own clocks.
 #[derive(Default)]
 pub(super) struct ClockedEvents {
     hosts: Vec<String>,
     /// The events of the current execution.
-    open: Vec<ClockedEvent>,
+    current: Vec<ClockedEvent>,
     /// The events of finished executions in causal order, each with the host and position of its
     /// remote predecessors.
     ordered: VecDeque<(ClockedEvent, Vec<(usize, usize)>)>,
@@ -67,7 +68,7 @@ impl ClockedEvents {
         if !clock.contains_key(host) {
             return Err(TraceReason::new(key!("trace-clock-host")).with("host", host));
         }
-        let clock = clock.iter().map(|(host, count)| Ok((self.number(host)?, *count)));
+        let clock = clock.iter().map(|(host, count)| Ok((self.host_index(host)?, *count)));
         let mut clock = clock.collect::<Result<Vec<_>, TraceReason>>()?;
         clock.sort_unstable();
         let text = text::shortened(text.trim(), MAX_CHARS);
@@ -75,12 +76,12 @@ impl ClockedEvents {
         if self.bytes > MAX_BUFFERED_BYTES {
             return Err(TraceReason::new(key!("trace-full")).with("max", MAX_BUFFERED_BYTES >> 20));
         }
-        let host = self.number(host)?;
-        self.open.push(ClockedEvent { origin, host, clock, text });
+        let host = self.host_index(host)?;
+        self.current.push(ClockedEvent { origin, host, clock, text });
         Ok(())
     }
 
-    fn number(&mut self, host: &str) -> Result<usize, TraceReason> {
+    fn host_index(&mut self, host: &str) -> Result<usize, TraceReason> {
         if let Some(number) = self.hosts.iter().position(|known| known == host) {
             return Ok(number);
         }
@@ -93,7 +94,7 @@ impl ClockedEvents {
 
     /// Ends the current execution. The clocks of the next one start from zero.
     pub(super) fn end_execution(&mut self) {
-        let mut events = mem::take(&mut self.open);
+        let mut events = mem::take(&mut self.current);
         let mut predecessors = direct_predecessors(&events);
         if predecessors
             .iter()
@@ -106,7 +107,8 @@ impl ClockedEvents {
         let hosts: Vec<usize> = events.iter().map(|event| event.host).collect();
         let first = self.ordered.len();
         for (nth, (event, preceding)) in events.into_iter().zip(predecessors).enumerate() {
-            // Inconsistent clocks must not produce an arrow from a later event.
+            // If the clocks are inconsistent, a predecessor may come later in the order. Drop it,
+            // so that the diagram shows no message going back in time.
             let senders = preceding.into_iter().filter(|it| *it < nth && hosts[*it] != event.host);
             let senders = senders.map(|sender| (hosts[sender], first + sender)).collect();
             self.ordered.push_back((event, senders));
@@ -151,7 +153,8 @@ fn sort_by_lamport_time(
     events: Vec<ClockedEvent>,
     predecessors: &[Vec<usize>],
 ) -> Vec<ClockedEvent> {
-    // The sum of a clock grows along every causal chain, so it gives a topological order.
+    // The sum of a clock's counters grows along every causal chain, so sorting by it gives a
+    // topological order.
     let clock_sum = |it: &ClockedEvent| it.clock.iter().fold(0, |sum, it| it.1.saturating_add(sum));
     let mut order: Vec<(u64, usize)> = events.iter().map(clock_sum).zip(0..).collect();
     order.sort_unstable();

@@ -1,5 +1,5 @@
-//! The ordinary log of etcd and of other users of etcd-io/raft, as text or JSON. It reports
-//! elections and restarts, but not replication.
+//! Parses the ordinary text or JSON log of etcd and other programs that use etcd-io/raft. This log
+//! reports elections and restarts, but not replication.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,8 +15,9 @@ use crate::model::reason::TraceReason;
 
 #[derive(Default)]
 pub(super) struct EtcdLogFormat {
-    /// The servers that each candidate has asked for a vote, by group and candidate. Together with
-    /// the candidate they are its configuration, even in a log that starts after the last change.
+    /// The servers that each candidate has asked for a vote, by group and candidate. These servers
+    /// plus the candidate make up the cluster, so the membership is known even if the log starts
+    /// after the last configuration change.
     voters: BTreeMap<(Option<String>, String), BTreeSet<String>>,
 }
 
@@ -104,13 +105,13 @@ impl EtcdLogFormat {
 /// into the voter's previous state and the request.
 fn vote(line: &str) -> Option<Vec<Observation>> {
     let (server, rest) = id_before(line, " [logterm")?;
-    let (own, request) = rest.split_once(']')?;
+    let (voter, request) = rest.split_once(']')?;
     let granted = id_after(request, " cast MsgVote for ");
     let from = granted.clone().or_else(|| id_after(request, " rejected MsgVote from "))?;
     let before = ObservedState {
         term: number(request, " at term"),
-        log: ObservedLog::ending(number(own, "index")?, number(own, ":")).map(Into::into),
-        voted_for: id_after(own, "vote: ").map(|vote| Some(vote).filter(|vote| vote != "0")),
+        log: ObservedLog::ending(number(voter, "index")?, number(voter, ":")).map(Into::into),
+        voted_for: id_after(voter, "vote: ").map(|vote| Some(vote).filter(|vote| vote != "0")),
         ..ObservedState::default()
     };
     let voted_for = granted.map(Some).or_else(|| before.voted_for.clone());
@@ -143,7 +144,7 @@ fn is_id(word: &&str) -> bool {
     (1..=16).contains(&word.len()) && word.bytes().all(|it| matches!(it, b'0'..=b'9' | b'a'..=b'f'))
 }
 
-/// Returns the server ID that precedes `marker`, and the text that follows it.
+/// Returns the server ID before `marker`, and the text after `marker`.
 fn id_before<'a>(line: &'a str, marker: &str) -> Option<(String, &'a str)> {
     let (before, rest) = line.split_once(marker)?;
     let id = before.rsplit([' ', '"', '\t']).next().filter(is_id)?;

@@ -1,5 +1,6 @@
-//! The state trace of etcd-io/raft. A received message is logged with the state before it is
-//! handled, and a log is reported only by its last index.
+//! Parses the state trace that etcd-io/raft writes. When etcd logs a received message, it reports
+//! the server's state from before the message is handled. It reports only the last index of a Raft
+//! log, not the entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -64,8 +65,8 @@ const NO_VOTE: &str = "0";
 
 #[derive(Default)]
 pub(super) struct EtcdFormat {
-    /// Each server's term and vote at its last `Ready`. Only then does etcd persist them and send
-    /// its messages.
+    /// Each server's term and vote at its last `Ready`. etcd persists its state and sends messages
+    /// only at a `Ready`, so a crash may lose any later change.
     persisted: BTreeMap<String, ObservedState>,
 }
 

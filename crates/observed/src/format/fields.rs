@@ -1,5 +1,6 @@
-//! Lenient parsing of a native trace line. Field names may use any common spelling, and a value
-//! of the wrong type is kept for a warning instead of failing the whole line.
+//! Lenient parsing of a line in our own trace format (`docs/trace-format.md`). Field names may use
+//! any common spelling. A value of the wrong type does not fail the whole line: it is kept so that
+//! the caller can warn about it.
 
 use std::fmt;
 
@@ -34,14 +35,14 @@ impl Normalized {
 pub(super) enum Meaning {
     /// A documented field, by its documented name.
     Field(&'static str),
-    /// Another word for a field. It counts only if the field itself is absent.
+    /// An alternative name for a field. It is used only if the documented name is absent.
     Synonym(&'static str),
-    /// A field that is expected and not needed.
+    /// A common field that the checker does not need, such as a logger's `level`.
     Ignored,
     Unknown,
 }
 
-/// Looks up a key of the line itself.
+/// Looks up a top-level key of a trace line.
 pub(super) fn line_key(name: &str) -> Meaning {
     use Meaning::{Field, Ignored, Synonym, Unknown};
     match Normalized::new(name).bytes() {
@@ -138,7 +139,7 @@ pub(super) struct Fields {
     pub(super) unknown: Vec<String>,
     /// The number of keys, including unknown and ignored ones.
     pub(super) count: usize,
-    /// The fields that appear twice with different values. The first value counts.
+    /// The fields that appear twice with different values. The first value is used.
     pub(super) duplicates: Vec<&'static str>,
 }
 
@@ -162,7 +163,7 @@ impl Fields {
         }
     }
 
-    /// Returns whether a field is present only under another word, such as `node` for `server`.
+    /// Returns whether a field is present only under a synonym, such as `node` for `server`.
     pub(super) fn is_synonym(&self, name: &'static str) -> bool {
         self.known.iter().any(|(_, meaning, _)| *meaning == Meaning::Synonym(name))
     }
@@ -220,7 +221,8 @@ impl Visitor<'_> for KeySeed {
     }
 }
 
-/// Accepts any JSON value. An array is read as log entries, and an object with these keys.
+/// Accepts any JSON value. An array is read as a list of log entries. An object's keys are looked
+/// up with the wrapped function.
 struct Lenient(fn(&str) -> Meaning);
 
 impl<'de> DeserializeSeed<'de> for Lenient {

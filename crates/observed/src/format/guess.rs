@@ -1,15 +1,18 @@
-//! Guesses the kind of a file in no known trace format, and what it lacks.
+//! Builds the error message for a file that is not in any known trace format. The message guesses
+//! what kind of file it is and says what is missing.
 
 use text::key;
 
 use super::json::keys;
 use crate::model::reason::TraceReason;
 
-/// The number of lines sampled, and the number of fields listed in the advice.
+/// The number of lines on which the guess is based.
 const SAMPLED_LINES: usize = 50;
+
+/// The maximum number of the file's JSON fields that the message lists.
 const LISTED_FIELDS: usize = 8;
 
-/// Guesses a file's kind from its beginning, with advice on turning it into a trace.
+/// Guesses what kind of file starts with this text, and returns advice on turning it into a trace.
 #[must_use]
 pub fn guess_at(beginning: &str) -> TraceReason {
     let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());
@@ -21,9 +24,9 @@ pub fn guess_at(beginning: &str) -> TraceReason {
         None => key!("trace-guess-empty"),
         _ if beginning.contains('\0') => key!("trace-guess-binary"),
         Some(first) if matches!(*first, "[" | "{") || first.starts_with("[{") => {
-            return other_objects(&[&lines.concat()]);
+            return describe_unknown_json(&[&lines.concat()]);
         }
-        _ if most_lines(is_object) => return other_objects(&lines),
+        _ if most_lines(is_object) => return describe_unknown_json(&lines),
         _ if most_lines(is_lab_log) => key!("trace-guess-labs"),
         _ if most_lines(|line| line.contains('\t')) => key!("trace-guess-columns"),
         _ => key!("trace-guess-text"),
@@ -34,7 +37,7 @@ fn is_object(line: &str) -> bool {
     line.starts_with('{') && keys(line).next().is_some()
 }
 
-fn other_objects(lines: &[&str]) -> TraceReason {
+fn describe_unknown_json(lines: &[&str]) -> TraceReason {
     let first = lines.iter().copied().find(|line| keys(line).next().is_some()).unwrap_or_default();
     let present: Vec<&str> = keys(first).take(LISTED_FIELDS).collect();
     let mut missing = vec!["server", "event"];

@@ -1,5 +1,5 @@
-//! The log of hashicorp/raft, as in Consul, Vault and Nomad, as text or JSON. It reports role
-//! changes and the terms of elections.
+//! Parses the text or JSON log of hashicorp/raft, which Consul, Vault and Nomad use. This log
+//! reports role changes and the terms of elections.
 
 use std::collections::BTreeMap;
 
@@ -13,9 +13,9 @@ use crate::model::reason::TraceReason;
 #[derive(Default)]
 pub(super) struct HashicorpFormat {
     file: String,
-    /// The only server that each container or file has named, or `None` if it has named several.
+    /// The server that logs to each container or file, or `None` if several servers log to it.
     servers: BTreeMap<String, Option<String>>,
-    /// The node ID of each address whose server first logged under that ID.
+    /// Maps a server's address to its node ID, if the server logged under that ID first.
     node_ids: BTreeMap<String, String>,
     /// The term of each server's current election. Most lines omit it.
     elections: BTreeMap<String, u64>,
@@ -61,8 +61,9 @@ impl TraceFormat for HashicorpFormat {
 }
 
 impl HashicorpFormat {
-    /// Returns the server that wrote the line. That is ambiguous only for `election won` in a log
-    /// of several servers, and `entering leader state` then follows with an address.
+    /// Returns the server that wrote the line, or `None` if that is ambiguous. This happens for
+    /// `election won` in a log shared by several servers. Skipping that line is harmless, because
+    /// `entering leader state` follows and includes an address.
     fn server(&mut self, line: &str) -> Option<String> {
         let source = wrappers::container(line).unwrap_or(&self.file);
         let address = line.split_once("Node at ").and_then(|(_, rest)| rest.split(' ').next());

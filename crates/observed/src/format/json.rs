@@ -14,7 +14,8 @@ pub(super) fn object_starts(line: &str) -> impl Iterator<Item = usize> {
     starts.filter(|at| line[at + 1..].trim_start().starts_with('"'))
 }
 
-/// Returns whether a line has an object with these keys at any depth. It need not be valid JSON.
+/// Returns whether a line has an object with these keys at any depth. The line need not be valid
+/// JSON.
 pub(super) fn has_keys(line: &str, names: &[&str]) -> bool {
     names.iter().all(|name| keys(line).any(|key| key == *name))
 }
@@ -26,8 +27,8 @@ pub(super) fn keys(line: &str) -> impl Iterator<Item = &str> {
     parts.filter(|(_, after)| after.trim_start().starts_with(':')).map(|(name, _)| name)
 }
 
-/// Parses the first object in a line and converts it with `convert`. Other output is skipped, and
-/// so is invalid JSON, with a warning.
+/// Parses the first object in a line and converts it with `convert`. A line without an object is
+/// skipped silently, and a line with invalid JSON is skipped with a warning.
 pub(super) fn read_object<'a, T: Deserialize<'a>>(
     line: &'a str,
     convert: impl FnOnce(T) -> Result<LineContent, TraceReason>,

@@ -1,4 +1,5 @@
-//! The interface shared by all formats: they parse the lines of a file into observations.
+//! The trait that every trace format implements, and the result of parsing one line. A line yields
+//! observations, each of which is an event at a server together with the server's state.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -21,16 +22,17 @@ pub(crate) struct LineOrigin {
     /// The line number, starting at 1.
     pub(crate) number: usize,
     pub(crate) bytes: Range<u64>,
-    /// The start of the text, if `bytes` does not locate it in the file, as after decompression.
+    /// A copy of the start of the line. It is set only if the line cannot be read back from the
+    /// file through `bytes`, for example because the file is compressed.
     pub(crate) text: Option<String>,
 }
 
 /// The parsed content of a line.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct LineContent {
-    /// The events that the line reports, all at one server. Empty for other output.
+    /// The events that the line reports, all at one server. Empty if the line is unrelated output.
     pub(crate) observations: Vec<Observation>,
-    /// The timestamp, as written.
+    /// The timestamp, exactly as the line spells it.
     pub(crate) time: Option<String>,
     #[serde(skip)]
     pub(crate) metadata: LineMetadata,
@@ -43,28 +45,30 @@ pub(crate) struct LineMetadata {
     pub(crate) is_complete: bool,
     /// The options enabled from here on.
     pub(crate) options: Option<TraceOptions>,
-    /// The options implied by the names in the line.
+    /// The extensions that the line's role or message type implies, such as pre-vote.
     pub(crate) used_options: Vec<TraceOption>,
-    /// The reply that this step sends, in a format that has no line for it.
+    /// The reply that this step sends, if the format does not log replies on lines of their own.
     pub(crate) reply: Option<ObservedMessage>,
     /// The reason why `raft.tla` rejects the line, in a trace written for that specification.
     pub(crate) tla_error: Option<TraceReason>,
     /// Whether a crash undid the server's latest steps before any other server saw their effects.
     pub(crate) rolls_back: bool,
-    /// The Raft group, in a log of several.
+    /// The Raft group, if the log covers several groups.
     pub(crate) group: Option<String>,
     /// An ID of the server process, which changes with every restart.
     pub(crate) instance: Option<String>,
-    /// The test during which the line was written, and its name as far as it is known yet.
+    /// The test during which the line was written.
     pub(crate) test: TestId,
+    /// The name of that test, if it has been printed yet.
     pub(crate) test_name: Option<Rc<str>>,
     /// The progress of the state machine, if the line reports it without a request ID.
     pub(crate) applied: Option<Applied>,
-    /// A term that has a leader, according to a server other than that leader.
+    /// A term that is known to have a leader, because a follower logged that it learned of one.
     pub(crate) term_with_leader: Option<u64>,
-    /// The end of the step within the line, which may hold further steps.
+    /// The byte offset in the line at which this step ends. More steps may follow on the same line.
     pub(crate) consumed: Option<usize>,
-    /// Whether this counts as a line of the file, which blank lines and pseudo-lines do not.
+    /// Whether this counts toward the number of lines read. Blank lines do not, and neither do the
+    /// synthetic lines that only carry notices.
     pub(crate) is_line: bool,
     /// Whether the format used the line although it yields no event here, for example by keeping
     /// it for [`TraceFormat::next_buffered`].
@@ -81,11 +85,11 @@ pub(crate) enum Applied {
     Snapshot(u64),
 }
 
-/// Something about the input that the user should know, because it limits the check.
+/// A problem with the input that limits the check and is reported to the user.
 #[derive(Clone, Debug)]
 pub(crate) enum Notice {
     UnknownField(String),
-    /// An event or a message type without a special meaning.
+    /// An event name or message type that the checker does not recognize.
     UnknownEvent(String),
     /// A field whose value is missing or unusable.
     Unusable(&'static str, TraceReason),
@@ -102,7 +106,7 @@ pub(crate) enum Notice {
 }
 
 impl LineContent {
-    /// Returns the content of a line that a format keeps until the end of the file.
+    /// Returns a placeholder for a line whose event is buffered until the end of the file.
     pub(super) fn buffered() -> Self {
         LineMetadata { is_buffered: true, ..LineMetadata::default() }.into()
     }
@@ -125,10 +129,12 @@ pub(crate) type ParsedLine = (LineOrigin, LineContent);
 
 /// A stateful parser for one trace format.
 pub(crate) trait TraceFormat {
-    /// Supplies the file's name, for lines that name no server, and the file's first lines.
+    /// Gives the parser the file's name and its first lines. The name is the default server for
+    /// lines that do not name one.
     fn name_file(&mut self, _name: &str, _sample: &[String]) {}
 
-    /// Parses a line that is `raw` in the file and `line` without wrappers and color codes.
+    /// Parses the next line, given in two forms: `raw` is the line as it appears in the file, and
+    /// `line` has color codes and any log collector's JSON wrapper removed.
     fn read_wrapped(
         &mut self,
         _raw: &str,

@@ -28,10 +28,10 @@ use self::shiviz::ShiVizFormat;
 pub use self::shiviz::is_parser;
 use crate::model::reason::TraceMistake;
 
-/// The number of recognized lines that decide the format.
+/// The number of recognized lines on which format detection is based.
 const DECIDING_LINES: usize = 50;
 
-/// A test for one of a format's lines, and the format's constructor.
+/// A predicate that recognizes a line in some format, and a constructor for that format's parser.
 type Detector = (fn(&str) -> bool, fn() -> Box<dyn TraceFormat>);
 
 /// The formats that can be recognized from one line. The more specific ones come first.
@@ -56,8 +56,8 @@ pub(crate) fn format_of_lines<'a>(
     let lines = lines.inspect(|line| has_bare_step = has_bare_step || native::is_step(line));
     let matches = lines.filter_map(|line| FORMATS.iter().position(|(is_step, _)| is_step(line)));
     matches.take(DECIDING_LINES).for_each(|format| counts[format] += 1);
-    // A trace has more detail than the ordinary log that may be mixed in with it, so two lines of
-    // a trace outweigh any number of log lines.
+    // The formats before `FIRST_LOG` are traces, and the rest are ordinary application logs. A file
+    // may mix both. A trace has more detail, so two trace lines outweigh any number of log lines.
     const FIRST_LOG: usize = 5;
     let has_trace = counts[..FIRST_LOG].iter().any(|count| *count > 1);
     let candidates =
@@ -67,7 +67,8 @@ pub(crate) fn format_of_lines<'a>(
     (*count > 0).then(create).or_else(fallback)
 }
 
-/// Detects the format from a file's first lines, and from its unprocessed beginning.
+/// Detects the format from a file's first lines. If no line is recognized, checks whether the raw
+/// text in `beginning` is a ShiViz log.
 pub(crate) fn format_of(
     lines: &[String],
     beginning: &str,

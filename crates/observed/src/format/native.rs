@@ -1,4 +1,5 @@
-//! The native format, documented in `docs/trace-format.md`.
+//! Parses our own trace format, which `docs/trace-format.md` documents. Each step is a JSON object
+//! with a server, an event and as much of the server's state as is known.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,22 +23,23 @@ const VERSION: u64 = 1;
 /// The fields that apply to the whole trace.
 const HEADER: [&str; 3] = ["version", "complete", "options"];
 
-/// The fields that mark a line with an unknown event as a step.
+/// The Raft state fields. A line that has one of them is a step even if its event is unknown.
 const STATE: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
-/// The number of objects per line that are tried as a step.
+/// The maximum number of JSON objects per line that the parser tries to read as a step.
 const MAX_ATTEMPTS: usize = 8;
 
-/// The maximum number of unrecognized role values whose meaning is learned.
+/// The maximum number of entries in [`NativeFormat::role_codes`].
 const MAX_ROLE_CODES: usize = 8;
 
-/// Returns whether a line has the keys of a step. It need not be valid JSON.
+/// Returns whether a line has the keys of a step. The line need not be valid JSON.
 pub(super) fn is_step(line: &str) -> bool {
     has_field(line, &["event"]) && has_field(line, &["server", "term"])
 }
 
-/// Returns whether a line is a step with Raft state or a known event. An application's own log
-/// lines may have `server` and `event` too, as Consul's do.
+/// Returns whether a line is a step with Raft state or a known event. This is stricter than
+/// [`is_step`], because an application's own log lines may have `server` and `event` keys too, as
+/// Consul's do.
 pub(super) fn is_raft_step(line: &str) -> bool {
     let has_known_event = |start: usize| {
         let Ok((fields, _)) = Fields::parse(&line[start..]) else { return false };
@@ -58,7 +60,8 @@ fn has_field(line: &str, names: &[&str]) -> bool {
 pub(super) struct NativeFormat {
     /// Whether a step has been read, which ends the header.
     has_begun: bool,
-    /// The server of a line that names none. It is cleared once a line does name one.
+    /// The server for lines without a `server` field, derived from the file name. It is cleared as
+    /// soon as any line has that field.
     default_server: Option<String>,
     /// The meaning of role values such as `2`, learned from events that imply a role.
     role_codes: BTreeMap<String, ObservedRole>,
@@ -89,7 +92,8 @@ impl TraceFormat for NativeFormat {
                     let is_nested = start < parsed_until;
                     if let Some(mut content) = self.read_object(&fields, is_nested, &mut problem)? {
                         content.metadata.consumed = Some(start + len);
-                        // A torn line can hold half a step before a whole one.
+                        // After an interrupted write, a line can hold half a step followed by a
+                        // complete one. Warn about the damaged half.
                         let torn = problem.filter(|_| !is_nested && is_step(&line[..start]));
                         content.metadata.notices.extend(torn.map(Notice::Unreadable));
                         return Ok(content);
@@ -132,19 +136,20 @@ impl NativeFormat {
     ) -> Result<Option<LineContent>, TraceReason> {
         let (server, event) = (fields.json("server"), fields.json("event"));
         let has_state = STATE.iter().any(|it| fields.get(it).is_some());
-        // An application's own log line may have `node` or `event` too, and must not add a server.
-        let is_ours = server.is_some() && !fields.is_synonym("server")
+        // An application's own log line may have a `node` or `event` key too. Mistaking it for a
+        // step would add a nonexistent server to the cluster.
+        let is_trace_line = server.is_some() && !fields.is_synonym("server")
             || event
                 .and_then(Value::as_str)
                 .is_some_and(|it| has_state || !event_kind(it).is_empty());
         let is_header =
             !is_nested && HEADER.iter().filter_map(|it| fields.get(it)).count() == fields.count;
         // Check the version first, because a later version may change any field.
-        let mut metadata = match !self.has_begun && (is_ours || is_header) {
+        let mut metadata = match !self.has_begun && (is_trace_line || is_header) {
             true => header(fields)?,
             false => LineMetadata::default(),
         };
-        if !is_ours {
+        if !is_trace_line {
             return Ok(is_header.then(|| metadata.into()));
         }
         let default = self.default_server.clone().filter(|_| server.is_none());
@@ -162,7 +167,7 @@ impl NativeFormat {
             step.notice(Notice::UnknownEvent(event.clone()));
         }
         let observation = step.observation(self.role(&step));
-        step.describe(&mut metadata);
+        step.fill_metadata(&mut metadata);
         metadata.notices = step.notices.into_inner();
         let time = fields.json("time").map(plain);
         Ok(Some(LineContent { observations: observation.into_iter().collect(), time, metadata }))
@@ -230,7 +235,8 @@ fn name(value: &Value) -> Option<String> {
     }
 }
 
-/// Parses a value as a vote. Returns `None` if it is not a server name.
+/// Parses a `votedFor` value. Returns `Some(None)` for the common ways to write "no vote", and
+/// `None` if the value has the wrong type.
 fn vote(value: &Value) -> Option<Option<String>> {
     let is_none =
         |name: &str| matches!(name, "" | "-1" | "nil" | "<nil>" | "null" | "None" | "none");
@@ -277,7 +283,7 @@ impl Step<'_> {
         self.notices.borrow_mut().push(notice);
     }
 
-    /// Warns about an unusable value. `key` is the text that says what was expected.
+    /// Warns about an unusable value. `key` selects the message that says what was expected.
     fn warn(&self, field: &'static str, value: &Value, key: Key) {
         let reason = TraceReason::new(key).with("field", field);
         self.notice(Notice::Unusable(
@@ -359,7 +365,7 @@ impl Step<'_> {
     }
 
     /// Fills in the metadata that does not depend on the event.
-    fn describe(&self, metadata: &mut LineMetadata) {
+    fn fill_metadata(&self, metadata: &mut LineMetadata) {
         let message = self.message_fields();
         for (prefix, fields) in [("", Some(self.fields)), ("message.", message)] {
             for name in fields.iter().flat_map(|it| &it.unknown) {
@@ -389,7 +395,8 @@ impl Step<'_> {
     fn observation(&self, role: Option<ObservedRole>) -> Option<Observation> {
         let server = self.server.to_owned();
         if self.kind == "drop" {
-            // A loss may be logged by the network, which does not know the server's state.
+            // A dropped message may be logged by the test network, which does not know the server's
+            // state.
             let event = ObservedEvent::Lost(self.message()?);
             return Some(Observation { server, event, state: ObservedState::default() });
         }
@@ -419,16 +426,17 @@ impl Step<'_> {
 
     fn message(&self) -> Option<ObservedMessage> {
         let fields = self.require("message", self.message_fields())?;
-        let own = || Some(self.server.to_owned());
+        let this_server = || Some(self.server.to_owned());
         let sender = || self.name("from").or_else(|| name(fields.json("from")?));
         let (from, to) = match self.kind {
-            "send" => (own(), self.name("to")),
-            "receive" => (sender(), own()),
-            _ => (sender().or_else(own), self.name("to").or_else(own)),
+            "send" => (this_server(), self.name("to")),
+            "receive" => (sender(), this_server()),
+            _ => (sender().or_else(this_server), self.name("to").or_else(this_server)),
         };
         let (from, to) = (self.require("from", from)?, self.require("to", to)?);
         let rpc = self.rpc(fields).unwrap_or(ObservedRpc::Other);
-        // The term of a message outside Figure 2 need not be adopted.
+        // Ignore the term of a message that Figure 2 does not define, such as a pre-vote, because
+        // the receiver need not adopt it.
         let term = self.number(fields, "term").filter(|_| rpc != ObservedRpc::Other);
         Some(ObservedMessage { id: fields.json("id").map(plain), from, to, term, rpc })
     }
@@ -512,10 +520,13 @@ impl Step<'_> {
             return Some(ObservedLog { first, terms });
         }
         // In a line about a message, `lastLogIndex` may describe the candidate's log.
-        let is_own =
+        let describes_own_log =
             !matches!(self.kind, "send" | "receive") && self.fields.get("lastIndex").is_none();
-        let names =
-            if is_own { ["lastLogIndex", "lastLogTerm"] } else { ["lastIndex", "lastTerm"] };
+        let names = if describes_own_log {
+            ["lastLogIndex", "lastLogTerm"]
+        } else {
+            ["lastIndex", "lastTerm"]
+        };
         let (index, term) = self.entry(self.fields, names);
         ObservedLog::ending(index?, term)
     }
@@ -527,9 +538,10 @@ impl Step<'_> {
             Some(Value::Object(all)) => {
                 all.iter().map(|(name, next)| (name.clone(), next)).collect()
             }
-            // Array indexes are server names, provided that this server's name is one of them.
+            // Treat the array indexes as server names, but only if this server's own name is a
+            // valid index.
             Some(Value::Array(all))
-                if self.server.parse().is_ok_and(|own: usize| own < all.len()) =>
+                if self.server.parse().is_ok_and(|index: usize| index < all.len()) =>
             {
                 all.iter().enumerate().map(|(nth, next)| (nth.to_string(), next)).collect()
             }

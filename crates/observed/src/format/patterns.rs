@@ -24,14 +24,15 @@ pub const MAX_DESCRIPTION_BYTES: usize = 1 << 16;
 /// The maximum number of patterns.
 const MAX_PATTERNS: usize = 32;
 
-/// The number of bytes at the start of a line that patterns are matched against.
+/// Patterns are matched against only this many bytes at the start of a line.
 const MAX_MATCHED_BYTES: usize = 1 << 11;
 
 /// A set of patterns that turns a plain-text log into a trace.
 #[derive(Debug)]
 pub struct TraceDescription {
     lines: Vec<Pattern>,
-    /// A ShiViz parser expression, which replaces the patterns.
+    /// A ShiViz parser expression (the regular expression that ShiViz uses to split a log into
+    /// events). If it is set, there are no other patterns.
     parser: Option<Regex>,
 }
 
@@ -49,7 +50,7 @@ struct Pattern {
 /// The byte range and name of each field in a line, from left to right.
 pub type RecognizedFields = Vec<(Range<usize>, &'static str)>;
 
-/// A field of `docs/trace-format.md`.
+/// An entry of [`FIELDS`].
 type TraceField = &'static (&'static str, TraceFieldKind, bool);
 
 /// The type of a field's value.
@@ -75,7 +76,8 @@ impl TraceFieldKind {
     }
 }
 
-/// The fields, and whether they belong to a message.
+/// The fields that a pattern can set: the name in `docs/trace-format.md`, the type, and whether the
+/// field belongs to the line's `message` object.
 const FIELDS: [(&str, TraceFieldKind, bool); 30] = [
     ("server", TraceFieldKind::Text, false),
     ("event", TraceFieldKind::Text, false),
@@ -213,7 +215,8 @@ impl TraceFormat for PatternFormat {
         self.native.name_file(name, &lines.collect::<Vec<_>>());
     }
 
-    /// Tries the raw line first, because a pattern may spell out the wrapper or the color codes.
+    /// Tries the raw line first, because a pattern may be written to match the JSON wrapper or the
+    /// color codes too.
     fn read_wrapped(
         &mut self,
         raw: &str,
@@ -275,7 +278,7 @@ impl Pattern {
         ranges
     }
 
-    /// Converts a match to a JSON line as in `docs/trace-format.md`.
+    /// Converts a match to a JSON object in the format of `docs/trace-format.md`.
     fn object(&self, found: &Captures) -> Result<Value, TraceReason> {
         let (mut fields, mut message) = (Map::new(), Map::new());
         let mut put = |&(name, _, is_in_message): TraceField, value: Value| {
@@ -325,7 +328,7 @@ fn expand_placeholders(pattern: &str) -> Result<String, TraceReason> {
     Ok(expanded + rest)
 }
 
-/// Returns a pattern that matches this line with any numbers in place of its own.
+/// Returns a pattern that matches this line literally, except that each number becomes `\d+`.
 #[must_use]
 pub fn pattern_for(line: &str) -> String {
     let mut pattern = String::new();
@@ -351,7 +354,7 @@ pub fn pattern_for(line: &str) -> String {
 /// Parses a leading `name=value` constant and returns it with the rest of the line.
 fn parse_constant(rest: &str) -> Option<(TraceField, Result<Value, TraceReason>, &str)> {
     let (word, after) = rest.trim_start().split_once(char::is_whitespace)?;
-    // `term={term}` and `term=\d+` already belong to the regular expression.
+    // `term={term}` and `term=\d+` are not constants, but the start of the regular expression.
     let (name, value) =
         word.split_once('=').filter(|(_, value)| !value.contains(['{', '(', '[', '\\']))?;
     let field = field(name).ok()?;

@@ -1,5 +1,6 @@
-//! The INFO log of tikv/raft-rs, in TiKV and elsewhere: elections and restarts, but no replication.
-//! A line's text is followed by fields, as `[term=5]`, `term: 5` or in JSON.
+//! Parses the INFO log of TiKV and other programs that use tikv/raft-rs. This log reports elections
+//! and restarts, but not replication. Each line has a message followed by fields, which are written
+//! as `[term=5]`, as `term: 5` or in JSON.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ use crate::model::reason::TraceReason;
 
 pub(super) struct RaftRsFormat;
 
-/// A server's events in one line, each with its state afterwards.
+/// The events that one line reports, each with the server's state after the event.
 type Steps = Vec<(ObservedEvent, ObservedState)>;
 
 /// Returns whether this format can parse the line.
@@ -26,7 +27,7 @@ impl TraceFormat for RaftRsFormat {
         let Some((server, steps)) = steps(line) else { return Ok(LineContent::default()) };
         let observed = |(event, state)| Observation { server: server.clone(), event, state };
         let mut content = LineContent::from(steps.into_iter().map(observed).collect::<Vec<_>>());
-        // Each region of TiKV is a Raft group of its own.
+        // Each TiKV region is a separate Raft group.
         content.metadata.group = number(line, "region_id").map(|id| id.to_string());
         let is_time =
             |word: &&str| word.starts_with(|it: char| it.is_ascii_digit()) && word.contains(':');
@@ -68,18 +69,18 @@ fn steps(line: &str) -> Option<(String, Steps)> {
 /// Parses `[logterm: 5, index: 9, vote: 0] cast vote for 3 [logterm: 5, index: 9] at term 6` into
 /// the voter's previous state and the request.
 fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<Steps> {
-    let (own, request) = line[line.find("[logterm")?..].split_once("] ")?;
+    let (voter, request) = line[line.find("[logterm")?..].split_once("] ")?;
     if line.contains("MsgRequestPreVote") {
         return None;
     }
     let end = |text| Place::of(number(text, "logterm"), number(text, "index"));
     before.log =
-        end(own).and_then(|it| ObservedLog::ending(it.index, Some(it.term))).map(Into::into);
-    before.voted_for = number(own, "vote").map(|vote| (vote > 0).then(|| vote.to_string()));
-    let chosen = number(request, "cast vote for");
-    let from = chosen.or(number(request, "rejected vote from"))?.to_string();
+        end(voter).and_then(|it| ObservedLog::ending(it.index, Some(it.term))).map(Into::into);
+    before.voted_for = number(voter, "vote").map(|vote| (vote > 0).then(|| vote.to_string()));
+    let granted_to = number(request, "cast vote for");
+    let from = granted_to.or(number(request, "rejected vote from"))?.to_string();
     let mut after = before.clone();
-    if chosen.is_some() {
+    if granted_to.is_some() {
         after.voted_for = Some(Some(from.clone()));
     }
     let rpc = ObservedRpc::RequestVote { last: end(request) };

@@ -9,7 +9,7 @@ use crate::model::reason::TraceReason;
 /// The memory limit for all compiled expressions of one trace, in bytes.
 pub(super) const MAX_PATTERN_BYTES: usize = 1 << 18;
 
-/// Compiles an expression into at most `max_bytes`.
+/// Compiles an expression. Fails if the compiled form needs more than `max_bytes` of memory.
 pub(super) fn compile(pattern: &str, max_bytes: usize) -> Result<Regex, TraceReason> {
     let built = RegexBuilder::new(pattern).multi_line(true).size_limit(max_bytes).build();
     built.map_err(|error| {

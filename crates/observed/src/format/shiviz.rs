@@ -1,5 +1,6 @@
-//! ShiViz logs, in which each event has free text, a host and a vector clock. A parser expression
-//! locates these parts. Without one, the layout is detected from the first clock.
+//! Parses logs for the ShiViz visualizer, in which each event has free text, a host and a vector
+//! clock. A *parser expression* is a regular expression that captures these three parts. If there
+//! is none, the layout is detected from the first line that has a clock.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -11,14 +12,16 @@ use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
 use super::regex::compile_javascript;
 use crate::model::reason::{TraceMistake, TraceReason};
 
-/// The groups of a parser expression.
+/// The capture groups that a parser expression must have.
 const GROUPS: [&str; 3] = ["host", "clock", "event"];
 
 /// The maximum number of lines in one event.
 const MAX_EVENT_LINES: usize = 32;
 
-/// The number of lines, and of braces per line, searched for the first clock.
+/// The number of lines that are searched for the first clock.
 const SAMPLED_LINES: usize = 200;
+
+/// The number of opening braces per line that are tried as the start of a clock.
 const SAMPLED_BRACES: usize = 8;
 
 /// The arrangement of an event's parts.
@@ -124,8 +127,8 @@ impl EventLayout {
         let before = |nth: usize| nth.checked_sub(1).map_or("", |nth| lines[nth]);
         let event = |nth: usize| Some((nth, RawEvent::parse(before(nth), lines[nth])?));
         let (nth, first) = (0..lines.len()).find_map(event)?;
-        // Other logs contain objects of numbers too, but a clock advances with every event of its
-        // host.
+        // Other logs also contain JSON objects with numeric values. A real clock advances with
+        // every event on its host, so reject the log if too many of the counters repeat.
         let execution = (nth..lines.len()).take_while(|nth| !is_heading(lines[*nth]));
         let counts: Vec<_> = execution
             .filter_map(event)
@@ -181,8 +184,8 @@ impl RawEvent {
         Ok(Some(Self { host: host.to_owned(), clock, text: text.to_owned() }))
     }
 
-    /// Parses a line that contains a clock. The host is the last of the clock's keys that appears
-    /// before it, and the text follows it.
+    /// Parses a line that contains a clock. The event's text is whatever follows the clock. Its
+    /// host is the last word before the clock that is also one of the clock's keys.
     fn parse(line_before: &str, line: &str) -> Option<Self> {
         line.match_indices('{').take(SAMPLED_BRACES).find_map(|(begin, _)| {
             let end = begin + line[begin..].find('}')? + 1;

@@ -1,6 +1,7 @@
-//! Replays the output of `raft-workshop trace` against `raft.tla`. The specification fixes what
-//! Figure 2 leaves open: the initial state, the next message a leader sends, how far it commits and
-//! how often a message is delivered. Vote majorities are checked in `rules.rs`.
+//! Replays the output of `raft-workshop trace` against `raft.tla`, Ongaro's TLA+ specification. The
+//! specification is stricter than Figure 2: it determines the initial state, the next message that
+//! a leader sends, how far a leader commits and how many times a message can be delivered. Vote
+//! majorities are not checked here but in `rules.rs`.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
@@ -44,8 +45,10 @@ struct SpecifiedServer {
     log: Rc<ObservedLog>,
     commit: u64,
     votes_responded: BTreeSet<String>,
-    /// nextIndex − 1 for each follower. A missing follower is still at `elected_at`.
+    /// nextIndex − 1 for each follower. For a follower that is not in the map, the value is
+    /// `elected_at`.
     prev_index: BTreeMap<String, u64>,
+    /// The server's last log index when it became leader.
     elected_at: u64,
     match_index: BTreeMap<String, u64>,
 }
@@ -100,7 +103,7 @@ impl Specification {
         updated.and(result).and(server.adopt_reported(&step.state))
     }
 
-    /// Adds a message to the bag or removes it.
+    /// Adds a message to the specification's bag of in-flight messages, or removes one copy.
     fn update_bag(
         &mut self,
         action: TlaAction,
@@ -170,8 +173,8 @@ impl SpecifiedServer {
         Ok(())
     }
 
-    /// Checks a RequestVote or AppendEntries. `actions.rs` checks it against the sender's term,
-    /// role and log.
+    /// Checks that the specification allows sending this request. In addition, `actions.rs` checks
+    /// the request against the sender's term, role and log.
     fn send(&mut self, message: &ObservedMessage) -> Result<(), TraceReason> {
         guard(message.from != message.to, "i /= j")?;
         match &message.rpc {
@@ -195,7 +198,8 @@ impl SpecifiedServer {
         }
     }
 
-    /// Applies the actions of Receive, up to the one that consumes the message.
+    /// Handles a message. The specification splits `Receive` into several actions, such as updating
+    /// the term and then handling the request. This applies all of them at once.
     fn receive(&mut self, message: &ObservedMessage) -> Result<(), TraceReason> {
         let (term, from) = (message.term.unwrap_or_default(), || message.from.clone());
         if term > self.term {

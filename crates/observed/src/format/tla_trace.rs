@@ -1,4 +1,5 @@
-//! The format written by `raft-workshop trace`, which the `trace` crate documents.
+//! Parses the output of `raft-workshop trace`, in which each line is an action of the TLA+
+//! specification `raft.tla`. The `trace` crate documents the format.
 
 use serde::Deserialize;
 use text::key;
@@ -75,22 +76,23 @@ impl TlaFormat {
         let reply = step.event.message().filter(|_| action == TlaAction::Recv);
         let reply = reply.and_then(|request| reply_to(request, &step.state));
         let tla_error = self.0.apply(action, &step, reply.as_ref()).err();
-        // A duplicate becomes visible when it is received, so only an invalid one needs a line.
-        let is_shown = action != TlaAction::Dup || tla_error.is_some();
+        // A duplicated message shows up when its copy is received, so a `Dup` action yields an
+        // event only if the specification rejects it.
+        let yields_event = action != TlaAction::Dup || tla_error.is_some();
         if action == TlaAction::Dup {
             step.event = ObservedEvent::Other;
         }
         let options = Some(TraceOptions::NONE);
         let metadata = LineMetadata {
             is_complete: true,
-            is_buffered: !is_shown,
+            is_buffered: !yields_event,
             options,
             reply,
             tla_error,
             ..LineMetadata::default()
         };
         Ok(LineContent {
-            observations: is_shown.then_some(step).into_iter().collect(),
+            observations: yields_event.then_some(step).into_iter().collect(),
             time: None,
             metadata,
         })
@@ -118,7 +120,8 @@ fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<Observed
     Some(ObservedMessage { id: None, from, to, term: state.term, rpc })
 }
 
-/// Converts a line to an observation. Network actions count for the receiver, whatever `i` is.
+/// Converts a line to an observation. `Drop` and `Dup` are attributed to the message's receiver,
+/// regardless of `i`.
 fn observation(TlaLine { e, i, m, st }: TlaLine) -> Result<Observation, TraceReason> {
     let missing = |field| TraceReason::new(key!("trace-field-missing")).with("field", field);
     let wrong = |field| TraceReason::new(key!("trace-field-wrong")).with("field", field);

@@ -1,4 +1,4 @@
-//! Decompression and text encodings.
+//! Decompresses gzip files and converts UTF-16 text to UTF-8.
 
 use std::io::{self, Cursor, Read};
 
@@ -35,7 +35,8 @@ enum Utf16 {
 }
 
 impl Utf16 {
-    /// Recognizes a byte order mark, or two ASCII characters.
+    /// Detects UTF-16 from a byte order mark, or from the zero bytes in two leading ASCII
+    /// characters.
     fn detect(bytes: &[u8]) -> Option<Self> {
         match bytes {
             [0xff, 0xfe, ..] | [9..=126, 0, 9..=126, 0, ..] => Some(Self::Little),
@@ -65,7 +66,7 @@ pub(crate) struct Decoded<'a> {
     pub(crate) is_verbatim: bool,
 }
 
-/// Wraps a file in streaming decoders for gzip and UTF-16, as far as it needs them.
+/// Wraps a file in streaming gzip and UTF-16 decoders, if it needs them.
 pub(crate) fn decode<'a>(file: Box<dyn Read + 'a>) -> io::Result<Decoded<'a>> {
     let (mut prefix, mut text) = peek(file)?;
     let is_compressed = prefix.starts_with(&GZIP_MAGIC);
@@ -125,7 +126,7 @@ impl<R: Read> Read for Utf16Reader<R> {
                 return Ok(0);
             }
             let mut end = self.rest.len() & !1;
-            // Keep a leading surrogate until its partner arrives.
+            // Hold back a high surrogate until the low surrogate has been read.
             if end >= 2 && (0xd800..0xdc00).contains(&self.order.unit(&self.rest[end - 2..])) {
                 end -= 2;
             }

@@ -1,10 +1,11 @@
-//! Follows the output of `go test` and of the MIT 6.5840 tester, to split a file into its tests.
+//! Splits a trace into tests by recognizing the output of `go test` and of the test harness for
+//! MIT's 6.5840 Raft labs (the "tester").
 
 use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
 
-/// The maximum number of characters kept of a test's name or failure message.
+/// The length, in characters, to which a test's name or failure message is truncated.
 const MAX_CHARS: usize = 200;
 
 /// The maximum number of server instances that are remembered.
@@ -13,13 +14,13 @@ const MAX_INSTANCES: usize = 100_000;
 /// The test to which a line belongs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(crate) struct TestId {
-    /// The number of tests before it in its file.
+    /// The number of earlier tests in the same file.
     ordinal: usize,
     /// The name in `=== RUN`, which only `go test -v` prints.
     function: Option<Rc<str>>,
 }
 
-/// The position in a file's sequence of tests.
+/// Tracks which test the current line of a file belongs to.
 #[derive(Default)]
 pub(crate) struct TestTracker {
     pub(crate) id: TestId,
@@ -42,14 +43,15 @@ impl TestTracker {
 
     /// Reads a line that is not a trace event. Returns its text if it reports a test failure.
     pub(crate) fn read(&mut self, line: &str) -> Option<String> {
-        // Skip a Compose prefix.
+        // Skip the container name that `docker compose logs` puts before each line.
         let line = line.split_once(" | ").map_or(line, |(_, rest)| rest).trim();
         let short = |text: &str| text::shortened(text.trim(), MAX_CHARS);
         if let Some(name) = line.strip_prefix("=== RUN") {
             self.start(Some(short(name).into()));
         } else if line.starts_with("Test (") || line.starts_with("Test: ") {
             // The tester prints the title after it has started the servers, so the first title
-            // belongs to the current test. A later one starts a test unless `=== RUN` does that.
+            // belongs to the current test. Any later title starts a new test, unless the output has
+            // `=== RUN` lines to mark the tests.
             if self.id.function.is_none() && (self.has_ended || self.title.is_some()) {
                 self.start(None);
             }
@@ -65,8 +67,9 @@ impl TestTracker {
         (has_failed || is_reason).then(|| short(line))
     }
 
-    /// Records that a server starts without any state. After a result, that begins the next test.
-    /// Other lines after a result come from servers that have not been killed yet.
+    /// Records that a server starts without any state. If the current test has printed its result,
+    /// this starts the next test. No other event does, because the old test's servers may keep
+    /// logging until they are killed.
     pub(crate) fn server_boots(&mut self) {
         if self.has_ended {
             self.start(None);
@@ -75,7 +78,7 @@ impl TestTracker {
     }
 
     /// Returns whether a server instance belongs to an earlier test. When a test times out, the
-    /// tester leaves its servers running next to those of the following tests.
+    /// tester leaves its servers running alongside those of the following tests.
     pub(crate) fn is_leftover(&mut self, instance: &str) -> bool {
         let has_own_servers = self.has_booted || self.id.function.is_some();
         if let Some(ordinal) = self.instances.get(instance) {

@@ -1,4 +1,5 @@
-//! Splits text into records: its lines, or the objects of a JSON array or of pretty-printed JSON.
+//! Splits text into records. A record is normally a line. In a JSON array or pretty-printed JSON,
+//! it is a top-level object.
 
 use std::io::{self, BufRead};
 use std::ops::Range;
@@ -13,9 +14,9 @@ pub(crate) struct Records<R> {
     source: R,
     /// Whether the records are JSON objects rather than lines.
     is_document: bool,
-    /// Whether `\r` ends a line by itself, which it does in a file that has hardly any `\n`.
+    /// Whether a lone `\r` ends a line. This is assumed if the file has far more `\r` than `\n`.
     splits_at_cr: bool,
-    /// The current record. It is cut off soon after [`MAX_LINE_BYTES`].
+    /// The current record. Reading stops once it is longer than [`MAX_LINE_BYTES`].
     pub(crate) record: Vec<u8>,
     /// The number of the line on which the current record starts.
     pub(crate) number: usize,

@@ -1,4 +1,4 @@
-//! Finds and parses timestamps, by which several files are merged.
+//! Finds and parses the timestamps in log lines. They are used to merge several files in order.
 
 /// A timestamp in a line.
 pub(crate) struct Timestamp<'a> {
@@ -56,7 +56,8 @@ fn days(year: i64, month: i64, day: i64) -> i64 {
     year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469
 }
 
-/// Returns the value by which a line is merged: its `time` field, or else a timestamp in its text.
+/// Returns the sort key for merging a line with other files: its `time` field, or else a timestamp
+/// in its text.
 pub(crate) fn sort_key(time: Option<&str>, line: &str) -> Option<f64> {
     let number = time.and_then(|time| time.parse().ok()).filter(|it: &f64| it.is_finite());
     number.or_else(|| {

@@ -1,4 +1,4 @@
-//! Removes the wrappers that terminals and log collectors put around a line.
+//! Removes terminal color codes from a line, and the JSON object in which a log collector wraps it.
 
 use std::borrow::Cow;
 
@@ -9,7 +9,8 @@ use serde::Deserialize;
 struct Wrapper {
     #[serde(alias = "Output", alias = "MESSAGE")]
     log: String,
-    /// Set only in a trace line, whose `log` is not a wrapped line.
+    /// Present only if the object is a trace line rather than a wrapper. Its `log` is then the Raft
+    /// log.
     event: Option<serde::de::IgnoredAny>,
 }
 

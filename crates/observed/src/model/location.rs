@@ -1,4 +1,4 @@
-//! The location of a line in a trace of several files.
+//! The location of a line in a trace, which may consist of several files.
 
 use serde::{Deserialize, Serialize};
 

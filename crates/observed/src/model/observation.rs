@@ -1,4 +1,5 @@
-//! The events and states that a trace line can report. Anything it omits is unknown.
+//! The events and server states that a trace line can report. Any state that a line omits is
+//! treated as unknown.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -8,7 +9,8 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-/// The number of trailing log entries stored for display. The checker sees all entries.
+/// The maximum number of entries, counted from the end of a log, that are stored for the viewer.
+/// The checker sees all entries.
 const MAX_STORED_ENTRIES: usize = 2_000;
 
 /// An event at one server.
@@ -28,7 +30,7 @@ pub enum ObservedEvent {
     /// Any other event. Only the reported state is checked.
     #[default]
     Other,
-    /// The server sent a message, which does not change its state.
+    /// The server sent a message. Sending does not change its state.
     Sent(ObservedMessage),
     /// The server received and handled a message.
     Received(ObservedMessage),
@@ -42,15 +44,17 @@ pub enum ObservedEvent {
     Lost(ObservedMessage),
     /// The server applied the command with this request ID at this log index.
     Applied(String, u64),
-    /// The server received the read with this request ID.
+    /// The server received a client's read request with this ID.
     Asked(String),
-    /// The server answered this request from its state as of this log index.
+    /// The server replied to the client request with this ID. The reply reflects its state machine
+    /// as of this log index.
     Answered(String, u64),
     /// A free-text event in a vector clock log, which need not come from Raft.
     Noted {
         /// The event's text in the log.
         words: String,
-        /// The host and position of each remote event that directly precedes this one.
+        /// The events on other hosts that causally precede this one directly, each as its host's
+        /// name and its position in the trace.
         senders: Vec<(String, usize)>,
     },
 }
@@ -72,7 +76,8 @@ pub struct ObservedState {
     pub applied: Option<u64>,
     /// The voting members. Joint consensus has two sets, each of which needs a majority.
     pub members: Vec<BTreeSet<String>>,
-    /// The new timeout, as written, if this step reset the election timer.
+    /// The new election timeout, exactly as the trace spells it, if this step reset the election
+    /// timer.
     pub new_timeout: Option<String>,
     /// The initial nextIndex of each peer, if this step made the server leader.
     pub next_index: Vec<(String, u64)>,
@@ -87,7 +92,7 @@ pub enum ObservedRole {
     Leader,
 }
 
-/// The terms of the entries of a log.
+/// A server's log. A trace reports only the term of each entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(from = "PackedLog", into = "PackedLog")]
 pub struct ObservedLog {
@@ -120,7 +125,8 @@ impl From<PackedLog> for ObservedLog {
 /// The term and index of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Place {
-    /// The entry's term. It comes first so that the derived order is "more up-to-date" (§5.4.1).
+    /// The entry's term. This field comes first so that the derived `Ord` implements the paper's
+    /// "more up-to-date" comparison (§5.4.1).
     pub term: u64,
     /// The entry's index, or 0 for the start of the log.
     pub index: u64,
@@ -146,7 +152,8 @@ pub struct ObservedMessage {
     pub from: String,
     /// The receiver's name.
     pub to: String,
-    /// The term, or `None` if the message has no term that the receiver must adopt.
+    /// The message's term, or `None` if it is unknown or the receiver need not adopt it, as with a
+    /// pre-vote.
     pub term: Option<u64>,
     /// The RPC type and remaining fields.
     pub rpc: ObservedRpc,
@@ -181,14 +188,17 @@ pub enum ObservedRpc {
         /// The index up to which the logs are known to match.
         match_index: Option<u64>,
     },
-    /// Anything beyond Figure 2.
+    /// A message that Figure 2 does not define, such as InstallSnapshot.
     Other,
 }
 
 impl Observation {
-    /// Returns the reported state plus what the event implies: a server starts as a follower, sends
-    /// its own term, sends AppendEntries only as leader, and has voted if it grants a vote. A
-    /// message of an older term implies nothing, because a send may be logged late.
+    /// Returns the reported state, with omitted variables inferred from the event where possible.
+    ///
+    /// A server that restarts is a follower. A server that sends a message is in that message's
+    /// term. It is the leader if the message is an AppendEntries, and it has voted for the receiver
+    /// if the message grants a vote. Nothing is inferred from a message of an older term, because
+    /// the send may have been logged late.
     pub(crate) fn implied(&self, known_term: Option<u64>) -> Cow<'_, ObservedState> {
         let mut state = Cow::Borrowed(&self.state);
         if self.event == ObservedEvent::Restarted {
@@ -227,8 +237,8 @@ impl ObservedEvent {
 }
 
 impl ObservedMessage {
-    /// Returns a hash that is equal at both ends. It covers sender, receiver and ID, or the whole
-    /// message if there is no ID.
+    /// Returns a hash that matches a sent message with its receipt. The hash covers the sender, the
+    /// receiver and the ID, or the whole message if there is no ID.
     pub(crate) fn digest(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         match &self.id {
@@ -271,7 +281,8 @@ impl ObservedState {
 }
 
 impl ObservedLog {
-    /// Creates a log of which only the last index, and possibly the last term, is known.
+    /// Creates a log when only its last index, and possibly its last term, is known. Returns `None`
+    /// if the index exceeds [`MAX_INDEX`].
     pub(crate) fn ending(index: u64, term: Option<u64>) -> Option<Self> {
         let terms: Vec<u64> = term.filter(|_| index > 0).into_iter().collect();
         (index <= MAX_INDEX).then(|| Self { first: index + 1 - terms.len() as u64, terms })
@@ -313,7 +324,8 @@ impl ObservedLog {
         &self.terms[before as usize..]
     }
 
-    /// Formats the terms of the last few entries, after the number of entries that precede them.
+    /// Formats the terms of the last few entries. If earlier entries are left out, their number
+    /// comes first, as in `40 + [3, 3, 4]`.
     pub(crate) fn abbreviated(&self) -> String {
         const LISTED_ENTRIES: usize = 6;
         match self.end(LISTED_ENTRIES) {
@@ -333,7 +345,8 @@ impl ObservedLog {
         index < self.first || self.term_at(index) == Some(term)
     }
 
-    /// Returns whether the log may contain an AppendEntries' new entries and the entry before them.
+    /// Returns whether the log may contain all the entries in an AppendEntries request, as well as
+    /// the entry at its prevLogIndex.
     pub(crate) fn has_all_of(&self, rpc: &ObservedRpc) -> bool {
         let ObservedRpc::AppendEntries { prev: Some(prev), entries, .. } = rpc else {
             return true;
@@ -344,25 +357,25 @@ impl ObservedLog {
 
     /// Returns whether the two logs match wherever both are known.
     pub(crate) fn agrees(&self, other: &Self) -> bool {
-        let (own, others) = (self.terms_from(other.first), other.terms_from(self.first));
-        std::ptr::eq(self, other) || own.iter().zip(others).all(|(own, other)| own == other)
+        let (ours, theirs) = (self.terms_from(other.first), other.terms_from(self.first));
+        std::ptr::eq(self, other) || ours.iter().zip(theirs).all(|(a, b)| a == b)
     }
 
-    /// Returns the index of the first entry that a later version of this log lacks.
+    /// Returns the index of the first entry in this log that was removed or replaced in `later`.
     pub(crate) fn first_lost(&self, later: &Self) -> Option<u64> {
-        let (own, others) = (self.terms_from(later.first), later.terms_from(self.first));
-        let common = own.iter().zip(others).take_while(|(own, other)| own == other).count();
-        (common < own.len()).then(|| self.first.max(later.first) + common as u64)
+        let (old, new) = (self.terms_from(later.first), later.terms_from(self.first));
+        let common = old.iter().zip(new).take_while(|(a, b)| a == b).count();
+        (common < old.len()).then(|| self.first.max(later.first) + common as u64)
     }
 
-    /// Returns the log after an `AppendEntries` of the current term, or `None` if it cannot be
-    /// determined.
+    /// Returns the log that results from handling an `AppendEntries` of the current term, or `None`
+    /// if the trace lacks the data to compute it.
     pub(crate) fn appended(&self, rpc: &ObservedRpc) -> Option<Self> {
         let ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } = rpc
         else {
             return None;
         };
-        // The previous entry may be in a snapshot.
+        // The entry at prevLogIndex may be in a snapshot, where its term cannot be checked.
         if prev.index < self.first && self.first > 1 {
             return None;
         }

@@ -1,4 +1,5 @@
-//! Extensions of basic Raft that an implementation may use. Each can be switched off.
+//! The extensions of basic Raft that a traced implementation may use. Each extension is an option
+//! of the checker. If the option is off, using the extension is a violation.
 
 use std::fmt;
 
@@ -40,7 +41,7 @@ impl TraceOption {
         self.name_and_description().0
     }
 
-    /// Returns the key of a short description.
+    /// Returns the catalog key of the option's description.
     #[must_use]
     pub fn says(self) -> Key {
         self.name_and_description().1
@@ -112,7 +113,7 @@ impl TraceOptions {
         self == self.with(option, true)
     }
 
-    /// Returns these options with one switched on or off.
+    /// Returns a copy of this set with `option` switched on or off.
     #[must_use]
     pub fn with(self, option: TraceOption, is_on: bool) -> Self {
         let bit = 1 << option as u8;

@@ -1,4 +1,4 @@
-//! Translatable explanations of errors in a step, a line or a pattern.
+//! Translatable error messages for rule violations, unreadable trace lines and invalid patterns.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Arg, Key, Texts};
 
-/// A translatable explanation of an error: a text's key and its arguments.
+/// A translatable error message: a catalog key and its arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TraceReason {
     #[serde(serialize_with = "serialize_key", deserialize_with = "deserialize_key")]
@@ -24,7 +24,7 @@ enum PackedArg {
     Words(String),
 }
 
-/// An error that stops the reading of a trace or a pattern file.
+/// A fatal error in a trace or a pattern file.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TraceMistake {
     /// The line number, starting at 1.
@@ -38,14 +38,14 @@ impl TraceReason {
         Self { key, args: Vec::new() }
     }
 
-    /// Adds an argument for the text.
+    /// Adds a named argument to the message.
     pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.args.push(NamedArg(name.into(), value.into()));
         self
     }
 
-    /// Returns the `server` argument, which a rule sets to blame a server other than the one that
-    /// took the step.
+    /// Returns the `server` argument. A rule sets it when the server at fault is not the one that
+    /// wrote the trace line.
     pub(crate) fn server(&self) -> Option<&str> {
         self.args.iter().find_map(|NamedArg(name, value)| match value {
             Arg::Words(server) if name == "server" => Some(server.as_str()),
@@ -82,7 +82,7 @@ impl TraceMistake {
     }
 }
 
-/// Serializes a key by its index, because the page's build omits key names.
+/// Serializes a key as its index in the catalog, because the WebAssembly build omits key names.
 fn serialize_key<S: Serializer>(key: &Key, serializer: S) -> Result<S::Ok, S::Error> {
     Key::all().take_while(|other| other != key).count().serialize(serializer)
 }

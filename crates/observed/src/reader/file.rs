@@ -21,10 +21,10 @@ pub const BEGINNING_BYTES: u32 = 1 << 20;
 
 const BUFFER_BYTES: usize = 1 << 16;
 
-/// The number of characters stored of a line that cannot be fetched from its file later.
+/// The maximum number of characters stored for a line that cannot be read back from its file.
 const MAX_STORED_CHARS: usize = 1_000;
 
-/// The name of a file that has none.
+/// The name used for a file without a path.
 const UNNAMED: &str = "-";
 
 /// Returns whether a file that starts with this text is in a known format. It may still contain
@@ -41,7 +41,8 @@ pub fn is_known(beginning: &str) -> bool {
 pub fn decode_beginning(bytes: &[u8]) -> String {
     let mut text = Vec::new();
     if let Ok(decoded) = decode(Box::new(bytes)) {
-        // The start of a gzip file ends in an error, and the text before it is still valid.
+        // Decompressing only the start of a gzip file ends in an error. Ignore it, because the text
+        // decoded up to that point is valid.
         let _ = decoded.text.take(BEGINNING_BYTES.into()).read_to_end(&mut text);
     }
     decode_text(&text)
@@ -86,10 +87,10 @@ pub(super) struct FileLines<'a> {
     has_wrappers: bool,
     is_merged: bool,
     is_exhausted: bool,
-    /// The current line, and where its next step starts if it has several.
+    /// If the current line holds several steps, the line and the offset of its next step.
     rest: Option<(String, usize)>,
     tests: TestTracker,
-    /// The time of the latest event that has one. Tracked only for merging.
+    /// The latest timestamp on an event line. Tracked only when several files are merged.
     time: Option<f64>,
     has_events: bool,
 }
@@ -134,7 +135,7 @@ impl<'a> FileLines<'a> {
         })
     }
 
-    /// Returns the time by which the latest event is merged.
+    /// Returns the timestamp that orders the latest event relative to the events of other files.
     pub(super) fn time(&self) -> f64 {
         self.time.unwrap_or(f64::NEG_INFINITY)
     }
@@ -158,7 +159,7 @@ impl<'a> FileLines<'a> {
         Ok(Some((origin, content)))
     }
 
-    /// Returns a pseudo-line with the notices about the file as a whole.
+    /// Returns a synthetic line that carries the warnings about the file as a whole.
     fn end_of_file(&mut self) -> Result<ParsedLine, TraceMistake> {
         let mut content = LineContent::default();
         let problem = match &self.format {

@@ -24,7 +24,8 @@ pub struct TraceFile<'a> {
 }
 
 impl<'a> TraceFile<'a> {
-    /// Wraps a file's content. The file's name becomes the server of any line that names none.
+    /// Wraps a file's content. A line that does not name its server is attributed to a server named
+    /// after the file.
     pub fn new(path: impl Into<String>, content: impl Read + 'a) -> Self {
         Self { path: path.into(), content: Box::new(content) }
     }
@@ -47,7 +48,7 @@ impl TraceReader {
         Self { description: Some(description), options: None }
     }
 
-    /// Overrides the trace's own options with these, if any.
+    /// Overrides the options that the trace declares, unless `options` is `None`.
     #[must_use]
     pub fn with_options(self, options: Option<TraceOptions>) -> Self {
         Self { options, ..self }
@@ -90,9 +91,7 @@ fn server_names(files: &[TraceFile]) -> Vec<String> {
         let count_matching =
             |matches: &dyn Fn(&TraceFile) -> bool| files.iter().filter(|it| matches(it)).count();
         match stem(file) {
-            stem_of_file if count_matching(&|other| stem(other) == stem_of_file) == 1 => {
-                stem_of_file
-            }
+            unique if count_matching(&|other| stem(other) == unique) == 1 => unique,
             _ if count_matching(&|other| other.path == file.path) == 1 => file.path.clone(),
             stem => format!("{stem}#{}", index + 1),
         }
@@ -116,7 +115,7 @@ impl<R: Read> Read for Counted<R> {
 
 struct Source<'a> {
     lines: FileLines<'a>,
-    /// The file's next event, which waits until it is the earliest of all files.
+    /// The file's next event. It is held here until no other file has an earlier one.
     next: Option<ParsedLine>,
     is_finished: bool,
 }
@@ -127,7 +126,8 @@ pub(crate) struct TraceLines<'a> {
     bytes: Rc<Cell<u64>>,
     /// The options that override the trace's own.
     options: Option<TraceOptions>,
-    /// The user's patterns, until the unused ones have been reported.
+    /// The user's patterns. They are taken at the end of the trace to report those that never
+    /// matched.
     description: Option<Rc<TraceDescription>>,
 }
 
@@ -168,7 +168,7 @@ impl TraceLines<'_> {
         Ok(earliest.and_then(|source| source.next.take()))
     }
 
-    /// Returns a final pseudo-line that reports the patterns that matched nothing.
+    /// Returns a final synthetic line that reports the patterns that matched nothing.
     fn unused_patterns(&mut self) -> Option<ParsedLine> {
         let mut content = LineContent::default();
         content.metadata.notices =

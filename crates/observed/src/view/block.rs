@@ -1,4 +1,5 @@
-//! Compact storage for consecutive trace lines.
+//! Compact storage for the trace viewer. Lines are serialized in blocks, and each is decoded on
+//! demand into a *moment*: the line together with the state of every server after it.
 
 use std::ops::Range;
 use std::{iter, mem};
@@ -11,13 +12,14 @@ use crate::format::ParsedLine;
 /// The maximum number of lines in a block. Showing one line decodes up to this many.
 const BLOCK_LINES: usize = 64;
 
-/// Consecutive lines of one run, serialized together with the state needed to display them.
+/// Consecutive lines from one test or Raft group, serialized together with the state needed to
+/// display them.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct LineBlock {
     /// The position of the first line.
     pub(crate) first: usize,
     run: usize,
-    /// The servers' known states before the block, then each line, serialized.
+    /// The serialized state of all servers before the block, followed by the serialized lines.
     packed: Vec<u8>,
 }
 

@@ -1,4 +1,5 @@
-//! The changes a line makes to a server's state, where both old and new values are known.
+//! The changes that a trace line makes to a server's state. A change is detected only if both the
+//! old and the new value are known.
 
 use std::ops::RangeInclusive;
 

@@ -25,7 +25,8 @@ pub struct TraceDifference {
     pub server: String,
     /// The position of the differing line in this trace, or `None` if the server has no more lines.
     pub here: Option<usize>,
-    /// The position of the corresponding line in the other trace, or `None` likewise.
+    /// The position of the corresponding line in the other trace, or `None` if the server has no
+    /// more lines there.
     pub there: Option<usize>,
     /// The position to show in this trace: the differing line, or else the server's last line.
     pub place: usize,
@@ -41,7 +42,7 @@ pub(crate) struct TraceDigests(BTreeMap<String, Vec<LineDigest>>);
 impl TraceDigests {
     /// Records an observation from the line at `position`.
     pub(crate) fn record(&mut self, position: usize, mut observation: Observation) {
-        // Timeouts, message IDs and positions vary from run to run.
+        // Leave timeouts, message IDs and positions out of the hash, as they vary between runs.
         observation.state.new_timeout = None;
         match &mut observation.event {
             ObservedEvent::Sent(it) | ObservedEvent::Received(it) | ObservedEvent::Lost(it) => {
@@ -64,7 +65,7 @@ impl TraceDigests {
         }
     }
 
-    /// Appends the digests of the following lines.
+    /// Appends the digests from the next part of the same trace.
     pub(crate) fn append(&mut self, next: Self) {
         for (server, lines) in next.0 {
             self.0.entry(server).or_default().extend(lines);
@@ -78,9 +79,9 @@ impl TraceDigests {
     /// Returns the differences from another trace, in trace order.
     pub(crate) fn differences_from(&self, other: &Self) -> Vec<TraceDifference> {
         let only_in_other = other.0.keys().filter(|name| !self.0.contains_key(*name));
-        let of_server = |name: &String| differences(name, self.of(name), other.of(name));
+        let for_server = |name: &String| differences(name, self.of(name), other.of(name));
         let mut all: Vec<TraceDifference> =
-            self.0.keys().chain(only_in_other).flat_map(of_server).collect();
+            self.0.keys().chain(only_in_other).flat_map(for_server).collect();
         all.sort_by_key(|difference| (difference.place, difference.here.is_none()));
         all
     }

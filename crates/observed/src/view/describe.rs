@@ -1,4 +1,5 @@
-//! Translated descriptions of events, state changes and messages.
+//! Localized descriptions of a trace's events, state changes and messages. Most of them describe a
+//! *moment*: a trace line together with the state of every server after it.
 
 use std::ops::RangeInclusive;
 
@@ -71,7 +72,8 @@ impl ObservedMoment {
         }
     }
 
-    /// Returns the key of the rule that explains the step, if the line shows one.
+    /// Returns the catalog key of the Raft rule that explains this step, if the line reveals which
+    /// rule applied.
     #[must_use]
     pub fn why(&self) -> Option<Key> {
         let (after, change) = (self.state(&self.server)?, self.change());
@@ -140,25 +142,26 @@ impl ObservedMoment {
         parts.into_iter().flatten().collect()
     }
 
-    /// Describes each difference from another moment of the same server in a few words.
+    /// Compares this moment with the same server's moment in another trace, and describes each
+    /// difference in a few words.
     fn differences(&self, other: &Self, texts: &Texts) -> Vec<String> {
         let states = self.state(&self.server).zip(other.state(&self.server));
-        let Some((own, others)) = states else {
+        let Some((ours, theirs)) = states else {
             return Vec::new();
         };
-        let change = StateChange::between(others, own);
+        let change = StateChange::between(theirs, ours);
         let number = |key: Key, name: &'static str, value: Option<u64>| {
             texts.with(key, &[(name, value.unwrap_or_default().into())])
         };
         let detail = |moment: &Self| moment.message().map(|message| message.detail(texts));
         let first = [&change.torn, &change.written].into_iter().flatten().map(|it| *it.start());
         let parts = [
-            detail(self).filter(|own| detail(other).as_ref() != Some(own)),
-            change.term.then(|| number(key!("diagram-term"), "term", own.term)),
-            own.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
-            change.vote.then(|| voted(own, texts)),
-            first.min().map(|entry| entry_in(own, entry, texts)),
-            change.commit.then(|| number(key!("diagram-commit"), "index", own.commit)),
+            detail(self).filter(|ours| detail(other).as_ref() != Some(ours)),
+            change.term.then(|| number(key!("diagram-term"), "term", ours.term)),
+            ours.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
+            change.vote.then(|| voted(ours, texts)),
+            first.min().map(|entry| entry_in(ours, entry, texts)),
+            change.commit.then(|| number(key!("diagram-commit"), "index", ours.commit)),
         ];
         parts.into_iter().flatten().collect()
     }
@@ -166,8 +169,8 @@ impl ObservedMoment {
 
 impl ObservedRun {
     /// Describes a difference between two traces. Returns the differing moment and its description,
-    /// first for this trace and then for the other. The descriptions are equal if they cannot
-    /// express the difference.
+    /// first for this trace and then for the other. The two descriptions are identical if the
+    /// difference lies in a detail that they omit.
     #[must_use]
     pub fn tell_difference(
         &self,
@@ -178,14 +181,14 @@ impl ObservedRun {
         let positions = [(self, difference.here), (other, difference.there)];
         let moments =
             positions.map(|(run, position)| position.and_then(|position| run.at(position)));
-        let describe = |own: &Option<ObservedMoment>, other: &Option<ObservedMoment>| {
-            let Some(own) = own else {
+        let describe = |ours: &Option<ObservedMoment>, other: &Option<ObservedMoment>| {
+            let Some(ours) = ours else {
                 let server = ("server", difference.server.as_str().into());
                 return texts.with(key!("trace-silent"), &[server]);
             };
-            let sentence = own.sentence(texts);
+            let sentence = ours.sentence(texts);
             let similar = other.as_ref().filter(|other| other.sentence(texts) == sentence);
-            match similar.map(|other| own.differences(other, texts).join(", ")) {
+            match similar.map(|other| ours.differences(other, texts).join(", ")) {
                 Some(differences) if !differences.is_empty() => {
                     format!("{sentence}: {differences}")
                 }
@@ -200,15 +203,16 @@ impl ObservedRun {
     }
 }
 
-/// Returns the key of the reason why a server in this state rejected a request, if it is evident.
+/// Returns the catalog key of the reason why a server rejected a request, if its state reveals the
+/// reason.
 fn rejection_reason(message: &ObservedMessage, state: &ObservedState) -> Option<Key> {
-    let own = state.log.as_ref().and_then(|log| log.last());
+    let last_entry = state.log.as_ref().and_then(|log| log.last());
     match message.rpc {
         _ if message.term? < state.term? => Some(key!("trace-why-old")),
         _ if message.term > state.term => None,
         ObservedRpc::AppendEntries { .. } => Some(key!("trace-why-gap")),
         _ if matches!(state.voted_for, Some(Some(_))) => Some(key!("trace-rule-vote-once")),
-        ObservedRpc::RequestVote { last } if last? < own? => {
+        ObservedRpc::RequestVote { last } if last? < last_entry? => {
             Some(key!("trace-rule-up-to-date-vote"))
         }
         _ => None,
@@ -226,7 +230,8 @@ fn entry_in(state: &ObservedState, entry: u64, texts: &Texts) -> String {
 }
 
 impl ObservedMessage {
-    /// Returns the key of the message's title and, for a reply, whether it is positive.
+    /// Returns the catalog key of the message's title. For a reply, also returns whether the
+    /// request succeeded.
     #[must_use]
     pub fn title(&self) -> (Key, Option<bool>) {
         match &self.rpc {
@@ -267,7 +272,7 @@ impl ObservedMessage {
     }
 }
 
-/// Returns the key of a role's name.
+/// Returns the catalog key of a role's name.
 #[must_use]
 pub fn role_key(role: ObservedRole) -> Key {
     match role {

@@ -2,7 +2,8 @@
 
 use text::{Key, key};
 
-/// Returns the key of the text that explains the bug in the named trace, its effect and its fix.
+/// Returns the catalog key of the text that explains the bug behind the named exercise trace,
+/// including its effect and its fix.
 #[must_use]
 pub fn mistake_behind(name: &str) -> Option<Key> {
     Some(match name {

@@ -1,4 +1,5 @@
-//! A trace line together with the state of every server after it.
+//! A *moment* is a trace line together with the state of every server after that line. The trace
+//! viewer shows one moment at a time.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -49,11 +50,12 @@ pub struct ObservedMoment {
     pub bytes: Range<u64>,
     /// The index of the line's file.
     pub file: usize,
-    /// The start of the line, if `bytes` does not locate it in the file, as after decompression.
+    /// A copy of the start of the line. It is set only if the line cannot be read back from the
+    /// file through `bytes`, for example because the file is compressed.
     pub text: Option<String>,
     /// The index in [`TraceReport::runs`](crate::TraceReport::runs).
     pub run: usize,
-    /// The line's timestamp, as written.
+    /// The timestamp, exactly as the line spells it.
     pub time: Option<String>,
     /// The name of the server that acted.
     pub server: String,
@@ -66,7 +68,7 @@ pub struct ObservedMoment {
     servers: ObservedServers,
     /// Whether the server granted the vote or accepted the entries, if the line shows it.
     pub consent: Option<bool>,
-    /// The position of the line that reports the other end of the message, if there is one.
+    /// For a send, the position of the line that receives or drops the message, and vice versa.
     pub other_end: Option<usize>,
 }
 
@@ -81,7 +83,7 @@ impl ObservedMoment {
         let before = observations.first().and_then(|first| servers.0.get(first.server.as_str()));
         let before = before.map(|known| ObservedServer::clone(known)).unwrap_or_default();
         observations.iter().for_each(|observation| servers.learn(observation));
-        // Earlier observations of the same line only report the state before the event.
+        // The last observation is the event. Any others only report the state before it.
         let Observation { server, event, state } = observations.pop().unwrap_or_default();
         let accepted = match &event {
             ObservedEvent::Received(message) => was_accepted(message, &state),
@@ -111,7 +113,8 @@ impl ObservedMoment {
         self.servers.0.get(server).map(|known| &known.state)
     }
 
-    /// Returns the servers of this line's run that have appeared so far, in natural order.
+    /// Returns the servers that have appeared so far in this line's test or Raft group. They are in
+    /// natural order, so `S2` comes before `S10`.
     #[must_use]
     pub fn names(&self) -> Vec<String> {
         let ends = self.message().into_iter().flat_map(|it| [it.from.as_str(), it.to.as_str()]);
@@ -150,9 +153,9 @@ impl ObservedMoment {
     }
 }
 
-/// Returns whether a server that is now in this state has accepted the request.
-fn was_accepted(message: &ObservedMessage, now: &ObservedState) -> Option<bool> {
-    if message.term.is_some() && now.term.is_some() && message.term != now.term {
+/// Infers from the receiver's state after a request whether it accepted the request.
+fn was_accepted(message: &ObservedMessage, after: &ObservedState) -> Option<bool> {
+    if message.term.is_some() && after.term.is_some() && message.term != after.term {
         return matches!(
             message.rpc,
             ObservedRpc::RequestVote { .. } | ObservedRpc::AppendEntries { .. }
@@ -161,10 +164,10 @@ fn was_accepted(message: &ObservedMessage, now: &ObservedState) -> Option<bool> 
     }
     match &message.rpc {
         ObservedRpc::RequestVote { .. } => {
-            now.voted_for.as_ref().map(|vote| vote.as_ref() == Some(&message.from))
+            after.voted_for.as_ref().map(|vote| vote.as_ref() == Some(&message.from))
         }
         ObservedRpc::AppendEntries { prev: Some(prev), .. } => {
-            let log = now.log.as_ref()?;
+            let log = after.log.as_ref()?;
             (prev.index >= log.first || log.first == 1).then(|| log.has(*prev))
         }
         _ => None,

@@ -34,7 +34,7 @@ pub fn short_names(names: &[String]) -> Vec<String> {
         Some(chars.iter().map(label).collect::<Vec<String>>())
             .filter(|labels| labels.iter().collect::<BTreeSet<_>>().len() == names.len())
     };
-    // Any window that works includes the first position at which the names differ.
+    // Try only the substrings that include the first position at which the names differ.
     let windows = (WIDTH..=4 * WIDTH).flat_map(|width| {
         ((shared + 1).saturating_sub(width)..=shared).map(move |start| (start, width))
     });

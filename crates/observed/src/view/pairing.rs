@@ -5,7 +5,7 @@ use std::collections::{HashMap, VecDeque};
 
 use crate::model::observation::ObservedEvent;
 
-/// The minimum number of lines for which a sent message is remembered.
+/// A sent message is remembered for at least this many lines.
 const PAIRING_WINDOW: usize = 20_000;
 
 /// The positions at which the unmatched messages were sent, by digest.

@@ -1,5 +1,5 @@
-//! Reads and checks a trace incrementally. Each piece holds the parsed lines in compact form,
-//! without their text, and can be sent from a worker to the page.
+//! Reads and checks a trace incrementally, and delivers the result in *pieces* that a web worker
+//! can send to the page. A piece holds a batch of parsed lines in compact form, without their text.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufRead;
@@ -25,10 +25,11 @@ const MAX_STORED_BYTES: usize = 1 << 30;
 /// line.
 const BYTES_PER_LINE: usize = 12;
 
-/// The number of violations stored. Beyond it, only the first violation of each rule is stored.
+/// The number of violations stored. Past this limit, a violation is stored only if it is the first
+/// for its rule.
 const MAX_STORED_VIOLATIONS: usize = 1_000;
 
-/// The number of lines read between two checks for whether a piece is due.
+/// The number of lines read between two calls to `is_due` in [`TraceReading::next_piece`].
 const POLL_INTERVAL: usize = 64;
 
 /// The progress of reading a trace.
@@ -46,7 +47,7 @@ pub struct TraceProgress {
     pub joins_by_content: bool,
     /// Whether reading has finished.
     pub is_over: bool,
-    /// The error that stopped the reading, if any. The lines before it remain valid.
+    /// The error that stopped the reader, if any. The lines before it remain valid.
     pub mistake: Option<TraceMistake>,
 }
 
@@ -84,7 +85,7 @@ impl TracePiece {
 pub struct TraceReading<'a> {
     lines: Result<TraceLines<'a>, FileError>,
     session: Session,
-    /// The last reported state of the servers of each run.
+    /// The last reported state of each server, by run (test or Raft group).
     servers: BTreeMap<usize, ObservedServers>,
     in_flight: MessagesInFlight,
     /// The names of the rules violated so far.
@@ -134,7 +135,8 @@ impl<'a> TraceReading<'a> {
         Some(TracePiece { names, report, progress: self.progress.clone(), ..piece })
     }
 
-    /// Returns false at the end of the trace.
+    /// Reads and checks the next line, and adds it to `piece`. Returns false at the end of the
+    /// trace.
     fn read_line(&mut self, piece: &mut TracePiece) -> Result<bool, FileError> {
         let lines = self.lines.as_mut().map_err(|error| error.clone())?;
         let Some(line) = lines.next_line()? else {

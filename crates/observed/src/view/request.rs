@@ -1,4 +1,4 @@
-//! The message with which the page asks its worker to read a trace.
+//! The request to read a trace, which the page sends to its web worker.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,5 @@
-//! Random access to the lines of a trace.
+//! A checked trace as the viewer stores it, with random access to its lines. A line is returned as
+//! a *moment*, which also includes the state of every server after that line.
 
 use std::ops::Range;
 
@@ -16,7 +17,8 @@ use crate::reader::TraceReader;
 pub struct ObservedRun {
     blocks: Vec<LineBlock>,
     violations: Vec<(usize, TraceBreach)>,
-    /// For each line, the position of the other end of its message, or else its own position.
+    /// For each line, the position of its matching send or receive line. A line without a match
+    /// holds its own position.
     other_ends: Vec<u32>,
     digests: TraceDigests,
     names: Vec<String>,
@@ -40,7 +42,7 @@ impl ObservedRun {
         run
     }
 
-    /// Appends the next piece.
+    /// Appends the next batch of lines from the reader.
     pub fn add(&mut self, piece: TracePiece) {
         (self.progress, self.names) = (piece.progress, piece.names);
         self.names.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
@@ -62,7 +64,7 @@ impl ObservedRun {
         &self.progress
     }
 
-    /// Returns the coverage and the warnings so far.
+    /// Returns the report so far: the rules that could be checked, and the warnings.
     #[must_use]
     pub fn report(&self) -> &TraceReport {
         &self.report
@@ -104,8 +106,9 @@ impl ObservedRun {
         &self.violations
     }
 
-    /// Returns `count` answers for a quiz, in the order of the paper: the first violated rule, and
-    /// unrelated rules that the same line does not violate.
+    /// Returns `count` choices for the quiz that asks which rule the trace violates, in the order
+    /// of the paper. The correct choice is the first violated rule. The others are unrelated rules
+    /// that the same line does not violate.
     #[must_use]
     pub fn rules_to_choose_from(&self, count: usize) -> Vec<&'static RaftRule> {
         /// The distance between the answers in [`RULES`].
@@ -139,7 +142,7 @@ impl ObservedRun {
         self.between(position..position.saturating_add(1)).pop()
     }
 
-    /// Returns the moments at these positions, as far as they exist.
+    /// Returns the moments at these positions. Positions past the end are ignored.
     #[must_use]
     pub fn between(&self, positions: Range<usize>) -> Vec<ObservedMoment> {
         let after = self.blocks.partition_point(|block| block.first <= positions.start);

@@ -1,4 +1,5 @@
-//! Converts a moment of a trace into a script, so that the simulator can continue from it.
+//! Converts the cluster state at one line of a trace into a script, so that the simulator can
+//! continue from that state.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -6,14 +7,17 @@ use std::fmt::Write;
 use super::moment::ObservedMoment;
 use crate::model::observation::ObservedState;
 
-/// The limits of a generated script: the simulator's cluster size, and the entries per log.
+/// The largest cluster that the simulator supports.
 const MAX_SERVERS: usize = 9;
+
+/// The maximum number of entries per log in a generated script.
 const MAX_ENTRIES: u64 = 500;
 
 impl ObservedMoment {
     /// Returns a script that boots each server with its reported persistent state. The first name
-    /// becomes S1. Unreported state is empty, and equal entries get the same letter as their value.
-    /// Returns `None` if there are too many servers or entries for the simulator.
+    /// becomes S1. State that the trace does not report is left empty. A trace has no commands, so
+    /// each entry gets a letter as its value, and entries with the same index and term get the same
+    /// letter. Returns `None` if there are too many servers or entries for the simulator.
     #[must_use]
     pub fn to_script(&self, names: &[String]) -> Option<String> {
         let unknown = ObservedState::default();

@@ -1,4 +1,4 @@
-//! Files in the forms that users really have, from `tests/cases`.
+//! Tests the checker on the files in `tests/cases`, which resemble the logs that real users have.
 
 use std::fmt::Write;
 use std::fs;
@@ -84,7 +84,7 @@ fn classic_bugs_are_reported_at_the_right_line_and_server() {
 }
 
 #[test]
-fn files_are_read_as_they_were_saved() {
+fn files_need_no_cleanup_before_checking() {
     expect![[r#"
         03-figure2-names.jsonl:2 election-safety: server 2 becomes leader of term 3, but 1 already leads that term
         05-some-lines-prefixed.jsonl:2 election-safety: server 2 becomes leader of term 3, but 1 already leads that term

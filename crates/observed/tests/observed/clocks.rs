@@ -1,4 +1,4 @@
-//! Logs with vector clocks.
+//! Tests the parsing and causal ordering of vector clock logs, such as those for ShiViz.
 
 use expect_test::expect;
 use observed::{ObservedEvent, ObservedMoment, ObservedRun, TraceDescription, TraceReader};
@@ -15,10 +15,10 @@ const EVENTS: [(&str, &str, &str); 4] = [
 ];
 const IN_ORDER: [&str; 4] = ["a begins []", "b gets [0]", "b passes on []", "c ends [2]"];
 
-fn log(form: &str) -> String {
+fn log(layout: &str) -> String {
     let event = |(host, clock, text): (&str, &str, &str)| {
-        let form = form.replace("QUOTED", &format!("{clock:?}")).replace("CLOCK", clock);
-        form.replace("HOST", host).replace("WORDS", text) + "\n"
+        let layout = layout.replace("QUOTED", &format!("{clock:?}")).replace("CLOCK", clock);
+        layout.replace("HOST", host).replace("WORDS", text) + "\n"
     };
     EVENTS.map(event).concat()
 }
@@ -38,16 +38,16 @@ fn events(run: &ObservedRun) -> Vec<String> {
 }
 
 #[test]
-fn the_usual_layouts_need_no_expression() {
-    for form in [
+fn common_layouts_need_no_parser_expression() {
+    for layout in [
         "WORDS\nHOST CLOCK ",
         "HOST CLOCK\r\nWORDS\r",
         "[INFO] [akka://x/user/HOST] CLOCK WORDS\nsomething else",
         r#"{"processId":"HOST","message":"WORDS","VCString":CLOCK}"#,
         r#"{"processId":"HOST","message":"WORDS","VCString":QUOTED}"#,
     ] {
-        let run = ObservedRun::of(&log(form));
-        assert_eq!(events(&run), IN_ORDER, "{form}");
+        let run = ObservedRun::of(&log(layout));
+        assert_eq!(events(&run), IN_ORDER, "{layout}");
         assert!(run.progress().summary.has_clocks);
     }
 }
@@ -64,7 +64,7 @@ fn the_expression_comes_from_the_first_line_or_a_pattern_file() {
 }
 
 #[test]
-fn executions_follow_each_other() {
+fn several_executions_are_read_in_sequence() {
     let log = log("HOST CLOCK\nWORDS");
     let header = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n^-- (?<trace>.*)\n";
     for both in [format!("=== 1 ===\n{log}=== 2 ===\n{log}"), format!("{header}{log}-- 2\n{log}")] {
@@ -93,7 +93,7 @@ fn errors_name_their_line() {
 
 proptest! {
     #[test]
-    fn clocks_that_contradict_each_other_lose_no_event(
+    fn no_event_is_lost_when_clocks_are_inconsistent(
         clocks in prop::collection::vec(("[ab]", 0..4_u64, prop_oneof![0..4_u64, Just(u64::MAX)]), 1..12),
     ) {
         let line = |(host, a, b): &(String, u64, u64)| format!("{host} {{\"a\":{a},\"b\":{b}}} x\n");

@@ -1,4 +1,4 @@
-//! Comparing two traces.
+//! Tests the comparison of two traces.
 
 use expect_test::expect;
 use observed::ObservedRun;

@@ -1,4 +1,4 @@
-//! The descriptions of trace lines.
+//! Tests the sentences with which the trace viewer describes a line.
 
 use expect_test::expect;
 use observed::ObservedRun;
@@ -19,7 +19,7 @@ const TRACE: &str = r#"{"server":"S2","event":"state","term":3,"votedFor":"S3","
 fn description_at(position: usize) -> (String, Option<bool>, String) {
     let run = ObservedRun::of(TRACE);
     let texts = Texts::english();
-    let moment = run.at(position).expect("there is such a line");
+    let moment = run.at(position).expect("the line exists");
     (moment.sentence(&texts), moment.consent, moment.changes(&texts).join(", "))
 }
 

@@ -1,4 +1,4 @@
-//! The supported formats, and the error messages for other input.
+//! Tests the supported trace formats, and the error messages for other input.
 
 use expect_test::expect;
 use observed::{MAX_LINE_BYTES, TraceDescription, TraceReader, check, check_read_by};
@@ -50,9 +50,9 @@ fn test_output_between_the_lines_is_skipped() {
     assert_eq!(super::rules::violations(trace), [(5, "commit-never-falls")]);
 }
 
-/// etcd logs each received message with the state before it.
+/// etcd logs each received message with the server's state from before it is handled.
 #[test]
-fn the_state_trace_of_etcd_is_read() {
+fn an_etcd_state_trace_is_checked() {
     let line = |name: &str, term: u64, role: &str, msg: &str| {
         format!(
             r#"{{"tag":"trace","event":{{"name":"{name}","nid":"1","state":{{"term":{term},"vote":"1","commit":5}},"role":"{role}","log":5,"conf":[["1","2","3"],[]]{msg}}}}}"#
@@ -77,9 +77,9 @@ fn the_state_trace_of_etcd_is_read() {
     assert_eq!(super::rules::violations(&election(true)), [(3, "majority-elects")]);
 }
 
-/// CCF logs a received message with the state before it.
+/// CCF logs each received message with the server's state from before it is handled.
 #[test]
-fn the_trace_of_ccf_is_read() {
+fn a_ccf_trace_is_checked() {
     let line = |function: &str, node: u8, role: &str, rest: &str| {
         format!(
             r#"{{"h_ts":"7","tag":"raft_trace","msg":{{"function":"{function}","state":{{"node_id":"{node}","leadership_state":"{role}","membership_state":"Active","pre_vote_enabled":true,"current_view":2,"last_idx":4,"commit_idx":4,"committable_indices":[]}}{rest}}}}}"#
@@ -169,7 +169,7 @@ fn a_later_version_is_rejected_before_any_other_field() {
 }
 
 #[test]
-fn a_file_of_an_unknown_kind_gets_a_guess() {
+fn the_error_for_an_unknown_format_guesses_the_kind_of_file() {
     let files = [
         "",
         "\u{1f}\0\0",

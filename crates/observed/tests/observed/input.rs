@@ -1,4 +1,5 @@
-//! Encodings, wrappers, spellings, several files and several runs.
+//! Tests how the reader handles text encodings, log collectors' wrappers, alternative field names,
+//! and traces that span several files, tests or Raft groups.
 
 use std::io::Write;
 
@@ -22,7 +23,7 @@ fn findings(trace: impl AsRef<[u8]>) -> String {
 
 fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
-    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("memory is writable")
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("writing to memory cannot fail")
 }
 
 fn utf16(text: &str, order: fn(u16) -> [u8; 2]) -> Vec<u8> {
@@ -230,9 +231,9 @@ fn hashicorp_logs_are_read_as_json_and_through_compose() {
 
 #[test]
 fn an_applications_own_events_do_not_hide_its_raft_log() {
-    let own = r#"{"@message":"handled","event":"member-join","server":"n1.dc1"}"#;
+    let application_event = r#"{"@message":"handled","event":"member-join","server":"n1.dc1"}"#;
     let won = r#"{"@message":"election won","@module":"agent.server.raft","term":4}"#;
-    let log = format!("{}{won}\n", format!("{own}\n").repeat(60));
+    let log = format!("{}{won}\n", format!("{application_event}\n").repeat(60));
     let files = [("a", log.as_bytes()), ("b", log.as_bytes())];
     let (_, findings) = check(TraceReader::default(), &files);
     assert!(findings.starts_with("b:61 election-safety: server b "), "{findings}");

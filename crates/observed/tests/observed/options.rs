@@ -1,4 +1,4 @@
-//! Each option allows its own extension and no other.
+//! Tests the checker's options. Each option allows one extension of basic Raft and no other.
 
 use expect_test::expect;
 use observed::{ObservedRun, TraceOption, TraceOptions, TraceReader};
@@ -8,7 +8,8 @@ const FOLLOWER: &str = r#""event":"follower","term":1,"votedFor":null,"log":[],"
 const CANDIDATE: &str = r#""event":"candidate","term":1,"log":[]"#;
 const LEADER: &str = r#""event":"leader","term":1,"members":[1,2]"#;
 
-/// An option and two lines of server 1, the second of which needs the option.
+/// Each case is an option and two trace lines from server 1. The second line is valid only if the
+/// option is on.
 const USES: [(&str, &str, &str); 17] = [
     ("pre-vote", FOLLOWER, r#""event":"send","to":2,"message":{"type":"PreVote","term":2}"#),
     ("pre-vote", FOLLOWER, CANDIDATE),
@@ -53,7 +54,7 @@ const USES: [(&str, &str, &str); 17] = [
     ),
 ];
 
-fn found(trace: &str, options: Option<TraceOptions>) -> Vec<String> {
+fn violation_messages(trace: &str, options: Option<TraceOptions>) -> Vec<String> {
     let run = ObservedRun::read_by(TraceReader::default().with_options(options), trace.as_bytes());
     assert_eq!(run.progress().mistake, None);
     assert!(options.is_none_or(|options| options == run.progress().summary.options));
@@ -62,7 +63,7 @@ fn found(trace: &str, options: Option<TraceOptions>) -> Vec<String> {
 }
 
 #[test]
-fn a_step_needs_its_option_and_the_reader_overrules_the_header() {
+fn an_extension_needs_its_option_and_the_reader_overrides_the_header() {
     for option in TraceOption::ALL {
         let name = option.name();
         assert!(
@@ -74,8 +75,8 @@ fn a_step_needs_its_option_and_the_reader_overrules_the_header() {
             let trace = format!(
                 "{{\"server\":1,\"options\":[{name:?}],{first}}}\n{{\"server\":1,{second}}}"
             );
-            assert_eq!(found(&trace, None), [""; 0], "{trace}");
-            let off = found(&trace, Some(others));
+            assert_eq!(violation_messages(&trace, None), [""; 0], "{trace}");
+            let off = violation_messages(&trace, Some(others));
             // These two steps violate a specific rule, whose text does not name the option.
             let named = match second {
                 _ if second.contains("newTimeout") => "timer",
@@ -101,15 +102,15 @@ fn an_unknown_option_is_reported_with_the_valid_ones() {
 fn raft_tla_applies_only_while_all_options_are_off() {
     let trace = r#"{"e":"Restart","i":"s1","st":{"term":3,"role":"follower","voted":"nil","log":[],"commit":0}}"#;
     expect!["1: server s1 reports term = 3, but raft.tla requires 1"]
-        .assert_eq(&found(trace, None).join("\n"));
-    assert_eq!(found(trace, TraceOptions::of("all").ok()), [""; 0]);
+        .assert_eq(&violation_messages(trace, None).join("\n"));
+    assert_eq!(violation_messages(trace, TraceOptions::of("all").ok()), [""; 0]);
 }
 
 #[test]
-fn a_log_reported_by_its_end_may_be_all_snapshot() {
+fn a_log_known_only_by_its_last_index_may_be_entirely_in_a_snapshot() {
     let trace = r#"{"server":1,"event":"restart","lastIndex":10,"lastTerm":3,"commit":10}"#;
-    assert_eq!(found(trace, TraceOptions::of("batches,snapshots").ok()), [""; 0]);
-    assert_eq!(found(trace, TraceOptions::of("batches").ok()).len(), 1);
+    assert_eq!(violation_messages(trace, TraceOptions::of("batches,snapshots").ok()), [""; 0]);
+    assert_eq!(violation_messages(trace, TraceOptions::of("batches").ok()).len(), 1);
 }
 
 #[test]
@@ -122,6 +123,6 @@ fn unrelated_lines_and_lines_after_the_first_step_are_not_headers() {
             {{{field}}}
             {{"server":1,"event":"candidate","term":6,{field}}}"#
         );
-        assert_eq!(found(&trace, None), [""; 0], "{trace}");
+        assert_eq!(violation_messages(&trace, None), [""; 0], "{trace}");
     }
 }

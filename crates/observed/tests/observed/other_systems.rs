@@ -1,4 +1,5 @@
-//! Handwritten lines in the formats of other systems, modeled on their real logs and sources.
+//! Tests the formats of etcd, CCF and TiKV. The sample lines are modeled on those systems' real
+//! logs and source code.
 
 use expect_test::expect;
 use observed::{ObservedRun, is_known};
@@ -6,7 +7,7 @@ use observed::{ObservedRun, is_known};
 use super::rules::violations;
 
 #[test]
-fn an_object_of_numbers_is_no_vector_clock() {
+fn an_object_with_numeric_values_is_not_mistaken_for_a_vector_clock() {
     assert!(!is_known(r#"{"msg":{"node":"0","packet":{"msg":3,"term":1}}}"#));
     assert!(!is_known("S1 is in term 3 {\"term\":3}\nS2 is in term 3 {\"term\":3}"));
     assert!(is_known(r#"{"host":"a","clock":{"a":1}}"#));
@@ -32,8 +33,8 @@ fn an_etcd_crash_rolls_back_to_the_last_ready() {
     assert_eq!(restarts_in(1), [(4, "term-never-falls")]);
 }
 
-/// Builds a trace in which server 0 of two gets a vote with these fields and an acknowledgment of
-/// entry 2, and then commits.
+/// Builds a CCF trace of a two-server cluster. Server 0 receives a vote reply with the fields in
+/// `vote`, becomes leader, receives an acknowledgment of entry 2, and commits up to `commit`.
 fn ccf(vote: &str, commit: u8) -> String {
     let line = |(function, role, commit, rest): (&str, &str, u8, &str)| {
         format!(
@@ -56,15 +57,15 @@ fn ccf(vote: &str, commit: u8) -> String {
 }
 
 #[test]
-fn votes_and_acceptances_of_ccf_are_counted_and_pre_votes_are_not() {
+fn ccf_votes_and_acknowledgments_are_counted_but_pre_votes_are_not() {
     assert_eq!(violations(&ccf(r#""vote_granted":true"#, 2)), []);
     assert_eq!(violations(&ccf(r#""vote_granted":true"#, 3)), [(6, "majority-commits")]);
-    let early = ccf(r#""vote_granted":true,"election_type":"PreVote""#, 2);
-    assert_eq!(violations(&early), [(4, "majority-elects")]);
+    let pre_vote = ccf(r#""vote_granted":true,"election_type":"PreVote""#, 2);
+    assert_eq!(violations(&pre_vote), [(4, "majority-elects")]);
 }
 
 #[test]
-fn the_first_form_of_ccf_is_read() {
+fn the_2023_ccf_format_is_read() {
     let trace = r#"{"tag":"tla","msg":{"event":{"function":"become_candidate"},"leadership":"Candidate","state":{"commit_idx":0,"current_view":1,"my_node_id":"0"}}}
         {"tag":"tla","msg":{"event":{"function":"recv_request_vote_response"},"from":"1","paket":{"msg":4,"term":1,"vote_granted":false},"state":{"commit_idx":0,"current_view":1,"my_node_id":"0"}}}
         {"tag":"tla","msg":{"event":{"function":"become_leader"},"leadership":"Leader","state":{"commit_idx":0,"current_view":1,"my_node_id":"0"}}}
@@ -87,15 +88,15 @@ fn tikv_elections_are_checked() {
     let run = ObservedRun::of(TIKV);
     assert_eq!((run.len(), run.breaches().len()), (7, 0));
     assert!(run.report().runs.iter().map(|run| run.group.as_deref()).eq([Some("2"), Some("8")]));
-    let start = run.at(1).expect("it is there");
+    let start = run.at(1).expect("the line exists");
     let state = start.state("3").expect("the server is known");
     assert_eq!((state.term, state.commit, state.members[0].len()), (Some(5), Some(7), 2));
     assert_eq!(start.time.as_deref(), Some("10:00:00.100"));
     assert_eq!(violations(&TIKV.replace("index: 7", "index: 9")), [(6, "up-to-date-vote")]);
     assert_eq!(violations(&TIKV.replace("vote: 0", "vote: 4")), [(6, "vote-once")]);
-    let elsewhere = r#"[2024-01-02T10:00:00.100Z INFO  raft::raft] became leader at term 1, raft_id: 7, term: 1
+    let other_layouts = r#"[2024-01-02T10:00:00.100Z INFO  raft::raft] became leader at term 1, raft_id: 7, term: 1
         {"message":"became leader at term 1","term":1,"raft_id":8}"#;
-    assert_eq!(violations(elsewhere), [(2, "election-safety")]);
+    assert_eq!(violations(other_layouts), [(2, "election-safety")]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Plain-text logs and their patterns.
+//! Tests the user-defined patterns that turn a plain-text log into a trace.
 
 use expect_test::expect;
 use observed::{ObservedRun, TraceDescription, TraceReader, is_known, pattern_for};
@@ -7,7 +7,7 @@ use text::Texts;
 const LOG: &str =
     "008258 VOTE S1: grants its vote to S0 at T3\n008315 LEAD S2 leads T3 (log [1 3])\n";
 
-fn described(text: &str) -> TraceDescription {
+fn parse_patterns(text: &str) -> TraceDescription {
     TraceDescription::of(text).unwrap_or_else(|error| panic!("{error:?}"))
 }
 
@@ -17,7 +17,7 @@ pub fn pattern_error(text: &str) -> String {
 }
 
 fn read(description: &str, log: &str) -> ObservedRun {
-    let reader = TraceReader::described(described(description));
+    let reader = TraceReader::described(parse_patterns(description));
     let run = ObservedRun::read_by(reader, log.as_bytes());
     assert_eq!(run.progress().mistake, None);
     run
@@ -36,8 +36,8 @@ fn a_field_in_braces_is_short_for_a_group() {
 
 #[test]
 fn recognized_fields_have_their_byte_ranges() {
-    let description = described("state S{server}: grants its vote to S{votedFor} at T{term}");
-    let line = LOG.lines().next().expect("there is one");
+    let description = parse_patterns("state S{server}: grants its vote to S{votedFor} at T{term}");
+    let line = LOG.lines().next().expect("the log is not empty");
     let found =
         description.recognize(line).expect("the values are valid").expect("a pattern matches");
     let parts: Vec<_> = found.into_iter().map(|(range, name)| (&line[range], name)).collect();
@@ -46,10 +46,10 @@ fn recognized_fields_have_their_byte_ranges() {
 }
 
 #[test]
-fn a_pattern_made_from_a_line_fits_it_with_other_numbers() {
+fn a_pattern_made_from_a_line_also_matches_other_numbers() {
     for line in LOG.lines().chain(["[1] (a.b) {x} $5 ^ \\ | 中文 é? *"]) {
         let pattern = pattern_for(line);
-        let description = described(&format!("state server=1 {pattern}"));
+        let description = parse_patterns(&format!("state server=1 {pattern}"));
         let other = line.replace('1', "4711");
         assert!(matches!(description.recognize(&other), Ok(Some(_))), "{pattern}");
     }
@@ -57,7 +57,7 @@ fn a_pattern_made_from_a_line_fits_it_with_other_numbers() {
 
 /// Many logs contain `term=3`, even at the start of a line.
 #[test]
-fn a_pattern_may_begin_with_a_field_of_its_own() {
+fn a_leading_placeholder_is_not_mistaken_for_a_constant() {
     let log = "term=3 server=2 leads\n";
     for pattern in ["term={term} server={server} leads", r"term=\d+ server={server} leads"] {
         assert_eq!(read(&format!("leader {pattern}"), log).len(), 1, "{pattern}");
@@ -97,7 +97,7 @@ fn a_plain_text_log_is_not_mistaken_for_a_trace() {
 }
 
 #[test]
-fn columns_are_named_by_one_pattern() {
+fn one_pattern_reads_tab_separated_columns() {
     let run =
         read(r"state ^{time}\t{server}\t{event}\t{term}", "0.5\ta\tleader\t1\n0.7\tb\tleader\t1\n");
     assert_eq!(run.breaches()[0].1.rule.name, "election-safety");

@@ -1,4 +1,5 @@
-//! A minimal violating trace for each rule, and valid traces that come close to a violation.
+//! Tests each rule with a minimal trace that violates it, and with valid traces that come close to
+//! a violation.
 
 use std::path::Path;
 
@@ -206,7 +207,7 @@ fn valid_edge_cases_are_not_violations() {
         r#"{"server":1,"event":"candidate","term":1,"members":[1,2,3]}
            {"server":1,"event":"receive","from":2,"term":1,"message":{"type":"RequestVoteReply","term":1}}
            {"server":1,"event":"leader","term":1}"#,
-        // The start of the election is not logged, but the vote for itself is.
+        // The start of the election is not logged, but the server's vote for itself is.
         r#"{"server":1,"event":"receive","from":3,"term":1,"role":"follower","message":{"type":"RequestVote","term":1}}
            {"server":1,"event":"receive","from":2,"term":2,"role":"candidate","votedFor":1,"message":{"type":"RequestVoteReply","Term":2,"VoteGranted":true}}
            {"server":1,"event":"leader","term":2}"#,
@@ -220,7 +221,7 @@ fn valid_edge_cases_are_not_violations() {
         // A follower may ignore a message about entries that it has already committed.
         r#"{"server":1,"event":"state","term":1,"log":[1],"commit":1}
            {"server":1,"event":"receive","from":2,"term":1,"log":[1],"message":{"type":"AppendEntries","term":1,"prevLogIndex":0,"prevLogTerm":0,"entries":[1,1]}}"#,
-        // The entries that it committed as a follower are not logged.
+        // The trace omits the commits that the leader made while it was still a follower.
         r#"{"server":1,"event":"state","term":1,"log":[1,1,1],"commit":1}
            {"server":1,"event":"leader","term":2}
            {"server":1,"event":"append","role":"leader","term":2,"log":[1,1,1,2],"commit":3}"#,
@@ -285,7 +286,7 @@ fn a_log_lost_in_a_crash_is_found() {
 }
 
 #[test]
-fn the_end_of_a_log_is_enough_for_some_rules() {
+fn the_last_index_and_term_are_enough_for_some_rules() {
     let trace = r#"{"server":1,"event":"leader","term":2,"lastIndex":7}
         {"server":1,"event":"leader","term":2,"lastIndex":6,"lastTerm":2}
         {"server":1,"event":"receive","from":2,"term":3,"votedFor":2,"message":{"type":"RequestVote","term":3,"lastLogIndex":9,"lastLogTerm":1}}"#;
@@ -306,8 +307,8 @@ fn event_aliases_and_correct_timers_are_not_violations() {
         r#"{"server":1,"event":"committed","commit":2}
            {"level":"info","message":"listening"}
            {"server":1,"event":"restarted","commit":0}"#,
-        // nextIndex is set before the no-op, and the leader's own is ignored. Leaders and crashed
-        // servers have no timer.
+        // nextIndex is set before the no-op is appended, and the leader's nextIndex for itself is
+        // ignored. Leaders and crashed servers have no timer.
         r#"{"server":1,"event":"candidate","term":2,"time":0,"newTimeout":1}
            {"server":1,"event":"leader","term":2,"log":[1,2],"nextIndex":{"1":0,"2":2}}
            {"server":1,"event":"follower","term":3,"time":10,"newTimeout":1}

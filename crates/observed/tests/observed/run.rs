@@ -1,4 +1,4 @@
-//! Random access to a trace.
+//! Tests `ObservedRun`, which gives the trace viewer random access to the lines of a trace.
 
 use std::fs;
 
@@ -25,7 +25,7 @@ fn every_line_is_accessible_by_position() {
         run.breaches().first().map(|(position, violation)| (*position, violation.rule.name));
     assert_eq!(first, Some((1_999, "commit-never-falls")));
     for position in [1_999, 0, 63, 64, 1_234] {
-        let moment = run.at(position).expect("there is such a line");
+        let moment = run.at(position).expect("the line exists");
         let term = position as u64 + 1;
         let state = moment.state(&moment.server).expect("the server is known");
         assert_eq!((moment.number, state.term), (2 * position + 1, Some(term)));
@@ -44,12 +44,12 @@ fn an_error_stops_reading_and_keeps_the_earlier_lines() {
 }
 
 #[test]
-fn every_trace_of_the_course_has_a_line_to_find_and_a_rule_to_name() {
+fn every_exercise_has_a_violation_and_exactly_one_correct_choice() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/lab/traces");
-    for entry in fs::read_dir(folder).expect("the traces are there") {
+    for entry in fs::read_dir(folder).expect("the directory exists") {
         let path = entry.expect("the input is readable").path();
         let run = ObservedRun::of(&fs::read_to_string(&path).expect("the input is readable"));
-        let (position, violation) = run.breaches().first().expect("it has a mistake");
+        let (position, violation) = run.breaches().first().expect("the trace has a violation");
         assert!(*position > 0, "{}", path.display());
         let choices = run.rules_to_choose_from(4);
         let right = choices.iter().filter(|rule| rule.name == violation.rule.name);
@@ -63,15 +63,15 @@ fn a_moment_converts_to_a_script() {
         {"server":"b","event":"state","logFrom":2,"log":[2]}
         {"server":"c","event":"restart"}"#;
     let run = ObservedRun::of(trace);
-    let moment = run.at(2).expect("there are three");
+    let moment = run.at(2).expect("the trace has three events");
     let names = ["a", "b", "c"].map(str::to_owned);
     let script = "cluster 3\nhold\nboot! S1 term 3 voted S2 log a@1 c@3\nboot! S2 term 2 log a@1 b@2\nboot! S3 term 0\n";
     assert_eq!(moment.to_script(&names).as_deref(), Some(script));
     assert_eq!(moment.to_script(&[]), None);
 }
 
-/// Returns the paired line of each line. `+` sends a message, `-` receives it and `x` loses it. Any
-/// further characters are its ID.
+/// Builds a trace and returns the position of each line's matching send or receive. In `lines`, `+`
+/// sends a message, `-` receives it and `x` drops it. Any further characters are the message's ID.
 fn other_ends(lines: &[&str]) -> Vec<Option<usize>> {
     let line = |line: &&str| {
         let (is_sent, id) = (line.starts_with('+'), &line[1..]);
@@ -107,14 +107,14 @@ fn serialized_pieces_add_up_to_the_same_run() {
     let mut reading = TraceReading::new(TraceReader::default(), &mut source);
     while let Some(piece) = reading.next_piece(&|| true) {
         assert!(!run.progress().is_over);
-        run.add(TracePiece::unpack(&piece.pack()).expect("it is a piece"));
+        run.add(TracePiece::unpack(&piece.pack()).expect("the piece deserializes"));
         read.push(run.progress().bytes as usize);
     }
     assert!(read.len() > 5 && read.is_sorted() && read.ends_with(&[text.len()]), "{read:?}");
     assert_eq!(run.between(0..300), whole.between(0..300));
     assert_eq!(run.breaches()[0].1.reason, whole.breaches()[0].1.reason);
     assert_eq!(run.differences_from(&whole), []);
-    let bytes = run.at(41).expect("there is such a line").bytes;
+    let bytes = run.at(41).expect("the line exists").bytes;
     assert!(text[bytes.start as usize..bytes.end as usize].contains(r#""term":42,"#));
 }
 
@@ -133,13 +133,14 @@ fn all_violations_are_counted_and_the_first_of_each_rule_is_kept() {
 }
 
 #[test]
-fn a_server_is_down_from_its_crash_to_its_next_line_and_a_line_has_its_time() {
+fn a_crashed_server_is_down_until_its_next_line_and_timestamps_are_kept() {
     let run = ObservedRun::of(
         r#"{"server":1,"event":"crash","time":"12:00:01"}
            {"server":1,"event":"drop","from":2,"message":{"type":"RequestVote"},"time":7.5}
            {"server":1,"event":"restart"}"#,
     );
     let moments = run.between(0..3);
-    let shown: Vec<_> = moments.iter().map(|it| (it.is_crashed("1"), it.time.as_deref())).collect();
-    assert_eq!(shown, [(true, Some("12:00:01")), (true, Some("7.5")), (false, None)]);
+    let actual: Vec<_> =
+        moments.iter().map(|it| (it.is_crashed("1"), it.time.as_deref())).collect();
+    assert_eq!(actual, [(true, Some("12:00:01")), (true, Some("7.5")), (false, None)]);
 }

@@ -24,10 +24,10 @@ use test_support::schedule::{
 use text::Texts;
 
 /// Checks a run with these rules disabled. Returns the violated rules and the line count.
-fn found(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, usize) {
+fn check_schedule(schedule: &Schedule, broken: BrokenRules) -> (BTreeSet<&'static str>, usize) {
     let mut settings = schedule.settings;
     (settings.raft.broken, settings.raft.snapshot_at) = (broken, None);
-    let mut cluster = Cluster::new(settings).expect("the settings are right");
+    let mut cluster = Cluster::new(settings).expect("the settings are valid");
     let (mut checker, mut names, mut lines) = (TraceChecker::default(), BTreeSet::new(), 0);
     // The simulator has none of etcd's extensions, and these runs have no snapshots.
     checker.allow(
@@ -156,7 +156,7 @@ proptest! {
 
     #[test]
     fn the_simulator_violates_no_rule(schedule in runs()) {
-        let (names, _) = found(&schedule, BrokenRules::default());
+        let (names, _) = check_schedule(&schedule, BrokenRules::default());
         prop_assert_eq!(names, BTreeSet::new());
     }
 
@@ -191,20 +191,22 @@ fn a_rule_disabled_in_the_simulator_is_detected() {
         let mut runner = TestRunner::deterministic();
         let is_found = (0..3_000).any(|_| {
             let schedule = runs().new_tree(&mut runner).expect("there is a schedule").current();
-            found(&schedule, BrokenRules::default().with(broken)).0.contains(name)
+            check_schedule(&schedule, BrokenRules::default().with(broken)).0.contains(name)
         });
         assert!(is_found, "{name}");
     }
 }
 
 /// Returns the first violation in one of the `script` crate's test scripts.
-fn first_in_script(name: &str) -> Option<String> {
+fn first_violation_in_script(name: &str) -> Option<String> {
     let text = fs::read_to_string(format!("../script/tests/scripts/{name}.raft"));
     let mut runner = Runner::new();
     let (mut cluster, mut checker) = (runner.cluster().clone(), TraceChecker::default());
     runner.record();
-    for line in script::lines(&text.expect("it is there")) {
-        runner.run_line(&line.expect("it is a script"), &mut Vec::new()).expect("it runs");
+    for line in script::lines(&text.expect("the script exists")) {
+        runner
+            .run_line(&line.expect("the script parses"), &mut Vec::new())
+            .expect("the script runs");
     }
     let mut found = Vec::new();
     for played in runner.take_record() {
@@ -241,7 +243,7 @@ fn first_in_script(name: &str) -> Option<String> {
     found.first().map(|violation| violation.sentence(&Texts::english()))
 }
 
-/// Fixed election timeouts are not listed, because they make no step invalid.
+/// Disabling randomized election timeouts is not tested here, because no step then violates a rule.
 #[test]
 fn each_disabled_rule_is_reported_at_the_offending_step() {
     let scripts = [
@@ -262,7 +264,7 @@ fn each_disabled_rule_is_reported_at_the_offending_step() {
     ];
     let first = |script: &str| {
         let topic = if script.contains('/') { "" } else { "broken-rules/without_" };
-        let first = first_in_script(&format!("{topic}{script}"));
+        let first = first_violation_in_script(&format!("{topic}{script}"));
         format!("{script}: {}\n", first.expect("the run has a violation"))
     };
     expect![[r#"

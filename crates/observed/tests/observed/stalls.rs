@@ -1,4 +1,5 @@
-//! Warnings about runs that make no progress, and similar runs that must not get one.
+//! Tests the warnings about a cluster that makes no progress. Each test also has a similar trace
+//! that must not cause a warning.
 
 use observed::ObservedRun;
 

@@ -1,4 +1,5 @@
-//! The tracking of unreported state, and the limit on the number of possible states.
+//! Tests how the checker infers state that a trace does not report, and its limit on the number of
+//! possible states per server.
 
 use expect_test::expect;
 use observed::{MAX_STATES, ObservedRun};
@@ -14,7 +15,7 @@ fn run(is_complete: bool, lines: &[&str]) -> ObservedRun {
     run
 }
 
-fn found(is_complete: bool, lines: &[&str]) -> Vec<String> {
+fn violation_messages(is_complete: bool, lines: &[&str]) -> Vec<String> {
     let (run, texts) = (run(is_complete, lines), Texts::english());
     run.breaches().iter().map(|(_, it)| format!("{}: {}", it.line, it.sentence(&texts))).collect()
 }
@@ -31,7 +32,7 @@ fn a_log_is_tracked_through_lines_that_omit_it() {
     let first = receives_entry(0) + r#","term":1,"role":"follower","log":[1]"#;
     let ends = |end: u8| {
         let last = format!(r#"{},"term":1,"lastIndex":{end}"#, receives_entry(7));
-        found(false, &[&first, &receives_entry(1), &last])
+        violation_messages(false, &[&first, &receives_entry(1), &last])
     };
     assert!(ends(1).is_empty() && ends(2).is_empty());
     expect!["3: server 1 reports log = 8 + [], but Figure 2 requires [1, 1] | [1]"]
@@ -42,10 +43,10 @@ fn a_log_is_tracked_through_lines_that_omit_it() {
 fn a_reply_narrows_the_possible_states() {
     let accepts = r#""event":"send","to":2,"message":{"type":"AppendEntriesReply","term":1,"success":true,"matchIndex":1}"#;
     let restarts = r#""event":"restart","log":[]"#;
-    assert!(found(true, &[FOLLOWER, &receives_entry(0), restarts]).is_empty());
-    let lost = found(true, &[FOLLOWER, &receives_entry(0), accepts, restarts]);
+    assert!(violation_messages(true, &[FOLLOWER, &receives_entry(0), restarts]).is_empty());
+    let lost = violation_messages(true, &[FOLLOWER, &receives_entry(0), accepts, restarts]);
     expect!["4: server 1 reports log = [], but Figure 2 requires [1]"].assert_eq(&lost.join("\n"));
-    let lies = found(true, &[FOLLOWER, &receives_entry(3), accepts]);
+    let lies = violation_messages(true, &[FOLLOWER, &receives_entry(3), accepts]);
     expect!["3: server 1 sends 2 a message that contradicts its own state"]
         .assert_eq(&lies.join("\n"));
 }
@@ -60,8 +61,8 @@ fn only_a_complete_trace_needs_a_cause_for_every_change() {
     ];
     let violations = changes.map(|line| {
         let lines = [FOLLOWER, line, r#""event":"timer""#];
-        assert!(found(false, &lines).is_empty(), "{line}");
-        found(true, &lines)
+        assert!(violation_messages(false, &lines).is_empty(), "{line}");
+        violation_messages(true, &lines)
     });
     expect![[r#"
         2: server 1 reports term = 3, but Figure 2 requires 2
@@ -72,7 +73,7 @@ fn only_a_complete_trace_needs_a_cause_for_every_change() {
 }
 
 #[test]
-fn the_options_of_raft_are_allowed_in_a_complete_trace() {
+fn raft_extensions_are_allowed_in_a_complete_trace() {
     let lines = [
         FOLLOWER,
         r#""event":"receive","from":2,"message":{"type":"InstallSnapshot"},"logFrom":5,"log":[],"commit":4"#,
@@ -87,7 +88,7 @@ fn the_options_of_raft_are_allowed_in_a_complete_trace() {
         r#""event":"follower","term":2"#,
         r#""event":"restart","commit":5"#,
     ];
-    assert_eq!(found(true, &lines), [""; 0]);
+    assert_eq!(violation_messages(true, &lines), [""; 0]);
 }
 
 #[test]

@@ -1,33 +1,33 @@
-//! The liveness rules: election timers and nextIndex.
+//! Tests the liveness rules, which cover election timers and nextIndex.
 
 use super::rules::violations;
 
-const WAITS: &str =
+const TIMER_STARTS: &str =
     r#"{"server":1,"event":"follower","term":2,"votedFor":2,"time":0,"newTimeout":10}"#;
 
-fn is_late_after(between: &str, fields: &str) -> bool {
+fn is_overdue_after(between: &str, fields: &str) -> bool {
     let late = format!(r#"{{"server":1,"event":"state","time":99{fields}}}"#);
-    violations(&[WAITS, between, &late].join("\n")).contains(&(3, "timer-runs-out"))
+    violations(&[TIMER_STARTS, between, &late].join("\n")).contains(&(3, "timer-runs-out"))
 }
 
 #[test]
 fn a_crash_stops_the_timer() {
-    assert!(is_late_after("", ""));
-    assert!(!is_late_after(r#"{"server":1,"event":"crash","time":1}"#, ""));
+    assert!(is_overdue_after("", ""));
+    assert!(!is_overdue_after(r#"{"server":1,"event":"crash","time":1}"#, ""));
 }
 
 #[test]
 fn only_members_must_start_elections() {
-    assert!(is_late_after("", r#","members":[2,3],"newMembers":[1,2]"#));
-    assert!(!is_late_after("", r#","members":[2,3]"#));
-    assert!(!is_late_after(r#"{"server":1,"event":"state","members":[2,3]}"#, ""));
+    assert!(is_overdue_after("", r#","members":[2,3],"newMembers":[1,2]"#));
+    assert!(!is_overdue_after("", r#","members":[2,3]"#));
+    assert!(!is_overdue_after(r#"{"server":1,"event":"state","members":[2,3]}"#, ""));
 }
 
 #[test]
 fn a_stale_request_from_the_chosen_candidate_must_not_reset_the_timer() {
     let request_in_term = |term: u8| {
         violations(&format!(
-            r#"{WAITS}
+            r#"{TIMER_STARTS}
             {{"server":1,"event":"receive","from":2,"term":2,"role":"follower","votedFor":2,"newTimeout":10,"message":{{"type":"RequestVote","term":{term}}}}}"#
         ))
     };
@@ -51,7 +51,7 @@ fn a_candidate_keeps_its_role_through_lines_that_omit_it() {
 }
 
 #[test]
-fn the_positions_in_a_list_of_next_indexes_are_names() {
+fn the_indexes_of_a_next_index_array_are_server_names() {
     let wins = |fields| violations(&wins_after("candidate", fields));
     assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,2]"#), []);
     assert_eq!(wins(r#""log":[1],"nextIndex":[2,0,7]"#), [(3, "next-index")]);
