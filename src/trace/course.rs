@@ -1,5 +1,5 @@
-//! The debugging exercises: traces of a small Raft with one bug each, in which the user finds the
-//! first violation.
+//! The trace viewer's debugging exercises (the "course"). Each exercise is a trace from a small
+//! Raft implementation with one bug, and the user has to find the first line that violates a rule.
 
 use std::rc::Rc;
 
@@ -26,8 +26,9 @@ const STORAGE_KEY: &str = "raft-workshop-traces";
 pub struct CourseTrace {
     name: String,
     text: String,
-    /// The text of the first violated rule. `order` is that rule's position in the paper.
+    /// The catalog key of the first rule that the trace violates.
     description: Key,
+    /// That rule's position in the paper, by which the exercises are sorted.
     order: Option<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! Collects the files of a trace from a drop or from a file input.
+//! Collects the files of a trace from drag and drop or from a file input.
 
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 use crate::ui::file_drop::{DropHandlers, use_drop_handlers};
 
-/// Returns the files in a `File`, a `FileList` or an array. Any other value has none.
+/// Returns the files in a `File`, a `FileList` or an array. Returns an empty list for any other
+/// value.
 pub(crate) fn files_in(source: &JsValue) -> Vec<File> {
     match source.dyn_ref::<File>() {
         Some(file) => vec![file.clone()],

@@ -1,9 +1,9 @@
-//! The trace viewer: shows another implementation's trace line by line, with the steps that violate
-//! Raft.
+//! The trace viewer, which steps through a trace from another Raft implementation and highlights
+//! the lines that violate the rules of Raft.
 //!
-//! The viewer is a separate WebAssembly bundle. The page loads it through `open.rs` when a trace is
-//! opened, and it covers the page until it is closed. The same bundle runs in a worker to read and
-//! check the file.
+//! The viewer is a separate WebAssembly bundle. The page loads it through `open.rs` when the user
+//! opens a trace. The viewer then covers the page until the user closes it. The same bundle runs in
+//! a worker to read and check the file.
 
 mod course;
 mod files;
@@ -85,7 +85,7 @@ async fn show(request: JsValue, play: Function) -> Result<JsValue, JsValue> {
                 Timeout::new(0, close).forget();
             })
         },
-        // If the new file cannot be opened, the current trace stays.
+        // If the new file cannot be opened, the current trace stays open.
         onopen: Callback::from(move |files: Vec<File>| {
             let play = play.clone();
             spawn_local(async move { drop(show(Array::from_iter(files).into(), play).await) });

@@ -30,8 +30,9 @@ pub(crate) async fn is_trace(file: &File) -> bool {
     };
     let text = JsFuture::from(prefix.text()).await.ok().and_then(|text| text.as_string());
     text.is_some_and(|mut text| {
-        // The browser has decoded the bytes as UTF-8. In UTF-16, a NUL follows the byte order mark
-        // or the first letter, and dropping the NULs leaves the ASCII text.
+        // The browser always decodes the bytes as UTF-8. A UTF-16 file then starts with replacement
+        // characters (its byte order mark) and has a NUL next to each ASCII character. Removing
+        // both recovers the ASCII text.
         if text.get(6..8).is_some_and(|start| start.contains('\0')) && text.starts_with('\u{fffd}')
         {
             text.retain(|it| !matches!(it, '\0' | '\u{fffd}'));
@@ -42,7 +43,7 @@ pub(crate) async fn is_trace(file: &File) -> bool {
 }
 
 /// Returns whether the first line with a JSON object has a field of one of the known formats. The
-/// object may follow a prefix or be escaped inside a wrapper.
+/// object may follow a prefix such as a timestamp, or be escaped inside a log collector's JSON.
 fn looks_like_trace(text: &str) -> bool {
     let line = text.lines().find(|line| line.contains("{\"") && !line.starts_with('#'));
     let line = line.unwrap_or_default();
@@ -53,7 +54,8 @@ fn looks_like_trace(text: &str) -> bool {
 }
 
 /// Returns whether the text is several lines of JSON objects, or several lines of text that are not
-/// script commands. A vector clock log may contain lines that look like commands.
+/// script commands. A log with vector clocks is accepted even if some of its lines look like
+/// commands.
 fn looks_like_log(text: &str) -> bool {
     // The slice may end in the middle of a character.
     let text = text.trim_end_matches(char::REPLACEMENT_CHARACTER);
@@ -87,15 +89,15 @@ pub(crate) async fn open_course(name: &str, onplay: Callback<String>) -> Result<
     show(&name.into(), onplay).await
 }
 
-/// Loads the viewer and opens `source`. `onplay` receives a script that continues from a line of
-/// the trace.
+/// Loads the viewer and opens `source`. If the user chooses to continue from a trace line in the
+/// simulator, `onplay` receives a script that recreates the state at that line.
 async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence> {
     let play = Closure::<dyn Fn(String)>::new(move |script| onplay.emit(script)).into_js_value();
-    let shown = async {
+    let opening = async {
         entry::load(entry::TRACE_VIEWER).await?;
         let open: Function = Reflect::get(&global(), &FUNCTION.into())?.dyn_into()?;
-        let shown: Promise = open.call2(&JsValue::NULL, source, &play)?.dyn_into()?;
-        JsFuture::from(shown).await
+        let promise: Promise = open.call2(&JsValue::NULL, source, &play)?.dyn_into()?;
+        JsFuture::from(promise).await
     };
-    shown.await.map(drop).map_err(|_| Sentence::of(key!("deferred-missing")))
+    opening.await.map(drop).map_err(|_| Sentence::of(key!("deferred-missing")))
 }

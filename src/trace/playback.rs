@@ -19,7 +19,7 @@ pub(crate) struct Playback {
     pub(crate) last: usize,
     /// Whether playback is running.
     pub(crate) is_playing: bool,
-    /// The positions of the violations that may be shown.
+    /// The positions of the lines with violations. Empty while an exercise hides its answer.
     pub(crate) violations: Vec<usize>,
     /// Jumps to a position and pauses.
     pub(crate) go: Callback<usize>,
@@ -39,8 +39,8 @@ impl Playback {
         before.or_else(|| self.violations.last()).copied()
     }
 
-    /// Returns the key handler. It uses the page's playback keys and keeps all keys from reaching
-    /// the page.
+    /// Returns the key handler. It uses the same playback shortcuts as the main page, and stops all
+    /// key presses from reaching that page.
     pub(crate) fn keys(
         &self,
         onclose: &Callback<()>,
@@ -52,16 +52,16 @@ impl Playback {
             event.stop_propagation();
             let target = event.target_dyn_into::<HtmlElement>().map(|it| it.tag_name());
             let input = event.target_dyn_into::<HtmlInputElement>();
-            let has_own_keys = input.is_some_and(|input| input.type_() != "checkbox");
-            let is_pressed =
+            let is_in_input = input.is_some_and(|input| input.type_() != "checkbox");
+            let activates_control =
                 matches!(target.as_deref(), Some("BUTTON" | "SUMMARY" | "A" | "INPUT"));
             match latin_key(&event).as_str() {
                 "Escape" => onclose.emit(()),
-                _ if has_own_keys || event.ctrl_key() || event.meta_key() || event.alt_key() => {
+                _ if is_in_input || event.ctrl_key() || event.meta_key() || event.alt_key() => {
                     return;
                 }
-                " " if !is_pressed => playback.play.emit(()),
-                "Enter" if !is_pressed => onenter.emit(()),
+                " " if !activates_control => playback.play.emit(()),
+                "Enter" if !activates_control => onenter.emit(()),
                 "ArrowLeft" => playback.go.emit(playback.at.saturating_sub(1)),
                 "ArrowRight" | "." => playback.go.emit(playback.at + 1),
                 "Home" => playback.go.emit(0),
@@ -84,7 +84,8 @@ impl Playback {
     }
 }
 
-/// Tracks the position in a trace of `lines` lines. It is `first` until the user moves.
+/// Tracks the position in a trace of `lines` lines. The position is `first` until the user moves to
+/// another line.
 #[hook]
 pub(crate) fn use_playback(lines: usize, first: usize, violations: Vec<usize>) -> Playback {
     let chosen = use_state_eq(|| None::<usize>);

@@ -1,4 +1,4 @@
-//! The timeline, with a mark at each violation.
+//! The trace viewer's timeline, with a mark at each violation.
 
 use text::{Texts, key};
 use web_sys::HtmlInputElement;

@@ -1,4 +1,5 @@
-//! The main view of a trace.
+//! The trace viewer's main screen: the cluster, the side panel and the timeline. It shows one
+//! *moment* at a time, which is a trace line together with the state of every server after it.
 
 use std::rc::Rc;
 
@@ -122,14 +123,14 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     }
 }
 
-/// Returns the servers to show. If the trace has several runs, these are only the servers of the
-/// moment's run.
+/// Returns the servers to show. If the trace has several runs (tests or Raft groups), returns only
+/// the servers in the current line's run.
 fn names_at(run: &ObservedRun, moment: &ObservedMoment) -> Rc<Vec<String>> {
     Rc::new(if run.report().runs.len() > 1 { moment.names() } else { run.names().to_vec() })
 }
 
-/// Returns the revealed violations of the current line.
-fn violations_here<'a>(
+/// Returns the current line's violations, unless an unsolved exercise hides them.
+fn current_violations<'a>(
     run: &'a ObservedRun,
     playback: &Playback,
 ) -> impl Iterator<Item = &'a TraceBreach> + use<'a> {
@@ -140,7 +141,7 @@ fn violations_here<'a>(
         .map(|(_, violation)| violation)
 }
 
-/// Renders the current line, its violations and the button that continues from it.
+/// Renders the current line, its violations and the button that continues from it in the simulator.
 fn current_line(props: &TraceViewProps, moment: &Rc<ObservedMoment>, playback: &Playback) -> Html {
     let (texts, run) = (&props.texts, props.run.borrow());
     let names = names_at(&run, moment);
@@ -149,7 +150,7 @@ fn current_line(props: &TraceViewProps, moment: &Rc<ObservedMoment>, playback: &
         <>
             { step(texts, moment, &props.run) }
             if playback.violations.contains(&playback.at) {
-                { violation_details(texts, moment, violations_here(&run, playback)) }
+                { violation_details(texts, moment, current_violations(&run, playback)) }
             }
             { for onplay.map(|it| continue_button(texts, moment.to_script(&names), it)) }
         </>
@@ -195,16 +196,17 @@ fn size_and_progress(
 }
 
 /// Renders the buttons that switch to the diagram and to the log table.
-fn views(texts: &Texts, shown: View, toggle_view: &Callback<View>) -> Html {
+fn views(texts: &Texts, selected: View, toggle_view: &Callback<View>) -> Html {
     let button = |(view, name, key_name): (View, _, &'static str)| {
-        html! { <Button name={texts.get(name)} {key_name} pressed={view == shown} onclick={toggle_view.reform(move |_| view)} /> }
+        html! { <Button name={texts.get(name)} {key_name} pressed={view == selected} onclick={toggle_view.reform(move |_| view)} /> }
     };
     let views = [(View::Diagram, key!("view-diagram"), "D"), (View::Logs, key!("view-logs"), "L")];
     views.into_iter().map(button).collect()
 }
 
-/// Returns `ok`, `unchecked` or the first violation's line number, once it is known and revealed.
-/// Also sets it as `data-verdict` on the page's root.
+/// Returns the verdict: `ok`, `unchecked` or the line number of the first violation. Returns `None`
+/// while the verdict is unknown or an exercise hides it. Also sets the verdict as `data-verdict` on
+/// the page's root element.
 #[hook]
 fn use_verdict(run: &ObservedRun, is_revealed: bool) -> Option<String> {
     let first = run.breaches().first().map(|(_, violation)| violation.line.to_string());
@@ -222,7 +224,8 @@ fn use_verdict(run: &ObservedRun, is_revealed: bool) -> Option<String> {
     verdict
 }
 
-/// Sets or removes an attribute on the root of the page underneath, which another bundle renders.
+/// Sets or removes an attribute on the main page's root element. This goes through the DOM because
+/// a different WebAssembly bundle renders that page.
 pub(super) fn set_page_attribute(name: &str, value: Option<&str>) {
     let document = web_sys::window().and_then(|window| window.document());
     if let Some(page) = document.and_then(|it| it.query_selector(".app").ok().flatten()) {
@@ -242,7 +245,7 @@ fn main_view(
     let Some(moment) = moment.cloned() else { return html! { <div></div> } };
     let (texts, run) = (props.texts.clone(), props.run.borrow());
     let names = names_at(&run, &moment);
-    let entry = violations_here(&run, playback).find_map(TraceBreach::entry);
+    let entry = current_violations(&run, playback).find_map(TraceBreach::entry);
     match view {
         View::Logs => {
             html! { <div class="trace-main"><TraceLogs {texts} {names} {moment} {entry} /></div> }

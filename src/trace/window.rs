@@ -1,4 +1,5 @@
-//! The overlay that shows a trace file or the exercises.
+//! The trace viewer's root component: an overlay that shows a trace file or the debugging
+//! exercises.
 
 use std::rc::Rc;
 
@@ -26,7 +27,7 @@ pub enum TraceSource {
     },
 }
 
-/// Properties of [`TraceWindow`]: the source and the callbacks for leaving it.
+/// Properties of [`TraceWindow`]: the traces to show and the callbacks for leaving the viewer.
 #[derive(Clone, PartialEq, Properties)]
 pub struct TraceWindowProps {
     pub texts: Rc<Texts>,

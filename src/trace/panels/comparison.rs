@@ -1,4 +1,5 @@
-//! Compares the open trace with another one and links to the differences.
+//! The trace viewer's panel that compares the open trace with a second one and links to the
+//! differences.
 
 use std::rc::Rc;
 
@@ -97,7 +98,7 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
             </header>
             { interruption(texts, other, read_status) }
             <p role="status">{ status }</p>
-            { for current.map(|difference| compared(texts, [run, other], difference)) }
+            { for current.map(|difference| render_difference(texts, [run, other], difference)) }
             if let Some(next) = next {
                 <Button name={texts.get(key!("trace-next-difference"))} icon={Icon::Next}
                     onclick={playback.go.reform(move |_| next)} />
@@ -107,7 +108,7 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
 }
 
 /// Renders a server's step in each of the two traces, with its state afterwards.
-fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
+fn render_difference(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
     let descriptions = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
     let state = |(moment, _): &(Option<ObservedMoment>, String)| {
         moment.as_ref().and_then(|moment| moment.state(&difference.server).cloned())
@@ -115,7 +116,7 @@ fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) 
     let states = descriptions.each_ref().map(state);
     let side = |nth: usize| {
         let (moment, description) = &descriptions[nth];
-        // If the descriptions are equal, show the raw lines.
+        // If the descriptions are identical, show the raw lines so that the difference is visible.
         let raw = moment.as_ref().filter(|_| descriptions[0].1 == descriptions[1].1);
         let title = match (moment.as_ref().map(|moment| moment.number), nth) {
             (None, _) => String::new(),
@@ -124,7 +125,7 @@ fn compared(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) 
         };
         let changes = states[1 - nth].as_ref().zip(states[nth].as_ref());
         let changes =
-            changes.map(|(other, own)| StateChange::between(other, own)).unwrap_or_default();
+            changes.map(|(other, this)| StateChange::between(other, this)).unwrap_or_default();
         let card = states[nth].as_ref().map(|state| ServerCard {
             name: &difference.server,
             label: &difference.server,

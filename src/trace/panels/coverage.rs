@@ -1,5 +1,5 @@
-//! The coverage of a check: its warnings, the runs in the trace, and the rules that could not be
-//! checked for lack of data.
+//! The trace viewer's panels that show how thoroughly a trace was checked: the warnings, the runs
+//! (tests or Raft groups) in the trace, and the rules that could not be checked for lack of data.
 
 use observed::{RaftRule, TraceReport, TraceRun, TraceWarning};
 use text::{Texts, key};
@@ -11,7 +11,7 @@ use crate::trace::reader::SharedRun;
 /// The maximum number of runs listed.
 const LISTED_RUNS: usize = 40;
 
-/// Renders the warnings. A warning about an event links to it.
+/// Renders the warnings. A warning about a specific event links to that event's line.
 pub(crate) fn warnings(texts: &Texts, run: &SharedRun, playback: &Playback) -> Html {
     let warning = |warning: &TraceWarning| {
         let label = warning.location.map(|at| run.line_label(texts, at.file, at.line, warning.run));
@@ -39,7 +39,7 @@ pub(crate) fn warnings(texts: &Texts, run: &SharedRun, playback: &Playback) -> H
     }
 }
 
-/// Renders how much of the input was used, and the state of every rule in a collapsed section.
+/// Renders how much of the input was used, and a collapsed list that says which rules were checked.
 pub(crate) fn coverage(texts: &Texts, report: &TraceReport) -> Html {
     let run = |(index, run): (usize, &TraceRun)| {
         let name = run.name(texts).unwrap_or_else(|| (index + 1).to_string());

@@ -11,8 +11,10 @@ use crate::trace::reader::{ReadStatus, SharedRun};
 /// The maximum number of violations listed. Later ones often follow from the first.
 const MAX_LISTED: usize = 50;
 
-/// The number of steps explained, and the number of recent lines searched for them.
+/// The maximum number of recent steps that are listed with an explanation.
 const MAX_EXPLAINED: usize = 4;
+
+/// The number of lines before the current one that are searched for steps to explain.
 const EXPLAINED_WINDOW: usize = 100;
 
 /// The rule names and labels of the five safety properties (Figure 3).
@@ -83,7 +85,8 @@ pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus
     html! { <p class="trace-mistake" role="alert">{ file }{ message }</p> }
 }
 
-/// Renders whether each safety property holds up to position `at`, or that it had no data.
+/// Renders whether each safety property holds up to position `at`. A property that the trace lacks
+/// the data to check gets a question mark.
 pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> Html {
     let property = |(name, property): (&'static str, Key)| {
         let holds =

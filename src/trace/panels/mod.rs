@@ -1,4 +1,4 @@
-//! The sections of the side panel.
+//! The sections of the trace viewer's side panel.
 
 pub(super) mod comparison;
 pub(super) mod coverage;

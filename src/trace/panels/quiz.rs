@@ -1,5 +1,5 @@
-//! The questions of an exercise: first the line, then the rule. The answers come from the trace
-//! checker.
+//! The quiz in a trace debugging exercise. The user first picks the line that violates a rule of
+//! Raft, and then the rule that it violates. The correct answers come from the trace checker.
 
 use std::cmp::Ordering;
 
@@ -31,7 +31,8 @@ pub struct TraceExercise {
 /// The user's progress in an exercise.
 #[derive(Clone, PartialEq)]
 pub(crate) enum QuizStep {
-    /// Looking for the line. `last` is the previous guess and how it compares with the answer.
+    /// Looking for the line. `wrong` counts the failed guesses. `last` holds the previous guess and
+    /// whether it came before or after the correct line.
     Line { wrong: u32, last: Option<(usize, Ordering)> },
     /// Looking for the rule. `wrong` holds the failed guesses.
     Rule { wrong: Vec<&'static str> },
@@ -104,7 +105,7 @@ impl Quiz<'_> {
             };
             texts.with(key, &[("line", line.into())])
         });
-        let show =
+        let reveal =
             self.correct_position().filter(|_| wrong >= GUESSES_BEFORE_REVEAL).map(|correct| {
                 let (go, step) = (self.playback.go.clone(), self.step.setter());
                 Callback::from(move |_: MouseEvent| {
@@ -118,7 +119,7 @@ impl Quiz<'_> {
                 <p role="status">{ feedback }</p>
                 <Button class="main" name={texts.get(key!("trace-this"))} key_name="⏎"
                     onclick={self.guess().reform(|_| ())} />
-                if let Some(onclick) = show { <Button name={texts.get(key!("trace-show"))} {onclick} /> }
+                if let Some(onclick) = reveal { <Button name={texts.get(key!("trace-show"))} {onclick} /> }
             </>
         }
     }

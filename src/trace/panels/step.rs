@@ -1,4 +1,5 @@
-//! The description of the current line and of its violations.
+//! The trace viewer's panel that describes the current line and its violations. The line is passed
+//! as a *moment*, which also holds the state of every server after that line.
 
 use observed::{ObservedMoment, ObservedState, StateChange, TraceBreach};
 use text::{Key, Texts, key};

@@ -1,4 +1,5 @@
-//! The pattern editor for plain-text logs. Its patterns have the same syntax as the file that
+//! The trace viewer's pattern editor. A pattern is a regular expression that extracts a Raft event
+//! from a line of a plain-text log. Patterns have the same syntax as the file that
 //! `raft-workshop check --patterns` reads.
 
 mod preview;
@@ -34,13 +35,13 @@ const PATTERNS_PARAM: &str = "words";
 /// The default name of a saved pattern file.
 const FILE_NAME: &str = "patterns.txt";
 
-/// The longest patterns that fit in a link, in bytes.
+/// The maximum total size of the patterns in a link, in bytes.
 const MAX_LINK_BYTES: usize = 2_000;
 
 /// The most common placeholders of a pattern, listed in the help text.
 const FIELDS: &str = "{server}, {term}, {votedFor}, {log}, {commit}, {from}";
 
-/// The notice shown when the browser does not let the page copy.
+/// The notice shown when the browser does not let the page write to the clipboard.
 const NOT_COPIED: Key = key!("share-not-copied");
 
 /// The events offered in the editor, as they are written at the start of a pattern line.
@@ -165,7 +166,8 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
                 // If storage is full, the patterns last only for this visit.
                 let _ = storage.set_item(STORAGE_KEY, &text);
             }
-            // The patterns from the link are saved now, and must not override later edits.
+            // Remove the patterns from the URL. They are in local storage now, and the copy in the
+            // URL would override later edits.
             set_query_param(PATTERNS_PARAM, None);
             run.set(Some(SharedRun::of_files(&files, Some(text.as_str().into()))));
             set_text.set(text);
@@ -195,7 +197,7 @@ fn PatternFields(props: &PatternFieldsProps) -> Html {
     let drop_handlers = use_file_drop(&on_drop(&rows, onopen));
     let text = text_of(&rows);
     let is_valid = !text.is_empty() && TraceDescription::of(&text).is_ok();
-    // An incomplete pattern must not hide the matches of the others.
+    // Preview only the valid patterns, so that a half-typed one does not hide the other matches.
     let valid = rows.iter().filter(|row| row.error().is_none()).cloned().collect::<Vec<_>>();
     let description = use_memo(text_of(&valid), |text| TraceDescription::of(text).ok());
     let read = {
@@ -264,9 +266,9 @@ fn on_drop(
             let [file] = &files[..] else { return onopen.emit(files) };
             // Read one extra byte, so that an oversized file is rejected.
             let text = text_in(file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
-            let read = rows_of(&text);
-            if TraceDescription::of(&text).is_ok() && !text_of(&read).is_empty() {
-                rows.set(read);
+            let loaded = rows_of(&text);
+            if TraceDescription::of(&text).is_ok() && !text_of(&loaded).is_empty() {
+                rows.set(loaded);
             } else {
                 onopen.emit(files);
             }
@@ -311,7 +313,7 @@ fn fields(
         on_pattern(field.value());
     };
     // A file or a link may use an event that the editor does not offer.
-    let own = Some(row.event.as_str()).filter(|event| !EVENTS.contains(event));
+    let custom = Some(row.event.as_str()).filter(|event| !EVENTS.contains(event));
     let event = |event: &str| {
         let label = event.replace("type=", "").replace("voteGranted=", "").replace("success=", "");
         html! { <option value={event.to_owned()} selected={event == row.event}>{ label }</option> }
@@ -320,7 +322,7 @@ fn fields(
     html! {
         <li key={nth}>
             <select aria-label={texts.get(key!("trace-editor-event"))} {onchange}>
-                { for own.into_iter().chain(EVENTS).map(event) }
+                { for custom.into_iter().chain(EVENTS).map(event) }
             </select>
             <input type="text" value={row.pattern.clone()} {oninput} aria-label={texts.get(key!("trace-editor-pattern"))}
                 aria-invalid={error.is_some().to_string()} placeholder="S{server} … T{term}" spellcheck="false"

@@ -1,4 +1,5 @@
-//! A preview of a plain-text log, with the fields that the patterns match highlighted.
+//! The pattern editor's preview of a plain-text log. It highlights the fields that the user's
+//! patterns extract from each line.
 
 use std::rc::Rc;
 
@@ -85,7 +86,7 @@ fn highlighted(line: &str, fields: &RecognizedFields) -> Html {
     let mut end = 0;
     let mut parts = Vec::new();
     for (range, name) in fields {
-        // Groups can be nested.
+        // Skip empty groups, and groups nested inside one that is already highlighted.
         if range.start < end || range.is_empty() {
             continue;
         }

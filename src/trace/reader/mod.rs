@@ -1,5 +1,5 @@
-//! The page's side of reading a trace: collects the worker's results and fetches single lines from
-//! the file.
+//! Reads a trace in a web worker and collects the results, which arrive in batches called *pieces*.
+//! Pieces omit the text of the lines, so a line is fetched from the file when it is displayed.
 
 pub(crate) mod worker;
 
@@ -21,7 +21,7 @@ use yew::prelude::*;
 
 use crate::ui::entry::TRACE_WORKER;
 
-/// The number of bytes shown of a raw line.
+/// The maximum number of bytes displayed for a raw line.
 const MAX_SHOWN_BYTES: u64 = 1 << 14;
 
 /// A trace that grows as the worker reads it.
@@ -29,14 +29,14 @@ const MAX_SHOWN_BYTES: u64 = 1 << 14;
 pub struct SharedRun {
     run: Rc<RefCell<ObservedRun>>,
     files: Rc<[Blob]>,
-    /// The patterns used to read it, if any.
+    /// The user's patterns for parsing the trace, if it is a plain-text log.
     pub(crate) patterns: Option<Rc<str>>,
     /// The options that the user has chosen. They override those in the trace.
     options: Option<TraceOptions>,
 }
 
 impl SharedRun {
-    /// Creates an unread run for the files of a trace.
+    /// Creates an empty run for these files. [`use_reading`] fills it.
     pub(crate) fn of_files(files: &[File], patterns: Option<Rc<str>>) -> Self {
         Self {
             run: Rc::default(),
@@ -57,7 +57,7 @@ impl SharedRun {
         }
     }
 
-    /// Returns an unread run of the same file with these options.
+    /// Returns an empty run for the same files, to be read again with these options.
     pub(crate) fn with_options(&self, options: TraceOptions) -> Self {
         Self { run: Rc::default(), options: Some(options), ..self.clone() }
     }
@@ -83,7 +83,8 @@ impl SharedRun {
         Some(self.files.get(file).filter(|_| self.files.len() > 1)?.dyn_ref::<File>()?.name())
     }
 
-    /// Returns a line's number, preceded by its file and run if the trace has several.
+    /// Returns a label with a line's number. If the trace has several files or several runs (tests
+    /// or Raft groups), the label also names the line's file or run.
     pub(crate) fn line_label(
         &self,
         texts: &Texts,
@@ -120,7 +121,8 @@ pub(crate) async fn text_in(file: &Blob, bytes: Range<u64>) -> Option<String> {
     JsFuture::from(part.text()).await.ok()?.as_string()
 }
 
-/// Returns the decoded start of the first file in a known format, or else that of the first file.
+/// Returns the decoded start of the first file whose format is recognized. If no format is
+/// recognized, returns the start of the first file.
 pub(crate) async fn read_prefix(files: &[File]) -> Option<String> {
     let mut first = None;
     for file in files {
@@ -216,7 +218,8 @@ impl Drop for TraceWorker {
     }
 }
 
-/// The byte range of a line in its file, or the stored start of a line that had to be decoded.
+/// The source of a line's text: a byte range in its file, or a stored copy if the line cannot be
+/// read back directly, for example because the file is compressed.
 #[derive(Clone, PartialEq)]
 pub(crate) enum LineSource {
     File(usize, Range<u64>),
@@ -252,14 +255,14 @@ pub(crate) fn RawLine(props: &RawLineProps) -> Html {
                 (None, &(0..0))
             }
         };
-        let wanted = Rc::downgrade(&setter);
-        let shown = bytes.start..bytes.end.min(bytes.start + MAX_SHOWN_BYTES);
-        let rest = if shown == *bytes { "" } else { "…" };
+        let weak_setter = Rc::downgrade(&setter);
+        let visible_bytes = bytes.start..bytes.end.min(bytes.start + MAX_SHOWN_BYTES);
+        let rest = if visible_bytes == *bytes { "" } else { "…" };
         spawn_local(async move {
             let Some(file) = file else { return };
-            let text = text_in(&file, shown).await;
+            let text = text_in(&file, visible_bytes).await;
             // The user may have moved to another line by now.
-            if let Some(line) = wanted.upgrade() {
+            if let Some(line) = weak_setter.upgrade() {
                 line.set(text.as_deref().map_or("?", str::trim).to_owned() + rest);
             }
         });

@@ -1,5 +1,6 @@
-//! The trace worker: reads a file in slices, checks it and sends the results to the page, which
-//! terminates the worker when it is done.
+//! The web worker that reads a trace. It reads the files in slices, checks them, and sends the
+//! results to the page in batches called *pieces*. The page terminates the worker after the last
+//! piece.
 
 use std::io::{self, BufReader, Read};
 

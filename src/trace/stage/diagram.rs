@@ -1,5 +1,6 @@
-//! A sequence diagram with a lane per server, a row per line and an arrow per message. Only the
-//! visible rows are rendered.
+//! The trace viewer's sequence diagram, with a lane per server, a row per trace line and an arrow
+//! per message. Rows are grouped into blocks called *strips*, and only the visible strips are
+//! rendered.
 
 use std::rc::Rc;
 
@@ -24,8 +25,8 @@ const MAX_LANES: usize = 50;
 /// The minimum width of a lane in rem. A wider diagram scrolls horizontally.
 const LANE_REM: usize = 3;
 
-/// The number of lines before a strip whose arrows can extend into it. These are the arrows of
-/// messages that are never received.
+/// The number of rows above a strip that are also needed to draw it. A message that is never
+/// received gets a short arrow, which may reach down into the strip from those rows.
 const LOOKBACK_ROWS: u64 = 2;
 
 /// The legend's symbols and their labels.
@@ -162,10 +163,10 @@ fn render_strips(
         let first = index * STRIP_ROWS;
         let range = (first, (first + STRIP_ROWS).min(len));
         let is_within = |position: &usize| (range.0..range.1).contains(&(*position as u64));
-        let wrong = props.playback.violations.iter().copied().filter(is_within).collect();
+        let violating_lines = props.playback.violations.iter().copied().filter(is_within).collect();
         html! {
             <TraceStrip key={index} texts={props.texts.clone()} run={props.run.clone()} names={props.names.clone()}
-                {range} read={(range.1 + REACH).min(len)} {geometry} top={window.y(first)} wrong={Vec::clone(&wrong)}
+                {range} lookahead_end={(range.1 + REACH).min(len)} {geometry} top={window.y(first)} violating_lines={Vec::clone(&violating_lines)}
                 focus={focus.filter(|row| is_within(&(*row as usize)))} />
         }
     };
@@ -180,36 +181,41 @@ struct TraceStripProps {
     names: Rc<Vec<String>>,
     /// The positions of its lines, as a half-open range.
     range: (u64, u64),
-    /// The end of the range of lines whose arrows can extend into the strip, limited to the lines
-    /// read so far.
-    read: u64,
+    /// The position just past the last line needed to draw the strip. Lines below the strip are
+    /// needed because their arrows may start inside it. This never exceeds the lines read so far.
+    lookahead_end: u64,
     geometry: Geometry,
     top: f64,
-    wrong: Vec<usize>,
+    violating_lines: Vec<usize>,
     focus: Option<u64>,
 }
 
 #[component]
 fn TraceStrip(props: &TraceStripProps) -> Html {
-    let TraceStripProps { texts, run, names, range, read, geometry, wrong, .. } = props.clone();
-    let rendered = use_memo((run, names, range, read, geometry, wrong, texts), |rendered| {
-        let (run, names, range, read, geometry, wrong, texts) = rendered;
-        let around = range.0.saturating_sub(LOOKBACK_ROWS) as usize..*read as usize;
-        let moments = run.borrow().between(around);
-        let names = &names[..names.len().min(MAX_LANES)];
-        let range = range.0..range.1;
-        let drawing = TraceDrawing {
-            moments: &moments,
-            range: range.clone(),
-            names,
-            violating_lines: wrong,
-            geometry,
-            texts,
-        };
-        let within = moments.iter().filter(|it| range.contains(&(it.place as u64)));
-        let sentences: Vec<AttrValue> = within.map(|it| row_label(texts, it).into()).collect();
-        (AttrValue::from(trace_strip(&drawing)), sentences)
-    });
+    let TraceStripProps {
+        texts, run, names, range, lookahead_end, geometry, violating_lines, ..
+    } = props.clone();
+    let rendered = use_memo(
+        (run, names, range, lookahead_end, geometry, violating_lines, texts),
+        |rendered| {
+            let (run, names, range, lookahead_end, geometry, violating_lines, texts) = rendered;
+            let around = range.0.saturating_sub(LOOKBACK_ROWS) as usize..*lookahead_end as usize;
+            let moments = run.borrow().between(around);
+            let names = &names[..names.len().min(MAX_LANES)];
+            let range = range.0..range.1;
+            let drawing = TraceDrawing {
+                moments: &moments,
+                range: range.clone(),
+                names,
+                violating_lines,
+                geometry,
+                texts,
+            };
+            let within = moments.iter().filter(|it| range.contains(&(it.place as u64)));
+            let sentences: Vec<AttrValue> = within.map(|it| row_label(texts, it).into()).collect();
+            (AttrValue::from(trace_strip(&drawing)), sentences)
+        },
+    );
     let height = props.geometry.row;
     let row = |(nth, label): (usize, &AttrValue)| {
         let position = props.range.0 + nth as u64;
@@ -229,7 +235,8 @@ fn TraceStrip(props: &TraceStripProps) -> Html {
     }
 }
 
-/// Returns a row's element ID, which must not collide with the rows of the page underneath.
+/// Returns a row's element ID. It must differ from the row IDs in the main page's diagram, which
+/// stays in the document underneath the viewer.
 fn row_id(position: u64) -> String {
     format!("line-{position}")
 }

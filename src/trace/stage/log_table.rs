@@ -1,4 +1,4 @@
-//! A table of all servers' logs, aligned by index.
+//! The trace viewer's table of all servers' logs, aligned by index.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -13,8 +13,10 @@ use crate::stage::entry::entry;
 use crate::ui::button::Button;
 use crate::ui::space::use_space;
 
-/// The widths of everything but the entries, and of one entry, in rem.
+/// The total width of the columns that do not hold entries, in rem.
 const FIXED_REM: f64 = 13.0;
+
+/// The width of one entry's column, in rem.
 const CELL_REM: f64 = 2.6;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -26,8 +28,8 @@ pub(crate) struct TraceLogsProps {
     pub(crate) entry: Option<u64>,
 }
 
-/// Shows as many indexes as fit: by default those around `entry`, or else the end of the longest
-/// log.
+/// Shows as many log indexes as fit. By default they are centered on `entry`. Without an `entry`,
+/// the table shows the end of the longest log.
 #[component]
 pub(crate) fn TraceLogs(props: &TraceLogsProps) -> Html {
     let TraceLogsProps { texts, names, moment, entry } = props;
@@ -38,7 +40,8 @@ pub(crate) fn TraceLogs(props: &TraceLogsProps) -> Html {
     let logs = names.iter().filter_map(|name| moment.state(name)?.log.as_deref());
     let count = logs.map(ObservedLog::last_index).max().unwrap_or_default();
     let count = count.max(entry.unwrap_or_default().min(count + capacity));
-    // The page that the user has chosen stays until another entry is highlighted.
+    // If the user has paged through the table, keep that position until another entry is
+    // highlighted.
     let paged = chosen.filter(|(for_entry, _)| for_entry == entry).map(|(_, last)| last);
     let last = paged.or(entry.map(|entry| entry.saturating_add(capacity / 2))).unwrap_or(count);
     let last = last.min(count).max(capacity);
@@ -66,10 +69,10 @@ fn row(props: &TraceLogsProps, name: &str, label: &str, indexes: &[u64]) -> Html
     let TraceLogsProps { moment, entry, .. } = props;
     let unknown = ObservedState::default();
     let state = moment.state(name).unwrap_or(&unknown);
-    let written = (moment.server == name).then(|| moment.change().written).flatten();
+    let appended = (moment.server == name).then(|| moment.change().written).flatten();
     let render = |&index: &u64| {
         let term = state.log.as_ref().and_then(|log| log.term_at(index));
-        let content = log_entry(state, index, written.as_ref());
+        let content = log_entry(state, index, appended.as_ref());
         let class = (Some(index) == *entry).then_some("trace-at-issue");
         cell(index, term.map(|term| term.to_string()), html! { <div {class}>{ content }</div> })
     };
@@ -82,18 +85,18 @@ fn row(props: &TraceLogsProps, name: &str, label: &str, indexes: &[u64]) -> Html
     }
 }
 
-/// Renders one index of a server's log. A trace has only terms, and an unknown one is a question
-/// mark.
+/// Renders the entry at `index` in a server's log. A trace reports only the entry's term. An
+/// unknown term is shown as a question mark.
 pub(super) fn log_entry(
     state: &ObservedState,
     index: u64,
-    written: Option<&RangeInclusive<u64>>,
+    appended: Option<&RangeInclusive<u64>>,
 ) -> Html {
     if state.log.as_ref().is_some_and(|log| index > log.last_index()) {
         return gap();
     }
     let term = state.log.as_ref().and_then(|log| log.term_at(index));
-    let is_new = written.is_some_and(|written| written.contains(&index));
+    let is_new = appended.is_some_and(|appended| appended.contains(&index));
     let is_committed = term.is_some() && state.commit >= Some(index);
     entry("", term, classes!(is_committed.then_some("committed"), is_new.then_some("new")))
 }

@@ -1,4 +1,4 @@
-//! The card that shows a line's message.
+//! The trace viewer's card for the message that the current line sends, receives or drops.
 
 use observed::{ObservedEvent, ObservedMoment, ObservedRpc};
 use text::{Texts, key};

@@ -1,4 +1,5 @@
-//! The three views of the cluster (ring, log table and diagram) and the cards that they use.
+//! The trace viewer's three views of the cluster (ring, log table and diagram) and the cards that
+//! they use.
 
 pub(super) mod diagram;
 pub(super) mod log_table;

@@ -1,4 +1,5 @@
-//! The servers on a ring, with the current line's message on its arrow.
+//! The trace viewer's default view (the "stage"): the servers arranged in a ring, with the current
+//! line's message drawn on an arrow from sender to receiver.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ use crate::stage::network::{arrow, links};
 use crate::ui::names::term_class;
 use crate::ui::space::use_space;
 
-/// Properties of [`TraceStage`]: the servers and the moment to show.
+/// Properties of [`TraceStage`]: the servers, and the current line with their states after it.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct TraceStageProps {
     pub(crate) texts: Rc<Texts>,

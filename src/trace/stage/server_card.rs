@@ -1,4 +1,5 @@
-//! A traced server's card. Unknown values are question marks.
+//! The trace viewer's card for one server. Values that the trace does not report are shown as
+//! question marks.
 
 use cluster::NodeState;
 use observed::{ObservedLog, ObservedRole, ObservedState, StateChange, role_key, voted};
@@ -10,7 +11,7 @@ use super::log_table::log_entry;
 use crate::stage::card::CardContent;
 use crate::ui::names::term_class;
 
-/// The number of log entries under a card that is compared with another.
+/// The number of log entries shown under a card in a side-by-side comparison.
 const COMPARED_ENTRIES: u64 = 6;
 
 /// The contents of a server's card.
