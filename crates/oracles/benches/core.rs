@@ -4,9 +4,10 @@
 //! under Node.js and compares the two. Every result is a `name: value` line and is the median of
 //! several runs.
 //!
-//! The cluster matches the one behind other implementations' published figures: 5 servers, 10–15 ms
-//! latency, a 50 ms heartbeat and a 100–200 ms election timeout. All events are generated and
-//! scanned for deliveries. The native run also measures TiKV's raft-rs on the same workloads.
+//! The cluster has the settings that other implementations used for their published figures: 5
+//! servers, 10–15 ms latency, a 50 ms heartbeat and a 100–200 ms election timeout. All events are
+//! generated and scanned for deliveries. The native run also measures TiKV's raft-rs on the same
+//! workloads.
 
 use test_support::host;
 #[cfg(not(target_arch = "wasm32"))]
@@ -15,13 +16,14 @@ mod peer;
 use cluster::{ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, Settings};
 use raft::{Config, Value};
 
-/// The number of runs, of which the median is reported.
+/// The number of runs. The median is reported.
 const RUNS: usize = 25;
 
 /// The minimum duration of one run, in seconds of CPU time.
 const RUN_S: f64 = 0.1;
 
-/// The number of requests per cluster. Logs are limited, and interactive runs are short.
+/// The number of requests sent to one cluster. It is small because the simulator limits the log
+/// length, and because interactive runs are short too.
 const REQUESTS_PER_CLUSTER: usize = 2_000;
 
 /// The amount of work done in part of a benchmark.

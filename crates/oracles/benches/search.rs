@@ -3,9 +3,9 @@
 //!
 //! For comparison, stateright explores the same model in the same run, with our servers as its
 //! actors and the same bounds and events: any message can be delivered, any election timer can
-//! expire, and a client can send a request to a leader. Its properties see only the current state,
-//! while ours see the whole history. It has no symmetry reduction over server IDs here, so it
-//! generates more states.
+//! expire, and a client can send a request to a leader. The properties given to stateright see only
+//! the current state, while ours see the whole history. stateright does no symmetry reduction over
+//! server IDs here, so it generates more states.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
@@ -27,7 +27,7 @@ mod native {
         println!("{line}");
     }
 
-    /// The number of runs, of which the median is reported.
+    /// The number of runs. The median is reported.
     const RUNS: usize = 3;
 
     const SERVERS: usize = 3;
@@ -40,10 +40,10 @@ mod native {
     pub fn main() {
         let ours = median(|| rate(|| our_states(2)));
         print_line(&format!("search, two terms, generated states/s: {:.0}", ours));
-        let theirs = median(|| rate(|| states_of_stateright(2)));
+        let theirs = median(|| rate(|| stateright_states(2)));
         print_line(&format!("stateright, two terms, generated states/s: {:.0}", theirs));
         print_line(&format!("search against stateright, two terms, rate: {:.2}", ours / theirs));
-        let (ours, theirs) = (our_states(1), states_of_stateright(1));
+        let (ours, theirs) = (our_states(1), stateright_states(1));
         print_line(&format!("search, one term to its end, generated states: {ours}"));
         print_line(&format!("stateright, one term to its end, generated states: {theirs}"));
         for goal in ["lost-entry", "committed \"abc\"", "read \"ab\""] {
@@ -130,7 +130,7 @@ mod native {
     #[derive(Clone, PartialEq, Debug)]
     struct Node {
         server: Server,
-        /// The number of requests that it has accepted.
+        /// The number of requests that the server has accepted.
         requests: u8,
     }
 
@@ -226,7 +226,7 @@ mod native {
         }
     }
 
-    fn states_of_stateright(terms: u8) -> u64 {
+    fn stateright_states(terms: u8) -> u64 {
         type State = ActorModelState<Peer, ()>;
         fn is_within_bounds(terms: &u8, state: &State) -> bool {
             let nodes = &state.actor_states;
@@ -245,7 +245,7 @@ mod native {
         fn applied_entries_agree(state: &State) -> bool {
             let applied = |nth: usize| state.actor_states[nth].server.applied();
             (0..SERVERS).all(|one| {
-                (0..one).all(|other| applied(one).zip(applied(other)).all(|(it, that)| it == that))
+                (0..one).all(|other| applied(one).zip(applied(other)).all(|(a, b)| a == b))
             })
         }
         let checker = ActorModel::<Peer, u8, ()>::new(terms, ())

@@ -34,7 +34,7 @@ fn histories_with_retries_and_sessions_are_linearizable() {
     check(&|plan| plan.run(Some(RETRY_US), BrokenRules::default()));
 }
 
-/// Without deduplication, a retried command is applied again and a read returns it twice. §8
+/// Without deduplication, a retried command is applied twice, so a read returns its value twice. §8
 #[test]
 fn without_deduplication_some_history_is_not_linearizable() {
     let broken = BrokenRules::default().with(BreakableRule::SessionDedup);

@@ -9,7 +9,7 @@
 //! - each server's term, vote, known leader and log
 //! - each leader's `commitIndex` and `matchIndex` values
 //! - the delayed vote requests and votes
-//! - whose election timer was reset
+//! - which servers reset their election timers
 //! - after a round of heartbeats, the entries that the followers have committed and applied
 //!
 //! Every schedule ends by removing the faults, electing a leader and checking that all logs are
@@ -23,9 +23,9 @@
 //! | --- | --- | --- |
 //! | Starts every term with a no-op | Optional (§8) | `no_op` is on |
 //! | Silently drops requests from an earlier term | Rejects them with its term (§5.1, Figure 2) | These rejections are dropped |
-//! | Denies an unused vote if it knows the term's leader | Grants it (Figure 2), which cannot change the outcome | Such requests are dropped |
+//! | Denies a vote if it knows the term's leader, even if it has not voted | Grants the vote (Figure 2), which cannot change the outcome | Such requests are dropped |
 //! | Heartbeats carry `min(matchIndex, commitIndex)` and no entries | Heartbeats are `AppendEntries` (§5.2) | Logs are compared after complete exchanges, and commit indexes after heartbeats |
-//! | A rejection names the index to resume at | Backs up one entry at a time (§5.3) | An exchange is cut short only if both take equally many rounds, and `nextIndex` is not compared |
+//! | A rejection names the index to resume at | Backs up one entry at a time (§5.3) | An exchange is cut short only if both take the same number of rounds, and `nextIndex` is not compared |
 //! | Pipelines entries, and pauses after a loss | Sends everything from `nextIndex` until it gets a reply | Heartbeats precede each request |
 //! | Rejects entries that overtook earlier ones, and resumes on a heartbeat | Resends everything | Heartbeats follow reordered messages |
 //! | Replicates with different kinds and numbers of messages | Follows Figure 2 | Old messages are redelivered only if they must be ignored or heartbeats follow |

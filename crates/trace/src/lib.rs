@@ -1,5 +1,5 @@
-//! Exports a run as a trace for [`raft.tla`](https://github.com/ongardie/raft.tla), with one JSON
-//! object per line, so that it can be validated against that specification.
+//! Exports a simulator run as a trace for [`raft.tla`](https://github.com/ongardie/raft.tla), with
+//! one JSON object per line, so that it can be validated against that specification.
 //!
 //! ```text
 //! {"e":"Timeout","i":"s1","st":{"term":2,"role":"candidate","voted":"s1","log":[],"commit":0}}
@@ -49,8 +49,8 @@
 //! - In `raft.tla`, an old `ae` can lower a follower's commit index ("This could make our
 //!   commitIndex decrease […] but that doesn't really affect anything"). The simulator follows
 //!   Figure 2, so `st` has the larger value.
-//! - A reply that exceeds the simulator's limit on messages in flight is never received.
-//!   `raft.tla` may likewise leave it in its message bag.
+//! - A reply that exceeds the simulator's limit on messages in flight is never received. This is
+//!   valid in `raft.tla`, where a message may stay in the message bag forever.
 //!
 //! # Limits
 //!
@@ -74,19 +74,21 @@ pub use record::Record;
 use record::{TraceAction, TracedEnvelope};
 use shadow::Shadow;
 
-/// Converts a run's events, starting with the first, into [`Record`]s.
+/// Converts a run's events into [`Record`]s. It must be given every event from the start of the
+/// run.
 #[derive(Clone, Debug)]
 pub struct Tracer {
     /// The state of each server, indexed by [`ServerId::slot`].
     servers: Vec<Shadow>,
     /// The messages in flight.
     envelopes: BTreeMap<EnvelopeId, TracedEnvelope>,
-    /// The unfinished `Timeout` or `Recv` line: its action, its server and the received message.
+    /// The action, server and message of a `Timeout` or `Recv` line that has not been emitted yet.
+    /// The line reports the server's state after the step, so it waits for the step's effects.
     pending_line: Option<(TraceAction, ServerId, Option<TracedEnvelope>)>,
     /// The number of records emitted.
     recorded: u64,
     /// The number of records emitted before the current command.
-    recorded_before: u64,
+    recorded_before_command: u64,
 }
 
 /// The reason a run cannot be checked against `raft.tla`.
@@ -102,7 +104,7 @@ pub enum Untraceable {
     Broken(BreakableRule),
     /// The script starts a second cluster.
     StartedOver,
-    /// `raft.tla` has no action for this event, given as its transcript line.
+    /// `raft.tla` has no action for an event. The string is the event's line in the transcript.
     NoAction(String),
 }
 
@@ -139,12 +141,12 @@ impl Tracer {
             envelopes: BTreeMap::new(),
             pending_line: None,
             recorded: 0,
-            recorded_before: 0,
+            recorded_before_command: 0,
         }
     }
 
-    /// Passes the records of one script command to `emit`. `cluster` is the state after the
-    /// command.
+    /// Converts the events of one script command into records and passes them to `emit`. `cluster`
+    /// is the state after the command.
     ///
     /// # Errors
     /// Fails if the run cannot be traced. The records emitted so far are then unusable.
@@ -160,8 +162,9 @@ impl Tracer {
         self.end_command(cluster)
     }
 
-    /// Starts a script command. Pass its events to [`Tracer::follow`], in one or several batches
-    /// that do not split a step, and then call [`Tracer::end_command`].
+    /// Starts a script command. Pass its events to [`Tracer::follow`], and then call
+    /// [`Tracer::end_command`]. The events may be split into batches, but those of one simulator
+    /// step must stay together.
     ///
     /// # Errors
     /// Fails if the run cannot be traced.
@@ -169,7 +172,7 @@ impl Tracer {
         match command {
             Instruction::Cluster(_) if self.recorded > 0 => return Err(Untraceable::StartedOver),
             Instruction::Cluster(servers) => *self = Self::new(*servers),
-            // A setting changed before the first event produces no event of its own.
+            // Check the setting here, because changing it before the run starts produces no event.
             Instruction::Set(setting) => check_setting(*setting)?,
             Instruction::Apply { commands, .. } => {
                 commands.iter().try_for_each(|command| match command {
@@ -180,7 +183,7 @@ impl Tracer {
             }
             _ => {}
         }
-        self.recorded_before = self.recorded;
+        self.recorded_before_command = self.recorded;
         Ok(())
     }
 
@@ -189,14 +192,14 @@ impl Tracer {
     /// # Errors
     /// Fails if the run cannot be traced. The records emitted so far are then unusable.
     pub fn end_command(&self, cluster: &Cluster) -> Result<(), Untraceable> {
-        if self.recorded > self.recorded_before {
+        if self.recorded > self.recorded_before_command {
             check_settings(cluster.settings())
         } else {
             Ok(())
         }
     }
 
-    /// Passes the records for these events to `emit`.
+    /// Converts these events into records and passes them to `emit`.
     ///
     /// # Errors
     /// Fails if the run cannot be traced. The records emitted so far are then unusable.
@@ -218,7 +221,7 @@ impl Tracer {
         emit: &mut impl FnMut(Record),
     ) -> Result<(), Untraceable> {
         let no_action = || Untraceable::NoAction(transcript::line(event).trim_start().to_string());
-        // Only a server's own effects belong to the unfinished line.
+        // The pending line collects the effects of one server step. Any other event ends it.
         if !matches!(event.kind, EventKind::Server(ServerEvent::Acted(..))) {
             self.emit_pending_line(emit);
         }
@@ -275,7 +278,7 @@ impl Tracer {
                 | ClientEvent::Unanswered(..),
             )
             | EventKind::Violated(_) => {}
-            // This includes booted state and forged messages.
+            // Examples are a forged message and a server booted with a preset state.
             _ => return Err(no_action()),
         }
         Ok(())
@@ -328,7 +331,7 @@ impl Tracer {
         Some(())
     }
 
-    /// Emits the unfinished line, if any, with the server's current state.
+    /// Emits the pending line, if any, with the server's current state.
     fn emit_pending_line(&mut self, emit: &mut impl FnMut(Record)) {
         if let Some((action, server, envelope)) = self.pending_line.take() {
             self.emit_action(action, server, envelope, emit);

@@ -1,4 +1,4 @@
-//! A trace line and its JSON serialization.
+//! One line of a trace for the TLA+ specification `raft.tla`, and its JSON serialization.
 
 use std::fmt;
 
@@ -17,7 +17,7 @@ pub struct Record {
     state: Option<TracedState>,
 }
 
-/// The action of a trace line, named as in its field `e`.
+/// The action of a trace line. The variant's name is written to the line's `e` field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum TraceAction {
     Timeout,
@@ -31,7 +31,8 @@ pub(super) enum TraceAction {
     Restart,
 }
 
-/// A message with its sender and receiver. `raft.tla` does not distinguish equal messages.
+/// A message with its sender and receiver. It has no ID, because `raft.tla` does not distinguish
+/// equal messages.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct TracedEnvelope {
     pub(super) from: ServerId,

@@ -1,4 +1,6 @@
-//! Reconstructs a server's state from its effects.
+//! Keeps a shadow copy of a server's state, rebuilt from the effects that the server reports (such
+//! as "voted" or "appended"). The tracer needs it because `raft.tla` splits one simulator step into
+//! several actions, and the trace reports the state after each of them.
 
 use raft::{AppendEntriesReply, Effect, Index, MAX_SERVERS, Message, Payload, Reason};
 
@@ -47,7 +49,7 @@ impl Shadow {
             Effect::Progressed { follower, next_index, match_index } => {
                 self.progress[follower.slot()] = TracedProgress { next_index, match_index };
             }
-            // The line of the received message already covers these.
+            // Rejecting or ignoring a message changes no state, and its delivery is already traced.
             Effect::Refused { .. }
             | Effect::Ignored {
                 reason:
@@ -79,7 +81,7 @@ impl Shadow {
         self.progress = [TracedProgress { next_index, match_index: 0 }; MAX_SERVERS];
     }
 
-    /// Restarts the server as a follower; its persistent state stays.
+    /// Restarts the server as a follower, keeping its persistent state.
     pub(super) fn restart(&mut self) {
         self.state.role = TracedRole::Follower;
         self.state.commit_index = 0;
@@ -97,6 +99,7 @@ impl Shadow {
         let is_stale = if accepted {
             match_index < progress.match_index
         } else {
+            // In a rejection, `match_index` is the rejected index, which should be `nextIndex` − 1.
             // A rejection caused by a stale term carries no index.
             let is_other_index = match_index + 1 != progress.next_index;
             1 < progress.next_index

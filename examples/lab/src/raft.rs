@@ -1,7 +1,9 @@
-//! Raft, following the order and the names of Figure 2.
+//! A small Raft implementation that follows Figure 2 of the paper, in the same order and with the
+//! same names. Each `has_bug` check marks a classic bug that the command line can switch on.
 //!
-//! As in the MIT 6.5840 labs, each server has one lock and each RPC runs in its own thread. The
-//! lock is held from a check through everything that depends on it, and never during an RPC.
+//! As in the MIT 6.5840 labs, each server has one lock and each RPC runs in its own thread. A
+//! server keeps the lock between checking a condition and acting on it, but never holds it during
+//! an RPC.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::Sender;
@@ -56,7 +58,8 @@ struct State {
     role: Role,
     votes: usize,
     election_at: u64,
-    /// For the trace: the timeout, if the timer was restarted since the lock was taken.
+    /// The new election timeout, if the timer was reset since the lock was taken. It is used only
+    /// for the trace.
     new_timeout: Option<u64>,
     disk: Disk,
     has_crashed: bool,
@@ -146,13 +149,13 @@ impl Raft {
         // 3. Delete a conflicting entry and all that follow it (§5.3).
         // 4. Append the entries that are not already in the log.
         for (index, entry) in (args.prev_log_index + 1..).zip(&args.entries) {
-            if state.log.get(index).is_none_or(|own| own.term != entry.term) {
+            if state.log.get(index).is_none_or(|existing| existing.term != entry.term) {
                 state.log.truncate(index);
                 state.log.push(entry.clone());
             }
         }
         if self.has_bug("late-entries-truncate") {
-            // Bug: a delayed message removes the entries of later messages.
+            // Bug: a delayed message removes entries that newer messages have already appended.
             state.log.truncate(args.last_index() + 1);
         }
         // 5. Commit up to leaderCommit, but not past the last entry of this message.
@@ -261,7 +264,7 @@ impl Raft {
             state.votes += 1;
         }
         self.trace(&state, "receive", &message(peer, &reply));
-        // Become leader on votes from a majority.
+        // Become leader once a majority has voted for this server.
         if state.role == Role::Candidate && is_majority(state.votes) {
             self.become_leader(&mut state);
         }
@@ -330,7 +333,11 @@ impl Raft {
         let mut state = self.lock()?;
         self.observe_term(&mut state, reply.term);
         self.persist(&mut state);
-        self.trace(&state, "receive", &format!(r#","from":{peer},"message":{}"#, reply.to(args)));
+        self.trace(
+            &state,
+            "receive",
+            &format!(r#","from":{peer},"message":{}"#, reply.to_json(args)),
+        );
         if state.role != Role::Leader || state.current_term != args.term {
             return None;
         }
@@ -372,7 +379,7 @@ impl Raft {
     }
 }
 
-/// The scaffolding that the labs provide.
+/// Startup, crashes, locking and tracing, which are not part of Figure 2.
 impl Raft {
     /// Starts a server from its persisted state.
     pub fn start(
@@ -407,8 +414,8 @@ impl Raft {
         self.lock_within(u64::MAX)
     }
 
-    /// Locks the state like `lock`, but gives up after `ms`. It sleeps on the simulated clock, so
-    /// that the lock's holder can run.
+    /// Locks the state like `lock`, but gives up after `ms`. Between attempts it sleeps on the
+    /// simulated clock, so that the thread holding the lock can run.
     fn lock_within(&self, ms: u64) -> Option<MutexGuard<'_, State>> {
         for _ in 0..ms / LOCK_RETRY {
             match self.state.try_lock() {
@@ -417,7 +424,9 @@ impl Raft {
                     return (!state.has_crashed).then_some(state);
                 }
                 Err(TryLockError::WouldBlock) => self.world.sleep(LOCK_RETRY)?,
-                Err(TryLockError::Poisoned(_)) => panic!("a thread has panicked with the lock"),
+                Err(TryLockError::Poisoned(_)) => {
+                    panic!("a thread panicked while holding the lock")
+                }
             }
         }
         None
@@ -447,7 +456,8 @@ impl Raft {
 }
 
 impl State {
-    /// Returns the last entry's term and index, in comparison order (§5.4.1).
+    /// Returns the last entry's term and index. Comparing two such tuples shows which log is more
+    /// up-to-date (§5.4.1).
     fn last_entry(&self) -> (u64, usize) {
         (self.log.last().map_or(0, |entry| entry.term), self.log.len() - 1)
     }

@@ -22,7 +22,7 @@ pub struct RequestVoteReply {
     pub vote_granted: bool,
 }
 
-/// Invoked by leaders to replicate their log (§5.3), and as heartbeat (§5.2).
+/// Invoked by leaders to replicate their log (§5.3), and as a heartbeat (§5.2).
 pub struct AppendEntries {
     pub term: u64,
     pub leader_id: usize,
@@ -75,7 +75,7 @@ impl fmt::Display for AppendEntries {
 
 impl AppendEntriesReply {
     /// Formats the reply for the leader's trace line, with matchIndex computed from the request.
-    pub fn to(&self, args: &AppendEntries) -> String {
+    pub fn to_json(&self, args: &AppendEntries) -> String {
         let Self { term, success } = self;
         let matches = if *success { args.last_index() } else { 0 };
         format!(

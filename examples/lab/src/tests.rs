@@ -1,4 +1,5 @@
-//! Each bug violates its rule, and the correct implementation violates none.
+//! Tests that the trace checker reports the expected rule for each bug, and reports nothing for the
+//! correct implementation.
 
 use std::path::Path;
 
@@ -33,11 +34,12 @@ fn violations(run: &Run) -> Vec<(usize, &'static str)> {
     let trace = run.trace.join("\n");
     let read =
         check(&mut trace.as_bytes(), |line, violation| found.push((line, violation.rule.name)));
-    read.expect("it is a trace");
+    read.expect("the trace is readable");
     found
 }
 
-/// The files in `traces/` are exercises, so each must show its bug in one line.
+/// The files in `traces/` are exercises in which the user looks for the faulty line, so each must
+/// have exactly one violation.
 #[test]
 fn every_bug_shows_in_one_line_of_its_trace() {
     for (bug, seed, rule) in CASES {
@@ -55,7 +57,8 @@ fn every_bug_shows_in_one_line_of_its_trace() {
     assert_eq!(CASES.map(|(bug, ..)| bug), BUGS);
 }
 
-/// Needless timer resets are safe but delay elections, so the same number of lines takes longer.
+/// Needless timer resets are safe but delay elections, so a run with the timer bug needs more
+/// simulated time to produce the same number of trace lines.
 #[test]
 fn the_correct_implementation_has_no_violations_and_is_faster() {
     let time = |bug| -> u64 {

@@ -1,7 +1,7 @@
 //! A simulated clock and a network that delays, reorders and loses messages.
 //!
-//! The threads are real, but only one runs at a time: a thread that sleeps wakes the next one that
-//! is due. Runs are therefore fast and deterministic.
+//! The threads are real, but only one runs at a time: when a thread goes to sleep, it wakes the
+//! thread with the earliest wake-up time. Runs are therefore fast and deterministic.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::{Receiver, Sender, channel};
@@ -15,7 +15,7 @@ pub struct World<Server> {
 
 #[derive(Default)]
 struct Inner {
-    /// In milliseconds.
+    /// The simulated time, in milliseconds.
     now: u64,
     random: u64,
     /// The channel that wakes each sleeping thread, ordered by due time and then by sequence
@@ -34,11 +34,11 @@ impl<Server: Send + Sync + 'static> World<Server> {
     }
 
     fn inner(&self) -> MutexGuard<'_, Inner> {
-        self.inner.lock().expect("no thread panics in here")
+        self.inner.lock().expect("no thread panics while holding this lock")
     }
 
     fn servers(&self) -> MutexGuard<'_, BTreeMap<usize, Arc<Server>>> {
-        self.servers.lock().expect("no thread panics in here")
+        self.servers.lock().expect("no thread panics while holding this lock")
     }
 
     pub fn now(&self) -> u64 {
@@ -97,7 +97,8 @@ impl<Server: Send + Sync + 'static> World<Server> {
         (!is_cut).then_some(())
     }
 
-    /// Partitions one server from the rest, which heals any earlier partition.
+    /// Partitions one server from the rest, replacing any earlier partition. `None` heals the
+    /// network.
     pub fn cut_off(&self, server: Option<usize>) {
         self.inner().cut_off = server;
     }

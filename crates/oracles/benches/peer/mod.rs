@@ -1,9 +1,9 @@
 //! Runs the same workloads on TiKV's raft-rs (the `raft` crate on crates.io) as a baseline.
 //!
 //! Like ours, its servers exchange messages in memory, without serialization and in time order.
-//! Each is a `RawNode` with `MemStorage`, and every `Ready` is processed immediately. A tick is 1
-//! ms, which comes closest to its published figures (a 10 ms tick is a fifth faster when idle). Its
-//! logging is compiled out.
+//! Each is a `RawNode` with `MemStorage`, and every `Ready` is processed immediately. The tick is 1
+//! ms, because that best reproduces the published figures for raft-rs. With a 10 ms tick, the idle
+//! workload is about 20% faster. Logging in raft-rs is compiled out.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -168,7 +168,7 @@ impl Peer {
     }
 
     fn request(&mut self) {
-        let leader = self.leader().expect("a leader without faults stays one");
+        let leader = self.leader().expect("the leader never changes without faults");
         let server = &mut self.servers[leader];
         server.node.propose(Vec::new(), b"x".to_vec()).expect("a leader accepts requests");
         self.done.commits += server.process_ready(&mut self.sent);

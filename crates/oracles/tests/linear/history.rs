@@ -1,4 +1,5 @@
-//! Histories of client requests and replies, and whether a single server could have produced them.
+//! Records the history of client requests and replies, and checks with stateright whether it is
+//! linearizable.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -28,8 +29,8 @@ impl SequentialSpec for Sequence {
     type Op = Operation;
     type Ret = Response;
 
-    fn invoke(&mut self, ask: &Operation) -> Response {
-        match ask {
+    fn invoke(&mut self, operation: &Operation) -> Response {
+        match operation {
             Operation::Append(value) => {
                 self.0.push_str(value);
                 Response::Done
@@ -62,20 +63,20 @@ impl History {
         for event in events {
             match &event.kind {
                 EventKind::Client(ClientEvent::Asked(_, value)) => {
-                    self.ask(value.to_string(), Operation::Append(value.to_string()));
+                    self.record_invocation(value.to_string(), Operation::Append(value.to_string()));
                 }
                 EventKind::Client(ClientEvent::Answered(_, value)) => {
-                    self.answer(&value.to_string(), Response::Done)
+                    self.record_response(&value.to_string(), Response::Done)
                 }
                 EventKind::Client(ClientEvent::Read(id, _, ReadNews::Asked)) => {
-                    self.ask(format!("read {id}"), Operation::Read)
+                    self.record_invocation(format!("read {id}"), Operation::Read)
                 }
                 EventKind::Client(ClientEvent::Read(
                     id,
                     _,
                     ReadNews::Answered(text) | ReadNews::Stale(text),
                 )) => {
-                    self.answer(&format!("read {id}"), Response::Contents(text.clone()));
+                    self.record_response(&format!("read {id}"), Response::Contents(text.clone()));
                 }
                 _ => {}
             }
@@ -83,21 +84,21 @@ impl History {
     }
 
     /// Records an invocation. Redirects and retries belong to the original invocation.
-    fn ask(&mut self, name: String, ask: Operation) {
+    fn record_invocation(&mut self, name: String, operation: Operation) {
         if self.clients.contains_key(&name) {
             return;
         }
         let client = self.clients.len();
-        self.lines.push(format!("{name}: {ask:?}"));
+        self.lines.push(format!("{name}: {operation:?}"));
         self.clients.insert(name, client);
-        self.tester.on_invoke(client, ask).expect("each client asks once");
+        self.tester.on_invoke(client, operation).expect("each client sends one request");
     }
 
-    fn answer(&mut self, name: &str, answer: Response) {
+    fn record_response(&mut self, name: &str, response: Response) {
         let client = *self.clients.get(name).expect("every response has a request");
-        self.lines.push(format!("{name} -> {answer:?}"));
+        self.lines.push(format!("{name} -> {response:?}"));
         self.answered += 1;
-        self.tester.on_return(client, answer).expect("each client is answered once");
+        self.tester.on_return(client, response).expect("each client is answered once");
     }
 
     /// Returns the number of answered requests.

@@ -1,4 +1,4 @@
-//! Random schedules of client requests and faults.
+//! Random schedules of client requests and faults for the linearizability tests.
 
 use cluster::{Cluster, Command, Property, Settings, Violation};
 use proptest::collection::vec;
@@ -102,7 +102,7 @@ impl Plan {
     }
 
     fn play(&self, cluster: Cluster) -> Run {
-        let mut run = Run { cluster, history: History::new(), asked: 0 };
+        let mut run = Run { cluster, history: History::new(), requests: 0 };
         run.apply(&Command::Run(600_000));
         self.actions.iter().for_each(|action| run.action(action));
         run.recover();
@@ -113,7 +113,7 @@ impl Plan {
 struct Run {
     cluster: Cluster,
     history: History,
-    asked: usize,
+    requests: usize,
 }
 
 impl Run {
@@ -161,7 +161,7 @@ impl Run {
     }
 
     fn write(&mut self, server: Option<ServerId>) -> Option<Command> {
-        let letter = char::from(b'a' + u8::try_from(self.asked).ok()?);
+        let letter = char::from(b'a' + u8::try_from(self.requests).ok()?);
         self.count_request()?;
         let value = Value::new(&letter.to_string()).expect("a letter is a value");
         Some(Command::Request(server, value))
@@ -173,8 +173,8 @@ impl Run {
     }
 
     fn count_request(&mut self) -> Option<()> {
-        self.asked += 1;
-        (self.asked <= MAX_REQUESTS).then_some(())
+        self.requests += 1;
+        (self.requests <= MAX_REQUESTS).then_some(())
     }
 
     /// Ends all faults and performs a final read.

@@ -1,4 +1,5 @@
-//! The differential test and a check of its coverage.
+//! The differential test of our Raft against raft-rs, and a check that its random schedules reach
+//! the interesting cases.
 
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -9,7 +10,7 @@ use super::compare::{Coverage, Pair};
 use super::schedule::{Schedule, schedules};
 
 /// Runs a schedule on both implementations, comparing them after each action.
-fn compared(schedule: &Schedule) -> Coverage {
+fn run_and_compare(schedule: &Schedule) -> Coverage {
     let mut pair = Pair::new(schedule.servers, schedule.one_by_one);
     schedule.actions.iter().for_each(|action| pair.apply(action));
     pair.recover();
@@ -21,7 +22,7 @@ proptest! {
 
     #[test]
     fn both_implementations_reach_the_same_state(schedule in schedules(20..80)) {
-        compared(&schedule);
+        run_and_compare(&schedule);
     }
 }
 
@@ -32,7 +33,7 @@ fn the_schedules_cover_the_interesting_cases() {
     let mut sum = Coverage::default();
     for _ in 0..50 {
         let tree = schedules(20..80).new_tree(&mut runner).expect("a schedule is generated");
-        let coverage = compared(&tree.current());
+        let coverage = run_and_compare(&tree.current());
         sum.elections += coverage.elections;
         sum.late += coverage.late;
         sum.divergences += coverage.divergences;

@@ -1,4 +1,5 @@
-//! Compares the states of the two clusters.
+//! Compares a cluster of our servers with a cluster of raft-rs servers after both ran the same
+//! actions.
 
 use super::driver::Driver;
 use super::node::View;
@@ -76,15 +77,16 @@ impl Pair {
 
     /// Compares the parts of a server's state that must be equal whenever no message is in flight.
     fn compare_server(&mut self, id: usize, ours: &View, theirs: &View) {
-        let always =
+        let core_state =
             |view: &View| (view.leads, view.term, view.vote, view.leader, view.log.clone());
-        assert_eq!(always(ours), always(theirs), "S{id}: leads, term, vote, leader, log");
+        assert_eq!(core_state(ours), core_state(theirs), "S{id}: leads, term, vote, leader, log");
         if ours.leads {
             assert_eq!(ours.matches, theirs.matches, "S{id}: matchIndex of its followers");
             compare_commit(id, ours, theirs);
         }
-        // raft-rs also resets its timer on a term change, when a majority denies its votes, and
-        // when a granted vote is requested again. Ours does not (§5.5), so skip those cases.
+        // raft-rs also resets its timer on a term change, when a majority denies its vote requests,
+        // and when a candidate repeats a request that it has already granted. Ours does not (§5.5),
+        // so skip those cases.
         let may_have_voted_again = ours.vote.is_some() && !ours.timer_started;
         let is_follower = !ours.leads && !ours.is_candidate && self.ours.is_up(id);
         if ours.term == self.terms[id - 1] && is_follower && !may_have_voted_again {
@@ -93,14 +95,15 @@ impl Pair {
         }
     }
 
-    /// After heartbeats, compares each leader that has committed in its term, and its followers.
+    /// Compares the committed and applied entries after a round of heartbeats. This covers each
+    /// leader that has committed an entry of its own term, and the followers that it can reach.
     fn compare_followers(&self, ours: &[View], theirs: &[View]) {
         let ids = || (1..=ours.len()).filter(|&id| self.ours.is_up(id));
         for leader in ids().filter(|&id| ours[id - 1].leads && has_committed(&ours[id - 1])) {
             let in_its_term = |&id: &usize| ours[id - 1].term == ours[leader - 1].term;
             for id in ids().filter(|&id| self.ours.are_connected(leader, id)).filter(in_its_term) {
                 let (view, their_view) = (&ours[id - 1], &theirs[id - 1]);
-                assert_eq!(view.leader, Some(leader), "S{id} follows");
+                assert_eq!(view.leader, Some(leader), "S{id} knows the leader");
                 let replicated = |view: &View| (view.commit, view.applied.clone());
                 assert_eq!(replicated(view), replicated(their_view), "S{id}: commit, applied");
             }
@@ -134,8 +137,9 @@ fn last(view: &View) -> (u64, usize) {
     (view.log.last().map_or(0, |entry| entry.0), view.log.len())
 }
 
-/// Compares a leader's commit index. Until it commits an entry of its own term, it keeps the index
-/// that it had as a follower, and raft-rs followers learn of commits earlier.
+/// Compares a leader's commit index. Until a leader commits an entry of its own term, it keeps the
+/// commit index that it had as a follower. That index may be higher in raft-rs, whose followers
+/// learn of commits earlier.
 fn compare_commit(id: usize, ours: &View, theirs: &View) {
     if has_committed(ours) || has_committed(theirs) {
         assert_eq!(ours.commit, theirs.commit, "S{id}: commit index of a leader");

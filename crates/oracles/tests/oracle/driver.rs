@@ -1,5 +1,6 @@
-//! Drives a cluster of either implementation through partitions, crashes and rounds of message
-//! delivery.
+//! Drives a cluster of either implementation (ours or raft-rs) through partitions, crashes and
+//! message exchanges. An *exchange* delivers messages in rounds: first those in flight, then the
+//! messages that they caused, and so on.
 
 use super::node::{Envelope, Kind, Node, View};
 use super::schedule::{Action, Delivery, Order, Rounds};
@@ -7,14 +8,15 @@ use super::schedule::{Action, Delivery, Order, Rounds};
 /// The maximum number of delayed vote requests and votes. Beyond that, the oldest are lost.
 const MAX_LATE: usize = 16;
 
-/// The number of replication messages kept for redelivery. They differ between the implementations.
+/// The number of replication messages kept for redelivery. These messages are not compared, because
+/// they differ between the implementations.
 const MAX_COPIES: usize = 48;
 
 /// The number of rounds after which an exchange counts as endless.
 const MAX_ROUNDS: usize = 1_000;
 
-/// The rounds up to the first acknowledgments: vote requests, votes, the leader's first entries and
-/// their replies.
+/// The number of rounds from the start of an election to the first acknowledgments: vote requests,
+/// votes, the leader's first entries and their replies.
 const FIRST_ROUNDS: usize = 4;
 
 /// The number of heartbeat rounds: one to replicate the entries and one to announce their commit.
@@ -122,8 +124,10 @@ impl<N: Node> Driver<N> {
         (!leaders.is_empty()).then(|| leaders[number % leaders.len()])
     }
 
-    /// Cuts an exchange short only if both implementations take equally many rounds. That holds up
-    /// to the first acknowledgments, and beyond them if no log lacks more than one entry.
+    /// Returns the number of rounds to deliver in an election. An exchange may be cut short only
+    /// where both implementations are at the same point after each round. That is always true for
+    /// the first [`FIRST_ROUNDS`], and later only if no log is more than one entry behind a
+    /// candidate's.
     fn comparable_rounds(&self, rounds: Rounds, candidates: &[usize]) -> Rounds {
         let views = self.views();
         let is_near = |log: &[(u64, String)], candidate: &usize| {
@@ -187,11 +191,12 @@ impl<N: Node> Driver<N> {
         }
     }
 
-    /// Redelivers old replication messages: those from earlier terms, which must be ignored, and
-    /// those between a leader and its connected followers, which the next heartbeats bring to the
-    /// same state anyway.
+    /// Redelivers the old replication messages that cannot make the implementations diverge. A
+    /// message from an earlier term is safe because it must be ignored. A message between a leader
+    /// and a connected follower is safe because the next heartbeats bring both clusters to the same
+    /// state.
     fn redeliver(&mut self) {
-        let again = |envelope: &&Envelope<N::Message>| {
+        let can_redeliver = |envelope: &&Envelope<N::Message>| {
             let Kind::Replication { term } = envelope.kind else { return false };
             let leads = |id: usize| self.servers[id - 1].leads();
             let (from, to) = (envelope.from, envelope.to);
@@ -200,7 +205,7 @@ impl<N: Node> Driver<N> {
             let in_term = connected && term_of(from) == term && term_of(to) == term;
             term < term_of(to) || in_term && (leads(from) || leads(to))
         };
-        let copies: Vec<_> = self.copies.iter().filter(again).cloned().collect();
+        let copies: Vec<_> = self.copies.iter().filter(can_redeliver).cloned().collect();
         self.in_flight.extend(copies);
     }
 

@@ -1,12 +1,12 @@
-//! The interface that both implementations present to the test.
+//! The common interface through which the differential test drives our server and a raft-rs server.
 
 /// A server of either implementation: its inputs and its observable state.
 pub trait Node: Sized {
     /// The message type of this implementation.
     type Message: Clone;
 
-    /// Starts server `id` of servers 1 to `count` with an empty log. With `one_by_one`, it sends at
-    /// most one entry per message.
+    /// Starts server `id` with an empty log, in a cluster of `count` servers numbered from 1. With
+    /// `one_by_one`, it sends at most one entry per message.
     fn start(id: usize, count: usize, one_by_one: bool) -> Self;
 
     /// Crashes and restarts the server.

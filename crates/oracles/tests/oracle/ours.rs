@@ -1,4 +1,4 @@
-//! The adapter for this project's server.
+//! Adapts this project's Raft server to the differential test's `Node` interface.
 
 use raft::{
     Config, Effect, Input, Message, Payload, Persistent, Reason, RequestVote, RequestVoteReply,
@@ -22,7 +22,7 @@ impl Node for Ours {
 
     fn start(id: usize, count: usize, one_by_one: bool) -> Self {
         let max_entries = if one_by_one { 1 } else { usize::MAX };
-        // raft-rs has leader stickiness (§6) only together with check quorum.
+        // Turn off leader stickiness (§6), because raft-rs enables it only with CheckQuorum.
         let leader_stickiness = false;
         let config = Config { no_op: true, max_entries, leader_stickiness, ..Config::default() };
         let members = ServerSet::first(count);
@@ -104,7 +104,7 @@ impl Ours {
             Effect::Applied { payload: Payload::Value(value), .. } => {
                 self.applied.push(value.as_str().to_owned());
             }
-            // raft-rs silently drops requests from an earlier term.
+            // raft-rs does not reply to a request from an earlier term, so drop our rejection.
             Effect::Sent { reason: Some(reason), .. }
                 if matches!(*reason, Reason::StaleTerm { .. }) => {}
             Effect::Sent { to, message, .. } => {
@@ -127,13 +127,16 @@ impl Ours {
     fn matches(&self) -> Vec<u64> {
         let own_id = self.server.id();
         let Some(leader) = self.server.role().as_leader() else { return Vec::new() };
-        let of = |server: ServerId| leader.progress[server.slot()].match_index;
-        self.members.iter().map(|server| if server == own_id { 0 } else { of(server) }).collect()
+        let match_index_of = |server: ServerId| leader.progress[server.slot()].match_index;
+        self.members
+            .iter()
+            .map(|server| if server == own_id { 0 } else { match_index_of(server) })
+            .collect()
     }
 }
 
 fn server_id(number: usize) -> ServerId {
-    ServerId::new(number).expect("a schedule has servers with numbers from 1 to 9")
+    ServerId::new(number).expect("server numbers are between 1 and 9")
 }
 
 fn kind(message: &Message) -> Kind {

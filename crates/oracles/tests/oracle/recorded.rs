@@ -1,5 +1,5 @@
-//! Uses raft-rs as a third-party implementation for the trace checker, which must find no violation
-//! in its traces.
+//! Tests the trace checker against an independent implementation. It runs raft-rs on random
+//! schedules, and the checker must find no violation.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;

@@ -1,4 +1,5 @@
-//! Random schedules, applied to both clusters.
+//! Random schedules for the differential test. Each is applied to a cluster of our servers and to a
+//! cluster of raft-rs servers.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -55,8 +56,8 @@ pub struct Delivery {
     pub order: Order,
     /// The number of replication messages that are duplicated, unless the exchange is cut short.
     pub copies: usize,
-    /// Whether messages between two servers are reordered, provided that none is lost. Heartbeats
-    /// follow afterward.
+    /// Whether messages between two servers are reordered. This applies only to an exchange without
+    /// losses that runs to completion. Heartbeats are sent afterward.
     pub overtaking: bool,
 }
 
@@ -112,7 +113,7 @@ impl Losses {
 }
 
 impl Order {
-    /// Returns the order of the servers' numbers.
+    /// Returns the order that sorts messages by server number.
     pub fn by_number() -> Self {
         Self([0; MAX_SERVERS])
     }
@@ -139,8 +140,8 @@ impl Action {
         }
     }
 
-    /// Limits an incomplete exchange to one request, because each single-entry message takes a
-    /// round.
+    /// Adapts the action to messages that carry one entry each. Every entry then takes its own
+    /// round, so an exchange that is lossy or cut short is limited to one client request.
     fn fit_one_by_one(&mut self) {
         if let Self::Request { count, delivery, .. } = self
             && !delivery.is_complete()
@@ -209,7 +210,8 @@ fn delivery(rounds: impl Strategy<Value = Rounds>) -> impl Strategy<Value = Deli
     )
 }
 
-/// Generates no losses half of the time, and otherwise a quarter or half of the links.
+/// Generates the lossy links: none in half of the cases, and otherwise about a quarter or half of
+/// all links.
 fn losses() -> impl Strategy<Value = Losses> {
     prop_oneof![
         3 => Just(Losses::none()),

@@ -1,4 +1,4 @@
-//! The adapter for a raft-rs server with in-memory storage.
+//! Adapts a raft-rs server with in-memory storage to the differential test's `Node` interface.
 
 use slog::{Discard, Logger, o};
 use tikv_raft::eraftpb::{Entry, Message, MessageType};
@@ -7,7 +7,8 @@ use tikv_raft::{Config, INVALID_ID, NO_LIMIT, RawNode, StateRole};
 
 use super::node::{Envelope, Kind, Node, View};
 
-/// A sentinel for `election_elapsed`. There are no ticks, so only a timer reset changes it, to 0.
+/// The value written to `election_elapsed` before each step to detect a timer reset. The test never
+/// ticks the clock, so the field changes only if raft-rs resets it to 0.
 const NOT_STARTED: usize = 1;
 
 /// A server and the values that it has applied since it started.
@@ -126,12 +127,13 @@ impl Theirs {
 
     fn matches(&self) -> Vec<u64> {
         let (own_id, progress) = (self.node.raft.id, self.node.raft.prs());
-        let of = |id: u64| progress.get(id).expect("members have a progress").matched;
+        let match_index_of =
+            |id: u64| progress.get(id).expect("raft-rs tracks every member").matched;
         let ids = 1..=progress.conf().voters().ids().len() as u64;
         if !self.leads() {
             return Vec::new();
         }
-        ids.map(|id| if id == own_id { 0 } else { of(id) }).collect()
+        ids.map(|id| if id == own_id { 0 } else { match_index_of(id) }).collect()
     }
 }
 

@@ -1,13 +1,14 @@
-//! The mapping of individual simulator steps to `raft.tla` actions.
+//! Tests the mapping of individual simulator steps to `raft.tla` actions.
 
 use serde_json::{Value, json};
 
 use super::play::lines;
 use super::raft_tla::check;
 
-/// Runs a script in hold mode, replays its trace against the model and returns the trace.
+/// Runs a script in which messages are delivered only on command, replays its trace against the
+/// model and returns the trace.
 #[track_caller]
-fn checked(servers: usize, script: &str) -> Vec<Value> {
+fn checked_trace(servers: usize, script: &str) -> Vec<Value> {
     let lines = lines(&format!("cluster {servers}\nset max-entries 1\nhold\n{script}"));
     if let Err((number, rejected)) = check(servers, &lines) {
         panic!("line {number}: {rejected}");
@@ -25,8 +26,8 @@ fn last(lines: &[Value]) -> &Value {
 }
 
 #[test]
-fn a_candidate_has_voted_for_itself_at_once() {
-    let lines = checked(2, "timeout S1");
+fn the_timeout_line_includes_the_candidates_own_vote() {
+    let lines = checked_trace(2, "timeout S1");
     assert_eq!(names(&lines), ["Timeout", "Send"]);
     let candidate = json!({"term": 2, "role": "candidate", "voted": "s1", "log": [], "commit": 0});
     assert_eq!(lines[0]["st"], candidate);
@@ -34,7 +35,7 @@ fn a_candidate_has_voted_for_itself_at_once() {
 
 #[test]
 fn a_single_server_wins_and_commits_in_separate_lines() {
-    let lines = checked(1, "timeout S1\nrequest \"a\"");
+    let lines = checked_trace(1, "timeout S1\nrequest \"a\"");
     assert_eq!(names(&lines), ["Timeout", "BecomeLeader", "Propose", "Commit"]);
     let commits: Vec<_> = lines.iter().map(|line| &line["st"]["commit"]).collect();
     assert_eq!(commits, [0, 0, 0, 1]);
@@ -42,7 +43,7 @@ fn a_single_server_wins_and_commits_in_separate_lines() {
 
 #[test]
 fn the_deciding_vote_is_received_by_a_candidate() {
-    let lines = checked(3, "timeout S1\ndeliver S1->S2\ndeliver S2->S1");
+    let lines = checked_trace(3, "timeout S1\ndeliver S1->S2\ndeliver S2->S1");
     assert_eq!(names(&lines[4..]), ["Recv", "BecomeLeader", "Send", "Send"]);
     let roles: Vec<_> = lines[4..6].iter().map(|line| &line["st"]["role"]).collect();
     assert_eq!(roles, ["candidate", "leader"]);
@@ -50,7 +51,8 @@ fn the_deciding_vote_is_received_by_a_candidate() {
 
 #[test]
 fn a_reply_is_received_before_the_leader_commits() {
-    let lines = checked(2, "timeout S1\nsettle\nrequest \"a\"\ndeliver S1->S2\ndeliver S2->S1");
+    let lines =
+        checked_trace(2, "timeout S1\nsettle\nrequest \"a\"\ndeliver S1->S2\ndeliver S2->S1");
     let end = &lines[lines.len() - 3..];
     assert_eq!(names(end), ["Recv", "Recv", "Commit"]);
     let commits: Vec<_> = end.iter().map(|line| &line["st"]["commit"]).collect();
@@ -58,8 +60,8 @@ fn a_reply_is_received_before_the_leader_commits() {
 }
 
 #[test]
-fn a_follower_commits_and_replaces_entries_as_it_receives() {
-    let lines = checked(
+fn a_follower_commits_and_replaces_entries_within_a_recv_line() {
+    let lines = checked_trace(
         3,
         "timeout S1
          deliver S1->S2
@@ -86,8 +88,8 @@ fn a_follower_commits_and_replaces_entries_as_it_receives() {
 }
 
 #[test]
-fn the_commit_index_of_a_message_ends_with_its_entries() {
-    let lines = checked(
+fn the_commit_index_in_a_message_is_capped_at_its_last_entry() {
+    let lines = checked_trace(
         3,
         "timeout S1
          settle
@@ -107,23 +109,23 @@ fn the_commit_index_of_a_message_ends_with_its_entries() {
 #[test]
 fn a_crash_appears_only_as_a_restart() {
     let before = "timeout S1\nsettle\nrequest \"a\"\nsettle";
-    assert_eq!(checked(2, before), checked(2, &format!("{before}\ncrash S1")));
-    let lines = checked(2, &format!("{before}\ncrash S1\nrestart S1"));
-    assert_eq!(lines.len(), checked(2, before).len() + 1);
+    assert_eq!(checked_trace(2, before), checked_trace(2, &format!("{before}\ncrash S1")));
+    let lines = checked_trace(2, &format!("{before}\ncrash S1\nrestart S1"));
+    assert_eq!(lines.len(), checked_trace(2, before).len() + 1);
     let st = json!({"term": 2, "role": "follower", "voted": "s1", "log": [2], "commit": 0});
     assert_eq!(*last(&lines), json!({"e": "Restart", "i": "s1", "st": st}));
 }
 
 #[test]
 fn a_message_to_a_crashed_server_is_dropped() {
-    let lines = checked(2, "timeout S1\ncrash S2\ndeliver S1->S2");
+    let lines = checked_trace(2, "timeout S1\ncrash S2\ndeliver S1->S2");
     assert_eq!(names(&lines), ["Timeout", "Send", "Drop"]);
     assert_eq!(*last(&lines), json!({"e": "Drop", "i": "s2", "m": lines[1]["m"]}));
 }
 
 /// Leader S1 knows that S2 has two entries, and then receives a duplicate acknowledgment of the
 /// first.
-const LATE_ACCEPTANCE: &str = "timeout S1
+const LATE_ACKNOWLEDGMENT: &str = "timeout S1
     deliver S1->S2
     deliver S2->S1
     drop all
@@ -165,12 +167,13 @@ const OLD_TERM_REJECTION: &str = "timeout S1
     deliver S1->S2 AppendEntries
     deliver S2->S1";
 
-/// `raft.tla` would move nextIndex back and then reject the leader's next message.
+/// If a stale reply were traced as a `Recv`, `raft.tla` would move nextIndex back and then reject
+/// the leader's next message.
 #[test]
 fn a_stale_reply_is_traced_as_a_drop() {
-    for script in [LATE_ACCEPTANCE, LATE_REJECTION, OLD_TERM_REJECTION] {
-        let late = checked(2, script).len() - 1;
-        let mut lines = checked(2, &format!("{script}\nheartbeat S1"));
+    for script in [LATE_ACKNOWLEDGMENT, LATE_REJECTION, OLD_TERM_REJECTION] {
+        let late = checked_trace(2, script).len() - 1;
+        let mut lines = checked_trace(2, &format!("{script}\nheartbeat S1"));
         let (e, mtype) = (&lines[late]["e"], &lines[late]["m"]["mtype"]);
         assert_eq!((e, mtype), (&json!("Drop"), &json!("aer")), "{script}");
         lines[late] = json!({
@@ -181,10 +184,11 @@ fn a_stale_reply_is_traced_as_a_drop() {
     }
 }
 
-/// This is the only state in which the two differ: `raft.tla` would lower the commit index to 0.
+/// This is the only case in which the simulator's state differs from the specification's:
+/// `raft.tla` would lower the commit index to 0.
 #[test]
 fn an_old_message_does_not_lower_the_commit_index() {
-    let lines = checked(
+    let lines = checked_trace(
         2,
         "timeout S1
          settle

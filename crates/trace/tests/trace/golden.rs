@@ -1,5 +1,5 @@
-//! The exact trace format. In `golden.raft`, each command is followed by the lines that it
-//! produces.
+//! Tests the exact trace format against a golden file. In `golden.raft`, each command is followed
+//! by the lines that it produces.
 //!
 //! To regenerate them, run `UPDATE_GOLDENS=1 cargo test -p trace --test trace golden` and review
 //! the diff.
@@ -15,11 +15,11 @@ use super::raft_tla::check;
 #[test]
 fn every_kind_of_line_matches_the_golden_file() {
     let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/trace/golden.raft");
-    let script = fs::read_to_string(&golden).expect("the script is there");
+    let script = fs::read_to_string(&golden).expect("the script exists");
     let trace = traced_by_line(&script).expect("the script can be traced");
     let written = with_output(&script, |number, _| {
-        let of_line = trace.iter().filter(|(of, _)| *of == number);
-        of_line.map(|(_, line)| format!("{OUTPUT} {line}")).collect()
+        let records = trace.iter().filter(|(script_line, _)| *script_line == number);
+        records.map(|(_, line)| format!("{OUTPUT} {line}")).collect()
     });
     golden::check(&golden, &written).unwrap_or_else(|difference| panic!("{difference}"));
     assert!(check(3, &lines(&script)).is_ok());

@@ -1,4 +1,5 @@
-//! A strict parser for trace lines that shares no code with the writer.
+//! A strict parser for the lines of a `raft.tla` trace. It shares no code with the tracer under
+//! test.
 
 use serde_json::{Map, Value};
 
@@ -19,7 +20,7 @@ pub enum Body {
     AppendEntriesReply { success: bool, match_index: usize },
 }
 
-/// A server's state, as a trace line gives it.
+/// A server's state, as a trace line reports it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct State {
     pub term: u64,
@@ -129,8 +130,8 @@ impl<'a> Fields<'a> {
     fn flag(&mut self, name: &str) -> Result<(), String> {
         let flag = self.all.get(name);
         self.taken += usize::from(flag.is_some());
-        let fits = flag.is_none_or(|flag| *flag == Value::Bool(true));
-        if fits { Ok(()) } else { Err(format!("{name} is not true")) }
+        let is_valid = flag.is_none_or(|flag| *flag == Value::Bool(true));
+        if is_valid { Ok(()) } else { Err(format!("{name} is not true")) }
     }
 
     fn numbers(&mut self, name: &str) -> Result<Vec<u64>, String> {
@@ -142,12 +143,12 @@ impl<'a> Fields<'a> {
     /// Reads a server name from `s1` to `s9`.
     fn server(&mut self, name: &str) -> Result<String, String> {
         let server = self.text(name)?;
-        let fits = matches!(server.as_bytes(), [b's', b'1'..=b'9']);
-        if fits { Ok(server) } else { Err(format!("{name} is not a valid server: {server}")) }
+        let is_valid = matches!(server.as_bytes(), [b's', b'1'..=b'9']);
+        if is_valid { Ok(server) } else { Err(format!("{name} is not a valid server: {server}")) }
     }
 
     fn end(self) -> Result<(), String> {
-        let spare = self.all.len() != self.taken;
-        if spare { Err(format!("unexpected fields: {:?}", self.all)) } else { Ok(()) }
+        let has_extra_fields = self.all.len() != self.taken;
+        if has_extra_fields { Err(format!("unexpected fields: {:?}", self.all)) } else { Ok(()) }
     }
 }

@@ -47,11 +47,11 @@ fn run() -> Vec<Value> {
 }
 
 /// Returns alternative values for a field.
-fn others(name: &str, value: &Value) -> Vec<Value> {
+fn alternative_values(name: &str, value: &Value) -> Vec<Value> {
     match (name, value) {
         (_, Value::Bool(truth)) => vec![json!(!truth)],
         (_, Value::Number(_)) => {
-            let number = value.as_u64().expect("all numbers are natural");
+            let number = value.as_u64().expect("all numbers are non-negative integers");
             vec![json!(number + 1), json!(number + 100), json!(number.saturating_sub(1))]
         }
         (_, Value::Array(terms)) => {
@@ -69,12 +69,15 @@ fn others(name: &str, value: &Value) -> Vec<Value> {
 }
 
 /// Returns every single-field mutation of the object, each with the field's path.
-fn changed(object: &Map<String, Value>) -> Vec<(String, Value)> {
+fn mutations(object: &Map<String, Value>) -> Vec<(String, Value)> {
     let mut all = Vec::new();
     for (name, value) in object.iter().filter(|(name, _)| *name != "e") {
         let others = match value {
-            Value::Object(inner) => changed(inner),
-            _ => others(name, value).into_iter().map(|other| (name.clone(), other)).collect(),
+            Value::Object(inner) => mutations(inner),
+            _ => alternative_values(name, value)
+                .into_iter()
+                .map(|other| (name.clone(), other))
+                .collect(),
         };
         for (inner, other) in others.into_iter().filter(|(_, other)| other != value) {
             let mut object = object.clone();
@@ -91,33 +94,34 @@ fn model_and_checker_reject_every_field_mutation_at_the_same_line() {
     let mut lines = run();
     let mut texts: Vec<String> = lines.iter().map(Value::to_string).collect();
     let (mut tried, mut verdicts) = (BTreeSet::new(), BTreeMap::<_, usize>::new());
-    let takes = |model: &mut Model, json: &Value| {
-        Line::read(json).and_then(|line| model.take(&line)).is_ok()
+    let accepts = |model: &mut Model, json: &Value| {
+        Line::read(json).and_then(|line| model.apply_line(&line)).is_ok()
     };
     // Replay the lines before the mutated one only once.
     let mut before = Model::new(SERVERS);
     for nth in 0..lines.len() {
         let line = lines[nth].clone();
-        for (path, other) in changed(line.as_object().expect("a line is an object")) {
+        for (path, other) in mutations(line.as_object().expect("a line is an object")) {
             tried.insert(format!("{} {path}", line["e"]));
             (texts[nth], lines[nth]) = (other.to_string(), other);
             let mut model = before.clone();
-            let Some(taken) = lines[nth..].iter().position(|line| !takes(&mut model, line)) else {
+            let Some(accepted) = lines[nth..].iter().position(|line| !accepts(&mut model, line))
+            else {
                 panic!("{}: {path}: {}", nth + 1, texts[nth]);
             };
-            let rejected = nth + taken + 1;
+            let rejected = nth + accepted + 1;
             let verdict = match first_violation(&texts[..rejected]) {
                 Some((found, _)) if found == rejected => ("the same line", true),
                 _ => (explain_mismatch(&path, &lines[nth]), first_violation(&texts).is_some()),
             };
             *verdicts.entry(verdict).or_default() += 1;
         }
-        assert!(takes(&mut before, &line));
+        assert!(accepts(&mut before, &line));
         (texts[nth], lines[nth]) = (line.to_string(), line);
     }
     assert!(tried.len() > 80, "{tried:?}");
-    // The flag says whether `check` rejects the trace at all. `docs/trace-format.md` quotes these
-    // counts.
+    // Each key says where the checker disagrees with the model and why, and whether the checker
+    // rejects the trace at any line. `docs/trace-format.md` quotes these counts.
     let expected = [
         (("the same line", true), 5_307),
         (("there may be a fourth server", true), 31),
@@ -128,8 +132,8 @@ fn model_and_checker_reject_every_field_mutation_at_the_same_line() {
     assert_eq!(verdicts, expected.into());
 }
 
-/// Explains why `check` reports another line than the model, which knows more than the trace
-/// states.
+/// Explains why the trace checker does not reject the same line as the model. The model is stricter
+/// because it knows facts that the trace omits, such as the cluster size.
 fn explain_mismatch(path: &str, line: &Value) -> &'static str {
     match path {
         "i" | "m.to" | "m.from" if line.get("st").is_none() => "network actions have no i",
@@ -177,9 +181,9 @@ fn a_renamed_action_is_rejected() {
         for other in
             ["Send", "Recv", "Drop", "Dup", "Restart", "Crash"].into_iter().chain(LOCAL_ACTIONS)
         {
-            let of_network = |e: &Value| *e == "Drop" || *e == "Dup";
+            let is_network_action = |e: &Value| *e == "Drop" || *e == "Dup";
             // Duplicating a message that is never used again is as valid as dropping it.
-            if e != other && !(of_network(&e) && of_network(&json!(other))) {
+            if e != other && !(is_network_action(&e) && is_network_action(&json!(other))) {
                 lines[nth]["e"] = json!(other);
                 assert!(check(SERVERS, &lines).is_err(), "line {} as {other}", nth + 1);
             }

@@ -42,7 +42,7 @@ fn a_long_command_can_be_traced_in_batches() {
     let mut tracer = Tracer::new(runner.cluster().nodes().len());
     let (mut trace, mut batches) = (Vec::new(), 0);
     for line in script::lines(script) {
-        let line = line.expect("it parses");
+        let line = line.expect("the script parses");
         tracer.begin_command(&line.command).expect("the run is traceable");
         let done = runner.run_line_to(&line, &mut |_, events| {
             batches += 1;

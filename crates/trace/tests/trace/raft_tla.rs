@@ -1,5 +1,5 @@
-//! A model of `raft.tla` that uses the specification's action names, and the mapping from trace
-//! lines to those actions.
+//! A Rust model of the TLA+ specification `raft.tla`, against which the tests replay traces. Its
+//! functions are named after the specification's actions.
 //!
 //! It shares no code with the simulator. Where the specification and the paper disagree, it follows
 //! the paper: see `HandleAppendEntriesRequest`.
@@ -54,7 +54,7 @@ fn term_at(log: &[u64], index: usize) -> Option<u64> {
     log.get(index.checked_sub(1)?).copied()
 }
 
-/// Init, and the mapping from lines to actions.
+/// The initial state, and the mapping from lines to actions.
 impl Model {
     pub fn new(servers: usize) -> Self {
         let names: Vec<String> = (1..=servers).map(|number| format!("s{number}")).collect();
@@ -79,13 +79,13 @@ impl Model {
     }
 
     /// Applies a line's actions and compares the resulting state.
-    pub fn take(&mut self, line: &Line) -> Result<(), Rejection> {
+    pub fn apply_line(&mut self, line: &Line) -> Result<(), Rejection> {
         let i = &line.i;
         guard(self.servers.contains_key(i), "i is a server")?;
         match (line.e.as_str(), &line.m) {
             ("Timeout", None) => self.timeout_and_vote(i)?,
             ("Send", Some(m)) => self.send_request(i, m)?,
-            ("Recv", Some(m)) => self.receive_to_the_end(i, m)?,
+            ("Recv", Some(m)) => self.receive_until_consumed(i, m)?,
             ("Drop", Some(m)) => self.drop_message(i, m)?,
             ("Dup", Some(m)) => self.duplicate_message(i, m)?,
             ("BecomeLeader", None) => self.become_leader(i)?,
@@ -95,8 +95,8 @@ impl Model {
             (e, _) => return Err(format!("no such line: {e}")),
         }
         match &line.st {
-            Some(st) if *st != self.server(i).shown() => {
-                Err(format!("the state should be {:?}", self.server(i).shown()))
+            Some(st) if *st != self.server(i).traced_state() => {
+                Err(format!("the state should be {:?}", self.server(i).traced_state()))
             }
             _ => Ok(()),
         }
@@ -105,8 +105,8 @@ impl Model {
     fn timeout_and_vote(&mut self, i: &str) -> Result<(), Rejection> {
         self.timeout(i)?;
         let request = self.request_vote(i, i)?;
-        let reply = self.receive(i, &request)?.ok_or("a vote is one action")?;
-        guard(reply.body == Body::RequestVoteReply { granted: true }, "it votes for itself")?;
+        let reply = self.receive(i, &request)?.ok_or("the vote request gets a reply")?;
+        guard(reply.body == Body::RequestVoteReply { granted: true }, "i votes for itself")?;
         self.receive(i, &reply)?;
         Ok(())
     }
@@ -124,8 +124,8 @@ impl Model {
     }
 
     /// Applies the actions of Receive(m) until one consumes the message.
-    fn receive_to_the_end(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
-        guard(m.to == i, "it is the receiver")?;
+    fn receive_until_consumed(&mut self, i: &str, m: &Message) -> Result<(), Rejection> {
+        guard(m.to == i, "i is the receiver")?;
         let count = |model: &Self| model.messages.get(m).copied().unwrap_or(0);
         let before = count(self);
         guard(before > 0, "the message is in flight")?;
@@ -378,7 +378,7 @@ impl Model {
 
 impl Server {
     /// Returns the state as a trace line would report it.
-    pub fn shown(&self) -> State {
+    pub fn traced_state(&self) -> State {
         let role = match self.state {
             Role::Follower => "follower",
             Role::Candidate => "candidate",
@@ -398,8 +398,8 @@ impl Server {
 pub fn check(servers: usize, lines: &[serde_json::Value]) -> Result<Model, (usize, Rejection)> {
     let mut model = Model::new(servers);
     for (nth, json) in lines.iter().enumerate() {
-        let taken = Line::read(json).and_then(|line| model.take(&line));
-        taken.map_err(|rejected| (nth + 1, format!("{rejected}\n{json}")))?;
+        let result = Line::read(json).and_then(|line| model.apply_line(&line));
+        result.map_err(|rejected| (nth + 1, format!("{rejected}\n{json}")))?;
     }
     Ok(model)
 }

@@ -1,4 +1,4 @@
-//! Random schedules, replayed line by line.
+//! Traces random simulator runs and replays each line against the model of `raft.tla`.
 
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -50,7 +50,7 @@ fn replay(schedule: Schedule) -> Replayed {
         action.apply(&mut cluster, &mut events, &mut |_, _| {});
         let mut emit = |record: Record| {
             let json = serde_json::from_str(&record.to_string()).expect("a line is JSON");
-            replayed.take(&mut model, json);
+            replayed.apply_line(&mut model, json);
         };
         let followed = tracer.follow(&events, &mut emit);
         assert_eq!(followed, Ok(()), "every schedule is traceable");
@@ -73,10 +73,10 @@ pub fn first_violation(lines: &[impl Display]) -> Option<(usize, &'static str)> 
 }
 
 impl Replayed {
-    fn take(&mut self, model: &mut Model, json: Value) {
-        let taken = Line::read(&json).and_then(|line| model.take(&line).map(|()| line));
+    fn apply_line(&mut self, model: &mut Model, json: Value) {
+        let result = Line::read(&json).and_then(|line| model.apply_line(&line).map(|()| line));
         self.lines.push(json);
-        match taken {
+        match result {
             Ok(line) => *self.kinds.entry(kind(&line)).or_default() += 1,
             Err(rejected) => {
                 let last = self.lines.len().saturating_sub(40);
@@ -112,7 +112,7 @@ fn compare(model: &Model, cluster: &Cluster) {
             commit: server.volatile().commit_index as usize,
         };
         let name = format!("s{}", server.id().number());
-        assert_eq!(model.server(&name).shown(), expected, "{name}");
+        assert_eq!(model.server(&name).traced_state(), expected, "{name}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Scripts that cannot be traced, and their error messages.
+//! Tests the error messages for scripts that cannot be exported as a `raft.tla` trace.
 
 use expect_test::expect;
 
@@ -17,7 +17,8 @@ fn errors_after_setup(lines: &[&str]) -> String {
 
 #[test]
 fn batches_are_rejected() {
-    // No line sets the default, so it is reported at the first line that produces a record.
+    // In the first script, the default max-entries is still in effect when the run starts. No line
+    // is at fault, so the error points to the first line that produces a record.
     let scripts = [
         "cluster 3\nhold\ntimeout S1\nset max-entries 1",
         "cluster 3\nset max-entries 2",
