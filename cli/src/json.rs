@@ -96,8 +96,7 @@ fn operator(event: &OperatorEvent) -> (&'static str, Value) {
         OperatorEvent::Resumed(server) => ("resumed", server_fields(*server)),
         OperatorEvent::Booted(server) => ("booted", server_fields(*server)),
         OperatorEvent::Set(settings) => {
-            let listed =
-                Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
+            let listed = Setting::all_of(settings).into_iter().filter(|it| !it.is_omitted());
             let settings: Vec<String> = listed.map(|setting| setting.to_string()).collect();
             ("settings", json!({ "settings": settings }))
         }

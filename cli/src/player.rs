@@ -142,7 +142,7 @@ pub fn play(script: &str, mut outputs: Outputs<'_>) -> Result<(), Stop> {
         last_line = line.number;
     }
     runner
-        .check_table()
+        .check_reachable()
         .map_err(|sentence| Stop::AtLine(script::Error { line: last_line, sentence }))?;
     outputs.tracing.map_or(Ok(()), |mut tracing| tracing.flush())
 }

@@ -311,7 +311,7 @@ fn to_json(outcome: &Outcome, model: &Model, goal: &SearchGoal) -> Value {
             "searched": progress_json(progress),
         }),
     };
-    if !goal.is_any_fall() {
+    if !goal.is_any_violation() {
         object["until"] = goal.to_string().into();
     }
     if !matches!(outcome, Outcome::Found(_)) {

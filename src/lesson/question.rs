@@ -40,7 +40,7 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
     let is_settled = answer.is_settled(choices);
     let choice = |(number, &nth): (usize, &usize)| {
         let choice = &choices[nth];
-        let is_revealed = answer.tells(nth) || (answer.is_shown && choice.is_right);
+        let is_revealed = answer.is_graded(nth) || (answer.is_shown && choice.is_right);
         let (verdict, class) = match choice.is_right {
             true => (key!("lesson-choice-right"), "right"),
             false => (key!("lesson-choice-wrong"), "wrong"),

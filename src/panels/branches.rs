@@ -128,7 +128,7 @@ fn stop_renaming(renaming: &UseStateHandle<Option<BranchId>>) -> Callback<()> {
 /// Describes the first event on `branch` after `position`.
 fn first_event(shared: &Shared, branch: &Branch, position: u64) -> Option<String> {
     let moment = branch.moments(position..position + 1).pop()?;
-    let lines = explain::explain_step_after(&shared.texts, &moment.before, &moment.events);
+    let lines = explain::explain_step_with_state(&shared.texts, &moment.before, &moment.events);
     lines.into_iter().next().map(|line| line.text)
 }
 
@@ -137,7 +137,8 @@ fn describe(shared: &Shared, history: &History, branch: &Branch) -> String {
     let events = ("events", branch.len().into());
     let until = ("until", explain::time(&shared.texts, branch.tip().now()).into());
     let Some(fork) = branch.fork() else {
-        let prefix = branch.goes_on().then(|| shared.texts.get(key!("futures-goes-on")) + " ");
+        let prefix =
+            branch.is_continuation().then(|| shared.texts.get(key!("futures-goes-on")) + " ");
         return prefix.unwrap_or_default()
             + &shared.texts.with(key!("futures-run"), &[events, until]);
     };

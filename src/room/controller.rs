@@ -412,7 +412,7 @@ impl RoomController {
             && let Some(message) = client.next_message()
             && !self.connection.send(&message)
         {
-            client.lose_line();
+            client.mark_disconnected();
         }
     }
 
@@ -515,7 +515,7 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
         }
         ConnectionEvent::Message(text) => client.receive(&text),
         ConnectionEvent::Closed => {
-            client.lose_line();
+            client.mark_disconnected();
             if !client.is_member() && client.code().is_empty() && connection.outage().is_none() {
                 drop(inner);
                 return leave(controller, Some(RoomError::NoHost));
@@ -549,7 +549,7 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
             }
         }
         Reception::Gap => {
-            client.lose_line();
+            client.mark_disconnected();
             connection.retry_later(&on_event);
         }
         Reception::Trouble(error) => {

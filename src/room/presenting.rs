@@ -107,7 +107,7 @@ impl Presenting {
         if conducts && controller.presenting.conducts {
             return Self::conduct(controller, shared, state);
         }
-        let is_conductor_gone = client.misses_conductor(js_sys::Date::now() as u64);
+        let is_conductor_gone = client.is_conductor_gone(js_sys::Date::now() as u64);
         let has_user_acted =
             state.room().wants_to_conduct() || controller.presenting.requested.is_some();
         let requests_control =

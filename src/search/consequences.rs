@@ -53,7 +53,7 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
         };
         html! { <Button class="main" {name} {onclick} /> }
     };
-    let [_, model] = Model::from_table(after);
+    let [_, model] = Model::from_cluster(after);
     html! {
         <section class="panel outlook" aria-labelledby="outlook-title">
             <div class="panel-top">

@@ -2,7 +2,7 @@
 //! edits the text of the search goal, using conditions such as `S1 terms 1 3`.
 
 use raft::{ServerId, ServerSet, Term};
-use script::{Condition, Conditions, Fact, parse_course};
+use script::{Condition, Conditions, Fact, parse_stages};
 use text::key;
 use yew::prelude::*;
 
@@ -70,7 +70,7 @@ pub fn LogEditor(props: &LogEditorProps) -> Html {
 /// Parses `until` as conditions that must hold at the same time. The result is empty if the text is
 /// invalid or contains `then`.
 fn parse_conjunction(until: &str) -> Vec<Condition> {
-    match parse_course(until).as_deref() {
+    match parse_stages(until).as_deref() {
         Ok([Conditions(conditions)]) => conditions.clone(),
         _ => Vec::new(),
     }

@@ -98,7 +98,7 @@ impl SearchRequest {
             return Search::until(self.goal().ok()?, self.model()).ok().map(|search| vec![search]);
         }
         let run = link::from_fragment(&self.start).ok()?.run;
-        Search::from_table(&run.play(|_, _| {}).ok()?)
+        Search::from_cluster(&run.play(|_, _| {}).ok()?)
     }
 }
 

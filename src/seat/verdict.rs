@@ -28,7 +28,7 @@ pub(super) fn comparison(shared: &Shared, verdict: &Verdict) -> Html {
     let item = |(nth, question): (usize, &Question)| {
         comparison_item(shared, turn, question, answers.get(nth))
     };
-    let lines = explain::explain_step_after(&shared.texts, turn.before(), turn.events());
+    let lines = explain::explain_step_with_state(&shared.texts, turn.before(), turn.events());
     let server_lines = lines.iter().filter(|line| line.server == Some(turn.server()));
     html! {
         <>

@@ -44,7 +44,7 @@ fn a_follower_shows_its_timer_and_its_vote() {
     rendered.assert_snapshot("card-follower");
     assert_eq!(rendered.plain_text(".card-vote"), en!("sheet-voted", server = s(1)));
     assert!(rendered.has(".timer-left"));
-    assert_eq!(card(&TestCluster::of(3), 1).plain_text(".card-vote"), en!("sheet-voted-nobody"));
+    assert_eq!(card(&TestCluster::new(3), 1).plain_text(".card-vote"), en!("sheet-voted-nobody"));
 }
 
 #[test]

@@ -164,7 +164,7 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
     let position = branch.marks().find(|mark| mark.kind == MarkKind::Refused(s(3)));
     let position = position.expect("S3 denies a vote").place;
     let moment = &branch.moments(position - 1..position)[0];
-    let lines = explain::explain_step_after(&Texts::english(), &moment.before, &moment.events);
+    let lines = explain::explain_step_with_state(&Texts::english(), &moment.before, &moment.events);
     let explanation = lines[0].clone();
     let rendered =
         render::fragment(&state, html! { <Evidence {branch} {position} {explanation} /> });

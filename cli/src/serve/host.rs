@@ -170,7 +170,7 @@ impl HostThread {
         self.store.catch_up(&mut self.host).await?;
         let snapshots_due = self.store.take_snapshots_due();
         self.commit(|host, _| {
-            host.look_round(now_ms());
+            host.tick(now_ms());
             snapshots_due.iter().for_each(|code| host.snapshot(code));
         })
         .await?;
@@ -186,7 +186,7 @@ impl HostThread {
         loop {
             let checkpoint = self.store.is_shared().then(|| self.host.clone());
             change(&mut self.host, &mut self.queues);
-            let is_saved = self.store.save(&self.host.take_unkept()).await?;
+            let is_saved = self.store.save(&self.host.take_unsaved()).await?;
             if !is_saved {
                 self.host = checkpoint.context("write conflict in a store that is not shared")?;
             }

@@ -29,7 +29,7 @@ impl Follower {
     fn follow(&mut self, host: &Host, number: u64) {
         while self.client.room().number < number {
             let Some(message) = self.page.receive() else {
-                self.client.lose_line();
+                self.client.mark_disconnected();
                 self.page = host.connect();
                 self.page.send(&self.client.greeting());
                 continue;

@@ -83,7 +83,7 @@ impl Member {
             }
             assert!(start.elapsed() < TIMEOUT, "the host did not recover");
             self.page = None;
-            self.client.lose_line();
+            self.client.mark_disconnected();
             thread::sleep(Duration::from_millis(300));
         }
     }

@@ -38,7 +38,7 @@ pub fn reason_against(term: Term, logs: &[Vec<Term>]) -> Option<Forbidden> {
 fn persistent_state(current_term: Term, terms: &[Term]) -> Option<Persistent> {
     let value = Value::new("x").ok()?;
     let entry = |&term: &Term| Entry { term, payload: Payload::Value(value) };
-    let log = Log::behind(EntryId::default(), terms.iter().map(entry));
+    let log = Log::after(EntryId::default(), terms.iter().map(entry));
     Some(Persistent { current_term, log, ..Persistent::default() })
 }
 

@@ -145,7 +145,7 @@ impl Simulation {
         for server in servers.iter() {
             let length = servers.len() - server.slot().max(1);
             let entries = values.iter().flatten().copied().take(length).map(entry);
-            let log = Log::behind(EntryId::default(), entries);
+            let log = Log::after(EntryId::default(), entries);
             let state =
                 Persistent { current_term: 1, voted_for: Some(leader), log, snapshot: None };
             self.record(Command::Boot(server, state));

@@ -52,4 +52,4 @@ pub use panels::server_state::{
     StateVariable, VariableChange, changes as state_changes, role_key, state_variables,
     transition_key,
 };
-pub use protocol::step::{explain_step, explain_step_after};
+pub use protocol::step::{explain_step, explain_step_with_state};

@@ -26,8 +26,15 @@ pub struct PageAnswer {
 impl Answers {
     /// Restores stored answers.
     #[must_use]
-    pub fn of_kept(answers: Vec<PageAnswer>) -> Self {
+    pub fn from_stored(answers: Vec<PageAnswer>) -> Self {
         Self(answers)
+    }
+
+    /// The former name of [`Self::from_stored`].
+    #[deprecated(note = "use `from_stored`")]
+    #[must_use]
+    pub fn of_kept(answers: Vec<PageAnswer>) -> Self {
+        Self::from_stored(answers)
     }
 
     /// Iterates over the answers in the order in which the questions were asked.
@@ -60,8 +67,15 @@ impl Answers {
 impl PageAnswer {
     /// Returns whether the `nth` choice has been graded, in which case its feedback is shown.
     #[must_use]
-    pub fn tells(&self, nth: usize) -> bool {
+    pub fn is_graded(&self, nth: usize) -> bool {
         self.judged & (1 << nth) != 0
+    }
+
+    /// The former name of [`Self::is_graded`].
+    #[deprecated(note = "use `is_graded`")]
+    #[must_use]
+    pub fn tells(&self, nth: usize) -> bool {
+        self.is_graded(nth)
     }
 
     /// Returns this answer with the `nth` choice graded.
@@ -92,6 +106,6 @@ impl PageAnswer {
 
     fn has_chosen(&self, choices: &[PageChoice], is_right: bool) -> bool {
         let mut choices = choices.iter().enumerate();
-        choices.any(|(nth, choice)| choice.is_right == is_right && self.tells(nth))
+        choices.any(|(nth, choice)| choice.is_right == is_right && self.is_graded(nth))
     }
 }

@@ -245,10 +245,17 @@ impl Page {
 
     /// Returns whether the page asks the reader to perform an action or reach a goal.
     #[must_use]
-    pub fn asks_for_an_act(&self) -> bool {
+    pub fn has_task(&self) -> bool {
         let is_task =
             |line: &Statement| matches!(line.command, Instruction::You(_) | Instruction::Goal(_));
         self.lines.iter().any(is_task)
+    }
+
+    /// The former name of [`Self::has_task`].
+    #[deprecated(note = "use `has_task`")]
+    #[must_use]
+    pub fn asks_for_an_act(&self) -> bool {
+        self.has_task()
     }
 }
 

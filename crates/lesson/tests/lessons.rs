@@ -135,7 +135,7 @@ fn a_page_that_resets_the_cluster_says_so() {
 /// Stories are exempt because they advance automatically.
 #[test]
 fn every_page_asks_for_an_action_or_an_answer() {
-    let asks = |page: &Page| page.asks_for_an_act() || !page.choices().is_empty();
+    let asks = |page: &Page| page.has_task() || !page.choices().is_empty();
     assert_none(&problems(|lesson| {
         let pages = lesson.pages.iter().enumerate().filter(|_| !lesson.is_story);
         let missing = pages.filter(|(_, page)| !asks(page));

@@ -158,7 +158,7 @@ fn ask(
 }
 
 fn extended(log: &Log, entries: &[Entry]) -> Log {
-    Log::behind(log.start(), log.entries().chain(entries).copied())
+    Log::after(log.start(), log.entries().chain(entries).copied())
 }
 
 /// A server before and after it handles an input.

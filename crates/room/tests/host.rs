@@ -204,7 +204,7 @@ fn a_retry_keeps_its_id_when_the_host_has_forgotten_a_rejection() {
     sim.take_messages(&page).into_iter().for_each(|message| drop(client.hear(message)));
     let in_flight = client.next_message().expect("the rename is queued");
     sim.kill();
-    client.lose_line();
+    client.mark_disconnected();
     reconnect(&mut sim, &mut client);
     assert_eq!(client.next_message(), Some(in_flight));
 }

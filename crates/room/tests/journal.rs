@@ -103,7 +103,7 @@ impl Network {
     fn restart(&mut self) {
         let code = self.code();
         self.host.snapshot(&code);
-        let Some(ToKeep::Room { text, .. }) = self.host.take_unkept().pop() else {
+        let Some(ToKeep::Room { text, .. }) = self.host.take_unsaved().pop() else {
             panic!("the last record is the snapshot");
         };
         *self = Self::default();

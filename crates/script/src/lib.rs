@@ -47,4 +47,7 @@ pub use runner::sink::Listener;
 pub use runner::statement::{Error, Script, Statement};
 pub use sentence::{Sentence, SentencePart};
 pub use syntax::commands;
-pub use syntax::parse::{check, lines, parse, parse_course, parse_line};
+pub use syntax::parse::{check, lines, parse, parse_line, parse_stages};
+
+#[expect(deprecated, reason = "the former name stays available")]
+pub use syntax::parse::parse_course;

@@ -395,7 +395,7 @@ fn reason_text(reason: Reason) -> String {
 }
 
 fn settings_text(settings: &Settings) -> String {
-    let listed = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
+    let listed = Setting::all_of(settings).into_iter().filter(|it| !it.is_omitted());
     let listed: Vec<String> = listed.map(|setting| setting.to_string()).collect();
     format!("settings: {}", listed.join(", "))
 }

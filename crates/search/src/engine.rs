@@ -182,7 +182,7 @@ impl Search {
         let mut cache = StepCache::new(model, &goal);
         let start = SearchState::start(&mut cache);
         let mut search = Self::begin(goal, cache, start, Simulation::new(&model));
-        if search.goal.is_any_fall() && model.delays_reads() {
+        if search.goal.is_any_violation() && model.delays_reads() {
             search.first_passes = (1..=model.bounds.terms)
                 .map(|terms| Self::for_delayed_reads(model, terms))
                 .collect();
@@ -205,7 +205,7 @@ impl Search {
     /// the first is the cheapest, because it starts no election and sends no client request.
     /// Returns `None` if a property is already violated.
     #[must_use]
-    pub fn from_table(cluster: &Cluster) -> Option<Vec<Self>> {
+    pub fn from_cluster(cluster: &Cluster) -> Option<Vec<Self>> {
         if cluster.violation().is_some() {
             return None;
         }
@@ -215,11 +215,18 @@ impl Search {
             let start = SearchState::from_cluster(simulation.cluster(), &mut cache);
             Self::begin(SearchGoal::default(), cache, start, simulation)
         };
-        let [small, large] = Model::from_table(cluster);
+        let [small, large] = Model::from_cluster(cluster);
         // A forced election would invalidate any lease, so lease reads get a separate search that
         // does not force elections.
         let lease_model = LeaseClocks::of(cluster).map(|clocks| large.with_leases(clocks));
         Some([small, large].into_iter().chain(lease_model).map(search).collect())
+    }
+
+    /// The former name of [`Self::from_cluster`].
+    #[deprecated(note = "use `from_cluster`")]
+    #[must_use]
+    pub fn from_table(cluster: &Cluster) -> Option<Vec<Self>> {
+        Self::from_cluster(cluster)
     }
 
     fn begin(
@@ -444,7 +451,7 @@ impl Search {
             descriptions.push(action.describe(&state));
             action.execute(&mut state, &mut self.cache, Some(&mut schedule));
         }
-        let goal = if self.goal.is_any_fall() {
+        let goal = if self.goal.is_any_violation() {
             // The shrunk schedule must violate the same property.
             SearchGoal::violation_of(
                 play_from(&self.simulation, &self.goal, &schedule).violation?.property(),

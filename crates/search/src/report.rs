@@ -131,7 +131,7 @@ impl Outcome {
     #[must_use]
     pub fn describe(&self, model: &Model, goal: &SearchGoal) -> String {
         let steps = step_unit(model);
-        let target = match goal.is_any_fall() {
+        let target = match goal.is_any_violation() {
             true => "violates a safety property".to_owned(),
             false => format!("reaches `{goal}`"),
         };
@@ -146,7 +146,7 @@ impl Outcome {
                 progress.depth.saturating_sub(1)
             ),
         };
-        if goal.is_any_fall() && model.is_about_liveness_only() {
+        if goal.is_any_violation() && model.is_about_liveness_only() {
             text += " Randomized timeouts are needed for liveness, not safety: without them, \
                      split votes can repeat forever.";
         }
@@ -166,11 +166,11 @@ impl Outcome {
 }
 
 fn describe_schedule(found: &FoundSchedule, model: &Model, goal: &SearchGoal) -> String {
-    let result = match found.violation.filter(|_| goal.is_any_fall()) {
+    let result = match found.violation.filter(|_| goal.is_any_violation()) {
         Some(violation) => violation.to_string(),
         None => format!("Reached `{goal}`"),
     };
-    let length = match goal.is_any_fall() && model.delays_reads() {
+    let length = match goal.is_any_violation() && model.delays_reads() {
         true => "A shorter schedule may exist",
         false => "This model has no shorter schedule",
     };

@@ -47,10 +47,17 @@ impl ActLines {
     /// Creates a codec for the actions that come after `actions`, in a run whose initial settings
     /// are `settings`.
     #[must_use]
-    pub fn behind(settings: Settings, actions: &[Act]) -> Self {
+    pub fn after(settings: Settings, actions: &[Act]) -> Self {
         let settings =
             actions.iter().fold(settings, |it, action| settings_after(it, &action.command));
         Self { settings }
+    }
+
+    /// The former name of [`Self::after`].
+    #[deprecated(note = "use `after`")]
+    #[must_use]
+    pub fn behind(settings: Settings, actions: &[Act]) -> Self {
+        Self::after(settings, actions)
     }
 
     /// Returns the next action as a line: the number of simulation steps before it, its virtual

@@ -25,13 +25,13 @@ pub struct TestCluster {
 
 impl TestCluster {
     /// Creates a cluster of this size with the default settings.
-    pub fn of(servers: usize) -> Self {
+    pub fn new(servers: usize) -> Self {
         Self::with(Settings { servers, ..Settings::default() })
     }
 
     /// Creates a cluster of this size with the default settings, in hold mode.
     pub fn in_hold_mode(servers: usize) -> Self {
-        let mut sim = Self::of(servers);
+        let mut sim = Self::new(servers);
         sim.apply(Command::Hold);
         sim
     }

@@ -24,7 +24,7 @@ pub struct TestServer {
 
 impl TestServer {
     /// Starts `S1` in a cluster of `count` servers, with an empty state.
-    pub fn of(count: usize) -> Self {
+    pub fn new(count: usize) -> Self {
         Self::with(count, Persistent::default())
     }
 
@@ -73,7 +73,7 @@ impl TestServer {
 
     /// Starts `S1` as a joining server that does not know the configuration yet.
     pub fn joining() -> Self {
-        Self::of(0)
+        Self::new(0)
     }
 
     /// Delivers a reply in which `follower` acknowledges the entire log.

@@ -54,7 +54,7 @@ fn last_change(
 fn render_change(shared: &Shared, moment: &Moment, after: &Node) -> Html {
     let texts = &shared.texts;
     let before = moment.before.node(after.id());
-    let lines = explain::explain_step_after(texts, &moment.before, &moment.events);
+    let lines = explain::explain_step_with_state(texts, &moment.before, &moment.events);
     let server_lines = lines.iter().filter(|line| line.server == Some(after.id()));
     html! {
         <>

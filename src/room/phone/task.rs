@@ -166,7 +166,7 @@ pub(super) fn is_joint(cluster: &Cluster, server: ServerId) -> bool {
 
 /// Describes what the server did in the player's latest task.
 fn explanation(shared: &Shared, feedback: &Feedback, server: ServerId) -> Vec<Html> {
-    let lines = explain::explain_step_after(&shared.texts, &feedback.before, &feedback.events);
+    let lines = explain::explain_step_with_state(&shared.texts, &feedback.before, &feedback.events);
     let server_lines = lines.into_iter().filter(|line| line.server == Some(server));
     server_lines.map(|line| html! { <p>{ line.text }</p> }).collect()
 }

@@ -69,7 +69,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
     let selection = use_selection();
     let lanes = names.len().min(MAX_LANES);
     let last_line = props.run.borrow().progress().last_line;
-    let geometry = Geometry::of_trace(space.width, space.rem, lanes, last_line);
+    let geometry = Geometry::for_trace(space.width, space.rem, lanes, last_line);
     let scroll_position = ScrollPosition {
         len: props.len as u64,
         position: playback.at as u64 + 1,

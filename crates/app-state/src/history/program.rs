@@ -86,7 +86,7 @@ impl Program {
     fn check_reachable(&self) -> Result<(), Error> {
         let is_ready = self.next_line().is_none_or(|line| line.command.begins());
         let last = self.lines[..self.at].last().filter(|_| is_ready);
-        last.map_or(Ok(()), |line| line.check_table(&self.runner))
+        last.map_or(Ok(()), |line| line.check_reachable(&self.runner))
     }
 
     /// Plays the next line on `cluster`, together with the `expect` lines that follow it. Returns

@@ -472,7 +472,7 @@ impl Timeline {
     /// Adds a branch that starts from the cluster on screen, and returns its settings.
     pub(crate) fn start_run_from_here(&mut self) -> Result<Settings, Notice> {
         let (settings, start) = self.cluster.starting_state().map_err(Notice::Rejected)?;
-        self.history_mut().go_on_from(settings, start).map_err(Notice::Run)?;
+        self.history_mut().continue_from(settings, start).map_err(Notice::Run)?;
         Ok(settings)
     }
 
@@ -498,7 +498,7 @@ impl Timeline {
             match remaining.map(|remaining| (remaining, replay(branch))) {
                 Some((remaining, Ok(other))) => {
                     budget = remaining;
-                    history.take_in(&other);
+                    history.merge(&other);
                 }
                 Some((_, Err(_))) | None => skipped += 1,
             }
@@ -527,12 +527,12 @@ impl Timeline {
 
     /// Adds the branches of `other`.
     pub(crate) fn merge_branches(&mut self, other: &Self) {
-        self.history_mut().take_in(&other.history);
+        self.history_mut().merge(&other.history);
     }
 
     /// Switches to a branch. Returns `false` if it no longer exists.
     pub(crate) fn switch_to(&mut self, branch: BranchId) -> bool {
-        self.history_mut().look_at(branch)
+        self.history_mut().switch_to(branch)
     }
 
     /// Renames a branch and returns its old name, or `None` if the branch does not exist.
@@ -599,7 +599,7 @@ impl Timeline {
 
 fn replay(branch: &StoredBranch) -> Result<History, RunError> {
     let StoredBranch { id, fork, run, name, bookmarks } = branch;
-    History::of_kept((*id, *fork), run, name.clone(), bookmarks.clone())
+    History::from_stored((*id, *fork), run, name.clone(), bookmarks.clone())
 }
 
 /// Trims a name and truncates it to [`MAX_NAME_CHARS`].

@@ -184,7 +184,7 @@ impl RunFollower {
         let same =
             self.text.acts.iter().zip(&text.acts).take_while(|(ours, theirs)| ours == theirs);
         run.acts.truncate(same.count());
-        let mut codec = ActLines::behind(run.settings, &run.acts);
+        let mut codec = ActLines::after(run.settings, &run.acts);
         for line in &text.acts[run.acts.len()..] {
             run.acts.push(codec.read(line).map_err(MirrorError::Command)?);
         }
@@ -215,7 +215,7 @@ fn waiting_command(
     if command_text == STEP_KEYWORD {
         return Ok(Some(Command::Step));
     }
-    let codec = ActLines::behind(run.settings, &run.acts);
+    let codec = ActLines::after(run.settings, &run.acts);
     codec.read_command(command_text).map(Some).map_err(MirrorError::Command)
 }
 

@@ -100,7 +100,7 @@ impl RunWriter {
             self.commands.iter().zip(commands).take_while(|(ours, theirs)| ours == theirs).count();
         self.commands.truncate(same);
         self.lines.truncate(same);
-        let mut codec = ActLines::behind(branch.unplayed().settings, &self.commands);
+        let mut codec = ActLines::after(branch.unplayed().settings, &self.commands);
         for (nth, command) in commands.iter().enumerate().skip(same) {
             self.lines.push(codec.write(command).ok_or(PublishError::Command(nth))?);
             self.commands.push(command.clone());
@@ -149,7 +149,7 @@ impl RunWriter {
         let Some(prompt) = state.playback.prompt() else {
             return String::new();
         };
-        let codec = ActLines::behind(branch.unplayed().settings, &self.commands);
+        let codec = ActLines::after(branch.unplayed().settings, &self.commands);
         let command_text = match prompt.turn.command() {
             Command::Step => Some(STEP_KEYWORD.to_owned()),
             command => codec.write_command(command),

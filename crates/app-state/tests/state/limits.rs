@@ -141,7 +141,7 @@ fn a_new_run_from_here_keeps_the_whole_cluster_state() {
     page.apply(RunAction::FromHere);
     assert_eq!(cluster_state(&page), before);
     assert_eq!((page.0.position(), page.cluster().steps(), command_count(&page)), (0, 0, 0));
-    assert!(page.0.history().branch().id() != run && page.0.history().branch().goes_on());
+    assert!(page.0.history().branch().id() != run && page.0.history().branch().is_continuation());
     for _ in 0..10 {
         page.apply(ClockAction::Step);
     }
@@ -173,7 +173,7 @@ fn undo_returns_from_a_new_run_to_its_origin() {
     assert_eq!(page.0.ui().notice(), Some(&Notice::Undone(UndoLabel::FromHere)));
     assert_eq!((page.cluster(), page.0.position()), (&**before.cluster(), position));
     page.apply(TravelAction::Redo);
-    assert!(page.0.history().branch().goes_on() && page.0.position() == 1);
+    assert!(page.0.history().branch().is_continuation() && page.0.position() == 1);
 }
 
 #[test]

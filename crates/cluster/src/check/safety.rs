@@ -338,7 +338,7 @@ impl Safety {
 
     /// Returns whether any of these events is relevant to [`Safety::observe`]. If none is, the
     /// caller can avoid cloning the checker.
-    pub fn is_moved_by(server: &Server, events: &[StepEvent]) -> bool {
+    pub fn is_affected_by(server: &Server, events: &[StepEvent]) -> bool {
         events.iter().any(|event| match event.effect {
             Effect::Truncated { .. }
             | Effect::Appended { .. }
@@ -349,6 +349,12 @@ impl Safety {
             Effect::CommitAdvanced { .. } | Effect::TermAdvanced { .. } => server.is_leader(),
             _ => false,
         })
+    }
+
+    /// The former name of [`Safety::is_affected_by`].
+    #[deprecated(note = "use `is_affected_by`")]
+    pub fn is_moved_by(server: &Server, events: &[StepEvent]) -> bool {
+        Self::is_affected_by(server, events)
     }
 
     /// Records that `leader` won `term` with its current log.
@@ -368,7 +374,7 @@ impl Safety {
     ///
     /// # Errors
     /// Fails if the log violates Log Matching.
-    pub fn follow_lost_log(&mut self, server: ServerId, log: &Log) -> Result<(), Violation> {
+    pub fn observe_crash(&mut self, server: ServerId, log: &Log) -> Result<(), Violation> {
         let chain = &mut self.chains[server.slot()];
         let is_known = |(id, entry): &(EntryId, &Entry)| {
             let link = chain.get(id.index as usize - 1);
@@ -378,6 +384,12 @@ impl Safety {
         chain.truncate(log.start().index as usize + known);
         let mut new_entries = log.iter().skip(known);
         new_entries.try_for_each(|(id, entry)| self.record_entry(server, id, entry.payload))
+    }
+
+    /// The former name of [`Safety::observe_crash`].
+    #[deprecated(note = "use `observe_crash`")]
+    pub fn follow_lost_log(&mut self, server: ServerId, log: &Log) -> Result<(), Violation> {
+        self.observe_crash(server, log)
     }
 
     /// Checks the events of one step of a server.

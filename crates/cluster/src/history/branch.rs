@@ -400,8 +400,15 @@ impl Branch {
 
     /// Returns whether the run starts from a state captured in another run.
     #[must_use]
-    pub fn goes_on(&self) -> bool {
+    pub fn is_continuation(&self) -> bool {
         self.initial_conditions.start.is_some()
+    }
+
+    /// The former name of [`Branch::is_continuation`].
+    #[deprecated(note = "use `is_continuation`")]
+    #[must_use]
+    pub fn goes_on(&self) -> bool {
+        self.is_continuation()
     }
 
     /// Returns the actions, in order.

@@ -143,7 +143,7 @@ impl History {
             .filter(|parent| parent.is_recorded(position, before, command))
             .map(|parent| parent.id)
         {
-            Some(id) => self.look_at(id),
+            Some(id) => self.switch_to(id),
             None => false,
         }
     }
@@ -161,8 +161,18 @@ impl History {
     ///
     /// # Errors
     /// Fails if the state is inconsistent.
-    pub fn go_on_from(&mut self, settings: Settings, start: StartingState) -> Result<(), RunError> {
+    pub fn continue_from(
+        &mut self,
+        settings: Settings,
+        start: StartingState,
+    ) -> Result<(), RunError> {
         self.begin(InitialConditions { settings, start: Some(Rc::new(start)) }, &[])
+    }
+
+    /// The former name of [`History::continue_from`].
+    #[deprecated(note = "use `continue_from`")]
+    pub fn go_on_from(&mut self, settings: Settings, start: StartingState) -> Result<(), RunError> {
+        self.continue_from(settings, start)
     }
 
     fn begin(
@@ -194,7 +204,7 @@ impl History {
     ///
     /// # Errors
     /// Returns the first action or moment that cannot be replayed.
-    pub fn of_kept(
+    pub fn from_stored(
         (id, fork): (BranchId, Option<Fork>),
         run: &Run,
         name: Option<Rc<str>>,
@@ -203,6 +213,17 @@ impl History {
         let branch =
             Branch::from_run(id, run)?.with_identity(id, fork).with_labels(name, bookmarks);
         Ok(Self { branches: vec![Rc::new(branch)], last_id: id.0 })
+    }
+
+    /// The former name of [`History::from_stored`].
+    #[deprecated(note = "use `from_stored`")]
+    pub fn of_kept(
+        (id, fork): (BranchId, Option<Fork>),
+        run: &Run,
+        name: Option<Rc<str>>,
+        bookmarks: Vec<Bookmark>,
+    ) -> Result<Self, RunError> {
+        Self::from_stored((id, fork), run, name, bookmarks)
     }
 
     /// Replaces the contents of the current branch with `run`. Use this to track a run that someone
@@ -227,7 +248,7 @@ impl History {
         if !self.branch().is_prefix_of(run) {
             let prefixes = self.branches.iter().filter(|branch| branch.is_prefix_of(run));
             match prefixes.max_by_key(|branch| branch.len()).map(|branch| branch.id()) {
-                Some(id) => drop(self.look_at(id)),
+                Some(id) => drop(self.switch_to(id)),
                 None if reused == 0 => return self.open(run, None, Vec::new()).map(|()| 0),
                 None => self.fork(reused),
             }
@@ -237,11 +258,17 @@ impl History {
     }
 
     /// Adds the branches of `other` whose IDs this history does not have yet.
-    pub fn take_in(&mut self, other: &Self) {
+    pub fn merge(&mut self, other: &Self) {
         for branch in other.branches() {
             self.last_id = self.last_id.max(branch.id().0);
             self.restore(branch.clone());
         }
+    }
+
+    /// The former name of [`History::merge`].
+    #[deprecated(note = "use `merge`")]
+    pub fn take_in(&mut self, other: &Self) {
+        self.merge(other);
     }
 
     /// Starts a new branch at `position` in the current one.
@@ -261,7 +288,7 @@ impl History {
 
     /// Makes another branch current, and discards the previous one if it is
     /// [detached](History::is_detached). Returns `false` if there is no such branch.
-    pub fn look_at(&mut self, id: BranchId) -> bool {
+    pub fn switch_to(&mut self, id: BranchId) -> bool {
         if self.get(id).is_none() {
             return false;
         }
@@ -277,6 +304,12 @@ impl History {
         }
         self.drop_unused_keyframes();
         true
+    }
+
+    /// The former name of [`History::switch_to`].
+    #[deprecated(note = "use `switch_to`")]
+    pub fn look_at(&mut self, id: BranchId) -> bool {
+        self.switch_to(id)
     }
 
     /// Sets or clears the name of a branch. Returns the previous name, or `None` if there is no

@@ -127,7 +127,7 @@ impl Cluster {
         running.step(self.now, input, &mut self.step_events);
         self.corrections.observe_step(self.now, running, input, &self.step_events);
         if let Some(safety) = &mut self.safety
-            && Safety::is_moved_by(running, &self.step_events)
+            && Safety::is_affected_by(running, &self.step_events)
             && let Err(violation) = safety.observe(running, &self.step_events)
         {
             self.violation.get_or_insert(violation);

@@ -130,13 +130,25 @@ impl Cluster {
     /// Builds a cluster from a state that the model checker found, so that the state can be
     /// displayed and queried. The cluster has no messages in flight, and its clock is paused at 0.
     #[must_use]
-    pub fn picture(
+    pub fn for_inspection(
         settings: Settings,
         nodes: Vec<Node>,
         safety: Safety,
         violation: Option<Violation>,
     ) -> Self {
         Self { mode: Mode::Hold, violation, ..Self::from_nodes(settings, nodes, safety) }
+    }
+
+    /// The former name of [`Cluster::for_inspection`].
+    #[deprecated(note = "use `for_inspection`")]
+    #[must_use]
+    pub fn picture(
+        settings: Settings,
+        nodes: Vec<Node>,
+        safety: Safety,
+        violation: Option<Violation>,
+    ) -> Self {
+        Self::for_inspection(settings, nodes, safety, violation)
     }
 
     /// Creates a cluster at time 0, with no messages, client requests or simulated disks.

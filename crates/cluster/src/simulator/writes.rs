@@ -255,7 +255,7 @@ impl Cluster {
         self.nodes.iter_mut().filter_map(Node::server_mut).for_each(|server| server.doubt(id));
         if let Some(safety) = &mut self.safety {
             let log = &self.nodes[id.slot()].persistent().log;
-            if let Err(violation) = safety.follow_lost_log(id, log) {
+            if let Err(violation) = safety.observe_crash(id, log) {
                 self.violation.get_or_insert(violation);
                 self.log(events, EventKind::Violated(violation));
             }

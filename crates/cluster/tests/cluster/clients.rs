@@ -171,7 +171,7 @@ fn an_unanswered_command_may_still_be_committed() {
 
 #[test]
 fn every_request_has_exactly_one_outcome() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     for round in 0..20 {
         let leader = sim.elect();
         for nth in 0..3 {

@@ -9,7 +9,7 @@ use test_support::{request, s};
 
 #[test]
 fn a_step_in_flow_mode_processes_the_earliest_event() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     let mut last = 0;
     for steps in 1..=500 {
         let (at, next) = sim.cluster.next().expect("an event is always pending");
@@ -31,9 +31,9 @@ fn a_step_in_flow_mode_processes_the_earliest_event() {
 
 #[test]
 fn running_is_equivalent_to_stepping() {
-    let mut running = TestCluster::of(5);
+    let mut running = TestCluster::new(5);
     running.run(2_000_000);
-    let mut stepping = TestCluster::of(5);
+    let mut stepping = TestCluster::new(5);
     while stepping.cluster.next().is_some_and(|(at, _)| at <= 2_000_000) {
         stepping.apply(Command::Step);
     }

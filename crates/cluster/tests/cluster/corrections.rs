@@ -164,7 +164,7 @@ fn a_candidate_that_timed_out_during_a_lease_ignores_other_candidates() {
 
 #[test]
 fn one_slow_disk_delays_only_its_own_server() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.elect_manually(1);
     sim.apply(Command::SetDisk(s(2), Some((100_000, 120_000))));
     sim.apply(request("a"));

@@ -35,7 +35,7 @@ fn a_crash_preserves_only_the_persistent_state() {
 
 #[test]
 fn a_restart_resets_the_commit_index() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.elect();
     sim.apply(request("x"));
     sim.run(300_000);
@@ -75,7 +75,7 @@ fn a_message_in_flight_reaches_a_restarted_server() {
 
 #[test]
 fn a_crashed_server_does_nothing() {
-    let mut sim = TestCluster::of(1);
+    let mut sim = TestCluster::new(1);
     sim.crash(&[1]);
     assert_eq!(sim.cluster.next(), None);
     assert_eq!(sim.run(10_000_000), []);
@@ -83,7 +83,7 @@ fn a_crashed_server_does_nothing() {
 
 #[test]
 fn a_crashed_leader_is_replaced_in_a_later_term() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     let old = sim.elect();
     let term = sim.term(old.number());
     sim.apply(Command::Crash(old));
@@ -114,7 +114,7 @@ fn a_paused_server_keeps_its_state_and_receives_nothing() {
 
 #[test]
 fn a_resumed_leader_receives_its_messages_and_steps_down() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     let old = sim.elect();
     sim.apply(Command::Pause(old));
     sim.run(2_000_000);
@@ -164,7 +164,7 @@ fn a_manual_timeout_starts_an_election() {
 
 #[test]
 fn a_manually_set_timer_fires_unless_it_is_reset() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     for (server, in_us) in [(1, 40_000), (2, 500_000), (3, 500_000)] {
         assert_eq!(
             sim.apply(Command::SetTimer(s(server), in_us)),
@@ -213,7 +213,7 @@ fn new_settings_apply_to_all_servers() {
 
 #[test]
 fn every_step_begins_with_its_cause() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.run(1_000_000);
     let mut before: Option<&cluster::Event> = None;
     for event in &sim.events {

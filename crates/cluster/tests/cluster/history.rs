@@ -72,7 +72,7 @@ fn an_unused_fork_is_discarded() {
         assert_eq!((history.branch().len(), history.branches().len()), (position, 2));
         assert_eq!(history.branch().fork().map(|fork| fork.branch), Some(branch));
     }
-    assert!(history.look_at(branch));
+    assert!(history.switch_to(branch));
     assert_eq!((history.branch().len(), history.branches().len()), (20, 1));
 }
 
@@ -102,9 +102,9 @@ fn a_branch_can_be_renamed_deleted_and_restored() {
         "the current branch cannot be deleted"
     );
     let deleted = history.delete(old).expect("the branch exists");
-    assert!(history.get(old).is_none() && !history.look_at(old));
+    assert!(history.get(old).is_none() && !history.switch_to(old));
     history.restore(deleted);
-    assert!(history.look_at(old));
+    assert!(history.switch_to(old));
     assert_eq!(history.branch().len(), 10);
 }
 
@@ -123,7 +123,7 @@ fn dropped_keyframes_are_rebuilt() {
         (without_keyframes.seek(390), marks(without_keyframes)),
         (expected_cluster.clone(), expected_marks.clone())
     );
-    assert!(history.look_at(old));
+    assert!(history.switch_to(old));
     assert_eq!(
         (history.branch().seek(390), marks(history.branch())),
         (expected_cluster, expected_marks)
@@ -164,11 +164,11 @@ fn a_new_branch_survives_even_if_all_others_are_named() {
 fn imported_branches_drop_their_keyframes() {
     let run = with_steps(300).branch().run();
     let stored = |id| {
-        History::of_kept((BranchId(id), None), &run, None, Vec::new())
+        History::from_stored((BranchId(id), None), &run, None, Vec::new())
             .expect("a recorded run replays")
     };
     let mut history = stored(1);
-    (2..20).for_each(|id| history.take_in(&stored(id)));
+    (2..20).for_each(|id| history.merge(&stored(id)));
     let with_keyframes = history.branches().iter().filter(|branch| branch.has_keyframes()).count();
     assert_eq!((history.branches().len(), with_keyframes), (19, MAX_AWAKE));
 }

@@ -49,7 +49,7 @@ fn a_message_arrives_after_its_latency() {
 
 #[test]
 fn without_faults_every_message_arrives_once_and_intact() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     sim.run(3_000_000);
     let mut in_flight = BTreeMap::new();
     for event in &sim.events {
@@ -176,7 +176,7 @@ fn a_cut_stops_one_direction_only() {
 
 #[test]
 fn healing_one_link_leaves_the_others_cut() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.partition(&[3]);
     for (from, to) in [(1, 2), (2, 1)] {
         sim.apply(Command::Cut(s(from), s(to)));
@@ -190,7 +190,7 @@ fn healing_one_link_leaves_the_others_cut() {
 
 #[test]
 fn a_leader_that_can_receive_but_not_send_is_replaced() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     let mute = sim.elect();
     for other in sim.members().without(mute).iter() {
         sim.apply(Command::Cut(mute, other));
@@ -207,7 +207,7 @@ fn a_leader_that_can_receive_but_not_send_is_replaced() {
 /// Returns a cluster with one message in flight from S1 to S2, and that message's ID, midpoint and
 /// arrival time.
 fn message_in_flight() -> (TestCluster, EnvelopeId, u64, u64) {
-    let mut sim = TestCluster::of(2);
+    let mut sim = TestCluster::new(2);
     sim.apply(Command::Timeout(s(1)));
     let envelope = sim.envelopes()[0].clone();
     (sim, envelope.id, envelope.halfway_at(), envelope.arrives_at)
@@ -256,7 +256,7 @@ fn healing_a_partition_does_not_undo_random_loss() {
 
 #[test]
 fn a_message_sent_across_a_partition_is_lost() {
-    let mut sim = TestCluster::of(2);
+    let mut sim = TestCluster::new(2);
     sim.partition(&[1]);
     sim.apply(Command::Timeout(s(1)));
     let halfway_at = sim.envelopes()[0].halfway_at();
@@ -269,7 +269,7 @@ fn a_message_sent_across_a_partition_is_lost() {
 
 #[test]
 fn a_partition_also_stops_messages_to_a_paused_server() {
-    let mut sim = TestCluster::of(2);
+    let mut sim = TestCluster::new(2);
     sim.apply(Command::Pause(s(2)));
     sim.partition(&[1]);
     sim.apply(Command::Timeout(s(1)));
@@ -284,7 +284,7 @@ fn a_partition_also_stops_messages_to_a_paused_server() {
 
 #[test]
 fn a_partition_has_any_number_of_groups_and_unlisted_servers_form_one() {
-    let mut sim = TestCluster::of(9);
+    let mut sim = TestCluster::new(9);
     sim.apply(Command::Split(vec![servers(&[1, 2, 3]), servers(&[4, 5, 6])]));
     let sides = [servers(&[1, 2, 3]), servers(&[4, 5, 6]), servers(&[7, 8, 9])];
     let network = sim.cluster.network();
@@ -309,7 +309,7 @@ fn a_partition_has_any_number_of_groups_and_unlisted_servers_form_one() {
 
 #[test]
 fn a_minority_commits_nothing_and_catches_up_after_healing() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     let old = sim.elect();
     sim.apply(request("before"));
     sim.run(200_000);
@@ -342,7 +342,7 @@ fn a_minority_commits_nothing_and_catches_up_after_healing() {
 
 #[test]
 fn partitions_and_cut_links_combine_and_heal_removes_both() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.partition(&[1]);
     sim.apply(Command::Cut(s(2), s(3)));
     let network = sim.cluster.network();

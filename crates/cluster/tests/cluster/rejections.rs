@@ -7,7 +7,7 @@ use test_support::{granted, joint, persistent_state, request, s, servers, value}
 
 #[test]
 fn commands_on_an_unknown_server() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     let absent = s(4);
     for command in [
         Command::Boot(absent, persistent_state(0, None, &[])),
@@ -82,7 +82,7 @@ fn commands_on_a_paused_server() {
 
 #[test]
 fn commands_on_a_running_follower() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.assert_rejected(Command::Restart(s(1)), Refusal::IsNotCrashed(s(1)));
     sim.assert_rejected(Command::Resume(s(1)), Refusal::IsNotPaused(s(1)));
     sim.assert_rejected(Command::Heartbeat(s(1)), Refusal::IsNotLeader(s(1)));
@@ -100,7 +100,7 @@ fn timer_commands_on_a_leader() {
 #[test]
 fn boot_after_the_run_has_started() {
     let boot = Command::Boot(s(1), persistent_state(1, None, &[]));
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.apply(boot.clone());
     sim.apply(boot.clone());
     let mut later = sim.clone();
@@ -112,7 +112,7 @@ fn boot_after_the_run_has_started() {
 
 #[test]
 fn boot_with_an_impossible_state() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     for impossible in [
         persistent_state(1, None, &[2]),
         persistent_state(3, None, &[2, 1]),
@@ -132,7 +132,7 @@ fn boot_with_an_impossible_state() {
 
 #[test]
 fn invalid_partitions_and_cuts() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     for (sides, rejection) in [
         (vec![], Refusal::OneSideOnly),
         (vec![servers(&[])], Refusal::OneSideOnly),
@@ -188,14 +188,14 @@ fn invalid_settings() {
     for (settings, error) in cases {
         assert_eq!(Cluster::new(settings).err(), Some(error));
         if (1..=9).contains(&settings.servers) {
-            TestCluster::of(3).assert_rejected(Command::Set(settings), Refusal::Settings(error));
+            TestCluster::new(3).assert_rejected(Command::Set(settings), Refusal::Settings(error));
         }
     }
 }
 
 #[test]
 fn time_and_timers_out_of_range() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.run(1_000);
     sim.assert_rejected(Command::Run(999), Refusal::TimeGoesOnlyForward);
     sim.assert_rejected(Command::Run(u64::MAX), Refusal::TimeTooLong);
@@ -205,7 +205,7 @@ fn time_and_timers_out_of_range() {
 
 #[test]
 fn a_step_when_nothing_can_happen() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.crash(&[1, 2]);
     sim.apply(Command::Pause(s(3)));
     sim.assert_rejected(Command::Step, Refusal::NothingCanHappen);
@@ -237,7 +237,7 @@ fn a_snapshot_with_nothing_to_compact() {
 
 #[test]
 fn disabling_or_restoring_a_rule_twice() {
-    let mut sim = TestCluster::of(1);
+    let mut sim = TestCluster::new(1);
     for rule in BreakableRule::ALL {
         sim.assert_rejected(Command::Mend(rule), Refusal::IsNotBroken(rule));
         sim.apply(Command::Break(rule));

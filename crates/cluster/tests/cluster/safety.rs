@@ -223,7 +223,7 @@ fn fault_commands_still_work_after_a_violation() {
 
 #[test]
 fn turning_off_the_checks_does_not_change_a_run() {
-    let checked = TestCluster::of(5);
+    let checked = TestCluster::new(5);
     let mut unchecked = checked.clone();
     unchecked.cluster = unchecked.cluster.without_checks();
     let [checked, unchecked] = [checked, unchecked].map(|mut sim| {

@@ -11,14 +11,14 @@ use test_support::{granted, persistent_state, request, s};
 type Preparation = (&'static str, fn(usize) -> TestCluster);
 
 const PREPARATIONS: [Preparation; 12] = [
-    ("fresh", TestCluster::of),
+    ("fresh", TestCluster::new),
     ("with a leader", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.elect();
         sim
     }),
     ("with a leader and entries", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.elect();
         for text in ["a", "b", "c"] {
             sim.apply(request(text));
@@ -27,7 +27,7 @@ const PREPARATIONS: [Preparation; 12] = [
         sim
     }),
     ("leader crashed", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         let leader = sim.elect();
         sim.apply(request("a"));
         sim.run(20_000);
@@ -38,7 +38,7 @@ const PREPARATIONS: [Preparation; 12] = [
         sim
     }),
     ("leader paused", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         let leader = sim.elect();
         if servers > 2 {
             sim.apply(Command::Pause(leader));
@@ -46,20 +46,20 @@ const PREPARATIONS: [Preparation; 12] = [
         sim
     }),
     ("a minority crashed", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.elect();
         let minority: Vec<usize> = (1..=(servers - 1) / 2).collect();
         sim.crash(&minority);
         sim
     }),
     ("an election in progress", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.apply(Command::Timeout(s(1)));
         sim.run(12_000);
         sim
     }),
     ("partitioned", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.elect();
         if servers > 2 {
             sim.partition(&(1..=(servers - 1) / 2).collect::<Vec<_>>());
@@ -68,7 +68,7 @@ const PREPARATIONS: [Preparation; 12] = [
         sim
     }),
     ("partitioned, a leader on each side", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         let leader = sim.elect();
         if servers > 2 {
             sim.partition(&[leader.number()]);
@@ -77,7 +77,7 @@ const PREPARATIONS: [Preparation; 12] = [
         sim
     }),
     ("one direction cut", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.elect();
         if servers > 2 {
             sim.apply(Command::Cut(s(1), s(2)));
@@ -86,7 +86,7 @@ const PREPARATIONS: [Preparation; 12] = [
         sim
     }),
     ("mixed terms and logs", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         let logs: [&[Term]; 5] = [&[1, 1, 4], &[1, 2, 2, 2], &[1], &[], &[1, 1, 3]];
         for server in 1..=servers {
             let log = logs[server % logs.len()];
@@ -96,7 +96,7 @@ const PREPARATIONS: [Preparation; 12] = [
         sim
     }),
     ("healed after a partition", |servers| {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         let leader = sim.elect();
         sim.partition(&[leader.number()]);
         sim.run(500_000);
@@ -163,7 +163,7 @@ fn a_term_ends_without_a_leader_for_every_size_and_from_every_state() {
 #[test]
 fn an_existing_candidate_gets_a_rival() {
     for servers in 3..=9 {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.apply(Command::Timeout(s(1)));
         let events = sim.apply(Command::SplitVote);
         let EventKind::Operator(OperatorEvent::SplittingVote(_, candidates)) = events[0] else {
@@ -213,7 +213,7 @@ fn a_split_vote_can_be_forced_on_an_unreliable_network() {
 fn votes_are_divided_evenly_when_all_servers_are_running() {
     // Each cluster size, with the number of candidates that it needs.
     for (servers, candidates) in [(2, 2), (3, 3), (4, 2), (5, 3), (6, 2), (7, 3), (8, 2), (9, 3)] {
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.apply(Command::SplitVote);
         let split = sim.cluster.split_vote().expect("a split vote is in progress").clone();
         assert_eq!(split.candidates.len(), candidates, "of {servers}");
@@ -285,7 +285,7 @@ fn a_held_back_message_can_be_dropped() {
 
 #[test]
 fn the_timers_expire_simultaneously() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     sim.elect();
     let now = sim.cluster.now();
     let before = sim.timeouts().len();
@@ -296,7 +296,7 @@ fn the_timers_expire_simultaneously() {
 
 #[test]
 fn held_back_messages_are_released_after_the_term() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     split_the_vote(&mut sim);
     sim.elect();
     sim.run(100_000);
@@ -310,28 +310,28 @@ fn held_back_messages_are_released_after_the_term() {
 
 #[test]
 fn one_server_cannot_split_a_vote() {
-    TestCluster::of(1).assert_rejected(Command::SplitVote, Refusal::SplitVoteAlone);
+    TestCluster::new(1).assert_rejected(Command::SplitVote, Refusal::SplitVoteAlone);
 }
 
 #[test]
 fn a_split_vote_is_rejected_without_a_majority() {
     for servers in 2..=9 {
         let missing = servers - servers / 2;
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         sim.crash(&(1..=missing).collect::<Vec<_>>());
         sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoMajority);
-        let mut sim = TestCluster::of(servers);
+        let mut sim = TestCluster::new(servers);
         (1..=missing).for_each(|server| drop(sim.apply(Command::Pause(s(server)))));
         sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoMajority);
     }
-    let mut sim = TestCluster::of(4);
+    let mut sim = TestCluster::new(4);
     sim.partition(&[1, 2]);
     sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteNoMajority);
 }
 
 #[test]
 fn only_one_split_vote_runs_at_a_time() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     sim.apply(Command::SplitVote);
     sim.assert_rejected(Command::SplitVote, Refusal::SplitVoteUnderWay);
     sim.until("the end of the term", |sim| sim.cluster.split_vote().is_none());

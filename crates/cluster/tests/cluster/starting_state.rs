@@ -13,7 +13,7 @@ use test_support::{at, entry, granted, request, s, servers};
 
 /// Returns the state of a cluster with a leader, one fully replicated entry and one in flight.
 fn state() -> (Settings, StartingState) {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.elect();
     sim.apply(request("x"));
     sim.run(200_000);
@@ -46,7 +46,7 @@ fn assert_rejected(error: StartError, change: impl FnOnce(&mut StartingState)) {
 
 #[test]
 fn the_clock_is_moved_back_and_deadlines_are_preserved() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.elect();
     sim.run(50_000_000);
     let (settings, state) = sim.cluster.starting_state().expect("there is no violation");
@@ -64,7 +64,7 @@ fn the_clock_is_moved_back_and_deadlines_are_preserved() {
 
 #[test]
 fn a_server_paused_for_a_long_time_can_be_resumed() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     let leader = sim.elect();
     sim.apply(Command::Pause(leader));
     sim.run(10 * MAX_TIMER_US);
@@ -79,7 +79,7 @@ fn a_server_paused_for_a_long_time_can_be_resumed() {
 
 #[test]
 fn a_server_that_joined_later_is_part_of_the_starting_state() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.elect();
     sim.apply(Command::ChangeMembers(ServerSet::first(4)));
     sim.run(1_000_000);
@@ -188,7 +188,7 @@ fn server_invariants_are_validated() {
     );
     assert_rejected(StartError::Unsound(s(2), Unsound::SnapshotEnd(at(3, 1))), |state| {
         state.nodes[1].head = Head::Crashed;
-        state.nodes[1].persistent.log = Log::behind(at(3, 1), [entry(4, 1)]);
+        state.nodes[1].persistent.log = Log::after(at(3, 1), [entry(4, 1)]);
     });
     assert_rejected(StartError::Unsound(s(3), Unsound::Stranger(s(7))), |state| {
         state.nodes[2].persistent.voted_for = Some(s(7));

@@ -114,7 +114,7 @@ proptest! {
             let fork = new.fork().expect("the new branch has a fork");
             prop_assert_eq!(fork.branch, old);
             prop_assert!(fork.place >= position);
-            prop_assert!(recorder.history.look_at(old));
+            prop_assert!(recorder.history.switch_to(old));
             recorder.states = old_states;
             assert_every_moment_is_reachable(&recorder);
         }

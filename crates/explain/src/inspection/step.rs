@@ -14,7 +14,7 @@ use crate::context::narrator::Narrator;
 use crate::context::reaction::{self, Cause, Reaction, StepPart};
 use crate::explanation::Explanation;
 use crate::format::{capitalized, join_sentences};
-use crate::protocol::step::explain_step_after;
+use crate::protocol::step::explain_step_with_state;
 use crate::protocol::{disk, rejection};
 
 /// Returns the fields of a message that is in flight.
@@ -31,7 +31,7 @@ pub fn inspect_message(texts: &Texts, envelope: &Envelope) -> Inspection {
 pub fn inspect_step(texts: &Texts, before: &Cluster, events: &[Event]) -> Inspection {
     let narrator = Narrator { texts, before: Some(before), acted: ServerSet::default() };
     let parts = reaction::parts(events);
-    let lines = explain_step_after(texts, before, events);
+    let lines = explain_step_with_state(texts, before, events);
     // A redirected client reaches several servers in one step. Inspect the last of them, which
     // determines the outcome.
     let last_reaction = parts.iter().rev().find_map(|part| match part {

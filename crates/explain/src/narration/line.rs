@@ -11,7 +11,7 @@ use super::situation::{SplitVote, reaches_majority, servers_where, split_vote};
 use crate::errors::commands::violation;
 use crate::explanation::Explanation;
 use crate::format::{capitalized, join_sentences, server_or_nobody, servers};
-use crate::protocol::step::explain_step_after;
+use crate::protocol::step::explain_step_with_state;
 
 /// The contents of the narration line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,7 +49,7 @@ pub fn narrate_step(texts: &Texts, moment: &Moment, after: &Cluster) -> Narratio
     if let Some(text) = text {
         return Narration::new(&Explanation::new(text), milestone);
     }
-    let lines = explain_step_after(texts, &moment.before, &moment.events);
+    let lines = explain_step_with_state(texts, &moment.before, &moment.events);
     match main_line(&lines, milestone) {
         Some(line)
             if milestone.is_none()

@@ -15,7 +15,7 @@ use raft::Rule;
 use text::Texts;
 
 use crate::explanation::Explanation;
-use crate::protocol::step::explain_step_after;
+use crate::protocol::step::explain_step_with_state;
 
 /// The maximum number of recent explanations shown.
 const MAX_LATEST: usize = 40;
@@ -266,7 +266,7 @@ fn mark_latest(entries: &mut [HistoryEntry]) {
 }
 
 fn explain_moment(texts: &Texts, moment: &Moment) -> Rc<[Explanation]> {
-    explain_step_after(texts, &moment.before, &moment.events).into()
+    explain_step_with_state(texts, &moment.before, &moment.events).into()
 }
 
 /// Returns the moments around the current position, newest first. All of them are explained,

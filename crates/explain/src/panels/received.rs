@@ -8,7 +8,7 @@ use text::Texts;
 
 use crate::explanation::Explanation;
 use crate::labels::message::message_label;
-use crate::protocol::step::{explain_step, explain_step_after};
+use crate::protocol::step::{explain_step, explain_step_with_state};
 
 /// A message that a server received.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,7 +55,7 @@ pub fn received(
         })?;
         // The preceding cluster state is known only for the first step.
         let lines = match nth {
-            0 => explain_step_after(texts, before, events),
+            0 => explain_step_with_state(texts, before, events),
             _ => explain_step(texts, events),
         };
         let own = |line: &&Explanation| line.server == Some(server);

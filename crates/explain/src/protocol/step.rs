@@ -23,7 +23,11 @@ pub fn explain_step(texts: &Texts, events: &[Event]) -> Vec<Explanation> {
 /// Explains a step like [`explain_step`], adding details from the cluster just before it: how long
 /// a server waited, what it had persisted, and whether it stepped down as leader or as candidate.
 #[must_use]
-pub fn explain_step_after(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<Explanation> {
+pub fn explain_step_with_state(
+    texts: &Texts,
+    before: &Cluster,
+    events: &[Event],
+) -> Vec<Explanation> {
     explain(Narrator { texts, before: Some(before), acted: ServerSet::default() }, events)
 }
 

@@ -320,7 +320,7 @@ fn check_violations(schedule: &Schedule, rule: BreakableRule) -> usize {
                 continue;
             }
             violations += 1;
-            let lines = explain::explain_step_after(&texts, &before, &events);
+            let lines = explain::explain_step_with_state(&texts, &before, &events);
             let is_named = lines.iter().any(|line| line.violated_rules.contains(rule));
             assert!(is_named, "{rule:?}: {lines:#?}");
             let violating_lines = lines.iter().filter(|line| !line.violated_rules.is_empty());

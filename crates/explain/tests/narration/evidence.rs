@@ -12,7 +12,7 @@ fn assert_conditions(script: &str, expected: Expect) {
     let texts = Texts::english();
     let mut found = Vec::new();
     for moment in marked_moments(script) {
-        let lines = explain::explain_step_after(&texts, &moment.before, &moment.events);
+        let lines = explain::explain_step_with_state(&texts, &moment.before, &moment.events);
         for line in lines.iter().filter(|line| line.is_notable) {
             let evidence = explain::evidence(&texts, &moment, line);
             let targets: Vec<String> = evidence.deciding.iter().map(ToString::to_string).collect();

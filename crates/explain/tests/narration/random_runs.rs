@@ -30,7 +30,7 @@ impl Coverage {
     /// Explains a step and checks all its texts.
     fn check_step(&mut self, texts: &Texts, before: &Cluster, after: &Cluster, events: &[Event]) {
         self.steps += 1;
-        let lines = explain::explain_step_after(texts, before, events);
+        let lines = explain::explain_step_with_state(texts, before, events);
         let without_state = explain::explain_step(texts, events);
         check_lines(&lines, events);
         check_lines(&without_state, events);

@@ -120,7 +120,7 @@ fn check_texts(texts: &Texts, moment: &Moment, after: &Cluster, inspection: &Ins
     let line = explain::narrate_step(texts, moment, after);
     let state = explain::narrate_state(texts, after);
     assert!(!line.headline.is_empty() && !state.headline.is_empty());
-    let lines = explain::explain_step_after(texts, &moment.before, &moment.events);
+    let lines = explain::explain_step_with_state(texts, &moment.before, &moment.events);
     let captions = explain::caption(texts, &moment.before, &moment.events);
     let all_texts = [line.headline, line.reason, state.headline, state.reason]
         .into_iter()

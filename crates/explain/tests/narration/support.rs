@@ -43,7 +43,7 @@ pub fn marked_moments(script: &str) -> Vec<Moment> {
 pub fn explanations(script: &str) -> Vec<Explanation> {
     let texts = Texts::english();
     let explain =
-        |moment: &Moment| explain::explain_step_after(&texts, &moment.before, &moment.events);
+        |moment: &Moment| explain::explain_step_with_state(&texts, &moment.before, &moment.events);
     marked_moments(script).iter().flat_map(explain).collect()
 }
 

@@ -365,7 +365,7 @@ impl Drawing<'_> {
             across,
             Stroke::new(color, font * if is_violation { 0.2 } else { 0.1 }),
         ));
-        let lines = explain::explain_step_after(self.texts, &row.moment.before, events);
+        let lines = explain::explain_step_with_state(self.texts, &row.moment.before, events);
         let line = if is_violation { lines.last() } else { lines.first() };
         let text = line.map_or("", |line| line.text.as_str());
         let available = self.geometry.chars_that_fit(self.geometry.right() - gutter - font * 2.0);

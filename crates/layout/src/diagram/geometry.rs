@@ -51,7 +51,7 @@ impl Geometry {
     /// Lays out the lanes for another Raft implementation's trace, with room for line numbers up to
     /// `last_line`.
     #[must_use]
-    pub fn of_trace(width: f64, rem: f64, servers: usize, last_line: usize) -> Self {
+    pub fn for_trace(width: f64, rem: f64, servers: usize, last_line: usize) -> Self {
         let base = Self::new(width, rem, servers);
         let digits = last_line.max(1).ilog10() + 1;
         let gutter = base.font * (f64::from(digits) * 0.5 + 2.2);

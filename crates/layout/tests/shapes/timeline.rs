@@ -278,7 +278,7 @@ fn other_branches_are_flagged_at_their_forks() {
         assert_eq!((flag.branch, flag.position), (Some(other), 3));
         name.assert_eq(&flag.name);
         assert_eq!(flag.text.as_deref(), Some(&*flag.name));
-        assert!(recorded.history.look_at(first));
+        assert!(recorded.history.switch_to(first));
     }
 }
 

@@ -20,7 +20,7 @@ const TRACE: &str = r#"{"server":1,"event":"candidate","term":1,"votedFor":1,"lo
 "#;
 
 fn geometry() -> Geometry {
-    Geometry::of_trace(1_000.0, 20.0, 3, 5)
+    Geometry::for_trace(1_000.0, 20.0, 3, 5)
 }
 
 fn render<T>(trace: &str, range: Range<u64>, draw: impl Fn(&TraceDrawing<'_>) -> T) -> T {
@@ -112,7 +112,7 @@ fn labels_stay_inside_the_diagram() {
     });
     let trace = TRACE.to_owned() + &trace.concat();
     for width in [320.0, 360.0, 390.0, 844.0] {
-        let geometry = Geometry::of_trace(width, 16.0, 3, 8);
+        let geometry = Geometry::for_trace(width, 16.0, 3, 8);
         for shape in render_with(&geometry, &trace, 0..8, draw_trace) {
             if let Shape::Label { at, side: Side::Right, text, size, .. } = shape {
                 let end = at.x + text::letters(&text) as f64 * size * 0.5;

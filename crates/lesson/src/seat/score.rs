@@ -31,8 +31,15 @@ pub struct Score {
 impl Score {
     /// Restores a stored score from its points and the fingerprints of its turns.
     #[must_use]
-    pub fn of_kept(points: BTreeMap<ServerId, Points>, counted: Vec<u64>) -> Self {
+    pub fn from_stored(points: BTreeMap<ServerId, Points>, counted: Vec<u64>) -> Self {
         Self { points, counted }
+    }
+
+    /// The former name of [`Self::from_stored`].
+    #[deprecated(note = "use `from_stored`")]
+    #[must_use]
+    pub fn of_kept(points: BTreeMap<ServerId, Points>, counted: Vec<u64>) -> Self {
+        Self::from_stored(points, counted)
     }
 
     /// Returns the points of each seat.

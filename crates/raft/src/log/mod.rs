@@ -24,8 +24,15 @@ impl Log {
     /// Creates a log whose entries follow `start`, the last entry of a snapshot. Without a
     /// snapshot, `start` is `0@0` (index 0, term 0).
     #[must_use]
-    pub fn behind(start: EntryId, entries: impl IntoIterator<Item = Entry>) -> Self {
+    pub fn after(start: EntryId, entries: impl IntoIterator<Item = Entry>) -> Self {
         Self { start, entries: entries.into_iter().collect() }
+    }
+
+    /// The former name of [`Log::after`].
+    #[deprecated(note = "use `after`")]
+    #[must_use]
+    pub fn behind(start: EntryId, entries: impl IntoIterator<Item = Entry>) -> Self {
+        Self::after(start, entries)
     }
 
     /// Returns the last compacted entry, or `0@0` if nothing has been compacted.

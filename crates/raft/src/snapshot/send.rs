@@ -35,7 +35,7 @@ impl Server {
         if self.pinned.get(follower).is_none()
             && let Some(snapshot) = self.persistent.snapshot.clone()
         {
-            let entries = Log::behind(snapshot.last, []);
+            let entries = Log::after(snapshot.last, []);
             self.pinned.0.push(PinnedSnapshot { follower, snapshot, entries });
         }
     }

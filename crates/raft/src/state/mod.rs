@@ -31,7 +31,7 @@ impl Persistent {
             (self.current_term, self.voted_for) = (0, None);
         }
         if broken.contains(BreakableRule::PersistLog) {
-            self.log = Log::behind(self.log.start(), []);
+            self.log = Log::after(self.log.start(), []);
         }
         self
     }

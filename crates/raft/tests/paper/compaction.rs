@@ -63,7 +63,7 @@ fn a_snapshot_replaces_the_applied_entries() {
 /// A snapshot holds the configuration as of its last entry, not a later one. §7
 #[test]
 fn a_snapshot_holds_the_configuration_as_of_its_last_entry() {
-    let mut server = TestServer::of(3);
+    let mut server = TestServer::new(3);
     let old = members_entry(1, joint(&[1, 2, 3], &[1, 2]));
     let new = members_entry(1, simple(&[1, 2]));
     server.receive(2, append(1, at(0, 0), &[entry(1, 1), old, new], 2));

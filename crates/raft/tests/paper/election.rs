@@ -15,7 +15,7 @@ use test_support::{
 /// A server starts as a follower. §5.2
 #[test]
 fn a_server_starts_as_follower() {
-    assert_eq!(TestServer::of(3).role(), Follower);
+    assert_eq!(TestServer::new(3).role(), Follower);
     assert_eq!(TestServer::with(3, persistent_state(7, Some(1), &[1, 7])).role(), Follower);
 }
 
@@ -30,7 +30,7 @@ fn heartbeats_and_granted_votes_reset_the_election_timer() {
         (|term| request_vote(term, at(0, 0)), Rule::GrantVote),
     ];
     for (message, rule) in messages {
-        let mut server = TestServer::of(3);
+        let mut server = TestServer::new(3);
         for nth in 1..=20 {
             server.now =
                 server.ends_at(Timer::Election).expect("a follower has an election timer") - 1;
@@ -49,7 +49,7 @@ fn heartbeats_and_granted_votes_reset_the_election_timer() {
 /// receive replies would keep others from starting an election. §5.5
 #[test]
 fn a_repeated_vote_request_does_not_reset_the_election_timer() {
-    let mut server = TestServer::of(3);
+    let mut server = TestServer::new(3);
     server.receive(3, request_vote(1, at(0, 0)));
     let voted = server.server.clone();
     server.now = server.ends_at(Timer::Election).expect("a follower has an election timer") - 1;
@@ -121,7 +121,7 @@ fn a_candidate_that_times_out_starts_a_new_election() {
 fn a_candidate_with_a_majority_becomes_leader() {
     for (count, needed) in [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (7, 4), (8, 5), (9, 5)]
     {
-        let mut server = TestServer::of(count);
+        let mut server = TestServer::new(count);
         server.fire(Timer::Election);
         for voter in 2..=needed {
             assert_eq!(server.role(), Candidate, "{} votes of {count}", voter - 1);
@@ -260,12 +260,12 @@ fn each_timer_reset_draws_a_new_timeout() {
         let drawn: BTreeSet<_> = (0..50).map(|_| next()).collect();
         drawn.len()
     };
-    let mut candidate = TestServer::of(3);
+    let mut candidate = TestServer::new(3);
     let elections = distinct_timeouts(Box::new(move || {
         candidate.fire(Timer::Election);
         candidate.ends_at(Timer::Election).map(|ends_at| ends_at - candidate.now)
     }));
-    let mut follower = TestServer::of(3);
+    let mut follower = TestServer::new(3);
     let heartbeats = distinct_timeouts(Box::new(move || {
         follower.receive(2, append_entries(1, at(0, 0), &[], 0));
         follower.ends_at(Timer::Election).map(|ends_at| ends_at - follower.now)
@@ -307,7 +307,7 @@ fn a_split_vote_is_resolved_in_a_later_term() {
 /// A cluster of one is its own majority. §5.2
 #[test]
 fn a_single_server_elects_itself() {
-    let mut server = TestServer::of(1);
+    let mut server = TestServer::new(1);
     assert_eq!(server.fire(Timer::Election), []);
     assert_eq!((server.role(), server.term()), (Leader, 1));
 }
@@ -324,7 +324,7 @@ fn a_leader_rejects_other_servers_in_its_own_term() {
 /// A vote carries the term in which it was granted. §5.2
 #[test]
 fn a_vote_carries_its_term() {
-    let mut server = TestServer::of(3);
+    let mut server = TestServer::new(3);
     let sent = server.receive(2, request_vote(6, at(0, 0)));
     assert!(matches!(
         sent[..],

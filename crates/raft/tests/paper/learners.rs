@@ -127,7 +127,7 @@ fn the_last_voter_cannot_be_demoted() {
 /// diss. §4.2.1, §4.2.2
 #[test]
 fn a_leader_can_become_a_learner() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     let leader = sim.elect();
     sim.apply(Command::ChangeLearner(LearnerChange::Demote, leader));
     sim.run(2_000_000);

@@ -48,7 +48,7 @@ fn c_old_new_takes_effect_when_it_is_appended() {
     let leader = leader_changing_to(&[1, 2]);
     assert_eq!((leader.server.configuration(), leader.commit()), (joint(&[1, 2, 3], &[1, 2]), 1));
 
-    let mut follower = TestServer::of(3);
+    let mut follower = TestServer::new(3);
     let new = members_entry(1, joint(&[1, 2, 3], &[1, 2, 3, 4]));
     follower.receive(2, append(1, at(0, 0), &[new], 0));
     assert_eq!(follower.server.configuration(), joint(&[1, 2, 3], &[1, 2, 3, 4]));
@@ -251,7 +251,7 @@ fn one_change_at_a_time() {
 /// An invalid membership change is rejected with a reason. §6
 #[test]
 fn invalid_membership_changes_are_rejected() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.assert_rejected(Command::ChangeMembers(servers(&[1, 2])), Refusal::NoLeader);
     sim.elect();
     let rejection = |rejection| Refusal::Change(rejection);
@@ -357,7 +357,7 @@ fn the_next_leader_completes_a_change() {
 /// The next leader also completes a change if it already knows that C-old,new is committed. §6
 #[test]
 fn the_next_leader_leaves_a_joint_configuration_that_is_committed() {
-    let mut follower = TestServer::of(3);
+    let mut follower = TestServer::new(3);
     let entries = [entry(1, 1), members_entry(1, joint(&[1, 2, 3], &[1, 2]))];
     follower.receive(2, append(1, at(0, 0), &entries, 2));
     assert!(follower.server.is_configuration_committed());
@@ -373,7 +373,7 @@ fn the_next_leader_leaves_a_joint_configuration_that_is_committed() {
 #[test]
 fn a_removed_server_cannot_disrupt_a_live_leader() {
     let outsider = request_vote(9, at(9, 9));
-    let mut follower = TestServer::of(3);
+    let mut follower = TestServer::new(3);
     follower.receive(2, append_entries(1, at(0, 0), &[], 0));
     follower.now += 149_999;
     assert_eq!(follower.receive(4, outsider.clone()), []);
@@ -412,7 +412,7 @@ fn leader_stickiness_also_applies_to_members() {
 #[test]
 fn a_forced_election_overrides_leader_stickiness() {
     let vote_request = forced_request_vote(2, at(0, 0));
-    let mut follower = TestServer::of(3);
+    let mut follower = TestServer::new(3);
     follower.receive(2, append_entries(1, at(0, 0), &[], 0));
     assert_eq!(follower.receive(3, vote_request.clone()), [(3, granted(2))]);
 
@@ -494,7 +494,7 @@ fn neither_configuration_decides_alone_during_a_change() {
 /// disrupt the cluster and can rejoin later. §6
 #[test]
 fn a_removed_server_is_notified_and_can_rejoin() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     let leader = sim.elect();
     let removed = sim.members().without(leader).iter().last().expect("there are followers");
     let members = sim.members();

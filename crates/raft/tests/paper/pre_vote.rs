@@ -87,7 +87,7 @@ fn a_less_up_to_date_log_gets_no_pre_vote() {
 /// §9.6, §6.2
 #[test]
 fn pre_votes_are_denied_while_there_is_a_leader() {
-    let mut server = TestServer::of(3);
+    let mut server = TestServer::new(3);
     server.receive(2, append_entries(1, at(0, 0), &[], 0));
     server.now += 149_999;
     assert_eq!(server.receive(3, pre_vote(2, at(0, 0))), [(3, pre_vote_denied(1))]);

@@ -156,7 +156,7 @@ fn a_deposed_leader_does_not_answer() {
 /// A leader in a minority partition answers no reads. §8
 #[test]
 fn a_leader_in_the_minority_answers_no_read() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     let old = sim.elect();
     sim.apply(request("a"));
     sim.run(200_000);
@@ -195,7 +195,7 @@ fn a_follower_redirects_reads() {
         event.effect,
         Effect::ReadRedirected { id: 2, leader: Some(leader) } if leader == s(2)
     )));
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     sim.assert_rejected(Command::Read(None), Refusal::NoLeader);
 }
 

@@ -103,7 +103,7 @@ fn the_commit_index_reaches_followers_with_the_next_append_entries() {
         assert!(matches!(message, Message::AppendEntries(AppendEntries { commit: 1, .. })));
     }
 
-    let mut follower = TestServer::of(3);
+    let mut follower = TestServer::new(3);
     follower.receive(2, append_entries(1, at(0, 0), &[1, 1, 1], 0));
     assert!(follower.just_applied().is_empty());
     follower.receive(2, append_entries(1, at(3, 1), &[], 2));
@@ -135,7 +135,7 @@ fn a_heartbeat_carries_the_entries_from_next_index() {
 /// A minority of slow followers does not delay a command. §5
 #[test]
 fn a_slow_minority_does_not_delay_a_command() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     let leader = sim.elect();
     let slow: Vec<_> = sim.members().without(leader).iter().take(2).collect();
     slow.iter().for_each(|&server| drop(sim.apply(Command::Pause(server))));
@@ -478,7 +478,7 @@ fn logs_agree_up_to_match_index() {
 /// know it. §5, §8
 #[test]
 fn only_a_leader_accepts_commands() {
-    let mut follower = TestServer::of(3);
+    let mut follower = TestServer::new(3);
     let redirect = |server: &mut TestServer| {
         assert_eq!(server.request("x"), []);
         assert!(server.log().is_empty());

@@ -54,7 +54,7 @@ fn committed_entries_are_reapplied_after_a_restart() {
 /// A voter that restarts remembers its vote. Figure 2, §5.2
 #[test]
 fn a_restart_does_not_allow_a_second_vote() {
-    let mut server = TestServer::of(3);
+    let mut server = TestServer::new(3);
     assert_eq!(server.receive(2, request_vote(1, at(0, 0))), [(2, granted(1))]);
     server.restart();
     assert_eq!(server.receive(3, request_vote(1, at(0, 0))), [(3, denied(1))]);
@@ -76,7 +76,7 @@ fn a_restarted_candidate_has_used_its_own_vote() {
 /// Requests to a crashed server are retried until it restarts and replies. §5.5
 #[test]
 fn a_crashed_follower_catches_up_after_restarting() {
-    let mut sim = TestCluster::of(3);
+    let mut sim = TestCluster::new(3);
     let leader = sim.elect();
     let follower = sim.members().without(leader).iter().next().expect("there are followers");
     sim.apply(Command::Crash(follower));

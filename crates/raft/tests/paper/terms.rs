@@ -159,7 +159,7 @@ fn a_leader_resends_unacknowledged_entries() {
 fn requests_are_sent_in_parallel() {
     let to_all: Vec<usize> = (2..=9).collect();
     let receivers = |sent: Vec<(usize, Message)>| sent.into_iter().map(|(to, _)| to).collect();
-    let mut server = TestServer::of(9);
+    let mut server = TestServer::new(9);
     let asked: Vec<usize> = receivers(server.fire(Timer::Election));
     assert_eq!(asked, to_all);
     let mut server = TestServer::leader(9, 1, &[]);

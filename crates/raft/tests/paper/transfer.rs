@@ -166,7 +166,7 @@ fn invalid_transfers_are_rejected() {
 /// A planned transfer takes about a round trip and loses nothing that was committed. diss. §3.10
 #[test]
 fn a_transfer_takes_less_time_than_an_election_timeout() {
-    let mut sim = TestCluster::of(5);
+    let mut sim = TestCluster::new(5);
     let leader = sim.elect();
     sim.apply(request("a"));
     sim.run(100_000);

@@ -149,8 +149,14 @@ impl Client {
 
     /// Records that the connection was lost. The action in flight is resent on the next connection,
     /// and the host applies it only once.
-    pub fn lose_line(&mut self) {
+    pub fn mark_disconnected(&mut self) {
         (self.is_admitted, self.is_sent) = (false, false);
+    }
+
+    /// The former name of [`Client::mark_disconnected`].
+    #[deprecated(note = "use `mark_disconnected`")]
+    pub fn lose_line(&mut self) {
+        self.mark_disconnected();
     }
 
     /// Queues an action. Returns `false` if the queue is full.
@@ -313,7 +319,7 @@ impl Client {
     }
 
     /// Returns whether the conductor has been disconnected long enough for this page to take over.
-    pub fn misses_conductor(&mut self, now_ms: u64) -> bool {
+    pub fn is_conductor_gone(&mut self, now_ms: u64) -> bool {
         let conductor = self.room.conductor;
         let is_connected =
             conductor.map_or(self.is_opener_connected, |id| self.connected.contains(&id));
@@ -322,6 +328,12 @@ impl Client {
             return false;
         }
         now_ms.saturating_sub(*self.absent_since.get_or_insert(now_ms)) >= MAX_ABSENCE_MS
+    }
+
+    /// The former name of [`Client::is_conductor_gone`].
+    #[deprecated(note = "use `is_conductor_gone`")]
+    pub fn misses_conductor(&mut self, now_ms: u64) -> bool {
+        self.is_conductor_gone(now_ms)
     }
 
     /// Returns this page's participant id, or `None` if it opened the room.

@@ -3,11 +3,12 @@
 //! returns the records to persist and the messages to send.
 //!
 //! The caller runs a loop: pass every pending message to [`RoomHost::hear`], persist the records
-//! from [`RoomHost::take_unkept`], and only then call [`RoomHost::tell`] to send the replies.
+//! from [`RoomHost::take_unsaved`], and only then call [`RoomHost::tell`] to send the replies.
 //!
 //! Several hosts can serve the same rooms if their writes are totally ordered. A host that loses a
 //! write conflict restores a clone of itself from before the batch, applies the winning entries
-//! with [`RoomHost::go_on`] and processes the batch again. Action ids make this retry idempotent.
+//! with [`RoomHost::apply_remote_entry`] and processes the batch again. Action ids make this retry
+//! idempotent.
 
 mod code;
 mod live_room;
@@ -126,7 +127,7 @@ impl RoomHost {
     ///
     /// # Errors
     /// Fails if the entry is malformed.
-    pub fn go_on(&mut self, code: &str, text: &str) -> Result<(), serde_json::Error> {
+    pub fn apply_remote_entry(&mut self, code: &str, text: &str) -> Result<(), serde_json::Error> {
         let record: StoredEntry = serde_json::from_str(text)?;
         let Some(room) = self.rooms.get_mut(code) else { return Ok(()) };
         if record.entry.number == room.stored().room().number + 1 {
@@ -136,6 +137,15 @@ impl RoomHost {
             self.notify_removed(code, removed);
         }
         Ok(())
+    }
+
+    /// The former name of [`RoomHost::apply_remote_entry`].
+    ///
+    /// # Errors
+    /// Fails if the entry is malformed.
+    #[deprecated(note = "use `apply_remote_entry`")]
+    pub fn go_on(&mut self, code: &str, text: &str) -> Result<(), serde_json::Error> {
+        self.apply_remote_entry(code, text)
     }
 
     /// Removes a room that another host has ended, and disconnects its pages.
@@ -242,7 +252,7 @@ impl RoomHost {
 
     /// Runs the periodic work: expires empty rooms and sends presenters the list of connected
     /// pages. Call it once a second.
-    pub fn look_round(&mut self, now_ms: u64) {
+    pub fn tick(&mut self, now_ms: u64) {
         let retention_ms = self.retention_ms();
         self.rooms.values_mut().for_each(|room| room.expire_hosts(now_ms));
         let ended = self.rooms.extract_if(.., |_, room| room.has_ended(now_ms, retention_ms));
@@ -258,9 +268,21 @@ impl RoomHost {
         }
     }
 
+    /// The former name of [`RoomHost::tick`].
+    #[deprecated(note = "use `tick`")]
+    pub fn look_round(&mut self, now_ms: u64) {
+        self.tick(now_ms);
+    }
+
     /// Takes the unsaved records, which must be persisted before [`RoomHost::tell`] is called.
-    pub fn take_unkept(&mut self) -> Vec<ToKeep> {
+    pub fn take_unsaved(&mut self) -> Vec<ToKeep> {
         mem::take(&mut self.unsaved)
+    }
+
+    /// The former name of [`RoomHost::take_unsaved`].
+    #[deprecated(note = "use `take_unsaved`")]
+    pub fn take_unkept(&mut self) -> Vec<ToKeep> {
+        self.take_unsaved()
     }
 
     /// Sends the pending replies and updates. If a page's queue is full, its updates are sent

@@ -116,12 +116,12 @@ fn another_page_takes_over_from_an_absent_conductor() {
     let leading = [ParticipantId(1)].into();
     tablet.hear(FromHost::Short(Box::new(Room { number: 2, leading, ..Room::default() })));
     tablet.hear(FromHost::Here(vec![None, you]));
-    assert!(!tablet.conducts() && !tablet.misses_conductor(0));
+    assert!(!tablet.conducts() && !tablet.is_conductor_gone(0));
     tablet.hear(FromHost::Here(vec![you]));
-    assert!(!tablet.misses_conductor(1_000) && !tablet.misses_conductor(10_999));
+    assert!(!tablet.is_conductor_gone(1_000) && !tablet.is_conductor_gone(10_999));
     // The conductor was only reloading.
     tablet.hear(FromHost::Here(vec![None, you]));
-    assert!(!tablet.misses_conductor(11_000));
+    assert!(!tablet.is_conductor_gone(11_000));
     tablet.hear(FromHost::Here(vec![you]));
-    assert!(!tablet.misses_conductor(12_000) && tablet.misses_conductor(22_000));
+    assert!(!tablet.is_conductor_gone(12_000) && tablet.is_conductor_gone(22_000));
 }

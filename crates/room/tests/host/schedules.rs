@@ -154,7 +154,7 @@ impl World {
 
     fn disconnect(&mut self, index: usize) {
         let page = &mut self.pages[index];
-        page.client.lose_line();
+        page.client.mark_disconnected();
         page.in_flight.clear();
         // The host notices only some of the broken connections.
         if let Some(connection) = page.connection.take().filter(|_| index.is_multiple_of(2)) {

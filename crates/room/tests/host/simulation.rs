@@ -71,7 +71,7 @@ impl RunningHost {
         match event {
             HostEvent::Received(message) => self.host.hear(*message),
             HostEvent::Disconnected(now_ms, page) => self.host.forget(now_ms, page),
-            HostEvent::Tick(now_ms) => self.host.look_round(now_ms),
+            HostEvent::Tick(now_ms) => self.host.tick(now_ms),
         }
     }
 
@@ -80,7 +80,7 @@ impl RunningHost {
         for record in &log[self.read..] {
             let read = match record {
                 ToKeep::Room { code, text } => self.host.restore(now_ms, code, text, []),
-                ToKeep::Entry { code, text, .. } => self.host.go_on(code, text),
+                ToKeep::Entry { code, text, .. } => self.host.apply_remote_entry(code, text),
                 ToKeep::Gone { code } => {
                     self.host.end(code);
                     Ok(())
@@ -242,12 +242,12 @@ impl Simulation {
     /// events.
     fn persist_at(&mut self, host: usize) {
         let running = &mut self.hosts[host];
-        let mut records = running.host.take_unkept();
+        let mut records = running.host.take_unsaved();
         if !records.is_empty() && running.read < self.log.len() {
             running.host = running.before.clone().expect("only a shared store has conflicts");
             running.read(self.now_ms, &self.log);
             mem::take(&mut running.unsaved).into_iter().for_each(|event| running.handle(event));
-            records = running.host.take_unkept();
+            records = running.host.take_unsaved();
         }
         running.unsaved.clear();
         if !records.is_empty() {

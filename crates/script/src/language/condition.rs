@@ -256,7 +256,7 @@ impl Fact {
             Self::Leaderless(number) => some_term_is_leaderless(cluster, *number),
             Self::Notes(filter, number) => number.holds(envelopes(cluster, *filter).count() as u64),
             Self::Note(filter, fields) => envelopes(cluster, *filter)
-                .any(|envelope| Field::are_said_by(fields, &envelope.message)),
+                .any(|envelope| Field::all_match(fields, &envelope.message)),
             Self::Time(number) => number.holds(cluster.now()),
             Self::Timer(server, number) => {
                 time_left(cluster, *server).is_some_and(|left| number.holds(left))

@@ -281,7 +281,7 @@ impl Setting {
     /// Returns whether this setting is left out when a transcript or a run file lists the settings.
     /// Newer settings are left out while they are off, so that older transcripts stay unchanged.
     #[must_use]
-    pub fn goes_without_saying(self) -> bool {
+    pub fn is_omitted(self) -> bool {
         match self {
             Self::Disk(time) => time.is_none(),
             Self::DiskLies(servers) => servers.is_empty(),
@@ -292,6 +292,13 @@ impl Setting {
             Self::SingleServerChanges(on) => !on,
             _ => false,
         }
+    }
+
+    /// The former name of [`Self::is_omitted`].
+    #[deprecated(note = "use `is_omitted`")]
+    #[must_use]
+    pub fn goes_without_saying(self) -> bool {
+        self.is_omitted()
     }
 
     /// Returns the individual settings that turn `before` into `after`.

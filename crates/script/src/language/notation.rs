@@ -302,9 +302,16 @@ impl Field {
     /// Returns whether the message has all the `expected` fields, with numbers that satisfy their
     /// comparisons.
     #[must_use]
-    pub fn are_said_by(expected: &[Self], message: &Message) -> bool {
+    pub fn all_match(expected: &[Self], message: &Message) -> bool {
         let actual = Self::all_of(message);
         expected.iter().all(|expected| actual.iter().any(|actual| expected.is_satisfied_by(actual)))
+    }
+
+    /// The former name of [`Self::all_match`].
+    #[deprecated(note = "use `all_match`")]
+    #[must_use]
+    pub fn are_said_by(expected: &[Self], message: &Message) -> bool {
+        Self::all_match(expected, message)
     }
 
     /// Returns whether `actual`, a field of a real message, satisfies this expected field.

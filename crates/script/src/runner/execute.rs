@@ -164,7 +164,7 @@ impl Runner {
     ) -> Result<(), EarlyExit> {
         self.charge(1)?;
         if command.begins() {
-            self.check_table()?;
+            self.check_reachable()?;
         }
         match command {
             Instruction::Cluster(servers) => {
@@ -269,7 +269,7 @@ impl Runner {
     ///
     /// # Errors
     /// Returns the Raft invariant that the booted state violates.
-    pub fn check_table(&self) -> Result<(), Sentence> {
+    pub fn check_reachable(&self) -> Result<(), Sentence> {
         if self.skips_reachability_check
             || self.boots.is_empty()
             || self.has_started()
@@ -281,6 +281,12 @@ impl Runner {
             let reason = SentencePart::from(Sentence::from(reason));
             Err(Sentence::with(key!("error-unreachable"), [("why", reason)]))
         })
+    }
+
+    /// The former name of [`Self::check_reachable`].
+    #[deprecated(note = "use `check_reachable`")]
+    pub fn check_table(&self) -> Result<(), Sentence> {
+        self.check_reachable()
     }
 
     fn ensure_not_stopped(&self) -> Result<(), Sentence> {

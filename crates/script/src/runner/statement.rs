@@ -55,7 +55,8 @@ impl Statement {
     /// Creates a statement for line `number`.
     #[must_use]
     pub fn new(number: usize, command: Instruction) -> Self {
-        let interpreter = Interpreter { run: Runner::run, check_reachable: Runner::check_table };
+        let interpreter =
+            Interpreter { run: Runner::run, check_reachable: Runner::check_reachable };
         Self { number, command, interpreter }
     }
 
@@ -68,13 +69,19 @@ impl Statement {
     }
 
     /// Checks that Raft can reach the state given by the `boot` lines so far. See
-    /// [`Runner::check_table`].
+    /// [`Runner::check_reachable`].
     ///
     /// # Errors
     /// Returns the Raft invariant that the booted state violates.
-    pub fn check_table(&self, runner: &Runner) -> Result<(), Error> {
+    pub fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
         let result = (self.interpreter.check_reachable)(runner);
         result.map_err(|sentence| Error { line: self.number, sentence })
+    }
+
+    /// The former name of [`Self::check_reachable`].
+    #[deprecated(note = "use `check_reachable`")]
+    pub fn check_table(&self, runner: &Runner) -> Result<(), Error> {
+        self.check_reachable(runner)
     }
 }
 

@@ -79,7 +79,7 @@ pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
 ///
 /// # Errors
 /// Returns the syntax error.
-pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
+pub fn parse_stages(text: &str) -> Result<Vec<Conditions>, Sentence> {
     if text.len() > MAX_LINE_BYTES {
         return Err(Sentence::with(key!("error-line-too-long"), [("most", MAX_LINE_BYTES.into())]));
     }
@@ -90,6 +90,12 @@ pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
     }
     cursor.end()?;
     Ok(stages)
+}
+
+/// The former name of [`parse_stages`].
+#[deprecated(note = "use `parse_stages`")]
+pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
+    parse_stages(text)
 }
 
 /// The errors that are reported while the cursor is still at the offending token.

@@ -87,7 +87,7 @@ impl StepCache {
     pub(crate) fn new(model: Model, goal: &SearchGoal) -> Self {
         Self {
             model,
-            monitor: (!goal.is_any_fall()).then(|| GoalMonitor::new(goal, &model)),
+            monitor: (!goal.is_any_violation()).then(|| GoalMonitor::new(goal, &model)),
             settings: model.broken_settings(),
             last_term: Term::from(model.bounds.terms),
             first_letter: b'a',
@@ -126,7 +126,7 @@ impl StepCache {
     }
 
     /// Creates the cache for a search from an existing cluster. The model must come from
-    /// [`Model::from_table`].
+    /// [`Model::from_cluster`].
     pub(crate) fn from_cluster(model: Model, cluster: &Cluster) -> Self {
         let persistent_states = || cluster.nodes().iter().map(Node::persistent);
         let latest =
@@ -247,7 +247,8 @@ impl StepCache {
         let server = node.up_mut()?;
         let mut step_events = std::mem::take(&mut self.step_events);
         server.step(now, input, &mut step_events);
-        let concerns_checker = !self.only_logs_matter && Safety::is_moved_by(server, &step_events);
+        let concerns_checker =
+            !self.only_logs_matter && Safety::is_affected_by(server, &step_events);
         let id = server.id();
         let envelope = |event: &raft::StepEvent| {
             let Effect::Sent { to, message, .. } = &event.effect else {
@@ -424,7 +425,7 @@ impl SearchState {
         if *log != self.servers[slot].node.persistent().log {
             let mut safety = self.history.safety.clone();
             // A prefix of a log cannot violate Log Matching if the whole log did not.
-            let _ = safety.follow_lost_log(node.id(), log);
+            let _ = safety.observe_crash(node.id(), log);
             self.history = cache.history(safety);
             self.report_log_loss(cache, node.id());
         }

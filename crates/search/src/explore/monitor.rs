@@ -105,7 +105,7 @@ impl GoalMonitor {
         }
         let mut nodes = self.initial_nodes.clone();
         nodes[node.id().slot()] = node.clone();
-        let cluster = Cluster::picture(self.settings, nodes, Safety::default(), None);
+        let cluster = Cluster::for_inspection(self.settings, nodes, Safety::default(), None);
         let satisfied = |(server, conditions): &(ServerId, Conditions)| {
             *server == node.id() && conditions.hold(&cluster)
         };
@@ -136,7 +136,7 @@ impl GoalMonitor {
 
     fn cluster_view(&self, state: &SearchState, violation: Option<Violation>) -> Cluster {
         let nodes = state.servers.iter().map(|it| it.node.clone()).collect();
-        Cluster::picture(self.settings, nodes, state.history.safety.clone(), violation)
+        Cluster::for_inspection(self.settings, nodes, state.history.safety.clone(), violation)
     }
 
     pub(crate) fn value(&self, nth: u8) -> Value {

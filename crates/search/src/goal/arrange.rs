@@ -62,7 +62,7 @@ pub(crate) fn counts_message(condition: &Condition, envelope: &Envelope) -> bool
     let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
         return false;
     };
-    filter.fits(envelope) && Field::are_said_by(fields_in(&condition.fact), &envelope.message)
+    filter.fits(envelope) && Field::all_match(fields_in(&condition.fact), &envelope.message)
 }
 
 /// Returns whether the condition requires at least one message.

@@ -14,7 +14,7 @@ use raft::{
     BreakableRule, BrokenRules, Configuration, Entry, EntryId, Index, MessageKind, RoleKind,
     ServerId, ServerSet, Term, Value,
 };
-use script::{Comparison, Condition, Conditions, Fact, Field, Sentence, parse_course};
+use script::{Comparison, Condition, Conditions, Fact, Field, Sentence, parse_stages};
 
 use crate::goal::arrange::{MAX_ARRANGED_MESSAGES, needs_messages, server_to_pause};
 use crate::goal::preset::GoalPreset;
@@ -38,7 +38,7 @@ impl SearchGoal {
     pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
         let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
         let conditions = preset.map(|preset| preset.conditions(servers));
-        let goal = Self { stages: parse_course(conditions.as_deref().unwrap_or(text))? };
+        let goal = Self { stages: parse_stages(conditions.as_deref().unwrap_or(text))? };
         let present = ServerSet::first(servers);
         match goal.servers().iter().find(|&server| !present.contains(server)) {
             Some(missing) => Err(Refusal::NoSuchServer(missing).into()),
@@ -54,8 +54,15 @@ impl SearchGoal {
 
     /// Returns whether the goal is a violation of any safety property.
     #[must_use]
-    pub fn is_any_fall(&self) -> bool {
+    pub fn is_any_violation(&self) -> bool {
         self.stages.is_empty()
+    }
+
+    /// The former name of [`Self::is_any_violation`].
+    #[deprecated(note = "use `is_any_violation`")]
+    #[must_use]
+    pub fn is_any_fall(&self) -> bool {
+        self.is_any_violation()
     }
 
     /// Returns the conditions that must hold, one stage after another.
@@ -142,7 +149,7 @@ impl SearchGoal {
     #[must_use]
     pub fn depends_on_leases(&self, broken: BrokenRules) -> bool {
         let has_all_safety_rules = broken.without(BreakableRule::RandomTimeouts).is_empty();
-        (self.is_any_fall() && has_all_safety_rules)
+        (self.is_any_violation() && has_all_safety_rules)
             || self.facts().any(|fact| fact == Fact::Violated(Property::Linearizability))
     }
 
@@ -151,7 +158,7 @@ impl SearchGoal {
     pub(crate) fn is_about_logs(&self) -> bool {
         use Fact::{Log, LogText, Match, State, Terms, Time};
         let is_log_fact = |fact: &Fact| matches!(fact, Log(..) | LogText(..) | Terms(..));
-        !self.is_any_fall()
+        !self.is_any_violation()
             && self.conditions().all(|Condition { negated, fact }| {
                 is_log_fact(fact)
                     || (!negated
@@ -328,7 +335,7 @@ impl Model {
         let model = Self::for_rules(broken, servers);
         let is_about_safety =
             |fact: &Fact| matches!(fact, Fact::Violated(_) | Fact::Safe | Fact::Broken(_));
-        if goal.is_any_fall() {
+        if goal.is_any_violation() {
             return model;
         }
         let bounds = raise_bounds_for_simulation(bounds_for(goal, servers), goal);
@@ -353,7 +360,7 @@ impl Model {
     ) -> Self {
         let mut model = Self::for_goal(goal, broken, servers);
         let targets_stale_read =
-            goal.is_any_fall() || *goal == SearchGoal::violation_of(Property::Linearizability);
+            goal.is_any_violation() || *goal == SearchGoal::violation_of(Property::Linearizability);
         if targets_stale_read && broken.is_empty() && clocks.first != clocks.others {
             // A stale read needs two leaders that each commit an entry.
             model.bounds = Bounds { terms: 2, requests: 2, ..Bounds::default() };

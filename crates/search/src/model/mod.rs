@@ -248,7 +248,7 @@ impl Model {
     /// Returns the two models for a search from this cluster, the smaller one first. The smaller
     /// one starts no election and sends no client request.
     #[must_use]
-    pub fn from_table(cluster: &Cluster) -> [Self; 2] {
+    pub fn from_cluster(cluster: &Cluster) -> [Self; 2] {
         let settings = cluster.settings();
         let small = Bounds::default();
         // Retrying clients need sessions, which the search cannot allocate in an existing cluster.
@@ -265,6 +265,13 @@ impl Model {
             max_states: MAX_STATES_FROM_CLUSTER,
             max_bytes: DEFAULT_MAX_BYTES,
         })
+    }
+
+    /// The former name of [`Self::from_cluster`].
+    #[deprecated(note = "use `from_cluster`")]
+    #[must_use]
+    pub fn from_table(cluster: &Cluster) -> [Self; 2] {
+        Self::from_cluster(cluster)
     }
 
     /// Returns this model with one event per step. Heartbeats then count against their own bound,

@@ -182,7 +182,7 @@ impl Simulation {
 
     /// Returns whether every stage of the goal has been reached.
     pub(crate) fn is_reached(&self, goal: &SearchGoal) -> bool {
-        if goal.is_any_fall() {
+        if goal.is_any_violation() {
             return self.violation().is_some();
         }
         self.reached == goal.stages().len()

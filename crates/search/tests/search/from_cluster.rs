@@ -20,7 +20,7 @@ fn cluster_after(before: Option<&Cluster>, script: &str) -> Cluster {
 
 /// Runs the searches from this cluster until one finds a violation, and combines their outcomes.
 fn outcome(cluster: &Cluster) -> Outcome {
-    let searches = Search::from_table(cluster).expect("the cluster can be searched");
+    let searches = Search::from_cluster(cluster).expect("the cluster can be searched");
     let mut last: Option<Outcome> = None;
     for mut search in searches {
         let outcome = search.advance(u64::MAX).expect("there is an outcome").clone();
@@ -133,7 +133,7 @@ fn a_cluster_with_a_violation_is_not_searched() {
         None,
         "cluster 3\nbreak vote-once\nhold\ntimeout S1 S2\ndeliver S1->S3\ndeliver S2->S3\ndeliver S3->*\n",
     );
-    assert!(violated.violation().is_some() && Search::from_table(&violated).is_none());
+    assert!(violated.violation().is_some() && Search::from_cluster(&violated).is_none());
 }
 
 #[test]

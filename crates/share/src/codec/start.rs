@@ -208,7 +208,7 @@ fn read_log(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Log> {
     for _ in 0..new {
         entries.push(read_entry(bytes, &mut term)?);
     }
-    base.log = Log::behind(start, entries);
+    base.log = Log::after(start, entries);
     Some(base.log.clone())
 }
 

@@ -71,7 +71,7 @@ fn settings_fields(settings: &Settings) -> Vec<String> {
         format!("\"servers\": {}", settings.servers),
         format!("\"seed\": \"{}\"", settings.seed),
     ];
-    let explicit = Setting::all_of(settings).into_iter().filter(|it| !it.goes_without_saying());
+    let explicit = Setting::all_of(settings).into_iter().filter(|it| !it.is_omitted());
     for setting in explicit {
         let (name, value) = name_and_value(setting);
         fields.push(format!("{}: {}", quoted(&name), quoted(&value)));

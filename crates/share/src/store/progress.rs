@@ -82,7 +82,7 @@ impl StoredReading {
         let turns = (0..count).map(|_| StoredTurn::read(bytes)).collect::<Option<_>>()?;
         let count = if has_answers { bytes.count(MAX_ANSWERS)? } else { 0 };
         let answers = (0..count).map(|_| read_answer(bytes)).collect::<Option<_>>()?;
-        Some(Some(Self { slug, shut: is_closed, turns, answers: Answers::of_kept(answers) }))
+        Some(Some(Self { slug, shut: is_closed, turns, answers: Answers::from_stored(answers) }))
     }
 }
 

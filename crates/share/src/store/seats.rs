@@ -58,7 +58,7 @@ impl StoredSeats {
         let counted = (0..counted).map(|_| bytes.number()).collect::<Option<_>>()?;
         let pending = bytes.bytes(MAX_PENDING_BYTES)?;
         let pending = if pending.is_empty() { None } else { Some(decode_command(pending)?) };
-        Some(Self { taken, score: Score::of_kept(points, counted), asked: pending })
+        Some(Self { taken, score: Score::from_stored(points, counted), asked: pending })
     }
 }
 

@@ -110,7 +110,7 @@ fn a_link_with_a_different_outcome_opens_with_a_warning() {
 /// Returns a session with one branch per run, together with its history. The last branch is the
 /// current one.
 fn session(runs: &[Run]) -> (Stored, History) {
-    let mut history = History::of_kept((BranchId(1), None), &runs[0], None, Vec::new());
+    let mut history = History::from_stored((BranchId(1), None), &runs[0], None, Vec::new());
     let history = history.as_mut().expect("the run replays");
     for run in &runs[1..] {
         history.open(run, None, Vec::new()).expect("the run replays");

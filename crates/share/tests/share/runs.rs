@@ -75,7 +75,7 @@ impl Recorder {
         let Ok((settings, start)) = self.cluster.starting_state() else {
             return false;
         };
-        self.history.go_on_from(settings, start).expect("a captured state is valid");
+        self.history.continue_from(settings, start).expect("a captured state is valid");
         self.cluster = self.history.branch().tip().clone();
         true
     }

@@ -42,7 +42,7 @@ fn seats() -> impl Strategy<Value = StoredSeats> {
             let points = points
                 .into_iter()
                 .map(|(server, (right, wrong))| (server, Points { right, asked: right + wrong }));
-            StoredSeats { taken, score: Score::of_kept(points.collect(), counted), asked }
+            StoredSeats { taken, score: Score::from_stored(points.collect(), counted), asked }
         },
     )
 }
@@ -71,7 +71,7 @@ fn reading() -> impl Strategy<Value = Option<StoredReading>> {
         slug: slug.into(),
         shut,
         turns,
-        answers: Answers::of_kept(answers),
+        answers: Answers::from_stored(answers),
     }))
 }
 
@@ -235,7 +235,7 @@ fn version_3_opens_without_answers() {
 #[test]
 fn the_largest_score_takes_little_space() {
     let points = (1..=9).map(|seat| (s(seat), Points { right: 4_000, asked: 9_000 })).collect();
-    let score = Score::of_kept(points, vec![u64::MAX; MAX_COUNTED]);
+    let score = Score::from_stored(points, vec![u64::MAX; MAX_COUNTED]);
     let branches = vec![plain(1, None, large_run(1))];
     let alone = session_with(branches, 1);
     let seats = StoredSeats { taken: servers(&[1, 9]), score, asked: Some(Command::Step) };

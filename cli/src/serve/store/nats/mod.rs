@@ -278,7 +278,9 @@ impl NatsStore {
     pub fn apply_pending(&mut self, host: &mut RoomHost) {
         for Update { code, change, .. } in self.pending.drain(..) {
             let is_readable = change.is_some_and(|Change { kind, body }| match kind {
-                Kind::Entries => body.lines().all(|entry| host.go_on(&code, entry).is_ok()),
+                Kind::Entries => {
+                    body.lines().all(|entry| host.apply_remote_entry(&code, entry).is_ok())
+                }
                 Kind::Snapshot => host.restore(now_ms(), &code, &body, []).is_ok(),
                 Kind::End => {
                     host.end(&code);

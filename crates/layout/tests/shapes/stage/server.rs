@@ -12,7 +12,7 @@ fn view(sim: &TestCluster, number: usize) -> ServerView {
 
 #[test]
 fn a_new_server_is_a_follower_with_a_timer() {
-    let view = view(&TestCluster::of(3), 2);
+    let view = view(&TestCluster::new(3), 2);
     assert_eq!((view.id, view.state, view.role), (s(2), NodeState::Up, RoleKind::Follower));
     assert_eq!((view.term, view.voted_for, view.commit, view.votes), (0, None, Some(0), None));
     assert!(view.has_timer && view.log_text().is_empty());

@@ -194,7 +194,7 @@ fn heartbeats_are_dots_and_new_entries_are_cards() {
 
 #[test]
 fn all_messages_of_a_flying_broadcast_have_the_same_form() {
-    let (mut sim, mut stage) = (TestCluster::of(5), Stage::new(PROJECTOR, false));
+    let (mut sim, mut stage) = (TestCluster::new(5), Stage::new(PROJECTOR, false));
     for candidate in 1..=3 {
         sim.apply(Command::Timeout(s(candidate)));
         stage.show(None, &sim.cluster);
@@ -204,7 +204,7 @@ fn all_messages_of_a_flying_broadcast_have_the_same_form() {
 
 #[test]
 fn a_message_flies_from_one_end_of_its_lane_to_the_other() {
-    let (mut sim, mut stage) = (TestCluster::of(3), Stage::new(LAPTOP, false));
+    let (mut sim, mut stage) = (TestCluster::new(3), Stage::new(LAPTOP, false));
     sim.apply(Command::Timeout(s(1)));
     stage.show(None, &sim.cluster);
     for flight in stage.flights() {
@@ -215,7 +215,7 @@ fn a_message_flies_from_one_end_of_its_lane_to_the_other() {
 
 #[test]
 fn a_resting_message_resumes_from_the_same_position() {
-    let (mut sim, mut stage) = (TestCluster::of(5), Stage::new(LAPTOP, true));
+    let (mut sim, mut stage) = (TestCluster::new(5), Stage::new(LAPTOP, true));
     sim.apply(Command::Timeout(s(1)));
     sim.run(2_000);
     stage.show(None, &sim.cluster);
@@ -231,7 +231,7 @@ fn a_resting_message_resumes_from_the_same_position() {
 
 #[test]
 fn a_message_to_a_paused_server_stops_short_of_it() {
-    let (mut sim, mut stage) = (TestCluster::of(3), Stage::new(LAPTOP, false));
+    let (mut sim, mut stage) = (TestCluster::new(3), Stage::new(LAPTOP, false));
     sim.apply(Command::Timeout(s(1)));
     sim.apply(Command::Pause(s(2)));
     stage.show(None, &sim.cluster);
