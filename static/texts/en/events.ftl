@@ -370,6 +370,7 @@ tell-table-full =
 ## Faults and other interventions
 
 tell-crashed = { $server } crashes: it loses its volatile state. Its term, vote and log are on disk.
+tell-crashed-losing-data = { $server } crashes: it loses its volatile state.
 tell-restarted =
     { $server } restarts as a follower: from disk it recovers term { $term }, { $voted ->
         [nobody] no vote

@@ -362,6 +362,7 @@ tell-table-full =
 ## Faults and other interventions
 
 tell-crashed = { $server } падает: состояние в памяти потеряно. Терм, голос и журнал остались на диске.
+tell-crashed-losing-data = { $server } падает: состояние в памяти потеряно.
 tell-restarted =
     { $server } перезапускается фолловером: на диске терм { $term }, { $voted ->
         [nobody] голоса нет

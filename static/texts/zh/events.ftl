@@ -342,6 +342,7 @@ tell-table-full =
 ## Faults and other interventions
 
 tell-crashed = { $server } 崩溃：易失状态丢失。任期、投票和日志仍在磁盘上。
+tell-crashed-losing-data = { $server } 崩溃：易失状态丢失。
 tell-restarted =
     { $server } 以跟随者身份重启：从磁盘恢复任期 { $term }，{ $voted ->
         [nobody] 尚未投票

@@ -189,9 +189,14 @@ impl EvidenceBuilder<'_> {
         let persistent = self.before()?.persistent();
         let ours = persistent.log.last();
         if is_disabled {
-            let reason = match persistent.voted_for.filter(|&other| other != envelope.from) {
-                Some(other) if raft::is_up_to_date(last, ours) => Reason::AlreadyVoted(other),
-                _ => Reason::LogBehind { theirs: last, ours },
+            let reason = if !raft::is_up_to_date(last, ours) {
+                Reason::LogBehind { theirs: last, ours }
+            } else if let Some(other) = persistent.voted_for.filter(|&it| it != envelope.from) {
+                Reason::AlreadyVoted(other)
+            } else {
+                // A crash erased the server's earlier vote, so all of its checks really passed.
+                let deciding = vec![self.card_part(SheetPart::Vote)];
+                return Some(Evidence { deciding, condition: None });
             };
             return self.for_reason(reason).map(|evidence| self.with_rule_disabled(evidence));
         }

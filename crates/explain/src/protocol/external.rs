@@ -2,7 +2,7 @@
 //! changed settings and safety violations.
 
 use cluster::{
-    ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent,
+    ClientEvent, Cluster, DiskNews, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent,
     OperatorEvent, Property, ReadNews, ServerEvent, Settings, Violation,
 };
 use raft::{BreakableRule, Micros, Rule, ServerId, ServerSet, Term};
@@ -15,12 +15,16 @@ use crate::errors::commands;
 use crate::explanation::Explanation;
 use crate::format::{join_sentences, message_args, ms, server_or_nobody, servers, values};
 
-/// Explains an external event. Returns `None` for an event that is explained together with a
+/// Explains an external event, which is one of the events of `step`. Returns `None` for an event that is explained together with a
 /// server's response to it.
-pub(crate) fn explain(narrator: &Narrator<'_>, event: &Event) -> Option<Explanation> {
+pub(crate) fn explain(
+    narrator: &Narrator<'_>,
+    event: &Event,
+    step: &[Event],
+) -> Option<Explanation> {
     match &event.kind {
         EventKind::Network(event) => network(narrator, event),
-        EventKind::Operator(event) => operator(narrator, event),
+        EventKind::Operator(event) => operator(narrator, event, step),
         EventKind::Client(event) => client(narrator, event),
         EventKind::Violated(violation) => Some(violated(narrator, violation)),
         EventKind::Server(ServerEvent::Disk(server, disk_event)) => {
@@ -42,26 +46,13 @@ fn network(narrator: &Narrator<'_>, event: &NetworkEvent) -> Option<Explanation>
     }
 }
 
-fn operator(narrator: &Narrator<'_>, event: &OperatorEvent) -> Option<Explanation> {
+fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> Option<Explanation> {
     let texts = narrator.texts;
     let about = |key: Key, server: ServerId| {
         Explanation::new(texts.with(key, &[("server", server.into())])).about(server).notable()
     };
     match event {
-        OperatorEvent::Crashed(server) => Some(match narrator.lost_vote(*server) {
-            None => super::side_effects::crash_with_pending_change(narrator, *server)
-                .unwrap_or_else(|| about(key!("tell-crashed"), *server)),
-            Some(violation) => {
-                let args = [("server", (*server).into())];
-                let line = narrator.explain_violations(
-                    Rule::Start,
-                    key!("behavior-loses-vote"),
-                    &args,
-                    vec![violation],
-                );
-                line.about(*server)
-            }
-        }),
+        OperatorEvent::Crashed(server) => Some(crashed(narrator, *server, step)),
         OperatorEvent::Restarted(server) => Some(restarted(narrator, *server)),
         OperatorEvent::Paused(server) => Some(about(key!("tell-paused"), *server)),
         OperatorEvent::Resumed(server) => Some(about(key!("tell-resumed"), *server)),
@@ -146,6 +137,22 @@ fn duplicated(narrator: &Narrator<'_>, envelope: EnvelopeId) -> Explanation {
         }
     };
     Explanation::new(text).notable()
+}
+
+fn crashed(narrator: &Narrator<'_>, server: ServerId, step: &[Event]) -> Explanation {
+    let args = [("server", server.into())];
+    if let Some(violation) = narrator.lost_vote(server) {
+        let key = key!("behavior-loses-vote");
+        return narrator.explain_violations(Rule::Start, key, &args, vec![violation]).about(server);
+    }
+    super::side_effects::crash_with_pending_change(narrator, server).unwrap_or_else(|| {
+        // If the crash loses data, the next sentence says so, and this one must not contradict it.
+        let loses_data = step.iter().any(|event| {
+            matches!(event.kind, EventKind::Server(ServerEvent::Disk(id, DiskNews::Lost(_))) if id == server)
+        });
+        let key = if loses_data { key!("tell-crashed-losing-data") } else { key!("tell-crashed") };
+        Explanation::new(narrator.texts.with(key, &args)).about(server).notable()
+    })
 }
 
 fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Explanation {

@@ -40,7 +40,7 @@ fn explain(mut narrator: Narrator<'_>, events: &[Event]) -> Vec<Explanation> {
                 narrator.acted.insert(reaction.server);
             }
             StepPart::External(event) => {
-                let line = external::explain(&narrator, event)
+                let line = external::explain(&narrator, event, events)
                     .map(|line| Explanation { at: event.at, ..line });
                 // Skip duplicate sentences, which occur when several reads go unanswered at once.
                 lines.extend(line.filter(|line| !lines.contains(line)));

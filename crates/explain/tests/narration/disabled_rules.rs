@@ -160,7 +160,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
         BreakableRule::PersistLog => (
             where_s1_leads("request \"a\"\ndeliver newest S1->S2\ncrash S2!"),
             expect![[r#"
-                S2 crashes: it loses its volatile state. Its term, vote and log are on disk.
+                S2 crashes: it loses its volatile state.
                 §5.2 S2 crashes and loses index 1. Raft forbids this, because the log must be persisted.
             "#]],
         ),

@@ -137,3 +137,20 @@ fn a_disabled_rule_shows_the_condition_it_would_have_checked() {
         "#]],
     );
 }
+
+#[test]
+fn a_forgotten_vote_is_not_blamed_on_the_log() {
+    assert_conditions(
+        "cluster 3
+         hold
+         break persist-vote
+         timeout S1 S3
+         deliver S1->S2
+         crash S2
+         restart S2
+         deliver S3->S2!",
+        expect![[r#"
+            [S2-vote]
+        "#]],
+    );
+}
