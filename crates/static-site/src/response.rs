@@ -48,6 +48,10 @@ pub fn respond<'a, Body>(
 pub fn accepts(accepted: &str, coding: &str) -> bool {
     accepted.split(',').any(|item| {
         let mut parts = item.split(';').map(str::trim);
-        parts.next() == Some(coding) && parts.all(|weight| weight.replace(' ', "") != "q=0")
+        let is_zero_weight = |parameter: &str| {
+            let (name, value) = parameter.split_once('=').unwrap_or_default();
+            name.trim().eq_ignore_ascii_case("q") && value.trim().parse() == Ok(0.0_f32)
+        };
+        parts.next().is_some_and(|it| it.eq_ignore_ascii_case(coding)) && !parts.any(is_zero_weight)
     })
 }

@@ -87,6 +87,7 @@ mod tests {
         assert_eq!(body("gzip, deflate, br"), Some(&b"br"[..]));
         assert_eq!(body("gzip, deflate"), Some(&b"gz"[..]));
         assert_eq!(body("br;q=0, identity"), Some(&b"program"[..]));
+        assert_eq!(body("br; Q=0.0, GZIP;q=0.5"), Some(&b"gz"[..]));
     }
 
     #[test]
