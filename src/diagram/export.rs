@@ -38,8 +38,6 @@ pub struct ExportProps {
     pub run: DiagramRun,
     /// The visible rows.
     pub view: Range<u64>,
-    /// The diagram's geometry on the page.
-    pub geometry: Geometry,
     /// The row cache.
     pub cache: SharedRowCache,
 }

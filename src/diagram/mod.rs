@@ -78,7 +78,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         format!("height: {:.0}px", window.extent.rows as f64 * geometry.row + space.rem * 3.0);
     html! {
         <main class="diagram" aria-label={shared.text(key!("diagram-title"))}>
-            { render_toolbar(props, &runs, &window, &follows, geometry, &cache) }
+            { render_toolbar(props, &runs, &window, &follows, &cache) }
             <div class="diagram-heads">
                 { for runs.shown.iter().enumerate().map(|(nth, run)| html! {
                     <LaneHeaders run={run.clone()} {geometry} left={geometry.width * nth as f64}
@@ -138,7 +138,6 @@ fn render_toolbar(
     runs: &Runs,
     window: &ScrollWindow,
     follows: &UseStateHandle<bool>,
-    geometry: Geometry,
     cache: &SharedRowCache,
 ) -> Html {
     let on_scroll_to = {
@@ -158,7 +157,7 @@ fn render_toolbar(
             difference={runs.difference} follows={**follows} position={props.position}
             can_swap={runs.can_swap} on_compare={runs.compare.clone()} {on_follow}
             on_swap={runs.swap.clone()} {on_scroll_to} cache={cache.clone()} view={window.visible_rows(runs.len())}
-            shown={runs.shown[0].clone()} {geometry} />
+            shown={runs.shown[0].clone()} />
     }
 }
 

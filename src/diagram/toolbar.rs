@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use cluster::history::BranchId;
-use layout::diagram::{Difference, Geometry};
+use layout::diagram::Difference;
 use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
@@ -45,8 +45,6 @@ pub struct ToolbarProps {
     pub view: Range<u64>,
     /// The leftmost run.
     pub shown: DiagramRun,
-    /// The layout.
-    pub geometry: Geometry,
     /// The row cache.
     pub cache: SharedRowCache,
 }
@@ -94,7 +92,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             }
             if *open == Some(OpenTool::Export) {
                 <Export run={props.shown.clone()} view={props.view.clone()}
-                    geometry={props.geometry} cache={props.cache.clone()} />
+                    cache={props.cache.clone()} />
             }
         </div>
     }
