@@ -38,15 +38,15 @@ const MEASURE: &str = "
     addEventListener('change', async () => {
         const start = performance.now();
         await frames('', () => !the('[data-trace-server]'));
-        all.push(['first picture, ms', performance.now() - start]);
-        await frames('while it is read', () => !the('.trace[data-verdict=ok]'));
-        const tape = the('.trace-slider input');
-        all.push(['read and checked, lines/s', tape.max * 1000 / (performance.now() - start)]);
+        all.push(['first paint, ms', performance.now() - start]);
+        await frames('while reading', () => !the('.trace[data-verdict=ok]'));
+        const slider = the('.trace-slider input');
+        all.push(['read and checked, lines/s', slider.max * 1000 / (performance.now() - start)]);
         const jump = (nth) => {
-            tape.value = nth * 7919 % tape.max;
-            return tape.dispatchEvent(new InputEvent('input', { bubbles: true })) && nth < 120;
+            slider.value = nth * 7919 % slider.max;
+            return slider.dispatchEvent(new InputEvent('input', { bubbles: true })) && nth < 120;
         };
-        await frames('jumping on the tape', jump);
+        await frames('seeking', jump);
         the('.trace').dispatchEvent(new KeyboardEvent('keydown', { key: 'd', bubbles: true }));
         await frames('', () => !the('.trace .diagram-strip'));
         await frames('scrolling the diagram', (nth) => (the('.trace .diagram-scroll').scrollTop -= 120, nth < 300));

@@ -111,11 +111,14 @@ fn select(names: &[String]) -> Result<Vec<&'static Benchmark>> {
 }
 
 /// The prefix of the baseline's results in the core benchmark. The baseline is TiKV's `raft` crate.
-const BASELINE: &str = "crate raft";
+const BASELINE: &str = "TiKV raft";
 
 /// The workloads on which we compare against the baseline, each with its unit.
-const WORKLOADS: [(&str, &str); 3] =
-    [("idle", "simulated s/s"), ("20 requests/s", "simulated s/s"), ("one by one", "commits/s")];
+const WORKLOADS: [(&str, &str); 3] = [
+    ("idle", "simulated s/s"),
+    ("20 requests/s", "simulated s/s"),
+    ("one request at a time", "commits/s"),
+];
 
 /// The name and value of one result.
 type Measurement = (String, f64);
@@ -323,8 +326,8 @@ mod tests {
         let lines = ratios(&all.collect::<Vec<_>>()).expect("every workload has a result");
         assert_eq!(lines.len(), 6);
         expect_test::expect![["
-            idle, checks off: 2.5 × crate raft
-            idle, checks on: 2.0 × crate raft"]]
+            idle, checks off: 2.5 × TiKV raft
+            idle, checks on: 2.0 × TiKV raft"]]
         .assert_eq(&lines[..2].join("\n"));
     }
 

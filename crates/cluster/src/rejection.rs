@@ -146,7 +146,8 @@ impl fmt::Display for Refusal {
             Self::ImpossibleState => write!(
                 f,
                 "invalid persistent state: log terms must be at least 1, must not decrease and \
-                 must not exceed the server's current term"
+                 must not exceed the server's current term; the log can have at most \
+                 {MAX_LOG_ENTRIES} entries; and the vote must be for an existing server"
             ),
             Self::TimerTooLong => {
                 write!(f, "a timer cannot exceed {} s", MAX_TIMER_US / 1_000_000)
@@ -156,7 +157,7 @@ impl fmt::Display for Refusal {
                 write!(f, "the clock cannot advance past {} h", MAX_TIME_US / 3_600_000_000)
             }
             Self::TooManyEvents => {
-                write!(f, "more than {MAX_EVENTS_PER_RUN} events in one run")
+                write!(f, "more than {MAX_EVENTS_PER_RUN} events in one `run` command")
             }
             Self::NothingCanHappen => {
                 write!(f, "nothing can happen: no message is in flight and no timer is running")

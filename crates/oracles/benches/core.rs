@@ -46,7 +46,7 @@ const OURS: [Implementation; 2] = [
 ];
 
 #[cfg(not(target_arch = "wasm32"))]
-const PEERS: [Implementation; 1] = [("crate raft", [peer::idle, peer::load, peer::commits])];
+const PEERS: [Implementation; 1] = [("TiKV raft", [peer::idle, peer::load, peer::commits])];
 #[cfg(target_arch = "wasm32")]
 const PEERS: [Implementation; 0] = [];
 
@@ -56,7 +56,7 @@ type WorkloadInfo = (&'static str, &'static str, fn(&WorkDone) -> f64);
 const WORKLOADS: [WorkloadInfo; 3] = [
     ("idle", "simulated s/s", |done| done.simulated_s),
     ("20 requests/s", "simulated s/s", |done| done.simulated_s),
-    ("one by one", "commits/s", |done| done.commits),
+    ("one request at a time", "commits/s", |done| done.commits),
 ];
 
 fn main() {

@@ -44,8 +44,8 @@ mod native {
         print_line(&format!("stateright, two terms, generated states/s: {:.0}", theirs));
         print_line(&format!("search against stateright, two terms, rate: {:.2}", ours / theirs));
         let (ours, theirs) = (our_states(1), stateright_states(1));
-        print_line(&format!("search, one term to its end, generated states: {ours}"));
-        print_line(&format!("stateright, one term to its end, generated states: {theirs}"));
+        print_line(&format!("search, one term, exhaustive, generated states: {ours}"));
+        print_line(&format!("stateright, one term, exhaustive, generated states: {theirs}"));
         for goal in ["lost-entry", "committed \"abc\"", "read \"ab\""] {
             let ours = median(|| rate(|| states_until(goal)));
             print_line(&format!("search until {goal}, 5 servers, generated states/s: {ours:.0}"));
@@ -68,7 +68,7 @@ mod native {
         let (spent_ms, progress) = (start.elapsed().as_secs_f64() * 1e3, search.progress());
         let name = format!("{}, {servers} servers", rule.name());
         if let Outcome::Found(found) = outcome {
-            print_line(&format!("{name}, acts: {}", found.acts.len()));
+            print_line(&format!("{name}, actions: {}", found.acts.len()));
             print_line(&format!("{name}, events: {}", found.events.len()));
         }
         print_line(&format!("{name}, states: {}", progress.states));

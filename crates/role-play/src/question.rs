@@ -60,7 +60,7 @@ pub enum Choice {
 pub struct Question {
     /// The subject.
     pub topic: Topic,
-    /// At least two distinct choices. Their order does not reveal the answer.
+    /// At least two distinct choices, in a fixed order because a move refers to them by index.
     pub choices: Vec<Choice>,
     /// The correct choice, which is what Raft does.
     pub right: Choice,

@@ -26,7 +26,7 @@ refusal-log-full = { $server }’s log has reached the limit of { $most } { $mos
   }.
 refusal-term-too-high = A term cannot exceed { $most }.
 refusal-index-too-high = An index cannot exceed { $most }.
-refusal-impossible-sheet = This state is invalid: the terms in a log must be at least 1, never decrease and never exceed currentTerm.
+refusal-impossible-sheet = This state is invalid: the terms in a log must be at least 1, never decrease and never exceed currentTerm, and votedFor must be an existing server.
 refusal-timer-too-long = A timer cannot exceed { $most } { $most ->
     [one] second
    *[other] seconds

@@ -289,7 +289,7 @@ fn rejections_have_readable_messages() {
         the log of S2 has reached the limit of 10000 entries
         a term cannot exceed 1000000
         the clock cannot advance past 24 h
-        more than 1000000 events in one run
+        more than 1000000 events in one `run` command
         S3 cannot be on two sides of a partition
         cannot split the vote: a single server is its own majority
         cannot split the vote while pre-vote is on and there is a leader: crash it first
