@@ -27,7 +27,8 @@ pub fn normalize(typed: &str) -> String {
         .map(|letter| match letter {
             'B' | 'В' => '8',
             'S' => '5',
-            'Z' | 'З' => '2',
+            'Z' => '2',
+            'З' => '3',
             'G' => '6',
             'С' => 'C',
             'К' => 'K',
@@ -53,5 +54,6 @@ mod tests {
         assert_eq!(normalize(&format!(" {}-{} ", code[..3].to_lowercase(), &code[3..])), code);
         // Typed with a Russian keyboard layout.
         assert_eq!(normalize("кмн рт5"), "KMHPT5");
+        assert_eq!(normalize("zзbвsg"), "238856");
     }
 }
