@@ -86,7 +86,8 @@ struct BoundArguments {
     /// Crashes, each of which may be followed by a restart
     #[arg(long, value_name = "N", value_parser = bound())]
     crashes: Option<u8>,
-    /// Delayed messages: non-empty AppendEntries and, with --reads, ReadIndex and its replies
+    /// Delayed messages. AppendEntries that carry entries can be delayed. With --reads, so can
+    /// ReadIndex requests and replies
     #[arg(long, alias = "late", value_name = "N", value_parser = bound())]
     late_messages: Option<u8>,
     /// Client retries

@@ -14,20 +14,20 @@ use crate::output::{IgnoreBrokenPipe, stdout};
 
 /// Crash the leader many times and measure how long the cluster is down
 ///
-/// This is the experiment of Figure 16 in the Raft paper. Each trial runs the simulator from the
+/// This is the experiment from Figure 16 in the Raft paper. Each trial runs the simulator from the
 /// leader's last heartbeat until every running server has heard from a new leader. A trial that
 /// takes more than 100 times the maximum election timeout is counted as unfinished. Trials run on
 /// all cores, and the result depends only on the options and the seed.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct ExperimentArguments {
-    /// Start from the paper's setup instead of the defaults, and show its results for comparison
+    /// Use the paper's settings as the defaults, and show the published results for comparison
     #[arg(long, value_name = "NAME")]
     preset: Option<Preset>,
     /// The election timeout, 2ms to 30s [default: 150ms..300ms]
     #[arg(long, value_name = "RANGE")]
     election_timeout: Option<String>,
-    /// Run each of the ten election timeout ranges of Figure 16
+    /// Run each of the ten election timeout ranges from Figure 16
     #[arg(long, conflicts_with_all = ["election_timeout", "trial"])]
     sweep: bool,
     /// The one-way network latency, up to 10s [default: 10ms..15ms; preset: 0.5ms]
