@@ -32,8 +32,8 @@ pub fn run(arguments: &CompletionsArguments, mut program: clap::Command) -> Resu
     let mut script = Vec::new();
     let name = program.get_name().to_owned();
     clap_complete::generate(arguments.shell, &mut program, name, &mut script);
-    // clap_complete 4.6 escapes a hyphenated program name inconsistently for bash, which breaks the
-    // completion of subcommand options.
+    // In the bash script, `clap_complete` 4.6 escapes the hyphen in our program's name in two
+    // different ways, which breaks completion for the options of subcommands.
     let script =
         String::from_utf8_lossy(&script).replace("raft__subcmd__workshop", "raft__workshop");
     let mut out = IgnoreBrokenPipe(io::stdout());

@@ -1,11 +1,11 @@
-//! Shows an error in a script or lesson with its source line and a caret.
+//! Shows where an error is in a script or lesson by quoting the line and underlining the problem.
 
 use std::ops::Range;
 
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 
-/// Returns line `number` of `source`, with the part that `span` selects underlined. Returns
-/// `None` if that line is blank or does not exist.
+/// Returns the line of `source` that has the given `number`, and underlines the range returned by
+/// `span`. Returns `None` if that line is blank, is too long or does not exist.
 pub fn excerpt(source: &str, number: usize, span: impl Fn(&str) -> Range<usize>) -> Option<String> {
     let source = source.strip_prefix('\u{feff}').unwrap_or(source);
     let line = source.lines().nth(number.checked_sub(1)?)?;

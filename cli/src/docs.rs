@@ -4,11 +4,11 @@
 //!
 //! | Language | Check |
 //! | --- | --- |
-//! | none, `raft`, `markdown` | It runs to its end as a script or lesson. |
+//! | none, `raft`, `markdown` | It runs to completion as a script or lesson. |
 //! | `json` | It is a valid room message, trace, saved run or transcript line. |
-//! | `patterns`, `words` | It parses the preceding `log` block. |
-//! | any, starting with `raft-workshop` or `cargo` | It is run by `cli/tests/program/docs.rs`. |
-//! | one of [`UNCHECKED`] | None here. Use `text` for output and fragments. |
+//! | `patterns`, `words` | Its patterns can parse the preceding `log` block. |
+//! | any, if it starts with `raft-workshop` or `cargo` | `cli/tests/program/docs.rs` runs it. |
+//! | one of [`UNCHECKED`] | This file skips it. Use `text` for output and fragments. |
 //!
 //! Every `raft-workshop` command line, in a block or in running text, must also parse.
 
@@ -25,7 +25,7 @@ use crate::check::describe_violation;
 use crate::output::Format;
 use crate::player::{Outputs, Transcript, play};
 
-/// Runs a script from the docs, which must succeed, and returns its transcript.
+/// Runs a script from the docs and returns its transcript. Panics if the script fails.
 fn run_script(location: &str, script: &str, format: Format) -> String {
     let mut out = Vec::new();
     let transcript = Some(Transcript { format, out: &mut out });
@@ -85,8 +85,8 @@ fn every_code_block_is_valid() {
     assert!(counts.iter().all(|count| *count > 0), "a kind of block is missing: {counts:?}");
 }
 
-/// Checks a JSON block as room messages, a trace, a saved run or a transcript line, depending on
-/// its content and on which docs page it is in.
+/// Checks that a JSON block holds valid room messages, a trace, a saved run or a transcript line.
+/// We work out which to expect from the name of the docs page and the content of the block.
 fn check_json(location: &str, text: &str) {
     if location.contains("room-protocol") {
         let is_message = |line: &str| {
@@ -132,8 +132,8 @@ fn check_trace(location: &str, reader: TraceReader, (name, trace): (&str, &str))
         .unwrap_or_else(|it| panic!("{location}: {it:?}"));
 }
 
-/// Checks that a command line parses. Also accepts a request for help, and the bare name of the
-/// program or of a subcommand.
+/// Checks that a command line parses. A request for help also passes, as does the name of the
+/// program or of a subcommand without any arguments.
 fn check_command_line(location: &str, arguments: &[String]) {
     let words = ["raft-workshop"].into_iter().chain(arguments.iter().map(String::as_str));
     let Err(error) = Cli::try_parse_from(words) else { return };
@@ -153,7 +153,8 @@ fn every_documented_command_line_parses() {
     direct
         .iter()
         .for_each(|invocation| check_command_line(&invocation.location, &invocation.arguments));
-    // `cargo xtask` forwards these two subcommands. Its own tests cover the others.
+    // `cargo xtask` forwards `play` and `search` to this program. Its other subcommands are covered
+    // by the tests in `xtask`.
     let forwarded = invocations_of("cargo xtask").into_iter().filter(|invocation| {
         invocation.arguments.first().is_some_and(|name| ["play", "search"].contains(&name.as_str()))
     });

@@ -10,7 +10,7 @@ use share::file::{MAX_FILE_BYTES, reason_to_refuse};
 /// The file name that means standard input.
 const STDIN: &str = "-";
 
-/// Reads a script, lesson or saved run from a file, or from standard input for `-`.
+/// Reads a script, lesson or saved run from a file, or from standard input if `path` is `-`.
 ///
 /// # Errors
 /// Fails if the input cannot be read, is too large, is empty or is not text.
@@ -34,7 +34,7 @@ pub fn read(path: &Path) -> Result<String> {
     }
 }
 
-/// Opens a file, or standard input for `-`.
+/// Opens a file, or standard input if `path` is `-`.
 ///
 /// # Errors
 /// Fails if the file cannot be read.
@@ -43,7 +43,7 @@ pub fn open(path: &Path) -> Result<Box<dyn BufRead>> {
         return Ok(Box::new(io::stdin().lock()));
     }
     let mut file = BufReader::new(File::open(path).map_err(|error| read_error(path, error))?);
-    // Opening a directory succeeds, so read once to detect that.
+    // `File::open` also succeeds on a directory. Only a read fails, so we try one now.
     file.fill_buf().map_err(|error| read_error(path, error))?;
     Ok(Box::new(file))
 }

@@ -184,7 +184,7 @@ fn read(read: u64, server: ServerId, update: &ReadNews) -> (&'static str, Value)
     (name, fields)
 }
 
-/// Returns the name and the fields of a server's effect.
+/// Returns the event name and the JSON fields for an [`Effect`], such as a server casting a vote.
 #[expect(clippy::too_many_lines, reason = "one match arm per variant")]
 fn effect(effect: &Effect) -> (&'static str, Value) {
     match effect {
@@ -351,7 +351,7 @@ fn message(envelope: &Envelope) -> Value {
     object
 }
 
-/// Returns the fields of a message, named as in the script language.
+/// Returns the fields of a message, using the same field names as the script language.
 fn message_fields(message: &raft::Message) -> Value {
     let mut object = json!({ "kind": message.kind().name() });
     for field in Field::all_of(message) {

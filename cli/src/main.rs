@@ -1,8 +1,8 @@
 //! The `raft-workshop` command-line tool.
 //!
-//! Each subcommand is a module with its arguments, its help examples and a `run` function. They
-//! share [`input`] and [`output`] for I/O, [`player`] to run scripts, [`json`] to format events and
-//! [`diagnostic`] to show errors in scripts.
+//! Each subcommand is a module with its arguments, its help examples and a `run` function. The
+//! subcommands share [`input`] and [`output`] for I/O, [`player`] to run scripts, [`json`] to
+//! format events and [`diagnostic`] to show errors in scripts.
 
 mod check;
 mod completions;

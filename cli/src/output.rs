@@ -54,7 +54,8 @@ pub fn report_error(error: &anyhow::Error) -> ExitCode {
     ExitCode::from(ERROR_EXIT_CODE)
 }
 
-/// A writer that discards its output, instead of failing, once the reader has closed the pipe.
+/// A writer that ignores a broken pipe. Once the reader closes the pipe, further output is
+/// discarded.
 pub struct IgnoreBrokenPipe<W>(pub W);
 
 impl<W: Write> Write for IgnoreBrokenPipe<W> {

@@ -18,7 +18,8 @@ use crate::player::{Outputs, Stop, Tracing, Transcript, play, play_saved};
 ///
 /// The transcript is streamed to standard output, one line per event. In a lesson, every step that
 /// asks the reader to act is performed automatically. The run stops at the first syntax error,
-/// rejected command or failed expectation, which is reported on standard error as FILE:LINE.
+/// rejected command or failed expectation. The problem is reported on standard error with its
+/// location (FILE:LINE).
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct PlayArguments {
@@ -27,7 +28,7 @@ pub struct PlayArguments {
     /// The transcript format; json prints one object per line (see docs/transcript-json.md)
     #[arg(long, default_value = "text", value_name = "text|json", hide_possible_values = true)]
     format: Format,
-    /// Also write a trace for raft.tla to this file (scripts and lessons only)
+    /// Also write a trace to this file, for validation against raft.tla (scripts and lessons only)
     #[arg(long, value_name = "OUT")]
     trace: Option<PathBuf>,
 }
@@ -85,7 +86,7 @@ impl<'a> PlaySource<'a> {
         self.check_traceable()?;
         check_not_same_file(self.name, path)?;
         let mut trace = BufWriter::new(create(path)?);
-        // Finish the trace even if the reader of the transcript closes the pipe.
+        // Finish the trace even if the transcript is piped to a program that exits early.
         let mut out = IgnoreBrokenPipe(stdout());
         let transcript = transcript.map(|format| Transcript { format, out: &mut out });
         let tracing = Some(Tracing::to(&mut trace));
@@ -104,7 +105,7 @@ impl<'a> PlaySource<'a> {
     /// Checks that the input can be traced.
     ///
     /// # Errors
-    /// Fails if it is a saved run.
+    /// Fails if the input is a saved run.
     pub fn check_traceable(&self) -> Result<()> {
         if is_saved_run(&self.text) {
             bail!("cannot trace a saved run: only scripts and lessons can be traced");
@@ -119,8 +120,8 @@ impl<'a> PlaySource<'a> {
         message: &dyn Display,
         span: impl Fn(&str) -> Range<usize>,
     ) -> ExitCode {
-        // Editors recognize `file:line:` only at the start of a line, so there is no `error:`
-        // prefix.
+        // We omit the usual `error:` prefix, because editors recognize `file:line:` only at the
+        // start of a line.
         print_diagnostic(format_args!("{}:{line}: {message}", self.name.display()));
         if let Some(excerpt) = excerpt(&self.text, line, span) {
             print_diagnostic(format_args!("{excerpt}"));

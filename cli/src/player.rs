@@ -17,8 +17,8 @@ use crate::output::{Format, print_diagnostic};
 
 /// The maximum number of events that a script may produce. The web page's limit,
 /// [`script::MAX_EVENTS_PER_SCRIPT`], is far lower, because the page opens untrusted scripts and
-/// keeps every event in memory. For comparison, the longest possible run is one simulated day, in
-/// which nine servers produce about 70 million events.
+/// keeps every event in memory. For comparison, a run can last at most one simulated day, and nine
+/// servers produce about 70 million events in that time.
 const MAX_EVENTS: usize = 1_000_000_000;
 
 /// The reason why a run ended early.
@@ -28,17 +28,18 @@ pub enum Stop {
     InSavedRun(String),
     /// An error in a script or lesson.
     AtLine(script::Error),
-    /// The line with this number does something that `raft.tla` does not model.
+    /// A line of the script does something that `raft.tla` does not model. The fields are the line
+    /// number and the reason.
     Untraceable(usize, String),
-    /// The reader of the transcript closed the pipe.
+    /// The program that was reading the transcript closed the pipe.
     PipeClosed,
     /// The transcript or the trace cannot be written.
     WriteFailed(anyhow::Error),
 }
 
 impl Stop {
-    /// Converts an error from writing the transcript. A closed pipe, as with `| head`, is not an
-    /// error.
+    /// Converts an error that occurred while writing the transcript. A closed pipe, as with `|
+    /// head`, ends the run but does not count as a failure.
     fn from_transcript_error(error: io::Error) -> Self {
         match error.kind() {
             ErrorKind::BrokenPipe => Self::PipeClosed,
@@ -46,8 +47,8 @@ impl Stop {
         }
     }
 
-    /// Converts an error from writing the trace. A partial trace is useless, so even a closed pipe
-    /// is an error.
+    /// Converts an error that occurred while writing the trace. A partial trace is useless, so even
+    /// a closed pipe counts as a failure.
     fn from_trace_error(error: io::Error) -> Self {
         Self::WriteFailed(anyhow!(error).context("cannot write the trace"))
     }
@@ -75,7 +76,8 @@ impl Transcript<'_> {
     }
 }
 
-/// A trace for `raft.tla` and its destination.
+/// A tracer and the writer that receives its output. The trace is for validation against
+/// `raft.tla`.
 pub struct Tracing<'a> {
     tracer: Tracer,
     out: &'a mut dyn Write,
@@ -119,8 +121,8 @@ pub struct Outputs<'a> {
 /// automatically.
 ///
 /// # Errors
-/// Stops at the first line that fails to parse, execute or be traced, or when the output cannot be
-/// written. The output up to that point has been written.
+/// Fails at the first line that cannot be parsed, executed or traced. Also fails if the output
+/// cannot be written. In both cases, the earlier output has already been written.
 pub fn play(script: &str, mut outputs: Outputs<'_>) -> Result<(), Stop> {
     let mut runner = Runner::with_limit(MAX_EVENTS);
     let mut last_line = 1;
@@ -202,7 +204,8 @@ pub fn play_saved(file: &str, transcript: &mut Transcript<'_>) -> Result<(), Sto
     transcript.flush()
 }
 
-/// Prints the warning to standard error, followed by each skipped command and its reason.
+/// Prints the warning to standard error, followed by each skipped command and the reason it was
+/// skipped.
 fn report_replay_warning(warning: &ReplayWarning) {
     print_diagnostic(format_args!("warning: {warning}"));
     for skipped in &warning.skipped {
@@ -211,7 +214,7 @@ fn report_replay_warning(warning: &ReplayWarning) {
     }
 }
 
-/// Warns once per run about settings under which lease reads can be stale.
+/// A warning that the settings allow stale lease reads. It is printed at most once per run.
 #[derive(Default)]
 struct LeaseWarning {
     is_printed: bool,
@@ -239,7 +242,7 @@ mod tests {
         Transcript { format: Format::Text, out }
     }
 
-    /// Returns the transcript and the error in the input, if any.
+    /// Returns the transcript, along with the error message if the input had an error.
     fn output_and_error(transcript: Vec<u8>, result: Result<(), Stop>) -> (String, Option<String>) {
         let transcript = String::from_utf8(transcript).expect("a transcript is text");
         match result {

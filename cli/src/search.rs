@@ -18,25 +18,27 @@ use serde_json::{Value, json};
 
 use crate::output::{Format, IgnoreBrokenPipe, create, print_diagnostic, stdout};
 
-/// The number of states generated between two progress lines.
+/// The number of states that the search generates between progress reports.
 const STATES_PER_LINE: u64 = 250_000;
 
 /// The default number of requests when reads can be delayed. A leader serves reads only after it
-/// has committed an entry, so a stale read takes three requests: one in each of two terms, plus the
-/// write that the stale read fails to see.
+/// has committed an entry, so it takes three requests to produce a stale read. The old leader and
+/// the new leader each need one in order to serve reads, and the third is the write that the stale
+/// read misses.
 const REQUESTS_FOR_DELAYED_READS: u8 = 3;
 
 /// Search for a schedule that violates a safety property or reaches a goal
 ///
-/// Explores the schedules of a small cluster, shortest first, and prints the first match as a
-/// script. Progress and the result go to standard error. If nothing is found, the result lists the
-/// kinds of behavior that the search did not cover. See docs/search.md.
+/// A schedule is one possible sequence of events. The search explores the schedules of a small
+/// cluster, shortest first, and prints the first match as a script. Progress and the result go to
+/// standard error. If nothing is found, the result lists the kinds of behavior that the search did
+/// not cover. See docs/search.md.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, args_override_self = true, allow_negative_numbers = true)]
 pub struct SearchArguments {
-    /// Search for these conditions instead of a safety violation. Use `expect` syntax, with `then`
-    /// between stages, or a preset: split-vote, two-leaders, overwritten-entry, rollback,
-    /// lost-entry
+    /// Search for these conditions instead of a safety violation. Write them as you would for
+    /// `expect`, and put `then` between conditions that must hold one after another. You can also
+    /// name a preset: split-vote, two-leaders, overwritten-entry, rollback, lost-entry
     #[arg(long, value_name = "CONDITIONS")]
     until: Option<String>,
     /// Disable these rules, separated by commas
@@ -60,8 +62,8 @@ pub struct SearchArguments {
     /// Give up after using this much memory, in megabytes [default: 400]
     #[arg(long = "max-memory-mb", alias = "max-mb", value_name = "N", value_parser = at_least_one())]
     max_mb: Option<usize>,
-    /// Write the script to this file instead of standard output; if the file cannot be written,
-    /// print the script anyway
+    /// Write the script to this file instead of standard output. If that fails, the script is
+    /// printed so that it is not lost
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// The output format: text prints the script, json prints the whole result
@@ -86,8 +88,8 @@ struct BoundArguments {
     /// Crashes, each of which may be followed by a restart
     #[arg(long, value_name = "N", value_parser = bound())]
     crashes: Option<u8>,
-    /// Delayed messages. AppendEntries that carry entries can be delayed. With --reads, so can
-    /// ReadIndex requests and replies
+    /// Delayed messages. The search can delay AppendEntries requests that carry entries. With
+    /// --reads, it can also delay ReadIndex requests and replies
     #[arg(long, alias = "late", value_name = "N", value_parser = bound())]
     late_messages: Option<u8>,
     /// Client retries
@@ -117,7 +119,7 @@ struct BoundArguments {
     /// Client reads
     #[arg(long, value_name = "N", value_parser = bound())]
     reads: Option<u8>,
-    /// Disk stalls, which delay replies and let a crash lose unwritten data
+    /// Disk stalls. During a stall, replies are delayed and a crash loses any unwritten data
     #[arg(long, alias = "stalls", value_name = "N", value_parser = bound())]
     disk_stalls: Option<u8>,
 }

@@ -10,27 +10,27 @@ use text::Texts;
 use crate::input::read_error;
 use crate::output::Format;
 
-/// Check a trace or log of another Raft implementation against the paper
+/// Check a trace or log from another Raft implementation against the paper
 ///
-/// A trace has one JSON object per line, with a server, an event and any state that you choose to
-/// log (see docs/trace-format.md). The ordinary logs of etcd, hashicorp/raft (Consul, Vault, Nomad)
-/// and TiKV are recognized too, as are traces from `raft-workshop trace`, etcd-io/raft and CCF. A
-/// missing field is never reported as a violation. The result lists the rules that could not be
-/// checked.
+/// A trace has one JSON object per line. Each object names a server and an event, and can include
+/// any state that you choose to log (see docs/trace-format.md). The ordinary logs of etcd,
+/// hashicorp/raft (Consul, Vault, Nomad) and TiKV are recognized too, as are traces from
+/// `raft-workshop trace`, etcd-io/raft and CCF. A missing field is never reported as a violation.
+/// Instead, the summary lists the rules that could not be checked.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckArguments {
-    /// The trace, or - for standard input; several files are merged by time
+    /// The trace, or - for standard input. If you give several files, they are merged by timestamp
     #[arg(required = true, value_name = "FILE")]
     pub(super) files: Vec<PathBuf>,
     /// Patterns for parsing a plain-text log (see docs/trace-format.md)
     #[arg(long, alias = "words", value_name = "FILE")]
     pub(super) patterns: Option<PathBuf>,
-    /// Extensions to allow, overriding the trace's header: all, none, or a comma-separated list of
-    /// pre-vote, no-op, batches, snapshots, single-server, joint-consensus, check-quorum, etcd
+    /// Raft extensions to allow: all, none, or a comma-separated list of pre-vote, no-op, batches,
+    /// snapshots, single-server, joint-consensus, check-quorum, etcd. Overrides the trace's header
     #[arg(long, value_name = "NAMES", value_parser = parse_options)]
     options: Option<TraceOptions>,
-    /// Compare with another trace instead of checking
+    /// Compare the trace with this one instead of checking it
     #[arg(long, value_name = "FILE")]
     pub(super) compare: Option<PathBuf>,
     /// Maximum number of violations or differences to report

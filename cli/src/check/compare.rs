@@ -65,8 +65,8 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
     Ok(ExitCode::from(u8::from(!differences.is_empty())))
 }
 
-/// Returns the line number and description of a difference in each of the two traces. If the two
-/// descriptions read the same, they would hide the difference, so the raw lines are returned
+/// Returns the line number and description of a difference in each of the two traces. Two identical
+/// descriptions would hide the difference, so in that case we return the raw lines from the traces
 /// instead.
 fn describe_sides(
     descriptions: [(Option<ObservedMoment>, String); 2],

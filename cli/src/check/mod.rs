@@ -77,7 +77,8 @@ pub fn run(arguments: &CheckArguments) -> Result<ExitCode> {
     Ok(ExitCode::from(u8::from(violations > 0)))
 }
 
-/// Fails with the error that stopped reading, if any. Adds a hint if the format is unknown.
+/// Fails if an error prevented a trace from being read to the end. If the trace's format was not
+/// recognized, the error includes a hint about pattern files.
 fn fail_if_unreadable(arguments: &CheckArguments, outcome: &TraceOutcome) -> Result<()> {
     let Some((file, error)) = &outcome.error else { return Ok(()) };
     let is_unknown_format =
@@ -92,8 +93,8 @@ pub fn describe_violation(violation: &TraceBreach, texts: &Texts) -> String {
     format!("{sentence} ({}; lesson {})", rule.section, rule.lesson)
 }
 
-/// Returns the JSON record of a violation. It includes the file name only if several files are
-/// checked, and the run's name only if the run has one.
+/// Returns the JSON record of a violation. The record includes the file name only when several
+/// files are being checked. It also includes the run's name, if there is one.
 fn violation_json(
     arguments: &CheckArguments,
     finding: &TraceFinding,

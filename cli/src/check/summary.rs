@@ -41,7 +41,7 @@ impl Summary<'_> {
         }
     }
 
-    /// Returns the text that precedes the conclusion.
+    /// Returns every line of the summary except the last, which comes from [`Self::conclusion`].
     pub(super) fn lines(&self) -> Vec<String> {
         let (report, texts) = (&self.outcome.report, self.texts);
         let mut lines: Vec<String> = report.warnings.iter().map(|it| self.warning(it)).collect();
@@ -102,8 +102,8 @@ impl Summary<'_> {
         format!("{location}warning: {}{run}", warning.sentence(self.texts))
     }
 
-    /// Returns the last JSON record. Its only key is `summary`, which distinguishes it from a
-    /// violation record.
+    /// Returns the summary as the final JSON record. The record has a single key, `summary`, so
+    /// that it cannot be mistaken for a violation.
     pub(super) fn to_json(&self) -> Value {
         let (TraceOutcome { summary: totals, report, .. }, texts) = (self.outcome, self.texts);
         let warning = |it: &TraceWarning| {

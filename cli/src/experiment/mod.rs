@@ -14,10 +14,10 @@ use crate::output::{IgnoreBrokenPipe, stdout};
 
 /// Crash the leader many times and measure how long the cluster is down
 ///
-/// This is the experiment from Figure 16 in the Raft paper. Each trial runs the simulator from the
-/// leader's last heartbeat until every running server has heard from a new leader. A trial that
-/// takes more than 100 times the maximum election timeout is counted as unfinished. Trials run on
-/// all cores, and the result depends only on the options and the seed.
+/// This is the experiment from Figure 16 in the Raft paper. Each simulated trial starts at the old
+/// leader's last heartbeat and ends when every running server has heard from a new leader. A trial
+/// that takes more than 100 times the maximum election timeout is counted as unfinished. Trials run
+/// on all cores, and the result depends only on the options and the seed.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct ExperimentArguments {
@@ -27,7 +27,7 @@ pub struct ExperimentArguments {
     /// The election timeout, 2ms to 30s [default: 150ms..300ms]
     #[arg(long, value_name = "RANGE")]
     election_timeout: Option<String>,
-    /// Run each of the ten election timeout ranges from Figure 16
+    /// Run the experiment for each of the ten election timeout ranges from Figure 16
     #[arg(long, conflicts_with_all = ["election_timeout", "trial"])]
     sweep: bool,
     /// The one-way network latency, up to 10s [default: 10ms..15ms; preset: 0.5ms]
@@ -48,10 +48,10 @@ pub struct ExperimentArguments {
     /// The seed for all randomness [default: 1]
     #[arg(long, value_name = "N")]
     seed: Option<String>,
-    /// The output format: a table, a JSON object per timeout range, or a CSV row per trial
+    /// The output format: a table, one JSON object per timeout range, or one CSV row per trial
     #[arg(long, default_value = "text", value_name = "text|json|csv", hide_possible_values = true)]
     format: Format,
-    /// Print only this trial, counted from 1, as a script for `play`; ignores --format
+    /// Print only trial N, as a script for `play`. Trials are numbered from 1. Ignores --format
     #[arg(long, value_name = "N")]
     trial: Option<u32>,
 }

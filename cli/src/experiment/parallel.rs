@@ -26,7 +26,7 @@ pub(super) fn run_trials(setup: &Setup) -> Result<Results, Error> {
             scope.spawn(move || {
                 loop {
                     let number = next.fetch_add(1, Ordering::Relaxed);
-                    // Sending fails once the receiver has stopped at an error.
+                    // If any trial fails, the receiver is dropped and `send` returns an error.
                     if number > setup.trials || sender.send(setup.trial(number)).is_err() {
                         return;
                     }

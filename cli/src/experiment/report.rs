@@ -4,7 +4,8 @@ use experiment::{Interval, Published, Results, Setup};
 use raft::Micros;
 use serde_json::{Value, json};
 
-/// Returns a table with one row per timeout range, under a line that describes the shared setup.
+/// Returns a table with one row per timeout range. A line above the table lists the settings that
+/// all rows share.
 pub(super) fn table(shared: &Setup, rows: &[(Setup, Results)]) -> String {
     let Setup { trials, servers, logs, latency, disk, seed, .. } = shared;
     let header = ["timeout", "median", "p95", "max", "split votes", "unfinished"];
@@ -77,7 +78,7 @@ pub(super) fn json(setup: &Setup, results: &Results) -> Value {
     })
 }
 
-/// Returns the downtime at a percentile, or `None` if that trial is unfinished.
+/// Returns the downtime at a percentile, or `None` if the trial at that percentile did not finish.
 fn downtime_ms(results: &Results, percent: usize) -> Option<f64> {
     results.percentile(percent)?.downtime_us.map(ms)
 }

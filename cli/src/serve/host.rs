@@ -1,9 +1,9 @@
-//! The thread that runs the room host, which orders and stores the actions of every connected page
-//! (browser tab).
+//! The thread that runs the room host. The host receives actions from every connected browser tab,
+//! puts them in order and stores them. The code calls a browser tab a *page*.
 //!
-//! The thread takes every input that has queued up, persists their effects in one write and only
-//! then sends the replies. Many actions therefore share one disk sync, and none is acknowledged
-//! before it is durable.
+//! The thread processes all queued inputs as one batch, persists their effects in a single write,
+//! and only then sends the replies. Many actions therefore share one disk sync, and no action is
+//! acknowledged before it is durable.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -30,7 +30,8 @@ const INPUT_CAPACITY: usize = 1_024;
 
 const TICK_INTERVAL: Duration = Duration::from_secs(1);
 
-/// How long a batch may keep losing write conflicts before the host treats it as a store failure.
+/// How long we keep retrying a batch that conflicts with other hosts' writes. After that, we treat
+/// the conflict as a store failure.
 const CONFLICT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The delay before each attempt to reload the rooms after a store failure.
@@ -88,7 +89,8 @@ impl HostHandle {
         Ok(Self { inputs, outage, is_shared })
     }
 
-    /// Returns whether other hosts serve the same rooms, which implies a load balancer.
+    /// Returns whether other hosts can serve the same rooms. If so, we assume that the hosts are
+    /// behind a load balancer.
     pub fn is_shared(&self) -> bool {
         self.is_shared
     }
@@ -98,8 +100,8 @@ impl HostHandle {
         *self.outage.borrow()
     }
 
-    /// Registers a new connection. Returns its id and its outgoing queue, which ends when the
-    /// connection should be closed.
+    /// Registers a new connection. Returns its ID and its queue of outgoing messages. The host
+    /// closes the queue when it wants the connection closed.
     pub async fn connect(&self, wants_journal: bool) -> (PageId, mpsc::Receiver<Arc<str>>) {
         static NEXT_PAGE: AtomicU64 = AtomicU64::new(0);
         let page = PageId(NEXT_PAGE.fetch_add(1, Ordering::Relaxed));
@@ -131,7 +133,7 @@ struct HostThread {
     inputs: mpsc::Receiver<Input>,
     queues: Queues,
     outage: watch::Sender<Option<Outage>>,
-    /// The number of rooms that was last logged.
+    /// The room count that we most recently logged.
     logged_rooms: usize,
 }
 
@@ -158,8 +160,8 @@ impl HostThread {
     }
 
     async fn process(&mut self, batch: &[Input]) -> Result<()> {
-        // A connecting page may have been on another host and seen newer entries, so read the other
-        // hosts' writes first.
+        // A page that is connecting may have come from another host, where it saw entries that we
+        // do not have yet. We therefore read the other hosts' writes first.
         if batch.iter().any(is_greeting) {
             self.store.catch_up(&mut self.host).await?;
         }
@@ -180,7 +182,7 @@ impl HostThread {
     }
 
     /// Runs `change` and persists its effects. If another host wrote to one of the same rooms
-    /// first, rolls back, applies that host's writes and runs `change` again.
+    /// first, we roll back, apply that host's writes and run `change` again.
     async fn commit(&mut self, change: impl Fn(&mut RoomHost, &mut Queues)) -> Result<()> {
         let start = Instant::now();
         loop {
@@ -201,8 +203,8 @@ impl HostThread {
         }
     }
 
-    /// Handles a store failure. The host's memory may now differ from the store, so this
-    /// disconnects every page and rejects new ones until the rooms have been reloaded. Pages then
+    /// Handles a store failure. The rooms in memory may no longer match the store, so we disconnect
+    /// every page and reject new connections until the rooms have been reloaded. Pages then
     /// reconnect and retry their unacknowledged actions.
     async fn recover(&mut self, mut error: anyhow::Error) {
         let mut logged = String::new();
@@ -243,8 +245,8 @@ impl HostThread {
     }
 }
 
-/// Formats an error and its causes. Skips causes that are already included, because async-nats
-/// repeats them in its own messages.
+/// Formats an error and its causes. An `async-nats` error already quotes its cause, so we skip any
+/// cause that appears earlier in the text.
 fn describe(error: &anyhow::Error) -> String {
     error.chain().skip(1).fold(error.to_string(), |text, cause| {
         let cause = cause.to_string();

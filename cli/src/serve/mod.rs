@@ -79,14 +79,15 @@ store. Otherwise it runs until it is stopped. Rooms survive a restart.";
 /// The web app's files, embedded by `cli/build.rs`.
 const EMBEDDED_APP: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
-/// The open file limit to request. Each connection needs a file descriptor, and the usual default
-/// is only 1,024.
+/// The limit on open files that we request from the operating system. Each connection needs a file
+/// descriptor, and the usual default is only 1,024.
 const MAX_OPEN_FILES: u64 = 1 << 16;
 
 /// Runs the server until the process is stopped.
 ///
 /// # Errors
-/// Fails if it cannot bind the port, or cannot read the web app, the certificate or the room store.
+/// Fails if the server cannot bind the port, or cannot read the web app, the certificate or the
+/// room store.
 pub fn run(arguments: &ServeArguments) -> Result<ExitCode> {
     let site = match &arguments.dir {
         Some(directory) => read_site(directory)?,
@@ -135,7 +136,7 @@ async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
     match listener::run(socket, tls, Files::new(site, link_url.as_deref()), host).await {}
 }
 
-/// Opens the room store, and returns it with a name for messages.
+/// Opens the room store, and returns it along with the name to show in the startup banner.
 async fn open_store(arguments: &ServeArguments) -> Result<(Store, String)> {
     if let Some(urls) = &arguments.nats {
         return Ok((Store::connect_nats(urls).await?, "NATS".to_owned()));
@@ -155,7 +156,8 @@ async fn bind(arguments: &ServeArguments) -> Result<TcpListener> {
     })
 }
 
-/// Returns the lines that announce the server. Scripts read the local URL from the first one.
+/// Returns the lines to print at startup. Scripts that launch the server read the local URL from
+/// the first line.
 fn banner(
     arguments: &ServeArguments,
     local_url: &str,

@@ -24,8 +24,8 @@ pub fn default_path() -> Result<PathBuf> {
     Ok(dir.join(FILE_NAME))
 }
 
-/// Checks whether the current directory is writable by creating a file in it. Permission bits would
-/// not reveal ACLs or a read-only mount.
+/// Tries to create a file in the current directory, and returns whether that worked. Checking the
+/// permission bits instead would miss ACLs and read-only mounts.
 fn is_current_directory_writable() -> bool {
     let probe = format!(".{FILE_NAME}-{}", process::id());
     let is_writable = fs::File::create_new(&probe).is_ok();

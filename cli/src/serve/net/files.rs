@@ -9,7 +9,7 @@ use static_site::{Site, SiteFile};
 pub const NO_APP: &str = "This binary does not include the web app, so it serves rooms only. Use a \
                           release build, or run `cargo xtask dist` and pass `--dir dist`.";
 
-/// The response header from which the page learns the address to use in links.
+/// The response header that gives the web app the address to use in links.
 const ADDRESS_HEADER: &str = "raft-workshop-address";
 
 /// The web app's files.
@@ -19,7 +19,8 @@ pub struct Files {
 }
 
 impl Files {
-    /// Serves `site`. `address` is the URL at which other devices reach it, if that is known.
+    /// Creates a file server for `site`. If known, `address` is the URL that other devices use to
+    /// reach the site.
     pub fn new(site: Site, address: Option<&str>) -> Self {
         Self { site, address: address.and_then(|address| address.parse().ok()) }
     }

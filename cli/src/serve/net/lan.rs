@@ -6,8 +6,8 @@ use std::str::FromStr;
 
 use qrcodegen::{QrCode, QrCodeEcc};
 
-/// The destinations whose routes are looked up to find this machine's address: one public address,
-/// and one in each private range.
+/// Sample destinations: one public address and one in each private range. To find this machine's
+/// address, we ask the operating system which source address it would use to reach them.
 const ROUTE_PROBES: [Ipv4Addr; 4] = [
     Ipv4Addr::new(192, 0, 2, 1),
     Ipv4Addr::new(192, 168, 0, 1),
@@ -25,7 +25,7 @@ pub enum PublicAddress {
 }
 
 impl PublicAddress {
-    /// Returns the URL of the page, given the server's scheme and port.
+    /// Returns the URL of the web app, given the server's scheme and port.
     pub fn url(&self, scheme: &str, port: u16) -> String {
         match self {
             Self::Host(host) if host.contains(':') => format!("{scheme}://{host}/"),
@@ -83,7 +83,8 @@ pub fn qr_code(address: &str) -> String {
     for y in range.clone().step_by(2) {
         lines += "\x1b[30;107m";
         for x in range.clone() {
-            // Each line of text holds two rows of QR modules. Modules in the border are white.
+            // Each line of text holds two rows of modules (the squares of a QR code). Modules in
+            // the border are white.
             lines.push(match (code.get_module(x, y), code.get_module(x, y + 1)) {
                 (true, true) => '█',
                 (true, false) => '▀',

@@ -1,7 +1,7 @@
 //! Accepts connections and routes their HTTP requests.
 //!
-//! This drives hyper directly because `axum::serve` gives hyper no timer, and without one hyper
-//! never times out idle connections.
+//! We use `hyper` directly because it needs a timer to close idle connections, and `axum::serve`
+//! does not give it one.
 
 use std::convert::Infallible;
 use std::net::IpAddr;
@@ -36,8 +36,8 @@ const TLS_HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The time allowed for a request's headers to arrive, including the idle time before them.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// The longest that a connection may last without becoming a WebSocket. This disconnects clients
-/// that stop reading a response.
+/// The maximum lifetime of a connection that is not upgraded to a WebSocket. This limit disconnects
+/// clients that stop reading a response.
 const MAX_HTTP_LIFETIME: Duration = Duration::from_secs(600);
 
 /// Loads a certificate chain and its private key.

@@ -1,6 +1,6 @@
 //! Relays messages between the room host and the WebSocket of one page (browser tab).
 //!
-//! This uses tungstenite directly because axum's wrapper cannot send a message in fragments.
+//! We use `tungstenite` directly because axum's wrapper cannot send a message in fragments.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -31,23 +31,24 @@ use tokio_tungstenite::tungstenite::{Error, Message};
 use super::files::error_response;
 use crate::serve::host::HostHandle;
 
-/// The time allowed for a page's first message, which opens or enters a room.
+/// How long we wait for a page's first message, in which it asks to create or join a room.
 const GREETING_TIMEOUT: Duration = Duration::from_secs(15);
 
 const PING_INTERVAL: Duration = Duration::from_secs(20);
 
-/// The time after which a page that has sent nothing, not even a pong, is disconnected.
+/// We disconnect a page if it sends nothing for this long, not even a pong.
 const READ_TIMEOUT: Duration = Duration::from_secs(50);
 
-/// The time after which a page that has stopped reading is disconnected.
+/// We disconnect a page if a write blocks for this long, which means that the page has stopped
+/// reading.
 const WRITE_TIMEOUT: Duration = READ_TIMEOUT;
 
-/// The time that a page gets to read the close frame.
+/// How long we keep the socket open so that the page can read our close frame.
 const LINGER: Duration = Duration::from_secs(5);
 
-/// The size of the read buffer and of outgoing fragments. tungstenite copies each frame into a
-/// per-connection buffer that never shrinks, so sending a snapshot as one frame would tie up that
-/// much memory for as long as the page stays connected.
+/// The size of the read buffer, and also the maximum size of an outgoing fragment. `tungstenite`
+/// copies each frame into a per-connection buffer that never shrinks. If we sent a room snapshot as
+/// one frame, that buffer would stay as large as the snapshot until the page disconnected.
 const BUFFER_BYTES: usize = 4 << 10;
 
 /// Answers a WebSocket handshake and starts relaying the connection's messages.
@@ -78,9 +79,9 @@ pub fn upgrade(mut request: Request<Incoming>, peer: IpAddr, host: &HostHandle) 
     response
 }
 
-/// Returns whether the request comes from one of this host's own pages. Without this check, any web
-/// site could reach a private host through a visitor's browser. Clients other than browsers send no
-/// origin and are allowed.
+/// Returns whether the request comes from a web page that this host served. Without this check, any
+/// web site could reach a private host through a visitor's browser. Clients other than browsers
+/// send no origin and are allowed.
 fn is_same_origin(headers: &HeaderMap) -> bool {
     let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let Some(origin) = text(ORIGIN.as_str()) else { return true };
@@ -113,8 +114,8 @@ impl Connection {
         let _ = time::timeout(LINGER, self.close(reason)).await;
     }
 
-    /// Relays messages until either side ends the connection. Returns the reason to send to the
-    /// page.
+    /// Relays messages until either side ends the connection. Returns the close frame, if any, that
+    /// tells the page why.
     async fn relay(
         &mut self,
         mut outgoing: mpsc::Receiver<Arc<str>>,
@@ -127,7 +128,8 @@ impl Connection {
         let mut has_greeted = false;
         loop {
             tokio::select! {
-                // Poll in order, so that a pending message is read before the deadline can fire.
+                // Poll the branches from top to bottom, so that we read any pending message before
+                // we check the deadline.
                 biased;
                 _ = heartbeats.tick(), if self.sends_heartbeats => self.send_text(HEARTBEAT).await?,
                 _ = pings.tick() => self.send(Message::Ping(Bytes::new())).await?,

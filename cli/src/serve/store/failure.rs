@@ -7,7 +7,7 @@ use room::{Outage, RoomHost};
 
 use crate::output::print_diagnostic;
 
-/// Returns the outage to report to connected browsers for a store error.
+/// Converts a store error into the kind of outage that we report to connected browsers.
 pub fn classify(error: &anyhow::Error) -> Outage {
     let is_full = error.chain().any(|cause| {
         is_disk_full(cause.downcast_ref()) || cause.downcast_ref().is_some_and(is_stream_full)

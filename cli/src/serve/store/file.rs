@@ -16,43 +16,45 @@ use crate::serve::clock::now_ms;
 /// The current file format. Format 1 has the same room tables but no [`META`] table.
 const FORMAT: u64 = 2;
 
-/// Each room's latest snapshot, by code.
+/// Each room's latest snapshot, keyed by room code.
 const ROOMS: TableDefinition<&str, &str> = TableDefinition::new("rooms");
 
-/// The entries after each snapshot, by room code and entry number.
+/// The log entries that follow each room's snapshot, keyed by room code and entry number.
 const ENTRIES: TableDefinition<(&str, u64), &str> = TableDefinition::new("entries");
 
 const META: TableDefinition<&str, u64> = TableDefinition::new("meta");
 
-/// The [`META`] key of the file format.
+/// The [`META`] key under which the file's format version is stored.
 const FORMAT_KEY: &str = "format";
 
-/// The [`META`] key that marks the file for a rewrite, because its free pages may still contain
-/// data from a deleted room.
+/// The [`META`] key that is set when the file needs to be rewritten because its free database pages
+/// may still contain data from a deleted room.
 const NEEDS_ERASE_KEY: &str = "needs-erase";
 
 /// A scratch table for [`check_writable`].
 const PROBE: TableDefinition<(), &[u8]> = TableDefinition::new("probe");
 
 /// The size of the test write that is made after a failure. It is several times the size of the
-/// largest action, so that the host does not resume on a nearly full disk and fail again at once.
+/// largest action. With a smaller test, the host could resume on a nearly full disk and immediately
+/// fail again.
 const PROBE_BYTES: usize = 256 << 10;
 
 /// The cache can be small because the host keeps every room in memory.
 const CACHE_BYTES: usize = 8 << 20;
 
 /// The pause between two rewrites of the file, as a multiple of the last rewrite's duration.
-/// Rewriting blocks the host, so it must take only a small fraction of the time.
+/// Rewriting blocks the host, so the host must spend only a small fraction of its time on it.
 const ERASE_PAUSE_FACTOR: u32 = 10;
 
 const ERASE_RETRY_DELAY: Duration = Duration::from_secs(60);
 
-/// Rooms in a local file.
+/// A store that keeps rooms in a local file.
 pub struct FileStore {
-    /// The file's path with symbolic links resolved, so that a rewrite replaces the file itself.
+    /// The file's path with symbolic links resolved, so that a rewrite replaces the actual file and
+    /// not a link to it.
     path: PathBuf,
-    /// The open database, or `None` after a failed write, because redb rejects all further use of a
-    /// handle after an I/O error.
+    /// The open database, or `None` after a failed write. Once an I/O error has occurred, redb
+    /// rejects all further use of the handle.
     database: Option<Database>,
     needs_erase: bool,
     next_erase: Instant,
@@ -101,7 +103,7 @@ impl FileStore {
     }
 
     /// Erases the leftover data of deleted rooms from the file. redb frees pages without
-    /// overwriting them, so this copies the live rooms to a new file and renames it over the old
+    /// overwriting them, so we copy the remaining rooms to a new file and rename it over the old
     /// one.
     pub fn erase_deleted_rooms(&mut self) {
         let start = Instant::now();
@@ -129,7 +131,8 @@ impl FileStore {
     }
 }
 
-/// Converts a redb error, exposing any I/O error so that a full disk can be recognized.
+/// Converts a redb error. If it wraps an I/O error, we return the inner error so that callers can
+/// recognize a full disk.
 fn convert_error(error: impl Into<redb::Error>) -> anyhow::Error {
     match error.into() {
         redb::Error::Io(error) => error.into(),
@@ -149,8 +152,8 @@ fn open_database(path: &Path) -> Result<Database> {
     Database::builder().set_cache_size(CACHE_BYTES).create(path).map_err(convert_error)
 }
 
-/// Brings a database to the current format. Returns whether it may still contain data from deleted
-/// rooms.
+/// Upgrades a database to the current format. Returns whether it may still contain data from
+/// deleted rooms.
 fn migrate(database: &Database, path: &Path) -> Result<bool> {
     let transaction = database.begin_write().map_err(convert_error)?;
     let has_tables = transaction.list_tables().map_err(convert_error)?.next().is_some();
@@ -163,7 +166,7 @@ fn migrate(database: &Database, path: &Path) -> Result<bool> {
         );
         return Ok(read_meta(&transaction, NEEDS_ERASE_KEY).map_err(convert_error)?.is_some());
     }
-    // Format 1 never erased ended rooms, and its files were created world-readable.
+    // A format 1 file may still contain data from deleted rooms, and it was created world-readable.
     initialize(&transaction, has_tables).map_err(convert_error)?;
     transaction.commit().map_err(convert_error)?;
     if let Err(error) = restrict_to_owner(path) {
@@ -247,9 +250,9 @@ fn check_writable(database: &Database) -> Result<(), redb::Error> {
     Ok(transaction.commit()?)
 }
 
-/// Copies a database to `temporary` and renames that to `path`. A crash at any point leaves a
-/// complete file at `path`. The copy is locked before it is renamed, so no other host can open it
-/// in between.
+/// Copies a database to `temporary` and then renames the copy to `path`. A crash at any point
+/// leaves a complete file at `path`. The copy is locked before it is renamed, so no other host can
+/// open it in between.
 fn rewrite(source: &Database, temporary: &Path, path: &Path) -> Result<Database> {
     match fs::remove_file(temporary) {
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),

@@ -42,8 +42,8 @@ impl Store {
         matches!(self, Self::Nats(_))
     }
 
-    /// Builds a host from the stored rooms, skipping any that are unreadable. Call it again to
-    /// recover after any other method has failed.
+    /// Builds a host from the stored rooms, skipping any that are unreadable. If any other method
+    /// fails, call this one again to recover.
     ///
     /// # Errors
     /// Fails if the store as a whole is unavailable.
@@ -60,7 +60,7 @@ impl Store {
     /// which case the caller must roll back. Either way, call [`Store::apply_pending`] next.
     ///
     /// # Errors
-    /// After an error, it is unknown which of the records were stored.
+    /// Fails if the store cannot be written. The caller then cannot know which records were stored.
     pub async fn save(&mut self, records: &[ToKeep]) -> Result<bool> {
         match self {
             _ if records.is_empty() => Ok(true),
@@ -69,7 +69,7 @@ impl Store {
         }
     }
 
-    /// Applies the writes by other hosts that were read during [`Store::save`].
+    /// Applies any writes from other hosts that [`Store::save`] came across.
     pub fn apply_pending(&mut self, host: &mut RoomHost) {
         if let Self::Nats(store) = self {
             store.apply_pending(host);
@@ -87,7 +87,7 @@ impl Store {
         }
     }
 
-    /// Waits for a notification from another host. This is cancel safe.
+    /// Waits for a notification from another host. This method is cancel safe.
     pub async fn next_event(&mut self) -> Event {
         match self {
             Self::File(_) => future::pending().await,
@@ -98,7 +98,7 @@ impl Store {
     /// Applies a notification from [`Store::next_event`].
     ///
     /// # Errors
-    /// Fails if the write that it announces cannot be read.
+    /// Fails if the notification announces a write that cannot be read.
     pub async fn handle(&mut self, event: Event, host: &mut RoomHost) -> Result<()> {
         match self {
             Self::File(_) => Ok(()),
@@ -106,8 +106,8 @@ impl Store {
         }
     }
 
-    /// Returns the codes of the rooms that need a new snapshot even though they may not have
-    /// changed.
+    /// Returns the codes of the rooms that are due for a new snapshot, whether or not they have
+    /// changed. A snapshot is due for replacement when it is old or uses an earlier format.
     pub fn take_snapshots_due(&mut self) -> Vec<String> {
         match self {
             Self::File(_) => Vec::new(),
