@@ -1,6 +1,6 @@
 //! Parses the URL parameters, such as `?servers=3&seed=42&speed=100`.
 //!
-//! Unknown parameters are ignored, because sites that share links add their own.
+//! Unknown parameters are ignored, because websites often add their own parameters to shared links.
 
 use raft::MAX_SERVERS;
 use text::Language;
@@ -15,12 +15,13 @@ pub struct UrlOptions {
     pub servers: Option<usize>,
     /// The cluster's seed.
     pub seed: Option<u64>,
-    /// The slowdown factor. `speed=auto` is the default and leaves it `None`.
+    /// The slowdown factor. It is `None` for `speed=auto`, which is the default.
     pub slowdown: Option<u32>,
 }
 
-/// Parses the parameters that `value_of` looks up by name. The language and the theme are only
-/// validated, because `index.html` applies them before the WebAssembly module has loaded.
+/// Parses the URL parameters, calling `value_of` to look up each one by name. The language and the
+/// theme are validated but not returned, because `index.html` applies them before the WebAssembly
+/// module has loaded.
 #[must_use]
 pub fn parse_url_options(
     value_of: impl Fn(&str) -> Option<String>,

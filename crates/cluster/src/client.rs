@@ -2,7 +2,7 @@
 //!
 //! By default a client sends its request once, and every request is a distinct command. With
 //! [`Settings::client_retry_us`](crate::Settings::client_retry_us), clients retry and use sessions,
-//! so a command that enters the log twice is applied once.
+//! so a command is applied only once even if it is appended to the log twice.
 
 use raft::{
     ClientId, ClientSession, Effect, EntryId, Index, Input, Micros, Server, ServerId, Value,
@@ -34,8 +34,8 @@ pub(crate) enum Operation {
 pub(crate) struct PendingRequest {
     pub(crate) id: RequestId,
     pub(crate) operation: Operation,
-    /// The server to which the client last sent the request on its own initiative. A retry goes to
-    /// the next server after this one. Redirects do not update this field, or servers with stale
+    /// The server that the client last sent the request to, not counting redirects. A retry goes to
+    /// the next server after this one. If redirects updated this field, servers with stale
     /// information could trap the client in a loop.
     pub(crate) asked: ServerId,
     /// The servers that accepted the request, each with the entry it appended, if any.
@@ -52,7 +52,7 @@ pub(crate) struct PendingRequest {
 pub struct Clients {
     pub(crate) open: Vec<PendingRequest>,
     pub(crate) requests: u64,
-    /// Each client's latest serial number, starting with `C1`.
+    /// Each client's latest serial number. The first element belongs to client `C1`.
     pub(crate) serials: Vec<u32>,
     /// The result of the last read.
     pub(crate) last_read: Option<String>,
@@ -137,8 +137,8 @@ impl Clients {
         self.open.retain(|open| open.id != id);
     }
 
-    /// Completes the requests that a server's step answered or abandoned. Returns the client
-    /// events, and a violation if a read was stale.
+    /// Completes the requests that a server answered or abandoned during one step. Returns the
+    /// resulting client events, along with a violation if a read was stale.
     pub(crate) fn observe(
         &mut self,
         server: &Server,
@@ -188,8 +188,8 @@ impl Clients {
         Some(EventKind::Client(ClientEvent::Answered(server, value)))
     }
 
-    /// Records that a write was acknowledged. If the command is in the log more than once, uses the
-    /// index at which it was first applied.
+    /// Records that a write was acknowledged. If the command is in the log more than once, the
+    /// response is recorded with the index at which the command was first applied.
     pub(crate) fn record_write(
         &mut self,
         server: ServerId,

@@ -31,18 +31,19 @@ pub enum Command {
     Set(Settings),
     /// Gives a server its initial persistent state. Allowed only before the first step.
     Boot(ServerId, Persistent),
-    /// Pauses the clock. Each [`Command::Step`] then delivers the oldest message.
+    /// Pauses the clock. Each [`Command::Step`] then delivers the oldest message in flight.
     Hold,
     /// Resumes the clock. Each [`Command::Step`] then processes the next event in time order.
     Flow,
-    /// Advances the clock to this time and processes all events on the way, even if the clock is
-    /// paused.
+    /// Advances the clock to this time and processes all events that are due by then, even if the
+    /// clock is paused.
     Run(Micros),
     /// Processes exactly one event, such as a delivery, a loss or a timeout.
     Step,
     /// Makes a server's election timer expire now.
     Timeout(ServerId),
-    /// Sets a server's election timer to expire after this duration, unless it is reset first.
+    /// Sets a server's election timer to expire after this duration. The server can still reset the
+    /// timer before then.
     SetTimer(ServerId, Micros),
     /// Makes a leader send heartbeats now.
     Heartbeat(ServerId),
@@ -79,11 +80,11 @@ pub enum Command {
     /// Submits a client read to this server, which serves it even if it is a follower (dissertation
     /// §6.4).
     ReadHere(ServerId),
-    /// Asks the leader to change the voters to this set (§6). Servers that do not exist yet are
-    /// started, provided that they have the next unused IDs.
+    /// Asks the leader to change the voters to this set (§6). Any of these servers that do not
+    /// exist yet are started, provided that their IDs are the next unused ones.
     ChangeMembers(ServerSet),
     /// Asks the leader to add, remove, promote or demote a learner (dissertation §4.2.1). If the
-    /// server does not exist yet, it is started first, provided that it has the next unused ID.
+    /// server does not exist yet, it is started first, provided that its ID is the next unused one.
     ChangeLearner(LearnerChange, ServerId),
     /// Makes a server compact its applied entries into a snapshot (§7).
     TakeSnapshot(ServerId),
@@ -99,7 +100,7 @@ pub enum Command {
     /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
     /// down.
     Wipe(ServerId),
-    /// Fails the server's current disk write, or its next one if none is in progress.
+    /// Makes the server's current disk write fail. If no write is in progress, the next one fails.
     FailWrite(ServerId),
     /// Completes the server's current disk write now.
     FinishWrite(ServerId),

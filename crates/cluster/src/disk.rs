@@ -2,13 +2,14 @@
 //!
 //! Figure 2 requires the term, vote and log to be "updated on stable storage before responding to
 //! RPCs". A server's [`Persistent`] is the in-memory copy of that state, and the copy on disk may
-//! lag behind. A message is sent only once the state it depends on is durable, except that a leader
-//! sends entries while it writes them (dissertation §10.2.1). Only durable state survives a crash.
+//! lag behind. A message is not sent until the state that it depends on is durable. The exception
+//! is that a leader sends entries while it is still writing them to its own disk (dissertation
+//! §10.2.1). Only durable state survives a crash.
 //!
-//! Each disk performs one write at a time, and a write includes every change since the previous
-//! one. A disk can be configured to *lie*: it acknowledges writes immediately, but keeps them in a
-//! volatile cache until that setting is turned off. If writes are instant and no disk lies or
-//! fails, disks are not simulated at all.
+//! Each disk performs one write at a time, and a write includes every change made since the
+//! previous write. A disk can be configured to *lie*: it acknowledges writes immediately, but keeps
+//! them in a volatile cache until that setting is turned off. If writes are instant and no disk
+//! lies or fails, disks are not simulated at all.
 
 use raft::{
     AppendEntriesReply, Index, InstallSnapshotReply, Log, Message, Micros, Persistent, Reason,
@@ -100,9 +101,10 @@ pub(crate) fn common_index(a: &Log, b: &Log) -> Index {
     (start..=end).rev().find(agrees).unwrap_or(start.min(end))
 }
 
-/// Returns whether `persistent` contains everything that `message` depends on: its term, the vote
-/// it grants or claims, and the entries it acknowledges (Figure 2). `persistent` is a state that is
-/// on disk or being written, and `current` is the sender's in-memory state.
+/// Returns whether `persistent` contains everything that `message` depends on (Figure 2). That
+/// means the message's term, any entries that it acknowledges, and the sender's vote if the message
+/// grants or requests a vote. `persistent` is a state that is on disk or being written, and
+/// `current` is the sender's in-memory state.
 pub(crate) fn covers_message(
     persistent: &Persistent,
     current: &Persistent,
@@ -136,7 +138,8 @@ impl Disks {
         Self { disks: nodes.iter().map(Disk::of).collect(), random }
     }
 
-    /// Returns the next write to complete on a running server, and its time.
+    /// Finds the write that will complete next among the running servers. Returns its completion
+    /// time and its server.
     pub(crate) fn next_write(&self, nodes: &[Node]) -> Option<(Micros, ServerId)> {
         let running = nodes.iter().zip(&self.disks).filter(|(node, _)| node.is_up());
         running.filter_map(|(node, disk)| Some((disk.write.as_ref()?.1, node.id()))).min()

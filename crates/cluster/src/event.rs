@@ -44,7 +44,8 @@ pub enum EventKind {
 pub enum ServerEvent {
     /// A timer expired.
     TimedOut(ServerId, Timer),
-    /// A step had an effect. Outgoing messages are reported as [`NetworkEvent::Sent`] instead.
+    /// One of the server's steps had an effect. Outgoing messages are reported as
+    /// [`NetworkEvent::Sent`] instead.
     Acted(ServerId, raft::StepEvent),
     /// The server's disk started, finished or lost a write.
     Disk(ServerId, DiskNews),
@@ -91,7 +92,7 @@ pub enum ClientEvent {
     Asked(ServerId, Value),
     /// The first server redirected the client to the second.
     SentOn(ServerId, ServerId, Value),
-    /// The server could not redirect the client because it knows no leader.
+    /// The server could not redirect the client because it does not know who the leader is.
     NoLeaderKnown(ServerId, Value),
     /// The server acknowledged that the command is committed and applied.
     Answered(ServerId, Value),
@@ -151,7 +152,7 @@ pub enum OperatorEvent {
     /// One server's write latency was set. `None` means that it reverted to the cluster-wide
     /// setting.
     DiskSet(ServerId, Option<(Micros, Micros)>),
-    /// A split vote is being forced in this term, between these candidates.
+    /// An operator is forcing a split vote between these candidates in this term.
     SplittingVote(Term, ServerSet),
     /// A forced split vote succeeded: this term ended without a leader.
     VoteSplit(Term),
@@ -164,9 +165,9 @@ pub enum ReadNews {
     Asked,
     /// The server redirected the client to the given leader.
     SentOn(ServerId),
-    /// The server could not redirect the client because it knows no leader.
+    /// The server could not redirect the client because it does not know who the leader is.
     NoLeaderKnown,
-    /// The server returned these concatenated values.
+    /// The server returned these values, concatenated into one string.
     Answered(String),
     /// The server returned these stale values, which violates linearizability.
     Stale(String),

@@ -1,6 +1,7 @@
-//! Handles [`SeatAction`]. A *seat* is a server that the user plays. When an input reaches it, a
-//! *prompt* asks the user how the server responds, and a *verdict* then shows the graded answers. A
-//! prompt may suspend a script or lesson line, which resumes after the verdict.
+//! Handles [`SeatAction`]. A *seat* is a server whose role the user takes on. When an input, such
+//! as a message, reaches that server, a *prompt* asks the user how the server responds. A *verdict*
+//! then shows the graded answers. A prompt can appear in the middle of a line of a script or
+//! lesson. The line is then suspended, and it resumes after the verdict.
 
 use std::rc::Rc;
 
@@ -33,7 +34,7 @@ pub(super) fn handle(state: &mut AppState, action: SeatAction) -> Outcome {
     Ok(())
 }
 
-/// Grades the answers and delivers the input, provided that every question is answered.
+/// Grades the answers and delivers the input. Does nothing if any question is unanswered.
 fn answer(state: &mut AppState) -> Outcome {
     let Some(answers) = state.playback.prompt().and_then(|prompt| prompt.complete()) else {
         return Ok(());
@@ -104,7 +105,8 @@ fn dismiss_verdict(state: &mut AppState) -> Outcome {
     resume_line(state, &verdict).map(drop)
 }
 
-/// Resumes the suspended line that the verdict holds. Returns whether a line was resumed.
+/// Resumes the script or lesson line that was suspended for this verdict's prompt. Returns whether
+/// a line was resumed.
 fn resume_line(state: &mut AppState, verdict: &Verdict) -> Result<bool, Notice> {
     match verdict.unfinished_line().filter(|it| line::can_resume(state, it)) {
         Some(rest) => line::play(state, rest.clone()).map(|()| true),
@@ -112,7 +114,8 @@ fn resume_line(state: &mut AppState, verdict: &Verdict) -> Result<bool, Notice> 
     }
 }
 
-/// Delivers the last message again, this time with the user's wrong reply.
+/// Goes back and delivers the last message again. This time the server sends the wrong reply that
+/// the user chose.
 fn deviate(state: &mut AppState) -> Outcome {
     let verdict = state.seats.take_current_verdict(&state.timeline);
     let Some((deviation, verdict)) = verdict.and_then(|it| Some((it.deviation()?, it))) else {
@@ -166,8 +169,10 @@ pub(super) fn step(state: &mut AppState) -> Result<bool, Notice> {
 }
 
 /// Handles the Back button while a prompt or verdict is shown. From a verdict, it reopens the
-/// prompt. From a prompt, it goes to the previous prompt in the same line, or else to just before
-/// the input was delivered. Returns `false` if the caller should go back an ordinary step instead.
+/// prompt. From a prompt, it goes to the previous prompt in the same script or lesson line, or to
+/// the start of the line if there is no such prompt. A prompt that is not part of a line is simply
+/// closed, and its input is not delivered. Returns `false` if the caller should go back one
+/// ordinary step instead.
 pub(super) fn back(state: &mut AppState) -> bool {
     if let Some((prompt, _)) = take_prompt(state) {
         if let Some(suspended) = prompt.line() {

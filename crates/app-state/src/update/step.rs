@@ -13,7 +13,7 @@ use crate::line::{LineReplay, LineSource};
 use crate::playback::PendingStep;
 use crate::state::AppState;
 
-/// Animates a step, or executes it at once if there is nothing to animate.
+/// Animates a step, or executes it immediately if there is nothing to animate.
 pub(super) fn start(
     state: &mut AppState,
     step: &PendingStep,
@@ -30,13 +30,13 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
         PendingStep::Command(command) => execute_undoable(state, command),
         PendingStep::Line => play_script_line(state),
         PendingStep::Recorded => replay_step(state),
-        // The delivery has just been animated and needs no replay.
+        // The delivery has just been animated, so don't animate it again.
         PendingStep::Lesson => without_animation(state, lesson_steps::play_next),
     }
 }
 
-/// Plays the script's next line. If the line fails partway, its earlier commands are not rolled
-/// back.
+/// Runs the script's next line. If the line fails partway through, the commands that it has already
+/// executed are not rolled back.
 fn play_script_line(state: &mut AppState) -> Outcome {
     let Some(mut program) = state.timeline.program().cloned() else {
         return Ok(());
@@ -46,7 +46,8 @@ fn play_script_line(state: &mut AppState) -> Outcome {
     line::play(state, LineReplay::new(played, state.timeline.cursor(), source))
 }
 
-/// Executes the step whose animation has ended. A stale `number` is ignored.
+/// Executes the step whose animation has ended. Does nothing if `number` does not identify the
+/// current animation.
 pub(super) fn animation_ended(state: &mut AppState, number: u64) -> Outcome {
     if state.playback.animation().is_none_or(|animation| animation.number != number) {
         return Ok(());
@@ -63,16 +64,16 @@ pub(crate) fn finish_animation(state: &mut AppState) {
         // The step was valid when its animation started, and nothing has happened since.
         let _ = perform(state, &step);
         if matches!(step, PendingStep::Command(_)) {
-            // Ignoring an error is safe: if the lesson cannot continue, its next step reports the
-            // error.
+            // Ignoring an error is safe: if the lesson cannot continue, its next step will report
+            // the error.
             let _ = lesson_steps::recognize(state, Some(position));
         }
     }
     line::finish_replay(state);
 }
 
-/// Finishes any animation and executes a user's command. If the command reaches a server that the
-/// user plays, opens a prompt instead.
+/// Finishes any animation and executes a user's command. If the user has taken on the role of the
+/// server that would handle the command, this opens a prompt instead of executing the command.
 pub(super) fn submit(state: &mut AppState, command: &Command) -> Outcome {
     finish_animation(state);
     if prompt_before(state, command, false) { Ok(()) } else { execute_undoable(state, command) }

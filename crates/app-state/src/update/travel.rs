@@ -15,7 +15,9 @@ use crate::playback::PendingStep;
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
 
-/// Pauses and takes one step: the next recorded one, the script's next line, or the next event.
+/// Pauses and takes one step. If playback was already paused and a deliverable message is selected,
+/// the step delivers that message. Otherwise it replays the next recorded step, runs the script's
+/// next line, or processes the next event, in that order of preference.
 pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     if seat::step(state)? {
         return Ok(());
@@ -40,8 +42,8 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     step::start(state, &PendingStep::Command(Command::Step), until, message)
 }
 
-/// Pauses and goes back by one recorded step or one script line. If messages are being held, they
-/// stay held.
+/// Pauses and goes back by one recorded step or one script line. If the cluster is in hold mode,
+/// where messages wait to be delivered manually, it stays in that mode.
 pub(super) fn step_back(state: &mut AppState) -> Outcome {
     state.playback.pause();
     if cancel_animation(state).is_some() || seat::back(state) {

@@ -55,7 +55,7 @@ fn toggle_panel(state: &mut AppState, panel: Panel) {
             }
             state.playback.pause_for_sharing();
         }
-        // These panels are unrelated to the run, so pause it until the user returns.
+        // These panels are unrelated to the run, so pause the run while the user is busy with them.
         Some(Panel::Props | Panel::Exam | Panel::Experiment) if state.is_playing() => {
             state.playback.pause();
         }
@@ -63,7 +63,7 @@ fn toggle_panel(state: &mut AppState, panel: Panel) {
     }
 }
 
-/// Restarts a clock that was paused for the Share panel, once that panel is closed.
+/// Restarts the clock after the Share panel closes, if opening the panel had paused it.
 pub(super) fn end_sharing(state: &mut AppState) {
     if !state.ui.is_open(Panel::Share) {
         state.playback.end_sharing(state.timeline.cluster());

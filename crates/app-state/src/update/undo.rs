@@ -1,4 +1,4 @@
-//! Applies the entries of the undo stack.
+//! Applies entries from the undo and redo stacks.
 
 use std::mem;
 use std::rc::Rc;
@@ -56,7 +56,7 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     let current = state.snapshot();
     let mut earlier = state.clone();
     lesson::step_back(&mut earlier)?;
-    // Going back into the previous lesson opens that lesson, which must not add an undo entry.
+    // Going back may open the previous lesson. That must not add an undo entry.
     earlier.undo.restore_pending(&state.undo);
     let target = earlier.lessons.reading().map(Reading::lesson_position);
     let moves = current.choices.lesson_position() != target;
@@ -69,7 +69,7 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     }
     *state = earlier;
     if was_last_change {
-        // The prompt is open again, so its answer can no longer be undone.
+        // The prompt is open again, so there is no longer an answer to undo.
         state.undo.pop(Direction::Undo);
     } else if moves {
         let change = Change::Move(undo_point_for(state, current));
@@ -91,7 +91,8 @@ fn apply_next(state: &mut AppState, from: Direction) -> Option<UndoLabel> {
     }
 }
 
-/// Applies a change and returns its inverse, or `None` if its branch is gone.
+/// Applies a change and returns its inverse. Returns `None` if the change refers to a branch that
+/// no longer exists.
 fn apply(state: &mut AppState, change: Change<AppState>) -> Option<Change<AppState>> {
     let timeline = &mut state.timeline;
     Some(match change {
@@ -137,7 +138,7 @@ fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<UndoPoint>> {
     Some(inverse)
 }
 
-/// Returns the undo point that restores `earlier` from the current state.
+/// Returns an undo point that leads from the current state back to `earlier`.
 fn undo_point_for(state: &AppState, earlier: Snapshot) -> Box<UndoPoint> {
     let Snapshot { cursor, is_detached: forks, choices: before } = earlier;
     Box::new(UndoPoint { cursor, forks, before, after: state.choices() })

@@ -1,10 +1,10 @@
 //! Detects whether a run would have behaved differently under version 2 of the simulator's rules. A
-//! *correction* is a change in behavior made since that version. They are listed in
+//! *correction* is a change in behavior made since that version. The corrections are listed in
 //! `docs/compatibility.md`.
 //!
 //! Runs saved under version 2 have no checksum of their outcome, so this check is the only way to
-//! warn the user that a replay may differ from the recording. When in doubt, it warns. It only
-//! observes the run and never affects it.
+//! warn the user that a replay may differ from the recording. When in doubt, we warn. The check
+//! only observes the run and never affects it.
 
 use raft::{
     Config, Effect, Input, MAX_SERVERS, Message, MessageKind, Micros, Reason, Rule, Server,
@@ -16,7 +16,8 @@ use raft::{
 pub(crate) struct Corrections {
     triggered: bool,
     /// For each server, the latest term in which an operator triggered an election that was not
-    /// marked as forced. Version 2 would have marked it, overriding leader stickiness.
+    /// marked as forced. Version 2 would have marked that election as forced, which overrides
+    /// leader stickiness.
     unforced_terms: [Term; MAX_SERVERS],
     /// The servers that timed out while honoring a lease. Under version 2, a timeout made a server
     /// stop honoring the lease.
@@ -34,8 +35,8 @@ impl Corrections {
         *latest = term.max(*latest);
     }
 
-    /// Checks servers that are about to join. Under version 2, the leader reused any replication
-    /// state left over from their earlier membership.
+    /// Checks whether a correction affects the servers that are about to join. Under version 2, the
+    /// leader reused any replication state left over from their earlier membership.
     pub(crate) fn observe_join(&mut self, leader: &Server, servers: ServerSet) {
         let Some(state) = leader.role().as_leader() else { return };
         self.triggered |=
@@ -47,15 +48,15 @@ impl Corrections {
             });
     }
 
-    /// Checks a server whose settings are about to change. Under version 2, reads that were already
-    /// pending could grant a lease under the new settings.
+    /// Checks whether a correction affects a server whose settings are about to change. Under
+    /// version 2, reads that were already pending could grant a lease under the new settings.
     pub(crate) fn observe_settings(&mut self, server: &Server, config: &Config) {
         self.triggered |= config.lease
             && config.lease_duration() != server.config().lease_duration()
             && server.role().as_leader().is_some_and(|leader| !leader.reads.is_empty());
     }
 
-    /// Checks a server after one of its steps.
+    /// Checks whether a correction affected the step that a server has just taken.
     #[inline]
     pub(crate) fn observe_step(
         &mut self,
@@ -86,7 +87,8 @@ impl Corrections {
     }
 }
 
-/// Returns whether version 2 could have acted on this rejection of a stale request.
+/// Returns whether the leader could have acted on this reply under version 2. The reply rejects a
+/// stale request, so the current version ignores it.
 fn would_have_counted(leader: &Server, from: ServerId, kind: MessageKind) -> bool {
     let Some(state) = leader.role().as_leader() else { return false };
     let progress = state.progress[from.slot()];
@@ -100,7 +102,8 @@ fn would_have_counted(leader: &Server, from: ServerId, kind: MessageKind) -> boo
 }
 
 /// Returns whether version 2 could have elected this candidate, which is waiting for a lease to
-/// expire. That is the case if it has just ignored a vote, or if it already has a quorum.
+/// expire. That is the case if the candidate has just ignored a vote, or if it already has a
+/// quorum.
 fn would_have_won(candidate: &Server, events: &[StepEvent]) -> bool {
     let is_vote = |event: &StepEvent| {
         matches!(

@@ -7,17 +7,18 @@
 //! at any point, or never.
 //!
 //! State Machine Safety already guarantees that all servers agree on the order of writes, so only
-//! reads need checking. Each read is compared with a single earlier response: of all responses that
-//! clients had received when the read started, the one with the highest log index. The cost of the
-//! check therefore does not grow with the length of the run.
+//! reads need checking. Each read is compared with a single earlier response. We take the responses
+//! that clients had received when the read started, and pick the one with the highest log index.
+//! The cost of the check therefore does not grow with the length of the run.
 
 use raft::{Index, Micros, Payload, Value};
 
 use super::safety::{ClientAnswer, Safety, Violation};
 
 impl Safety {
-    /// Checks that the read `answer` includes every command that `known` includes. `known` is the
-    /// response with the highest log index that any client had received when the read started.
+    /// Checks that `answer`, the response to a read, reflects every command that `known` reflects.
+    /// `known` is the response with the highest log index that any client had received when the
+    /// read started.
     ///
     /// # Errors
     /// Returns [`Violation::StaleRead`] if the read misses a command.
@@ -49,9 +50,9 @@ impl Safety {
         (after + 1..=up_to).rev().find_map(command)
     }
 
-    /// Infers from the committed entries the response with the highest log index that a client must
-    /// have received. A leader responds as soon as it commits an entry that it created, so this is
-    /// the response for the last entry that was committed in its own term.
+    /// Returns the response with the highest log index that a client must have received, judging by
+    /// the committed entries. A leader responds as soon as it commits an entry that it created. We
+    /// therefore look for the last entry that was created and committed in the same term.
     #[must_use]
     pub fn furthest_answer(&self, at: Micros) -> Option<ClientAnswer> {
         let mut commits = self.committed.iter().enumerate().rev();

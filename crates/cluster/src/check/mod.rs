@@ -1,6 +1,6 @@
-//! The checkers that observe a run. They check the safety properties, linearizability, whether a
-//! handwritten state is reachable, and whether an older version of the simulator would have behaved
-//! differently.
+//! The checkers that observe a run. They check the safety properties and linearizability. They also
+//! determine whether a handwritten state is reachable, and whether an older version of the
+//! simulator would have behaved differently.
 
 mod corrections;
 mod linearizability;

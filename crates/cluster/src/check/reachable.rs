@@ -3,13 +3,13 @@
 //!
 //! Only a term's leader creates entries of that term. Whatever precedes those entries in a log must
 //! therefore be the log that the leader had when it was elected. For each term, the check looks for
-//! a server that could have campaigned with that prefix, and for a majority that could have voted
-//! for it.
+//! a server that could have campaigned with that log, and for a majority that could have voted for
+//! that server.
 //!
 //! The check never rejects a reachable state, because it assumes that anything unknown is possible.
 //! For example, a server with no recorded vote may have voted for any candidate. People who write a
 //! state by hand focus on the logs and often omit the terms, so every server is also assumed to
-//! have seen the term of the newest entry.
+//! have seen the highest term that appears in any log.
 
 use raft::{
     BrokenRules, Configuration, EntryId, Log, Persistent, ServerId, ServerSet, Term, is_up_to_date,
@@ -20,8 +20,8 @@ use crate::node::Node;
 /// The reason no run of Raft can reach a state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unreachable {
-    /// This term's first entry has different predecessors in different logs, so the term had two
-    /// leaders (Election Safety, Figure 3).
+    /// The logs disagree on which entry precedes this term's first entry, so the term must have had
+    /// two leaders (Election Safety, Figure 3).
     TwoLeaders(Term),
     /// This term has entries, but the recorded votes rule out a majority for every candidate
     /// (§5.2).
@@ -29,10 +29,11 @@ pub enum Unreachable {
     /// Every server that could have led this term is missing some of the term's entries, although a
     /// leader never deletes its own entries (Leader Append-Only, Figure 3).
     LeaderLostEntries(Term),
-    /// A majority had more up-to-date logs than the supposed winner of this term (§5.4.1).
+    /// A majority had more up-to-date logs than any server that could have won this term's election
+    /// (§5.4.1).
     LogsAhead(Term),
-    /// This server's vote went to a server that cannot have been a candidate in that term, because
-    /// it did not vote for itself (§5.2).
+    /// This server voted for a server that voted for someone else in the same term. That is
+    /// impossible, because a candidate always votes for itself (§5.2).
     NoSuchCandidate(ServerId),
 }
 
@@ -60,7 +61,7 @@ pub(crate) fn reason_unreachable(nodes: &[Node], broken: BrokenRules) -> Option<
 struct PersistentStates<'a> {
     states: Vec<&'a Persistent>,
     members: ServerSet,
-    /// The term of the newest entry.
+    /// The highest term that appears in any log.
     newest: Term,
 }
 
@@ -116,7 +117,7 @@ impl PersistentStates<'_> {
     }
 
     /// Returns whether `voter` may have voted for `candidate` in `term`. A server only remembers
-    /// the vote of its current term (§5.2).
+    /// how it voted in its current term (§5.2).
     fn may_have_voted(&self, voter: ServerId, candidate: ServerId, term: Term) -> bool {
         let Persistent { current_term, voted_for, .. } = self.of(voter);
         *current_term != term || voted_for.is_none_or(|voted_for| voted_for == candidate)
@@ -130,19 +131,19 @@ impl PersistentStates<'_> {
         last_of(&self.of(leader).log) == last || self.may_have_followed_later(leader, term)
     }
 
-    /// Returns whether the voter's log could have passed the election restriction in this term
-    /// (§5.4.1), given that the candidate's last entry was `base`. A log that is more up-to-date
-    /// than `base` now still qualifies if it could have come from this term's leader or a later
-    /// one.
+    /// Returns whether the election restriction (§5.4.1) could have allowed `voter` to vote in this
+    /// term for a candidate whose last entry was `base`. The voter's log may be more up-to-date
+    /// than that by now. The vote was still possible if the voter could have received its log
+    /// afterward, from this term's leader or a later one.
     fn may_have_been_behind(&self, voter: ServerId, base: EntryId, term: Term) -> bool {
         let last = self.of(voter).log.last();
         last.term >= term || is_up_to_date(base, last) || self.may_have_followed_later(voter, term)
     }
 
     /// Returns whether the server may have received its log from the leader of a later term. That
-    /// is possible in two cases. Either some later term has no surviving entries, so nothing is
-    /// known about its leader's log. Or some log contains this server's entire log as well as an
-    /// entry of a later term.
+    /// is possible in two cases. In the first, some later term has no surviving entries, so we know
+    /// nothing about the log of that term's leader. In the second, some log contains this server's
+    /// entire log as well as an entry from a later term.
     fn may_have_followed_later(&self, server: ServerId, term: Term) -> bool {
         let latest_of = |server: ServerId| self.of(server).current_term.max(self.newest);
         let is_in_later_term = |server: &ServerId| latest_of(*server) > term;
@@ -163,7 +164,7 @@ impl PersistentStates<'_> {
     }
 
     /// Finds a vote for a server that cannot have been a candidate. A candidate always votes for
-    /// itself (§5.2), so a server that voted for someone else in the same term was not one.
+    /// itself (§5.2), so a server that voted for someone else was not a candidate in that term.
     fn vote_for_non_candidate(&self) -> Option<Unreachable> {
         let is_invalid = |voter: &ServerId| {
             let Persistent { current_term, voted_for, .. } = self.of(*voter);

@@ -1,8 +1,8 @@
-//! The safety checker. After every step it checks the five properties of Figure 3 and that no
-//! client command is applied twice (§8). Reads are checked in `linearizability.rs`.
+//! The safety checker. After every step, it checks the five properties in Figure 3. It also checks
+//! that no client command is applied twice (§8). Reads are checked in `linearizability.rs`.
 //!
-//! The checker keeps a copy of each log as a hash chain, in which each *link* is an entry plus a
-//! digest of the log up to that entry. Two logs are equal up to an index if their digests at that
+//! The checker keeps a copy of each log as a hash chain. Each *link* in the chain is an entry plus
+//! a digest of the log up to that entry. Two logs are equal up to an index if their digests at that
 //! index are equal. The cost of checking a step depends on what the step changed, not on the length
 //! of the logs.
 
@@ -24,8 +24,8 @@ pub enum Property {
     ElectionSafety,
     /// A leader never overwrites or deletes entries in its log (§5.3).
     LeaderAppendOnly,
-    /// If two logs contain an entry with the same index and term, they are identical up to it
-    /// (§5.3).
+    /// If two logs contain an entry with the same index and term, the logs are identical up to and
+    /// including that entry (§5.3).
     LogMatching,
     /// If an entry is committed in a term, it is in the logs of the leaders of all later terms
     /// (§5.4).
@@ -33,14 +33,14 @@ pub enum Property {
     /// If a server has applied an entry at an index, no other server applies a different entry at
     /// that index (§5.4.3).
     StateMachineSafety,
-    /// A command from a client with a session is applied once, even if it is retried (§8).
+    /// A command from a client with a session is applied only once, even if it is retried (§8).
     ExactlyOnce,
-    /// Client operations fit one total order that is consistent with real time (§8).
+    /// Client operations can be arranged in one total order that is consistent with real time (§8).
     Linearizability,
 }
 
 impl Property {
-    /// The five properties of Figure 3, in the paper's order.
+    /// The five properties in Figure 3, in the paper's order.
     pub const FIGURE_3: [Self; 5] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -49,7 +49,7 @@ impl Property {
         Self::StateMachineSafety,
     ];
 
-    /// The properties of Figure 3, followed by the two client-visible ones.
+    /// The properties in Figure 3, followed by the two client-visible ones.
     pub const ALL: [Self; 7] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -60,7 +60,8 @@ impl Property {
         Self::Linearizability,
     ];
 
-    /// Returns the property's name in scripts and in the page's `data-property` attribute.
+    /// Returns the name that identifies the property in scripts and in the web page's
+    /// `data-property` attribute.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -109,13 +110,14 @@ pub enum Violation {
         /// The first index that changed.
         index: Index,
     },
-    /// Two logs contain an entry with the same index and term but are not identical up to it.
+    /// Two logs contain an entry with the same index and term, but they differ at or before that
+    /// index.
     LogsDiffer {
         /// The server with the lower ID.
         first: ServerId,
         /// The server with the higher ID.
         second: ServerId,
-        /// The first entry that has the same index and term in both logs although the logs differ.
+        /// The first entry that reveals the violation. It has the same index and term in both logs.
         id: EntryId,
     },
     /// A leader lacks an entry that was committed in an earlier term.
@@ -220,7 +222,7 @@ impl fmt::Display for Violation {
     }
 }
 
-/// Formats a time as transcripts do.
+/// Formats a time in milliseconds, the way it appears in transcripts.
 fn in_ms(at: Micros) -> String {
     format!("{}.{:03}ms", at / 1_000, at % 1_000)
 }
@@ -237,8 +239,8 @@ pub struct DigestedEntry {
 }
 
 impl DigestedEntry {
-    /// Returns a placeholder for the entry at offset `at`, whose content is unknown because only a
-    /// snapshot covers it.
+    /// Returns a placeholder for the entry at offset `at`, whose content is unknown because the
+    /// entry survives only as part of a snapshot.
     fn placeholder(at: usize) -> Self {
         Self { term: 0, payload: Payload::NoOp, digest: at as u64 + 1 }
     }
@@ -305,8 +307,8 @@ impl Safety {
         self.committed.iter().map(|committed| &committed.link.payload)
     }
 
-    /// Iterates over each term's leader and its log at election time. For Leader Completeness,
-    /// later commits are checked against these logs.
+    /// Iterates over the leader of each term, along with the log that it had when it was elected.
+    /// For Leader Completeness, later commits are checked against these logs.
     pub fn elected(&self) -> impl Iterator<Item = (Term, ServerId, &List<DigestedEntry>)> {
         self.elected.iter().map(|(&term, elected)| (term, elected.leader, &elected.chain))
     }
@@ -363,14 +365,16 @@ impl Safety {
         Arc::make_mut(&mut self.elected).insert(term, elected);
     }
 
-    /// Records the log of a server that was given an initial state, replacing the checker's copy.
+    /// Replaces the checker's copy of a server's log after the server has been given an initial
+    /// state.
     pub(crate) fn adopt(&mut self, server: &Server) -> Result<(), Violation> {
         self.chains[server.id().slot()] = Chain::default();
         let log = &server.persistent().log;
         log.iter().try_for_each(|(id, entry)| self.record_entry(server.id(), id, entry.payload))
     }
 
-    /// Records the log that a server has after a crash, which may be shorter or older than before.
+    /// Records a server's log after a crash. The log may be shorter or older than it was before the
+    /// crash.
     ///
     /// # Errors
     /// Fails if the log violates Log Matching.
@@ -392,7 +396,7 @@ impl Safety {
         self.observe_crash(server, log)
     }
 
-    /// Checks the events of one step of a server.
+    /// Checks the events that a server produced in one step.
     pub fn observe(&mut self, server: &Server, events: &[StepEvent]) -> Result<(), Violation> {
         for event in events {
             match event.effect {
@@ -457,7 +461,8 @@ impl Safety {
         }
     }
 
-    /// Checks Election Safety, and Leader Completeness for the entries committed so far.
+    /// Checks Election Safety. Also checks Leader Completeness: the new leader must have the
+    /// entries that were committed in earlier terms.
     fn check_election(&mut self, server: &Server, term: Term) -> Result<(), Violation> {
         let second = server.id();
         if let Some(first) = self.leader_of(term).filter(|&first| first != second) {
@@ -496,7 +501,8 @@ impl Safety {
         };
         let second = server.id();
         match self.applied.get(at) {
-            // Only a forged snapshot can leave a gap before `at`.
+            // Record the entry unless there is a gap before `at`. Only a forged snapshot can leave
+            // such a gap.
             None if at == self.applied.len() => {
                 self.applied.push((second, link));
             }
@@ -517,7 +523,8 @@ impl Safety {
         Ok(())
     }
 
-    /// Checks exactly-once semantics: a command may be applied at only one index, on any server.
+    /// Checks exactly-once semantics: across all servers, a command must be applied at only one
+    /// index.
     fn check_exactly_once(
         &mut self,
         server: ServerId,
@@ -574,7 +581,7 @@ impl Safety {
     }
 }
 
-/// Returns how many of a client's commands have lower serial numbers.
+/// Returns how many of a client's commands have a serial number lower than `serial`.
 fn rank(indexes: &List<(u32, Index)>, serial: u32) -> usize {
     indexes.partition_point(|&(other, _)| other < serial)
 }

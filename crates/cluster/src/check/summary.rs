@@ -1,5 +1,5 @@
-//! A summary of the safety checker's state, which carries over when a new run continues from an
-//! existing one.
+//! A summary of the safety checker's state. The summary is carried over when a new run continues
+//! from an existing one.
 //!
 //! The checker's full record grows with the run, but future checks need only a small part of it.
 //! The checker stores logs as hash chains, which can be rebuilt from the servers' logs. The summary
@@ -21,7 +21,7 @@ pub const MAX_ELECTED: usize = 1_000;
 /// The maximum number of commit ranges in a summary.
 const MAX_COMMITS: usize = 100_000;
 
-/// A summary of the safety checker's record, from which a new run can restore it.
+/// A summary of the safety checker's record, from which a new run can restore the checker.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SafetyAccount {
     /// The leaders of recent terms, ordered by term. At most [`MAX_ELECTED`] are kept.
@@ -77,7 +77,8 @@ fn sent_entries(envelope: &Envelope) -> Option<(EntryId, EntrySource<'_>)> {
     }
 }
 
-/// Returns a chain of placeholders for a snapshot whose entries are no longer known.
+/// Returns a chain of placeholders for the entries that a snapshot covers, for use when those
+/// entries are no longer known.
 fn placeholder_chain(last: EntryId) -> Chain {
     let mut chain = Chain::default();
     if let Some(at) = (last.index as usize).checked_sub(1) {
@@ -158,13 +159,13 @@ impl Safety {
     }
 
     /// Rebuilds the hash chain of every log. Compacted entries are recovered from other logs or
-    /// from messages in flight, and replaced by placeholders if neither has them.
+    /// from messages in flight. Entries that cannot be recovered are replaced by placeholders.
     fn restore_logs(&mut self, nodes: &[Node], envelopes: &[Envelope]) -> Result<(), Violation> {
         let logs = nodes.iter().map(|node| (node.persistent().log.start(), EntrySource::Log(node)));
         let mut sources: Vec<(EntryId, EntrySource<'_>)> =
             logs.chain(envelopes.iter().filter_map(sent_entries)).collect();
-        // Process the sources in order of their first index, so that the entries missing from a
-        // compacted log are already known from another source.
+        // Process the sources in order of their first index, so that by the time we reach a
+        // compacted log, we have seen the sources that can supply its missing entries.
         sources.sort_by_key(|(start, _)| start.index);
         let mut in_flight: Vec<Chain> = Vec::new();
         for (start, source) in sources {

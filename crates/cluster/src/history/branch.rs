@@ -1,10 +1,10 @@
 //! One branch of the history: a recorded run that supports fast seeking.
 //!
-//! A run is a sequence of *moments*, or simulation steps. Each is caused either by an *action* (a
-//! recorded command) or by the passage of time. A *position* is the number of moments before a
-//! point in the run. At regular intervals, the branch stores a copy of the cluster called a
-//! *keyframe*, so that seeking only has to replay from the preceding keyframe. It also collects
-//! *marks*, the notable events that the timeline shows.
+//! A run is a sequence of *moments*, or simulation steps. Each moment is caused either by an
+//! *action* (a recorded command) or by the passage of time. A *position* identifies a point in the
+//! run by the number of moments before it. At regular intervals, the branch stores a copy of the
+//! cluster called a *keyframe*, so that seeking only has to replay from the preceding keyframe. The
+//! branch also collects *marks*, the notable events that the timeline shows.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use super::run::{
 use crate::{Cluster, Command, Event, Mode};
 
 /// The maximum number of keyframes in a branch. When a branch reaches the limit, it drops every
-/// other keyframe.
+/// second keyframe.
 pub const MAX_KEYFRAMES: usize = 512;
 
 /// The initial number of moments between two keyframes.
@@ -270,7 +270,7 @@ impl Branch {
         self.tip = after;
     }
 
-    /// Adds a moment to the branch's length, heartbeat count and marks.
+    /// Updates the branch's length, heartbeat count and marks to account for a new moment.
     fn index_moment(&mut self, after: &Cluster, events: &[Event]) {
         self.len += 1;
         self.heartbeats += events.iter().filter(|event| is_heartbeat(event)).count() as u64;
@@ -313,7 +313,7 @@ impl Branch {
         self.segments.len() > 1
     }
 
-    /// Returns whether the keyframes were dropped from a branch that is long enough to need them.
+    /// Returns whether the branch has dropped its keyframes and is long enough to need them.
     pub(super) fn needs_keyframes(&self) -> bool {
         !self.has_keyframes() && self.len > self.spacing
     }
@@ -347,7 +347,7 @@ impl Branch {
     }
 }
 
-/// Queries.
+/// Methods that query a branch without changing it.
 impl Branch {
     /// Returns the branch's ID.
     #[must_use]
@@ -417,7 +417,8 @@ impl Branch {
         &self.actions
     }
 
-    /// Returns whether the clock was running or paused on reaching `position`.
+    /// Returns the clock mode (running or paused) that was in effect when the run reached
+    /// `position`.
     #[must_use]
     pub fn mode_at(&self, position: u64) -> Mode {
         let before = self.actions.partition_point(|action| action.after < position);
@@ -575,14 +576,15 @@ impl Branch {
         }
     }
 
-    /// Returns what the recording does next at `position`, as a cluster and a command to apply to
-    /// it. If the next moment is an action, the cluster's clock is advanced to the time of that
-    /// action. Otherwise the command is [`Command::Step`].
+    /// Returns the step that was recorded at `position`, in the form of a cluster and a command to
+    /// apply to that cluster. If the next moment is an action, the cluster's clock is advanced to
+    /// the time of that action. Otherwise the command is [`Command::Step`].
     ///
     /// Returns `None` at the end of the branch, or if `cluster` has diverged from the recording. If
-    /// the clock is running both in `cluster` and in the recording, it may have advanced since the
-    /// previous moment. Otherwise, the time and mode of `cluster` must match the recording, either
-    /// just after the previous moment or just before the next one.
+    /// the clock is running both in `cluster` and in the recording, time that has passed since the
+    /// previous moment does not count as diverging. Otherwise, `cluster` must have the time and
+    /// mode that the recording had either just after the previous moment or just before the next
+    /// one.
     #[must_use]
     pub fn follow(&self, position: u64, cluster: &Cluster) -> Option<(Cluster, Command)> {
         if position >= self.len {

@@ -1,7 +1,7 @@
 //! Marks: the notable events of a run, such as elections and crashes, which the timeline shows.
 //!
-//! A *moment* is one step of the simulation, and a *position* is the number of moments before a
-//! point in the run.
+//! A *moment* is one step of the simulation, and a *position* identifies a point in the run by the
+//! number of moments before it.
 
 use raft::{Effect, Index, Micros, Rule, ServerId, ServerSet, Term, Timer};
 
@@ -22,7 +22,7 @@ pub struct Mark {
 /// The kind of event that a [`Mark`] represents.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkKind {
-    /// This term began: a server reached it, and no server had done so before.
+    /// A new term began: a server became the first to reach this term.
     Term(Term),
     /// A server started an election.
     Stood(ServerId, Term),
@@ -62,8 +62,8 @@ pub enum MarkKind {
     Violated(Property),
 }
 
-/// Returns the marks of one moment and updates `highest`, the highest term so far. `after` is the
-/// cluster just after the moment.
+/// Returns the marks that one moment produces, and updates `highest`, the highest term so far.
+/// `after` is the cluster just after the moment.
 pub(super) fn marks(
     position: u64,
     highest: &mut Term,

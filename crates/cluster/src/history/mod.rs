@@ -1,19 +1,19 @@
-//! The history of a session, which lets the user rewind a run and continue it differently. It
-//! consists of branches, each of which is a complete run.
+//! The history of a session, which lets the user rewind a run and take it in a different direction.
+//! The history consists of branches, each of which is a complete run.
 //!
 //! A run consists of its settings and its timed commands ([`Run`]). A [`Branch`] adds keyframes,
 //! which are clones of the cluster that share their unchanged parts. Any point of the run can then
-//! be reached by replaying from the preceding keyframe. A command issued in the past starts a new
-//! branch and leaves the old one intact.
+//! be reached by replaying from the preceding keyframe. If the user rewinds and then issues a
+//! different command, that command starts a new branch and leaves the old one intact.
 //!
 //! This module uses three terms. An *action* ([`Act`]) is a command together with its time. A
 //! *moment* is one step of the simulation, caused either by an action or by the passage of time. A
-//! *position* is the number of moments before a point in a run. In public fields, a position is
-//! named `place`.
+//! *position* identifies a point in a run by the number of moments before it. In public fields, a
+//! position is named `place`.
 //!
 //! Memory use is bounded. There are at most [`MAX_BRANCHES`] branches, each with at most
 //! [`MAX_MOMENTS`] moments and [`MAX_ACTS`] actions. Only the [`MAX_AWAKE`] most recently used
-//! branches keep their keyframes, at most [`MAX_KEYFRAMES`] each.
+//! branches keep their keyframes, and each of them keeps at most [`MAX_KEYFRAMES`].
 
 mod branch;
 mod mark;
@@ -76,9 +76,9 @@ impl History {
         self.branches.iter().find(|branch| branch.id() == id)
     }
 
-    /// Returns whether the current branch is *detached*: it was forked from its parent, but has no
-    /// moments, name or bookmarks of its own yet. A detached branch is discarded when another
-    /// branch becomes current.
+    /// Returns whether the current branch is *detached*, which means that it was forked from
+    /// another branch but has no moments, name or bookmarks of its own yet. A detached branch is
+    /// discarded when another branch becomes current.
     #[must_use]
     pub fn is_detached(&self) -> bool {
         let branch = self.branch();
@@ -131,7 +131,8 @@ impl History {
     }
 
     /// Returns whether this command is already recorded at `position`, either in the current branch
-    /// or in the parent that it just forked from. In the latter case, switches back to the parent.
+    /// or in the parent that it just forked from. In the latter case, the parent becomes the
+    /// current branch again.
     fn find_recorded(&mut self, position: u64, before: &Cluster, command: &Command) -> bool {
         if self.branch().is_recorded(position, before, command) {
             return true;
@@ -227,8 +228,8 @@ impl History {
     }
 
     /// Replaces the contents of the current branch with `run`. Use this to track a run that someone
-    /// else is recording. Replays only the part that differs. Returns the number of moments that
-    /// were reused.
+    /// else is recording. Only the part that differs is replayed. Returns the number of moments
+    /// that were reused.
     ///
     /// # Errors
     /// Fails, leaving the history unchanged, if the run cannot be replayed.
@@ -239,7 +240,8 @@ impl History {
     }
 
     /// Works like [`History::follow`], but discards nothing. If the current branch is not a prefix
-    /// of `run`, switches to a branch that is, or adds a new branch if there is none.
+    /// of `run`, this first switches to a branch that is a prefix. If there is no such branch, it
+    /// adds a new one.
     ///
     /// # Errors
     /// See [`History::follow`].
@@ -257,7 +259,7 @@ impl History {
         Ok(reused)
     }
 
-    /// Adds the branches of `other` whose IDs this history does not have yet.
+    /// Adds the branches from `other`, skipping any whose ID is already in this history.
     pub fn merge(&mut self, other: &Self) {
         for branch in other.branches() {
             self.last_id = self.last_id.max(branch.id().0);
@@ -338,7 +340,7 @@ impl History {
     }
 
     /// Sets or removes the bookmark at `position`. Returns the previous bookmark, or `None` if
-    /// there is no such branch or it already has [`MAX_BOOKMARKS`] bookmarks.
+    /// there is no such branch or if adding the bookmark would exceed [`MAX_BOOKMARKS`].
     pub fn bookmark(
         &mut self,
         id: BranchId,
@@ -363,7 +365,8 @@ impl History {
         history
     }
 
-    /// Marks a branch as named or bookmarked, so that it is not discarded, and returns it.
+    /// Pins a branch and returns it. A branch is pinned when the user names or bookmarks it. It
+    /// then no longer counts as detached, and is among the last to be evicted.
     fn pin(&mut self, id: BranchId) -> Option<&mut Branch> {
         let branch = self.branches.iter_mut().find(|branch| branch.id() == id)?;
         let branch = Rc::make_mut(branch);

@@ -1,8 +1,9 @@
 //! The definition of a run (settings, seed and timed commands), and the player that replays it.
 //!
-//! A run is a sequence of *moments*, or simulation steps. Only the *actions* are stored, which are
-//! the commands issued from outside. All other moments, such as deliveries and timeouts, follow
-//! from them deterministically. A *position* is the number of moments before a point in the run.
+//! A run is a sequence of *moments*, or simulation steps. An *action* is a command issued from
+//! outside the cluster. Only the actions are stored, because all other moments, such as deliveries
+//! and timeouts, follow from them deterministically. A *position* identifies a point in the run by
+//! the number of moments before it.
 
 use std::fmt;
 use std::rc::Rc;
@@ -134,8 +135,8 @@ impl Run {
         player.finish(&self.acts)
     }
 
-    /// Returns the setup events: those emitted before the first moment, as servers boot from their
-    /// initial states.
+    /// Returns the setup events. These are emitted before the first moment, while the servers boot
+    /// from their initial states.
     ///
     /// # Errors
     /// Fails if the settings or a server's initial state are invalid.
@@ -185,7 +186,7 @@ impl InitialConditions {
         Self { settings, start: None }
     }
 
-    /// Creates the initial cluster, which fails if the settings or the starting state are invalid.
+    /// Creates the initial cluster. Fails if the settings or the starting state are invalid.
     fn cluster(&self) -> Result<Cluster, RunError> {
         match &self.start {
             None => Cluster::new(self.settings).map_err(RunError::Settings),
@@ -259,8 +260,9 @@ impl Player {
         Ok(())
     }
 
-    /// Applies any change of mode before the next moment and, if that moment is an action, advances
-    /// the clock to its time. Returns the command that causes the moment, without executing it.
+    /// Prepares the cluster for the next moment. First, it applies any change of clock mode that
+    /// precedes the moment. Then, if the moment is an action, it advances the clock to the time of
+    /// that action. Returns the command that causes the moment, without executing it.
     pub(super) fn prepare(&mut self, actions: &[Act]) -> Result<Command, RunError> {
         while let Some(action) =
             actions.get(self.actions_done).filter(|action| action.after <= self.position)
@@ -273,7 +275,7 @@ impl Player {
                 .map_err(|rejection| RunError::Act(self.actions_done, rejection))?;
             match &action.command {
                 // A valid run never stores these commands. Each action records how many moments
-                // precede it, which implies the steps in between.
+                // precede it, so the steps between actions need not be stored.
                 Command::Run(_) | Command::Step => {
                     return Err(RunError::OutOfOrder(self.actions_done));
                 }
