@@ -12,6 +12,7 @@ use cluster::{Cluster, Envelope, EnvelopeId, Fate};
 use raft::Micros;
 
 use super::lane::Lane;
+use super::nudge::nudge;
 use super::ring::Layout;
 use crate::geometry::{Point, Rect};
 
@@ -67,6 +68,8 @@ pub struct Flight {
     is_resting: bool,
     /// The size of its card in CSS pixels.
     size: (f64, f64),
+    /// The offset that keeps its card clear of the servers at the spot where it last rested.
+    nudge: (f64, f64),
 }
 
 impl Flight {
@@ -107,13 +110,22 @@ impl Flight {
             Form::Card => self.size,
             Form::Dot => (DOT_EM.0 * layout.em, DOT_EM.1 * layout.em),
         };
-        Rect { center: self.position(fraction), width, height }
+        Rect { center: self.center(fraction, form), width, height }
     }
 
     /// Returns the center of the message at a fraction of the path.
     #[must_use]
     pub fn position(&self, fraction: f64) -> Point {
-        self.lane.at(fraction)
+        self.center(fraction, self.form)
+    }
+
+    fn center(&self, fraction: f64, form: Form) -> Point {
+        // A nudged card returns to its lane as it approaches the receiver.
+        let weight = match form {
+            Form::Card => ((1.0 - fraction) / (1.0 - self.from.1)).min(1.0),
+            Form::Dot => 0.0,
+        };
+        self.lane.at(fraction).moved(self.nudge.0 * weight, self.nudge.1 * weight)
     }
 
     /// Returns the area that is reserved for a resting message.
@@ -193,10 +205,11 @@ impl Traffic {
     fn settle(&mut self, scene: &Scene<'_>) {
         let layout = scene.layout;
         for nth in 0..self.flights.len() {
-            let flight = &self.flights[nth];
-            if flight.is_resting {
+            if self.flights[nth].is_resting {
                 continue;
             }
+            self.flights[nth].nudge = (0.0, 0.0);
+            let flight = &self.flights[nth];
             let progress = flight.progress(scene.cluster.now());
             let departure_length = DEPARTURE.1;
             let preferred = if progress < departure_length {
@@ -209,6 +222,7 @@ impl Traffic {
             let spot = spot.flatten().or_else(|| spots_near(preferred).find(is_clear));
             let flight = &mut self.flights[nth];
             flight.from = (scene.cluster.now(), spot.unwrap_or(preferred));
+            flight.nudge = nudge(flight.rect(flight.from.1, Form::Card, layout), layout);
             flight.is_resting = true;
         }
     }
@@ -322,14 +336,17 @@ fn continue_flight(
         from: (envelope.sent_at, 0.0),
         is_resting: false,
         size: (width * layout.em, height * layout.em),
+        nudge: (0.0, 0.0),
     };
     match previous {
         Some(previous) if previous.is_resting => {
-            flight.from = (cluster.now(), previous.from.1);
+            (flight.from, flight.nudge) = ((cluster.now(), previous.from.1), previous.nudge);
             // The old spot may be taken if the servers have moved.
             flight.is_resting = scene.is_resting && previous.lane == lane;
         }
-        Some(previous) if previous.from.0 <= cluster.now() => flight.from = previous.from,
+        Some(previous) if previous.from.0 <= cluster.now() => {
+            (flight.from, flight.nudge) = (previous.from, previous.nudge);
+        }
         _ => {}
     }
     flight
