@@ -3,7 +3,7 @@
 //!
 //! A *run* is one execution of a simulated cluster, and a *moment* is one recorded step of it. A
 //! *position* is the number of moments since the run began. A *story* is a lesson that advances by
-//! itself. In a *room*, the presenter's page shares its run with the participants' pages.
+//! itself. In a *room*, the presenter's browser tab shares its run with the participants' tabs.
 
 use std::rc::Rc;
 
@@ -66,27 +66,29 @@ impl_from_groups! {
 }
 
 impl Action {
-    /// Returns the action that starts a script, or reports its syntax error.
+    /// Returns the action that starts a script, or an action that reports the script's syntax
+    /// error.
     #[must_use]
     pub fn play_script(text: &str) -> Self {
         Self::with_program(text, RunAction::PlayScript)
     }
 
-    /// Returns the action that runs only the setup lines of a script, or reports its syntax error.
+    /// Returns the action that runs only the setup lines of a script, or an action that reports the
+    /// script's syntax error.
     #[must_use]
     pub fn load_scenario(text: &str) -> Self {
         Self::with_program(text, RunAction::LoadScenario)
     }
 
-    /// Returns the action that continues from `position` with a script, or reports its syntax
-    /// error.
+    /// Returns the action that continues from `position` with a script, or an action that reports
+    /// the script's syntax error.
     #[must_use]
     pub fn continue_with_script(position: u64, text: &str) -> Self {
         Self::with_program(text, |program| RunAction::ContinueWithScript(position, program))
     }
 
-    /// Returns the action that runs script lines on the current cluster, or reports their syntax
-    /// error.
+    /// Returns the action that runs script lines on the current cluster, or an action that reports
+    /// their syntax error.
     #[must_use]
     pub fn play_lines(text: &str) -> Self {
         match script::parse(text) {
@@ -102,7 +104,7 @@ impl Action {
         }
     }
 
-    /// Returns whether this is a background update, which must not dismiss the notice.
+    /// Returns whether this is a background update, which must not dismiss the notice on screen.
     pub(crate) fn is_background(&self) -> bool {
         matches!(
             self,
@@ -131,7 +133,7 @@ impl Action {
             )
     }
 
-    /// Returns whether a page that mirrors a room's presenter stops doing so after this action.
+    /// Returns whether this action makes a browser tab stop mirroring the room's presenter.
     pub(crate) fn stops_following(&self) -> bool {
         use ClockAction::{Animate, FinishStep, Tick};
         match self {
@@ -142,8 +144,9 @@ impl Action {
         }
     }
 
-    /// Returns whether only the page that currently drives the room (the conductor) may perform
-    /// this action. The presenter's other pages queue the action until they take over.
+    /// Returns whether this action is reserved for the conductor, which is the browser tab that
+    /// currently drives the room. Any other tab that the presenter has open queues the action until
+    /// that tab becomes the conductor.
     pub(crate) fn needs_conductor(&self) -> bool {
         self.is_from_user() && !matches!(self, Self::Ui(_))
     }
@@ -203,7 +206,8 @@ pub enum ClockAction {
     ToggleHold,
     /// Runs the next event or, in a lesson, the next step.
     Step,
-    /// Reports that the animation with this number has finished.
+    /// Reports that an animation has finished. The value is the animation's
+    /// [`number`](crate::StepAnimation::number).
     FinishStep(u64),
     /// Selects the next slower speed in [`SPEEDS`](crate::SPEEDS).
     Slower,
@@ -213,7 +217,7 @@ pub enum ClockAction {
     Auto,
     /// Turns the animation of steps on or off.
     Animate(bool),
-    /// Sets the probability of random faults in percent, or turns them off.
+    /// Sets the probability of random faults as a percentage. `None` turns fault injection off.
     InjectFaults(Option<u8>),
 }
 
@@ -226,7 +230,7 @@ pub enum TravelAction {
     Undo,
     /// Redoes the last undone change.
     Redo,
-    /// Goes to the state after this many moments.
+    /// Goes to this position in the current branch.
     Seek(u64),
     /// Goes to this virtual time.
     SeekTime(Micros),
@@ -237,8 +241,8 @@ pub enum TravelAction {
     WhatIf(u64, BreakableRule),
 }
 
-/// An action on a branch or a bookmark. Passing an empty name clears a branch's name or removes a
-/// bookmark.
+/// An action on a branch or a bookmark. Giving a branch an empty name clears its name. Giving a
+/// bookmark an empty name removes the bookmark.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum BranchAction {
     /// Switches to the end of another branch.
@@ -266,15 +270,15 @@ pub enum ClusterAction {
     CrashLeader,
     /// Makes the leader send its heartbeat now.
     SendHeartbeat,
-    /// Sends a client request to the given server, or to the leader if it is `None`. The request
-    /// carries the value that the user typed, or the next letter of the alphabet if nothing was
-    /// typed.
+    /// Sends a client request to the given server, or to the leader if no server is given. The
+    /// request carries the value that the user typed, or the next letter of the alphabet if nothing
+    /// was typed.
     Request(Option<ServerId>),
-    /// Sends a read request to the given server, or to the leader if it is `None`.
+    /// Sends a read request to the given server, or to the leader if no server is given.
     Read(Option<ServerId>),
-    /// Asks the leader to change the membership to the one in the Members panel.
+    /// Asks the leader to switch to the membership that is selected in the Members panel.
     ChangeMembers,
-    /// Enables a Raft option with a value, or disables it.
+    /// Enables a Raft option and sets it to the given value. `None` disables the option.
     Switch(Switch, Option<u64>),
     /// Disables or restores a rule.
     ToggleRule(BreakableRule),
@@ -286,9 +290,10 @@ pub enum ClusterAction {
     SplitPreset(Preset),
     /// Cuts the link from the first server to the second, or heals it if it is cut.
     ToggleLink(ServerId, ServerId, LinkDirections),
-    /// Skips ahead until a majority that is partitioned from the leader has elected a new leader.
+    /// Skips ahead until the majority side of a partition has elected a leader of its own. This
+    /// applies when the current leader is on the other side.
     GoToSecondLeader,
-    /// Skips to the second leader like `GoToSecondLeader`, then sends it a client request.
+    /// Skips ahead as `GoToSecondLeader` does, then sends a client request to the new leader.
     RequestAtSecondLeader,
     /// Runs script lines on the current cluster.
     PlayLines(Rc<Script>),
@@ -298,7 +303,8 @@ pub enum ClusterAction {
 /// user to predict how the server handles each input.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SeatAction {
-    /// Takes a server's seat: its messages wait until the user has answered.
+    /// Takes a server's seat. From then on, each message to that server waits until the user has
+    /// answered the prompt.
     Take(ServerId),
     /// Leaves a server's seat.
     Leave(ServerId),
@@ -315,26 +321,28 @@ pub enum SeatAction {
     Reveal,
     /// Delivers the last message again and makes the server send the user's wrong reply.
     Deviate,
-    /// Dismisses the graded answers (the verdict) and continues.
+    /// Dismisses the verdict, which shows the graded answers, and continues.
     Continue,
 }
 
 /// An action on a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum LessonAction {
-    /// Opens a lesson at a zero-based page.
+    /// Opens a lesson at the page with this zero-based index.
     Open(Rc<Lesson>, usize),
     /// Switches to a translation of the current lesson.
     Translate(Rc<Lesson>),
-    /// Resumes the lesson that was open before a reload. `None` means that it no longer exists.
+    /// Resumes the lesson that was open before a reload. `None` means that the lesson no longer
+    /// exists.
     Resume(Option<Rc<Lesson>>),
-    /// Opens this lesson and page in place of the lesson that was open before a reload, which has
-    /// since been replaced.
+    /// Opens this lesson at this page after a reload. It is used instead of `Resume` when the
+    /// lesson that the user had open has been replaced by this one.
     ResumeAt(Rc<Lesson>, usize),
     /// Installs the curriculum once the lessons have loaded.
     InstallCurriculum(Rc<Curriculum>, &'static StepRecognizer),
-    /// Installs a curriculum whose plan is a track: a ready-made sequence of lessons. Unlike a
-    /// teacher's plan, a track does not imply an audience, so answers are graded immediately.
+    /// Installs a curriculum that follows a *track*, which is a ready-made sequence of lessons. A
+    /// teacher's own plan assumes an audience that discusses each answer first. A track does not,
+    /// so answers are graded immediately.
     InstallTrack(Rc<Curriculum>, &'static StepRecognizer),
     /// Performs the action that [`AppState::forward`] returns.
     Forward,
@@ -350,8 +358,8 @@ pub enum LessonAction {
     Return,
     /// Suspends the lesson so that the user can experiment with the cluster.
     PlayFreely,
-    /// Handles the browser's Back or Forward button. Goes to the given lesson page or, for `None`,
-    /// to the run that was on screen before the lesson was opened.
+    /// Handles the browser's Back or Forward button. Goes to the given lesson page. `None` goes
+    /// back to the run that was on screen before the lesson was opened.
     Visit(Option<usize>),
     /// Plays the page's next step if [`AppState::continues_page`] returns `true`.
     ContinuePage,
@@ -368,7 +376,7 @@ pub enum RunAction {
     NewCluster(Settings),
     /// Starts a new run whose initial state is the current cluster.
     FromHere,
-    /// Starts a new run from a script. Each step then plays one line.
+    /// Starts a new run from a script. Each step then executes one line of the script.
     PlayScript(Box<Program>),
     /// Starts a new run from a script's setup and discards the rest of the script.
     LoadScenario(Box<Program>),
@@ -382,7 +390,7 @@ pub enum RunAction {
     OpenWithWarning(Rc<Saved>, script::Sentence),
     /// Switches to a state that was restored from browser storage.
     Restore(Rc<AppState>),
-    /// Replaces the whole state with one that mirrors the room's presenter.
+    /// Replaces the whole state with one that mirrors what the room's presenter is showing.
     Mirror(Rc<AppState>),
 }
 
@@ -401,7 +409,7 @@ pub enum UiAction {
     Close,
     /// Switches to a view, or back to the stage if that view is already shown.
     ToggleView(View),
-    /// Opens a server's menu, or closes the menu.
+    /// Opens a server's menu. `None` closes the menu.
     SelectServer(Option<ServerId>),
     /// Selects a message, or clears the selection.
     SelectMessage(Option<EnvelopeId>),
@@ -417,7 +425,7 @@ pub enum UiAction {
     Scrub(bool),
 }
 
-/// The directions of a link that an action applies to.
+/// Whether an action applies to one direction of a link or to both.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkDirections {
     /// The given direction only.

@@ -1,20 +1,21 @@
 //! The state of the web page, independent of Yew and the browser.
 //!
 //! [`AppState`] is a value that changes only through [`AppState::after`], one [`Action`] at a time.
-//! It consists of the following parts, which have private fields and do not depend on `AppState`:
+//! It consists of the following parts. Each part keeps its fields private and does not depend on
+//! `AppState`.
 //!
 //! | module | type | owns |
 //! | --- | --- | --- |
 //! | `history` | [`Timeline`] | the branches, and the cluster at the moment on screen |
 //! | `playback` | [`Playback`] | whether the clock runs, its speed, and what it is waiting for |
-//! | `seat` | [`Seats`] | the servers that the user plays, the last verdict and the score |
+//! | `seat` | [`Seats`] | the servers whose roles the user plays, the last verdict and the score |
 //! | `lesson` | [`Lessons`] | the curriculum and the progress through the current lesson |
-//! | `room` | [`RoomRole`] | whether another page drives this one |
+//! | `room` | [`RoomRole`] | whether another tab drives this one |
 //! | `ui` | [`Ui`] | the open panel, the selection, form inputs and the notice |
 //! | `undo` | `UndoStack` | the changes that can be undone and redone |
 //!
 //! The functions in `update` route each action and coordinate the parts. [`sync`] synchronizes the
-//! pages that share a simulation in a *room*.
+//! browser tabs that share a simulation in a *room*.
 
 mod action;
 mod history;

@@ -13,7 +13,7 @@ use text::{Language, shortened};
 
 use crate::undo_label::UndoLabel;
 
-/// The maximum number of characters of an invalid value that a notice quotes.
+/// The number of characters to which a notice shortens an invalid value when quoting it.
 const MAX_QUOTED_CHARS: usize = 40;
 
 /// The reason why an action failed, or a side effect that the user should know about.
@@ -21,7 +21,7 @@ const MAX_QUOTED_CHARS: usize = 40;
 pub enum Notice {
     /// The cluster rejected the command.
     Rejected(Refusal),
-    /// The typed value is invalid.
+    /// The value that the user typed is invalid.
     Value(raft::ValueError),
     /// The lessons failed to load.
     NoLessons,
@@ -35,7 +35,7 @@ pub enum Notice {
     Undone(UndoLabel),
     /// A change was redone.
     Redone(UndoLabel),
-    /// The history forked, because the user changed something in the past.
+    /// The history forked, because the user went back to an earlier point and changed something.
     NewBranch {
         /// The new branch.
         created: Rc<Branch>,
@@ -46,7 +46,7 @@ pub enum Notice {
     MajorityCutOff {
         /// The leader on the other side of the partition.
         first: ServerId,
-        /// The servers without a leader.
+        /// The servers on the majority side, which has no leader.
         majority: ServerSet,
     },
     /// There is no earlier step.
@@ -95,10 +95,10 @@ impl Notice {
 /// A limit that a run has reached.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RunLimit {
-    /// [`MAX_ACTS`](cluster::history::MAX_ACTS) commands. The clock can still run.
+    /// The limit of [`MAX_ACTS`](cluster::history::MAX_ACTS) commands. The clock can still run.
     Commands,
-    /// [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) simulation steps. The run can still be viewed
-    /// and shared.
+    /// The limit of [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) simulation steps. The run can
+    /// still be viewed and shared.
     Steps,
 }
 
@@ -107,7 +107,7 @@ pub enum RunLimit {
 pub enum StorageError {
     /// The stored state cannot be read. A backup copy of it was kept.
     Unreadable(Sentence),
-    /// This many branches were not restored.
+    /// Some branches were not restored. The value says how many.
     SkippedBranches(usize),
     /// The browser saved nothing.
     NotSaved(Sentence),

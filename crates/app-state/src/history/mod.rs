@@ -1,4 +1,5 @@
-//! The recorded history of the simulation, and the point in it that is on screen.
+//! The recorded history of the simulation, and the point in that history that is currently on
+//! screen.
 
 mod partition;
 mod program;

@@ -1,4 +1,5 @@
-//! Predefined network partitions, and predictions of election outcomes made by simulating ahead.
+//! Predefined network partitions, and functions that predict the outcome of an election by running
+//! the simulation ahead.
 
 use cluster::{Cluster, Command, Settings};
 use raft::{Micros, ServerId, ServerSet};
@@ -28,7 +29,8 @@ impl Preset {
             Self::LeaderInMinority => (members.len().saturating_sub(1) / 2).max(1),
             Self::Halves => members.len().div_ceil(2),
         };
-        // Pick neighbors on the stage, so that the partition can be drawn as one straight line.
+        // Pick servers that are next to each other on screen, so that the partition can be drawn as
+        // one straight line.
         let start = first.map_or(0, ServerId::slot);
         let neighbor = |step: usize| ServerId::new((start + step) % members.len() + 1);
         let side: ServerSet = (0..size).filter_map(neighbor).collect();
@@ -36,7 +38,7 @@ impl Preset {
     }
 }
 
-/// Returns the side of a partition that has a quorum but not the leader.
+/// Returns the side of a partition that has a quorum but does not contain the leader.
 pub(crate) fn leaderless_majority(cluster: &Cluster) -> Option<ServerSet> {
     let leader = cluster.leader().filter(|_| cluster.violation().is_none())?;
     let disabled_rules = cluster.settings().raft.broken;

@@ -1,4 +1,4 @@
-//! Plays a script one line at a time, and remembers which part of the history each line produced.
+//! Runs a script one line at a time, and remembers which part of the history each line produced.
 //!
 //! A *position* is an index into one branch of the recorded history.
 
@@ -13,7 +13,7 @@ use script::{Error, Instruction, NoteAct, Played, Runner, Statement};
 #[derive(Clone, Debug)]
 pub struct Program {
     lines: Rc<[Statement]>,
-    /// The number of lines played so far.
+    /// The number of lines that have run so far.
     at: usize,
     runner: Runner,
 }
@@ -42,14 +42,15 @@ impl Program {
         self.lines.get(self.at)
     }
 
-    /// Returns the number of lines played and the total number of lines.
+    /// Returns the number of lines that have run and the total number of lines.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.at, self.lines.len())
     }
 
-    /// Runs the setup lines, which precede the first line that causes an event. Returns the new
-    /// cluster and the commands applied to it.
+    /// Runs the setup lines at the start of the script. These configure the cluster without
+    /// advancing the simulation. Returns a record of the new cluster's creation and of the commands
+    /// that were applied to it.
     ///
     /// # Errors
     /// Returns the error of the first line that fails.
@@ -89,7 +90,7 @@ impl Program {
         last.map_or(Ok(()), |line| line.check_reachable(&self.runner))
     }
 
-    /// Plays the next line on `cluster`, together with the `expect` lines that follow it. Returns
+    /// Runs the next line on `cluster`, together with the `expect` lines that follow it. Returns
     /// the resulting commands and the first error. After an error, the script stays at the failed
     /// line.
     pub fn play(&mut self, cluster: &Cluster) -> (Vec<Played>, Result<(), Error>) {
@@ -133,7 +134,8 @@ fn is_setup(command: &Instruction) -> bool {
         || matches!(command, Instruction::Apply { commands, .. } if commands.iter().all(is_rule))
 }
 
-/// A line that was played: its start and end positions, and the state of the script after it.
+/// A script line that has run: the positions where it started and ended, and the state of the
+/// script afterward.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct PlayedLine {
     from: u64,
@@ -141,16 +143,16 @@ struct PlayedLine {
     program: Rc<Program>,
 }
 
-/// The played lines of one branch's script.
+/// The script lines that have run on one branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedScript(Vec<PlayedLine>);
 
-/// The played lines of each branch's script.
+/// The script lines that have run, grouped by branch.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Programs(Rc<BTreeMap<BranchId, Vec<PlayedLine>>>);
 
 impl Programs {
-    /// Returns a branch's script as of `position`.
+    /// Returns the state that a branch's script was in at `position`.
     #[must_use]
     pub fn at(&self, branch: BranchId, position: u64) -> Option<&Rc<Program>> {
         let lines = self.0.get(&branch)?;
@@ -175,7 +177,7 @@ impl Programs {
         lines.iter().find(|line| line.from == position && line.to > position).map(|line| line.to)
     }
 
-    /// Records that a line was played between two positions.
+    /// Records that a line ran between two positions.
     pub fn record(&mut self, branch: BranchId, (from, to): (u64, u64), program: Program) {
         let lines = Rc::make_mut(&mut self.0).entry(branch).or_default();
         // Replaying a line replaces its earlier record.
@@ -184,8 +186,8 @@ impl Programs {
         lines.insert(at, PlayedLine { from, to, program: Rc::new(program) });
     }
 
-    /// Copies the lines played up to `position` from branch `from` to branch `to`, which forks at
-    /// that position.
+    /// Records that branch `to` forks from branch `from` at `position`. The new branch inherits the
+    /// lines that had run by then.
     pub fn fork(&mut self, from: BranchId, to: BranchId, position: u64) {
         if let Some(lines) = self.0.get(&from).filter(|_| from != to) {
             let shared = lines.iter().filter(|line| line.to <= position).cloned().collect();

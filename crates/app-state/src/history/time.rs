@@ -1,12 +1,14 @@
-//! Moves a cluster's clock or switches its mode without causing an event.
+//! Changes a cluster's clock or its mode without causing an event. The *mode* determines whether
+//! messages are delivered automatically or held until the user delivers them.
 
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, Mode, Refusal};
 use raft::Micros;
 
-/// How long before its first event a new cluster's clock starts, so that the user does not have to
-/// wait for the first election. At the default speed, 10 ms of virtual time take one second.
+/// The lead-in to a new cluster's first event. We start the clock only this long before the event,
+/// so that the user does not have to wait for the first election. At the default speed, 10 ms of
+/// virtual time takes one second.
 const LEAD_IN_US: Micros = 10_000;
 
 /// Returns the virtual time at which `command` takes effect if it is executed next on `cluster`.

@@ -1,8 +1,11 @@
-//! [`Timeline`]: the recorded history of the simulation, and the point in it that is on screen.
+//! [`Timeline`]: the recorded history of the simulation, and the point in that history that is
+//! currently on screen.
 //!
 //! The history is a tree of *branches*. Each branch is a sequence of *moments*, and a moment is one
-//! simulation step together with its events. A *position* is a number of moments from the start of
-//! a branch. *Scrubbing* is dragging the cursor along the timeline.
+//! simulation step together with its events. A *position* identifies a point in a branch by
+//! counting the moments before it. *Scrubbing* means dragging the cursor along the timeline. The
+//! cluster's *mode* determines whether messages are delivered automatically or held until the user
+//! delivers them.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -26,20 +29,20 @@ pub const RECENT_MOMENTS: usize = 300;
 /// The maximum length of the name of a branch or bookmark, in characters.
 pub const MAX_NAME_CHARS: usize = 40;
 
-/// The maximum number of stored moments that are replayed before the page appears. Replaying this
-/// many takes a second or two. Branches that exceed this budget are skipped, but the current branch
-/// is always restored.
+/// The maximum number of stored moments that are replayed at startup, before the page appears.
+/// Replaying that many moments takes a second or two. Branches that exceed this budget are skipped,
+/// but the current branch is always restored.
 pub const MAX_RESTORED_MOMENTS: u64 = 500_000;
 
 /// The number of moments that may be replayed for the other branches even if the current branch has
-/// used up the budget. This keeps one long run from crowding out short branches.
+/// used up [`MAX_RESTORED_MOMENTS`]. This keeps one long run from crowding out short branches.
 const MIN_OTHER_MOMENTS: u64 = 200_000;
 
-/// The largest distance, in moments, that one scrubbing move can cover while messages remain
-/// readable. At larger distances, no message stays on screen for two frames.
+/// The fastest scrubbing speed at which messages are still readable, in moments per seek. Any
+/// faster, and no message stays on screen for two frames in a row.
 const MAX_READABLE_SEEK: u64 = 8;
 
-/// The number of moments that each move adds to the cache during slow scrubbing.
+/// The number of moments that each seek adds to the cache during slow scrubbing.
 const MOMENTS_PER_MOVE: usize = 24;
 
 /// A kind of moment to jump to.
@@ -55,7 +58,8 @@ pub enum Goal {
     Violation,
 }
 
-/// A point in the history: a branch, a position in it, and the cluster's clock and mode there.
+/// A point in the history. It consists of a branch, a position in that branch, and the cluster's
+/// clock and mode at that point.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Cursor {
     pub(crate) branch: BranchId,
@@ -64,12 +68,12 @@ pub(crate) struct Cursor {
     pub(crate) mode: Mode,
 }
 
-/// A reply that violates the Raft protocol, because the user made a server send it.
+/// A reply that the user made a server send even though it violates the Raft protocol.
 #[derive(Clone, Debug)]
 pub struct DeviatingReply {
     /// The server that deviated.
     pub server: ServerId,
-    /// The branch, and the position just after the reply.
+    /// The branch that contains the reply, and the position just after the reply.
     pub position: (BranchId, u64),
     /// The cluster just after the reply.
     pub after: Rc<Cluster>,
@@ -94,8 +98,8 @@ pub struct Timeline {
     past: Rc<VecDeque<Rc<Moment>>>,
     programs: Programs,
     is_scrubbing: bool,
-    /// The distance of the last seek, in moments. While scrubbing, the value is smoothed: it drops
-    /// by at most half from one seek to the next.
+    /// The distance of the last seek, in moments. While the user is scrubbing, the value is
+    /// smoothed: it drops by at most half from one seek to the next.
     seek_distance: u64,
 }
 
@@ -150,7 +154,7 @@ impl Timeline {
         self.is_scrubbing
     }
 
-    /// Returns the script that is being played.
+    /// Returns the script that is being run.
     #[must_use]
     pub fn program(&self) -> Option<&Program> {
         self.programs.at(self.branch_id(), self.position).map(|program| &**program)
@@ -167,7 +171,7 @@ impl Timeline {
 
     /// Checks that there is a next step.
     ///
-    /// Returns the reason why the run cannot take another step.
+    /// If there is none, the error says why the run cannot continue.
     pub fn check_step(&self) -> Result<(), Refusal> {
         match self.recorded_next() {
             Some(_) => Ok(()),
@@ -193,9 +197,9 @@ impl Timeline {
         leaderless_majority(&self.cluster)
     }
 
-    /// Returns the most recent reply among the cached moments in which a server deviated from Raft.
-    /// Returns `None` after a safety violation, because the violation already shows the
-    /// consequence.
+    /// Returns the most recent reply that deviated from Raft. Only the cached moments are searched.
+    /// Returns `None` after a safety violation, because the violation already shows what the
+    /// deviation led to.
     #[must_use]
     pub fn latest_deviation(&self) -> Option<DeviatingReply> {
         if self.cluster.deviators().is_empty() || self.cluster.violation().is_some() {
@@ -244,16 +248,17 @@ impl Timeline {
         self.history.branch().follow(self.position, &self.cluster)
     }
 
-    /// Returns the position that the Back button goes to: the start of the script line that ends at
-    /// the current position, or else the previous moment.
+    /// Returns the position that the Back button goes to. If a script line ends at the current
+    /// position, the button goes to the start of that line. Otherwise, it goes back one moment.
     pub(crate) fn back_target(&self) -> Option<u64> {
         self.programs
             .line_start(self.branch_id(), self.position)
             .or_else(|| self.position.checked_sub(1))
     }
 
-    /// Returns the position that the Step button goes to when it replays recorded history: the end
-    /// of the script line that starts at the current position, or else the next moment.
+    /// Returns the position that the Step button goes to when it replays recorded history. If a
+    /// script line starts at the current position, the button goes to the end of that line.
+    /// Otherwise, it goes forward one moment.
     pub(crate) fn step_target(&self) -> u64 {
         self.programs.line_end(self.branch_id(), self.position).unwrap_or(self.position + 1)
     }
@@ -362,7 +367,8 @@ impl Timeline {
         self.cluster = cluster;
     }
 
-    /// Goes back one moment, keeping the mode. Returns `false` at the start of the run.
+    /// Goes back one moment without changing the cluster's mode. Returns `false` at the start of
+    /// the run.
     pub(crate) fn step_back(&mut self) -> bool {
         if self.past.is_empty() {
             self.past = self.recent_moments();
@@ -372,7 +378,8 @@ impl Timeline {
         };
         self.cluster = in_mode(&moment.before, self.cluster.mode());
         self.position = moment.place;
-        // Stepping back over a user's command cancels it, so it must not be replayed.
+        // Stepping back over a user's command cancels that command. Fork here so that it is not
+        // replayed.
         if self.history.branch().is_act(self.position) {
             self.fork();
         }
@@ -393,8 +400,8 @@ impl Timeline {
     pub(crate) fn seek(&mut self, position: u64) {
         let branch = self.history.branch();
         let position = position.min(branch.len());
-        // A drag is uneven, so smooth the distance. Otherwise a single short move in a fast drag
-        // would make the messages flash on screen.
+        // The speed of a drag is uneven, so smooth the distance. Otherwise a single short move in a
+        // fast drag would make the messages flash on screen.
         let momentum = if self.is_scrubbing { self.seek_distance / 2 } else { 0 };
         (self.seek_distance, self.position) =
             (self.position.abs_diff(position).max(momentum), position);
@@ -428,7 +435,8 @@ impl Timeline {
         self.is_scrubbing = is_scrubbing;
     }
 
-    /// Moves to the start of a run with these settings, just before its first event.
+    /// Shows a new cluster with these settings, with its clock set to just before the first event.
+    /// The recorded history is kept.
     pub(crate) fn reset(&mut self, settings: Settings) -> Result<(), SettingsError> {
         let fresh = Self::new(settings)?;
         *self = Self { history: self.history.clone(), programs: self.programs.clone(), ..fresh };
@@ -441,7 +449,7 @@ impl Timeline {
     }
 }
 
-// Branches, bookmarks and scripts. After a change of branch the caller must `seek` or `reset`.
+// Branches, bookmarks and scripts. After switching branches, the caller must `seek` or `reset`.
 impl Timeline {
     pub(crate) fn new(settings: Settings) -> Result<Self, SettingsError> {
         settings.validate()?;
@@ -469,7 +477,7 @@ impl Timeline {
         self.history_mut().start_over(settings, &[]).map(drop).map_err(Notice::Run)
     }
 
-    /// Adds a branch that starts from the cluster on screen, and returns its settings.
+    /// Adds a branch that starts from the cluster on screen, and returns that cluster's settings.
     pub(crate) fn start_run_from_here(&mut self) -> Result<Settings, Notice> {
         let (settings, start) = self.cluster.starting_state().map_err(Notice::Rejected)?;
         self.history_mut().continue_from(settings, start).map_err(Notice::Run)?;
@@ -518,8 +526,8 @@ impl Timeline {
     }
 
     /// Makes the current branch match `run`, which a room's presenter published. Returns the number
-    /// of moments that stayed the same. With `keep_old`, the replaced run remains as a separate
-    /// branch, so that a lesson can return to it.
+    /// of moments that stayed the same. If `keep_old` is set, the replaced run remains as a
+    /// separate branch, so that a lesson can return to it.
     pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
         let history = self.history_mut();
         if keep_old { history.follow_beside(run) } else { history.follow(run) }
@@ -548,7 +556,7 @@ impl Timeline {
         self.history_mut().delete(branch)
     }
 
-    /// Deletes a branch, or restores it if it was deleted.
+    /// Deletes a branch, or restores it if it has already been deleted.
     pub(crate) fn toggle_deleted(&mut self, branch: Rc<Branch>) -> Rc<Branch> {
         self.delete(branch.id()).unwrap_or_else(|| {
             self.history_mut().restore(branch.clone());

@@ -11,7 +11,7 @@ pub(crate) fn toggle_command(rule: BreakableRule, cluster: &Cluster) -> Command 
     if is_disabled { Command::Mend(rule) } else { Command::Break(rule) }
 }
 
-/// Returns the rules that would have changed the outcome of a moment if they had been toggled.
+/// Returns every rule that, if toggled, would have changed the outcome of a moment.
 #[must_use]
 pub fn decisive_rules(branch: &Branch, moment: &Moment) -> Vec<BreakableRule> {
     let Some((before_step, command)) = branch.follow(moment.place, &moment.before) else {
@@ -29,7 +29,7 @@ pub fn decides(rule: BreakableRule, before: &Cluster, command: &Command) -> bool
     is_toggled && outcome(before, command) != outcome(&other, command)
 }
 
-/// Returns the effects of a command and the resulting persistent state, or `None` if it is
+/// Returns the effects of a command and the resulting persistent state, or `None` if the command is
 /// rejected.
 fn outcome(before: &Cluster, command: &Command) -> Option<(Vec<Effect>, Vec<impl PartialEq>)> {
     let (mut after, mut events) = (before.clone(), Vec::new());
@@ -56,7 +56,8 @@ fn effect(event: &Event) -> Option<Effect> {
         | Effect::Sent { .. }
         | Effect::FoundLeader { .. }
         | Effect::CommitHeldBack { .. } => None,
-        // Use a fixed reason, so that two rejections compare equal whichever check failed first.
+        // Use a fixed reason, so that two rejections compare equal no matter which check failed
+        // first.
         Effect::Refused { from, kind, .. } => {
             Some(Effect::Refused { from, kind, reason: Reason::NotAVoter })
         }

@@ -1,9 +1,10 @@
 //! The curriculum, and the progress through the current lesson.
 //!
-//! Each page of a lesson has text and a few script lines. A *step* plays one line or turns the
-//! page. A line's commands are recorded immediately and then shown as a replay, so skipping the
-//! animation ends in the same state, and going back is just a seek. If the user does something that
-//! the script does not expect, the run leaves the lesson's *path*. The user can return to it later.
+//! Each page of a lesson has text and a few script lines. A *step* runs one script line or turns
+//! the page. We record all of a line's commands immediately, and then animate them by replaying the
+//! recording. As a result, skipping the animation leads to the same state as watching it, and going
+//! back only requires a seek in the history. If the user does something that the script does not
+//! expect, the run leaves the lesson's *path*. The user can return to the path later.
 //!
 //! A *story* is a lesson that advances by itself. A *plan* is the list of lessons chosen for a
 //! workshop, and a *track* is a ready-made plan. A *prompt* asks the user to predict what a server
@@ -26,10 +27,12 @@ pub use self::recognize::{STEP_RECOGNIZER, StepRecognizer};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;
 
-/// The time that a story's page is shown in addition to its reading time, in milliseconds.
+/// The extra time, in milliseconds, that a story page stays on screen on top of the time needed to
+/// read it.
 const PAGE_LEAD_IN_MS: u32 = 1_000;
 
-/// The reading time per character. 20 characters a second is the usual rate for subtitles.
+/// The reading time per character. This works out to 20 characters per second, the usual rate for
+/// subtitles.
 const MS_PER_CHAR: u32 = 50;
 
 /// The pause after each step of a story, in milliseconds.
@@ -78,7 +81,7 @@ pub struct Lessons {
     curriculum: Rc<Curriculum>,
     /// Set together with the curriculum, once the lessons have loaded.
     recognizer: Option<&'static StepRecognizer>,
-    /// The progress from before a reload, waiting for its lesson to load.
+    /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
     to_resume: Option<Rc<StoredReading>>,
     /// Whether a story advances by itself.
     autoplays: bool,
@@ -128,14 +131,15 @@ impl Lessons {
         self.curriculum.progress(&reading.lesson().slug, reading.page())
     }
 
-    /// Returns whether the lesson is shown to an audience, by a presenter or as part of a teacher's
-    /// plan. An audience discusses an answer before it is graded.
+    /// Returns whether the lesson has an audience, which is the case if a presenter is showing it
+    /// or if it is part of a teacher's plan. An audience discusses an answer before it is graded.
     #[must_use]
     pub fn has_audience(&self) -> bool {
         self.is_presented || (!self.is_track && self.plan_progress().is_some())
     }
 
-    /// Returns the id of the lesson that was being read before a reload and has not resumed yet.
+    /// Returns the id of the lesson that the user was reading before a reload, unless that lesson
+    /// has already been resumed.
     #[must_use]
     pub fn lesson_to_resume(&self) -> Option<&Rc<str>> {
         self.to_resume.as_ref().map(|reading| &reading.slug)
@@ -147,8 +151,8 @@ impl Lessons {
         self.story().map(|_| self.autoplays)
     }
 
-    /// Returns whether a story is open and has not reached its last page. Until then, some of the
-    /// controls are hidden.
+    /// Returns whether a story is open and has not reached its last page. Some of the controls stay
+    /// hidden until the story reaches that page.
     #[must_use]
     pub fn introduces_controls(&self) -> bool {
         self.story().is_some_and(|reading| reading.page() + 1 < reading.lesson().pages.len())
@@ -165,7 +169,8 @@ impl Lessons {
         self.story().filter(|_| self.planned_reading().is_none())
     }
 
-    /// Returns the delay before the story advances, unless it is paused or waiting for something.
+    /// Returns the delay before the story advances, or `None` if the story is paused or is waiting
+    /// for something.
     pub(crate) fn story_delay_ms(&self) -> Option<u32> {
         let is_waiting = |it: &Reading| {
             let has_ended = it.is_over() && self.standalone_story().is_none();
@@ -185,7 +190,7 @@ impl Lessons {
         Some(pause + chars as u32 * MS_PER_CHAR)
     }
 
-    /// Returns whether the page should advance automatically: the user has done a task and no
+    /// Returns whether the page should advance automatically: the user has completed a task and no
     /// further input is needed. This never applies to a presenter, who sets the pace manually, or
     /// to a story, which has its own timer.
     pub(crate) fn continues_page(&self) -> bool {
@@ -204,8 +209,9 @@ impl Lessons {
         self.reading().is_some_and(Reading::is_replaying)
     }
 
-    /// Returns whether the page's answer must be revealed before the lesson advances. A user who
-    /// reads alone may skip a question, unless it is repeated or an explanation follows it.
+    /// Returns whether the page's answer must be revealed before the lesson advances. A user who is
+    /// reading alone may skip a question, unless it is being asked for the second time or is
+    /// followed by an explanation.
     pub(crate) fn must_reveal_answer(&self) -> bool {
         let may_skip = |it: &Reading| {
             !it.is_repeated() && !self.has_audience() && it.current_page().explanation().is_empty()
@@ -273,8 +279,9 @@ impl Lessons {
     /// Starts a lesson on its first page, before any of its lines have run.
     pub(crate) fn start(&mut self, lesson: &Rc<Lesson>, timeline: &Timeline) {
         let cursor = timeline.cursor();
-        // If another lesson is already open, inherit its origin. Leaving then restores the run that
-        // was on screen before the first of these lessons.
+        // If another lesson is already open, inherit its origin, which is the point in the history
+        // from which it was opened. Leaving the new lesson then restores the run that was on screen
+        // before the user opened the first one.
         let origin = match self.open_reading() {
             Some(reading) => reading.origin().cloned(),
             None => Some(cursor.clone()),
@@ -289,7 +296,8 @@ impl Lessons {
         }
     }
 
-    /// Switches to a translation, provided that its pages have the same number of lines.
+    /// Switches to a translation, provided that each page has the same number of script lines in
+    /// both languages.
     pub(crate) fn translate(&mut self, lesson: &Rc<Lesson>) {
         let line_counts =
             |it: &Lesson| it.pages.iter().map(|page| page.lines.len()).collect::<Vec<_>>();
@@ -303,7 +311,7 @@ impl Lessons {
         }
     }
 
-    /// Ends the replay of the last step, if one is in progress, and returns it.
+    /// Ends the replay of the last step, if one is in progress, and returns that replay.
     pub(crate) fn take_replay(&mut self) -> Option<Replay> {
         if self.is_replaying() { self.reading_mut()?.replay.take() } else { None }
     }
@@ -324,8 +332,9 @@ impl Lessons {
         }
     }
 
-    /// Advances the lesson if the user has done what it asks for, and returns whether it advanced.
-    /// `commands_start` is the position where the user's commands began, if there were any.
+    /// Advances the lesson if the user has done what the page asks for. Returns whether the lesson
+    /// advanced. `commands_start` is the position where the user's commands began, if there were
+    /// any.
     pub(crate) fn recognize(&mut self, timeline: &Timeline, commands_start: Option<u64>) -> bool {
         // A page that is repeated for a missed question has no steps to recognize.
         let reading = self.open_reading().filter(|it| !it.is_replaying() && !it.is_repeated());

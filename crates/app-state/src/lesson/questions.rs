@@ -22,7 +22,8 @@ impl Reading {
         self.current.answers.to(self.current.page, self.current.is_repeated)
     }
 
-    /// Returns whether the page has a question that is neither answered correctly nor revealed.
+    /// Returns whether the page has a question that is still open: the user has not answered it
+    /// correctly, and the answer has not been revealed.
     #[must_use]
     pub fn has_open_question(&self) -> bool {
         let choices = self.choices();
@@ -68,8 +69,8 @@ impl Reading {
         self.next_missed().is_some()
     }
 
-    /// Returns the cursor at the end of the last page if missed questions are being repeated, and
-    /// `None` otherwise.
+    /// Returns the cursor at the end of the last page, where the review of missed questions began.
+    /// Returns `None` if no review is in progress.
     pub(crate) fn cursor_before_review(&self) -> Option<&Cursor> {
         let end = self.trail.iter().rfind(|it| !it.is_repeated)?;
         (self.current.is_repeated && !self.is_closed).then_some(&end.cursor)
@@ -86,7 +87,7 @@ impl Reading {
         }
     }
 
-    /// Reveals the answer, which counts as a step.
+    /// Reveals the answer. Doing so counts as a step.
     pub(super) fn reveal_answer(&mut self) {
         if self.has_open_question() {
             self.push(self.current.clone());

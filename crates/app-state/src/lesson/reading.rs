@@ -1,9 +1,9 @@
 //! [`Reading`]: the user's progress through one lesson.
 //!
-//! Each lesson page has script lines, which are played step by step. A checkpoint is saved before
+//! Each lesson page has script lines, which run one step at a time. A checkpoint is saved before
 //! each step, so that the user can go back. A page may set a *goal*, which is a cluster state for
 //! the user to reach. The lesson's *path* is the run that its script produces. A *cursor* is a
-//! point in the recorded history, and a *seat* is a server that the user plays.
+//! point in the recorded history, and a *seat* is a server whose role the user plays.
 
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ use crate::seat::Verdict;
 pub struct Reading {
     pub(super) lesson: Rc<Lesson>,
     pub(super) current: Checkpoint,
-    /// The checkpoint before each step so far.
+    /// The earlier checkpoints, one for each step taken so far.
     pub(super) trail: Rc<Vec<Checkpoint>>,
     pub(super) replay: Option<Replay>,
     detour: Detour,
@@ -31,7 +31,7 @@ pub struct Reading {
     pub(super) is_closed: bool,
 }
 
-/// A point in a lesson, and the state of the run there.
+/// A point in a lesson, and the state of the run at that point.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
     pub(super) page: usize,
@@ -44,7 +44,7 @@ pub(super) struct Checkpoint {
     /// The graded answers, if the step ended by asking the user to predict a server's behavior.
     pub(super) verdict: Option<Rc<Verdict>>,
     pub(super) answers: Rc<Answers>,
-    /// Whether the page is shown a second time, for its question only.
+    /// Whether the page is being shown a second time, only to ask its question again.
     pub(super) is_repeated: bool,
 }
 
@@ -65,13 +65,14 @@ impl Checkpoint {
     }
 }
 
-/// The replay of a line that has already been recorded.
+/// The animated replay of a script line that has already been recorded.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Replay {
     pub(crate) end: Cursor,
     /// Whether the clock runs during the replay. Otherwise it proceeds event by event.
     pub(crate) uses_clock: bool,
-    /// The rest of the line, if the replay ends at a prompt.
+    /// The rest of the line, if the replay stops partway through to ask the user what a server
+    /// does.
     pub(crate) line: Option<LineReplay>,
 }
 
@@ -85,8 +86,8 @@ enum Detour {
     Free,
 }
 
-/// A summary of the progress. The undo stack compares it before and after an action to detect that
-/// the lesson has moved.
+/// A summary of the progress. The undo stack compares it before and after an action to detect
+/// whether the progress has changed.
 #[derive(PartialEq, Eq)]
 pub(crate) struct LessonPosition {
     slug: String,
@@ -161,15 +162,16 @@ impl Reading {
         self.current_page().goal().map(|(_, goal)| goal)
     }
 
-    /// Returns the limits on the commands that the user may spend on the goal, or `None` once the
-    /// goal has been reached.
+    /// Returns the limits on the commands that the user may use to reach the goal, or `None` once
+    /// the goal has been reached.
     #[must_use]
     pub fn limits(&self) -> Option<&ActLimits> {
         self.goal()?;
         self.current_page().limits()
     }
 
-    /// Counts the commands since the page's goal was set, excluding undone ones.
+    /// Counts the commands executed since the page's goal was set, except for those that were
+    /// undone.
     #[must_use]
     pub fn commands_used(&self, timeline: &Timeline) -> ActCounts {
         let mut used = ActCounts::default();
@@ -186,7 +188,7 @@ impl Reading {
     }
 
     /// Returns the number of simulation steps that it took to reach the page's goal, or `None` if
-    /// it has not been reached.
+    /// the goal has not been reached.
     #[must_use]
     pub fn steps_taken_to_goal(&self) -> Option<u64> {
         let start = self.goal_start(self.trail.iter()).filter(|_| self.next_line().is_none())?;
@@ -200,7 +202,7 @@ impl Reading {
         self.steps_taken_to_goal().is_some() && !self.current.was_helped
     }
 
-    /// Returns whether the lesson is closed. Its progress is kept.
+    /// Returns whether the lesson is closed. A closed lesson keeps its progress.
     #[must_use]
     pub fn is_closed(&self) -> bool {
         self.is_closed
@@ -233,15 +235,16 @@ impl Reading {
         self.current.is_repeated || (self.next_line().is_none() && is_last)
     }
 
-    /// Returns whether the page's explanation should be shown: its question is answered or
-    /// revealed, and all of its commands have played.
+    /// Returns whether the page's explanation should be shown. It appears once all of the page's
+    /// commands have run and the page's question, if any, has been answered correctly or had its
+    /// answer revealed.
     #[must_use]
     pub fn is_explained(&self) -> bool {
         self.next_line().is_none() && !self.is_replaying() && !self.has_open_question()
     }
 
-    /// Returns whether the lesson has nothing left to play or ask, so that the user may do anything
-    /// with the cluster.
+    /// Returns whether the lesson has no lines left to run and no open question on this page. The
+    /// user is then free to do anything with the cluster.
     #[must_use]
     pub fn is_free_play(&self) -> bool {
         self.is_over() && self.is_explained()
@@ -267,7 +270,7 @@ impl Reading {
         self.current.seats
     }
 
-    /// Returns the verdict that ended the last step.
+    /// Returns the graded answers if the last step ended by asking the user what a server does.
     pub(crate) fn verdict(&self) -> Option<&Rc<Verdict>> {
         self.current.verdict.as_ref()
     }
@@ -287,14 +290,15 @@ impl Reading {
         self.current_page().lines.get(self.current.progress.next())
     }
 
-    /// Returns the next line's instruction, whether the user or the lesson is to perform it.
+    /// Returns the next line's instruction, regardless of whether the user or the lesson performs
+    /// it.
     pub(crate) fn next_instruction(&self) -> Option<&Instruction> {
         self.next_line().map(|line| strip_you_prefix(&line.command))
     }
 
-    /// Returns the server that the user is asked to act on, or else the first server that the
-    /// page's text points at. `servers` is the cluster size, and servers with a higher number are
-    /// ignored.
+    /// Returns the server that the user is asked to act on. If there is none, returns the first
+    /// server that the page's text refers to. Only references to a part of a server's card count.
+    /// `servers` is the cluster size, and servers with a higher number are ignored.
     pub(crate) fn mentioned_server(&self, servers: usize) -> Option<ServerId> {
         let requested = self.requested_action().map(Target::of_command).unwrap_or_default();
         let targets = requested.into_iter().chain(self.current_page().targets());
@@ -320,8 +324,8 @@ impl Reading {
         self.detour != Detour::None
     }
 
-    /// Records that the run has left the path. Undo is offered only if a command caused it and the
-    /// page has no goal, since any route to a goal is valid.
+    /// Records that the run has left the path. Undo is offered only if a command took the run off
+    /// the path and the page has no goal, since any route to a goal is valid.
     pub(crate) fn start_detour(&mut self, by_command: bool) {
         let offers_undo = by_command && self.goal().is_none();
         self.detour = if offers_undo { Detour::Undecided } else { Detour::Free };
@@ -346,7 +350,7 @@ impl Reading {
         Rc::make_mut(&mut self.trail).push(previous);
     }
 
-    /// Returns the first of `checkpoints` at which the page's goal had been set.
+    /// Returns the first of `checkpoints` that comes after the line that sets the page's goal.
     fn goal_start<'a>(
         &self,
         mut checkpoints: impl Iterator<Item = &'a Checkpoint>,

@@ -8,9 +8,9 @@ use super::reading::{Reading, strip_you_prefix};
 use crate::history::Timeline;
 use crate::line::PageProgress;
 
-/// Recognizes steps that were done out of order. It wraps a function pointer so that its code can
-/// be downloaded later, together with the lessons. Code that runs before the first paint must
-/// therefore not refer to [`STEP_RECOGNIZER`].
+/// Recognizes steps that were done out of order. It wraps a function pointer so that the
+/// recognition code can be left out of the initial download and fetched later with the lessons.
+/// This works only if no code that runs before the first paint refers to [`STEP_RECOGNIZER`].
 #[derive(Debug)]
 pub struct StepRecognizer(fn(&Reading, &Timeline, Option<u64>) -> Option<PageProgress>);
 
@@ -39,7 +39,7 @@ impl PartialEq for StepRecognizer {
 
 impl Eq for StepRecognizer {}
 
-/// How much of a script line a user's command accomplishes.
+/// The extent to which a user's command does the work of a script line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Coverage {
     /// The command does everything that the line does.
@@ -58,8 +58,8 @@ impl Reading {
         (runner.cluster() == cluster).then(|| self.current.progress.with_next())
     }
 
-    /// Returns the progress with the whole page done, if the user has reached the page's goal
-    /// without exceeding its limits on commands.
+    /// Returns a progress value that marks the whole page as done, provided that the user has
+    /// reached the page's goal without using more commands than the page allows.
     fn progress_at_goal(&self, timeline: &Timeline) -> Option<PageProgress> {
         let goal = self.goal()?;
         let is_over_limit =
@@ -68,11 +68,12 @@ impl Reading {
         is_reached.then(|| PageProgress::up_to(self.current_page().lines.len()))
     }
 
-    /// Returns the progress after the recorded steps since position `from`. Returns `None` unless
-    /// each step matches a remaining line of the page and the lesson can still be completed.
+    /// Returns the progress that results from the simulation steps recorded since position `from`.
+    /// Returns `None` unless each step matches a remaining line of the page and the lesson can
+    /// still be completed.
     fn progress_after_commands(&self, timeline: &Timeline, from: u64) -> Option<PageProgress> {
-        // Skip the steps that the lesson has already counted, such as one whose animation this
-        // action cut short.
+        // Skip the steps that the lesson has already counted, for example a step that was still
+        // being animated when the user acted.
         let (from, to) = (from.max(self.current.cursor.position), timeline.position());
         let moments = timeline.past().iter().filter(|moment| (from..to).contains(&moment.place));
         let before: Vec<_> = moments.map(|moment| &moment.before).collect();

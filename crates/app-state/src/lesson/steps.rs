@@ -1,5 +1,5 @@
-//! Moves a [`Reading`], the user's progress through a lesson, forward and back. A *step* plays one
-//! of the page's script lines or turns the page.
+//! Steps forward and back through a lesson by updating its [`Reading`], which holds the user's
+//! progress. A *step* runs one of the page's script lines or turns the page.
 
 use std::rc::Rc;
 
@@ -98,7 +98,7 @@ impl Reading {
         Some(LineReplay::new(played, timeline.cursor(), LineSource::Lesson(Rc::new(completed))))
     }
 
-    /// Moves past a line that has been played to its end.
+    /// Moves past a line that has finished running.
     pub(crate) fn complete_line(&mut self, completed: &CompletedLine, cursor: Cursor) {
         let next = Checkpoint {
             progress: completed.progress.clone(),

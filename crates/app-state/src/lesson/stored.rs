@@ -1,5 +1,5 @@
 //! Serializes a [`Reading`], the user's progress through a lesson. The result is saved in browser
-//! storage, and is sent to the presenter's other pages in a shared room.
+//! storage, and in a shared room it is also sent to the presenter's other browser tabs.
 
 use std::rc::Rc;
 
@@ -33,7 +33,7 @@ impl Reading {
         StoredReading { slug, shut: self.is_closed, turns: checkpoints, answers }
     }
 
-    /// Restores saved progress. Returns `None` if the lesson's pages no longer match it.
+    /// Restores saved progress. Returns `None` if the progress no longer fits the lesson's pages.
     pub(crate) fn from_stored(lesson: &Rc<Lesson>, stored: &StoredReading) -> Option<Self> {
         let mut reading = rebuild(lesson, &stored.turns, &stored.answers)?;
         reading.current.answers = Rc::new(stored.answers.clone());
@@ -56,7 +56,7 @@ impl Reading {
         }
     }
 
-    /// Builds a reading from the progress that another client sent. `checkpoints` supplies the
+    /// Builds a [`Reading`] from the progress that another client sent. `checkpoints` supplies the
     /// earlier checkpoints, so that the user can go back. Returns `None` if `current` already
     /// matches `remote`, or if `remote` does not fit the lesson.
     pub(crate) fn from_remote(
@@ -93,7 +93,7 @@ impl Reading {
     }
 }
 
-/// Rebuilds a reading from saved checkpoints by running the lesson's script. Returns `None` if
+/// Rebuilds a [`Reading`] from saved checkpoints by running the lesson's script. Returns `None` if
 /// there are no checkpoints or they do not fit the lesson.
 fn rebuild(lesson: &Rc<Lesson>, checkpoints: &[StoredTurn], answers: &Answers) -> Option<Reading> {
     let mut runner = Runner::new();

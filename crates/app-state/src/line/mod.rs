@@ -1,6 +1,7 @@
-//! Tracks a script or lesson line while it is being played. One line can expand to many cluster
-//! commands. If a command reaches a server that the user plays, the line is suspended while a
-//! *prompt* asks the user what that server does, and it resumes after the answer.
+//! Tracks one line of a script or lesson while that line is running. One line can expand to many
+//! cluster commands. If a command reaches a server whose role the user is playing, the line is
+//! suspended and a *prompt* asks the user what that server does. The line resumes once the user has
+//! answered.
 
 mod progress;
 
@@ -17,7 +18,8 @@ use crate::history::{Cursor, Program};
 pub(crate) struct LineReplay {
     played: Rc<[Played]>,
     done: usize,
-    /// The value of `done` and the cursor at each prompt that has been answered.
+    /// One entry for each answered prompt, holding the value of `done` and the cursor at that
+    /// prompt.
     stops: Vec<(usize, Cursor)>,
     start: Cursor,
     source: LineSource,
@@ -32,7 +34,7 @@ pub(crate) enum LineSource {
     Lesson(Rc<CompletedLine>),
 }
 
-/// The state of a lesson after a line has been played.
+/// The state of a lesson after a line has run.
 #[derive(Clone, Debug)]
 pub(crate) struct CompletedLine {
     pub(crate) progress: PageProgress,
@@ -109,8 +111,8 @@ impl LineReplay {
     }
 }
 
-/// Returns the commands from the last one that creates a new cluster onward. Earlier commands can
-/// be dropped, because the new cluster discards their effects.
+/// Returns the tail of `played`, starting at the last command that creates a new cluster. Earlier
+/// commands can be dropped, because the new cluster discards their effects.
 pub(crate) fn since_last_reset(played: &[Played]) -> &[Played] {
     let last = played.iter().rposition(|played| matches!(played, Played::Fresh(..)));
     &played[last.unwrap_or(0)..]

@@ -8,7 +8,7 @@ use script::{Instruction, Statement};
 /// The progress through the lines of a page.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct PageProgress {
-    /// The number of consecutive lines done, counting from the first.
+    /// The number of lines at the start of the page that are all done.
     line: usize,
     /// The indexes of the lines that the user did out of order, or `None` if all lines were done in
     /// order.
@@ -16,12 +16,12 @@ pub(crate) struct PageProgress {
 }
 
 impl PageProgress {
-    /// Creates the progress after the first `line` lines.
+    /// Creates a value in which the first `line` lines are done.
     pub(crate) fn up_to(line: usize) -> Self {
         Self { line, ahead: None }
     }
 
-    /// Returns the number of lines done, or `None` if the user changed the order.
+    /// Returns the number of lines done, or `None` if the user did any of them out of order.
     pub(crate) fn line_if_in_order(&self) -> Option<usize> {
         self.ahead.is_none().then_some(self.line)
     }
@@ -31,18 +31,18 @@ impl PageProgress {
         self.line
     }
 
-    /// Returns this progress with `line` done as well.
+    /// Returns a copy in which `line` is also done.
     pub(crate) fn with(&self, line: usize) -> Self {
         let ahead = self.ahead().iter().copied().chain([line]).collect();
         Self { line: self.line, ahead: Some(ahead) }.skip_done_lines()
     }
 
-    /// Returns this progress, marked as out of order.
+    /// Returns a copy that is marked as out of order.
     pub(crate) fn out_of_order(&self) -> Self {
         Self { line: self.line, ahead: Some(self.ahead().into()) }
     }
 
-    /// Returns this progress with the next line done as well.
+    /// Returns a copy in which the next line is also done.
     pub(crate) fn with_next(&self) -> Self {
         Self { line: self.line + 1, ahead: self.ahead.clone() }.skip_done_lines()
     }
@@ -58,7 +58,7 @@ impl PageProgress {
         self.ahead.as_deref().unwrap_or_default()
     }
 
-    /// Returns whether line `nth` still has to run. Once the user has changed the order, the
+    /// Returns whether line `nth` still has to run. Once the user has done a step out of order, the
     /// `expect` lines between steps are skipped, and only those at the end of the page apply.
     pub(crate) fn is_pending(&self, nth: usize, lines: &[Statement]) -> bool {
         let is_expectation = matches!(lines[nth].command, Instruction::Expect(_));
@@ -76,7 +76,7 @@ impl PageProgress {
     }
 }
 
-/// Counts the lines that are steps.
+/// Counts the lines that run as separate lesson steps, as opposed to setup lines and assertions.
 pub(crate) fn count_steps(lines: &[Statement]) -> usize {
     lines.iter().filter(|line| is_step(&line.command)).count()
 }

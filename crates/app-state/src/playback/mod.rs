@@ -23,8 +23,8 @@ pub const SPEEDS: [u32; 10] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 /// message is in flight for only an eighth of a second.
 const READABLE_SLOWDOWN: u32 = 20;
 
-/// The fixed slowdown that is closest to Auto. At this speed, a message is in flight for 1 to 1.5
-/// seconds.
+/// The fixed slowdown that comes closest to the Auto speed. At this speed, a message is in flight
+/// for 1 to 1.5 seconds.
 const DEFAULT_SLOWDOWN: u32 = 100;
 
 /// The state of the clock. Exactly one activity is in progress at a time, and starting an activity
@@ -64,15 +64,15 @@ enum Activity {
     },
 }
 
-/// The animation that precedes a step: either the clock runs up to the event, or a held message
-/// moves to its recipient.
+/// The animation that precedes a step: either the clock advances to the time of the event, or a
+/// held message moves to its recipient.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StepAnimation {
     /// A number that identifies this animation.
     pub number: u64,
-    /// The step to execute at the end.
+    /// The step to execute when the animation ends.
     pub step: PendingStep,
-    /// The virtual time at the end.
+    /// The virtual time at which the animation ends.
     pub until: Micros,
     /// The held message that is being delivered.
     pub message: Option<EnvelopeId>,
@@ -104,8 +104,8 @@ impl Default for Playback {
 }
 
 impl Playback {
-    /// Returns the number of real seconds that one virtual second takes at a fixed speed. Auto
-    /// varies around this value; see [`Pace`].
+    /// Returns the number of real seconds that one virtual second takes at a fixed speed. The Auto
+    /// speed varies around this value; see [`Pace`].
     #[must_use]
     pub fn slowdown(&self) -> u32 {
         self.slowdown.unwrap_or(DEFAULT_SLOWDOWN)
@@ -129,7 +129,8 @@ impl Playback {
         self.animates
     }
 
-    /// Returns the probability of random faults in percent, or `None` if they are off.
+    /// Returns the probability of random faults as a percentage, or `None` if fault injection is
+    /// off.
     #[must_use]
     pub fn fault_percent(&self) -> Option<u8> {
         self.fault_percent
@@ -161,7 +162,7 @@ impl Playback {
         }
     }
 
-    /// Returns whether ticks advance the clock right now.
+    /// Returns whether timer ticks advance the clock right now.
     pub(crate) fn accepts_ticks(&self) -> bool {
         matches!(self.activity, Activity::Playing)
     }
@@ -230,7 +231,7 @@ impl Playback {
         }
     }
 
-    /// Restarts the clock if it is paused only because of sharing.
+    /// Restarts the clock if it is paused only because the Share panel was open.
     pub(crate) fn end_sharing(&mut self, cluster: &Cluster) {
         if matches!(self.activity, Activity::Sharing) {
             self.resume_if(true, cluster);
@@ -302,12 +303,12 @@ impl Playback {
         std::mem::replace(&mut self.animates, animates)
     }
 
-    /// Sets the probability of random faults and returns the previous one.
+    /// Sets the probability of random faults and returns the previous setting.
     pub(crate) fn set_fault_percent(&mut self, percent: Option<u8>) -> Option<u8> {
         std::mem::replace(&mut self.fault_percent, percent)
     }
 
-    /// Prepares for a new run: the clock is running and fault injection is off.
+    /// Prepares for a new run by starting the clock and turning off fault injection.
     pub(crate) fn reset(&mut self) {
         (self.activity, self.fault_percent) = (Activity::Playing, None);
     }

@@ -8,23 +8,28 @@
 //! {"entry":{"number":5,...},"id":2}
 //! ```
 //!
-//! The header gives the format, the kind of message and its *base*: the sequence number of the
-//! room's last winning message as far as the writer knew, or 0 for a new room. A message *wins*,
-//! and takes effect, if no other message for the room has won since its base. This is a
-//! compare-and-swap that the readers evaluate. Every host reads the same stream in the same order,
-//! so all of them agree on the winners and ignore the rest.
+//! Several hosts may write to a room at the same time, so not every message takes effect. Those
+//! that do are said to *win*. The header gives the format, the kind of message and the message's
+//! *base*. The base is the sequence number of the last winner that the writer had seen for the
+//! room, or 0 for a new room. A message wins if no other message for the room has won since its
+//! base. In effect, this is a compare-and-swap in which the readers do the comparison. Every host
+//! reads the same stream in the same order, so all of them agree on the winners and ignore the
+//! rest.
 //!
 //! JetStream's own features cannot do this job. A NATS 2.9 cluster checks
 //! `Nats-Expected-Last-Subject-Sequence` before replication, so two concurrent writes can both
-//! pass. A losing message with `Nats-Rollup` would then delete the winner.
+//! pass. If the losing message had a `Nats-Rollup` header, which deletes the subject's earlier
+//! messages, it would then delete the winner.
 //!
 //! Instead of using rollups, hosts wait until a snapshot has won and then purge the messages before
 //! it. A slow reader can therefore miss messages, but the next message that it sees for that room
-//! is always a winning snapshot or end marker. For that reason, a snapshot or end marker also wins
-//! if its base is newer than the last winner that the reader saw.
+//! is always a winning snapshot or a winning *end marker*, which records that the room was deleted.
+//! For that reason, a snapshot or end marker also wins if its base is newer than the last winner
+//! that the reader saw.
 //!
 //! Format 1 messages have no header line and always win. In that format, an empty message is an end
-//! marker, any other rollup is a snapshot, and the remaining messages hold log entries.
+//! marker, a non-empty message with a `Nats-Rollup` header is a snapshot, and the remaining
+//! messages hold log entries.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -34,7 +39,8 @@ use room::ToKeep;
 /// The current stream format.
 pub const FORMAT: u64 = 2;
 
-/// The start of a header line. It is not JSON, so a format 1 host stops rather than misreading it.
+/// The start of a header line. It is not JSON, so a host that knows only format 1 fails to parse
+/// the message instead of misreading it.
 const MAGIC: &str = "raft-workshop/";
 
 /// How long an end marker stays in the stream for the other hosts to read.
@@ -78,9 +84,9 @@ impl fmt::Debug for Change {
 }
 
 impl Change {
-    /// Packs one room's records into changes with bodies of at most `max_bytes`. A snapshot that
-    /// exceeds this size is skipped, which is safe because the entries that it would replace remain
-    /// in the stream.
+    /// Packs one room's records into changes, combining entries as long as the body fits in
+    /// `max_bytes`. A snapshot that exceeds this size is skipped, which is safe because the entries
+    /// that it would replace remain in the stream.
     pub fn pack(records: &[&ToKeep], max_bytes: usize) -> Vec<Self> {
         let mut changes: Vec<Self> = Vec::new();
         for record in records {
@@ -104,7 +110,7 @@ impl Change {
         format!("{MAGIC}{FORMAT} {} {base}\n{}", self.kind.name(), self.body)
     }
 
-    /// Parses a payload into its change and its base, which format 1 messages lack.
+    /// Parses a payload into its change and its base. The base is `None` for a format 1 message.
     fn decode(payload: &[u8], is_rollup: bool) -> Option<(Self, Option<u64>)> {
         let text = str::from_utf8(payload).ok()?;
         let Some(rest) = text.strip_prefix(MAGIC) else {
@@ -127,7 +133,7 @@ impl Change {
 /// A message read from the stream.
 pub struct Message<'a> {
     pub sequence: u64,
-    /// The Unix time in milliseconds at which it was stored.
+    /// The Unix time in milliseconds at which the message was stored.
     pub at_ms: u64,
     pub code: &'a str,
     pub payload: &'a [u8],
@@ -151,13 +157,13 @@ pub struct Ledger(HashMap<String, RoomHead>);
 
 #[derive(Default)]
 struct RoomHead {
-    /// The sequence of the last winner.
+    /// The sequence number of the last winner.
     sequence: u64,
     is_live: bool,
     /// The time of the last snapshot or end marker.
     since_ms: u64,
-    /// The sequence below which the room's messages are obsolete. It is cleared once their purge
-    /// has been scheduled.
+    /// The sequence number below which the room's messages are obsolete. It is reset to `None`
+    /// once a purge of those messages has been scheduled.
     purge_below: Option<u64>,
 }
 
@@ -208,10 +214,10 @@ impl Ledger {
         codes
     }
 
-    /// Returns the rooms that have obsolete messages, each with the sequence to purge below.
-    /// `position` is the last sequence read. A live room is purged only if `is_loaded` returns
-    /// `true` for it, because the older messages of an unreadable room may be the only way to
-    /// recover it.
+    /// Returns the rooms that have obsolete messages. Each room comes with a sequence number, and
+    /// its messages below that number should be purged. `position` is the sequence number of the
+    /// last message read. A live room is purged only if `is_loaded` returns `true` for it, because
+    /// the older messages of an unreadable room may be the only way to recover it.
     pub fn take_purges(
         &mut self,
         now_ms: u64,
@@ -238,7 +244,8 @@ mod tests {
 
     const CODE: &str = "222222";
 
-    /// One room's messages, as sequence, kind and base. Two hosts race at every step.
+    /// One room's messages, each given as (sequence number, kind, base). Two hosts race at every
+    /// step.
     const RACE: [(u64, Kind, u64); 11] = [
         (1, Snapshot, 0),
         (2, Snapshot, 0),

@@ -1,14 +1,15 @@
-//! The room store for several hosts: one NATS JetStream stream that every host appends to and
-//! reads.
+//! A room store that several hosts can share. It is a single NATS JetStream stream, which every
+//! host reads and appends to.
 //!
 //! A host writes optimistically, then reads the stream up to its own message to learn whether that
 //! message *won*, meaning that no other host wrote to the room first. The exact rule is in
-//! [`ledger`]. The host acknowledges actions only after their message has won.
+//! [`ledger`]. The host acknowledges an action only after the message that records it has won.
 //!
-//! Hosts fetch messages by sequence from the stream's leader rather than through a consumer,
+//! Hosts fetch messages by sequence number from the stream's leader rather than through a consumer,
 //! because a consumer can stop without any error when its server crashes. A writer announces each
-//! message over core NATS so that the others fetch it at once. Every host also checks the stream's
-//! last sequence once a second, which covers lost announcements and detects an unavailable stream.
+//! message over core NATS so that the others fetch it immediately. Every host also checks the
+//! stream's last sequence number once a second, in case an announcement was lost or the stream has
+//! become unavailable.
 
 mod ledger;
 mod setup;
@@ -32,11 +33,11 @@ use super::failure::set_aside;
 use crate::output::print_diagnostic;
 use crate::serve::clock::now_ms;
 
-/// The subject prefix on which hosts list their connected pages (browser tabs). The host's id
-/// follows it.
+/// The prefix of the subjects on which hosts list the browser tabs that are connected to them. Each
+/// host appends its own id to the prefix.
 const PRESENCE_SUBJECTS: &str = "raft-workshop.pages.";
 
-/// The subject on which hosts announce the sequence of each message that they append.
+/// The subject on which hosts announce the sequence number of each message that they append.
 const APPENDED_SUBJECT: &str = "raft-workshop.appended";
 
 /// The part of a message's maximum size that is reserved for its header.
@@ -60,7 +61,7 @@ pub struct NatsStore {
     presence: Subscriber,
     appended: Subscriber,
     ledger: Ledger,
-    /// The sequence of the last message read, or `None` before the first load.
+    /// The sequence number of the last message read, or `None` before the first load.
     position: Option<u64>,
     /// The Unix time in milliseconds of the last successful read.
     read_at_ms: u64,
@@ -70,9 +71,9 @@ pub struct NatsStore {
 
 /// A notification from another host.
 pub enum Event {
-    /// The stream has a message with this sequence.
+    /// The stream has a message with this sequence number.
     Appended(u64),
-    /// The list of pages connected to a host.
+    /// The list of browser tabs connected to a host.
     Presence { host: u64, pages: String },
 }
 
@@ -83,7 +84,7 @@ struct Update {
     change: Option<Change>,
 }
 
-/// The changes to one room that a batch has yet to write.
+/// The changes to one room that [`NatsStore::save`] has not written yet.
 struct Write<'a> {
     code: &'a str,
     base: u64,
@@ -144,8 +145,8 @@ impl NatsStore {
             writes.push(Write { code, base: self.ledger.base(code), changes });
         }
         let mut own_sequences = Vec::new();
-        // Each message names its predecessor as its base, and that predecessor must be known to
-        // have won. Each round therefore writes at most one message per room.
+        // Each message names its predecessor as its base, so we cannot write it until we know that
+        // the predecessor has won. Each round therefore writes at most one message per room.
         loop {
             writes.retain(|write| !write.changes.is_empty());
             if writes.is_empty() {
@@ -172,7 +173,7 @@ impl NatsStore {
         }
     }
 
-    /// Publishes the next change of a write and returns its sequence.
+    /// Publishes the next change of a write and returns its sequence number.
     async fn append(&self, write: &Write<'_>) -> Result<u64> {
         let subject = format!("{ROOM_SUBJECTS}{}", write.code);
         let payload = write.changes[0].encode(write.base);
@@ -244,7 +245,8 @@ impl NatsStore {
         Ok(())
     }
 
-    /// Fetches the next message, if there is one. Returns its sequence, its room and its effect.
+    /// Fetches the next message, if there is one. Returns its sequence number, its room code and
+    /// its effect.
     async fn read_next(&mut self) -> Result<Option<(u64, String, Verdict)>> {
         let message =
             match self.stream.get_first_raw_message_by_subject(">", self.position() + 1).await {
@@ -298,7 +300,8 @@ impl NatsStore {
         self.ledger.take_snapshots_due(now_ms())
     }
 
-    /// Purges obsolete messages and reports this host's pages to the other hosts.
+    /// Purges obsolete messages and sends the other hosts a list of the browser tabs connected to
+    /// this one.
     pub async fn maintain(&mut self, host: &RoomHost) {
         let (position, is_loaded) = (self.position(), |code: &str| host.room(code).is_some());
         let purges = self.ledger.take_purges(now_ms(), position, is_loaded);
@@ -311,8 +314,9 @@ impl NatsStore {
     }
 }
 
-/// Deletes each room's messages below a sequence. Purging is idempotent, so every host does it. If
-/// a purge fails, it is scheduled again the next time that a host loads the stream.
+/// Deletes each room's messages below the sequence number given for that room. Purging is
+/// idempotent, so every host does it. If a purge fails, it is scheduled again the next time that a
+/// host loads the stream.
 async fn purge(stream: Stream, purges: Vec<(String, u64)>) {
     for (code, below) in purges {
         for attempt in 1..=PURGE_ATTEMPTS {

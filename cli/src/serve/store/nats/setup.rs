@@ -25,12 +25,13 @@ const DESCRIPTION: &str = "Raft Workshop rooms, format ";
 
 const REPLICAS: usize = 3;
 
-/// The age at which NATS deletes a message, which cleans up streams that no host maintains any
-/// more. Live rooms are unaffected: this exceeds the largest `--keep` plus the maximum age of a
-/// snapshot.
+/// The age at which NATS deletes a message. This limit cleans up streams that no host maintains
+/// anymore. It never affects a live room, because it is longer than the largest `--keep` value plus
+/// the maximum age of a snapshot.
 const MAX_AGE: Duration = Duration::from_secs(400 * 24 * 3_600);
 
-/// The size at which the stream rejects new messages. It never discards old ones to make space.
+/// The size at which the stream rejects new messages. The stream never discards old messages to
+/// make space.
 const MAX_BYTES: i64 = 1 << 30;
 
 /// The time between pings. The client gives up on a NATS server after two unanswered pings.
@@ -43,7 +44,7 @@ const STARTUP_RETRY_DELAY: Duration = Duration::from_millis(250);
 
 /// Connects to one of the comma-separated URLs.
 pub async fn connect(urls: &str) -> Result<Client> {
-    // Errors must not quote the URLs, which can hold a password.
+    // Errors must not quote the URLs, which may contain a password.
     let servers = urls.split(',').map(|url| url.trim().parse());
     let servers: Vec<ServerAddr> =
         servers.collect::<Result<_, _>>().context("invalid --nats URL")?;
@@ -171,9 +172,9 @@ fn describe_open_error(error: CreateStreamError) -> anyhow::Error {
     anyhow!("cannot open the NATS stream {STREAM}: {reason}")
 }
 
-/// Adds the format number and retention limits to a format 1 stream, and adds replicas to a stream
-/// whose server has since joined a cluster. Limits set by an operator are kept. The host works
-/// without these changes, so a failure is only logged.
+/// Adds the format number and retention limits to a format 1 stream, keeping any limits that an
+/// operator has set. Also adds replicas if the NATS server has joined a cluster since the stream
+/// was created. The host works without these changes, so a failure is only logged.
 async fn migrate(jetstream: &Context, info: &Info) {
     let mut config = info.config.clone();
     let mut steps = Vec::new();
