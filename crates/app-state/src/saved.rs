@@ -1,6 +1,6 @@
 //! Saves and restores the state, either as a link or file ([`Saved`]) or in browser storage
-//! ([`Stored`]). Only the commands are saved. [`Timeline::open`] and [`Timeline::restored`] replay
-//! them to rebuild the cluster.
+//! ([`Stored`]). We save the commands that were executed rather than the cluster itself.
+//! [`Timeline::open`] and [`Timeline::restored`] rebuild the cluster by replaying those commands.
 
 use std::rc::Rc;
 
@@ -14,7 +14,8 @@ use crate::state::AppState;
 use crate::update::{prompt_before, set_seats, show_saved_moment};
 
 impl AppState {
-    /// Returns the current branch and the position on screen, for a link or a file.
+    /// Returns the data that goes into a link or a file: the current branch and the position on
+    /// screen.
     #[must_use]
     pub fn saved(&self) -> Saved {
         let branch = self.history().branch();
@@ -48,8 +49,8 @@ impl AppState {
             Some(cursor) => (cursor.branch, self.viewpoint_at(cursor)),
             None => (self.timeline.branch_id(), self.viewpoint_at(&self.timeline.cursor())),
         };
-        // A prompt that interrupted a lesson line need not be saved, because playing the line again
-        // reopens it.
+        // If the prompt interrupted a line of the lesson's script, we do not need to save it. The
+        // prompt opens again when that line is rerun.
         let prompt = self.playback.prompt().filter(|_| !self.is_within_lesson_line());
         let seats = StoredSeats {
             taken: self.seats.taken(),
@@ -60,7 +61,7 @@ impl AppState {
         Stored { branches, here: current, shown: viewpoint, seats, reading: self.lessons.stored() }
     }
 
-    /// Restores a stored state. Also returns the number of branches that had to be left out.
+    /// Restores a stored state. Also returns the number of branches that could not be restored.
     ///
     /// # Errors
     /// Fails if the current branch cannot be replayed.
@@ -85,7 +86,8 @@ impl AppState {
     }
 
     /// Returns the cursor to resume from after a reload, or `None` to resume from the position on
-    /// screen. A partly played lesson line starts over, and so does the review of missed questions.
+    /// screen. If the user is partway through a line of the lesson's script, that line starts over.
+    /// The same goes for the review of missed questions at the end of a lesson.
     fn cursor_after_reload(&self) -> Option<&Cursor> {
         let reading = self.lessons.reading()?;
         let is_mid_line = reading.is_replaying_up_to_prompt() || self.is_within_lesson_line();

@@ -1,4 +1,4 @@
-//! [`AppState`]: its parts, and the queries that involve more than one part.
+//! Defines [`AppState`] and the queries that involve more than one of its parts.
 //!
 //! A *prompt* asks the user to predict what a server does, and a *verdict* grades the answers. A
 //! *story* is a lesson that advances by itself, and the *plan* is the list of lessons for a
@@ -22,7 +22,8 @@ use crate::seat::Seats;
 use crate::ui::{Panel, Ui};
 use crate::undo::{Choices, Snapshot, UndoStack};
 
-/// The state of the page. Cloning it is cheap, because everything large is shared.
+/// The state of the whole app in one browser tab. Cloning it is cheap, because everything large is
+/// shared.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct AppState {
     pub(crate) generation: u32,
@@ -60,13 +61,13 @@ impl AppState {
         self
     }
 
-    /// Returns a counter that increases when a saved state replaces the current one.
+    /// Returns a counter that increases whenever the whole state is replaced by a saved one.
     #[must_use]
     pub fn generation(&self) -> u32 {
         self.generation
     }
 
-    /// Returns the history and the position in it.
+    /// Returns the timeline, which holds the history and the current position.
     #[must_use]
     pub fn timeline(&self) -> &Timeline {
         &self.timeline
@@ -90,13 +91,13 @@ impl AppState {
         &self.lessons
     }
 
-    /// Returns this page's role in a room.
+    /// Returns this browser tab's role in a room.
     #[must_use]
     pub fn room(&self) -> &RoomRole<Action> {
         &self.room
     }
 
-    /// Returns the panel, selection, inputs and notice.
+    /// Returns the UI state: the open panel, the selection, the form inputs and the notice.
     #[must_use]
     pub fn ui(&self) -> &Ui {
         &self.ui
@@ -126,7 +127,8 @@ impl AppState {
         self.timeline.past()
     }
 
-    /// Returns whether the clock is running, or is interrupted only by an animated step.
+    /// Returns whether the clock is running. It also counts as running while a step is being
+    /// animated, provided that it will resume afterward.
     #[must_use]
     pub fn is_playing(&self) -> bool {
         self.playback.is_playing(self.cluster())
@@ -139,7 +141,7 @@ impl AppState {
         !is_too_fast && !self.timeline.is_scrubbing_fast()
     }
 
-    /// Returns whether Back would do anything.
+    /// Returns whether the Back button would do anything.
     #[must_use]
     pub fn can_go_back(&self) -> bool {
         self.position() > 0 || self.has_backward() || self.playback.is_busy()
@@ -154,15 +156,16 @@ impl AppState {
         (can_undo, self.undo.can_redo())
     }
 
-    /// Returns the server that the open prompt, or else the last verdict, is about.
+    /// Returns the server that the open prompt asks about. If no prompt is open, returns the server
+    /// from the last verdict.
     #[must_use]
     pub fn prompted_server(&self) -> Option<ServerId> {
         let turn = self.playback.prompt().map(|prompt| &prompt.turn);
         turn.or_else(|| Some(&self.seats.verdict()?.turn)).map(|turn| turn.server())
     }
 
-    /// Returns whether the run has moved away from the point that the lesson has reached, for
-    /// example because the user executed an unexpected command.
+    /// Returns whether the run is no longer where the lesson expects it to be, for example because
+    /// the user executed a command that the lesson did not ask for.
     #[must_use]
     pub fn has_diverged(&self) -> bool {
         if let Some(has_left) = self.room.conductor_left_lesson() {
@@ -227,9 +230,9 @@ impl AppState {
                 || self.lessons.previous().is_some())
     }
 
-    /// Returns whether the lesson page's next step should play automatically, because the user has
-    /// completed a task or answered a question. Returns `false` while a verdict is shown or a panel
-    /// hides the cluster.
+    /// Returns whether the next step on the current lesson page should run automatically. That
+    /// happens after the user has completed a task or answered a question. Returns `false` while a
+    /// verdict is shown or a panel hides the cluster.
     #[must_use]
     pub fn continues_page(&self) -> bool {
         self.lessons.continues_page()
@@ -238,8 +241,8 @@ impl AppState {
             && self.forward() == Some(Forward::Step)
     }
 
-    /// Returns the delay in milliseconds before the story advances by itself, or `None` while it is
-    /// paused or waiting for the user or for an animation.
+    /// Returns the delay in milliseconds before the story advances by itself, or `None` if the
+    /// story is paused or is waiting for the user or an animation.
     #[must_use]
     pub fn story_delay_ms(&self) -> Option<u32> {
         let delay = self.lessons.story_delay_ms()?;
@@ -253,14 +256,15 @@ impl AppState {
         self.lessons.is_open() && !self.has_diverged()
     }
 
-    /// Returns whether a lesson's line has been interrupted by a prompt or by its verdict.
+    /// Returns whether a line of the lesson's script is suspended because a prompt or a verdict is
+    /// on screen.
     pub(crate) fn is_within_lesson_line(&self) -> bool {
         let prompted = self.playback.prompt().and_then(|prompt| prompt.line());
         let line = prompted.or_else(|| self.seats.verdict()?.unfinished_line());
         line.is_some_and(LineReplay::belongs_to_lesson)
     }
 
-    /// Collects the user's choices that undo restores.
+    /// Collects what undo restores besides the history: form inputs, seats and lesson progress.
     pub(crate) fn choices(&self) -> Choices {
         Choices {
             inputs: self.ui.inputs().clone(),

@@ -26,8 +26,8 @@ impl AppState {
         }
         if self.is_following_lesson() && self.forward() != Some(Forward::End) {
             let reading = self.lessons.reading().filter(|_| self.forward() == Some(Forward::Step));
-            // If the page sets the user a goal, highlighting the next message would give the
-            // solution away.
+            // If the lesson page has a goal for the user to reach, highlighting the message to
+            // deliver next would give away the solution.
             return reading.filter(|it| it.goal().is_none())?.next_delivery(self.cluster());
         }
         let first_due = |cluster: &Cluster| match cluster.next()? {
@@ -46,8 +46,8 @@ impl AppState {
         })
     }
 
-    /// Returns whether the latest step only set up a lesson page or dropped leftover messages. Such
-    /// a step is not narrated, because that would distract from the lesson.
+    /// Returns whether the latest step did nothing but set up a lesson page or drop leftover
+    /// messages. Such a step is not narrated, because that would distract from the lesson.
     #[must_use]
     pub fn is_at_lesson_setup(&self) -> bool {
         let is_drop = |event: &Event| {

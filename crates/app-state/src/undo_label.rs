@@ -5,14 +5,14 @@ use std::rc::Rc;
 use cluster::Command;
 use cluster::history::Branch;
 
-/// The description of a change, shown when it is undone or redone.
+/// The description that the user sees when a change is undone or redone.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum UndoLabel {
     /// A command was executed.
     Command(Box<Command>),
     /// All rules were restored.
     RestoredAllRules,
-    /// A script line was played.
+    /// A line of a script was executed.
     Line,
     /// The run skipped ahead to an election.
     SecondLeader,
@@ -40,7 +40,8 @@ pub enum UndoLabel {
     SwitchedBranch,
     /// A branch was deleted.
     DeletedBranch(Rc<Branch>),
-    /// A branch was renamed. The name is empty if it was removed.
+    /// A branch was renamed. The string is the new name, which is empty if the user removed the
+    /// name.
     RenamedBranch(Rc<str>),
     /// A bookmark was added or renamed.
     Bookmarked(Rc<str>),

@@ -7,10 +7,10 @@
 use cluster::{Cluster, Envelope, Fate, Next};
 use raft::{Message, Micros, Server, ServerId};
 
-/// The real time for which a message of average latency is in flight, in microseconds.
+/// How long a message with average latency takes to arrive, in microseconds of real time.
 const FLIGHT_US: Micros = 1_100_000;
 
-/// The real time that the longest election timeout takes, in microseconds.
+/// How long the longest election timeout lasts on screen, in microseconds of real time.
 const ELECTION_TIMEOUT_US: Micros = 2_600_000;
 
 /// The longest idle period that is not fast-forwarded, in microseconds of real time.
@@ -26,7 +26,7 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// Returns the Auto pace for the time until the cluster's next event.
+    /// Returns the pace that the Auto setting uses from now until the cluster's next event.
     #[must_use]
     pub fn auto(cluster: &Cluster) -> Self {
         let settings = cluster.settings();
@@ -71,8 +71,9 @@ impl Pace {
     }
 }
 
-/// Returns whether a message is worth slowing down for. A message that cannot arrive would be
-/// retried forever, so it is notable only if it is the first request of an election.
+/// Returns whether a message is worth slowing down for. Routine heartbeats are not. Neither are
+/// messages that cannot arrive, because the sender keeps retrying them. The exception is the first
+/// round of vote requests in an election.
 fn is_notable(cluster: &Cluster, envelope: &Envelope) -> bool {
     let cannot_arrive = envelope.fate == Fate::LostAtWall
         || cluster.node(envelope.to).is_none_or(|node| node.is_crashed());
@@ -83,7 +84,7 @@ fn is_notable(cluster: &Cluster, envelope: &Envelope) -> bool {
     !cluster.is_routine(envelope) && (starts_election || !cannot_arrive)
 }
 
-/// Returns the newest leader if it is cut off from a majority.
+/// Returns the leader with the highest term, but only if it cannot reach a majority.
 fn isolated_leader(cluster: &Cluster) -> Option<ServerId> {
     let leader = cluster.leaders().next()?;
     let reached = cluster.servers().iter().filter(|id| !cluster.network().is_cut(leader.id(), *id));
@@ -91,8 +92,8 @@ fn isolated_leader(cluster: &Cluster) -> Option<ServerId> {
     (!leader.configuration().has_quorum(reached.collect(), disabled_rules)).then(|| leader.id())
 }
 
-/// Returns whether a server's election timer is running and no leader can reach the server to reset
-/// it.
+/// Returns whether a server is going to time out: its election timer is running, and no leader's
+/// heartbeats can reach it.
 fn will_time_out(cluster: &Cluster, server: &Server) -> bool {
     let reaches_server = |leader: &Server| {
         leader.current_term() >= server.current_term()

@@ -1,31 +1,33 @@
-//! This page's role in a *room*, a session in which a presenter shares a simulation with
-//! participants.
+//! This browser tab's role in a room. A *room* is a session in which a presenter shares a
+//! simulation with participants.
 //!
-//! The presenter may have several pages open. One of them *conducts* the room, which means that it
-//! drives the simulation. The others are on *standby*: they mirror that page and queue the user's
-//! actions until they take over. The protocol between the pages is in [`sync`](crate::sync).
+//! The presenter may have several tabs open. One of them *conducts* the room, which means that it
+//! drives the simulation. The others are on *standby*. A tab on standby mirrors the conducting tab,
+//! and queues the user's actions until it takes over. The protocol between the tabs is in
+//! [`sync`](crate::sync).
 
 use std::rc::Rc;
 
 use raft::Micros;
 
-/// The maximum number of queued actions, so that a disconnected presenter who keeps clicking does
-/// not flood the room on reconnecting.
+/// The maximum number of queued actions. Without a limit, a presenter who keeps clicking while
+/// disconnected would flood the room after reconnecting.
 const MAX_QUEUED: usize = 50;
 
-/// Whether another page drives this one. `A` is the type of the actions queued on standby.
+/// This tab's role in a room: whether it follows the presenter, and whether it is on standby. `A`
+/// is the type of the actions queued on standby.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RoomRole<A> {
     presenter_time: Option<Micros>,
     standby: Option<Rc<Standby<A>>>,
 }
 
-/// The state of a presenter's page while another of the presenter's pages conducts the room.
+/// The state that a presenter's tab keeps while another tab conducts the room.
 #[derive(Clone, Debug)]
 struct Standby<A> {
-    /// The actions to run once this page takes over, in order.
+    /// The actions that will run, in order, once this tab takes over.
     queue: Vec<A>,
-    /// Whether the conducting page's run has diverged from its lesson.
+    /// Whether the conducting tab's run has diverged from its lesson.
     has_left_lesson: bool,
 }
 
@@ -45,20 +47,21 @@ impl<A> Default for RoomRole<A> {
 }
 
 impl<A: Clone> RoomRole<A> {
-    /// Returns the virtual time that the presenter has reached, or `None` if this page is not
-    /// following one.
+    /// Returns the virtual time that the presenter has reached, or `None` if this tab is not
+    /// following a presenter.
     #[must_use]
     pub fn presenter_time(&self) -> Option<Micros> {
         self.presenter_time
     }
 
-    /// Returns whether another of the presenter's pages conducts the room.
+    /// Returns whether this tab is on standby, which means that another of the presenter's tabs
+    /// conducts the room.
     #[must_use]
     pub fn is_standby(&self) -> bool {
         self.standby.is_some()
     }
 
-    /// Returns whether actions are waiting for this page to take over.
+    /// Returns whether actions are waiting for this tab to take over.
     #[must_use]
     pub fn wants_to_conduct(&self) -> bool {
         self.last_queued().is_some()
@@ -68,13 +71,13 @@ impl<A: Clone> RoomRole<A> {
         self.standby.as_ref()?.queue.last()
     }
 
-    /// Returns whether the conducting page's run has diverged from its lesson, or `None` if this
-    /// page is not on standby.
+    /// Returns whether the conducting tab's run has diverged from its lesson, or `None` if this tab
+    /// is not on standby.
     pub(crate) fn conductor_left_lesson(&self) -> Option<bool> {
         self.standby.as_ref().map(|standby| standby.has_left_lesson)
     }
 
-    /// Records the virtual time that the presenter has reached. Returns whether this page was
+    /// Records the virtual time that the presenter has reached. Returns whether this tab was
     /// already following the presenter.
     pub(crate) fn follow_until(&mut self, at: Micros) -> bool {
         self.presenter_time.replace(at).is_some()
@@ -89,7 +92,7 @@ impl<A: Clone> RoomRole<A> {
             .get_or_insert_with(|| Rc::new(Standby { queue: Vec::new(), has_left_lesson: false }));
     }
 
-    /// Ends the standby and returns the queued actions.
+    /// Takes this tab off standby and returns the queued actions.
     pub(crate) fn leave_standby(&mut self) -> Vec<A> {
         self.standby.take().map(|standby| standby.queue.clone()).unwrap_or_default()
     }

@@ -1,9 +1,9 @@
 //! The role-play, in which the user takes a server's *seat* and predicts how the server handles
-//! each input. A *turn* is one input with the questions about it, and a *verdict* is the result of
-//! grading the answers.
+//! each input. A *turn* consists of one input and the questions about it. A *prompt* asks the user
+//! those questions, and a *verdict* is the result of grading the answers.
 //!
-//! The server then handles the input as Raft prescribes, unless the user makes it send a wrong
-//! reply.
+//! Once the user has answered, the server handles the input as Raft prescribes, unless the user
+//! makes it send a wrong reply.
 
 mod prompt;
 
@@ -46,7 +46,7 @@ impl Seats {
 
     /// Returns the questions to ask before `command` is executed, and the cluster state that they
     /// refer to. `is_automatic` means that the running clock triggered the command. In that case,
-    /// routine heartbeats raise no questions.
+    /// we do not ask about routine heartbeats.
     pub(crate) fn turn_before(
         &self,
         cluster: &Rc<Cluster>,
@@ -92,11 +92,11 @@ impl Seats {
         self.verdict.take_if(|verdict| verdict.is_current(timeline))
     }
 
-    /// Discards the verdict if the user has gone back to before the input that it graded.
+    /// Discards the verdict if the user has rewound to a point before the server handled the input.
     ///
-    /// A verdict may hold a suspended script line, which cannot resume once the cluster has
-    /// changed. In that case, removes the line and returns it with the mode in which it was
-    /// suspended.
+    /// A verdict may hold a script line that is waiting to resume. If the cluster has changed, that
+    /// line can no longer resume, so this method removes it from the verdict. The return value is
+    /// the removed line and the mode that the cluster was in when the line was suspended.
     pub(crate) fn expire_verdict(&mut self, timeline: &Timeline) -> Option<(LineReplay, Mode)> {
         let verdict = self.verdict.as_mut()?;
         let is_stale = !verdict.is_current(timeline) && verdict.line().is_some();
@@ -105,14 +105,14 @@ impl Seats {
         abandoned
     }
 
-    /// Prepares for a new run. The seats stay taken.
+    /// Prepares for a new run. The user keeps the same seats.
     pub(crate) fn reset(&mut self) {
         *self = Self { taken: self.taken, ..Self::default() };
     }
 }
 
-/// Advances the clock to one microsecond before the event, so that the message is drawn arriving at
-/// the user's server.
+/// Returns the cluster as it is one microsecond before the event that `command` triggers. At that
+/// time, an incoming message is drawn right next to the user's server.
 fn just_before(cluster: &Rc<Cluster>, command: &Command) -> Rc<Cluster> {
     let due = cluster.next().filter(|_| *command == Command::Step);
     let last = due.map_or(0, |(at, _)| at.saturating_sub(1));

@@ -1,6 +1,7 @@
-//! Prompts and verdicts for the role-play. When an input reaches a server that the user plays (a
-//! *seat*), a [`Prompt`] asks how the server handles it. The [`Verdict`] holds the graded answers.
-//! A *deviation* forces the server to send the user's wrong reply instead of the correct one.
+//! Prompts and verdicts for the role-play. A *seat* is a server that the user plays. When an input
+//! reaches a seat, a [`Prompt`] asks the user how the server handles it. The [`Verdict`] holds the
+//! graded answers. A *deviation* forces the server to send the user's wrong reply instead of the
+//! correct one.
 
 use std::rc::Rc;
 
@@ -17,7 +18,7 @@ pub struct Prompt {
     pub turn: Rc<Turn>,
     /// The answers so far, one per question.
     pub answers: Vec<Option<Answer>>,
-    /// The script or lesson line that this prompt suspended.
+    /// The line of a script or lesson that this prompt interrupted, if any.
     line: Option<LineReplay>,
 }
 
@@ -28,7 +29,7 @@ impl Prompt {
         Self { turn: Rc::new(turn), answers, line }
     }
 
-    /// Returns the answers if every question has one.
+    /// Returns the answers, or `None` if any question is still unanswered.
     #[must_use]
     pub fn complete(&self) -> Option<Vec<Answer>> {
         self.answers.iter().cloned().collect()
@@ -56,8 +57,8 @@ impl Prompt {
         }
     }
 
-    /// Returns the deviation that corresponds to the answers, if they are complete and the reply is
-    /// wrong.
+    /// Returns the deviation that makes the server send the reply that the user chose. Returns
+    /// `None` unless every question is answered and that reply is wrong.
     pub(crate) fn deviation(&self) -> Option<Deviation> {
         let answers = self.complete()?;
         let marks = self.turn.marks(&answers);
@@ -72,12 +73,13 @@ pub struct Verdict {
     pub turn: Rc<Turn>,
     /// Each answer and whether it is correct, or `None` if the user asked to see the solution.
     pub answers: Option<Vec<(Answer, bool)>>,
-    /// The position and the cluster just after the input was handled.
+    /// The position in the history just after the input was handled.
     position: u64,
+    /// The cluster at that position.
     cluster: Rc<Cluster>,
     /// Whether the clock starts again when the user continues.
     resumes: bool,
-    /// The line that resumes when the user continues.
+    /// The script or lesson line that resumes when the user continues.
     line: Option<LineReplay>,
 }
 
@@ -100,13 +102,13 @@ impl Verdict {
         deviation_of(&self.turn, self.answers.as_ref().filter(|_| self.line.is_none())?)
     }
 
-    /// Returns a copy that is valid for `cluster`, so that the verdict can be shown again after
-    /// going back.
+    /// Returns a copy of this verdict that applies to `cluster`. This lets us show the verdict
+    /// again when the user steps back to it.
     pub(crate) fn reissued(&self, cluster: &Rc<Cluster>) -> Self {
         Self { cluster: cluster.clone(), ..self.clone() }
     }
 
-    /// Returns whether the cluster is unchanged since the verdict.
+    /// Returns whether the cluster has stayed the same since the answers were graded.
     pub(crate) fn is_current(&self, timeline: &Timeline) -> bool {
         timeline.shows(&self.cluster)
     }
@@ -132,7 +134,8 @@ impl Verdict {
     }
 }
 
-/// Returns the deviation that corresponds to a wrong reply to an RPC.
+/// Returns the deviation that makes the server send the user's reply, if the input is an RPC and
+/// that reply is wrong.
 fn deviation_of(turn: &Turn, answers: &[(Answer, bool)]) -> Option<Deviation> {
     turn.note()?;
     answers.iter().find_map(|answer| match answer {

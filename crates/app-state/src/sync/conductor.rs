@@ -1,9 +1,9 @@
-//! Drives one table of a room from the presenter's page: applies the participants' requests and
-//! publishes the results.
+//! Drives one table of a room. This code runs in the presenter's browser tab, where it applies the
+//! participants' requests and publishes the results.
 //!
-//! A *room* is a shared workshop session, and a *table* is a group of its participants who share
-//! one cluster. Participants take *seats*, which means that each plays a server. A *prompt* asks
-//! them how their server handles an input.
+//! A *room* is a shared workshop session. A *table* is a group of participants in that room who
+//! share one cluster. Participants take *seats*, which means that each plays a server. A *prompt*
+//! asks them how their server handles an input.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,15 +22,17 @@ use crate::{
 /// The minimum interval between updates while the clock is running, in milliseconds.
 const MIN_UPDATE_INTERVAL_MS: u64 = 100;
 
-/// The time to wait for a seat whose participants have all disconnected, in milliseconds. It is
-/// long enough for a reload.
+/// How long we wait for an answer after everyone at a seat has disconnected, in milliseconds. This
+/// gives a participant enough time to reload the page.
 const MAX_ABSENCE_MS: u64 = 30_000;
 
-/// An upper bound on the number of Forward actions in one lesson line.
+/// An upper bound on the number of `Forward` actions needed to get through one line of a lesson's
+/// script.
 const MAX_FORWARDS_PER_LINE: usize = 1_000;
 
-/// The values that determine whether a requested delivery is possible: the number of the last
-/// request, the position in the history, and the lesson's page and step counts.
+/// The values that determine whether we can deliver a message that a participant has asked to send.
+/// They are the ID of the newest request, the position in the history, and the progress through the
+/// lesson (its page and step counts).
 type DeliveryInputs = (u64, u64, Option<(usize, (usize, usize))>);
 
 /// The state needed to drive one table.
@@ -39,25 +41,25 @@ pub struct Conductor {
     /// The zero-based table number.
     table: u8,
     writer: RunWriter,
-    /// Whether the page has caught up with the room since it started conducting.
+    /// Whether this tab has caught up with the room since it started conducting.
     has_caught_up: bool,
-    /// The seats that participants had at the last check.
+    /// The seats that participants occupied the last time we checked.
     seats: ServerSet,
-    /// The number of the last request that was handled.
+    /// The ID of the last request that was handled.
     last_handled: u64,
-    /// The number of the newest request that existed when the last prompt was answered. Only later
-    /// requests count as answers to the next prompt.
+    /// The ID of the newest request at the time the last prompt was answered. Only later requests
+    /// count as answers to the next prompt.
     last_answered: u64,
     /// The inputs of the last delivery attempt.
     last_attempt: Option<DeliveryInputs>,
     publish_error: Option<PublishError>,
     /// The time of the last update, in milliseconds.
     sent_at: u64,
-    /// The history position at which the current prompt opened, and the wall-clock time in
+    /// When the current prompt opened: the position in the history and the wall-clock time in
     /// milliseconds.
     prompt: Option<(u64, u64)>,
-    /// The seats whose participants have all disconnected, each with the time of the disconnection
-    /// in milliseconds.
+    /// The seats whose participants have all disconnected. Each seat maps to the time when we
+    /// noticed this, in milliseconds.
     absent_since: BTreeMap<RoomSeat, u64>,
 }
 
@@ -71,7 +73,7 @@ pub struct TableStep {
 }
 
 impl Conductor {
-    /// Creates the conductor of a zero-based table.
+    /// Creates a conductor for the given table. Tables are numbered from 0.
     #[must_use]
     pub fn new(table: u8) -> Self {
         Self { table, ..Self::default() }
@@ -84,8 +86,9 @@ impl Conductor {
         self.publish_error
     }
 
-    /// Returns the next step for a table whose clock shows `now`, if there is anything to do.
-    /// `connected` lists the participants who are online, and `now_ms` is the wall-clock time.
+    /// Returns what to do next at this table, or `None` if there is nothing to do. `now` is the
+    /// table's virtual time. `connected` lists the participants who are online, and `now_ms` is the
+    /// wall-clock time.
     pub fn next(
         &mut self,
         state: &AppState,
@@ -97,7 +100,7 @@ impl Conductor {
         let table = room.tables.get(usize::from(self.table)).unwrap_or(&empty);
         self.last_handled = self.last_handled.max(table.shown.dealt_with);
         if !self.has_caught_up {
-            // After a reload the lesson loads slightly later than the room.
+            // After a reload, the lesson loads slightly later than the room.
             if state.lessons.lesson_to_resume().is_some() && is_behind(state, &table.shown) {
                 return None;
             }
@@ -111,8 +114,9 @@ impl Conductor {
         }
         let seats = seats_at(room, self.table).intersection(state.cluster().servers());
         let have_seats_changed = std::mem::replace(&mut self.seats, seats) != seats;
-        // While the clock runs in a lesson, the lesson decides which seats are taken. Restore the
-        // participants' seats once messages are held or the lesson closes.
+        // While the clock runs in a lesson, the lesson decides which seats are taken. Give the
+        // participants their seats back once the cluster is holding messages for manual delivery,
+        // or once the lesson closes.
         let has_lost_seats =
             !seats.is_empty() && (state.timeline.is_holding() || !state.lessons.is_open());
         if state.seats.taken() != seats && (have_seats_changed || has_lost_seats) {
@@ -151,9 +155,9 @@ impl Conductor {
             absent.map(|seat| (seat, *self.absent_since.get(&seat).unwrap_or(&now_ms))).collect();
     }
 
-    /// Returns the step that delivers the next message that a participant has asked to send from
-    /// their own server. A message is postponed if delivering it would make the run diverge from
-    /// the lesson.
+    /// Returns the step that delivers the next message that a participant has requested.
+    /// Participants can only request the delivery of messages from their own server. A message is
+    /// postponed if delivering it would make the run diverge from the lesson.
     fn deliver_requested(&mut self, state: &AppState, table: &RoomTable) -> Option<TableStep> {
         if state.playback.animation().is_some() {
             return None;
@@ -251,16 +255,17 @@ impl Conductor {
     }
 }
 
-/// Returns whether this page is behind the published state: either at an earlier position, or at
-/// the same position without the prompt that the room is waiting on.
+/// Returns whether this tab is behind the published state. It is behind if it is at an earlier
+/// position. It is also behind if it is at the same position but has not yet opened the prompt that
+/// the room is waiting on.
 fn is_behind(state: &AppState, published: &ShownTable) -> bool {
     (state.position(), state.playback.prompt().is_some())
         < (published.place, !published.waits.is_empty())
 }
 
-/// Replays the current lesson line up to the room's position. A reload rewinds to the start of the
-/// line, so without this the participants would have to answer the same prompts again. Returns
-/// `None` if the line does not reach that position.
+/// Replays the current line of the lesson's script up to the room's position. A reload rewinds to
+/// the start of the line, so without this the participants would have to answer the same prompts
+/// again. Returns `None` if the line does not reach that position.
 fn caught_up_with(state: &AppState, published: &ShownTable) -> Option<AppState> {
     let lesson =
         published.lesson.as_deref().filter(|it| !it.is_left && is_behind(state, published))?;
@@ -298,7 +303,7 @@ fn is_correct(prompt: &Prompt, answers: &[Answer]) -> bool {
     prompt.turn.marks(answers).iter().all(|&is_correct| is_correct)
 }
 
-/// Returns the most frequent text, or the first of them in a tie.
+/// Returns the most frequent string. In a tie, the one that appears first wins.
 fn most_common<'a>(texts: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let texts: Vec<&str> = texts.collect();
     let count = |text: &str| texts.iter().filter(|other| **other == text).count();

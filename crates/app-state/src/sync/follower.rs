@@ -1,9 +1,10 @@
 //! Mirrors the simulation that the presenter publishes to a room (a shared workshop session).
 //!
-//! One of the presenter's pages, the *conductor*, publishes a run for each *table*, or group of
-//! participants. Every other page replays that run, whether it belongs to a participant or is a
-//! presenter's page on *standby*. A *seat* is a server that a participant plays, and a *prompt*
-//! asks how that server handles an input.
+//! The participants are split into groups called *tables*. One of the presenter's browser tabs, the
+//! *conductor*, publishes a run for each table. The participants' tabs replay their table's run.
+//! The presenter's other tabs, which are on *standby*, mirror the conductor in the same way. A
+//! *seat* is a server that a participant plays, and a *prompt* asks how that server handles an
+//! input.
 
 use cluster::Command;
 use cluster::history::{MAX_ACTS, Run, RunError};
@@ -24,24 +25,26 @@ pub struct RunFollower {
     /// The run parsed from `text`.
     run: Option<Run>,
     text: RunText,
-    /// The prompt that this page has answered, until the conductor has processed the answer.
+    /// The prompt that was answered in this tab. It is cleared once the conductor has processed the
+    /// answer.
     answered: Option<PromptId>,
     divergence: Option<Divergence>,
 }
 
-/// The identity of a prompt: its table, its position, and the waiting command.
+/// The identity of a prompt: its table, its position, and the command that is waiting for an
+/// answer.
 type PromptId = (u8, u64, String);
 
 fn prompt_id(published: &ShownTable) -> PromptId {
     (published.table, published.place, published.waits.clone())
 }
 
-/// The status after a checksum mismatch with the presenter's page.
+/// The outcome of a checksum mismatch between this tab and the presenter's.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Divergence {
     /// Replaying the run from scratch fixed the mismatch.
     Recovered,
-    /// The mismatch remains, for example because the two pages run different versions.
+    /// The mismatch remains, for example because the two tabs run different versions of the app.
     Persistent,
 }
 
@@ -69,7 +72,8 @@ impl MirrorError {
 }
 
 impl RunFollower {
-    /// Returns `page` updated to match the table, with a prompt if an input is waiting at `seat`.
+    /// Returns a copy of `page` that matches the table. If an input is waiting at `seat`, the copy
+    /// has a prompt open for it.
     ///
     /// # Errors
     /// Fails if the run cannot be parsed or replayed.
@@ -80,7 +84,7 @@ impl RunFollower {
         seat: Option<ServerId>,
     ) -> Result<AppState, MirrorError> {
         let published = &table.shown;
-        // The conductor has not processed this page's answer yet, so do not reopen the prompt.
+        // The conductor has not processed this tab's answer yet, so do not reopen the prompt.
         if self.answered == Some(prompt_id(published)) && !published.waits.is_empty() {
             return Ok(page.clone());
         }
@@ -93,8 +97,8 @@ impl RunFollower {
         Ok(page)
     }
 
-    /// Returns `page`, which is on standby, updated to match the conductor's run, lesson and prompt
-    /// at table `number`.
+    /// Returns a copy of `page` that is on standby and shows the same run, lesson and prompt as the
+    /// conductor. `number` selects the table.
     ///
     /// # Errors
     /// Fails if the run cannot be parsed or replayed.
@@ -114,7 +118,7 @@ impl RunFollower {
         let waiting = published.waits.split(' ').next().unwrap_or_default();
         let mut servers = (1..=MAX_SERVERS).filter_map(ServerId::new);
         let waiting = servers.find(|server| server.to_string() == waiting);
-        // A lesson can prompt at seats that no participant has.
+        // A lesson can open a prompt for a server that no participant plays.
         let seats = waiting.into_iter().fold(seats_at(room, number), ServerSet::with);
         let command = waiting_command(&run, &published.waits, seats)?;
         page.playback.set_resumes(published.resumes);
@@ -123,11 +127,11 @@ impl RunFollower {
         Ok(page)
     }
 
-    /// Returns the state of `page` after it has become the room's conductor. The page first moves
-    /// to the room's position, and then applies the actions that it queued on standby.
+    /// Makes this tab the room's conductor and returns its new state. The tab first moves to the
+    /// room's position, and then applies the actions that it queued on standby.
     ///
     /// # Errors
-    /// Fails if the run cannot be parsed or replayed, in which case the page cannot conduct.
+    /// Fails if the run cannot be parsed or replayed, in which case the tab cannot conduct.
     pub fn take_over(
         &mut self,
         page: &AppState,
@@ -145,12 +149,12 @@ impl RunFollower {
         self.answered = Some(prompt_id(published));
     }
 
-    /// Discards this page's answer, so that the prompt reopens if it is still waiting.
+    /// Discards this tab's answer, so that the prompt reopens if the room still needs an answer.
     pub fn reopen_prompt(&mut self) {
         self.answered = None;
     }
 
-    /// Returns the status of the last checksum mismatch, if there was one.
+    /// Returns the outcome of the last checksum mismatch, if there was one.
     #[must_use]
     pub fn divergence(&self) -> Option<Divergence> {
         self.divergence
@@ -200,7 +204,7 @@ pub(super) fn seats_at(room: &Room, table: u8) -> ServerSet {
     room.seats_at(table).filter_map(|seat| ServerId::new(seat.server.into())).collect()
 }
 
-/// Returns the command that is waiting for an answer, if it is waiting at one of `seats`.
+/// Returns the command that is waiting for an answer from one of `seats`, if there is one.
 fn waiting_command(
     run: &Run,
     pending_input: &str,
@@ -219,7 +223,7 @@ fn waiting_command(
     codec.read_command(command_text).map(Some).map_err(MirrorError::Command)
 }
 
-/// Returns whether the local run has the presenter's checksum at the presenter's position.
+/// Returns whether our checksum matches the presenter's at the published position.
 fn checksum_matches(state: &AppState, published: &ShownTable) -> bool {
     published.checksum.is_empty()
         || published.checksum == checksum(&state.history().branch().seek(published.place))

@@ -1,4 +1,4 @@
-//! Updates this page to match the state that the presenter's page has published to a room: the
+//! Updates this browser tab to match the state that the presenter has published to a room: the
 //! simulation run, the lesson, and the seats (the servers that participants play).
 
 use std::rc::Rc;
@@ -16,7 +16,7 @@ use crate::update::{
     step_recorded,
 };
 
-/// The maximum lag behind the presenter before a page jumps ahead, in microseconds of real time.
+/// How far a tab can fall behind the presenter before it jumps ahead, in microseconds of real time.
 const MAX_LAG_US: Micros = 1_500_000;
 
 /// Discards all recorded steps of the current run.
@@ -36,13 +36,13 @@ pub(super) fn mirror_run(
         finish_animation(state);
     }
     let is_new_run = state.history().branch().unplayed() != run.unplayed();
-    // A presenter's standby page keeps replaced runs. It may take over in the middle of a lesson,
-    // and going back in that lesson can return to an earlier run.
+    // A presenter's tab on standby keeps the old run as a separate branch. The tab may take over in
+    // the middle of a lesson, and it will need that run if the user then steps back.
     let unchanged = state.timeline.mirror(run, state.room.is_standby())?;
     if is_new_run {
         reset(state, run.settings).map_err(|_| RunError::TooLong)?;
-        // Clear the seats. When `mirror_seats` takes them again, it selects the participant's own
-        // server.
+        // Clear the seats. This makes `mirror_seats` assign them again and select the participant's
+        // own server.
         set_seats(state, ServerSet::default());
     }
     let was_following = state.room.follow_until(published.at_us);
@@ -59,8 +59,8 @@ pub(super) fn mirror_run(
 fn mirror_playing(state: &mut AppState, published: &ShownTable, is_on_track: bool) {
     let max_lag = MAX_LAG_US / Micros::from(published.slowness);
     let can_catch_up = match published.at_us.checked_sub(state.cluster().now()) {
-        // The clocks already agree, so running this one would not replay any missing steps. The
-        // positions must match too.
+        // Our clock already shows the presenter's time, so letting it run would not replay any
+        // steps that we are missing. We therefore have to jump unless the positions match too.
         Some(0) => state.position() == published.place,
         lag => lag.is_some_and(|lag| lag <= max_lag),
     };
@@ -94,8 +94,8 @@ fn jump_to(state: &mut AppState, published: &ShownTable) {
     state.timeline.idle_until(published.at_us);
 }
 
-/// Sets the taken seats to `seats`, and opens a prompt for `waiting`, the command that needs an
-/// answer from one of them.
+/// Makes `seats` the servers that the user plays. If `waiting` holds a command that needs an answer
+/// from one of those servers, opens a prompt for it.
 pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Option<&Command>) {
     let seats = seats.intersection(state.cluster().servers());
     if state.seats.taken() != seats {
@@ -120,7 +120,8 @@ pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Opti
     }
 }
 
-/// Opens, advances or closes the lesson to match the presenter's page. The run must already match.
+/// Opens, advances or closes the lesson to match the presenter's tab. The caller must mirror the
+/// run first.
 pub(super) fn mirror_lesson(state: &mut AppState, published: Option<&ShownLesson>) {
     state.lessons.resume_later(None);
     state.lessons.set_autoplays(false);
@@ -145,8 +146,9 @@ pub(super) fn mirror_lesson(state: &mut AppState, published: Option<&ShownLesson
     }
 }
 
-/// Plays a lesson up to `page` on a copy of the state and returns the progress. The branches that
-/// this creates are added to `state`, so that the user can go back to earlier pages.
+/// Runs a lesson on a copy of the state until it reaches `page`, and returns the lesson's progress.
+/// The branches that this creates are added to `state`, so that the user can go back to earlier
+/// pages.
 fn play_lesson_up_to(
     state: &mut AppState,
     lesson: &Rc<Lesson>,

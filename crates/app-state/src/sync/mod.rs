@@ -1,7 +1,7 @@
-//! Synchronizes the pages in a *room*, a shared workshop session. The presenter's page publishes
-//! its simulation run, and the other pages mirror it.
+//! Synchronizes the browser tabs in a *room*, a shared workshop session. The presenter's tab
+//! publishes its simulation run, and the other tabs mirror it.
 //!
-//! Every page replays the run in its own simulator, so only commands cross the network.
+//! Every tab replays the run in its own simulator, so only commands cross the network.
 
 mod conductor;
 mod follower;

@@ -1,11 +1,13 @@
-//! Ranks the groups in a workshop by how much progress their clusters have made in the same game.
+//! Ranks the groups in a workshop. All groups play the same game, and we compare how much progress
+//! their clusters have made.
 
 use cluster::{Cluster, Safety};
 
 /// Returns the index of the cluster that has made the most progress, or `None` if there is a tie.
 ///
-/// More committed entries win, and having a leader breaks a tie. A cluster that has violated a
-/// safety property counts as having made no progress.
+/// The cluster with the most committed entries wins. If several have the same number, a cluster
+/// with a leader beats one without. A cluster that has violated a safety property counts as having
+/// made no progress.
 pub fn most_advanced<'a>(clusters: impl IntoIterator<Item = &'a Cluster>) -> Option<usize> {
     let progress: Vec<(usize, bool)> = clusters.into_iter().map(progress).collect();
     let max = progress.iter().max()?;

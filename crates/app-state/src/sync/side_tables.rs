@@ -1,6 +1,6 @@
 //! Advances the side tables of a room. A *table* is a group of participants with its own cluster.
-//! The presenter's screen (the *stage*) shows one table, and the side tables play the same game off
-//! screen.
+//! The presenter's screen (the *stage*) shows one table. The others are the *side tables*, which
+//! play the same game off screen.
 
 use script::{Instruction, NoteAct, Selector};
 
@@ -29,8 +29,8 @@ pub fn next_side_table_action(
         return Some(LessonAction::Open(theirs.lesson().clone(), theirs.page()).into());
     };
     let is_behind = ours.steps().0 < theirs.steps().0;
-    // If a participant made a server send a wrong reply, stop advancing until the page turns, so
-    // that the table can watch the consequences.
+    // If a participant made a server send a wrong reply, stop advancing until the presenter moves
+    // to another lesson page, so that the group can watch the consequences.
     let has_deviated = table.timeline.latest_deviation().is_some() && table.has_diverged();
     let advances = is_behind && !has_deviated && !is_busy && !is_participants_turn(table, ours);
     advances.then(|| LessonAction::Forward.into())
@@ -46,7 +46,8 @@ fn deliver_for_unplayed(table: &AppState) -> Option<Action> {
     Some(ClusterAction::Deliver(next.id).into())
 }
 
-/// Returns whether the lesson's next line delivers a message from a participant's server.
+/// Returns whether the next line of the lesson's script delivers a message from a participant's
+/// server.
 fn is_participants_turn(table: &AppState, reading: &Reading) -> bool {
     let Some(Instruction::Notes(NoteAct::Deliver, selector)) = reading.next_instruction() else {
         return false;

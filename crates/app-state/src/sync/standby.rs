@@ -1,15 +1,14 @@
 //! State transitions for joining a room (a shared workshop session) and for taking over as its
-//! *conductor*, the page that drives the simulation. The presenter's other pages are on *standby*
-//! and queue their actions.
+//! conductor. The *conductor* is the browser tab that drives the simulation. The presenter's other
+//! tabs are on *standby* and queue their actions.
 
 use crate::state::AppState;
 use crate::undo::UndoStack;
 use crate::update::cancel_prompt;
 
 impl AppState {
-    /// Returns the state of a page that has joined a room but has not received the room's state
-    /// yet. While it waits, a presenter's page is on standby and a participant's page shows no
-    /// prompt.
+    /// Returns the state of a tab that has joined a room but has not received the room's state yet.
+    /// While it waits, a presenter's tab is on standby and a participant's tab shows no prompt.
     #[must_use]
     pub fn joining_room(mut self, is_presenter: bool) -> Self {
         if is_presenter {
@@ -38,8 +37,8 @@ impl AppState {
         self
     }
 
-    /// Ends the standby and applies the queued actions. Changes made by other pages cannot be
-    /// undone.
+    /// Takes this tab off standby and applies the queued actions. The undo history is cleared
+    /// first, because changes made in other tabs cannot be undone.
     #[must_use]
     pub fn into_conductor(mut self) -> Self {
         let queued = self.room.leave_standby();

@@ -1,5 +1,6 @@
-//! Serializes the presenter's simulation for the other pages in a room: the run as lines of text,
-//! and the position on screen. Each *table*, or group of participants, has its own run.
+//! Serializes the presenter's simulation for the other browser tabs in a room. They receive the run
+//! as lines of text, along with the position that the presenter is viewing. Each *table*, or group
+//! of participants, has its own run.
 
 use cluster::history::{Act, Branch, Run};
 use cluster::{Cluster, Command};
@@ -9,13 +10,14 @@ use share::lines::{ActLines, write_beginning};
 
 use crate::state::AppState;
 
-/// The maximum size of the commands in one message, in bytes. The rest goes into the next message.
+/// The maximum total size of the commands in one update to the room, in bytes. Commands that do not
+/// fit go into the next update.
 const MAX_EDIT_BYTES: usize = 40_000;
 
 /// The wire format of a `Command::Step` that is waiting for a participant's answer.
 pub(super) const STEP_KEYWORD: &str = "step";
 
-/// An incremental serializer for the run on the presenter's page.
+/// An incremental serializer for the run in the presenter's tab.
 #[derive(Clone, Debug, Default)]
 pub struct RunWriter {
     /// The run without any commands, and its serialized form.
@@ -34,21 +36,21 @@ pub enum PublishError {
     Command(usize),
 }
 
-/// Returns the checksum that the pages of a room compare.
+/// Returns the checksum that the tabs in a room compare to check that they are in sync.
 #[must_use]
 pub fn checksum(cluster: &Cluster) -> String {
     format!("{:016x}", cluster.checksum())
 }
 
-/// Returns the progress through the open lesson in the form that is sent to the other pages.
+/// Returns the progress of the open lesson, in the format that we send to the other tabs.
 pub(super) fn published_lesson(state: &AppState) -> Option<ShownLesson> {
     state.lessons.open_reading().map(|reading| reading.to_remote(state.has_diverged()))
 }
 
 impl RunWriter {
-    /// Returns the update for table `number`, whose clock shows `now`, or `None` if the room is up
-    /// to date. `known` is the room's copy of the table, and `last_handled` is the number of the
-    /// last participant request that was processed.
+    /// Returns the update for table `number`, or `None` if the room is up to date. `now` is the
+    /// table's virtual time, and `known` is the room's copy of the table. `last_handled` is the ID
+    /// of the last participant request that was processed.
     ///
     /// # Errors
     /// Fails if the run cannot be serialized.
@@ -63,7 +65,7 @@ impl RunWriter {
         self.serialize(branch)?;
         let edit = self.diff(&known.run, branch.len());
         let moments = edit.as_ref().map_or(known.run.moments, |edit| edit.moments);
-        // Publish a time just before the next event, because that event has not run yet.
+        // The next event has not run yet, so the time that we publish must not reach it.
         let last = state.timeline.due().map_or(now, |due| now.min(due.saturating_sub(1)));
         let slowdown = if state.is_playing() { state.pace().slowdown } else { 0 };
         let published = ShownTable {
@@ -128,9 +130,9 @@ impl RunWriter {
         (!is_known).then_some(edit)
     }
 
-    /// Returns the index of the first command, counting from `keep`, that does not fit into a
-    /// message that already has `bytes` bytes. Commands recorded at the same position are never
-    /// split across messages.
+    /// Fills an update with commands, starting at index `keep`, and returns the index of the first
+    /// command that does not fit. `bytes` is the space that the update has already used. Commands
+    /// that were recorded at the same position always go into the same update.
     fn end_of_message(&self, keep: usize, mut bytes: usize) -> usize {
         let mut end = keep;
         for moment in self.commands[keep..].chunk_by(|one, next| one.after == next.after) {
@@ -144,7 +146,7 @@ impl RunWriter {
         end
     }
 
-    /// Serializes the open prompt as its server and command.
+    /// Serializes the open prompt as the server's name followed by the waiting command.
     fn serialize_prompt(&self, state: &AppState, branch: &Branch) -> String {
         let Some(prompt) = state.playback.prompt() else {
             return String::new();

@@ -56,13 +56,14 @@ impl Ui {
         self.panel
     }
 
-    /// Returns the view in the middle of the page.
+    /// Returns which view is shown in the middle of the page.
     #[must_use]
     pub fn view(&self) -> View {
         self.inputs.view
     }
 
-    /// Returns the server that the user or the lesson selected last.
+    /// Returns the most recently selected server. Either the user or the lesson may have selected
+    /// it.
     #[must_use]
     pub fn selected_server(&self) -> ServerId {
         self.selected_server
@@ -99,7 +100,8 @@ impl Ui {
         &self.inputs.typed_value
     }
 
-    /// Returns the value of the next client request if none is typed: a, b, c and so on.
+    /// Returns the default value for the next client request: a, b, c and so on. It is used if the
+    /// user has not typed a value.
     #[must_use]
     pub fn next_letter(&self) -> String {
         char::from(b'a' + (self.inputs.letters_used % 26) as u8).to_string()
@@ -121,7 +123,7 @@ impl Ui {
         (0..self.sides().len()).map(on_side).filter(|side| !side.is_empty()).collect()
     }
 
-    /// Returns the membership that a change would request.
+    /// Returns the servers that the user is proposing as the cluster's new membership.
     #[must_use]
     pub fn proposed_members(&self, cluster: &Cluster) -> ServerSet {
         let current = cluster.configuration();
@@ -149,7 +151,7 @@ impl Ui {
         self.inputs_mut().view = view;
     }
 
-    /// Opens a server's menu, or closes the menu.
+    /// Selects `server` and opens its menu. If `server` is `None`, closes the menu.
     pub(crate) fn select_server(&mut self, server: Option<ServerId>) {
         self.is_menu_open = server.is_some();
         self.selected_message.take_if(|_| server.is_some());
@@ -193,7 +195,8 @@ impl Ui {
         Value::new(&if typed.is_empty() { self.next_letter() } else { typed })
     }
 
-    /// Clears the typed value, or moves on to the next letter, after a request was sent.
+    /// Prepares for the next request after one has been sent. Clears the typed value, or moves on
+    /// to the next letter if the user had not typed anything.
     pub(crate) fn consume_request_value(&mut self) {
         let inputs = self.inputs_mut();
         if inputs.typed_value.trim().is_empty() {
@@ -213,9 +216,9 @@ impl Ui {
         self.inputs_mut().members = None;
     }
 
-    /// Moves a server to the next side of the partition that is being set up. It cycles through the
-    /// sides that other servers are on, plus one empty side, so the user can create any number of
-    /// sides.
+    /// Moves a server to the next side of the partition that is being set up. Repeated calls cycle
+    /// through the sides that other servers are on, plus one empty side, so the user can create any
+    /// number of sides.
     pub(crate) fn move_to_next_side(&mut self, server: ServerId) {
         let slot = server.slot();
         let Some(&side) = self.sides().get(slot) else {
@@ -229,8 +232,9 @@ impl Ui {
         self.inputs_mut().sides[slot] = next.copied().unwrap_or(side);
     }
 
-    /// Drops references to servers that no longer exist and adds sides for new ones. A server
-    /// disappears when the user goes back to before it was added.
+    /// Drops references to servers that no longer exist, and puts new servers on the first side of
+    /// the partition that is being set up. A server disappears when the user rewinds to a point
+    /// before it was added.
     pub(crate) fn fit_to_servers(&mut self, servers: usize) {
         if self.sides().len() != servers {
             self.inputs_mut().sides.resize(servers, 0);
@@ -252,8 +256,8 @@ impl Ui {
         &self.inputs
     }
 
-    /// Resets each input that differs between `before` and `after` to its value in `before`. The
-    /// other inputs keep their current values.
+    /// Undoes the change from `before` to `after`. Each input that differs between the two gets its
+    /// value from `before`. The other inputs keep their current values.
     pub(crate) fn revert_inputs(&mut self, before: &Inputs, after: &Inputs) {
         fn revert<T: Clone + PartialEq>(now: &mut T, before: &T, after: &T) {
             if before != after {

@@ -2,8 +2,8 @@
 
 use raft::ServerId;
 
-/// A panel next to, or on top of, the stage (the drawing of the cluster). At most one panel is
-/// open.
+/// A panel that appears next to the stage or covers it. The *stage* is the drawing of the cluster.
+/// At most one panel is open at a time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
     /// The editor for network partitions.
@@ -26,9 +26,9 @@ pub enum Panel {
     Share,
     /// The list of lessons.
     Lessons,
-    /// The lesson plan and its progress.
+    /// The lesson plan, which also shows the user's progress.
     Plan,
-    /// The exam with questions about Raft logs.
+    /// The exam on Raft logs.
     Exam,
     /// The election experiment.
     Experiment,

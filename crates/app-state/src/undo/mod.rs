@@ -1,9 +1,9 @@
 //! The undo and redo stacks.
 //!
-//! An entry holds only the data needed to reverse a change, never a copy of the history. A branch
-//! stored in an entry has its cluster snapshots removed. Memory use is therefore bounded by
-//! [`MAX_UNDO`] and the history's own limits. The events that followed an undone command remain
-//! available as a branch.
+//! An entry holds only the data needed to reverse a change, never a copy of the history. When an
+//! entry stores a branch, we strip that branch's cached copies of the cluster. Memory use is
+//! therefore bounded by [`MAX_UNDO`] and the history's own limits. The events that followed an
+//! undone command remain available as a branch.
 
 use std::rc::Rc;
 
@@ -18,13 +18,13 @@ use crate::undo_label::UndoLabel;
 /// The maximum number of changes that can be undone.
 pub const MAX_UNDO: usize = 1_000;
 
-/// The operation that undoes or redoes a change. Applying one yields its inverse. `S` is the type
-/// of the whole state.
+/// The operation that undoes or redoes a change. Applying an operation returns its inverse. `S` is
+/// the type of the whole state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Change<S> {
     /// Returns to another point in the history.
     Move(Box<UndoPoint>),
-    /// Deletes the branch, or restores it if it is deleted.
+    /// Deletes the branch, or restores it if it has already been deleted.
     Delete(Rc<Branch>),
     Rename(BranchId, Option<Rc<str>>),
     Bookmark(BranchId, u64, Option<Bookmark>),
@@ -58,7 +58,7 @@ impl Choices {
     }
 }
 
-/// The undoable part of the state before an action.
+/// The parts of the state that undo restores, captured just before an action runs.
 pub(crate) struct Snapshot {
     pub(crate) cursor: Cursor,
     pub(crate) is_detached: bool,
@@ -79,8 +79,9 @@ pub(crate) enum Direction {
     Redo,
 }
 
-/// The changes that can be undone and redone. An action adds at most one entry: it is collected in
-/// `pending` while the action runs and pushed by [`commit`](Self::commit).
+/// The changes that can be undone and redone. An action adds at most one entry. The entry stays in
+/// `pending` while the action runs, and [`commit`](Self::commit) then pushes it onto the undo
+/// stack.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct UndoStack<S> {
     done: Rc<Vec<Entry<S>>>,
@@ -108,14 +109,15 @@ impl<S: Clone> UndoStack<S> {
         self.pending.is_some()
     }
 
-    /// Records a change made by the current action. If an action records several, the entry keeps
-    /// the first change, which reverts them all, and the last label.
+    /// Records a change made by the current action. If an action records several changes, we keep
+    /// only the first, because undoing it also reverts the later ones. The label comes from the
+    /// last change.
     pub(crate) fn record(&mut self, label: UndoLabel, change: Change<S>) {
         let first = self.pending.take().map(|entry| entry.change);
         self.pending = Some(Box::new(Entry { label, change: first.unwrap_or(change) }));
     }
 
-    /// Records that the current action is undone by returning to `cursor`.
+    /// Records that undoing the current action means returning to `cursor`.
     pub(crate) fn record_move(&mut self, cursor: Cursor, label: UndoLabel) {
         // `commit` fills in the rest.
         let (before, after) = (Choices::default(), Choices::default());
@@ -151,7 +153,8 @@ impl<S: Clone> UndoStack<S> {
         self.record_move(before.cursor.clone(), label);
     }
 
-    /// Ends an action. If it recorded a change, pushes it and clears the redo stack.
+    /// Ends an action. If the action recorded a change, pushes that change onto the undo stack and
+    /// clears the redo stack.
     pub(crate) fn commit(&mut self, before: Snapshot, now: Choices, timeline: &Timeline) {
         let Some(mut entry) = self.pending.take() else {
             return;

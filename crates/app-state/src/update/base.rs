@@ -42,7 +42,8 @@ pub(super) fn without_animation(
     outcome
 }
 
-/// Executes a command. A safety violation stops the clock and fault injection.
+/// Executes a command. If the cluster has then violated a safety property, pauses the clock and
+/// turns off fault injection.
 pub(super) fn execute(state: &mut AppState, command: &Command) -> Outcome {
     state.timeline.execute(command)?;
     if state.cluster().violation().is_some() {
@@ -77,8 +78,8 @@ pub(super) fn execute_all(state: &mut AppState, played: &[Played]) -> Outcome {
     Ok(())
 }
 
-/// Runs the next event, or replays the next recorded one. If the recorded run was in hold mode at
-/// this point and the clock is running, pauses instead.
+/// Runs the next event, or replays the next recorded one. If the clock is running but the recorded
+/// run was holding messages for manual delivery at this point, pauses the clock instead.
 pub(super) fn advance(state: &mut AppState) -> Outcome {
     let Some((before_step, command)) = state.timeline.recorded_next() else {
         if prompt_before(state, &Command::Step, true) {
@@ -95,7 +96,8 @@ pub(super) fn advance(state: &mut AppState) -> Outcome {
     execute(state, &command)
 }
 
-/// Replays the next recorded moment, or all moments of a recorded script line.
+/// Replays the next recorded moment. If a script line starts here, replays all the moments that the
+/// line produced.
 pub(super) fn replay_step(state: &mut AppState) -> Outcome {
     let end = state.timeline.step_target();
     while state.position() < end {
@@ -104,7 +106,7 @@ pub(super) fn replay_step(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Animates the next recorded step, or replays it at once if there is nothing to animate.
+/// Animates the next recorded step, or replays it immediately if there is nothing to animate.
 pub(crate) fn step_recorded(state: &mut AppState) -> Outcome {
     let (before_step, command) =
         state.timeline.recorded_next().ok_or(Notice::Rejected(Refusal::NothingCanHappen))?;
@@ -131,7 +133,8 @@ pub(super) fn animate(
     starts
 }
 
-/// Returns the held message that the next step delivers.
+/// Returns the message that the next step delivers, if the cluster is holding messages for manual
+/// delivery.
 pub(super) fn next_held_message(cluster: &Cluster) -> Option<EnvelopeId> {
     match cluster.next() {
         Some((_, Next::Envelope(message))) if cluster.mode() == Mode::Hold => Some(message),
@@ -155,7 +158,8 @@ pub(super) fn seek_in_branch(state: &mut AppState, position: u64) {
     state.timeline.seek(position);
 }
 
-/// Pauses and goes to `cursor`. Returns `false` and does nothing if its branch is gone.
+/// Pauses and goes to `cursor`. Returns `false` and does nothing if the cursor's branch no longer
+/// exists.
 pub(super) fn return_to(state: &mut AppState, cursor: &Cursor) -> bool {
     if !state.timeline.switch_to(cursor.branch) {
         return false;
@@ -172,7 +176,8 @@ pub(super) fn start_run(state: &mut AppState, settings: Settings) -> Outcome {
     reset(state, settings)
 }
 
-/// Resets everything that belongs to a run. The history, the lesson and preferences are kept.
+/// Resets everything that belongs to a run. The history, the lesson and the user's preferences are
+/// kept.
 pub(crate) fn reset(state: &mut AppState, settings: Settings) -> Outcome {
     state.lessons.take_replay();
     state.timeline.reset(settings).map_err(|error| Notice::Rejected(error.into()))?;
@@ -184,8 +189,8 @@ pub(crate) fn reset(state: &mut AppState, settings: Settings) -> Outcome {
     Ok(())
 }
 
-/// Opens a prompt if `command` reaches a seat that the user has taken. Returns whether it did, in
-/// which case the command must wait.
+/// Opens a prompt if `command` would deliver an input to a server that the user plays. Returns
+/// `true` if a prompt was opened, in which case the command must wait for the answer.
 pub(crate) fn prompt_before(state: &mut AppState, command: &Command, is_automatic: bool) -> bool {
     let turn = |state: &AppState| state.seats.turn_before(state.cluster(), command, is_automatic);
     let mut next = turn(state);
@@ -205,8 +210,8 @@ pub(crate) fn prompt_before(state: &mut AppState, command: &Command, is_automati
 pub(super) fn open_prompt(state: &mut AppState, turn: Turn, line: Option<LineReplay>) {
     state.ui.select_message(turn.note().map(|message| message.id));
     state.ui.focus_server(turn.server());
-    // Keep a full-screen panel such as the room lobby or the plan open, so as not to interrupt the
-    // user.
+    // If a full-screen panel such as the room lobby or the lesson plan is open, leave it open so
+    // that we do not interrupt the user.
     state.ui.close_panel_if(|panel| !panel.covers_stage());
     state.seats.take_verdict();
     state.playback.open_prompt(Prompt::new(turn, line));
@@ -228,9 +233,10 @@ pub(crate) fn cancel_prompt(state: &mut AppState) -> bool {
     true
 }
 
-/// Abandons a script line that was suspended while the cluster was in `mode`. A line may switch
-/// from hold mode to flow mode temporarily, so this restores the mode from before the line, unless
-/// the user has changed the mode since.
+/// Abandons a script line that was suspended while the cluster was in `mode`. A line may
+/// temporarily switch the cluster from hold mode (manual delivery) to flow mode (automatic
+/// delivery). We therefore restore the mode that the cluster had before the line started, unless
+/// the user has changed the mode in the meantime.
 pub(super) fn abandon_line(state: &mut AppState, line: Option<&LineReplay>, mode: Mode) {
     if let Some(line) = line.filter(|line| !line.is_over())
         && !state.is_playing()

@@ -12,7 +12,8 @@ use crate::notice::{Notice, RunLimit};
 use crate::state::AppState;
 use crate::ui::Panel;
 
-/// The maximum number of events in one frame. The rest wait for the next frame.
+/// The maximum number of events that we run in one animation frame. Any others wait for the next
+/// frame.
 const MAX_EVENTS_PER_FRAME: usize = 500;
 
 pub(super) fn handle(state: &mut AppState, action: ClockAction) -> Outcome {
@@ -74,7 +75,7 @@ fn play_pause(state: &mut AppState) -> Outcome {
         resume_if(state, !state.is_playing());
         return Ok(());
     }
-    // If the lesson's next step only lets time pass, Play takes that step.
+    // If the lesson's next step does nothing but let time pass, the Play button runs that step.
     let waits = |it: &Reading| it.next_line_only_waits() && !it.is_replaying();
     if state.is_following_lesson()
         && state.lessons.reading().is_some_and(waits)
@@ -120,8 +121,8 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Returns the next time at which a fault may be injected. No faults are injected while replaying
-/// recorded history or during a lesson.
+/// Returns the next time at which a fault may be injected. We never inject faults during a lesson
+/// or while replaying recorded history.
 fn next_fault_at(state: &AppState) -> Option<Micros> {
     let is_enabled = state.playback.fault_percent().is_some()
         && state.timeline.is_at_end()

@@ -78,7 +78,7 @@ fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {
     Ok(())
 }
 
-/// Runs script lines on the current cluster, up to the first one that fails.
+/// Runs script lines on the current cluster, and stops at the first one that fails.
 fn run_lines(state: &mut AppState, script: &Script) -> Outcome {
     finish_animation(state);
     let cursor = state.timeline.cursor();
@@ -109,8 +109,8 @@ fn split(state: &mut AppState, sides: Vec<ServerSet>) -> Outcome {
     Ok(())
 }
 
-/// Applies a predefined partition. [`Preset::LeaderInMinority`] needs a leader, so if there is none
-/// and no lesson is open, this first skips ahead until one is elected.
+/// Applies a predefined partition. [`Preset::LeaderInMinority`] needs a leader. If the cluster has
+/// none, we first skip ahead until a leader is elected, unless a lesson is open.
 fn split_preset(state: &mut AppState, preset: Preset) -> Outcome {
     let can_split = state.cluster().check(&Command::Split(preset.sides(state.cluster()))).is_ok();
     if preset == Preset::LeaderInMinority && can_split && !state.lessons.is_open() {
@@ -133,7 +133,7 @@ fn toggle_link(
 ) -> Outcome {
     let is_cut = |state: &AppState, (from, to)| state.cluster().network().is_link_cut(from, to);
     let heals = is_cut(state, (from, to));
-    // The reverse link goes first, because the last command labels the undo entry.
+    // Change the reverse link first, because the undo entry takes its label from the last command.
     let reverse = (directions == LinkDirections::Both).then_some((to, from));
     for link in reverse.into_iter().chain([(from, to)]) {
         if is_cut(state, link) == heals {

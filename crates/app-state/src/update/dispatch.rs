@@ -24,8 +24,8 @@ impl AppState {
     }
 }
 
-/// Queues an action on a presenter's standby page. The action runs once this page takes control of
-/// the shared room.
+/// Queues an action in a presenter's browser tab that is on standby. The action runs once this tab
+/// takes control of the shared room.
 fn queue(state: &mut AppState, action: Action) {
     // A presenter who sees no response to the forward key will press it again, so queue it only
     // once.
@@ -35,9 +35,11 @@ fn queue(state: &mut AppState, action: Action) {
     }
 }
 
-/// Runs an action's handler, updates the notice, pushes the undo entry and reconciles the parts.
+/// Runs an action's handler, updates the notice, pushes the undo entry and discards any state that
+/// has become stale.
 fn apply(state: &mut AppState, action: Action) {
-    // The offer to skip to a second leader stays on screen until that leader is elected.
+    // After a partition, a notice may offer to skip ahead until the majority elects a second
+    // leader. That notice stays on screen until the leader is elected.
     let keeps_notice =
         action.is_background() || (offers_second_leader(state) && action.is_from_user());
     if !keeps_notice {
@@ -130,7 +132,7 @@ fn announce_fork(state: &mut AppState, before: &Snapshot) {
     }
 }
 
-/// Discards the state that refers to a cluster or panel that is no longer on screen.
+/// Discards any state that refers to a cluster or panel that is no longer on screen.
 ///
 /// Almost any action can replace the cluster or close a panel, so this runs once after each action
 /// rather than in every handler. It never changes the history.

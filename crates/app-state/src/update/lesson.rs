@@ -1,7 +1,7 @@
 //! Opens, closes and resumes lessons, and steps through them.
 //!
 //! A *story* is a lesson that advances by itself. A lesson's *path* is the run that its script
-//! produces. A *seat* is a server that the user plays: a *prompt* asks the user what the server
+//! produces. A *seat* is a server that the user plays. A *prompt* asks the user what that server
 //! does, and a *verdict* grades the answers.
 
 use std::rc::Rc;
@@ -21,7 +21,8 @@ use crate::state::AppState;
 use crate::ui::Panel;
 use crate::undo_label::UndoLabel;
 
-/// Opens a lesson at `page`, or at its end if it has fewer pages. Existing branches are kept.
+/// Opens a lesson at `page`. If the lesson has no such page, opens it at the end. Existing branches
+/// are kept.
 pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize) -> Outcome {
     finish_animation(state);
     state.playback.pause();
@@ -38,8 +39,8 @@ pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize
     outcome
 }
 
-/// Resumes the lesson that was being read before a reload. If the saved progress no longer fits the
-/// lesson's script and the lesson was open, restarts it at the same page.
+/// Resumes the lesson that the user was reading before a reload. The saved progress may no longer
+/// match the lesson's script. In that case, if the lesson was open, we restart it at the same page.
 pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesson>>) -> Outcome {
     let Some(stored) = state.lessons.take_progress_to_resume() else {
         return Ok(());
@@ -58,8 +59,8 @@ pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesso
     Ok(())
 }
 
-/// Closes the lesson. Closing a story also starts the clock and, if the story was unfinished,
-/// restores the run that was on screen before it.
+/// Closes the lesson. Closing a story also starts the clock. If the story had not finished, we
+/// first go back to the run that was on screen before the story began.
 pub(super) fn leave(state: &mut AppState) {
     finish_animation(state);
     let is_story = state.lessons.story().is_some();
@@ -98,7 +99,8 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     }
 }
 
-/// Reverts the lesson's last step. From the first step, goes to the end of the previous lesson.
+/// Reverts the lesson's most recent step. If the lesson has not taken any steps yet, goes to the
+/// end of the previous lesson.
 pub(super) fn step_back(state: &mut AppState) -> Outcome {
     state.playback.pause();
     if cancel_animation(state).is_some() && !state.lessons.is_replaying() {
@@ -139,7 +141,8 @@ pub(super) fn show_saved_verdict(state: &mut AppState) {
     }
 }
 
-/// Asks the next missed question again, with the cluster as it was on that page.
+/// Repeats the next question that the user missed, and shows the cluster as it was on that
+/// question's page.
 pub(super) fn repeat_missed(state: &mut AppState) {
     let Some(cursor) = state.lessons.reading_mut().and_then(Reading::repeat_missed) else {
         return;
@@ -151,7 +154,8 @@ pub(super) fn repeat_missed(state: &mut AppState) {
     focus_mentioned_server(state);
 }
 
-/// Shows an earlier page as it was left, or a later page from its start.
+/// Goes to another page of the lesson. An earlier page appears as the user left it, and a later
+/// page starts from the beginning.
 pub(super) fn visit_page(state: &mut AppState, page: usize) -> Outcome {
     finish_animation(state);
     state.ui.close_all();
@@ -169,8 +173,8 @@ pub(super) fn visit_page(state: &mut AppState, page: usize) -> Outcome {
     outcome
 }
 
-/// Closes the lesson and restores the run that was on screen before it. If the user has left the
-/// lesson's path, the current run is kept instead.
+/// Closes the lesson and restores the run that was on screen before the lesson began. If the user
+/// has left the lesson's path, the current run is kept instead.
 pub(super) fn visit_free_play(state: &mut AppState) {
     let on_path = state.lessons.reading().filter(|_| !state.has_diverged());
     let origin = on_path.and_then(Reading::origin).cloned();
@@ -181,7 +185,7 @@ pub(super) fn visit_free_play(state: &mut AppState) {
     }
 }
 
-/// Advances the story if it is ready, and closes it after its last page.
+/// Advances the story unless it is paused or waiting. After the last page, closes the story.
 pub(super) fn advance_story(state: &mut AppState) -> Outcome {
     match state.lessons.story().filter(|_| state.story_delay_ms().is_some()) {
         Some(story) if story.is_over() => leave(state),
@@ -191,8 +195,8 @@ pub(super) fn advance_story(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Pauses or resumes the story, or closes it if it is over. Returns `false` if there is no story to
-/// control.
+/// Pauses or resumes the story. If a standalone story is over, closes it instead. Returns `false`
+/// if there was nothing to pause, resume or close.
 pub(super) fn toggle_story(state: &mut AppState) -> bool {
     let Some(story) = state.lessons.story() else {
         return false;

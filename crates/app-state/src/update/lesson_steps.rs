@@ -1,5 +1,5 @@
-//! Advances the current lesson, either by playing the next line of its script or by recognizing
-//! that the user has performed that line.
+//! Advances the current lesson, either by running the next line of its script or by recognizing
+//! that the user has already done what that line describes.
 
 use raft::ServerSet;
 
@@ -8,7 +8,7 @@ use super::line::{self, prepare_for_user, set_seats};
 use crate::lesson::Reading;
 use crate::state::AppState;
 
-/// Plays the next line, or turns the page.
+/// Runs the next script line, or turns the page if there are no lines left on it.
 pub(super) fn play_next(state: &mut AppState) -> Outcome {
     let Some(reading) = state.lessons.reading() else {
         return Ok(());
@@ -25,8 +25,9 @@ pub(super) fn play_next(state: &mut AppState) -> Outcome {
     open_page(state)
 }
 
-/// Plays the lines before the user's first task, so that they have already run when the page's text
-/// appears. These lines never prompt the user, even if they involve a server that the user plays.
+/// Runs the script lines that come before the user's first task on a page, so that their effects
+/// are visible when the page's text appears. These lines never prompt the user, even if they
+/// involve a server that the user plays.
 pub(super) fn open_page(state: &mut AppState) -> Outcome {
     state.lessons.set_acted(false);
     let Some(reading) = state.lessons.reading() else {
@@ -41,7 +42,7 @@ pub(super) fn open_page(state: &mut AppState) -> Outcome {
     outcome
 }
 
-/// Plays all steps before `page`, or the whole lesson if it has fewer pages.
+/// Runs all the steps before `page`. If the lesson has no such page, runs the whole lesson.
 pub(super) fn skip_to_page(state: &mut AppState, page: usize) -> Outcome {
     while let Some(reading) = state.lessons.reading().filter(|it| it.page() < page) {
         if state.lessons.must_reveal_answer() {
@@ -69,10 +70,11 @@ fn play(state: &mut AppState, steps: usize, is_opening: bool) -> Outcome {
     }
 }
 
-/// Counts a change of the cluster as a lesson step if it is what the page asks for.
-/// `commands_start` is the position where the user's commands began, if there were any.
+/// Checks whether the latest change to the cluster is what the lesson page asks for, and if so,
+/// counts it as a lesson step. If the user's commands caused the change, `commands_start` is the
+/// position just before those commands.
 pub(super) fn recognize(state: &mut AppState, commands_start: Option<u64>) -> Outcome {
-    // In a shared room, only the page that drives the simulation recognizes steps.
+    // In a shared room, only the browser tab that drives the simulation recognizes steps.
     let may_count =
         state.has_diverged() && state.playback.prompt().is_none() && !state.room.is_standby();
     if !may_count || !state.lessons.recognize(&state.timeline, commands_start) {

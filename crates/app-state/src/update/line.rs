@@ -23,7 +23,7 @@ use crate::notice::Notice;
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
 
-/// Plays the rest of a line, up to the next prompt.
+/// Executes the rest of a line, or as much of it as comes before the next prompt.
 pub(super) fn play(state: &mut AppState, mut line: LineReplay) -> Outcome {
     let from = state.timeline.cursor();
     while let Some(next) = line.peek() {
@@ -81,7 +81,7 @@ fn suspend(state: &mut AppState, cluster: Rc<Cluster>, turn: Turn, line: LineRep
     }
 }
 
-/// Advances the lesson past a completed line, and replays the line from `from`.
+/// Advances the lesson past a completed line, and replays that line starting at the cursor `from`.
 fn complete_line(state: &mut AppState, completed: &CompletedLine, from: &Cursor) -> Outcome {
     state.playback.pause();
     let old_seats = state.lessons.reading().map(Reading::seats);
@@ -121,7 +121,7 @@ pub(super) fn rewind(state: &mut AppState, mut line: LineReplay) {
     }
     if let Some(cursor) = line.rewind_to_prompt() {
         return_to(state, &cursor);
-        // The user may have left that seat in the meantime.
+        // The user may have stopped playing that server in the meantime.
         if let Some((cluster, turn)) = next_turn(state, &line) {
             state.timeline.show_cluster(cluster);
             return open_prompt(state, turn, Some(line));
@@ -150,13 +150,14 @@ pub(crate) fn set_seats(state: &mut AppState, seats: ServerSet) {
     }
 }
 
-/// Returns whether a suspended line may resume. A lesson line may not once its lesson has been
-/// closed.
+/// Returns whether a suspended line can resume. A line that belongs to a lesson can resume only
+/// while the lesson is open.
 pub(super) fn can_resume(state: &AppState, line: &LineReplay) -> bool {
     !line.belongs_to_lesson() || state.lessons.is_open()
 }
 
-/// Fills in the request value and selects the server that the user needs for the next step.
+/// Prepares the UI for the user's next step in the lesson: fills in the value for the client
+/// request, and selects the relevant server.
 pub(super) fn prepare_for_user(state: &mut AppState) {
     if let Some(value) = state.lessons.reading().and_then(Reading::requested_value) {
         state.ui.set_typed_value(value);
@@ -173,13 +174,15 @@ pub(super) fn focus_mentioned_server(state: &mut AppState) {
     }
 }
 
-/// Returns where a line's replay starts: at `from`, or at time 0 if the line created the cluster.
+/// Returns the point where a line's replay starts. This is normally `from`, but it is time 0 if the
+/// line has just created the cluster.
 fn replay_start(state: &AppState, line: &LineReplay, from: Cursor) -> Cursor {
     let is_new_run = line.starts_new_run() && !line.has_prompted();
     if is_new_run { Cursor { position: 0, at: 0, ..state.timeline.cursor() } } else { from }
 }
 
-/// Replays the run from `from` to the current position, and then resumes `line`, if any.
+/// Rewinds to `from` and replays the run up to the current position. Then resumes `line`, if there
+/// is one.
 fn start_replay(state: &mut AppState, from: &Cursor, uses_clock: bool, line: Option<LineReplay>) {
     let end = state.timeline.cursor();
     if end.position == from.position && end.at == from.at {
@@ -231,7 +234,8 @@ pub(super) fn tick_replay(state: &mut AppState, now: Micros) {
     }
 }
 
-/// Skips to the end of the replay, which may open a prompt.
+/// Skips to the end of the replay. If a line was waiting for the replay, that line resumes and may
+/// open a prompt.
 pub(super) fn finish_replay(state: &mut AppState) {
     if let Some(replay) = state.lessons.take_replay() {
         return_to(state, &replay.end);

@@ -1,9 +1,9 @@
 //! Applies an action to the state.
 //!
-//! These functions coordinate the parts of the state through their methods. The modules are
-//! layered, and each calls only those listed before it: `base`, `line`, `lesson_steps`, `step`,
-//! `seat`, `lesson`, `travel`, `undo`, `navigation`, and the handlers in `clock`, `commands`,
-//! `branches`, `runs` and `ui`.
+//! The functions here coordinate the parts of the state (the timeline, the clock, the lesson and so
+//! on) by calling each part's methods. The modules are layered, and each calls only those listed
+//! before it: `base`, `line`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
+//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
 
 mod base;
 mod branches;

@@ -75,8 +75,8 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
     Ok(())
 }
 
-/// Handles the Step button. It advances the plan or lesson if the user is following one that has
-/// not ended, and the simulation otherwise.
+/// Handles the Step button. If the lesson plan is open, or the user is following a lesson that has
+/// not ended, the button acts like the forward key. Otherwise, it steps the simulation.
 pub(super) fn step(state: &mut AppState) -> Outcome {
     let is_guided = state.ui.is_open(Panel::Plan)
         || (state.is_following_lesson() && state.forward() != Some(Forward::End));

@@ -68,7 +68,8 @@ fn continue_with(state: &mut AppState, position: u64, mut program: Program) -> O
 }
 
 fn leave_script(state: &mut AppState) {
-    // A line that is still being animated must not run after the script is gone.
+    // A script line runs only when its animation ends. Cancel the animation, so that the line does
+    // not run after the script has been closed.
     if state.playback.animation().is_some_and(|it| matches!(it.step, PendingStep::Line)) {
         cancel_animation(state);
     }
@@ -112,7 +113,8 @@ pub(crate) fn show_saved_moment(state: &mut AppState, viewpoint: &Shown) {
     state.ui.set_view(viewpoint.view);
 }
 
-/// Switches to a state restored from browser storage, and shows its notice.
+/// Switches to a state that was restored from browser storage. If that state has a notice for the
+/// user, shows it.
 fn restore(state: &mut AppState, other: &AppState) -> Outcome {
     let previous = swap_state(state, other);
     state.generation = previous.generation + 1;
