@@ -2,10 +2,10 @@
 //!
 //! A [`Cluster`] connects the servers to a virtual clock, an unreliable network, disks and clients,
 //! and checks Raft's safety properties after every step. It is driven through [`Cluster::apply`],
-//! which executes a [`Command`] and reports the resulting [`Event`]s. The [`Settings`], including
-//! their seed, and the timed commands define a run: replaying them produces the same events, bit
-//! for bit. Cloning a cluster captures its complete state, which [`history`] uses to rewind and
-//! branch runs.
+//! which executes a [`Command`] and reports the resulting [`Event`]s. A run is defined by its
+//! [`Settings`], which include the seed, and by its commands and their times. Replaying the
+//! commands with the same settings produces the same events, bit for bit. A clone of a cluster
+//! captures its complete state. The [`history`] module uses clones to rewind and branch runs.
 //!
 //! # Example
 //!
@@ -41,20 +41,24 @@
 //!
 //! [`Command::Run`] advances the clock to a given time, and [`Command::Step`] processes a single
 //! event. In [`Mode::Flow`] the clock is running, and a step processes the earliest pending event.
-//! In [`Mode::Hold`] the clock is paused and a step delivers the oldest message. The clock then
-//! advances to the next timer only when no message can be delivered and no disk write is pending.
+//! In [`Mode::Hold`] the clock is paused and a step delivers the oldest message. In that mode, a
+//! step advances the clock to the next timer only if no message can be delivered and no disk write
+//! is pending.
 //!
 //! # The caller's duties
 //!
 //! The simulator takes care of [everything that `raft` requires of its
-//! caller](raft#the-callers-duties). In particular, it sends a message only once the state that the
-//! message depends on is persisted, unless a disk is configured to acknowledge writes that are not
-//! durable ([`Settings::disk_lies`]). The caller of this crate has to:
+//! caller](raft#the-callers-duties). In particular, if a message depends on persistent state, the
+//! simulator writes that state to disk before it sends the message. The exception is a disk that is
+//! configured to acknowledge writes without making them durable ([`Settings::disk_lies`]). The
+//! caller of this crate has to:
 //!
-//! - Check [`Cluster::violation`]. A safety violation is not an error: the command that causes it
-//!   succeeds, and later attempts to advance the run fail with [`Refusal::Stopped`].
-//! - Clear the event buffer when it is no longer needed. [`Cluster::apply`] only appends to it.
-//! - Record the settings and the timed commands to replay a run, or let [`history`] do so.
+//! - Check [`Cluster::violation`]. A command that causes a safety violation still returns `Ok`, but
+//!   later attempts to advance the run fail with [`Refusal::Stopped`].
+//! - Clear the event buffer when the events are no longer needed. [`Cluster::apply`] only appends
+//!   to the buffer.
+//! - Record the settings, the commands and their times if the run will be replayed. The [`history`]
+//!   module can do this for you.
 //!
 //! # Limits
 //!

@@ -22,8 +22,8 @@ impl fmt::Display for EnvelopeId {
     }
 }
 
-/// A message in flight, with its routing and timing. It is stored in an `Rc`, which the network
-/// shares with the events that refer to the message.
+/// A message in flight, with its routing and timing. Each envelope is stored in an `Rc`, so that
+/// the network and the events can share it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Envelope {
     /// The message's ID.
@@ -34,8 +34,8 @@ pub struct Envelope {
     pub to: ServerId,
     /// The message itself.
     pub message: Message,
-    /// The reason, if the message is a rejection. The reason is only for display and is not visible
-    /// to the receiver.
+    /// The reason why the sender rejected a request, if this message is a rejection. The reason is
+    /// only for display, and the receiver cannot see it.
     pub reason: Option<Box<Reason>>,
     /// The message's origin.
     pub origin: Origin,
@@ -50,11 +50,11 @@ pub struct Envelope {
 /// The origin of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Origin {
-    /// A server sent it because of this rule.
+    /// A server sent the message because of the given rule.
     Sent(Rule),
-    /// It is a duplicate of this message.
+    /// The message is a duplicate of the one with the given ID.
     CopyOf(EnvelopeId),
-    /// It was forged.
+    /// The message was forged.
     Forged,
 }
 
@@ -65,7 +65,7 @@ pub enum Fate {
     Arrives,
     /// It will be lost at random, halfway to its receiver.
     LostByChance,
-    /// It will be lost to a partition or a cut link, halfway to its receiver.
+    /// A partition or a cut link will stop it halfway to its receiver.
     LostAtWall,
 }
 
@@ -95,8 +95,8 @@ pub struct Network {
     random: Pcg32,
     /// The groups into which the network is partitioned. Empty if there is no partition.
     sides: Vec<ServerSet>,
-    /// For each sender, the receivers that it cannot reach because of a cut link. Cut links are
-    /// tracked separately from the partition.
+    /// For each sender, the set of receivers that it cannot reach because of a cut link. Cut links
+    /// are tracked separately from the partition.
     cuts: [ServerSet; MAX_SERVERS],
 }
 
@@ -120,12 +120,12 @@ impl Network {
         Self { envelopes, next_id, random, sides, cuts }
     }
 
-    /// Returns the ID that the next message will get.
+    /// Returns the ID that will be assigned to the next new message.
     pub(crate) fn next_id(&self) -> u64 {
         self.next_id
     }
 
-    /// Returns the cut links of each sender.
+    /// Returns, for each sender, the receivers that it cannot reach because of a cut link.
     pub(crate) fn cuts(&self) -> [ServerSet; MAX_SERVERS] {
         self.cuts
     }
@@ -146,7 +146,8 @@ impl Network {
         self.envelopes.binary_search_by_key(&id, |envelope| envelope.id).ok()
     }
 
-    /// Returns the groups of the partition, or an empty slice if there is none.
+    /// Returns the groups into which the network is partitioned, or an empty slice if there is no
+    /// partition.
     #[must_use]
     pub fn sides(&self) -> &[ServerSet] {
         &self.sides
@@ -207,7 +208,8 @@ impl Network {
         self.envelopes = envelopes;
     }
 
-    /// Puts a new message in flight. Returns `None` if [`MAX_ENVELOPES`] are already in flight.
+    /// Puts a new message in flight. Returns `None` if [`MAX_ENVELOPES`] messages are already in
+    /// flight.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn enqueue(
         &mut self,
@@ -253,7 +255,7 @@ impl Network {
         }
     }
 
-    /// Returns the messages in flight for editing, each with its sender.
+    /// Returns the sender of each message in flight, and a mutable reference to the message.
     pub(crate) fn messages_mut(&mut self) -> impl Iterator<Item = (ServerId, &mut Message)> {
         self.envelopes.iter_mut().map(Rc::make_mut).map(|it| (it.from, &mut it.message))
     }
@@ -263,7 +265,7 @@ impl Network {
         self.position(id).map(|position| self.envelopes.remove(position))
     }
 
-    /// Returns `true` with a probability of `percent` percent.
+    /// Returns `true` with the given probability, expressed as a percentage.
     pub(crate) fn with_probability(&mut self, percent: u8) -> bool {
         percent > 0 && self.random_between(0, 99) < Micros::from(percent)
     }

@@ -23,12 +23,13 @@ pub enum Node {
         first_members: ServerSet,
         /// The state that survived the crash.
         persistent: Persistent,
-        /// The source of election timeouts after a restart.
+        /// The random number generator that the server will use for its election timeouts after it
+        /// restarts.
         random: Pcg32,
     },
 }
 
-/// The process state of a [`Node`], without its data.
+/// The process state of a [`Node`]: running, paused or crashed. Unlike a `Node`, it holds no data.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum NodeState {
     /// The server is running.
@@ -40,7 +41,7 @@ pub enum NodeState {
 }
 
 impl NodeState {
-    /// Returns the state's name in the page's data attributes.
+    /// Returns the name that the web page uses for this state in its `data-*` attributes.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -154,7 +155,7 @@ impl Node {
         self.up().and_then(Server::next_timer)
     }
 
-    /// Returns the server mutably if it is running.
+    /// Returns a mutable reference to the server if it is running.
     pub fn up_mut(&mut self) -> Option<&mut Server> {
         match self {
             Self::Up(server) => Some(server),

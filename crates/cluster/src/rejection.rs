@@ -11,7 +11,7 @@ use crate::network::{EnvelopeId, MAX_ENVELOPES};
 use crate::settings::SettingsError;
 
 /// The reason a [`Command`](crate::Command) was rejected. A rejected command leaves the cluster
-/// unchanged, except for [`Refusal::TooManyEvents`].
+/// unchanged, unless the reason is [`Refusal::TooManyEvents`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Refusal {
     /// The settings are invalid.
@@ -22,7 +22,7 @@ pub enum Refusal {
     NoSuchEnvelope(EnvelopeId),
     /// The run has stopped because this property was violated.
     Stopped(Property),
-    /// A server's initial state can only be given before the first event.
+    /// The run has already started, so it is too late to set a server's initial state.
     AlreadyRunning,
     /// The server is crashed.
     IsCrashed(ServerId),
@@ -50,31 +50,33 @@ pub enum Refusal {
     TermTooHigh,
     /// An index exceeds [`MAX_INDEX`].
     IndexTooHigh,
-    /// No server could have persisted this log or vote.
+    /// The given log or vote is invalid: no server could have persisted it.
     ImpossibleState,
-    /// The duration exceeds [`MAX_TIMER_US`].
+    /// The timer's duration exceeds [`MAX_TIMER_US`].
     TimerTooLong,
     /// The time is in the past.
     TimeGoesOnlyForward,
     /// The time exceeds [`MAX_TIME_US`].
     TimeTooLong,
-    /// A [`Command::Run`](crate::Command::Run) reached [`MAX_EVENTS_PER_RUN`].
+    /// A [`Command::Run`](crate::Command::Run) stopped early, after processing
+    /// [`MAX_EVENTS_PER_RUN`] events.
     TooManyEvents,
     /// No message is in flight and no timer is running.
     NothingCanHappen,
     /// The network has no partition and no cut link.
     NothingToHeal,
-    /// A partition needs at least two non-empty groups.
+    /// The partition has fewer than two non-empty groups.
     OneSideOnly,
     /// The server is listed in two groups of a partition.
     OnTwoSides(ServerId),
     /// The link is already cut, or leads from a server to itself.
     AlreadyCut,
-    /// The link is not cut. A link that is only blocked by a partition does not count as cut.
+    /// The link is not cut. A partition does not count as a cut, even if it blocks the link.
     IsNotCut,
     /// A split vote cannot be forced, because a single server always wins its own election.
     SplitVoteAlone,
-    /// A split vote cannot be forced, because no majority is running and connected.
+    /// A split vote cannot be forced, because too few voters are running and connected to form a
+    /// majority.
     SplitVoteNoMajority,
     /// A split vote cannot be forced, because every running server is a leader or is too many terms
     /// behind to become a candidate.
@@ -88,12 +90,12 @@ pub enum Refusal {
     NotAVoter(ServerId),
     /// The leader rejected the membership change.
     Change(ChangeRefusal),
-    /// A new server must take the next unused ID. The field holds that ID.
+    /// A new server was not given the next unused ID. The field holds the ID that it must have.
     NextServer(ServerId),
     /// The server rejected the leadership transfer.
     Transfer(ServerId, TransferRefusal),
-    /// The server has applied nothing since its last snapshot, or does not know the configuration
-    /// yet.
+    /// The server cannot take a snapshot. Either it has applied no entries since its last snapshot,
+    /// or it does not know the cluster's configuration yet.
     NothingToCompact(ServerId),
     /// The rule is already disabled.
     IsBroken(BreakableRule),

@@ -9,8 +9,8 @@ use raft::{
 /// The maximum one-way latency: ten seconds.
 pub const MAX_LATENCY_US: Micros = 10_000_000;
 
-/// The parameters of a run. The same settings and the same timed commands always produce the same
-/// run.
+/// The parameters of a run. With the same settings, applying the same commands at the same times
+/// always produces the same run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Settings {
     /// The initial number of servers, 1 to 9.
@@ -78,10 +78,10 @@ impl Default for Settings {
     }
 }
 
-/// The reason [`Settings`] are invalid.
+/// The reason why the [`Settings`] are invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SettingsError {
-    /// The number of servers is not 1 to 9.
+    /// The number of servers is not between 1 and 9.
     Servers,
     /// The servers' [`Config`] is invalid.
     Raft(ConfigError),
@@ -141,8 +141,8 @@ impl From<ConfigError> for SettingsError {
 }
 
 impl Settings {
-    /// Returns one server's config, with its timeouts scaled by its clock drift. A fast clock
-    /// shortens them.
+    /// Returns one server's config, with its timeouts scaled by its clock drift. A fast clock makes
+    /// the timeouts shorter.
     #[must_use]
     pub fn config_of(&self, server: ServerId) -> Config {
         let speed = (100 + i16::from(self.clocks.of(server))).unsigned_abs();

@@ -1,4 +1,4 @@
-//! A learner's answers to an exam of fixed length.
+//! A student's answers to a fixed-length exam.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -7,8 +7,9 @@ use crate::task::Task;
 
 /// The answers given so far.
 ///
-/// The browser stores it as text, such as `open 0,2 - 1`: whether it is `open` or `finished`,
-/// followed by each question's choices, or `-` for an unanswered question.
+/// The browser stores an attempt as text, such as `open 0,2 - 1`. The first word is `open` or
+/// `finished`. Each remaining word lists the choices selected for one question, or is `-` if that
+/// question is unanswered.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Attempt {
     answers: Vec<BTreeSet<u8>>,
@@ -16,13 +17,14 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// Starts an attempt at an exam with this many questions.
+    /// Starts an attempt at an exam that has the given number of questions.
     #[must_use]
     pub fn new(questions: usize) -> Self {
         Self { answers: vec![BTreeSet::new(); questions], is_finished: false }
     }
 
-    /// Parses a stored attempt. Returns `None` unless it is valid and has this many questions.
+    /// Parses a stored attempt. Returns `None` if the text is invalid or does not have the given
+    /// number of questions.
     #[must_use]
     pub fn parse(text: &str, questions: usize) -> Option<Self> {
         let mut words = text.split(' ');
@@ -41,7 +43,8 @@ impl Attempt {
         self.answers.get(question).filter(|choices| !choices.is_empty())
     }
 
-    /// Returns the attempt with this answer. A finished attempt does not change.
+    /// Sets the answer to a question and returns the updated attempt. A finished attempt is
+    /// returned unchanged.
     #[must_use]
     pub fn with_answer(mut self, question: usize, choices: BTreeSet<u8>) -> Self {
         if let Some(answer) = self.answers.get_mut(question).filter(|_| !self.is_finished) {
@@ -68,7 +71,8 @@ impl Attempt {
         self.is_finished
     }
 
-    /// Returns the number of questions whose answer consists of exactly the correct choices.
+    /// Returns the number of correct answers. An answer is correct if it includes all the right
+    /// choices and no others.
     #[must_use]
     pub fn score<'a>(&self, tasks: impl IntoIterator<Item = &'a Task>) -> usize {
         let answers = tasks.into_iter().zip(&self.answers);

@@ -11,7 +11,8 @@ use crate::scenario::simulation::{Election, Simulation};
 /// The reason why a set of logs is impossible in Raft.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Forbidden {
-    /// This server's log is invalid on its own, because terms never decrease within a log.
+    /// This server's log is invalid regardless of the other logs, for example because its terms
+    /// decrease.
     Log(ServerId),
     /// The logs together violate one of Raft's guarantees.
     Table(Unreachable),
@@ -33,8 +34,8 @@ pub fn reason_against(term: Term, logs: &[Vec<Term>]) -> Option<Forbidden> {
     cluster.reason_unreachable().map(Forbidden::Table)
 }
 
-/// Builds persistent state with a log of these terms. All entries have the same value, so entries
-/// with the same index and term are equal.
+/// Builds a persistent state whose log has one entry for each element of `terms`. All entries have
+/// the same value, so entries with the same index and term are equal.
 fn persistent_state(current_term: Term, terms: &[Term]) -> Option<Persistent> {
     let value = Value::new("x").ok()?;
     let entry = |&term: &Term| Entry { term, payload: Payload::Value(value) };
@@ -42,7 +43,8 @@ fn persistent_state(current_term: Term, terms: &[Term]) -> Option<Persistent> {
     Some(Persistent { current_term, log, ..Persistent::default() })
 }
 
-/// Returns, for each server, the result if it starts the next election and reaches every peer.
+/// Simulates the next election once for each server, and returns the results. Each time, that
+/// server is the candidate and can reach all of its peers.
 pub(super) fn next_elections(simulation: &Simulation) -> Result<Vec<Election>, Sentence> {
     simulation.cluster().servers().iter().map(|server| simulation.clone().elect(server)).collect()
 }
@@ -50,9 +52,10 @@ pub(super) fn next_elections(simulation: &Simulation) -> Result<Vec<Election>, S
 /// Returns the index up to which all possible winners of the next election have the same log. Those
 /// entries can never be overwritten.
 ///
-/// Also returns a witness that the next index is not safe: a possible winner that lacks the [most
-/// replicated](most_replicated) entry at that index. A winner with a conflicting entry is preferred
-/// over one with a shorter log. There is no witness if every log ends before that index.
+/// Also returns a server that shows why the next index is not safe. This server could win the
+/// election, but it lacks the [most replicated](most_replicated) entry at that index. We prefer a
+/// server with a conflicting entry to one whose log is too short. If every log ends before that
+/// index, there is no such server.
 pub(super) fn safe_up_to(logs: &[Vec<Term>], winners: ServerSet) -> (Index, Option<ServerId>) {
     let entry = |server: ServerId, index: usize| logs[server.slot()].get(index).copied();
     let agree = |index: &usize| {
@@ -66,8 +69,8 @@ pub(super) fn safe_up_to(logs: &[Vec<Term>], winners: ServerSet) -> (Index, Opti
     (safe as Index, lacking.min_by_key(|winner| entry(*winner, safe).is_none()))
 }
 
-/// Returns the entry that the most servers have at `index`, and those servers. A tie goes to the
-/// older entry.
+/// Returns the most common entry at `index`, together with the servers that have it. A tie goes to
+/// the entry with the lower term.
 pub(super) fn most_replicated(logs: &[Vec<Term>], index: Index) -> Option<(EntryId, ServerSet)> {
     let term_of = |server: ServerId| logs[server.slot()].get(index as usize - 1).copied();
     let servers = ServerSet::first(logs.len());

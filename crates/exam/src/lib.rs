@@ -1,9 +1,9 @@
 //! Exam questions about Raft logs, in the style of the paper's Figures 7 and 8.
 //!
-//! No answer is hard-coded. To build a question, a simulated cluster plays a scenario of elections,
-//! client requests and partial replication (see [`Reigns`]). The resulting logs are the subject of
-//! the question, and what the servers do next is the answer. For logs that cannot occur, the answer
-//! names the Raft guarantee that they violate.
+//! No answer is hard-coded. To build a question, we run a simulated cluster through a scenario of
+//! elections, client requests and partial replication (see [`Reigns`]). The question asks about the
+//! resulting logs, and we find the answer by simulating what the servers do next. For logs that
+//! cannot occur, the answer names the Raft guarantee that they violate.
 //!
 //! ```
 //! use exam::{ExamAnswer, ExamQuestion};
@@ -14,10 +14,10 @@
 //! assert!(matches!(task.answer, ExamAnswer::Servers(servers) if servers.len() == 2));
 //! ```
 //!
-//! The first questions are curated. The rest are generated randomly with the question's number as
-//! the seed, so everyone gets the same questions. Among the generated questions, some answers are
-//! far more common than others, so [`next_number`] and [`ExamPlan`] select questions with balanced
-//! answers.
+//! The lowest-numbered questions are curated. The rest are generated randomly with the question's
+//! number as the seed, so everyone gets the same questions. Among the generated questions, some
+//! answers are far more common than others, so [`next_number`] and [`ExamPlan`] select questions so
+//! that each kind of answer comes up about equally often.
 
 mod attempt;
 mod judge;
@@ -40,8 +40,8 @@ pub use score::{ExamScore, NoExamScore};
 pub use task::{ExamAnswer, ExamQuestion, Task, Why};
 pub use topic::Topic;
 
-/// Returns the question with this number: a curated one below [`CHOSEN`], and a generated one from
-/// there on. The result is deterministic.
+/// Returns the question with this number. Questions numbered below [`CHOSEN`] are curated, and the
+/// rest are generated. The same number always gives the same question.
 #[must_use]
 pub fn task(number: u64) -> Option<Task> {
     questions::curated::curated(number).or_else(|| questions::random::random(number))

@@ -1,4 +1,4 @@
-//! An exam of fixed length, defined by its topics, its number of questions and a seed.
+//! A fixed-length exam, defined by its topics, its number of questions and a seed.
 
 use std::fmt;
 
@@ -9,13 +9,14 @@ use crate::topic::Topic;
 /// The maximum number of questions in an exam.
 const MAX_QUESTIONS: usize = 30;
 
-/// The maximum number of questions per topic. The clients topic has only slightly more distinct
-/// questions than this.
+/// The maximum number of questions per topic. It cannot be much higher, because [`Topic::Clients`]
+/// would run out of distinct questions.
 const MAX_PER_TOPIC: usize = 15;
 
 /// The definition of an exam. Equal plans have the same questions in the same order.
 ///
-/// It displays as the query string of its link: `topics=elections,safety&questions=10&seed=7`.
+/// A plan is displayed as the query string for a link to the exam, such as
+/// `topics=elections,safety&questions=10&seed=7`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ExamPlan {
     topics: Vec<Topic>,
@@ -26,9 +27,10 @@ pub struct ExamPlan {
 /// The reason why an [`ExamPlan`] is invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlanError {
-    /// There is no topic, or one is unknown.
+    /// The list of topics is empty or contains an unknown topic.
     Topics,
-    /// The number of questions is not between 1 and this maximum for the chosen topics.
+    /// The number of questions is not between 1 and the maximum for the chosen topics. The field
+    /// holds that maximum.
     Questions(usize),
     /// The seed is not an unsigned 64-bit number.
     Seed,
@@ -41,7 +43,7 @@ impl Default for ExamPlan {
 }
 
 impl ExamPlan {
-    /// The names of the parameters in a link.
+    /// The names of the query parameters in a link to an exam.
     pub const PARAMETERS: [&str; 3] = ["topics", "questions", "seed"];
 
     /// Parses the values of the [parameters](Self::PARAMETERS). The topics are separated by commas,
@@ -75,7 +77,8 @@ impl ExamPlan {
         self.seed
     }
 
-    /// Generates the questions, each with its number for [`task`](crate::task()).
+    /// Generates the questions. Each comes with its number, which [`task`](crate::task()) accepts
+    /// to generate the same question again.
     #[must_use]
     pub fn questions(&self) -> Vec<(u64, Task)> {
         select(&self.topics, self.questions, self.seed)

@@ -34,8 +34,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Turns forced elections that are in progress into ordinary ones. Called when leases are
-    /// switched on, because a forced election makes voters disregard a lease.
+    /// Turns any forced election in progress into an ordinary one. We do this when leases are
+    /// turned on, because voters in a forced election would ignore the leader's lease.
     fn unforce_elections(&mut self) {
         let mut unforce = |from: ServerId, message: &mut Message| {
             if let Message::RequestVote(request) = message
@@ -85,7 +85,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Asks the leader of the newest term to change the voters (§6).
+    /// Asks the leader with the highest term to change the set of voters (§6).
     pub(crate) fn change_members(
         &mut self,
         target: ServerSet,
@@ -113,7 +113,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Asks the leader of the newest term to add, remove, promote or demote a learner.
+    /// Asks the leader with the highest term to add, remove or promote a learner, or to demote a
+    /// voter to a learner.
     pub(crate) fn change_learner(
         &mut self,
         change: LearnerChange,
@@ -145,8 +146,8 @@ impl Cluster {
         }
     }
 
-    /// Starts a new server with an empty configuration. It learns the cluster's configuration from
-    /// the leader.
+    /// Starts a new server with an empty configuration. The server will learn the cluster's
+    /// configuration from the leader.
     fn add_node(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let server = Server::start(
             id,

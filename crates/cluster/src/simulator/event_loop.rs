@@ -1,7 +1,8 @@
 //! The event loop: advances virtual time, delivers messages, fires timers and steps servers.
 //!
-//! Functions on the message path are force-inlined, because copying a message between calls costs
-//! more than processing it. This is not done in WebAssembly builds, where code size matters more.
+//! We force the compiler to inline the functions that every message passes through, because copying
+//! a message from call to call costs more than processing it. WebAssembly builds are the exception,
+//! because code size matters more there.
 
 use std::rc::Rc;
 
@@ -117,8 +118,8 @@ impl Cluster {
         }
     }
 
-    /// Steps a server and checks the safety properties. The events stay in `step_events` for
-    /// [`Self::finish_step`].
+    /// Steps a server and checks the safety properties. The resulting events stay in `step_events`
+    /// until [`Self::finish_step`] processes them.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn take_step(&mut self, server: ServerId, input: Input<'_>) {
         let Some(running) = self.nodes[server.slot()].up_mut() else {
@@ -168,7 +169,7 @@ impl Cluster {
         }
     }
 
-    /// Returns the client responses that a step produced, and checks them for linearizability.
+    /// Returns the responses to clients that a step produced, and checks them for linearizability.
     fn answers_to_clients(
         &mut self,
         server: ServerId,
@@ -224,7 +225,8 @@ impl Cluster {
         events.push(Event { at: self.now, step: self.steps, kind });
     }
 
-    /// Like `log`, but builds the event in place to avoid a copy on the message path.
+    /// Like `log`, but builds the event in place, which saves a copy each time a message is sent or
+    /// delivered.
     #[inline]
     fn log_with(&self, events: &mut Vec<Event>, kind: impl FnOnce() -> EventKind) {
         events.extend(std::iter::once_with(|| Event {

@@ -1,7 +1,7 @@
 //! The [`Cluster`] type, which connects the servers, network, disks, clients and safety checker.
 //!
-//! This file holds its state, the command dispatch and the queries. The submodules implement the
-//! event loop and the individual commands.
+//! This file defines the cluster's state, dispatches commands and implements the queries. The
+//! submodules implement the event loop and the individual commands.
 
 mod admin;
 mod event_loop;
@@ -71,7 +71,7 @@ pub struct Cluster {
     network: Network,
     clients: Clients,
     split_vote: Option<SplitVote>,
-    /// The disks, or `None` while all of them are instant and reliable.
+    /// The simulated disks, or `None` as long as every disk writes instantly and reliably.
     disks: Option<Box<Disks>>,
     /// The per-server write latency ranges, which override [`Settings::disk_us`].
     disk_latencies: Vec<(ServerId, (Micros, Micros))>,
@@ -79,8 +79,8 @@ pub struct Cluster {
     corrections: Corrections,
     safety: Option<Safety>,
     violation: Option<Violation>,
-    /// The events of the server step in progress. The buffer is empty between steps. It is a field
-    /// only so that its allocation is reused.
+    /// The events that a server has produced in the current step. The buffer is empty between
+    /// steps. It is a field only so that its allocation is reused.
     step_events: Vec<raft::StepEvent>,
 }
 
@@ -88,7 +88,7 @@ pub struct Cluster {
 /// may violate the protocol.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Deviations {
-    /// The deviation that each server will apply to its next request.
+    /// The deviation that each server will apply to the next request it receives.
     next: Vec<(ServerId, Deviation)>,
     /// The servers that have ever deviated.
     past: ServerSet,
@@ -176,8 +176,9 @@ impl Cluster {
     /// Executes a command and appends the resulting events to `events`.
     ///
     /// # Errors
-    /// Returns the reason the command was rejected. The cluster is then unchanged, except that the
-    /// steps before a [`Refusal::TooManyEvents`] remain in effect.
+    /// Returns the reason the command was rejected. A rejected command leaves the cluster
+    /// unchanged. The exception is [`Refusal::TooManyEvents`]: the steps that ran before the limit
+    /// was reached are not undone.
     pub fn apply(&mut self, command: &Command, events: &mut Vec<Event>) -> Result<(), Refusal> {
         match command {
             Command::Hold => self.mode = Mode::Hold,
@@ -231,8 +232,8 @@ impl Cluster {
     }
 }
 
-/// Returns the generator for one random stream of a run. The network uses stream 0, and each server
-/// uses the stream with its own number.
+/// Returns the generator for one of the run's random number streams. The network uses stream 0,
+/// server S1 uses stream 1, and so on.
 fn random(settings: &Settings, stream: usize) -> Pcg32 {
     Pcg32::new(settings.seed, stream as u64)
 }
@@ -251,12 +252,12 @@ fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Config
     by_leader.or_else(|| by_log().map(Node::configuration)).unwrap_or_default()
 }
 
-/// Returns whether an election that an operator triggers on server `id` overrides leader stickiness
-/// (§6). This is true unless the server has been removed from the cluster.
+/// Returns whether server `id` can override leader stickiness (§6) when an operator forces it to
+/// start an election. It can, unless it has been removed from the cluster.
 ///
-/// With joint consensus disabled, servers can disagree about the membership. In that case, the
-/// server counts as a member if a majority of the voters in its own configuration consider it a
-/// voter.
+/// With joint consensus disabled, servers can disagree about the membership. In that case, we look
+/// at the voters in the server's own configuration. If a majority of them consider the server a
+/// voter, it counts as a member.
 #[must_use]
 pub fn is_forced_election_heeded<'a>(
     mut nodes: impl Iterator<Item = &'a Node> + Clone,
@@ -312,8 +313,8 @@ impl Cluster {
         self.deliveries
     }
 
-    /// Returns a hash of the servers' states and the IDs and endpoints of the messages in flight.
-    /// Two replays of the same run have the same checksum at the same step.
+    /// Returns a hash that covers each server's state, as well as the ID, sender and receiver of
+    /// each message in flight. Two replays of the same run have the same checksum at the same step.
     #[must_use]
     pub fn checksum(&self) -> u64 {
         let mut hasher = FixedState::with_seed(0).build_hasher();
@@ -385,8 +386,8 @@ impl Cluster {
         self.violation.as_ref()
     }
 
-    /// Returns why no run can reach the servers' persistent states, or `None` if no reason is
-    /// found.
+    /// Checks whether the servers' persistent states could have arisen in a real run. Returns the
+    /// reason why they could not, or `None` if no such reason is found.
     ///
     /// Mismatched logs are left to the Log Matching check. States with snapshots, membership
     /// changes or disabled rules are not analyzed.
@@ -395,8 +396,8 @@ impl Cluster {
         reason_unreachable(&self.nodes, self.settings.raft.broken)
     }
 
-    /// Returns whether this run may have behaved differently under version 2 of the rules; see
-    /// `docs/compatibility.md`.
+    /// Returns whether this run might have behaved differently under version 2 of the simulation
+    /// rules. See `docs/compatibility.md`.
     #[must_use]
     pub fn met_corrected_rule(&self) -> bool {
         self.corrections.was_triggered()
@@ -435,8 +436,8 @@ impl Cluster {
             && !self.nodes.iter().any(is_campaigning)
     }
 
-    /// Returns whether a server is known to have won this term. With the checks off, only current
-    /// leaders are known.
+    /// Returns whether a server is known to have won this term. If the safety checks are off, there
+    /// is no record of past leaders, so only current leaders count.
     fn was_elected_in(&self, term: Term) -> bool {
         let leads = |node: &Node| node.is_leader() && node.persistent().current_term == term;
         self.safety.as_ref().is_some_and(|safety| safety.leader_of(term).is_some())
@@ -450,7 +451,8 @@ impl Cluster {
         envelope.fate == Fate::Arrives && !self.is_deliverable(envelope)
     }
 
-    /// Returns whether the receiver can take delivery of the message now.
+    /// Returns whether the message can be delivered now: its receiver is not paused, and the
+    /// message is not held back.
     fn is_deliverable(&self, envelope: &Envelope) -> bool {
         !self.nodes[envelope.to.slot()].is_paused() && !self.is_held_back(envelope)
     }
@@ -461,7 +463,7 @@ impl Cluster {
         self.split_vote.as_ref().is_some_and(|split| split.holds_back(envelope, &self.nodes))
     }
 
-    /// Returns the event that the next step would process and its time, or `None` if the cluster is
+    /// Returns the time and the event that the next step would process, or `None` if the cluster is
     /// idle.
     #[must_use]
     pub fn next(&self) -> Option<(Micros, Next)> {

@@ -18,7 +18,8 @@ enum Response {
     AlreadyApplied(Value),
     /// The server redirected the client, naming the leader if it knows one.
     Redirected(Option<ServerId>),
-    /// The server did not respond: it is crashed or paused, or a log is full.
+    /// The server did not respond, because it is crashed or paused, or because some server's log is
+    /// full.
     Unavailable,
 }
 
@@ -49,8 +50,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Chooses the server to contact first. This is `id` if given, and otherwise the leader. If
-    /// there is no leader, a client that retries starts with any running server.
+    /// Chooses the server to contact first. We use `id` if it is given, and the leader otherwise.
+    /// If there is no leader and client retries are on, any running server will do.
     fn first_server(&self, id: Option<ServerId>) -> Result<ServerId, Refusal> {
         self.ensure_not_stopped()?;
         if self.clients.waiting() >= MAX_CLIENTS {
@@ -79,7 +80,8 @@ impl Cluster {
         self.submit(id, first, PendingRequest::request_event, events);
     }
 
-    /// Resends a request that timed out to the next server in ID order (§8).
+    /// Retries a request that has timed out. The client sends it to the next server in ID order
+    /// (§8).
     pub(crate) fn retry_request(&mut self, id: RequestId, events: &mut Vec<Event>) {
         let count = self.nodes.len();
         let Some(open) = self.clients.request(id) else {
@@ -90,7 +92,8 @@ impl Cluster {
     }
 
     /// Sends a request to `first` and follows redirects (§8). Each server is contacted at most
-    /// once, so a client caught in a redirect loop gives up or waits for its retry.
+    /// once, so a client caught in a redirect loop either gives up or waits until it is time to
+    /// retry.
     fn submit(
         &mut self,
         id: RequestId,
@@ -171,7 +174,8 @@ impl Cluster {
     }
 }
 
-/// Returns the response to the client that this event represents, if any.
+/// Converts a server's event to a [`Response`], or returns `None` if the event is not a response to
+/// a client.
 fn response(event: &raft::StepEvent) -> Option<Response> {
     Some(match event.effect {
         Effect::Appended { id, .. } => Response::Accepted(Some(id)),

@@ -1,5 +1,5 @@
-//! Identifies routine messages: the heartbeats and heartbeat replies of a stable cluster, which
-//! tell their receivers nothing new.
+//! Identifies routine messages. These are the heartbeats and heartbeat replies in a stable cluster,
+//! and they carry no new information.
 
 use raft::{AppendEntries, AppendEntriesReply, Message, RoleKind};
 
@@ -7,8 +7,9 @@ use super::Cluster;
 use crate::network::Envelope;
 
 impl Cluster {
-    /// Returns whether a message has nothing new for its receiver: a heartbeat that would only
-    /// reset the election timer, or the reply to such a heartbeat.
+    /// Returns whether a message carries no new information for its receiver. That is true of a
+    /// heartbeat that would do no more than reset the election timer, and of the reply to such a
+    /// heartbeat.
     #[must_use]
     pub fn is_routine(&self, envelope: &Envelope) -> bool {
         let receiver = self.node(envelope.to).and_then(|node| node.server());

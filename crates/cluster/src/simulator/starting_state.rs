@@ -10,9 +10,10 @@
 //! - Waiting clients give up, and servers drop their pending reads.
 //! - The clock and all timestamps are shifted back by the same amount, so that the new run starts
 //!   as close to time 0 as possible.
-//! - The safety checker keeps only what it may still need: the leaders of terms in which a server
-//!   could still be a candidate, and the committed and applied entries that some log contains.
-//! - If the leader is still sending a snapshot that a newer one has superseded, the transfer
+//! - The safety checker keeps only what it may still need. It remembers who won a term if some
+//!   server could still be a candidate in that term. It remembers the committed and applied entries
+//!   that are still in some server's log.
+//! - If the leader is still sending an old snapshot but has since taken a newer one, the transfer
 //!   restarts.
 //! - Per-server disk latencies are not included. To restore them, apply [`Cluster::disk_commands`]
 //!   to the new run.
@@ -37,8 +38,9 @@ use crate::node::Node;
 use crate::rejection::Refusal;
 use crate::settings::{Settings, SettingsError};
 
-/// The latest time at which a continued run can start. The clock only has to leave room for past
-/// timestamps, and those older than the longest possible timer are clamped to 0.
+/// The latest time at which a run can start when it continues from another run. Such a run starts
+/// after time 0 only so that past timestamps fit before its start. Any timestamp that is more than
+/// [`MAX_TIMER_US`] in the past is clamped to 0, so a later start is never needed.
 pub const MAX_START_US: Micros = MAX_TIMER_US + 1;
 
 /// The latest timestamp allowed in a starting state.
@@ -48,10 +50,11 @@ const MAX_TIMESTAMP_US: Micros = MAX_START_US + MAX_TIMER_US;
 pub const MAX_COUNTED: u64 = 1 << 31;
 
 /// The exclusive upper bound for a new seed. It limits seeds to six digits, like the seeds that the
-/// page generates.
+/// web page generates.
 const SEED_LIMIT: u64 = 1_000_000;
 
-/// The random stream for new seeds, distinct from those of the servers and the network.
+/// The random number stream for new seeds. It is separate from the streams that the servers and the
+/// network use.
 const SEED_STREAM: usize = MAX_SERVERS + 1;
 
 /// The initial state of a node, without its random number generator.
@@ -61,7 +64,7 @@ pub struct StartingNode {
     pub first_members: ServerSet,
     /// The persistent state.
     pub persistent: Persistent,
-    /// Whether the server is running, paused or crashed, and its volatile state, if any.
+    /// The process state (running, paused or crashed), together with any volatile state.
     pub head: Head,
 }
 
@@ -104,19 +107,20 @@ pub struct StartingState {
     pub now: Micros,
     /// The clock mode.
     pub mode: Mode,
-    /// The nodes, one for each of [`Settings::servers`].
+    /// The nodes. Their number must equal [`Settings::servers`].
     pub nodes: Vec<StartingNode>,
     /// The messages in flight, sorted by ID.
     pub envelopes: Vec<Envelope>,
-    /// The ID of the next message.
+    /// The ID that will be assigned to the next new message.
     pub next_envelope: u64,
     /// The groups into which the network is partitioned. Empty if there is no partition.
     pub sides: Vec<ServerSet>,
-    /// Each server's cut outgoing links, tracked separately from the partition.
+    /// For each sender, the set of receivers that it cannot reach because of a cut link. Cut links
+    /// are tracked separately from the partition.
     pub cuts: [ServerSet; MAX_SERVERS],
     /// The number of client requests so far.
     pub requests: u64,
-    /// Each client's latest serial number, starting with `C1`.
+    /// Each client's latest serial number. The first element belongs to client `C1`.
     pub serials: Vec<u32>,
     /// The forced split vote in progress.
     pub split_vote: Option<SplitVote>,
@@ -306,8 +310,8 @@ impl StartingNode {
 
 /// Timestamps.
 impl StartingState {
-    /// Shifts all times so that the earliest timestamp becomes 1. Timestamps older than the longest
-    /// possible timer are clamped to 0.
+    /// Shifts all times so that the earliest timestamp becomes 1. Any timestamp that is more than
+    /// [`MAX_TIMER_US`] in the past is clamped to 0.
     fn rebase_times(&mut self) {
         let mut earliest = self.now;
         self.visit_times(|at| earliest = earliest.min(*at));

@@ -1,4 +1,4 @@
-//! Commands that fire or set timers, including the forced split vote.
+//! Commands that fire or set timers, including the command that forces a split vote.
 
 use raft::{Input, MAX_TIMER_US, Micros, ServerId, Timer};
 
@@ -98,7 +98,7 @@ impl Cluster {
             self.split_vote = None;
             self.log(events, EventKind::Operator(OperatorEvent::VoteSplit(term)));
         } else if self.was_elected_in(term) {
-            // Forged votes elected a leader anyway, so abandon the split vote.
+            // A candidate won anyway, thanks to forged votes, so we abandon the split vote.
             self.split_vote = None;
         }
     }

@@ -53,8 +53,8 @@ pub(crate) fn check_persistent(persistent: &Persistent, servers: ServerSet) -> R
     check_entries(entries, servers)
 }
 
-/// Validates a forged message. It may claim anything, as long as its numbers are within the limits
-/// and the servers it names exist.
+/// Validates a forged message. The message can claim anything, as long as its numbers are within
+/// the limits and the servers it names exist.
 pub(crate) fn check_forgery(message: &Message, servers: ServerSet) -> Result<(), Refusal> {
     let mut terms = vec![message.term()];
     match message {
@@ -85,8 +85,8 @@ fn check_index(index: Index) -> Result<(), Refusal> {
     if index > MAX_INDEX { Err(Refusal::IndexTooHigh) } else { Ok(()) }
 }
 
-/// Checks that the configuration entries among `entries` name only existing servers. A leader would
-/// otherwise send messages to a server that does not exist.
+/// Checks that every server named in a configuration entry exists. Otherwise, a leader would send
+/// messages to a nonexistent server.
 fn check_entries<'a>(
     entries: impl Iterator<Item = &'a Entry>,
     servers: ServerSet,

@@ -1,7 +1,8 @@
 //! Schedules disk writes and delays each message until the state it depends on is durable.
 //!
-//! A disk can be instant or slow. It can also be configured to *lie*, which means that it
-//! acknowledges writes without making them durable.
+//! A disk either completes its writes instantly or is *slow*, which means that writes take time. A
+//! disk can also be configured to *lie*, which means that it acknowledges writes without making
+//! them durable.
 
 use raft::{Index, Input, Message, Micros, Persistent, Reason, Rule, ServerId, Written};
 use rand_pcg::rand_core::Rng;
@@ -17,8 +18,7 @@ use crate::node::Node;
 use crate::rejection::Refusal;
 use crate::settings::Settings;
 
-/// The random stream for write latencies, distinct from those of the servers, the network and new
-/// seeds.
+/// The random number stream for write latencies. No other part of the simulator uses this stream.
 const STREAM: usize = raft::MAX_SERVERS + 2;
 
 /// Disk queries.
@@ -80,8 +80,9 @@ impl Cluster {
             || !self.settings.disk_lies.is_empty()
     }
 
-    /// Updates the disks after a change of settings. A write in progress completes right away if
-    /// writes are now instant, and a disk that has stopped lying flushes its cache.
+    /// Updates the disks after the settings have changed. If a disk's writes are now instant, any
+    /// write in progress completes right away. If a disk has stopped lying, the writes that it
+    /// acknowledged earlier become durable.
     pub(crate) fn set_up_disks(&mut self) {
         let needed = self.needs_disks();
         if needed && self.disks.is_none() {
@@ -112,9 +113,9 @@ impl Cluster {
         }
     }
 
-    /// Tells a server that its current term and log are durable. If its writes are acknowledged
-    /// instantly, it treats all future state as durable too. Call this only when no write is
-    /// pending.
+    /// Tells a server that its current term and log are durable. If its disk acknowledges writes
+    /// instantly, the server treats all future state as durable too. Call this only when no write
+    /// is pending.
     fn sync_durable_state(&mut self, id: ServerId) {
         let is_slow = self.is_slow(id);
         if let Some(server) = self.nodes[id.slot()].server_mut() {
@@ -135,7 +136,8 @@ impl Cluster {
         }
     }
 
-    /// Persists a server's state before its messages are sent, if its writes are instant.
+    /// Persists a server's state immediately if its writes are instant. This happens before the
+    /// server's messages are sent.
     #[cold]
     pub(crate) fn write_if_instant(&mut self, id: ServerId) {
         let is_instant = !self.is_slow(id) && !self.settings.disk_lies.contains(id);
@@ -198,8 +200,8 @@ impl Cluster {
         self.log_disk(events, id, DiskNews::Writes { what: change, answers: has_waiting_messages });
     }
 
-    /// Completes a write: sends the messages that were waiting for it, notifies the server and
-    /// starts the next write.
+    /// Completes a write. We send the messages that were waiting for it, notify the server and
+    /// start the next write.
     pub(crate) fn finish_write(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let is_slow = self.is_slow(id);
         let Some(disks) = &mut self.disks else { return };
@@ -292,7 +294,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Fails the write in progress, or the next one if there is none.
+    /// Makes the write in progress fail. If no write is in progress, the next write will fail
+    /// instead.
     pub(crate) fn fail_write(
         &mut self,
         id: ServerId,
@@ -322,7 +325,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Completes the write in progress now.
+    /// Completes the current write immediately.
     pub(crate) fn finish_write_now(
         &mut self,
         id: ServerId,

@@ -2,8 +2,10 @@
 //! server and answers a request incorrectly, the simulator uses a deviation to make that server
 //! accept, reject or ignore the request.
 //!
-//! If the server is forced to accept, it processes the request as if every check had passed. If it
-//! is forced to reject or to stay silent, its persistent state does not change.
+//! If the server is forced to accept, it processes the request without checking whether it has
+//! already voted, whether the candidate's log is up-to-date, or whether the logs match. Leader
+//! stickiness does not apply either. If the server is forced to reject or ignore the request, its
+//! persistent state does not change.
 
 use std::rc::Rc;
 
@@ -26,7 +28,7 @@ impl Cluster {
         self.deviations.past
     }
 
-    /// Returns the servers that will deviate on their next request.
+    /// Returns the servers that will deviate from the protocol on the next request they receive.
     #[must_use]
     pub fn about_to_deviate(&self) -> ServerSet {
         self.deviations.next.iter().map(|(server, _)| *server).collect()
@@ -46,8 +48,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Applies the receiver's pending deviation to this message. Returns `false` if there is none
-    /// and the message should be processed normally.
+    /// Applies the receiver's pending deviation to this message. Returns `false` if no deviation
+    /// applies, in which case the caller should process the message normally.
     pub(crate) fn apply_deviation(
         &mut self,
         envelope: &Rc<Envelope>,
@@ -72,8 +74,8 @@ impl Cluster {
         true
     }
 
-    /// Makes the receiver accept a request, by temporarily disabling the rules that could reject
-    /// it.
+    /// Makes the receiver accept a request by temporarily disabling the voting rules and the log
+    /// matching check.
     fn force_accept(&mut self, envelope: &Envelope, events: &mut Vec<Event>) {
         let (now, config) = (self.now, self.settings.config_of(envelope.to));
         let checks = [

@@ -127,7 +127,7 @@ impl Cluster {
     }
 }
 
-/// Validates the groups of a partition and adds one for the servers that are not listed.
+/// Validates the groups of a partition, and puts any unlisted servers in an extra group.
 fn complete_sides(sides: &[ServerSet], servers: ServerSet) -> Result<Vec<ServerSet>, Refusal> {
     let mut unlisted = servers;
     for server in sides.iter().flat_map(|side| side.iter()) {

@@ -1,9 +1,9 @@
 //! Random fault injection. Every fault is an ordinary command, so a run with random faults can be
 //! replayed like any other.
 //!
-//! The injector is stateless: its next command depends only on the seed, the rate, the time and the
-//! cluster. It alternates between a fault phase and a recovery phase. During recovery, servers come
-//! back, partitions heal and the cluster has time to elect a leader.
+//! The injector is stateless: its next command depends only on the seed, the fault rate, the time
+//! and the cluster's state. The injector alternates between a fault phase and a recovery phase.
+//! During recovery, servers come back, partitions heal and the cluster has time to elect a leader.
 
 use raft::{MAX_SERVERS, Micros, ServerId, ServerSet};
 use rand_pcg::Pcg32;
@@ -22,7 +22,7 @@ const TICK_US: Micros = 100_000;
 /// The length of the fault phase, in ticks.
 const FAULT_TICKS: u64 = 30;
 
-/// The random stream for faults, distinct from the cluster's other streams.
+/// The random number stream for faults. No other part of the simulator uses this stream.
 const STREAM: u64 = MAX_SERVERS as u64 + 3;
 
 /// Returns the first time after `now` at which a fault may be injected.
@@ -33,7 +33,7 @@ pub fn next_trouble_at(now: Micros) -> Micros {
 
 impl Cluster {
     /// Returns the fault injector's command for the current tick, if any. During the fault phase,
-    /// it acts on `percent` percent of the ticks.
+    /// `percent` is the chance that the injector acts on any given tick.
     #[must_use]
     pub fn trouble(&self, percent: u8) -> Option<Command> {
         let tick = self.now() / TICK_US;
@@ -48,8 +48,8 @@ impl Cluster {
         (rng.below(100) < usize::from(percent)).then(|| self.fault(&mut rng)).flatten()
     }
 
-    /// Returns the length of the recovery phase: one tick per possible repair, plus several
-    /// election timeouts.
+    /// Returns the length of the recovery phase, in ticks. We allow one tick to heal the network,
+    /// one tick to bring back each server, and five election timeouts to elect a leader.
     fn recovery_ticks(&self) -> u64 {
         let elections = 5 * self.settings().raft.election_timeout_max_us;
         self.servers().len() as u64 + 1 + elections.div_ceil(TICK_US)

@@ -2,9 +2,9 @@
 //!
 //! Several election timers expire together, so those servers become candidates in the same term.
 //! The remaining voters are divided evenly among the candidates, and each voter receives the
-//! `RequestVote` of its assigned candidate first. If a voter would give some candidate a majority,
-//! all requests to that voter are held back until the term is over. The servers themselves follow
-//! the protocol as usual.
+//! `RequestVote` of its assigned candidate first. If one more vote would give any of the candidates
+//! a majority, the voters that are left over get no candidate. All requests to those voters are
+//! held back until the term is over. The servers themselves follow the protocol as usual.
 
 use raft::{MAX_SERVERS, Message, RequestVote, Server, ServerId, ServerSet, Term, is_up_to_date};
 
@@ -12,8 +12,8 @@ use crate::network::{Envelope, Network};
 use crate::node::Node;
 use crate::rejection::Refusal;
 
-/// The maximum number of times that a lagging candidate is made to time out. Each timeout advances
-/// it by one term toward the term of the split vote.
+/// The maximum number of timeouts that we force on one candidate. Each timeout increments its term,
+/// so a candidate that is behind needs several to reach the term of the split vote.
 const MAX_TIMEOUTS: Term = 10;
 
 /// A forced split vote in progress.
@@ -21,10 +21,10 @@ const MAX_TIMEOUTS: Term = 10;
 pub struct SplitVote {
     /// The term that must end without a leader.
     pub term: Term,
-    /// The candidates of the term.
+    /// The candidates in that term.
     pub candidates: ServerSet,
-    /// For each voter, the candidate whose request it receives first. A voter with `None` receives
-    /// no request until the term is over.
+    /// For each voter, the candidate whose request it receives first. `None` means that the voter
+    /// receives no request until the term is over.
     pub first_caller: [Option<ServerId>; MAX_SERVERS],
 }
 
@@ -32,7 +32,7 @@ impl SplitVote {
     /// Chooses the candidates and assigns the voters to them.
     ///
     /// # Errors
-    /// Returns the reason a split vote is impossible in this state.
+    /// Fails if a split vote cannot be forced in the cluster's current state.
     pub(crate) fn plan(
         nodes: &[Node],
         network: &Network,
@@ -49,7 +49,7 @@ impl SplitVote {
         if voters.len() < majority {
             return Err(Refusal::SplitVoteNoMajority);
         }
-        // Servers that hear from a leader deny pre-votes, so no election would start.
+        // Servers that are in contact with a leader deny pre-votes, so no election would start.
         if pre_vote && voters.iter().any(|voter| nodes[voter.slot()].is_leader()) {
             return Err(Refusal::SplitVotePreVote);
         }
@@ -67,8 +67,9 @@ impl SplitVote {
         self.term.saturating_sub(current_term)
     }
 
-    /// Assigns each voter to the candidate with the fewest votes, up to `max_votes` each. Prefers
-    /// candidates whose logs the voter would accept.
+    /// Assigns the voters to candidates so that no candidate gets more than `max_votes` votes. For
+    /// each voter, we prefer the candidates whose logs are at least as up-to-date as the voter's.
+    /// Among those, we pick the one with the fewest votes so far.
     fn assign_voters(&mut self, nodes: &[Node], voters: ServerSet, max_votes: usize) {
         let last_of = |server: ServerId| nodes[server.slot()].persistent().log.last();
         let mut vote_counts = [0; MAX_SERVERS];
@@ -91,8 +92,9 @@ impl SplitVote {
         }
     }
 
-    /// Returns whether a message must be held back. This applies to a `RequestVote` for the term of
-    /// the split vote, if its receiver has not voted yet and is not assigned to the sender.
+    /// Returns whether a message must be held back. We hold back only `RequestVote` messages for
+    /// the term of the split vote, and only if the receiver can still vote in that term. A request
+    /// from the receiver's assigned candidate is never held back.
     pub(crate) fn holds_back(&self, envelope: &Envelope, nodes: &[Node]) -> bool {
         let Message::RequestVote(RequestVote { term, .. }) = envelope.message else {
             return false;
@@ -123,8 +125,8 @@ fn largest_connected(nodes: &[Node], network: &Network, members: ServerSet) -> S
     up.iter().map(group_of).rev().max_by_key(|group| group.len()).unwrap_or_default()
 }
 
-/// Chooses just enough candidates that none gets a majority, preferring the latest terms and the
-/// most up-to-date logs.
+/// Chooses just enough candidates to split the votes so that none of them gets a majority. We
+/// prefer the servers with the highest terms, and then those with the most up-to-date logs.
 fn choose_candidates(
     nodes: &[Node],
     voters: ServerSet,
