@@ -4,12 +4,13 @@
 //! response to one input. Each reaction becomes one to three sentences of narration and a short
 //! caption for the sequence diagram.
 //!
-//! The wording is in `static/texts`. This crate chooses the text and fills in its arguments:
+//! The wording is in `static/texts`. This crate chooses which string to use and fills in its
+//! placeholders. Its modules are:
 //!
 //! - `context` groups events into reactions and looks up the state before the step.
 //! - `protocol` explains the reactions, with one file per part of Raft.
 //! - `errors` describes rejected commands, invalid input and safety violations.
-//! - `labels` has the short texts on messages, the diagram, the timeline and lesson tasks.
+//! - `labels` has the short labels for messages, the diagram, the timeline and lesson tasks.
 //! - `inspection` lists the checks that a server made in a step, with their values.
 //! - `narration` chooses the one line that is shown under the stage (the drawing of the cluster).
 //! - `panels` assembles explanations for the side panels.

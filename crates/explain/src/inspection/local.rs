@@ -92,8 +92,8 @@ impl Checklist<'_> {
         }
     }
 
-    /// Adds the check that the server is available and is the leader, and returns whether it
-    /// passed.
+    /// Checks that the server is available and is the leader, and adds the result to the list.
+    /// Returns `true` if it is both.
     fn add_leadership(&mut self) -> bool {
         if !self.effects.has_acted {
             self.add(Condition::Available, Verdict::Failed, String::new());

@@ -34,8 +34,9 @@ fn preconditions(message: &Message) -> &'static [Condition] {
 }
 
 impl Checklist<'_> {
-    /// Adds the checks for a delivered message. If the server rejected or ignored the message, its
-    /// reason identifies the check that failed, and all earlier checks must have passed.
+    /// Adds the checks for a delivered message. If the server rejected or ignored the message, the
+    /// reason that it reported tells us which check failed. We then know that all earlier checks
+    /// passed.
     pub(super) fn add_message(&mut self, envelope: &Envelope) {
         if self.narrator.forced_reply(self.reaction).is_some() {
             let values = self.text(key!("step-value-overridden"), &[]);
@@ -65,7 +66,7 @@ impl Checklist<'_> {
         }
     }
 
-    /// Returns whether the server proceeded although the condition does not hold.
+    /// Returns whether the server proceeded even though the condition was false.
     fn is_violated(&self, condition: Condition, envelope: &Envelope) -> bool {
         let (narrator, server) = (self.narrator, self.reaction.server);
         let violates =
@@ -83,8 +84,8 @@ impl Checklist<'_> {
         }
     }
 
-    /// Formats the values to show next to a failed check. Returns `None` if they must be taken from
-    /// the message and the server's state instead of from `reason`.
+    /// Formats the values to show next to a failed check. Returns `None` if the values should come
+    /// from the message and the server's state rather than from `reason`.
     fn reason_values(&self, reason: Reason) -> Option<String> {
         Some(match reason {
             Reason::LeaderAlive(leader) => {
@@ -185,8 +186,9 @@ impl Checklist<'_> {
         }
     }
 
-    /// Returns the servers that had already confirmed the leadership for a pending read. Among the
-    /// reads that a reply for `round` can confirm, this picks the one with the most confirmations.
+    /// Returns the servers that had already confirmed this server's leadership for a pending read.
+    /// A reply for `round` can count toward several pending reads, so we pick the read with the
+    /// most confirmations.
     fn confirmations(&self, round: u64) -> ServerSet {
         let reads = self.server.role().as_leader().into_iter().flat_map(|leader| &leader.reads);
         let reads = reads.filter(|read| (1..=round).contains(&read.round));
@@ -233,7 +235,7 @@ impl Checklist<'_> {
             let values = self.text(key!("step-value-stored"), &[]);
             self.add(Condition::NewEntries, Verdict::Unmet, values);
         }
-        // A follower commits no further than the last entry that this request covers.
+        // A follower never advances `commitIndex` past the last entry that this request covers.
         let limit = request.prev.index + request.entries.len() as u64;
         let compared = comparison(request.commit.min(limit), self.server.volatile().commit_index);
         let values = match request.commit > limit {

@@ -32,8 +32,8 @@ fn new_role(effects: &Effects<'_>) -> Option<RoleKind> {
         .or(effects.stepped_down.map(|_| RoleKind::Follower))
 }
 
-/// Describes the server's reply if it answered a request. Otherwise, describes the first kind of
-/// message that it sent and the receivers.
+/// Describes the server's reply if it answered a request. Otherwise, names the kind of the first
+/// message that the server sent, and lists the servers that were sent a message of that kind.
 fn sent(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     let sent = &reaction.effects.sent;
     if let Cause::Envelope(request) = reaction.cause
@@ -74,7 +74,7 @@ fn client_result(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     }
 }
 
-/// Returns the variables of Figure 2 that the reaction changed.
+/// Returns the variables from Figure 2 that changed when the server handled the input.
 pub(super) fn changes(reaction: &Reaction<'_>) -> Vec<Field> {
     let effects = &reaction.effects;
     let term = effects.candidate_term.or(effects.newer_term);

@@ -1,16 +1,17 @@
-//! [`Inspection`]: the contents of the step inspector, the panel that shows how a server handled an
-//! input.
+//! The step inspector is the panel that shows how a server handled an input. An [`Inspection`]
+//! holds its contents.
 
 use text::{Key, key};
 
 use super::condition::Condition;
 
-/// The breakdown of a step or a message.
+/// Everything that the step inspector shows about a simulation step or a message.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Inspection {
     /// The message, timer or command that caused the step.
     pub title: String,
-    /// The section of the paper for the deciding rule, or an empty string if no rule applies.
+    /// The section of the Raft paper that covers the rule behind the outcome. Empty if no rule
+    /// applies.
     pub section: &'static str,
     /// The fields of the message or request.
     pub fields: Vec<Field>,
@@ -28,7 +29,7 @@ pub struct Inspection {
 /// A message field or a server variable.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Field {
-    /// The name in the paper, which is the same in every language.
+    /// The name that the Raft paper uses. It is never translated.
     pub name: String,
     /// The value.
     pub value: String,
@@ -62,7 +63,8 @@ pub enum Verdict {
     Failed,
     /// The condition does not hold, but this is a normal case in the algorithm and not a rejection.
     Unmet,
-    /// The condition does not hold, but a disabled rule or the user let the server proceed.
+    /// The condition does not hold, but the server proceeded anyway because a rule is disabled or
+    /// the user forced it to.
     Bypassed,
 }
 

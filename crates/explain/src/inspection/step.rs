@@ -17,7 +17,7 @@ use crate::format::{capitalized, join_sentences};
 use crate::protocol::step::explain_step_with_state;
 use crate::protocol::{disk, rejection};
 
-/// Returns the fields of a message that is in flight.
+/// Returns the inspector's contents for a message that is still in flight, including its fields.
 #[must_use]
 pub fn inspect_message(texts: &Texts, envelope: &Envelope) -> Inspection {
     Inspection {
@@ -26,14 +26,15 @@ pub fn inspect_message(texts: &Texts, envelope: &Envelope) -> Inspection {
     }
 }
 
-/// Returns the checks and the result of a step. `before` is the cluster just before it.
+/// Returns the checks and the result of a step. `before` is the cluster's state just before the
+/// step.
 #[must_use]
 pub fn inspect_step(texts: &Texts, before: &Cluster, events: &[Event]) -> Inspection {
     let narrator = Narrator { texts, before: Some(before), acted: ServerSet::default() };
     let parts = reaction::parts(events);
     let lines = explain_step_with_state(texts, before, events);
-    // A redirected client reaches several servers in one step. Inspect the last of them, which
-    // determines the outcome.
+    // A client that is redirected contacts several servers in one step. We inspect the last server,
+    // because it determines the outcome.
     let last_reaction = parts.iter().rev().find_map(|part| match part {
         StepPart::Reaction(reaction) => Some(reaction),
         StepPart::External(_) => None,
@@ -77,8 +78,8 @@ fn failure(condition: Condition, values: String) -> Check {
     Check { condition, values, verdict: Verdict::Failed, is_deciding: true }
 }
 
-/// Builds the inspection of a step that has no checks, such as a crash or a partition, from the
-/// step's explanations.
+/// Builds an inspection from a step's explanations. This is for steps that have no checks, such as
+/// a crash or a partition.
 fn command_inspection(texts: &Texts, lines: &[Explanation]) -> Inspection {
     let Some((first, rest)) = lines.split_first() else { return Inspection::default() };
     let (headline, reason) = first.headline_and_reason();
@@ -130,7 +131,7 @@ fn reaction_inspection(
     })
 }
 
-/// Returns the title and the fields for a reaction's cause.
+/// Returns the title and the fields that describe the input that the server reacted to.
 fn cause_inspection(texts: &Texts, reaction: &Reaction<'_>) -> Option<Inspection> {
     let (key, fields) = match reaction.cause {
         Cause::Envelope(envelope) => return Some(message_inspection(texts, envelope)),
@@ -153,8 +154,9 @@ fn cause_inspection(texts: &Texts, reaction: &Reaction<'_>) -> Option<Inspection
     Some(Inspection { title, fields, ..Inspection::default() })
 }
 
-/// Returns the section of the paper to cite. For a rejected or ignored message, the reason
-/// determines the section. Otherwise the server's main explanation does.
+/// Returns the section of the paper to cite. If the server rejected or ignored a message, the
+/// section depends on the reason. Otherwise it comes from the main explanation of what the server
+/// did.
 fn section(reaction: &Reaction<'_>, lines: &[Explanation]) -> &'static str {
     if let Some(reason) = reaction.effects.rejected.or(reaction.effects.ignored) {
         return rejection::section(reason);

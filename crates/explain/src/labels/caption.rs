@@ -1,5 +1,6 @@
-//! Captions for the sequence diagram: a few words that say what a server did in a step and why. A
-//! reaction is everything that one server did in response to one input.
+//! Captions for the sequence diagram: a few words that say what a server did in a step and why.
+//! Most captions describe a *reaction*, which is everything that one server did in response to one
+//! input.
 
 use cluster::{Cluster, DiskNews, Envelope, Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{
@@ -83,8 +84,8 @@ impl Caption {
         Self { text, section: "" }
     }
 
-    /// Replaces the caption's reason with a remark that a rule is disabled, because the usual
-    /// reason would be false.
+    /// Replaces the reason in the caption with a remark that a rule is disabled. The usual reason
+    /// would be false when the server has broken the rule.
     fn with_rule_disabled(self, texts: &Texts) -> Self {
         let behavior = self.text.split(REASON_SEPARATOR).next().unwrap_or_default();
         Self {
@@ -109,7 +110,7 @@ impl Caption {
     }
 }
 
-/// Returns the caption for a request whose reply the user forced.
+/// Returns the caption to use if the user overrode the server's response to a request.
 fn override_caption(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Caption> {
     narrator.forced_reply(reaction)?;
     let Cause::Envelope(request) = reaction.cause else { return None };
@@ -144,8 +145,9 @@ fn reaction_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
     }
 }
 
-/// Returns the caption for a side effect that matters more than the handling of the input itself: a
-/// membership change, a snapshot, the end of a leadership, an answered read or a skipped duplicate.
+/// Returns the caption for a side effect that matters more than the input that caused it. This
+/// applies when the server changes its configuration, takes or installs a snapshot, leaves the
+/// cluster, transfers leadership, answers a read or skips a duplicate command.
 fn side_effect_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     let effects = &reaction.effects;
     if effects.stepped_down == Some(Rule::LeaveCluster) {
@@ -463,7 +465,8 @@ fn replication_reply_caption(
                 Message::AppendEntriesReply(reply) => reply.match_index,
                 _ => 0,
             };
-            // `rejected_index` is 0 only in a forged reply, where the distance is unknown.
+            // `rejected_index` is 0 only in a forged reply. In that case we cannot tell how far the
+            // leader moved `nextIndex` back.
             let skips_entries = rejected_index > 0 && progress.next_index != rejected_index;
             let key = if skips_entries { key!("cap-backs-up-far") } else { key!("cap-backs-up") };
             Caption::for_rule(Rule::BackUp, texts.with(key, &args))
@@ -476,7 +479,7 @@ fn replication_reply_caption(
     }
 }
 
-/// Returns the caption for an operator or disk event, and the server that it concerns.
+/// Returns the server that an operator event or disk event affects, along with its caption.
 fn external_event_caption(texts: &Texts, event: &Event) -> Option<(ServerId, Caption)> {
     if let EventKind::Server(ServerEvent::Disk(server, disk_event)) = event.kind {
         return disk::caption(texts, disk_event).map(|text| (server, Caption::new(text)));

@@ -5,7 +5,7 @@ use text::{Texts, key};
 
 use crate::errors::commands::property;
 
-/// Describes a mark's event, without the time.
+/// Describes the event that a mark represents, without saying when it happened.
 #[must_use]
 pub fn mark(texts: &Texts, kind: MarkKind) -> String {
     match kind {

@@ -12,23 +12,24 @@ const GIST_CHARS: usize = 10;
 /// The maximum length of a list of entry values in [`MessageLabel::detail`], in characters.
 const DETAIL_CHARS: usize = 40;
 
-/// The texts shown on a message.
+/// The labels shown on a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MessageLabel {
-    /// The RPC's name, or the outcome of a reply.
+    /// The RPC's name for a request, or the outcome for a reply.
     pub title: String,
     /// The second line of the message's card: the most important value, or the reason for a
     /// rejection.
     pub short: String,
     /// All fields, named as in the paper, followed by the reason for a rejection.
     pub detail: String,
-    /// Whether a reply is positive, or `None` for a request.
+    /// Whether the reply reports success, such as a granted vote. `None` if the message is a
+    /// request.
     pub is_positive: Option<bool>,
     /// The full description, for screen readers.
     pub label: String,
 }
 
-/// Returns the texts shown on a message.
+/// Returns the labels to show on a message.
 #[must_use]
 pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let message = &envelope.message;
@@ -66,8 +67,9 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     }
 }
 
-/// Returns the key of a reply's title and whether the reply is positive, or `None` for a request. A
-/// reply without a success flag counts as a rejection if it carries a reason.
+/// Returns the key of a reply's title and whether the reply reports success. Returns `None` for a
+/// request. Some kinds of reply have no success flag, and we treat those as rejections if they come
+/// with a reason.
 fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
     let rejected = key!("note-rejected");
     let (is_positive, yes, no) = match message {
@@ -88,7 +90,8 @@ fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
     Some((if is_positive { yes } else { no }, is_positive))
 }
 
-/// Returns the message's most informative value, or `None` if that is just its term.
+/// Returns the message's most informative value, or `None` if there is nothing more useful to show
+/// than its term.
 fn main_value(texts: &Texts, message: &Message) -> Option<String> {
     let up_to = |index: u64| texts.with(key!("note-up-to"), &[("index", index.into())]);
     match message {
@@ -106,7 +109,7 @@ fn main_value(texts: &Texts, message: &Message) -> Option<String> {
     }
 }
 
-/// Returns a message's fields besides the term, each as its name and value.
+/// Formats each of a message's fields, except the term, as a name followed by a value.
 fn fields(message: &Message) -> Vec<String> {
     let entry = |prefix: &str, EntryId { index, term }: EntryId| {
         vec![format!("{prefix}Index {index}"), format!("{prefix}Term {term}")]

@@ -1,4 +1,4 @@
-//! Short texts for messages, the sequence diagram, the timeline and lesson tasks.
+//! Short labels for messages, the sequence diagram, the timeline and lesson tasks.
 
 pub(crate) mod branch;
 pub(crate) mod caption;

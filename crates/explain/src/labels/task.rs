@@ -1,4 +1,4 @@
-//! Texts for lesson tasks: what the reader is asked to do, and how to do it on the page.
+//! The wording of lesson tasks: what the reader is asked to do, and how to do it in the UI.
 
 use cluster::{Command, Settings};
 use raft::ServerId;
@@ -71,8 +71,8 @@ fn disk_task(texts: &Texts, setting: Setting) -> Option<String> {
 fn switch_task(texts: &Texts, setting: Setting) -> Option<String> {
     let defaults = Settings::default();
     let with = |switch: Switch, value| setting.applied_to(switch.set(&defaults, value));
-    // Find the switch that this setting controls. The setting overwrites that switch, so the result
-    // is the same whichever value the switch had before.
+    // Find the switch that this setting controls. We try each switch with two different starting
+    // values and apply the setting. If the results are equal, the setting overwrote that switch.
     let is_overwritten = |it: &Switch| with(*it, None) == with(*it, Some(it.range().0));
     let switch = Switch::ALL.into_iter().find(is_overwritten)?;
     let value = switch.value(&setting.applied_to(defaults));
@@ -96,7 +96,7 @@ fn with_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>
     texts.with(key, &[("servers", names.join(", ").into()), ("count", count)])
 }
 
-/// Returns a hint on how to perform an instruction on the page.
+/// Returns a hint that tells the reader how to carry out a script instruction in the UI.
 #[must_use]
 pub fn hint(texts: &Texts, command: &Instruction) -> String {
     let key = match command {
@@ -126,7 +126,8 @@ fn button_hint(action: &Command) -> Key {
     }
 }
 
-/// Describes the actions that a task allows and how many are left, or the limit that was exceeded.
+/// Describes the actions that a task allows and how many more times the reader can use each one. If
+/// the reader has exceeded a limit, names that limit instead.
 #[must_use]
 pub fn limits(texts: &Texts, limits: &ActLimits, done: &ActCounts) -> String {
     if let Some(kind) = limits.exceeded_by(done) {

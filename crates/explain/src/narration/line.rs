@@ -1,4 +1,4 @@
-//! The text of the narration line, which appears under the drawing of the cluster and describes
+//! Builds the narration line, which is the text under the drawing of the cluster. It describes
 //! either one simulation step (a [`Moment`]) or the state of the whole cluster.
 
 use cluster::history::Moment;
@@ -18,7 +18,7 @@ use crate::protocol::step::explain_step_with_state;
 pub struct Narration {
     /// The first part of the line, which says what happened. It includes its closing punctuation.
     pub headline: String,
-    /// The reason or the consequence, which may be empty.
+    /// The rest of the line, which gives the reason or the consequence. It may be empty.
     pub reason: String,
     /// The milestone that the line reports.
     pub milestone: Option<Milestone>,
@@ -31,7 +31,7 @@ impl Narration {
     }
 }
 
-/// Narrates one step. `after` is the cluster just after it.
+/// Narrates one step. `after` is the cluster's state just after the step.
 #[must_use]
 pub fn narrate_step(texts: &Texts, moment: &Moment, after: &Cluster) -> Narration {
     let milestone = Milestone::of(moment, after);
@@ -117,7 +117,7 @@ fn last_voter(moment: &Moment) -> Option<ServerId> {
     })
 }
 
-/// Summarizes the cluster's state, for when there is no notable step to narrate.
+/// Summarizes the cluster's state. The summary is shown when there is no notable step to narrate.
 #[must_use]
 pub fn narrate_state(texts: &Texts, cluster: &Cluster) -> Narration {
     let (text, milestone) = if let Some(found) = cluster.violation() {
@@ -144,8 +144,9 @@ fn split_text(
     texts.with(key!("narration-split-vote"), &args)
 }
 
-/// Returns the text arguments for the number of votes needed to win and the number of voters.
-/// During joint consensus a candidate needs two majorities, so the first number is reported as 0.
+/// Returns two placeholder values: `needed` is the number of votes needed to win, and `members` is
+/// the number of voters. During joint consensus a candidate needs two separate majorities, so we
+/// set `needed` to 0.
 fn majority_args(cluster: &Cluster) -> [(&'static str, Arg); 2] {
     let members = cluster.configuration();
     let needed = match &members.tallies(members.voters(), cluster.settings().raft.broken)[..] {

@@ -10,14 +10,15 @@ use raft::{Effect, Rule};
 use super::situation::split_vote;
 
 /// A kind of step that the audience must not miss. The variants are in increasing order of
-/// importance, and a step that matches several gets the most important one.
+/// importance, and if several apply to a step, we use the most important one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Milestone {
     /// A server started an election or a pre-vote.
     Timeout,
     /// A leader committed an entry.
     Committed,
-    /// A leader did not commit an entry that a majority stores, because it is from an earlier term.
+    /// An entry is stored on a majority, but the leader did not commit it because the entry is from
+    /// an earlier term.
     CommitHeldBack,
     /// A leader stepped down.
     Deposed,
@@ -41,7 +42,8 @@ pub enum Milestone {
 }
 
 impl Milestone {
-    /// Returns a step's milestone, given the cluster just after it.
+    /// Returns a step's milestone, if it has one. `after` is the cluster's state just after the
+    /// step.
     #[must_use]
     pub fn of(moment: &Moment, after: &Cluster) -> Option<Self> {
         if is_routine(&moment.events) {
@@ -85,7 +87,7 @@ impl Milestone {
         })
     }
 
-    /// Returns the milestone's name, for use in markup.
+    /// Returns the name that identifies the milestone in HTML.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -1,9 +1,9 @@
-//! Decides which simulation step the narration line describes while the clock runs. The narration
-//! line is the sentence under the drawing of the cluster.
+//! Decides which simulation step the narration line describes during playback. The narration line
+//! is the sentence under the drawing of the cluster.
 //!
 //! Steps can follow each other faster than anyone can read. The [`Pacer`] therefore shows each step
 //! for a minimum amount of real time. It queues at most one other step, so that the narration does
-//! not fall far behind the simulation. A sentence that is no longer true is removed at once.
+//! not fall far behind the simulation. A sentence that is no longer true is removed immediately.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -24,15 +24,16 @@ pub struct NarratedStep {
     pub after: Rc<Cluster>,
     /// The step's milestone, if any.
     pub milestone: Option<Milestone>,
-    /// The real time at which the step was queued. Once the step is shown, this is the time at
-    /// which it appeared.
+    /// The wall-clock time at which the step was queued. When the step appears on screen, this is
+    /// reset to the current time.
     since_ms: u64,
 }
 
 impl NarratedStep {
-    /// Returns whether this step's narration is still true in the cluster `now`. For a split vote,
-    /// the vote must still be split. For a partition or a heal, the network must not have changed
-    /// again. For any other step, the server concerned must have kept its state, role and term.
+    /// Returns whether this step's narration is still true of `now`, the cluster's current state.
+    /// For a split vote, the vote must still be split. If the step partitioned or healed the
+    /// network, the servers must still be grouped the same way. For any other step, the server
+    /// involved must still have the same role, term and status (up, paused or crashed).
     fn is_still_true(&self, now: &Cluster) -> bool {
         match self.milestone {
             Some(Milestone::SplitVote) => {
@@ -65,15 +66,15 @@ impl NarratedStep {
         is_request || self.milestone.is_some_and(|it| it >= Milestone::Intervention)
     }
 
-    /// Returns the earliest real time at which `next` may replace this step. If `next` is `None`,
-    /// the cluster's summary replaces it.
+    /// Returns the earliest wall-clock time at which `next` may replace this step. If `next` is
+    /// `None`, a summary of the cluster replaces the step.
     fn ends_ms(&self, next: Option<&Self>) -> u64 {
         self.since_ms
             + match (self.milestone, next.map(|next| next.milestone)) {
-                // A milestone does not wait for a less important step.
+                // A milestone immediately replaces a step that is not a milestone.
                 (None, Some(Some(_))) => 0,
-                // Move on early, because the overwritten entry is on screen only briefly and the
-                // user already knows that the network was healed.
+                // Move on early. The overwritten entry is on screen only briefly, and the user
+                // already knows that the network was healed.
                 (Some(Milestone::Healed), Some(Some(Milestone::Overwritten))) => Pacer::MIN_MS / 3,
                 (None, Some(None)) | (Some(_), Some(Some(_))) => Pacer::MIN_MS,
                 (_, None) | (Some(_), Some(None)) => Pacer::MAX_MS,
@@ -97,15 +98,17 @@ pub struct Pacer {
 }
 
 impl Pacer {
-    /// The real time for which a step is shown before a queued step replaces it.
+    /// How long a step normally stays on screen before a queued step replaces it, in wall-clock
+    /// milliseconds.
     pub const MIN_MS: u64 = 2_000;
 
-    /// The real time for which a step is shown if no step is queued, or if the step is a milestone
-    /// and the queued one is not.
+    /// How long a step stays on screen if nothing is queued, in wall-clock milliseconds. A
+    /// milestone also stays this long if the queued step is not a milestone.
     pub const MAX_MS: u64 = 4_000;
 
-    /// Processes the new steps and returns the step to show at the real time `now_ms`, or `None` to
-    /// show a summary of the cluster. `past` holds the recent steps that led to `cluster`.
+    /// Processes the new steps and returns the step to show at wall-clock time `now_ms`. Returns
+    /// `None` if a summary of the cluster should be shown instead. `past` holds the recent steps
+    /// that led to `cluster`.
     pub fn advance(
         &mut self,
         past: &VecDeque<Rc<Moment>>,
@@ -134,7 +137,8 @@ impl Pacer {
         self.current.as_ref()
     }
 
-    /// Returns the real time at which the line changes even if no further step happens.
+    /// Returns the wall-clock time at which the narration line will next change if no more steps
+    /// occur.
     #[must_use]
     pub fn next_change_ms(&self) -> Option<u64> {
         Some(self.current.as_ref()?.ends_ms(self.queued.as_ref()))

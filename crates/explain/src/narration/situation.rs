@@ -12,9 +12,10 @@ pub(super) struct SplitVote {
     pub(super) votes: Vec<usize>,
 }
 
-/// Returns the split vote in the newest term, if no candidate can reach a majority even with all
-/// the votes that have not been cast yet. An election does not count as split if it fails only
-/// because too few servers can take part, as on the minority side of a partition.
+/// Returns the split vote in the newest term, if there is one. A vote is split if no candidate
+/// could reach a majority even by winning every vote that is still available. An election does not
+/// count as split if it fails only because too few servers can take part, as on the minority side
+/// of a partition.
 pub(super) fn split_vote(cluster: &Cluster) -> Option<SplitVote> {
     let (nodes, disabled_rules) = (cluster.nodes(), cluster.settings().raft.broken);
     let term = nodes.iter().map(|node| node.persistent().current_term).max()?;
@@ -47,7 +48,8 @@ pub(super) fn split_vote(cluster: &Cluster) -> Option<SplitVote> {
     is_split.then_some(SplitVote { term, votes })
 }
 
-/// Returns whether a server can exchange messages with a majority of running servers.
+/// Returns whether a server is up and can exchange messages with enough running servers to form a
+/// majority, counting itself.
 pub(super) fn reaches_majority(cluster: &Cluster, node: &Node) -> bool {
     let reached = servers_where(cluster, |other| {
         other.is_up() && is_connected(cluster, node.id(), other.id())

@@ -1,6 +1,6 @@
-//! The evidence for a server's decision, such as denying a vote. It consists of the page elements
-//! that show the relevant values, so that they can be highlighted, and of the condition from Figure
-//! 2 with those values filled in.
+//! The evidence for a server's decision, such as denying a vote. The evidence has two parts. One is
+//! a list of the UI elements to highlight, which show the values that the server used. The other is
+//! the condition from Figure 2, with those values filled in.
 
 use cluster::history::Moment;
 use cluster::{Envelope, Node};
@@ -19,10 +19,10 @@ use crate::protocol::rejection;
 /// The evidence for a server's decision.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Evidence {
-    /// The page elements that show the values on which the decision was based.
+    /// The UI elements that show the values behind the decision.
     pub deciding: Vec<Target>,
-    /// The condition from Figure 2 that held or failed, or `None` if the figure has no such
-    /// condition.
+    /// The condition from Figure 2 that the server checked, whether it was true or false. `None` if
+    /// there is no such condition to show.
     pub condition: Option<String>,
 }
 
@@ -61,7 +61,7 @@ impl EvidenceBuilder<'_> {
         Some(self.narrator.texts.with(key, args))
     }
 
-    /// Returns the target for a part of the reacting server's card.
+    /// Returns the highlight target for one part of this server's card.
     fn card_part(&self, part: SheetPart) -> Target {
         Target::Server(self.reaction.server, Some(part))
     }
@@ -226,8 +226,8 @@ impl EvidenceBuilder<'_> {
             .iter()
             .chain(self.envelope().map(|envelope| envelope.from));
         let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
-        // Show no condition during joint consensus. There are two vote counts then, and the
-        // explanation already gives both.
+        // Joint consensus has two vote counts. The explanation already gives both, so we show no
+        // condition in that case.
         let condition = match self.reaction.effects.counted.as_ref().map(|count| &count.tallies[..])
         {
             Some([tally]) => {
@@ -327,7 +327,7 @@ impl EvidenceBuilder<'_> {
     }
 }
 
-/// Returns the target for a log entry on a server card, or `None` for index 0.
+/// Returns the highlight target for a log entry on a server card, or `None` for index 0.
 fn entry_target(server: ServerId, index: Index) -> Option<Target> {
     (index > 0).then_some(Target::Server(server, Some(SheetPart::Entry(index))))
 }

@@ -2,9 +2,10 @@
 //! explanations stay visible no matter how much happens later, and the heartbeats between them
 //! collapse into one line.
 //!
-//! A moment is one simulation step, and a branch is one timeline of moments. Recent moments are all
-//! explained. Older ones are found through the branch's marks, which index its notable events, so
-//! the reason for the last election is still shown an hour later.
+//! A moment is one simulation step, and a branch is one timeline of moments. We explain every
+//! recent moment. For older moments, we use the branch's *marks*, which record where its notable
+//! events happened. That is how the tab can still show the reason for the last election an hour
+//! later.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -26,7 +27,8 @@ const MIN_PER_TOPIC: usize = 6;
 /// The maximum number of marks scanned to find older explanations.
 const MAX_MARKS: usize = 20_000;
 
-/// The number of later moments that are explained while the user views the past.
+/// The number of moments after the current position that we explain when the user has jumped back
+/// in time.
 const LATER_MOMENTS: u64 = 60;
 
 /// The topic of an explanation, used to filter the list.
@@ -80,7 +82,7 @@ impl HistoryTopic {
     }
 }
 
-/// The time of an event relative to the moment being shown.
+/// When an event happened, relative to the moment being shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tense {
     /// The most recent event.
@@ -94,11 +96,11 @@ pub enum Tense {
 /// An explanation in the History tab.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct HistoryEntry {
-    /// The position in the run just after the explained moment.
+    /// The position in the run just after the moment that this entry explains.
     pub position: u64,
-    /// The index among that moment's explanations.
+    /// The index of this explanation among that moment's explanations.
     pub nth: usize,
-    /// The time of the event relative to the moment being shown.
+    /// When the event happened, relative to the moment being shown.
     pub tense: Tense,
     /// The explanation.
     pub explanation: Explanation,
@@ -109,7 +111,7 @@ pub struct HistoryEntry {
 pub enum HistoryItem {
     /// An explained event.
     Entry(Box<HistoryEntry>),
-    /// A summary of the moments between the two lines around it.
+    /// A summary of the moments between the line above and the line below.
     Folded {
         /// The number of times that a heartbeat timer fired.
         heartbeats: u64,
@@ -125,11 +127,11 @@ pub enum HistoryItem {
 pub struct HistoryQuery<'a> {
     /// The branch being shown.
     pub branch: &'a Branch,
-    /// The current position, as the number of moments before it.
+    /// The current position, counted in moments from the start of the run.
     pub position: u64,
     /// The most recent moments before the current position.
     pub past: &'a VecDeque<Rc<Moment>>,
-    /// The only topic to show, or `None` for all.
+    /// The topic to filter by, or `None` to show all topics.
     pub topic: Option<HistoryTopic>,
     /// Whether playback is slow enough for the user to read about every step. If so, the current
     /// step is listed even if it is routine.
@@ -146,8 +148,8 @@ pub struct HistoryCache {
     /// The ID of the cached branch and the point where it forked from its parent. The cache is
     /// cleared when either changes.
     run: Option<(BranchId, Option<Fork>)>,
-    /// The run's initial cluster. It is needed to detect a different run, because a restored
-    /// session reuses branch IDs.
+    /// The run's initial cluster, which we use to notice when the run has been replaced. The branch
+    /// ID is not enough, because a restored session reuses branch IDs.
     start: Option<Rc<Cluster>>,
     /// The explanations of each moment, by position.
     explained: BTreeMap<u64, Rc<[Explanation]>>,
@@ -190,7 +192,8 @@ impl HistoryCache {
         self.with_summaries(query.branch, entries, &selection.omitted)
     }
 
-    /// Returns the explanations of the moment at `position`, replaying it on a cache miss.
+    /// Returns the explanations of the moment at `position`. On a cache miss, this replays the
+    /// moment.
     fn explanations_at(
         &mut self,
         texts: &Texts,
@@ -235,7 +238,8 @@ impl HistoryCache {
         lines
     }
 
-    /// Summarizes the moments between two positions. Returns `None` if no heartbeat timer fired.
+    /// Summarizes the moments between two positions. Returns `None` if no heartbeat timer fired in
+    /// that range.
     fn summarize(
         &mut self,
         branch: &Branch,
@@ -282,8 +286,8 @@ fn nearby_moments(query: &HistoryQuery<'_>) -> Vec<(Rc<Moment>, Tense)> {
     later.chain(query.past.iter().rev().cloned().zip(tenses)).collect()
 }
 
-/// Returns the positions of the first few marked moments after those from [`nearby_moments`],
-/// newest first.
+/// Looks past the end of the range that [`nearby_moments`] covers, and returns the positions of the
+/// next few moments that have a mark. The newest comes first.
 fn later_marked_positions(query: &HistoryQuery<'_>) -> Vec<u64> {
     if !query.with_later {
         return Vec::new();
@@ -300,7 +304,7 @@ fn later_marked_positions(query: &HistoryQuery<'_>) -> Vec<u64> {
     positions
 }
 
-/// Returns the position of the oldest moment from [`nearby_moments`].
+/// Returns the position at which the range covered by [`nearby_moments`] starts.
 fn first_explained(query: &HistoryQuery<'_>) -> u64 {
     query.past.front().map_or(query.position, |moment| moment.place)
 }
@@ -344,7 +348,7 @@ impl Selection {
         }
     }
 
-    /// Selects from the explanations of one moment. Moments must be added newest first.
+    /// Selects which of a moment's explanations to show. Moments must be added newest first.
     fn add(&mut self, position: u64, tense: Tense, lines: &[Explanation]) {
         let position = position + 1;
         let is_now = tense == Tense::Now && self.readable && self.topic.is_none();
@@ -366,8 +370,8 @@ impl Selection {
         }
     }
 
-    /// Returns the positions of marked moments before `position`, newest first. Each topic
-    /// contributes only as many as it needs to reach its quota.
+    /// Returns the positions of marked moments before `position`, newest first. For each topic, we
+    /// take only as many moments as are needed to fill its quota.
     fn marks_before(&self, query: &HistoryQuery<'_>, position: u64) -> Vec<u64> {
         let mut missing = self.counts.map(|count| topic_quota(self.topic).saturating_sub(count));
         let mut positions = Vec::new();

@@ -37,7 +37,7 @@ pub enum MessageOutcome {
 }
 
 /// Returns the messages that a server received in these events, newest first. `before` is the
-/// cluster before the events.
+/// cluster's state before the first event.
 #[must_use]
 pub fn received(
     texts: &Texts,
@@ -53,7 +53,7 @@ pub fn received(
             }
             _ => None,
         })?;
-        // The preceding cluster state is known only for the first step.
+        // We have the cluster's state before the first step, but not before the later ones.
         let lines = match nth {
             0 => explain_step_with_state(texts, before, events),
             _ => explain_step(texts, events),

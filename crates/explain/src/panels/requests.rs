@@ -1,5 +1,5 @@
-//! The list of client requests and their states, which is derived from the simulator's events. A
-//! moment is one simulation step.
+//! Builds the list of client requests and their states from the simulator's events. The events
+//! arrive one simulation step (a [`Moment`]) at a time.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -18,19 +18,19 @@ const MAX_FINISHED: usize = 30;
 /// timeline.
 const MAX_REPLAYED: u64 = 5_000;
 
-/// The number of moments that are replayed at a time, which bounds the memory used.
+/// The number of moments to replay in one batch. Replaying in batches limits memory use.
 const REPLAY_BATCH: u64 = 250;
 
 /// A client's request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Request {
-    /// The virtual time at which the client first sent it.
+    /// The virtual time at which the client first sent the request.
     pub at: Micros,
-    /// The server that received it last.
+    /// The server that the request was most recently sent to.
     pub server: ServerId,
     /// The command, or `None` for a read.
     pub value: Option<Value>,
-    /// The state, as the client knows it.
+    /// The request's state from the client's point of view.
     pub state: RequestState,
     /// The index at which a leader last appended the command.
     pub index: Option<Index>,
@@ -41,7 +41,7 @@ pub struct Request {
 /// The state of a client's request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RequestState {
-    /// The client is waiting for a reply, or to retry.
+    /// The client is waiting for a reply or waiting to retry.
     Pending,
     /// The command was committed.
     Committed,
@@ -110,9 +110,9 @@ impl RequestLog {
         with(true).chain(with(false))
     }
 
-    /// Updates the list to the last moment in `past`, which holds the recent moments of `branch`.
-    /// After a jump in the timeline, this rebuilds the list by replaying a limited number of
-    /// moments, so very old requests may be missing.
+    /// Brings the list up to date. `past` holds the recent moments of `branch`, ending with the
+    /// current one. After a jump in the timeline, this rebuilds the list by replaying a limited
+    /// number of moments, so very old requests may be missing.
     pub fn update(&mut self, branch: &Branch, past: &VecDeque<Rc<Moment>>) {
         let last_seen = self.last_seen.as_ref().and_then(|last_seen| {
             past.iter().rposition(|it| it.place == last_seen.place && it.events == last_seen.events)
@@ -136,8 +136,8 @@ impl RequestLog {
             Some(_) => RequestState::Pending,
             None => RequestState::Rejected,
         };
-        // The position of the request that is being submitted in this moment. A redirect can take
-        // it to several servers.
+        // The index in `self.requests` of the request that the client is submitting in this step.
+        // If the client is redirected, the same request reaches several servers.
         let mut current = None;
         for event in moment.events.iter() {
             match &event.kind {
@@ -169,8 +169,8 @@ impl RequestLog {
         });
     }
 
-    /// If the event is a client sending a request, records the request and returns its position in
-    /// the list.
+    /// If the event says that a client sent a request, records the request and returns its position
+    /// in the list.
     fn record_submission(
         &mut self,
         event: &ClientEvent,

@@ -1,4 +1,4 @@
-//! A server's state, variable by variable as in Figure 2, and the changes that a step made to it.
+//! Lists a server's state variables, as Figure 2 does, and shows how a step changed them.
 
 use cluster::Node;
 use raft::{
@@ -9,17 +9,18 @@ use text::{Arg, Key, Texts, key};
 
 use crate::format::{payload, servers, time};
 
-/// The number of log entries that are listed, counting from the end.
+/// The maximum number of log entries to list. We show the last entries of a longer log.
 const MAX_LISTED_ENTRIES: Index = 4;
 
-/// The number of characters shown of a state machine's contents, counting from the end.
+/// The maximum number of characters to show from a state machine's contents. If there are more, we
+/// show the end.
 const MAX_STATE_CHARS: usize = 40;
 
 /// One variable of a server's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StateVariable {
-    /// The variable's identity: the key of its name and, for a per-follower variable such as
-    /// `nextIndex`, the follower.
+    /// The translation key of the variable's name, which identifies the variable. A per-follower
+    /// variable such as `nextIndex` also has the follower's ID here.
     id: (Key, Option<ServerId>),
     /// The variable's name in the page's language.
     pub name: String,
@@ -40,7 +41,7 @@ pub struct VariableChange {
     pub after: Option<String>,
 }
 
-/// Returns all variables of a server's state.
+/// Returns all of a server's state variables.
 #[must_use]
 pub fn state_variables(texts: &Texts, node: &Node) -> Vec<StateVariable> {
     let mut collector = VariableCollector { texts, variables: Vec::new(), is_persistent: true };
@@ -278,7 +279,7 @@ fn entry(entry: &Entry) -> String {
     text
 }
 
-/// Keeps only the end of a long text.
+/// Shortens a long string, keeping only its end.
 fn tail(text: &str) -> String {
     let count = text.chars().count();
     if count <= MAX_STATE_CHARS {

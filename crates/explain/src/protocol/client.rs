@@ -1,5 +1,5 @@
-//! Explanations of how a server handles client requests and reads (§8). A reaction is everything
-//! that one server did in response to one input.
+//! Explanations of how a server handles client requests and reads (§8). The functions here work on
+//! a [`Reaction`], which is everything that one server did in response to one input.
 
 use cluster::Envelope;
 use raft::{
@@ -158,9 +158,9 @@ pub(crate) fn read(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Expl
     lines
 }
 
-/// Explains the reads that a server answered in this reaction, and the delayed reads for which it
-/// can now start confirming its leadership. `is_new_read` is set if a client's read caused the
-/// reaction.
+/// Explains the reads that a server answered in this reaction. Also explains when the server
+/// resumes a delayed read and starts to confirm that it is still the leader. `is_new_read` is set
+/// if a client's read caused the reaction.
 pub(crate) fn reads(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -263,8 +263,8 @@ fn is_about_follower_read(reaction: &Reaction<'_>) -> bool {
     )
 }
 
-/// Returns whether the server that answered a read is a follower. It is one if a message from a
-/// leader caused the reaction.
+/// Returns whether the server that answered a read is a follower. We treat the server as a follower
+/// if it was reacting to a message from a leader.
 pub(crate) fn is_answered_by_follower(reaction: &Reaction<'_>) -> bool {
     let Cause::Envelope(envelope) = reaction.cause else { return false };
     matches!(
@@ -300,8 +300,8 @@ fn read_index_request(
     lines
 }
 
-/// Explains a `ReadIndex` request: a leader confirming its leadership, or a follower asking for the
-/// commit index.
+/// Explains a `ReadIndex` request. A leader sends one to confirm that it is still the leader, and a
+/// follower sends one to ask for the leader's commit index.
 pub(crate) fn read_index(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -326,8 +326,8 @@ pub(crate) fn read_index(
     lines
 }
 
-/// Explains a `ReadIndex` reply: a follower confirming the leader, or a leader reporting its commit
-/// index.
+/// Explains a `ReadIndex` reply. A follower sends one to confirm that it still recognizes the
+/// leader, and a leader sends one to report its commit index.
 pub(crate) fn read_index_reply(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
