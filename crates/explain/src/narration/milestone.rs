@@ -87,7 +87,7 @@ impl Milestone {
         })
     }
 
-    /// Returns the name that identifies the milestone in HTML.
+    /// Returns a short identifier for the milestone, such as `split-vote`.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
