@@ -8,11 +8,11 @@ use crate::model::observation::{ObservedEvent, ObservedRpc};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
-/// Returns whether a step uses an extension, or `None` if its line lacks the data.
+/// Returns whether a step uses an extension, or `None` if the trace has too little data to tell.
 type Detector = fn(&ObservedStep) -> Option<bool>;
 
-/// The detectors that recognize an extension from a server's behavior. The parsers recognize other
-/// uses from the name of a message or role, such as `MsgPreVote`.
+/// The detectors that recognize an extension from a server's behavior. Other uses of an extension
+/// show in the name of a message or role, such as `MsgPreVote`, and the parsers detect those.
 const DETECTORS: [(TraceOption, Detector, Key); 10] = [
     (TraceOption::PreVote, campaigns_in_same_term, key!("trace-uses-same-term")),
     (TraceOption::NoOp, wins_with_an_entry, key!("trace-uses-no-op")),
@@ -90,7 +90,8 @@ fn steps_down_in_same_term(step: &ObservedStep) -> Option<bool> {
 }
 
 /// Detects a server that ignores the term of a `RequestVote` or denies a vote without a reason.
-/// Nothing is detected if the `etcd` option is on, because it lets a server ignore any request.
+/// Nothing is detected if the `etcd` option is on, because that option lets a server ignore any
+/// request.
 fn ignores_vote_request(step: &ObservedStep) -> Option<bool> {
     let message = step.received().filter(|_| !step.cluster.options.has(TraceOption::Etcd))?;
     let ObservedRpc::RequestVote { last } = message.rpc else { return None };
@@ -112,8 +113,9 @@ fn ignores_entries(step: &ObservedStep) -> Option<bool> {
 }
 
 /// Detects a commit index that survives a restart. Entries in a snapshot are always committed, so
-/// only a commit index beyond the snapshot counts. A log with exactly one entry may have been built
-/// from the `lastIndex` and `lastTerm` fields, so it does not show where the snapshot ends.
+/// only a commit index beyond the snapshot counts. If snapshots are enabled and the log has exactly
+/// one entry, we cannot tell where the snapshot ends, because the parser may have built that log
+/// from the `lastIndex` and `lastTerm` fields.
 fn persists_commit_index(step: &ObservedStep) -> Option<bool> {
     let has_snapshots = step.cluster.options.has(TraceOption::Snapshots);
     let log = step.after.log.as_ref().filter(|log| log.terms.len() != 1);

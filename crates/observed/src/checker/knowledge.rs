@@ -18,8 +18,8 @@ use crate::model::reason::TraceReason;
 pub(crate) struct KnownServer {
     /// The last reported value of each state variable.
     pub(crate) last_known: ObservedState,
-    /// The state reported by the server's previous line only. Variables that the line omitted are
-    /// unknown here, because they may have changed since they were last reported.
+    /// The state exactly as the server's previous trace line reported it. Variables that the line
+    /// omitted are unknown here, because they may have changed since they were last reported.
     pub(crate) previous_line: ObservedState,
     /// The highest commit index ever reported. Entries stay committed across a crash.
     pub(crate) committed: u64,
@@ -33,26 +33,26 @@ pub(crate) struct KnownServer {
     pub(crate) saw_term_start: bool,
     /// The servers that voted for this server in the current term.
     pub(crate) votes: BTreeSet<String>,
-    /// The highest index that each follower acknowledged in the current term, or `u64::MAX` after
-    /// an acknowledgment without an index.
+    /// The highest index that each follower acknowledged in the current term. The value is
+    /// `u64::MAX` if the follower sent an acknowledgment that has no index.
     pub(crate) matches: BTreeMap<String, u64>,
     /// The term and last log entry in each candidate's latest `RequestVote`.
     pub(crate) vote_requests: BTreeMap<String, (u64, Place)>,
-    /// The time of the last election timer reset, and the timeout that it set.
+    /// The time when the election timer was last reset, and the timeout that was chosen then.
     pub(crate) timer: Option<(f64, f64)>,
     /// The number of `AppendEntries` received in the current term.
     appends_received: u64,
     /// The number of acknowledgments received from each follower in the current term.
     replies_received: BTreeMap<String, u64>,
-    /// The last log index after the server's most recent `AppendEntries`. The server had to persist
-    /// its log up to this index before replying.
+    /// The server's last log index after it handled its most recent `AppendEntries`. The server had
+    /// to persist its log up to this index before replying.
     pub(crate) durable: u64,
     pub(crate) applies: AppliedEntries,
     /// The states that the server may be in, given all its lines so far.
     pub(crate) possible: PossibleStates,
 }
 
-/// The location of a line, and its position among the events.
+/// A line's location in its file, and its index among the trace's events.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Position {
     pub(crate) location: TraceLocation,
@@ -63,8 +63,9 @@ pub(crate) struct Position {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AppliedEntries {
     pub(crate) highest: Option<u64>,
-    /// The latest gap in the applied indexes. A server may skip no-ops and duplicate commands, so a
-    /// gap that looks legitimate becomes a violation only if a skipped entry is applied later.
+    /// The latest gap in the applied indexes. A server is allowed to skip no-ops and duplicate
+    /// commands. If that could explain the gap, we report a violation only if the server later
+    /// applies one of the skipped entries.
     gap: Option<Gap>,
 }
 
@@ -78,7 +79,7 @@ pub(crate) struct Gap {
 }
 
 impl AppliedEntries {
-    /// Returns the gap that skipped this index.
+    /// Returns the latest gap if `index` lies inside it.
     pub(crate) fn gap_at(&self, index: u64) -> Option<Gap> {
         self.gap.filter(|gap| gap.from < index && index < gap.to)
     }
@@ -111,11 +112,12 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) names: BTreeSet<String>,
     /// The leader of each term.
     pub(crate) leaders: BTreeMap<u64, String>,
-    /// The servers that claimed to lead a term that already had a leader.
+    /// The servers that claimed to be the leader in a term that already had one.
     pub(crate) rival_leaders: BTreeSet<(u64, String)>,
     /// The first server to send an `AppendEntries` in each term.
     pub(crate) append_senders: BTreeMap<u64, String>,
-    /// Whether the trace reports received `AppendEntries`, and therefore shows every log change.
+    /// Whether the trace reports the `AppendEntries` requests that servers receive. If so, we
+    /// assume that it shows every change to their logs.
     reports_entries: bool,
     /// Whether the trace was merged from several files by timestamp. Clock skew may then put the
     /// lines of different servers out of order.
@@ -125,9 +127,9 @@ pub(crate) struct ClusterKnowledge {
     /// Maps an entry's index and term to the term of the entry before it. By Log Matching, all logs
     /// must agree on that term (§5.3).
     pub(crate) previous_terms: HashMap<(u64, u64), u64>,
-    /// Whether the trace reports received votes.
+    /// Whether the trace reports the `RequestVote` replies that servers receive.
     pub(crate) reports_votes: bool,
-    /// Whether the trace reports received `AppendEntries` replies.
+    /// Whether the trace reports the `AppendEntries` replies that servers receive.
     pub(crate) reports_acks: bool,
     /// Whether the trace reports every step.
     pub(crate) is_complete: bool,
@@ -158,7 +160,7 @@ pub(crate) struct KnownRequests {
     pub(crate) indexes: BTreeMap<String, u64>,
     /// The command applied at each index.
     pub(crate) commands: BTreeMap<u64, String>,
-    /// The highest index in any reply to a client.
+    /// The highest log index in any reply to a client.
     answered: u64,
     /// The value of `answered` when each read arrived.
     pub(crate) reads: BTreeMap<String, u64>,
@@ -187,11 +189,11 @@ pub(crate) struct CommittedEntry {
     pub(crate) term: u64,
     /// The first server that reported the entry as committed.
     pub(crate) by: String,
-    /// That server's term when it did so.
+    /// The term that this server was in when it reported the entry as committed.
     pub(crate) in_term: u64,
 }
 
-/// A server's step, together with everything known before it.
+/// One step of a server, together with everything that the checker knew before the step.
 pub(crate) struct ObservedStep<'a> {
     pub(crate) server: &'a str,
     pub(crate) event: &'a ObservedEvent,
@@ -199,15 +201,16 @@ pub(crate) struct ObservedStep<'a> {
     pub(crate) after: &'a ObservedState,
     pub(crate) change: LogChange,
     pub(crate) cluster: &'a ClusterKnowledge,
-    /// If no action of Figure 2 explains this step, a description of what was expected instead.
+    /// A description of what the checker expected. It is set only if no action in Figure 2 explains
+    /// this step.
     pub(crate) unexplained: Option<TraceReason>,
     /// The other servers, by name.
     pub(crate) others: &'a BTreeMap<String, Box<KnownServer>>,
 }
 
 impl ObservedStep<'_> {
-    /// Returns the term after the step, or `None` if the line omits it. The last known term is no
-    /// substitute, because the term may have changed since.
+    /// Returns the term after the step, or `None` if the line omits it. We do not fall back on the
+    /// last known term, because the term may have changed since it was reported.
     pub(crate) fn term(&self) -> Option<u64> {
         self.after.term
     }
@@ -225,9 +228,9 @@ impl ObservedStep<'_> {
         self.after.role == Some(ObservedRole::Leader)
     }
 
-    /// Returns whether the server led this term and has not reported another role. It is safe to
-    /// treat a leader that stepped down without logging it as still leading, because its log and
-    /// commit index cannot change again in this term.
+    /// Returns whether the server was the leader in this term and has not reported another role
+    /// since. The server may have stepped down without logging it. Treating it as the leader is
+    /// still safe, because its log and commit index cannot change again in this term.
     pub(crate) fn is_still_leader(&self) -> bool {
         self.was_leader() && self.after.role.is_none_or(|role| role == ObservedRole::Leader)
     }
@@ -250,9 +253,9 @@ impl ObservedStep<'_> {
         self.cluster.reports_acks && self.before.saw_term_start
     }
 
-    /// Returns whether the follower has logged a request for every reply that this leader has
-    /// received from it. This is false if the follower's lines come later in the trace, or if the
-    /// follower does not log messages.
+    /// Returns whether the follower has logged a matching request for every reply that it sent and
+    /// this leader received. The result is false if the follower's lines come later in the trace,
+    /// or if the follower does not log messages.
     pub(crate) fn has_seen_all_requests(&self, follower: &str) -> bool {
         let replies = self.before.replies_received.get(follower).copied().unwrap_or_default();
         self.others.get(follower).is_some_and(|it| {
@@ -269,7 +272,7 @@ impl ObservedStep<'_> {
         let is_reliable = cluster.reports_entries && (cluster.reports_acks || !cluster.is_merged);
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;
-        // In a later term, the peer may have lost an entry that it had when it replied.
+        // If the peer has moved on to a later term, it may have lost the entry since it replied.
         let log =
             known.previous_line.log.as_ref().filter(|_| known.last_known.term <= self.term())?;
         Some(match self.after.log.as_ref().and_then(|own| own.term_at(index)) {
@@ -319,7 +322,7 @@ impl ObservedStep<'_> {
     }
 }
 
-/// The difference between a log and its last reported version.
+/// The difference between a server's log and the log that it reported last time.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct LogChange {
     /// The index of the first removed entry.
@@ -366,7 +369,7 @@ impl KnownServer {
         }
     }
 
-    /// Forgets the volatile state: everything except term, vote and log (Figure 2).
+    /// Forgets the volatile state, which is everything except the term, vote and log (Figure 2).
     pub(crate) fn restart(&mut self, applied: Option<u64>) {
         self.applies = AppliedEntries { highest: applied, gap: None };
         self.last_known.clear_volatile();
@@ -400,7 +403,8 @@ impl KnownServer {
         };
     }
 
-    /// Updates the election timer after [`Self::learn`]. Leaders and crashed servers have no timer.
+    /// Updates the election timer. Call this after [`Self::learn`]. Leaders and crashed servers
+    /// have no timer.
     pub(crate) fn update_timer(&mut self, event: &ObservedEvent, time: Option<f64>) {
         let timeout = self.last_known.new_timeout.as_ref();
         if timeout.is_some() || self.overdue(time).is_some() {
@@ -434,7 +438,8 @@ impl ClusterKnowledge {
             }
         };
         name(server);
-        // A message outside Figure 2 may come from a client, which must not count as a server.
+        // A message that Figure 2 does not define may come from a client, and a client must not
+        // count as a server.
         if let Some(message) = event.message()
             && message.rpc != ObservedRpc::Other
         {

@@ -1,7 +1,8 @@
-//! Checks parsed lines against the rules of Raft.
+//! Checks parsed trace lines against the rules of Raft.
 //!
-//! A `session` splits a trace into runs, one for each test and Raft group. For each run, the
-//! `engine` maintains `knowledge` of the servers and evaluates the `rules` on every step.
+//! The `session` module splits a trace into runs, one for each test and Raft group. For each run,
+//! `engine` keeps track of what is known about the servers (`knowledge`) and evaluates the `rules`
+//! on every step.
 
 mod actions;
 mod coverage;

@@ -1,5 +1,5 @@
-//! The report on a checked trace: how much of the input was used, which rules could be checked, and
-//! the warnings.
+//! The report on a checked trace. It says how much of the input was used and which rules could be
+//! checked, and it lists the warnings.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,8 @@ use super::rules::{RULES, RaftRule};
 use crate::model::location::TraceLocation;
 use crate::model::reason::TraceReason;
 
-/// A problem that is not a violation: input that could not be used, or a lack of progress.
+/// A problem that is not a violation, such as input that could not be used or a cluster that makes
+/// no progress.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TraceWarning {
@@ -20,11 +21,11 @@ pub struct TraceWarning {
     pub location: Option<TraceLocation>,
     /// The position of that line among the trace's events, if the line reports an event.
     pub place: Option<usize>,
-    /// The index in [`TraceReport::runs`], if the warning is about one run.
+    /// The run's index in [`TraceReport::runs`], if the warning is about one run.
     pub run: Option<usize>,
     /// The number of lines with the same problem.
     pub count: usize,
-    /// The problem.
+    /// A description of the problem.
     pub reason: TraceReason,
 }
 
@@ -51,10 +52,11 @@ impl TraceWarning {
     }
 }
 
-/// The kind of warning for a line that looks like a step but cannot be parsed.
+/// The [`TraceWarning::kind`] for a line that looks like a step but cannot be parsed.
 pub(super) const UNREADABLE_LINE: &str = "unreadable-line";
 
-/// A test or a Raft group that is checked independently of the rest of the trace.
+/// The part of a trace that belongs to one test and one Raft group. Each run is checked
+/// independently of the others.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TraceRun {
@@ -79,41 +81,45 @@ impl TraceRun {
     }
 }
 
-/// The report on a checked trace: which lines and rules were covered, and the warnings.
+/// The report on a checked trace. It says how many lines were used and which rules were checked,
+/// and it lists the warnings.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TraceReport {
     /// The number of lines read, not counting blank ones.
     pub lines: usize,
-    /// The number of those lines that report no event.
+    /// The number of non-blank lines that were skipped because they report no event.
     pub skipped: usize,
     /// The names of fields that the format does not define. Only the first few are kept.
     pub unknown_fields: BTreeSet<String>,
     /// The event names and message types that the checker does not recognize. Only the first few
     /// are kept.
     pub unknown_events: BTreeSet<String>,
-    /// The warnings. They are complete, and sorted by line, once reading has finished.
+    /// The warnings. The list is not complete or sorted by line until the whole trace has been
+    /// read.
     pub warnings: Vec<TraceWarning>,
     /// The runs, in the order of their first events.
     pub runs: Vec<TraceRun>,
-    /// One bit for each of [`RULES`], set if some step had the data to check it.
+    /// One bit for each rule in [`RULES`]. A bit is set if some step had the data needed to check
+    /// that rule.
     pub(super) checked: u64,
 }
 
 impl TraceReport {
-    /// Returns whether any step had the data to check the rule with this name.
+    /// Returns whether any step had the data needed to check the rule called `name`.
     #[must_use]
     pub fn has_checked(&self, name: &str) -> bool {
         self.rules(true).any(|rule| rule.name == name)
     }
 
-    /// Returns whether no rule could be checked.
+    /// Returns `true` if none of the rules could be checked.
     #[must_use]
     pub fn is_unchecked(&self) -> bool {
         self.checked == 0
     }
 
-    /// Returns the rules that were checked if `checked` is true, and the remaining rules otherwise.
+    /// If `checked` is true, returns the rules that were checked. Otherwise returns the ones that
+    /// were not.
     pub fn rules(&self, checked: bool) -> impl Iterator<Item = &'static RaftRule> {
         let rules = RULES.iter().enumerate();
         rules

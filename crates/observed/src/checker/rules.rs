@@ -20,11 +20,11 @@ use crate::model::reason::TraceReason;
 pub struct RaftRule {
     /// The rule's stable identifier.
     pub name: &'static str,
-    /// The section of the paper.
+    /// The section of the Raft paper that the rule comes from.
     pub section: &'static str,
     /// The ID of the lesson that teaches the rule.
     pub lesson: &'static str,
-    /// The catalog key of the sentence that states the rule.
+    /// The key, in the text catalog, of the sentence that states the rule.
     pub says: Key,
     needs: Needs,
     /// Checks a step and returns the reason if it violates the rule.
@@ -32,8 +32,8 @@ pub struct RaftRule {
 }
 
 impl RaftRule {
-    /// Returns the events and fields that a trace needs for this rule to be checked. `(2×)` means
-    /// that a field must appear in two lines, and `|` separates alternatives.
+    /// Returns the events and fields that a trace must have for this rule to be checked. In the
+    /// result, `(2×)` means that a field must appear in two lines, and `|` separates alternatives.
     #[must_use]
     pub fn needs(&self) -> &'static str {
         self.needs.fields
@@ -53,11 +53,15 @@ const fn rule(
     RaftRule { name, section, lesson, says: statement, needs, check }
 }
 
-/// The catch-all rules, which are reported only if no specific rule is violated.
+/// The catch-all rule for a step that uses an extension whose option is off. It is reported only if
+/// the step violates no other rule.
 pub(crate) const ANY_OPTION: &str = "option-is-on";
+
+/// The catch-all rule for a step that no action in Figure 2 explains. It is reported only if the
+/// step violates no specific rule.
 pub(crate) const ANY_ACTION: &str = "figure-2";
 
-/// The rules that the engine treats specially.
+// The rules that the engine treats specially.
 pub(super) const ONLY_LEADER_SENDS: &str = "only-leader-sends";
 pub(super) const CANDIDATE_STEPS_DOWN: &str = "candidate-steps-down";
 pub(super) const APPLY_IN_ORDER: &str = "apply-in-order";
@@ -265,8 +269,8 @@ fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
     (after < before).then(|| TraceReason::new(key).with("before", before).with("after", after))
 }
 
-/// Checks that a server adopts a newer term. It may ignore `RequestVote` while it has a leader
-/// (§6).
+/// Checks that a server adopts a newer term when it sees one in a message. `RequestVote` is exempt,
+/// because a server may ignore it while there is a current leader (§6).
 fn adopts_newer_term(step: &ObservedStep) -> Option<TraceReason> {
     let message =
         step.received().filter(|it| !matches!(it.rpc, ObservedRpc::RequestVote { .. }))?;
@@ -287,8 +291,8 @@ fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
     (stays && has_adopted).then(|| TraceReason::new(key!("trace-stays")).with("actual", received))
 }
 
-/// Checks that a server votes once per term, even across a crash (Figure 2: votedFor is
-/// persistent).
+/// Checks that a server votes for at most one candidate per term, even across a crash (Figure 2:
+/// `votedFor` is persistent).
 fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
     let before = step.before.last_known.voted_for.as_ref()?.as_ref()?;
     let after = step.after.voted_for.as_ref()?;
@@ -341,7 +345,8 @@ fn election_safety(step: &ObservedStep) -> Option<TraceReason> {
     )
 }
 
-/// Checks that only the leader of a term sends `AppendEntries` in it, and blames the sender.
+/// Checks that only the leader of a term sends `AppendEntries` in that term. A violation is
+/// attributed to the sender, even if the receiver logged the message.
 fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
     let (cluster, reason) = (step.cluster, |key, sender: &str, term: u64| {
         TraceReason::new(key).with("server", sender).with("term", term)
@@ -349,8 +354,9 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
     let led_by = |sender, term, leader: &str| {
         reason(key!("trace-sender-not-leader"), sender, term).with("other", leader)
     };
-    // Another server's `AppendEntries` may appear in the trace before the real leader is elected,
-    // so check the earlier sender when a term's first leader appears.
+    // A server may send `AppendEntries` before the trace shows who won the term. So when a term's
+    // first leader appears, check that the term's first `AppendEntries` did not come from another
+    // server.
     if let Some(term) =
         step.term().filter(|term| step.is_leader() && !cluster.leaders.contains_key(term))
     {
@@ -372,7 +378,8 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
         _ if state.is_some_and(|it| it.role == Some(ObservedRole::Leader)) => None,
         _ if cluster.rival_leaders.contains(&(term, sender.to_owned())) => None,
         Some(leader) => Some(led_by(sender, term, leader)),
-        // A follower that voted for itself may have led the term in steps that are not logged.
+        // A follower that voted for itself may have been the leader earlier in this term without
+        // logging it.
         None => {
             let vote =
                 state.filter(|it| it.role == Some(ObservedRole::Follower))?.voted_for.as_ref()?;
@@ -382,9 +389,9 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
     }
 }
 
-/// Checks that a candidate steps down when it receives an `AppendEntries` of its own term. With the
-/// `etcd` option it may ignore the message instead, but then its log and commit index must not
-/// change.
+/// Checks that a candidate steps down when it receives an `AppendEntries` for its current term.
+/// With the `etcd` option, the candidate may ignore the message instead, but then its log and
+/// commit index must not change.
 fn candidate_steps_down(step: &ObservedStep) -> Option<TraceReason> {
     let message =
         step.received().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }))?;
@@ -400,9 +407,9 @@ fn candidate_steps_down(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a message resets the election timer only if it comes from the current leader or is a
-/// vote request that the server grants (Figure 2). A role change may also reset the timer, and etcd
-/// resets it in every new term.
+/// Checks that a server resets its election timer for only two kinds of messages: an
+/// `AppendEntries` from the current leader, and a vote request that the server grants (Figure 2). A
+/// role change may also reset the timer, and etcd resets it in every new term.
 fn timer_restarts(step: &ObservedStep) -> Option<TraceReason> {
     let message =
         step.received().filter(|_| step.after.new_timeout.is_some() && !step.is_leader())?;
@@ -435,9 +442,9 @@ fn timer_expires(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("waited", rounded(waited)).with("timeout", rounded(timeout)))
 }
 
-/// Checks that nextIndex is "reinitialized after election" to the last log index + 1 (Figure 2). If
-/// the new leader may already have appended a no-op, the index from before the no-op is accepted
-/// too.
+/// Checks that `nextIndex` is "reinitialized after election" to the last log index + 1 (Figure 2).
+/// The new leader may have appended a no-op after it set `nextIndex`. If its last entry could be
+/// that no-op, we also accept a value that is one lower.
 fn next_index(step: &ObservedStep) -> Option<TraceReason> {
     let log = step.after.log.as_ref().filter(|_| step.wins())?;
     let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
@@ -449,7 +456,8 @@ fn next_index(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("actual", *reported).with("expected", next))
 }
 
-/// Checks that an AppendEntries changes the log as Figure 2 prescribes, or not at all.
+/// Checks that an `AppendEntries` either changes the log as Figure 2 prescribes or leaves it
+/// unchanged.
 fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.received()?;
     let (before, after) = (step.before.previous_line.log.as_ref()?, step.after.log.as_ref()?);
@@ -494,7 +502,8 @@ fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a follower commits no further than leaderCommit and the message's last entry.
+/// Checks that a follower does not advance its commit index past `leaderCommit` or past the last
+/// entry in the message.
 fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
     let ObservedRpc::AppendEntries {
         prev: Some(prev),
@@ -514,8 +523,9 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a leader commits only entries that are stored on a majority. The evidence is the
-/// matchIndex in the followers' replies or, if the replies have none, the followers' logs.
+/// Checks that a leader commits only entries that are stored on a majority of servers. We use the
+/// `matchIndex` in each follower's replies to tell what it stores. If the replies have no
+/// `matchIndex`, we look at the follower's log.
 fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
     let commit = step.after.commit.filter(|_| step.is_still_leader())?;
     (commit > step.before.commit_in_term?).then_some(())?;
@@ -567,7 +577,7 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that entries are applied in log order, and once each (Figure 2).
+/// Checks that entries are applied in log order and that none is applied twice (Figure 2).
 fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
     let (index, applies) = (step.applies()?, &step.before.applies);
     let out_of_order = |entry: u64, other: u64| {
@@ -581,10 +591,10 @@ fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
         let reason = TraceReason::new(key!("trace-applies-again"));
         return Some(reason.with("entry", index).with("other", highest));
     }
-    // Apply events with a request ID may skip entries, because those could be duplicate commands.
-    // So may a server that reports its membership, because its log has configuration entries.
-    // Otherwise only two kinds of entries may be skipped: a no-op, which is the first entry of its
-    // term, and entries that a snapshot has replaced.
+    // If the apply event has a request ID, the server may skip any entry, because the entry could
+    // be a duplicate command. A server that reports its membership may also skip any entry, because
+    // its log contains configuration entries. Otherwise a server may skip only a no-op (the first
+    // entry of a term) or entries that a snapshot has replaced.
     let log = step.after.log.as_ref().or(step.before.last_known.log.as_ref())?;
     let is_command = |(at, term): &(u64, u64)| {
         !step.cluster.options.has(TraceOption::NoOp) || log.term_at(at - 1) == Some(*term)
@@ -649,7 +659,7 @@ fn log_matching(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a vote goes only to a candidate whose log is at least as up-to-date.
+/// Checks that a server votes only for a candidate whose log is at least as up-to-date as its own.
 fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
     let candidate = step.after.voted_for.as_ref()?.as_ref()?;
     let previous = &step.before.previous_line;
@@ -665,8 +675,8 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks that a leader never commits an entry from an earlier term by counting replicas (Figure
-/// 8).
+/// Checks that a leader never commits an entry from an earlier term by counting replicas
+/// (Figure 8).
 fn current_term_commit(step: &ObservedStep) -> Option<TraceReason> {
     let commit = step.after.commit.filter(|_| step.is_still_leader())?;
     let (entry, term) = (step.after.log.as_ref()?.term_at(commit)?, step.term()?);
@@ -693,8 +703,8 @@ fn leader_completeness(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that no server loses a committed entry, and that no two servers commit different entries
 /// at the same index (Figure 3).
 fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
-    // If the commit index advanced on a line that omitted the log, we cannot know whether the old
-    // entry or its replacement was committed.
+    // Suppose the commit index advanced on a line that omitted the log, and a later line shows that
+    // an entry was replaced. We cannot know whether the old entry or the new one was committed.
     let is_short =
         step.after.log.as_ref().is_some_and(|log| log.last_index() < step.before.committed);
     let committed = if is_short { step.before.committed } else { step.before.compared };
@@ -717,9 +727,9 @@ fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
     })
 }
 
-/// Checks the rules for membership changes without joint consensus: the leader changes one member
-/// at a time, and only after it has committed an entry of its own term (dissertation §4.1, with the
-/// 2015 fix).
+/// Checks the rules for membership changes without joint consensus. The leader must add or remove
+/// one server at a time, and only after it has committed an entry from its own term (§4.1 of
+/// Ongaro's dissertation, with the 2015 fix).
 fn members_change(step: &ObservedStep) -> Option<TraceReason> {
     let ([before], [after]) = (&step.before.last_known.members[..], &step.after.members[..]) else {
         return None;
@@ -762,10 +772,10 @@ fn linearizability(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("entry", *index).with("other", *min_index))
 }
 
-/// Checks that a received message was sent: the network may lose, delay and duplicate messages, but
-/// not invent them. This can be checked only if the trace reports every step. If the trace has any
-/// `send` line for this RPC type, the message must match one. Otherwise it must be consistent with
-/// the sender's state.
+/// Checks that every received message was actually sent. The network may lose, delay and duplicate
+/// messages, but it cannot invent them. This can be checked only if the trace reports every step.
+/// If the trace has `send` lines for this RPC type, the message must match one of them. Otherwise
+/// the message must be consistent with the sender's state.
 fn message_was_sent(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.event.message().filter(|it| it.rpc != ObservedRpc::Other)?;
     if !step.cluster.is_complete {

@@ -13,7 +13,7 @@ use crate::input::go_test::TestId;
 use crate::model::location::TraceLocation;
 use crate::model::reason::{TraceMistake, TraceReason};
 
-/// The maximum number of tests and groups in a trace.
+/// The maximum number of runs in a trace.
 const MAX_RUNS: usize = 100_000;
 
 /// The maximum number of warnings of each kind. Any further warning only increments the count of
@@ -23,32 +23,32 @@ const MAX_WARNINGS: usize = 100;
 /// The maximum length of the report's lists of unknown fields and unknown events.
 const MAX_UNKNOWN: usize = 20;
 
-/// A violation and its location in a trace of several files or runs.
+/// A violation and its location in a trace, which may span several files and runs.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct TraceFinding {
     /// The violation.
     pub breach: TraceBreach,
-    /// The index of the file that has the line.
+    /// The index of the file that contains the offending line.
     pub file: usize,
-    /// The position of the line among the events.
+    /// The position of the offending line among the trace's events.
     pub place: usize,
-    /// The index in [`TraceReport::runs`].
+    /// The run's index in [`TraceReport::runs`].
     pub run: usize,
 }
 
-/// The state of checking one trace.
+/// The state that we keep while checking one trace.
 #[derive(Default)]
 pub(crate) struct Session {
     /// Each unfinished run's index and checker, by test and group.
     checkers: BTreeMap<(TestId, Option<String>), (usize, TraceChecker)>,
     is_merged: bool,
     is_complete: bool,
-    /// The index in the report of each warning, by kind and subject (such as a field name).
+    /// Maps a warning's kind and subject (such as a field name) to its index in the report.
     warned: BTreeMap<(&'static str, String), usize>,
-    /// The run of the latest event.
+    /// The index of the run that the latest event belongs to.
     pub(crate) run: usize,
-    /// The server names from all runs. Collection stops once there are [`MAX_NAMES`].
+    /// The server names from all runs. We stop adding names once there are [`MAX_NAMES`] of them.
     pub(crate) names: BTreeSet<String>,
     pub(crate) summary: TraceSummary,
     pub(crate) report: TraceReport,

@@ -9,11 +9,12 @@ use super::knowledge::{ObservedStep, Position};
 use crate::model::observation::{ObservedEvent, ObservedRole, ObservedRpc};
 use crate::model::reason::TraceReason;
 
-/// The number of rounds or terms without progress that count as a stall if the trace ends in them.
+/// The threshold for a stall that lasts until the end of the trace. It counts failed elections, or
+/// rounds of `AppendEntries` that made no progress.
 const ROUNDS_AT_END: usize = 10;
 
-/// The number of rounds or terms without progress that count as a stall if the cluster moves on
-/// afterwards.
+/// The threshold for a stall that ends before the trace does, in the same units as
+/// [`ROUNDS_AT_END`].
 const ROUNDS_MIDWAY: usize = 30;
 
 /// The maximum number of stalls kept per run.
@@ -32,7 +33,7 @@ pub(super) struct Stalls {
     /// The line at which each term's first election started.
     elections: BTreeMap<u64, Position>,
     terms_with_leader: BTreeSet<u64>,
-    /// The servers that received a RequestVote of each term.
+    /// For each term, the servers that received a `RequestVote` for that term.
     vote_request_receivers: BTreeMap<u64, BTreeSet<String>>,
     /// The terms that each server has been in.
     terms: BTreeMap<String, BTreeSet<u64>>,
@@ -47,7 +48,7 @@ struct Rejections {
     prev_index: u64,
     count: usize,
     /// The number of times that the leader repeated the request after receiving a rejection.
-    /// Requests sent in a burst count once, since they do not show that the leader ignores
+    /// Requests sent in a burst count as one, because they do not prove that the leader is ignoring
     /// rejections.
     rounds: usize,
     leader_saw_rejection: bool,
@@ -58,8 +59,8 @@ struct Uncommitted {
     since: Position,
     term: u64,
     index: u64,
-    /// The number of acknowledgments that the leader has received since it could have committed the
-    /// entry.
+    /// The number of acknowledgments that the leader has received since the entry became ready to
+    /// commit.
     replies: usize,
 }
 
@@ -74,7 +75,7 @@ impl Stalls {
         self.terms_with_leader.insert(term);
     }
 
-    /// Returns the stalls, once the run has ended.
+    /// Ends the run and returns its stalls.
     pub(super) fn finish(mut self) -> Vec<Stall> {
         let rejections =
             self.rejections.iter().filter_map(|(name, it)| it.stall(name, ROUNDS_AT_END));
@@ -120,8 +121,9 @@ impl Stalls {
         let next_leader = |term: u64| self.terms_with_leader.range(term..).next();
         let stall = |stretch: &[(u64, Position)]| {
             let (&(first, since), &(last, _)) = (stretch.first()?, stretch.last()?);
-            // If a leader was elected afterwards, the stretch may be due to a partition, so count
-            // only the elections whose requests reached a majority.
+            // If a leader was elected afterwards, a partition may have caused these failed
+            // elections. In that case, count only the elections whose vote requests reached a
+            // majority.
             let reached_majority = |(term, _): &&(u64, Position)| {
                 let receivers = self.vote_request_receivers.get(term).map_or(0, BTreeSet::len);
                 self.vote_request_receivers.is_empty() || (receivers + 1) * 2 > self.terms.len()

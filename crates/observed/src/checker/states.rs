@@ -26,11 +26,11 @@ pub(crate) struct PossibleStates {
     /// The last received message. Its effects may show up only on the next line, because many
     /// implementations log a message before they handle it.
     received: Option<ObservedMessage>,
-    /// Whether the server has reported an AppendEntries. If so, it is assumed to report every
-    /// change to its log.
+    /// Whether the server has reported receiving an `AppendEntries`. If so, we assume that it
+    /// reports every change to its log.
     reports_entries: bool,
-    /// The highest term of any AppendEntries that the server has received. That term must have a
-    /// different server as its leader.
+    /// The highest term of any `AppendEntries` that the server has received. Some other server must
+    /// be the leader of that term.
     followed_term: Option<u64>,
 }
 
@@ -53,7 +53,9 @@ impl PossibleStates {
     /// Advances the states by one line. Unless the trace is declared complete, the server may have
     /// taken unreported steps before this line.
     ///
-    /// # Errors Fails if no action of Figure 2 explains the line. The error says what was expected.
+    /// # Errors
+    ///
+    /// Fails if no action in Figure 2 explains the line. The error says what was expected.
     pub(crate) fn advance(
         &mut self,
         line: &Observation,
@@ -77,8 +79,9 @@ impl PossibleStates {
             return Err(TraceReason::new(key!("trace-leader-campaigns")));
         }
         self.narrow(&line.state)?;
-        // Another server leads `followed_term`, so drop the states in which this server leads it
-        // too. If no other state fits, keep them: the Election Safety rule reports that case.
+        // Another server is the leader of `followed_term`, so drop the states in which this server
+        // is also the leader of that term. If that would leave no states, keep them all and let the
+        // Election Safety rule report the violation.
         if !self.states.iter().all(|state| state.is_leader_of(self.followed_term)) {
             self.states.retain(|state| !state.is_leader_of(self.followed_term));
         }
@@ -101,8 +104,9 @@ impl PossibleStates {
         });
     }
 
-    /// Keeps the states that match the reported state, one variable at a time. The first variable
-    /// that matches no state is reported as wrong.
+    /// Keeps only the states that match the reported state, comparing one variable at a time. If a
+    /// variable's reported value matches none of the remaining states, returns an error that names
+    /// the variable.
     fn narrow(&mut self, reported: &ObservedState) -> Result<(), TraceReason> {
         for variable in &PossibleState::VARIABLES {
             if !self.states.iter_mut().any(|state| (variable.narrow_to)(state, reported)) {

@@ -1,7 +1,7 @@
 //! Parses the Raft trace that microsoft/CCF writes. When CCF logs a received message, it reports
-//! the server's state from before the message is handled. Log contents are ignored, because CCF
-//! drops unsigned entries, which Figure 2 does not allow. The 2023 version of the format uses other
-//! field names.
+//! the state that the server was in before it handled the message. We ignore the entries in the
+//! Raft log, because CCF drops unsigned entries and Figure 2 does not allow that. The 2023 version
+//! of the format, which uses different field names, is also supported.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +25,7 @@ pub(super) fn has_tag(line: &str) -> bool {
 #[derive(Deserialize)]
 struct CcfLine {
     h_ts: Option<Value>,
-    /// The event. Lines written by the test driver have none.
+    /// The Raft event, or `None` in lines written by CCF's test driver.
     msg: Option<CcfEvent>,
 }
 
@@ -33,7 +33,8 @@ struct CcfLine {
 struct CcfEvent {
     #[serde(default)]
     function: String,
-    /// The 2023 format has the function name here and the role in `leadership`.
+    /// A nested event that holds the function name in the 2023 format. That format also stores the
+    /// role in `leadership`.
     event: Option<Box<Self>>,
     leadership: Option<String>,
     state: Option<CcfState>,
@@ -96,7 +97,8 @@ impl TraceFormat for CcfFormat {
 
 /// Converts a CCF event to observations.
 fn observations(mut event: CcfEvent) -> Vec<Observation> {
-    // In the 2023 format, the test ledger also logs lines, with a dummy state.
+    // In the 2023 format, the ledger that CCF uses in tests also writes trace lines. They contain
+    // only a dummy state, so skip them.
     let is_ledger = event.event.as_ref().is_some_and(|inner| inner.function == "append");
     let Some(mut state) = event.state.take().filter(|_| !is_ledger) else {
         return Vec::new();

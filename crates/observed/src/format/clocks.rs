@@ -1,5 +1,6 @@
-//! Orders events by their vector clocks and finds their causal predecessors. Such logs are often
-//! concatenated host by host, so no event can be emitted before the end of the file.
+//! Orders events by their vector clocks and finds their causal predecessors. A log with vector
+//! clocks often lists all of one host's events before the next host's, so we cannot emit any event
+//! until we have read the whole file.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::mem;
@@ -13,13 +14,13 @@ use crate::model::reason::TraceReason;
 /// The memory limit for buffered events, in bytes.
 const MAX_BUFFERED_BYTES: usize = 600 << 20;
 
-/// The length, in characters, to which an event's text is truncated.
+/// The maximum length of an event's text, in characters. Longer text is truncated.
 const MAX_CHARS: usize = 200;
 
 /// A vector clock: one event counter for each host.
 pub(super) type VectorClock = BTreeMap<String, u64>;
 
-/// Parses a vector clock, whose quotes may be escaped.
+/// Parses a vector clock written as a JSON object. The quotes may be escaped with backslashes.
 pub(super) fn parse_clock(text: &str) -> Option<VectorClock> {
     serde_json::from_str(text).or_else(|_| serde_json::from_str(&text.replace("\\\"", "\""))).ok()
 }
@@ -51,8 +52,9 @@ pub(super) struct ClockedEvents {
     hosts: Vec<String>,
     /// The events of the current execution.
     current: Vec<ClockedEvent>,
-    /// The events of finished executions in causal order, each with the host and position of its
-    /// remote predecessors.
+    /// The events of finished executions, in causal order. Each event comes with a list of its
+    /// direct predecessors on other hosts. A predecessor is given as its host and its position in
+    /// this order.
     ordered: VecDeque<(ClockedEvent, Vec<(usize, usize)>)>,
     bytes: usize,
 }
@@ -92,7 +94,7 @@ impl ClockedEvents {
         Ok(self.hosts.len() - 1)
     }
 
-    /// Ends the current execution. The clocks of the next one start from zero.
+    /// Ends the current execution. In the next execution, the clocks start from zero again.
     pub(super) fn end_execution(&mut self) {
         let mut events = mem::take(&mut self.current);
         let mut predecessors = direct_predecessors(&events);
@@ -127,8 +129,8 @@ impl ClockedEvents {
     }
 }
 
-/// Returns each event's direct predecessors: the previous event on its host, and the remote events
-/// that it learned about directly rather than transitively.
+/// Returns each event's direct predecessors. These are the previous event on the same host, and any
+/// events on other hosts that this event learned about directly rather than through another event.
 fn direct_predecessors(events: &[ClockedEvent]) -> Vec<Vec<usize>> {
     let by_id: BTreeMap<_, usize> = events.iter().map(ClockedEvent::id).zip(0..).collect();
     let preceding = |event: &ClockedEvent| {

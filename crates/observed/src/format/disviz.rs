@@ -1,4 +1,4 @@
-//! DisViz logs: one JSON event with a vector clock per line.
+//! Parses DisViz logs. Each line is a JSON object that describes one event and its vector clock.
 
 use serde::Deserialize;
 use serde_json::Value;

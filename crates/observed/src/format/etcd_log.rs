@@ -15,9 +15,9 @@ use crate::model::reason::TraceReason;
 
 #[derive(Default)]
 pub(super) struct EtcdLogFormat {
-    /// The servers that each candidate has asked for a vote, by group and candidate. These servers
-    /// plus the candidate make up the cluster, so the membership is known even if the log starts
-    /// after the last configuration change.
+    /// The servers that each candidate has asked for a vote, keyed by group and candidate. Together
+    /// with the candidate, these servers make up the cluster, so we know the membership even if the
+    /// log file starts after the last configuration change.
     voters: BTreeMap<(Option<String>, String), BTreeSet<String>>,
 }
 
@@ -76,8 +76,8 @@ impl EtcdLogFormat {
         Some(vec![Observation { server, event, state }])
     }
 
-    /// Parses a candidate's requests and replies, and the line in which a server learns of a
-    /// leader.
+    /// Parses a line in which a candidate requests a vote or receives a reply, or in which a server
+    /// learns who the leader is.
     fn election(&mut self, line: &str, group: &Option<String>) -> Option<Vec<Observation>> {
         let term = Some(number(line, " at term")?);
         let state = ObservedState { term, ..ObservedState::default() };
@@ -135,7 +135,7 @@ fn restart(line: &str) -> Option<Vec<Observation>> {
     Some(vec![Observation { server, event: ObservedEvent::Restarted, state }])
 }
 
-/// Returns the Raft group in a tag such as `[region 7]` or CockroachDB's `[n1,s1,r7/2:…]`.
+/// Extracts the Raft group from a tag such as `[region 7]` or CockroachDB's `[n1,s1,r7/2:…]`.
 fn group(line: &str) -> Option<String> {
     number(line, "[region").or_else(|| number(line, ",r")).map(|id| id.to_string())
 }

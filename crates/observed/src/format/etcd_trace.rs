@@ -1,6 +1,6 @@
 //! Parses the state trace that etcd-io/raft writes. When etcd logs a received message, it reports
-//! the server's state from before the message is handled. It reports only the last index of a Raft
-//! log, not the entries.
+//! the state that the server was in before it handled the message. The trace has only the last
+//! index of each Raft log, not the entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -65,8 +65,8 @@ const NO_VOTE: &str = "0";
 
 #[derive(Default)]
 pub(super) struct EtcdFormat {
-    /// Each server's term and vote at its last `Ready`. etcd persists its state and sends messages
-    /// only at a `Ready`, so a crash may lose any later change.
+    /// Each server's term and vote as of its last `Ready` event. etcd persists its state and sends
+    /// messages only when it processes a `Ready`, so any later change may be lost in a crash.
     persisted: BTreeMap<String, ObservedState>,
 }
 

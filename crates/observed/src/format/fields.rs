@@ -1,6 +1,6 @@
 //! Lenient parsing of a line in our own trace format (`docs/trace-format.md`). Field names may use
-//! any common spelling. A value of the wrong type does not fail the whole line: it is kept so that
-//! the caller can warn about it.
+//! any common spelling. A value of the wrong type does not make the whole line invalid. We keep the
+//! value so that the caller can warn about it.
 
 use std::fmt;
 
@@ -33,7 +33,7 @@ impl Normalized {
 /// The meaning of a key in a JSON object.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Meaning {
-    /// A documented field, by its documented name.
+    /// A field that appears under its documented name.
     Field(&'static str),
     /// An alternative name for a field. It is used only if the documented name is absent.
     Synonym(&'static str),
@@ -127,7 +127,8 @@ fn entry_key(name: &str) -> Meaning {
 #[derive(PartialEq)]
 pub(super) enum Parsed {
     Json(Value),
-    /// The terms of a list of entries. Entries make up most of a trace, so they bypass [`Value`].
+    /// The term of each entry in a list. Entries make up most of a trace, so we avoid the cost of
+    /// building a [`Value`] for each one.
     Terms(Vec<u64>),
     Object(Fields),
 }
@@ -144,7 +145,7 @@ pub(super) struct Fields {
 }
 
 impl Fields {
-    /// Parses the object at the start of `text`. Returns it with its length in bytes.
+    /// Parses the object at the start of `text`. Returns the object and its length in bytes.
     pub(super) fn parse(text: &str) -> Result<(Self, usize), serde_json::Error> {
         let mut stream = serde_json::Deserializer::from_str(text).into_iter::<Line>();
         let fields = stream.next().transpose()?.map(|line| line.0).unwrap_or_default();
@@ -178,7 +179,7 @@ impl Fields {
     }
 }
 
-/// Returns a non-negative integer that may be written as `3`, `3.0` or `"3"`.
+/// Reads a non-negative integer, which may be written as `3`, `3.0` or `"3"`.
 pub(super) fn integer(value: &Value) -> Option<u64> {
     value.as_u64().or_else(|| value.as_str()?.trim().parse().ok()).or_else(|| {
         let float = value.as_f64()?;
@@ -197,7 +198,7 @@ impl<'de> Deserialize<'de> for Line {
     }
 }
 
-/// Parses an object key, and allocates it only if it is unknown.
+/// Parses an object key. It allocates a string for the key only if the key is unknown.
 struct KeySeed(fn(&str) -> Meaning);
 
 impl<'de> DeserializeSeed<'de> for KeySeed {

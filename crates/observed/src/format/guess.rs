@@ -6,13 +6,14 @@ use text::key;
 use super::json::keys;
 use crate::model::reason::TraceReason;
 
-/// The number of lines on which the guess is based.
+/// The number of lines that we look at to make the guess.
 const SAMPLED_LINES: usize = 50;
 
-/// The maximum number of the file's JSON fields that the message lists.
+/// The maximum number of JSON field names that the error message lists.
 const LISTED_FIELDS: usize = 8;
 
-/// Guesses what kind of file starts with this text, and returns advice on turning it into a trace.
+/// Guesses what kind of file this is from its first lines, and returns advice on turning it into a
+/// trace.
 #[must_use]
 pub fn guess_at(beginning: &str) -> TraceReason {
     let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());

@@ -1,5 +1,5 @@
 //! Parses the text or JSON log of hashicorp/raft, which Consul, Vault and Nomad use. This log
-//! reports role changes and the terms of elections.
+//! reports role changes and the term of each election.
 
 use std::collections::BTreeMap;
 
@@ -13,9 +13,11 @@ use crate::model::reason::TraceReason;
 #[derive(Default)]
 pub(super) struct HashicorpFormat {
     file: String,
-    /// The server that logs to each container or file, or `None` if several servers log to it.
+    /// For each container or file, the server whose log it holds, or `None` if it holds the logs of
+    /// several servers.
     servers: BTreeMap<String, Option<String>>,
-    /// Maps a server's address to its node ID, if the server logged under that ID first.
+    /// Maps a server's address to its node ID, for servers that identified themselves by ID before
+    /// they used an address.
     node_ids: BTreeMap<String, String>,
     /// The term of each server's current election. Most lines omit it.
     elections: BTreeMap<String, u64>,
@@ -52,7 +54,8 @@ impl TraceFormat for HashicorpFormat {
         if let Some(term) = term.filter(|_| role != Follower) {
             self.elections.insert(server.clone(), term);
         }
-        // With pre-vote, a candidate logs a term that it may never enter, so no vote is implied.
+        // With pre-vote, a candidate logs a term that it may never enter, so we do not assume that
+        // it voted for itself.
         let event = if role == Candidate { ObservedEvent::TimedOut } else { ObservedEvent::Other };
         let state = ObservedState { term, role: Some(role), ..ObservedState::default() };
         let time = time::find(line).map(|time| time.text.to_owned());
@@ -61,9 +64,10 @@ impl TraceFormat for HashicorpFormat {
 }
 
 impl HashicorpFormat {
-    /// Returns the server that wrote the line, or `None` if that is ambiguous. This happens for
-    /// `election won` in a log shared by several servers. Skipping that line is harmless, because
-    /// `entering leader state` follows and includes an address.
+    /// Returns the server that wrote the line, or `None` if we cannot tell. For example, an
+    /// `election won` line is ambiguous in a log shared by several servers. Skipping that line is
+    /// harmless, because it is followed by an `entering leader state` line that includes an
+    /// address.
     fn server(&mut self, line: &str) -> Option<String> {
         let source = wrappers::container(line).unwrap_or(&self.file);
         let address = line.split_once("Node at ").and_then(|(_, rest)| rest.split(' ').next());

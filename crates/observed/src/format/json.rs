@@ -14,13 +14,14 @@ pub(super) fn object_starts(line: &str) -> impl Iterator<Item = usize> {
     starts.filter(|at| line[at + 1..].trim_start().starts_with('"'))
 }
 
-/// Returns whether a line has an object with these keys at any depth. The line need not be valid
+/// Returns whether all these keys appear in a line's JSON, at any depth. The line need not be valid
 /// JSON.
 pub(super) fn has_keys(line: &str, names: &[&str]) -> bool {
     names.iter().all(|name| keys(line).any(|key| key == *name))
 }
 
-/// Returns the quoted strings that are followed by a colon, from the first object on.
+/// Returns every quoted string that is followed by a colon. Text before the line's first object is
+/// ignored.
 pub(super) fn keys(line: &str) -> impl Iterator<Item = &str> {
     let line = object_starts(line).next().map_or("", |start| &line[start..]);
     let parts = line.split('"').zip(line.split('"').skip(1));

@@ -1,5 +1,6 @@
-//! The trait that every trace format implements, and the result of parsing one line. A line yields
-//! observations, each of which is an event at a server together with the server's state.
+//! The trait that every trace format implements, and the result of parsing one line. Parsing a line
+//! produces observations. An observation is an event at a server, together with that server's
+//! state.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -22,8 +23,8 @@ pub(crate) struct LineOrigin {
     /// The line number, starting at 1.
     pub(crate) number: usize,
     pub(crate) bytes: Range<u64>,
-    /// A copy of the start of the line. It is set only if the line cannot be read back from the
-    /// file through `bytes`, for example because the file is compressed.
+    /// A copy of the start of the line. It is set only if we cannot use `bytes` to reread the line
+    /// from the file, for example because the file is compressed.
     pub(crate) text: Option<String>,
 }
 
@@ -32,7 +33,7 @@ pub(crate) struct LineOrigin {
 pub(crate) struct LineContent {
     /// The events that the line reports, all at one server. Empty if the line is unrelated output.
     pub(crate) observations: Vec<Observation>,
-    /// The timestamp, exactly as the line spells it.
+    /// The timestamp, exactly as it appears in the line.
     pub(crate) time: Option<String>,
     #[serde(skip)]
     pub(crate) metadata: LineMetadata,
@@ -55,23 +56,24 @@ pub(crate) struct LineMetadata {
     pub(crate) rolls_back: bool,
     /// The Raft group, if the log covers several groups.
     pub(crate) group: Option<String>,
-    /// An ID of the server process, which changes with every restart.
+    /// An ID for the server process. It changes with every restart.
     pub(crate) instance: Option<String>,
     /// The test during which the line was written.
     pub(crate) test: TestId,
     /// The name of that test, if it has been printed yet.
     pub(crate) test_name: Option<Rc<str>>,
-    /// The progress of the state machine, if the line reports it without a request ID.
+    /// The entry or snapshot that the state machine applied, if the line reports one without a
+    /// request ID.
     pub(crate) applied: Option<Applied>,
-    /// A term that is known to have a leader, because a follower logged that it learned of one.
+    /// A term that is known to have a leader, because a follower logged who the leader is.
     pub(crate) term_with_leader: Option<u64>,
     /// The byte offset in the line at which this step ends. More steps may follow on the same line.
     pub(crate) consumed: Option<usize>,
-    /// Whether this counts toward the number of lines read. Blank lines do not, and neither do the
-    /// synthetic lines that only carry notices.
+    /// Whether this line counts toward the number of lines read. Blank lines do not count, and
+    /// neither do the synthetic lines that only carry notices.
     pub(crate) is_line: bool,
-    /// Whether the format used the line although it yields no event here, for example by keeping
-    /// it for [`TraceFormat::next_buffered`].
+    /// Whether the parser used the line even though it returned no event for it. For example, the
+    /// parser may have saved the line for [`TraceFormat::next_buffered`].
     pub(crate) is_buffered: bool,
     pub(crate) notices: Vec<Notice>,
 }
@@ -79,13 +81,13 @@ pub(crate) struct LineMetadata {
 /// A step of the state machine.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Applied {
-    /// It applied the entry at this index.
+    /// The state machine applied the entry at this index.
     Entry(u64),
-    /// It was replaced by a snapshot that ends at this index.
+    /// The state machine was restored from a snapshot that ends at this index.
     Snapshot(u64),
 }
 
-/// A problem with the input that limits the check and is reported to the user.
+/// A problem with the input that limits what can be checked. It is reported to the user.
 #[derive(Clone, Debug)]
 pub(crate) enum Notice {
     UnknownField(String),
@@ -95,11 +97,11 @@ pub(crate) enum Notice {
     Unusable(&'static str, TraceReason),
     /// A line that looks like a step but cannot be parsed.
     Unreadable(TraceReason),
-    /// An unreadable last line without a line break.
+    /// A file's last line, if it cannot be parsed and does not end in a line break.
     CutOff,
-    /// A problem with one file among several.
+    /// A problem with one of the files in a multi-file trace.
     File(TraceReason),
-    /// The line number, in the pattern file, of a pattern that matched nothing.
+    /// A pattern that matched nothing. The value is its line number in the pattern file.
     UnusedPattern(usize),
     /// A line in which the test runner reports a failure.
     TestFailure(String),
@@ -129,12 +131,13 @@ pub(crate) type ParsedLine = (LineOrigin, LineContent);
 
 /// A stateful parser for one trace format.
 pub(crate) trait TraceFormat {
-    /// Gives the parser the file's name and its first lines. The name is the default server for
-    /// lines that do not name one.
+    /// Gives the parser the file's name and its first lines. If a line does not say which server
+    /// wrote it, the parser can derive the server's name from the file name.
     fn name_file(&mut self, _name: &str, _sample: &[String]) {}
 
-    /// Parses the next line, given in two forms: `raw` is the line as it appears in the file, and
-    /// `line` has color codes and any log collector's JSON wrapper removed.
+    /// Parses the next line, which is passed in two forms. `raw` is the line as it appears in the
+    /// file. `line` is the same line without color codes and without any JSON wrapper that a log
+    /// collector added.
     fn read_wrapped(
         &mut self,
         _raw: &str,

@@ -28,7 +28,7 @@ use self::shiviz::ShiVizFormat;
 pub use self::shiviz::is_parser;
 use crate::model::reason::TraceMistake;
 
-/// The number of recognized lines on which format detection is based.
+/// The number of recognized lines that we look at to detect the format.
 const DECIDING_LINES: usize = 50;
 
 /// A predicate that recognizes a line in some format, and a constructor for that format's parser.
@@ -46,8 +46,8 @@ const FORMATS: [Detector; 8] = [
     (hashicorp::is_step, || Box::<hashicorp::HashicorpFormat>::default()),
 ];
 
-/// Returns the format that matches most of these lines, so that a stray line in another format has
-/// no effect.
+/// Returns the format that matches the largest number of these lines, so that a stray line in
+/// another format has no effect.
 pub(crate) fn format_of_lines<'a>(
     lines: impl Iterator<Item = &'a str>,
 ) -> Option<Box<dyn TraceFormat>> {
@@ -57,7 +57,8 @@ pub(crate) fn format_of_lines<'a>(
     let matches = lines.filter_map(|line| FORMATS.iter().position(|(is_step, _)| is_step(line)));
     matches.take(DECIDING_LINES).for_each(|format| counts[format] += 1);
     // The formats before `FIRST_LOG` are traces, and the rest are ordinary application logs. A file
-    // may mix both. A trace has more detail, so two trace lines outweigh any number of log lines.
+    // may mix both. A trace has more detail, so if at least two lines match the same trace format,
+    // we ignore the application logs.
     const FIRST_LOG: usize = 5;
     let has_trace = counts[..FIRST_LOG].iter().any(|count| *count > 1);
     let candidates =

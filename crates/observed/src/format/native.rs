@@ -23,7 +23,8 @@ const VERSION: u64 = 1;
 /// The fields that apply to the whole trace.
 const HEADER: [&str; 3] = ["version", "complete", "options"];
 
-/// The Raft state fields. A line that has one of them is a step even if its event is unknown.
+/// The Raft state fields. A line that has one of them counts as a step even if we do not recognize
+/// its event name.
 const STATE: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
@@ -37,9 +38,9 @@ pub(super) fn is_step(line: &str) -> bool {
     has_field(line, &["event"]) && has_field(line, &["server", "term"])
 }
 
-/// Returns whether a line is a step with Raft state or a known event. This is stricter than
-/// [`is_step`], because an application's own log lines may have `server` and `event` keys too, as
-/// Consul's do.
+/// Returns whether a line is a step that has Raft state fields or a known event name. This is
+/// stricter than [`is_step`], because an application's own log lines may have `server` and `event`
+/// keys too. Consul's log is one example.
 pub(super) fn is_raft_step(line: &str) -> bool {
     let has_known_event = |start: usize| {
         let Ok((fields, _)) = Fields::parse(&line[start..]) else { return false };
@@ -58,12 +59,13 @@ fn has_field(line: &str, names: &[&str]) -> bool {
 
 #[derive(Default)]
 pub(super) struct NativeFormat {
-    /// Whether a step has been read, which ends the header.
+    /// Whether the parser has read a step yet. The header ends at the first step.
     has_begun: bool,
-    /// The server for lines without a `server` field, derived from the file name. It is cleared as
-    /// soon as any line has that field.
+    /// The server name to use for lines without a `server` field. It is derived from the file name,
+    /// and is cleared as soon as any line has that field.
     default_server: Option<String>,
-    /// The meaning of role values such as `2`, learned from events that imply a role.
+    /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
+    /// events that imply a role.
     role_codes: BTreeMap<String, ObservedRole>,
 }
 
@@ -75,7 +77,8 @@ impl TraceFormat for NativeFormat {
         let peers = |(fields, _): (Fields, usize)| {
             ["from", "to", "votedFor"].into_iter().find_map(|it| vote(fields.json(it)?)?)
         };
-        // If peers are numbered, `node2.log` has to become server `2` to match them.
+        // If the lines refer to peers by number, the server in `node2.log` must be named `2` so
+        // that those references match.
         let is_numbered =
             objects.filter_map(peers).next().is_some_and(|it| it.parse::<u64>().is_ok());
         let number =
@@ -126,8 +129,8 @@ fn has_step_key(line: &str) -> bool {
 }
 
 impl NativeFormat {
-    /// Reads a step or a header. Returns `None` for any other object, and sets `problem` if it is
-    /// an incomplete step.
+    /// Reads a step or a header. Returns `None` for any other object. If the object is a step that
+    /// lacks a required field, also sets `problem`.
     fn read_object(
         &mut self,
         fields: &Fields,
@@ -193,7 +196,8 @@ impl NativeFormat {
     }
 }
 
-/// Returns an event's documented name, or an empty string if it has no special meaning.
+/// Returns an event's documented name, or an empty string if the event is not one that the format
+/// defines.
 fn event_kind(event: &str) -> &'static str {
     match Normalized::new(event).bytes() {
         b"send" | b"sent" => "send",
@@ -270,7 +274,7 @@ fn header(fields: &Fields) -> Result<LineMetadata, TraceReason> {
     })
 }
 
-/// A line that has a server and an event, and the notices about its other fields.
+/// A line that has a server and an event. It also collects notices about the line's other fields.
 struct Step<'a> {
     fields: &'a Fields,
     server: &'a str,
@@ -292,7 +296,7 @@ impl Step<'_> {
         ));
     }
 
-    /// Returns `value`, and warns if it is missing.
+    /// Returns `value`, and warns about a missing field if it is `None`.
     fn require<T>(&self, field: &'static str, value: Option<T>) -> Option<T> {
         if value.is_none() {
             let reason = TraceReason::new(key!("trace-value-missing")).with("field", field);
@@ -341,7 +345,7 @@ impl Step<'_> {
     ) -> (Option<u64>, Option<u64>) {
         let bounded = |value: &Value| integer(value).filter(|index| *index <= MAX_INDEX);
         let index = self.convert((fields, index), key!("trace-value-index"), bounded);
-        // Many implementations write -1 for the term before the first entry.
+        // Many implementations write -1 as the term at index 0, which comes before the first entry.
         let is_start = index == Some(0) && fields.json(term).is_some_and(|it| *it == -1);
         (index, if is_start { Some(0) } else { self.number(fields, term) })
     }
@@ -407,7 +411,7 @@ impl Step<'_> {
         })
     }
 
-    /// Returns the event, or `None` if it has no special meaning or lacks a required field.
+    /// Returns the event, or `None` if it needs no special handling or lacks a required field.
     fn event(&self) -> Option<ObservedEvent> {
         let request = || self.fields.json("request").map(plain);
         let index = || self.require("index", self.number(self.fields, "index"));
@@ -441,7 +445,8 @@ impl Step<'_> {
         Some(ObservedMessage { id: fields.json("id").map(plain), from, to, term, rpc })
     }
 
-    /// Returns the RPC, or `None` if its type is not in Figure 2 or a reply lacks its result.
+    /// Returns the RPC. Returns `None` if Figure 2 does not define its type, or if it is a reply
+    /// without a `voteGranted` or `success` value.
     fn rpc(&self, fields: &Fields) -> Option<ObservedRpc> {
         let kind = self.require("type", fields.json("type").and_then(Value::as_str))?;
         let entry_id = |names| {
