@@ -8,7 +8,7 @@ use crate::context::reaction::Reaction;
 use crate::explanation::Explanation;
 use crate::format::entry_values;
 
-/// Returns the text arguments that describe the committed and applied entries.
+/// Returns the arguments for a sentence about the entries that were committed and applied.
 fn commit_args(reaction: &Reaction<'_>, (from, to): (Index, Index)) -> [(&'static str, Arg); 6] {
     [
         ("server", reaction.server.into()),
@@ -20,7 +20,7 @@ fn commit_args(reaction: &Reaction<'_>, (from, to): (Index, Index)) -> [(&'stati
     ]
 }
 
-/// Explains that a follower advanced its commit index to follow the leader's.
+/// Explains that a follower advanced its commit index after learning the leader's commit index.
 pub(crate) fn follower_commit(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,

@@ -9,7 +9,8 @@ use crate::context::narrator::Narrator;
 use crate::context::reaction::Reaction;
 use crate::explanation::Explanation;
 
-/// Describes the data of a disk write, as a phrase that can follow "persists".
+/// Returns a phrase that names the data being written. The phrase fits a sentence such as "S1
+/// persists ...".
 pub(crate) fn describe(texts: &Texts, data: Unwritten) -> String {
     match data {
         Unwritten::Entries(first, last) => {
@@ -28,7 +29,7 @@ pub(crate) fn describe(texts: &Texts, data: Unwritten) -> String {
     }
 }
 
-/// Explains a disk event, naming the disabled rule if one is involved.
+/// Explains a disk event. If a disabled Raft rule played a part, the explanation names that rule.
 pub(crate) fn explain_event(
     narrator: &Narrator<'_>,
     server: ServerId,

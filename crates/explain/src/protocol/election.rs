@@ -67,7 +67,8 @@ pub(crate) fn won_alone(
     [won].into_iter().chain(super::commit::leader_commit(narrator, reaction, None)).collect()
 }
 
-/// Returns how long the server waited, rounded down to whole milliseconds for readability.
+/// Returns how long the server waited before it timed out, rounded down to whole milliseconds for
+/// readability.
 fn waited_ms(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<Arg> {
     let waited = narrator.waited_us(reaction).filter(|&waited_us| waited_us >= 1_000);
     waited.map(|waited_us| ms(narrator.texts, waited_us / 1_000 * 1_000))
@@ -172,7 +173,8 @@ fn pre_vote_counted(
     Explanation::for_rule(Rule::CountPreVotes, narrator.texts.with(key, &args))
 }
 
-/// Explains that a candidate resends its request to the servers that have not replied.
+/// Explains that a candidate resends its vote or pre-vote request to the servers that have not
+/// replied.
 pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
     let receivers = reaction.effects.receivers();
     let server = ("server", reaction.server.into());
@@ -311,9 +313,10 @@ fn won(
     vec![won, Explanation::for_rule(Rule::BecomeLeader, text)]
 }
 
-/// Returns whether the result of [`newer_term`] fully explains a reply. Normally it does, because
-/// the receiver steps down and discards the reply. If the rule to step down is disabled, the
-/// receiver goes on to process the reply, which needs its own explanation.
+/// Returns whether the sentence from [`newer_term`] is all that we need to say about a reply.
+/// Normally it is, because a server that sees a newer term steps down and discards the reply. But
+/// if the rule that makes it step down is disabled, the server goes on to process the reply, and we
+/// must explain that too.
 pub(crate) fn is_explained_by_newer_term(newer_term: &[Explanation]) -> bool {
     newer_term.first().is_some_and(|line| line.violated_rules.is_empty())
 }

@@ -15,8 +15,8 @@ use crate::errors::commands;
 use crate::explanation::Explanation;
 use crate::format::{join_sentences, message_args, ms, server_or_nobody, servers, values};
 
-/// Explains an external event, which is one of the events of `step`. Returns `None` for an event that is explained together with a
-/// server's response to it.
+/// Explains an external event. `step` holds all the events of the simulation step, including
+/// `event`. Returns `None` if the event is covered by the explanation of a server's response.
 pub(crate) fn explain(
     narrator: &Narrator<'_>,
     event: &Event,
@@ -146,7 +146,8 @@ fn crashed(narrator: &Narrator<'_>, server: ServerId, step: &[Event]) -> Explana
         return narrator.explain_violations(Rule::Start, key, &args, vec![violation]).about(server);
     }
     super::side_effects::crash_with_pending_change(narrator, server).unwrap_or_else(|| {
-        // If the crash loses data, the next sentence says so, and this one must not contradict it.
+        // If the crash loses data, a separate explanation reports the loss. In that case, choose
+        // wording here that does not contradict it.
         let loses_data = step.iter().any(|event| {
             matches!(event.kind, EventKind::Server(ServerEvent::Disk(id, DiskNews::Lost(_))) if id == server)
         });
@@ -198,8 +199,8 @@ fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation
     Explanation::new(narrator.texts.with(key!("tell-set"), &args)).notable()
 }
 
-/// Describes a change of settings that affects exactly one switch in the settings panel. Returns
-/// `None` for any other change.
+/// Describes a settings change if only one switch in the settings panel changed. Otherwise returns
+/// `None`.
 fn switch_sentence(narrator: &Narrator<'_>, before: &Settings, now: &Settings) -> Option<String> {
     let changed = |switch: &Switch| switch.with_value_of(before, now) == *now && before != now;
     let switch = Switch::ALL.into_iter().find(changed)?;
@@ -231,8 +232,8 @@ fn timer_set(narrator: &Narrator<'_>, server: ServerId, in_us: Micros) -> Explan
     Explanation::new(narrator.texts.with(key!("tell-timer-set"), &args)).about(server).notable()
 }
 
-/// Explains a term that ended without a leader. If randomized timeouts are disabled, the text warns
-/// that the next vote may split too.
+/// Explains that a term ended without a leader. If randomized timeouts are disabled, the text warns
+/// that the next election may also end in a split vote.
 fn vote_split(narrator: &Narrator<'_>, term: Term) -> Explanation {
     let rule = BreakableRule::RandomTimeouts;
     let is_disabled = narrator.is_disabled(rule);

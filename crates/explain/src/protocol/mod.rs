@@ -1,5 +1,5 @@
-//! The explanations of a simulation step. `step` passes each server's reaction to an input on to
-//! the module for the relevant part of Raft.
+//! Explains what happened in a simulation step. The `step` module looks at how each server reacted
+//! to an input, then calls the module that covers that part of Raft.
 
 pub(crate) mod client;
 pub(crate) mod commit;

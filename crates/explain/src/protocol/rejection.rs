@@ -1,4 +1,5 @@
-//! The reasons for rejecting or ignoring a message, as sentences, captions and message labels.
+//! Explains why a server rejected or ignored a message. The reason can be worded as a full
+//! sentence, a caption or a label on the reply.
 
 use cluster::Envelope;
 use raft::{Message, Reason, Rule, ServerId};
@@ -165,8 +166,8 @@ pub(crate) fn caption(
     match reason {
         Reason::StaleTerm { theirs, ours } => {
             let terms = [from, ("theirs", theirs.into()), ("ours", ours.into())];
-            // A pre-vote is for a term that has not begun, so it is stale even if its term equals
-            // the receiver's.
+            // A pre-vote asks about a term that has not begun yet. If the receiver is already in
+            // that term, the message is stale even though the two terms are equal.
             let key = match (envelope.message.kind().is_reply(), theirs == ours) {
                 (true, true) => key!("cap-late-promise"),
                 (true, false) => key!("cap-late-term"),
@@ -209,8 +210,8 @@ pub(crate) fn caption(
     }
 }
 
-/// Returns the reason for a rejection as a short label for the reply, or `None` for a reason that
-/// is never sent in a reply.
+/// Returns a short label for a reply that says why the request was rejected. Returns `None` if the
+/// reason never appears in a reply.
 pub(crate) fn detail(texts: &Texts, reason: Reason) -> Option<String> {
     match reason {
         Reason::StaleTerm { theirs, ours } => {

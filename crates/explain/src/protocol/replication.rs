@@ -107,8 +107,8 @@ pub(crate) fn append_entries(
     lines
 }
 
-/// Explains that a server learned of a new leader or a newer term, which any message from a leader
-/// can cause.
+/// Explains that a server learned of a new leader or a newer term. This can happen whenever it
+/// receives a message from a leader.
 pub(crate) fn leader_contact(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -146,7 +146,7 @@ fn found_leader(
     }
 }
 
-/// Returns the text arguments that describe the truncated entries.
+/// Returns the arguments for a sentence about the truncated entries.
 fn truncation_args(
     reaction: &Reaction<'_>,
     leader: ServerId,
@@ -262,8 +262,8 @@ fn was_pipelined(narrator: &Narrator<'_>, envelope: &Envelope) -> bool {
     leader.is_some_and(|leader| leader.under_way.iter().any(|it| it.follower == envelope.from))
 }
 
-/// Returns the hint in an AppendEntries rejection that lets the leader skip back several entries at
-/// once, if there is one.
+/// Returns the hint from an AppendEntries rejection, if there is one. The hint lets the leader move
+/// `nextIndex` back by several entries at once.
 fn back_up_hint(envelope: &Envelope) -> Option<BackUpHint> {
     match envelope.message {
         Message::AppendEntriesReply(AppendEntriesReply { hint, .. }) => hint,

@@ -81,8 +81,8 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
     lines
 }
 
-/// Explains that a leader stepped down and so lost a pending membership change. While the new
-/// servers catch up, the change exists only in the leader's volatile state.
+/// Explains that a pending membership change was lost because the leader stepped down. While the
+/// new servers catch up, the change exists only in the leader's volatile state.
 fn pending_change_lost(
     narrator: &Narrator<'_>,
     leader: ServerId,
@@ -94,8 +94,8 @@ fn pending_change_lost(
         .notable()
 }
 
-/// Explains a leader crash that loses a pending membership change. Returns `None` if the server had
-/// no such change.
+/// Explains that a pending membership change was lost because the leader crashed. Returns `None` if
+/// the server had no pending change.
 pub(crate) fn crash_with_pending_change(
     narrator: &Narrator<'_>,
     server: ServerId,
@@ -273,8 +273,8 @@ pub(crate) fn transfer_request(
     Explanation::for_rule(Rule::TransferLeadership, narrator.texts.with(key, &args)).notable()
 }
 
-/// Explains that a leadership transfer timed out, so that the leader resumes the work that it had
-/// postponed.
+/// Explains that a leadership transfer timed out. The leader then resumes any membership change
+/// that it postponed during the transfer.
 pub(crate) fn transfer_ended(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
     let Some(target) = reaction.effects.transfer_ended else { return Vec::new() };
     let args = [("server", reaction.server.into()), ("target", target.into())];
@@ -290,7 +290,7 @@ fn violating_commit(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<
         .filter(|line| !line.violated_rules.is_empty())
 }
 
-/// Explains a leader's check that a majority is still responding.
+/// Explains the result of a leader's periodic check that it can still reach a majority.
 pub(crate) fn quorum_checked(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
     if reaction.effects.stepped_down.is_some() {
         about_server(narrator, reaction, Rule::CheckQuorum, key!("tell-loses-quorum")).notable()
@@ -338,7 +338,7 @@ pub(crate) fn install_snapshot(
     lines
 }
 
-/// Explains that a follower acknowledged a snapshot chunk and is sent the next one.
+/// Explains that a follower acknowledged a snapshot chunk and the leader sent the next one.
 pub(crate) fn next_chunk(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
@@ -359,7 +359,8 @@ pub(crate) fn next_chunk(
     })
 }
 
-/// Explains how a server handled `TimeoutNow`, which tells it to start an election immediately.
+/// Explains how a server handled `TimeoutNow`. This message asks the receiver to start an election
+/// immediately.
 pub(crate) fn timeout_now(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,

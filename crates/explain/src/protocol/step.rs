@@ -14,14 +14,15 @@ use crate::context::reaction::{self, Cause, Reaction, StepPart};
 use crate::explanation::Explanation;
 use crate::format::{self, join_sentences};
 
-/// Explains the events of one step in one to three sentences per server.
+/// Explains the events of one step, using one to three sentences for each server.
 #[must_use]
 pub fn explain_step(texts: &Texts, events: &[Event]) -> Vec<Explanation> {
     explain(Narrator { texts, before: None, acted: ServerSet::default() }, events)
 }
 
-/// Explains a step like [`explain_step`], adding details from the cluster just before it: how long
-/// a server waited, what it had persisted, and whether it stepped down as leader or as candidate.
+/// Explains a step as [`explain_step`] does, but with more detail. `before` is the cluster just
+/// before the step. From it we can tell how long a server waited, what it had persisted, and
+/// whether it was a leader or a candidate before it stepped down.
 #[must_use]
 pub fn explain_step_with_state(
     texts: &Texts,
@@ -82,8 +83,8 @@ impl Narrator<'_> {
     fn explain_timer(&self, reaction: &Reaction<'_>, timer: Timer) -> Vec<Explanation> {
         match timer {
             Timer::Election => election::timeout(self, reaction),
-            // A candidate that has enough votes but had to wait for a lease to expire becomes
-            // leader when its retry timer fires.
+            // A candidate with enough votes may still have to wait for a lease to expire. It then
+            // becomes leader when its retry timer fires.
             Timer::Retry if let Some((term, _)) = reaction.effects.won => {
                 election::won_alone(self, reaction, term)
             }

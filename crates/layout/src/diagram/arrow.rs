@@ -9,10 +9,11 @@ use cluster::{Envelope, EnvelopeId, EventKind, Loss, NetworkEvent};
 
 use super::{REACH, Row};
 
-/// The length in rows of the stub that is drawn for an arrow longer than [`REACH`].
+/// The length of a stub, in rows. If an arrow spans more than [`REACH`] rows, we draw only a short
+/// stub at each end.
 pub(super) const STUB_ROWS: u64 = 2;
 
-/// The path of one message.
+/// The arrow for one message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Arrow {
     /// The message.
@@ -20,11 +21,11 @@ pub struct Arrow {
     /// The row in which the message was sent, or `None` if the arrow starts more than [`REACH`]
     /// rows before it ends.
     pub start: Option<u64>,
-    /// The message's fate.
+    /// What happened to the message.
     pub end: End,
 }
 
-/// The fate of a message.
+/// The way that a message's arrow ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum End {
     /// The message was delivered in this row.
@@ -52,7 +53,8 @@ impl Arrow {
         Self { envelope: envelope.clone(), start: Some(row), end: End::Far }
     }
 
-    /// Returns the first and last row that the arrow is drawn in, for a run of `len` rows.
+    /// Returns the first and last rows in which the arrow is drawn. `len` is the number of rows in
+    /// the run.
     fn span(&self, len: u64) -> (u64, u64) {
         match (self.start, self.end, self.end.row()) {
             (Some(start), _, Some(end)) => (start, end),
@@ -67,7 +69,8 @@ impl Arrow {
 }
 
 /// Returns the arrows that cross `range`, ordered by message ID. `len` is the total number of rows
-/// in the run. `rows` must cover `range` plus [`REACH`] rows on each side, where those exist.
+/// in the run. `rows` must cover `range` plus [`REACH`] rows on each side, or fewer near the start
+/// or end of the run.
 #[must_use]
 pub fn arrows(rows: &[Row], range: Range<u64>, len: u64) -> Vec<Arrow> {
     let mut started: BTreeMap<EnvelopeId, Arrow> = BTreeMap::new();

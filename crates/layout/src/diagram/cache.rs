@@ -1,5 +1,5 @@
-//! A cache of the space-time diagram's rows. Computing a row means replaying one simulation step (a
-//! moment), so the cache keeps scrolling back and forth cheap.
+//! A cache of the space-time diagram's rows. To compute a row, we have to replay one simulation
+//! step (a moment). The cache avoids repeating that work when the user scrolls back and forth.
 
 use std::collections::VecDeque;
 use std::ops::Range;
@@ -8,13 +8,15 @@ use cluster::history::{Branch, BranchId};
 
 use super::Row;
 
-/// The number of rows computed at a time.
+/// The number of rows in a block. Rows are computed and cached one block at a time.
 pub const BLOCK_ROWS: u64 = 128;
 
-/// The number of blocks cached, which is enough to scroll a few screens in each of two runs.
+/// The maximum number of cached blocks. This is enough for a few screens of rows from each of two
+/// runs.
 const MAX_BLOCKS: usize = 24;
 
-/// A branch ID, the branch's fork position and a block number.
+/// The key of a cached block: the branch's ID, the position at which the branch forks from its
+/// parent, and the block number.
 ///
 /// A branch changes in only two ways. If it grows at its end, the cached rows stay valid. If its
 /// fork moves to an earlier position, the key changes, so the stale rows are not used.
@@ -28,7 +30,8 @@ pub struct RowCache {
 }
 
 impl RowCache {
-    /// Returns the rows of a branch in this range, up to the end of the branch.
+    /// Returns the rows of `branch` that are in `range`. Returns fewer rows if the branch ends
+    /// before the range does.
     pub fn rows(&mut self, branch: &Branch, range: Range<u64>) -> Vec<Row> {
         let end = range.end.min(branch.len());
         if range.start >= end {

@@ -1,11 +1,12 @@
-//! Finds the first row of the space-time diagram in which two branches of the history diverge. Each
-//! branch is a complete run, and each row is one simulation step.
+//! Compares two branches of the history to find the first row in which their space-time diagrams
+//! differ. Each branch is a complete run, and each row is one simulation step.
 
 use std::rc::Rc;
 
 use cluster::history::{Branch, BranchId};
 
-/// The maximum number of rows compared beyond the prefix that two runs are known to share.
+/// The maximum number of rows to compare. Initial rows that the two runs are already known to share
+/// are skipped and do not count toward this limit.
 pub const MAX_COMPARED: u64 = 10_000;
 
 /// The number of rows compared at a time.
@@ -33,13 +34,13 @@ pub fn shared_rows(all: &[Rc<Branch>], one: &Branch, other: &Branch) -> u64 {
     shared.max().unwrap_or(0)
 }
 
-/// Returns the IDs of `branch` and its ancestors. Each ID is paired with the number of rows that it
-/// has in common with `branch`.
+/// Returns the IDs of `branch` and its ancestors. Each ID is paired with the number of rows that
+/// the ancestor shares with `branch`, or with the full length for `branch` itself.
 fn ancestors(all: &[Rc<Branch>], branch: &Branch) -> Vec<(BranchId, u64)> {
     let mut ancestors = vec![(branch.id(), branch.len())];
     let mut fork = branch.fork();
     // A branch forks only from an older branch, so a valid history has no cycles. Untrusted input
-    // might, so stop after visiting as many branches as exist.
+    // could contain a cycle, though, so limit the loop to the total number of branches.
     while let Some(from) = fork.filter(|_| ancestors.len() <= all.len()) {
         let shared = ancestors.last().map_or(0, |(_, rows)| from.place.min(*rows));
         ancestors.push((from.branch, shared));
@@ -49,7 +50,7 @@ fn ancestors(all: &[Rc<Branch>], branch: &Branch) -> Vec<(BranchId, u64)> {
     ancestors
 }
 
-/// Finds the first row in which two runs differ, starting at row `from`.
+/// Finds the first row in which two runs differ. The search starts at row `from`.
 #[must_use]
 pub fn first_difference(one: &Branch, other: &Branch, from: u64) -> Difference {
     let (shorter, longer) = (one.len().min(other.len()), one.len().max(other.len()));

@@ -30,12 +30,12 @@ pub struct Drawing<'a> {
     pub len: u64,
     /// The positions of lanes and rows.
     pub geometry: &'a Geometry,
-    /// The texts for the labels.
+    /// The translations used for the labels.
     pub texts: &'a Texts,
 }
 
-/// Returns the shapes for a range of rows, with the first row at the top. Shapes may extend past
-/// the edges.
+/// Returns the shapes for a range of rows. The first row of the range is at the top. Shapes may
+/// extend past the edges of the drawing.
 #[must_use]
 pub fn draw(drawing: &Drawing<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
@@ -96,8 +96,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Splits the drawn rows into vertical stretches over which `value_of` returns the same value.
-    /// A value changes in the middle of a row.
+    /// Splits the drawn rows into vertical stretches, starting a new stretch whenever the result of
+    /// `value_of` changes. The boundary falls in the middle of the row that caused the change.
     fn stretches<T: PartialEq>(&self, value_of: impl Fn(&Cluster) -> T) -> Vec<Stretch<T>> {
         let values =
             |row: &Row| (row.position(), value_of(&row.moment.before), value_of(&row.after));
@@ -158,7 +158,7 @@ impl Drawing<'_> {
         self.grid().endpoints((from, to), start, end)
     }
 
-    /// Returns the fraction of its path that a message in flight has covered.
+    /// Returns how far an in-flight message has traveled, as a fraction of the whole path.
     fn progress(&self, arrow: &Arrow) -> f64 {
         let now = self.rows.last().map_or(0, |row| row.after.now());
         let (sent, arrives) = (arrow.envelope.sent_at, arrow.envelope.arrives_at);
@@ -192,8 +192,9 @@ impl Drawing<'_> {
         Shape::Message(arrow.envelope.id, parts)
     }
 
-    /// Returns an arrow's label: the message's name beside the arrowhead or, if the message was
-    /// lost, the cause beside the cross that ends the arrow.
+    /// Returns an arrow's label. Normally this is the message's name, placed beside the arrowhead.
+    /// A lost message's arrow ends in a cross instead, and the label beside the cross says why the
+    /// message was lost.
     fn arrow_label(&self, arrow: &Arrow) -> Option<Shape> {
         arrow.end.row().filter(|row| self.range.contains(row))?;
         let Geometry { font, pitch, .. } = *self.geometry;
@@ -312,7 +313,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// Returns the label for a symbol, on the side of the lane where no message arrives.
+    /// Returns the label for a symbol. If a message arrives in the same row, the label goes on the
+    /// opposite side of the lane.
     fn symbol_label(
         &self,
         row: &Row,
@@ -350,7 +352,8 @@ impl Drawing<'_> {
         self.grid().lane_label(anchor, side, variants, symbol <= LaneSymbol::Resumed)
     }
 
-    /// Draws an event that affects the whole cluster as a labeled line across all lanes.
+    /// Draws a labeled line across all lanes if the row has an event that affects the whole
+    /// cluster.
     fn draw_cluster_event(&self, row: &Row, shapes: &mut Vec<Shape>, labels: &mut Vec<Shape>) {
         let events = &row.moment.events;
         if !events.iter().any(|event| is_cluster_event(&event.kind)) {

@@ -1,13 +1,14 @@
-//! The geometry of the space-time diagram: the positions of its vertical lanes (one per server) and
-//! its rows (one per simulation step), and the range of rows that can be scrolled to.
+//! The geometry of the space-time diagram, which has one vertical lane per server and one row per
+//! simulation step. This module computes their positions and decides which rows the user can scroll
+//! to.
 
 use raft::ServerId;
 
-/// The maximum total height of the rows in pixels. Browsers do not render content beyond several
-/// million pixels.
+/// The maximum total height of the rows, in pixels. Browsers cannot render an element that is more
+/// than several million pixels tall.
 pub const MAX_CONTENT_PX: f64 = 10_000_000.0;
 
-/// The font size, relative to the page's.
+/// The diagram's font size, as a fraction of the page's font size.
 const FONT_REM: f64 = 0.9;
 
 /// The minimum font size in pixels.
@@ -16,7 +17,8 @@ const MIN_FONT_PX: f64 = 12.0;
 /// The maximum distance between two lanes, in rem.
 const MAX_PITCH_REM: f64 = 15.0;
 
-/// The minimum width, in rem, at which the time column is wide enough for full timestamps.
+/// The width threshold for a wide diagram, in rem. A diagram at least this wide gets a time column
+/// with room for full timestamps.
 const WIDE_REM: f64 = 40.0;
 
 /// The positions of lanes and rows, in pixels.
@@ -66,7 +68,7 @@ impl Geometry {
         self.slot(server.slot())
     }
 
-    /// Returns the x coordinate of the clients' lane, which follows the servers' lanes.
+    /// Returns the x coordinate of the clients' lane, which is to the right of the servers' lanes.
     #[must_use]
     pub fn clients(&self) -> f64 {
         self.slot(self.servers)
@@ -78,8 +80,8 @@ impl Geometry {
         self.clients() + self.pitch * 0.4
     }
 
-    /// Returns half the width of a leader's lane. Arrows start and end this far from a lane's
-    /// center.
+    /// Returns half the width of the thick line that is drawn for a leader's lane. Arrows start and
+    /// end this far from the center of any lane.
     #[must_use]
     pub fn band(&self) -> f64 {
         (self.font * 0.45).round()
@@ -108,8 +110,8 @@ pub struct Extent {
 }
 
 impl Extent {
-    /// Returns the extent around row `position` in a run of `len` rows, each `row` pixels high.
-    /// The extent starts at a multiple of `page` rows.
+    /// Returns an extent that surrounds row `position`. The run has `len` rows, and each is `row`
+    /// pixels high. The index of the extent's first row is a multiple of `page`.
     #[must_use]
     pub fn around(position: u64, len: u64, row: f64, page: u64) -> Self {
         let max_rows = Self::max_rows(row, page);
@@ -121,14 +123,14 @@ impl Extent {
         Self { first, rows: max_rows.min(len - first) }
     }
 
-    /// Returns the maximum number of scrollable rows, as a multiple of `page`.
+    /// Returns the maximum number of scrollable rows, rounded down to a multiple of `page`.
     fn max_rows(row: f64, page: u64) -> u64 {
         (MAX_CONTENT_PX / row) as u64 / page * page
     }
 
     /// Returns the extent to use once the view has scrolled to row `position`. If that row is near
     /// an edge of this extent and the run continues past the edge, the extent is recentered on the
-    /// row. Otherwise it keeps its first row and grows with the run.
+    /// row. Otherwise the extent keeps its first row and grows as the run gets longer.
     #[must_use]
     pub fn following(self, position: u64, len: u64, row: f64, page: u64) -> Self {
         let max_rows = Self::max_rows(row, page);

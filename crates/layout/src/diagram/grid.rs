@@ -1,5 +1,5 @@
-//! Positions shapes and fits labels on the grid of lanes and rows. The space-time diagrams of
-//! simulated runs and of imported traces both use this grid.
+//! Helpers for placing shapes and labels on the grid of lanes and rows. The same grid is used for
+//! the space-time diagram of a simulated run and for that of an imported trace.
 
 use raft::Term;
 
@@ -9,7 +9,7 @@ use super::pen::{LaneStyle, Pen};
 use super::shape::{Color, Shape, Side};
 use crate::Point;
 
-/// A range of rows, with the first at the top.
+/// The coordinate system for drawing a range of rows. Row `first` is at the top.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Grid<'a> {
     pub(super) geometry: &'a Geometry,
@@ -17,7 +17,8 @@ pub(super) struct Grid<'a> {
     pub(super) first: u64,
 }
 
-/// A value and the y coordinates between which it holds.
+/// A vertical span over which a value, such as a lane's style, stays the same. The fields are the
+/// value, the top y coordinate and the bottom y coordinate.
 pub(super) type Stretch<T> = (T, f64, f64);
 
 impl Grid<'_> {
@@ -45,8 +46,9 @@ impl Grid<'_> {
         texts.into_iter().find(fits)
     }
 
-    /// Splits rows into vertical stretches over which a value is constant. `rows` yields each row's
-    /// index and the values before and after that row. A value changes in the middle of a row.
+    /// Splits rows into vertical stretches, starting a new stretch whenever a value changes. `rows`
+    /// yields each row's index and the values before and after that row. If those two values
+    /// differ, the boundary falls in the middle of the row.
     pub(super) fn stretches<T: PartialEq>(
         &self,
         rows: impl Iterator<Item = (u64, T, T)>,
@@ -78,8 +80,8 @@ impl Grid<'_> {
         })
     }
 
-    /// Returns the x coordinates at which an arrow leaves lane `from` and reaches lane `to`. A
-    /// server's message to itself starts beside its lane.
+    /// Returns the x coordinates at which an arrow leaves lane `from` and reaches lane `to`. If a
+    /// server sends a message to itself, the arrow starts a little to the left of its lane.
     pub(super) fn edges(&self, from: usize, to: usize) -> (f64, f64) {
         let (from_x, to_x) = (self.geometry.slot(from), self.geometry.slot(to));
         let side = if from <= to { 1.0 } else { -1.0 };
@@ -108,7 +110,7 @@ impl Grid<'_> {
         }
     }
 
-    /// Places the first text that fits beside the head of an arrow.
+    /// Returns a label beside an arrowhead, using the first of `variants` that fits.
     pub(super) fn arrowhead_label(
         &self,
         (from, to): (f64, f64),
@@ -124,7 +126,7 @@ impl Grid<'_> {
         Some(self.label(at, side, text, color))
     }
 
-    /// Places the first text that fits on one side of a lane.
+    /// Returns a label on the given side of a lane, using the first of `variants` that fits.
     pub(super) fn lane_label(
         &self,
         (slot, y): (usize, f64),
@@ -139,7 +141,7 @@ impl Grid<'_> {
         Some(Shape::Label { at: Point { x, y }, side, text, size: font, color: Color::Text, bold })
     }
 
-    /// Returns the free width beside a lane.
+    /// Returns the width available for a label on the given side of a lane.
     fn width_beside(&self, slot: usize, side: Side) -> f64 {
         let Geometry { font, pitch, gutter, .. } = *self.geometry;
         let (band, x) = (self.geometry.band(), self.geometry.slot(slot));

@@ -8,12 +8,14 @@ use super::shape::{Color, Shape, Stroke};
 use super::symbol::LaneSymbol;
 use crate::Point;
 
-/// The size of a sample.
+/// The width of a sample.
 const WIDTH: f64 = 56.0;
+/// The height of a sample.
 const HEIGHT: f64 = 24.0;
+/// The center of a sample.
 const MIDDLE: Point = Point { x: WIDTH / 2.0, y: HEIGHT / 2.0 };
 
-/// The term that determines the samples' color.
+/// The Raft term whose color is used for the samples.
 const TERM: Term = 1;
 
 /// A symbol in the legend.
@@ -41,7 +43,7 @@ pub enum Sample {
     Voted,
     /// An appended entry.
     Appended,
-    /// An advance of the commit index.
+    /// An increase in the commit index.
     Committed,
     /// A delivered message.
     Received,

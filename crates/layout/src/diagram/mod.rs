@@ -1,9 +1,10 @@
-//! The space-time diagram: one lane per server, time running downward, and messages as arrows.
+//! The space-time diagram. Each server has a vertical lane, time runs downward, and messages are
+//! drawn as arrows between the lanes.
 //!
-//! Each row is one simulation step (a moment). All rows have the same height, so a row's position
-//! can be computed from its index, even in a very long run. A row depends only on the [`REACH`]
-//! rows on each side of it, so any range of rows can be drawn on its own and looks the same as in
-//! the full diagram.
+//! Each row shows one simulation step, which the code calls a *moment*. All rows have the same
+//! height, so a row's y coordinate can be computed from its index, even in a very long run. To draw
+//! a row, we only need to look [`REACH`] rows above and below it. Any range of rows can therefore
+//! be drawn on its own, and it looks the same as it does in the full diagram.
 //!
 //! Traces from other Raft implementations are drawn on the same grid.
 

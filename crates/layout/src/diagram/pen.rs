@@ -16,7 +16,7 @@ pub(super) struct Pen {
     pub(super) row: f64,
 }
 
-/// The appearance of a stretch of a lane.
+/// The style in which part of a lane is drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum LaneStyle {
     Absent,
@@ -30,7 +30,7 @@ pub(super) enum LaneStyle {
     Leader,
 }
 
-/// Returns the style of a server's lane and the server's term.
+/// Returns a server's lane style and its current term.
 pub(super) fn lane_style(node: Option<&Node>) -> (LaneStyle, Term) {
     let Some(node) = node else {
         return (LaneStyle::Absent, 0);
@@ -49,8 +49,8 @@ pub(super) fn lane_style(node: Option<&Node>) -> (LaneStyle, Term) {
 }
 
 impl Pen {
-    /// Returns the stroke for a lane. Every dash pattern fits a whole number of times into half a
-    /// row, so the dashes continue seamlessly from one stretch to the next.
+    /// Returns the stroke for a lane. Half a row's height is an exact multiple of every dash
+    /// pattern's length, so the dashes continue seamlessly from one part of the lane to the next.
     pub(super) fn lane(&self, style: LaneStyle, term: Term) -> Option<Stroke> {
         let Self { row, font } = *self;
         let term_stroke = |width: f64| Stroke::new(Color::Term(term), font * width);
@@ -83,7 +83,7 @@ impl Pen {
         Shape::Circle(at, self.font * 0.36, Color::Term(term), halo)
     }
 
-    /// Draws the head of an arrow from `from` to `tip`.
+    /// Draws the arrowhead for an arrow that runs from `from` to `tip`.
     pub(super) fn arrowhead(&self, from: Point, tip: Point, color: Color) -> Shape {
         let size = self.font * 0.75;
         let length = from.distance(tip).max(1.0);
@@ -152,9 +152,13 @@ impl Pen {
     }
 }
 
-/// A downward triangle, a rightward triangle and a square, centered on the origin.
+/// A triangle that points down, centered on the origin.
 const DOWN: [(f64, f64); 3] = [(-0.55, -0.35), (0.55, -0.35), (0.0, 0.5)];
+
+/// A triangle that points right, centered on the origin.
 const RIGHT: [(f64, f64); 3] = [(-0.4, -0.5), (0.5, 0.0), (-0.4, 0.5)];
+
+/// A square, centered on the origin.
 const SQUARE: [(f64, f64); 4] = [(-0.35, -0.35), (0.35, -0.35), (0.35, 0.35), (-0.35, 0.35)];
 
 /// A five-pointed star of radius 0.8, centered on the origin.

@@ -6,10 +6,11 @@ use cluster::Cluster;
 use cluster::history::Moment;
 use raft::Micros;
 
-/// The maximum number of rows that an arrow spans. A longer arrow is drawn as two stubs.
+/// The maximum number of rows that an arrow can span. For a message that takes longer, we draw only
+/// a short stub at each end.
 pub const REACH: u64 = 128;
 
-/// A moment and the cluster state after it.
+/// A simulation step and the cluster state after it.
 #[derive(Clone, Debug)]
 pub struct Row {
     /// The step's events and the cluster state just before them.
@@ -19,7 +20,7 @@ pub struct Row {
 }
 
 impl Row {
-    /// Returns the row's index, which is the number of moments before it.
+    /// Returns the row's index, which is the number of simulation steps before this one.
     #[must_use]
     pub fn position(&self) -> u64 {
         self.moment.place

@@ -1,5 +1,5 @@
-//! The shapes that make up the space-time diagram, and their conversion to SVG. The page and
-//! exported pictures use the same shapes with different palettes.
+//! The shapes that make up the space-time diagram, and their conversion to SVG. The same shapes are
+//! used on the web page and in exported pictures. Only the palette differs.
 
 use std::fmt::Write;
 
@@ -30,7 +30,7 @@ pub enum Color {
 /// The colors of a theme, as SVG color values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Palette {
-    /// The colors in the order of [`Color`], without the term colors.
+    /// The colors other than the term colors, in the same order as the variants of [`Color`].
     colors: [&'static str; 6],
     /// The term colors. The first is for term 0, and later terms cycle through the rest.
     terms: [&'static str; 7],
@@ -38,7 +38,7 @@ pub struct Palette {
     is_interactive: bool,
 }
 
-/// The palette that follows the page's current theme through CSS variables.
+/// The palette for the web page. It uses CSS variables, so it always matches the current theme.
 pub const PAGE: Palette = Palette {
     colors: ["var(--table)", "var(--ink)", "var(--soft)", "var(--line)", "var(--no)", "var(--ok)"],
     terms: [
@@ -111,7 +111,7 @@ impl Stroke {
     }
 }
 
-/// The side of its anchor point on which a label is drawn.
+/// The position of a label relative to its anchor point.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Side {
     /// The label ends at the anchor.
@@ -129,7 +129,8 @@ pub enum Shape {
     Polygon(Vec<Point>, Color, Stroke),
     /// A filled circle with an outline.
     Circle(Point, f64, Color, Stroke),
-    /// A label with a halo, centered vertically on its anchor.
+    /// A text label, centered vertically on its anchor. A halo in the background color keeps it
+    /// readable where it crosses a line.
     Label {
         /// The anchor point.
         at: Point,
@@ -144,14 +145,14 @@ pub enum Shape {
         /// Whether the text is bold.
         bold: bool,
     },
-    /// An invisible line that serves as a pointer target.
+    /// An invisible line that makes an arrow easier to hit with the pointer.
     HitArea(Vec<Point>),
     /// The group of shapes that belong to one message.
     Message(EnvelopeId, Vec<Self>),
 }
 
 impl Shape {
-    /// Appends the shape as SVG.
+    /// Appends the shape's markup to `svg`.
     pub(super) fn write(&self, svg: &mut String, palette: &Palette) {
         match self {
             Self::Line(points, stroke) => {
@@ -182,8 +183,8 @@ impl Shape {
                 let anchor = if *side == Side::Left { " text-anchor=\"end\"" } else { "" };
                 let weight = if *bold { " font-weight=\"700\"" } else { "" };
                 let open_text = |svg: &mut String| {
-                    // SVG positions text by its baseline, about a third of the font size below the
-                    // middle.
+                    // SVG positions text by its baseline, which is about a third of the font size
+                    // below the text's vertical center.
                     let _ = write!(
                         svg,
                         "<text x=\"{}\" y=\"{}\" font-size=\"{}\"{anchor}{weight}",
@@ -258,7 +259,8 @@ pub(super) fn px(length: f64) -> f64 {
     (length * 10.0).round() / 10.0
 }
 
-/// Appends text with XML escaping, dropping the characters that XML does not allow.
+/// Appends `text` to `svg` with XML escaping. Drops control characters and any other characters
+/// that XML does not allow.
 pub(super) fn escape(svg: &mut String, text: &str) {
     for character in text.chars() {
         match character {

@@ -1,5 +1,5 @@
-//! Renders the space-time diagram as SVG, either as horizontal strips that the page stacks or as a
-//! standalone picture for export.
+//! Renders the space-time diagram as SVG. For the web page, it produces horizontal strips that are
+//! stacked to form the diagram. For export, it produces one standalone picture.
 
 use std::fmt::Write;
 
@@ -7,7 +7,7 @@ use super::draw::{Drawing, draw};
 use super::shape::{Color, Palette, Shape, escape, px};
 use super::{Geometry, PAGE};
 
-/// The maximum number of rows in a standalone picture. Browsers cannot rasterize larger ones.
+/// The maximum number of rows in a standalone picture. Browsers cannot rasterize a taller picture.
 pub const MAX_PICTURE_ROWS: u64 = 500;
 
 /// The font of a standalone picture, with fallbacks.

@@ -1,4 +1,5 @@
-//! The symbols that mark a server's notable events on its lane in the space-time diagram.
+//! The symbols in the space-time diagram. Each one is drawn on a server's lane and marks a notable
+//! event at that server.
 
 use cluster::{Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{Effect, Index, ServerId, Term, Timer};
@@ -32,11 +33,11 @@ pub enum LaneSymbol {
     Voted(ServerId),
     /// The server's commit index advanced to this index.
     Committed(Index),
-    /// The server truncated its log from this index.
+    /// The server removed the log entry at this index and all entries after it.
     Truncated(Index),
     /// The server appended an entry at this index.
     Appended(Index),
-    /// The server took or installed a snapshot up to this index.
+    /// The server took or installed a snapshot that covers the log up to this index.
     Snapshot(Index),
 }
 

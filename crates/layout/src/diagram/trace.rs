@@ -1,6 +1,6 @@
-//! Draws another Raft implementation's trace as a space-time diagram, with one row per line of the
-//! trace. A moment is one such line together with the cluster state after it. Dotted lanes and
-//! dashed arrows indicate information that the trace does not report.
+//! Draws a trace from another Raft implementation as a space-time diagram. Each row shows one line
+//! of the trace. In this module, a *moment* is a trace line together with the cluster state after
+//! it. Where the trace leaves out information, lanes are dotted and arrows are dashed.
 
 use std::ops::Range;
 
@@ -20,32 +20,32 @@ use super::symbol::LaneSymbol;
 use super::{Geometry, REACH};
 use crate::Point;
 
-/// The input for drawing a range of a trace's lines.
+/// The input for drawing part of a trace.
 #[derive(Clone, Debug)]
 pub struct TraceDrawing<'a> {
     /// The moments in `range`, plus [`REACH`] moments after the range and a few before it.
     pub moments: &'a [ObservedMoment],
-    /// The range of lines to draw.
+    /// The range of trace lines to draw.
     pub range: Range<u64>,
     /// The server names, in lane order.
     pub names: &'a [String],
-    /// The indexes of the lines that violate Raft's rules.
+    /// The indexes of the trace lines that violate Raft's rules.
     pub violating_lines: &'a [usize],
     /// The positions of lanes and rows.
     pub geometry: &'a Geometry,
-    /// The texts for the labels.
+    /// The translations used for the labels.
     pub texts: &'a Texts,
 }
 
-/// Renders a range of lines as an SVG element that uses the page's colors.
+/// Renders a range of trace lines as an SVG element that uses the page's colors.
 #[must_use]
 pub fn trace_strip(drawing: &TraceDrawing<'_>) -> String {
     let Range { start, end } = drawing.range;
     write_strip(&draw_trace(drawing), drawing.geometry, end - start)
 }
 
-/// Returns the shapes for a range of lines, with the first line at the top. Shapes may extend past
-/// the edges.
+/// Returns the shapes for a range of trace lines. The first row of the range is at the top. Shapes
+/// may extend past the edges of the drawing.
 #[must_use]
 pub fn draw_trace(drawing: &TraceDrawing<'_>) -> Vec<Shape> {
     let (mut shapes, mut labels) = (Vec::new(), Vec::new());
@@ -85,7 +85,8 @@ impl TraceDrawing<'_> {
         self.grid().y(moment.place as u64)
     }
 
-    /// Draws a line's number, and highlights the whole row if the line violates a rule.
+    /// Draws the line number of a trace line, and highlights the whole row if that line violates a
+    /// rule.
     fn draw_number(
         &self,
         moment: &ObservedMoment,
@@ -134,22 +135,24 @@ impl TraceDrawing<'_> {
         }
     }
 
-    /// Returns the x coordinates of a message's arrow. The arrow starts beside the receiver's lane
-    /// if the sender has no lane.
+    /// Returns the x coordinates at which a message's arrow starts and ends. If the sender has no
+    /// lane, the arrow starts beside the receiver's lane.
     fn edges(&self, message: &ObservedMessage) -> Option<(f64, f64)> {
         let (from, to) = (self.slot(&message.from), self.slot(&message.to));
         Some(self.grid().edges(from.or(to)?, to.or(from)?))
     }
 
-    /// Returns the row of a message's other end if it is close enough to draw the whole arrow.
+    /// Returns the row at the other end of this moment's arrow. Returns `None` if that row is
+    /// unknown or more than [`REACH`] rows away.
     fn other_end(moment: &ObservedMoment) -> Option<u64> {
         let end = moment.other_end?;
         (end.abs_diff(moment.place) as u64 <= REACH).then_some(end as u64)
     }
 
-    /// Returns the arrow for the message on this line. To avoid drawing an arrow twice, the line
-    /// that sends a message returns `None` if the message is received or lost within [`REACH`]
-    /// rows. The arrow is dashed if its other end is unknown or too far away.
+    /// Returns the arrow for the message in this trace line. A message can appear in two lines: one
+    /// where it is sent, and one where it is received or lost. If the two are within [`REACH`] rows
+    /// of each other, we return `None` for the first so that the arrow is drawn only once. The
+    /// arrow is dashed if its other end is unknown or too far away.
     fn arrow(&self, moment: &ObservedMoment) -> Option<Shape> {
         let message = moment.message()?;
         let is_sent = matches!(moment.event, ObservedEvent::Sent(_));
@@ -192,8 +195,8 @@ impl TraceDrawing<'_> {
         to - (self.geometry.pitch * 0.35).copysign(to - from)
     }
 
-    /// Draws an arrow to this event from each event that precedes it according to the vector
-    /// clocks. Arrows from distant events are dashed.
+    /// Draws arrows to this event from its direct predecessors on other servers, as determined by
+    /// the vector clocks. An arrow is dashed if the predecessor is more than [`REACH`] rows away.
     fn clock_arrows(&self, moment: &ObservedMoment) -> Vec<Shape> {
         let ObservedEvent::Noted { senders, .. } = &moment.event else {
             return Vec::new();
@@ -224,8 +227,8 @@ impl TraceDrawing<'_> {
         };
         let Geometry { width, gutter, font, .. } = *self.geometry;
         let x = self.geometry.slot(slot);
-        // Leave a margin. The width estimate is tuned to our own labels, and other programs' logs
-        // use more capital letters, which are wider.
+        // Leave a margin, because our estimate of text width is tuned to our own labels. Other
+        // programs' logs use more capital letters, which are wider.
         let available = |px: f64| self.geometry.chars_that_fit((px - font) * 0.85);
         let (left, right) = (available(x - gutter), available(width - x));
         let (side, x, available) = match right >= left.min(text::letters(message)) {
@@ -236,8 +239,8 @@ impl TraceDrawing<'_> {
         Some(self.grid().label(at, side, text::shortened(message, available), Color::Text))
     }
 
-    /// Returns a message's label. It is placed beside the arrowhead, or beside the sender if the
-    /// trace shows no delivery nearby.
+    /// Returns a message's label. The label goes beside the arrowhead, or beside the sender's lane
+    /// if the trace does not show the message arriving within [`REACH`] rows.
     fn message_label(&self, moment: &ObservedMoment, slot: usize) -> Option<Shape> {
         let message = moment.message()?;
         let (title, is_positive) = message.title();
@@ -253,7 +256,7 @@ impl TraceDrawing<'_> {
         let edges = self.edges(message)?;
         let anchor = (slot, self.y(moment));
         if is_lost(moment) {
-            // Place the label beside the cross as if it were an arrowhead.
+            // Treat the cross as an arrowhead and place the label beside it.
             let edges = (edges.0, self.loss_x(edges.0, edges.1));
             let anchor = (self.slot(&message.to)?, anchor.1);
             return self.grid().arrowhead_label(
@@ -278,7 +281,7 @@ impl TraceDrawing<'_> {
         self.grid().arrowhead_label(edges, anchor, variants, color)
     }
 
-    /// Draws the symbols for a server's state change on its lane.
+    /// Draws the symbols on a server's lane that show how its state changed.
     fn draw_symbols(
         &self,
         moment: &ObservedMoment,
@@ -310,7 +313,8 @@ impl TraceDrawing<'_> {
         }
     }
 
-    /// Returns the label for a state change, on the side of the lane where no message arrives.
+    /// Returns the label for a state change. If the row has a message, the label goes on the side
+    /// of the lane opposite the arrow.
     fn symbol_label(
         &self,
         moment: &ObservedMoment,
@@ -359,7 +363,8 @@ fn has_vector_clock(moment: &ObservedMoment) -> bool {
     matches!(moment.event, ObservedEvent::Noted { .. })
 }
 
-/// Returns a stand-in term that gives each lane its own color, for logs that have no terms.
+/// Returns a made-up term number that is only used to pick a lane's color. This lets us tell the
+/// lanes apart when a log reports no terms.
 fn lane_color_term(slot: usize) -> Term {
     slot as Term + 1
 }
@@ -380,7 +385,8 @@ fn lane_style(state: Option<&ObservedState>, is_crashed: bool) -> (LaneStyle, Te
     (style, state.and_then(|state| state.term).unwrap_or_default())
 }
 
-/// Returns the most important symbol for a line, not counting votes.
+/// Returns the symbol for the most important event in a trace line. It never returns the symbol for
+/// a vote, because the caller draws votes separately.
 fn symbol(moment: &ObservedMoment, change: &StateChange) -> Option<LaneSymbol> {
     let after = moment.state(&moment.server)?;
     let term = after.term.unwrap_or_default();
@@ -400,7 +406,7 @@ fn symbol(moment: &ObservedMoment, change: &StateChange) -> Option<LaneSymbol> {
     })
 }
 
-/// Returns whether the line shows a server casting a vote.
+/// Returns whether the trace line shows a server casting a vote.
 fn casts_vote(moment: &ObservedMoment, change: &StateChange) -> bool {
     let is_vote_request = moment
         .message()
@@ -418,8 +424,8 @@ fn message_kind(rpc: &ObservedRpc) -> Option<MessageKind> {
     }
 }
 
-/// Returns the log entry or index that a message's label shows after the message's name. Returns an
-/// empty string if the trace reports none.
+/// Returns the detail that follows the message's name in a label: a log entry, an index or a range
+/// of indexes. Returns an empty string if the trace reports no such detail.
 fn gist(texts: &Texts, rpc: &ObservedRpc) -> String {
     match rpc {
         ObservedRpc::RequestVote { last: Some(last) } if last.index > 0 => {
