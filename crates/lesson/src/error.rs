@@ -32,7 +32,7 @@ pub enum Mistake {
     NoKey,
     /// The front matter has an unknown key.
     UnknownKey(String),
-    /// This key occurs twice.
+    /// This front matter key or glossary ID occurs twice.
     Twice(String),
     /// This required key is missing.
     Missing(&'static str),
@@ -44,7 +44,7 @@ pub enum Mistake {
     FenceWithoutEnd,
     /// The speaker notes contain commands.
     CommandsInNotes,
-    /// A page has a second `???` line, which starts the speaker notes.
+    /// A page has more than one `???` line, the marker that starts the speaker notes.
     NotesTwice,
     /// A page has no text.
     EmptyPage,
@@ -58,13 +58,15 @@ pub enum Mistake {
     TooDeep,
     /// A question has too few or too many choices, or no correct one.
     ChoiceCount,
-    /// A wrong choice has no feedback that explains why it is wrong.
+    /// An incorrect choice has no feedback to explain why it is wrong.
     ChoiceWithoutWhy,
-    /// Choices are nested or mixed with ordinary list items, or a page has two lists of them.
+    /// A list of choices is nested in another block, contains ordinary list items, or is the second
+    /// such list on its page.
     ChoicesMixed,
     /// A page has a `limit` but no `goal`.
     LimitWithoutGoal,
-    /// The Markdown parser module failed to load or is from another version.
+    /// The WebAssembly module that parses Markdown failed to load or belongs to a different version
+    /// of the app.
     NoReader,
     /// A script command has this syntax error.
     Script(Sentence),

@@ -14,13 +14,14 @@ use super::target::Target;
 /// A lesson: a sequence of pages with text and script commands.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lesson {
-    /// The lesson's ID in links and URLs, which is its file name, such as `split-vote`.
+    /// The ID that identifies the lesson in links and URLs, such as `split-vote`. It is the file
+    /// name without the extension.
     pub slug: String,
     /// The title, in the lesson's language.
     pub title: String,
     /// A one-sentence summary.
     pub summary: String,
-    /// The duration in a workshop, in minutes.
+    /// The number of minutes that the lesson takes in a workshop.
     pub minutes: u32,
     /// The lesson's position in the course. Lower numbers come first.
     pub order: u32,
@@ -61,7 +62,7 @@ pub struct Page {
 }
 
 impl Lesson {
-    /// Iterates over the commands of all pages.
+    /// Iterates over the script lines of all pages.
     pub fn lines(&self) -> impl Iterator<Item = &Statement> {
         self.pages.iter().flat_map(|page| page.lines.iter())
     }
@@ -104,8 +105,9 @@ impl Lesson {
 }
 
 impl Page {
-    /// Returns the explanation, which is shown once the reader has acted or answered and the page's
-    /// commands have played. It is empty if the page has none.
+    /// Returns the page's explanation, or an empty slice if there is none. The explanation is shown
+    /// after the reader has done the task or answered the question, once the page's commands have
+    /// finished.
     #[must_use]
     pub fn explanation(&self) -> &[Block] {
         self.notes.first().and_then(Block::as_explanation).unwrap_or_default()
@@ -143,7 +145,7 @@ impl Page {
         choices.unwrap_or_default()
     }
 
-    /// Returns the index of the page's `goal` line and the conditions that the reader must reach.
+    /// Returns the index of the page's `goal` line, along with the conditions that define the goal.
     #[must_use]
     pub fn goal(&self) -> Option<(usize, &Conditions)> {
         self.lines.iter().enumerate().find_map(|(nth, line)| match &line.command {
@@ -208,13 +210,14 @@ impl Page {
         Ok(())
     }
 
-    /// Returns the display width of the page's text in columns. A Chinese character takes two.
+    /// Returns the display width of the page's text in columns. A Chinese character is two columns
+    /// wide.
     #[must_use]
     pub fn letters(&self) -> usize {
         text::letters(&plain_text(&self.body))
     }
 
-    /// Returns the display width of the page's explanation, measured like
+    /// Returns the display width of the page's explanation, measured in the same way as in
     /// [`letters`](Self::letters).
     #[must_use]
     pub fn explanation_letters(&self) -> usize {
@@ -223,16 +226,18 @@ impl Page {
 
     /// Returns how many script lines run before the page is shown.
     ///
-    /// These are all lines before the reader's first action, so that the text matches the cluster.
-    /// If the page has no action, only its setup lines run.
+    /// Every line before the reader's first action runs in advance, so that the cluster is in the
+    /// state that the text describes. If the reader has nothing to do on the page, only the lines
+    /// before the first [step](is_step) run in advance.
     #[must_use]
     pub fn opening(&self) -> usize {
         let lines = || self.lines.iter().map(|line| &line.command);
         let is_action = |command: &Instruction| matches!(command, Instruction::You(_));
         let assigns_server =
             |command: &Instruction| matches!(command, Instruction::Ask(it) if !it.is_empty());
-        // `ask` lets the reader play a server. The first step after it counts as an action, because
-        // it may deliver an input that the reader has to answer.
+        // `ask` lets the reader act as a server. The first step after `ask` counts as an action,
+        // because that step may deliver an input to the server, and the reader is then quizzed on
+        // it.
         let first_step_after_ask = lines().position(assigns_server).and_then(|ask_index| {
             lines().skip(ask_index).position(is_step).map(|offset| ask_index + offset)
         });
@@ -259,8 +264,8 @@ impl Page {
     }
 }
 
-/// Returns whether a script line is played as a separate step of the lesson. Setup lines and
-/// assertions are not: they run together with the preceding step.
+/// Returns whether a script line is a separate step when the lesson is played back. Setup lines and
+/// `expect`, `goal`, `limit` and `ask` lines run together with the preceding step instead.
 #[must_use]
 pub fn is_step(command: &Instruction) -> bool {
     let is_declaration = matches!(

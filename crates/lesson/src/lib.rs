@@ -36,9 +36,9 @@
 //! ````
 //!
 //! [`read()`] parses such a file into a [`Lesson`], and a [`Catalog`] holds all lessons of one
-//! language. The page's binary has no Markdown parser. It downloads the built-in lessons in a
-//! packed format ([`pack()`]) and delegates the Markdown in a user's file to a separate module
-//! ([`read_with`], [`pack_text`]).
+//! language. The web app's binary has no Markdown parser, so the app downloads the built-in lessons
+//! already parsed, in a packed format ([`pack()`]). When a user opens their own lesson file, a
+//! separate WebAssembly module parses the Markdown ([`read_with`], [`pack_text`]).
 
 mod answers;
 mod course;

@@ -9,5 +9,5 @@ pub const MAX_PAGES: usize = 200;
 /// The maximum value of any number in the front matter.
 pub const MAX_MINUTES: u32 = 9_999;
 
-/// The maximum number of choices in a question. More would not fit next to the page's text.
+/// The maximum number of choices in a question. There is no room for more next to the page's text.
 pub const MAX_CHOICES: usize = 4;

@@ -6,10 +6,11 @@ use script::Runner;
 use crate::lesson::Lesson;
 
 impl Lesson {
-    /// Runs the lesson and returns its key moments, each as a page index and the cluster at the end
-    /// of that page. A page is a key moment if a log, a commit index, the leader or the safety
-    /// verdict has changed since the previous key moment. If a page's script fails, that page and
-    /// all later ones are left out.
+    /// Runs the lesson and returns its key moments. Each is a page index together with the state of
+    /// the cluster at the end of that page. The first page with commands is a key moment. A later
+    /// page is one if any of the following has changed since the previous key moment: the number
+    /// of servers, a log, a commit index, the leader, or whether a safety property is violated. If
+    /// a page's script fails, that page and all later ones are left out.
     #[must_use]
     pub fn key_moments(&self) -> Vec<(usize, Cluster)> {
         let mut runner = Runner::new();

@@ -1,7 +1,7 @@
 //! Shuffles the choices of a multiple-choice question for display.
 //!
 //! Only the display order changes. Answers and poll votes always refer to a choice by its index in
-//! the lesson file, so they remain valid when stored.
+//! the lesson file, so stored answers and votes do not depend on the display order.
 
 /// The slug of a lesson that the user opened from a file.
 pub const FROM_A_FILE: &str = "from-a-file";

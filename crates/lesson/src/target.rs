@@ -22,7 +22,7 @@ pub enum Target {
     Notes(ServerId, ServerId, Option<MessageKind>),
     /// A button: `#button-crash-leader`.
     Button(Control),
-    /// The indicator of a safety property: `#election-safety`.
+    /// The indicator for a safety property: `#election-safety`.
     Lamp(Property),
     /// An area of the UI, such as the timeline: `#tape`.
     Place(Landmark),
@@ -39,7 +39,7 @@ pub enum SheetPart {
     Vote,
     /// The server's log.
     Log,
-    /// The entry of the server's log at this index.
+    /// The entry at this index in the server's log.
     Entry(Index),
     /// The server's volatile state.
     Head,
@@ -55,7 +55,7 @@ pub enum SheetPart {
     Resume,
     /// The button that forces an election timeout.
     Timeout,
-    /// The button that sends a leader's heartbeat.
+    /// The button that makes a leader send a heartbeat.
     Heartbeat,
     /// The button that sends the server a client request.
     Request,
@@ -125,7 +125,8 @@ const CARD_PARTS: [(&str, SheetPart); 14] = [
     ("more", SheetPart::More),
 ];
 
-/// The buttons that execute a command or open its panel, by the key of their label.
+/// The buttons that execute a command or open the panel for it. Each is listed with the translation
+/// key of its label.
 const COMMAND_BUTTONS: [(Key, Control); 8] = [
     (key!("button-hold"), Control::Hold),
     (key!("button-split"), Control::Split),
@@ -149,8 +150,8 @@ const LANDMARKS: [(&str, Landmark); 8] = [
 ];
 
 impl Control {
-    /// All buttons with their link names. A link name is the text key of the button's label without
-    /// the `button-` prefix.
+    /// All buttons with their link names. A link name is the translation key of the button's label
+    /// without the `button-` prefix.
     pub const ALL: [(&'static str, Self); 17] = [
         ("play", Self::Play),
         ("step", Self::Step),
@@ -173,7 +174,8 @@ impl Control {
 }
 
 impl Target {
-    /// Returns the server if the target is a part of its card.
+    /// Returns the server whose card contains this target, or `None` if the target is not a part of
+    /// a server card.
     #[must_use]
     pub fn on_sheet_of(&self) -> Option<ServerId> {
         match self {
@@ -182,7 +184,7 @@ impl Target {
         }
     }
 
-    /// Returns the UI elements with which the user can perform this instruction.
+    /// Returns the UI elements that let the user perform this instruction.
     #[must_use]
     pub fn of_command(command: &Instruction) -> Vec<Self> {
         let button = |control: Control| vec![Self::Button(control)];

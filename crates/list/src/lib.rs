@@ -1,7 +1,7 @@
 //! A persistent list with constant-time clones.
 //!
-//! The simulator keeps many versions of a cluster, whose logs differ only at the end. With
-//! [`List`], these versions share their common prefix.
+//! The simulator keeps many versions of a cluster, and the logs in those versions differ only at
+//! the end. With [`List`], the logs share their common prefix.
 //!
 //! ```
 //! let original: list::List<u32> = (1..=3).collect();
@@ -27,16 +27,17 @@ const SPARE_CAPACITY: usize = 8;
 /// A copy-on-write list that grows and shrinks at its end.
 ///
 /// Items are stored in shared chunks. Cloning copies no items. The first change to a clone copies
-/// its last chunk, and starting a new chunk also copies the pointers to the earlier ones.
+/// its last chunk. When the clone starts a new chunk, it also copies the pointers to the earlier
+/// chunks.
 #[derive(Clone, PartialEq, Eq)]
 pub struct List<T> {
     /// The number of items before the last chunk.
     full_len: usize,
     /// The chunks before the last one, each with exactly [`CHUNK_LEN`] items, or `None` if there
-    /// are none. The representation is canonical, so equal lists have equal chunks and a comparison
-    /// can skip the shared ones.
+    /// are none. Equal lists are always split into chunks in the same way, so an equality check can
+    /// compare them chunk by chunk and skip any chunk that they share.
     full: Option<Arc<Vec<Chunk<T>>>>,
-    /// The last chunk, which is only empty if the list is.
+    /// The last chunk. It is empty only if the whole list is empty.
     last: Chunk<T>,
 }
 
@@ -133,8 +134,8 @@ impl<T: Clone> List<T> {
     }
 }
 
-/// Returns the chunk for modification. If it is shared, its first `len` items are copied, with
-/// spare capacity so that the next push does not reallocate.
+/// Returns a mutable reference to the chunk. A shared chunk is first replaced with a copy of its
+/// first `len` items. The copy has spare capacity, so that the next push does not reallocate.
 fn make_unique<T: Clone>(chunk: &mut Chunk<T>, len: usize) -> &mut Vec<T> {
     if Arc::get_mut(chunk).is_none() {
         let mut copy = Vec::with_capacity(CHUNK_LEN.min(len + SPARE_CAPACITY));

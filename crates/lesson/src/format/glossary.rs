@@ -18,7 +18,7 @@ pub struct GlossaryEntry {
     pub id: String,
     /// The term, in the glossary's language.
     pub term: String,
-    /// Other names for the term, which the search also matches.
+    /// Synonyms of the term. A search for any of them also finds this entry.
     pub also: Vec<String>,
     /// The definition.
     pub definition: Vec<Block>,

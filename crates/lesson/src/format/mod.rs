@@ -1,5 +1,5 @@
-//! The file formats: lessons, the glossary and the redirects as authors write them, and the packed
-//! form that the page downloads.
+//! The file formats. Authors write lessons, the glossary and the redirects as text files, and the
+//! web app downloads them in a packed format.
 
 pub(crate) mod glossary;
 pub(crate) mod packed;

@@ -1,13 +1,13 @@
 //! The packed format: a compact serialization of parsed lessons, with one element per line.
 //!
-//! The page's binary has no Markdown parser. The built-in lessons are packed at build time. A
+//! The web app's binary has no Markdown parser. The built-in lessons are packed at build time. A
 //! user's lesson file is packed by a separate WebAssembly module, which is downloaded when such a
 //! file is opened.
 //!
-//! The first line gives the format and the number of bytes that follow, so that a truncated text or
-//! another version is detected. Each following line is a one-character tag followed by its content.
-//! [`CLOSE`] ends the element that was opened last. Within the content, a line break is escaped as
-//! `\n` and a backslash as `\\`.
+//! The first line gives the format and the number of bytes that follow, so that we can detect
+//! truncated input or a version mismatch. Every line after that consists of a one-character tag and
+//! its content. [`CLOSE`] ends the innermost open element. Within the content, a line break is
+//! escaped as `\n` and a backslash as `\\`.
 
 use std::fmt::{self, Write};
 use std::rc::Rc;
@@ -29,7 +29,7 @@ const LESSONS_FORMAT: &str = "lessons 3";
 /// The format name and version for the packed text of one page.
 const TEXT_FORMAT: &str = "text 2";
 
-/// The maximum nesting depth of blocks and inline markup, which is more than any lesson needs.
+/// The maximum nesting depth of blocks and inline markup. No lesson needs this many levels.
 const MAX_DEPTH: usize = 64;
 
 const LESSON: char = 'L';
@@ -69,7 +69,7 @@ const LESSON_LINK: char = 'l';
 const STAGE_LINK: char = 'g';
 const BREAK: char = 'b';
 
-/// The tag that ends the element opened last.
+/// The tag that ends the innermost open element.
 const CLOSE: char = '.';
 
 const ERROR_LINK: char = '1';
@@ -80,14 +80,14 @@ const ERROR_CHOICE_COUNT: char = '5';
 const ERROR_CHOICE_WITHOUT_FEEDBACK: char = '6';
 const ERROR_CHOICES_MIXED: char = '7';
 
-/// The reason why a packed text cannot be unpacked.
+/// The reason why the input cannot be unpacked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PackError {
-    /// The input is not a packed text, or was packed by another version.
+    /// The input is not in the packed format, or uses a different version of the format.
     Format,
-    /// The text is truncated or has trailing data.
+    /// The input is truncated or has trailing data.
     Length,
-    /// This line, counting from 1, is malformed.
+    /// The line with this 1-based number is malformed.
     Line(usize),
 }
 
@@ -132,16 +132,19 @@ pub(crate) fn pack_course<'a>(
 ///
 /// # Errors
 ///
-/// Returns an error if the text is truncated, malformed or from another version.
+/// Returns an error if the input is truncated, is malformed or uses a different version of the
+/// format.
 pub fn unpack(packed: &str) -> Result<Vec<Lesson>, PackError> {
     unpack_course(packed, Statement::new).map(|course| course.lessons)
 }
 
-/// Unpacks lessons for display only, in a binary that has no simulator to run their scripts.
+/// Unpacks lessons for display only: their scripts do nothing when run. Use this in a binary that
+/// does not include the simulator.
 ///
 /// # Errors
 ///
-/// Returns an error if the text is truncated, malformed or from another version.
+/// Returns an error if the input is truncated, is malformed or uses a different version of the
+/// format.
 pub fn unpack_to_read(packed: &str) -> Result<Vec<Lesson>, PackError> {
     unpack_course(packed, Statement::to_read).map(|course| course.lessons)
 }
@@ -206,8 +209,8 @@ pub fn pack_text(markdown: &str) -> String {
 ///
 /// # Errors
 ///
-/// Returns the packed Markdown error, or [`Mistake::NoReader`] if the text is malformed or from
-/// another version.
+/// If [`pack_text`] packed a Markdown error, returns that error. Returns [`Mistake::NoReader`] if
+/// the input is malformed or uses a different version of the format.
 pub fn unpack_text(packed: &str) -> Result<Vec<Block>, TextMistake> {
     try_unpack_text(packed).unwrap_or(Err(TextMistake { before: 0, mistake: Mistake::NoReader }))
 }
@@ -341,10 +344,10 @@ impl Packer {
     }
 }
 
-/// The unread lines of a packed text.
+/// The lines of packed input that have not been read yet.
 struct Lines<'a> {
     rest: &'a str,
-    /// The number of the last line read, starting at 1.
+    /// The 1-based number of the line that was read most recently.
     number: usize,
 }
 
@@ -373,7 +376,7 @@ impl<'a> Lines<'a> {
         Some((tag, &line[tag.len_utf8()..]))
     }
 
-    /// Consumes the next line and returns its content if it has this tag.
+    /// Consumes the next line only if it has this tag, and returns the line's content.
     fn take(&mut self, tag: char) -> Option<&'a str> {
         if self.tag() == Some(tag) { self.next().map(|(_, text)| text) } else { None }
     }
@@ -488,8 +491,8 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// Parses the link on the next line without consuming it. [`Lines::inlines`] reads the link's
-    /// text.
+    /// Parses the link destination on the next line, but does not consume the line.
+    /// [`Lines::inlines`] reads the link's text.
     fn link(&self, tag: char) -> Result<Link, PackError> {
         let line = self.rest.split_once('\n').map_or(self.rest, |(line, _)| line);
         let to = self.unescape(&line[tag.len_utf8()..])?;
@@ -535,7 +538,8 @@ fn lesson(
         let notes = lines.blocks(0)?;
         lesson.pages.push(Page { body, notes, lines: statements(lines, statement)? });
     }
-    // The app assumes that a lesson has at least one page and that every question refers to one.
+    // The app assumes that a lesson has at least one page and that every question refers to an
+    // existing page.
     let has_valid_page = |question: &LearnerQuestion| question.page < lesson.pages.len();
     if lesson.pages.is_empty() || !lesson.questions.iter().all(has_valid_page) {
         return Err(lines.error());

@@ -13,7 +13,7 @@ const PAGE_SEPARATOR: &str = "---";
 /// The line that starts the speaker notes.
 const NOTES_SEPARATOR: &str = "???";
 
-/// Returns whether a text looks like a lesson rather than a script. A lesson starts with `---`, and
+/// Returns whether `text` looks like a lesson rather than a script. A lesson starts with `---`, and
 /// a script never does.
 #[must_use]
 pub fn is_lesson(text: &str) -> bool {
@@ -35,7 +35,7 @@ pub fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
 /// A parser for the Markdown of a page.
 type TextReader<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
 
-/// Parses a lesson like [`read`], using `reader` for the Markdown. See
+/// Does the same as [`read`], but uses `reader` to parse the Markdown. See
 /// [`pack_text`](crate::pack_text).
 ///
 /// # Errors
@@ -52,7 +52,7 @@ pub fn read_with(slug: &str, text: &str, reader: TextReader<'_>) -> Result<Lesso
     front.into_lesson(slug, pages)
 }
 
-/// A line with its number, starting at 1.
+/// A line of the file and its 1-based line number.
 type NumberedLine<'a> = (usize, &'a str);
 
 fn at_line<T>(line: usize, result: Result<T, Mistake>) -> Result<T, LessonError> {
@@ -158,7 +158,7 @@ fn parse_yes_no(key: &str, value: &str) -> Result<bool, Mistake> {
     }
 }
 
-/// Splits a text at ASCII and full-width commas.
+/// Splits a comma-separated list. Both ASCII and full-width commas count as separators.
 pub(crate) fn split_list(text: &str) -> Vec<String> {
     let items = text.split([',', '，']).map(str::trim).filter(|item| !item.is_empty());
     items.map(str::to_owned).collect()
@@ -174,7 +174,8 @@ struct PageDraft {
     /// The number of the page's first line in the file.
     first: usize,
     body: String,
-    /// The first line number and the text of the speaker notes, once they have begun.
+    /// The number of the line where the speaker notes start, and their text. This is `None` until
+    /// the parser reaches `???`.
     notes: Option<(usize, String)>,
     lines: Vec<Statement>,
 }
@@ -267,7 +268,7 @@ fn parse_pages<'a>(
 
 /// An open fenced code block.
 struct Fence<'a> {
-    /// The number of the line that opened it.
+    /// The line number of the opening fence.
     line: usize,
     /// The backticks or tildes that close the block.
     marker: &'a str,
@@ -305,8 +306,8 @@ impl<'a> Fence<'a> {
             page.add(line);
             return Ok(());
         }
-        // Replace the script line with a blank line in the Markdown, so that Markdown errors report
-        // the right line numbers.
+        // Replace the script line with a blank line in the Markdown, so that Markdown errors still
+        // have the right line numbers.
         page.add("");
         if is_last {
             return Ok(());

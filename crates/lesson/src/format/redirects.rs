@@ -1,5 +1,5 @@
-//! Redirects that keep old links working. Each maps the ID of a retired lesson, which has been
-//! removed from the course, to the lesson that replaced it.
+//! Redirects that keep old links working. When a lesson is retired (removed from the course), a
+//! redirect maps its ID to the lesson that replaced it.
 
 /// The redirects of a course.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -18,8 +18,8 @@ pub struct Redirect {
 }
 
 impl Redirects {
-    /// Parses lines of the form `old-id new-id first-page`, where pages count from 1. A `#` starts
-    /// a comment.
+    /// Parses lines of the form `old-id new-id first-page`, where pages are numbered from 1. A `#`
+    /// starts a comment.
     ///
     /// # Errors
     ///

@@ -1,8 +1,8 @@
-//! A lesson page's explanation, which is revealed after the reader has acted or answered. Authors
-//! write it as a block quote whose first line is `[!EXPLANATION]`.
+//! A lesson page's explanation, which is revealed after the reader has done the page's task or
+//! answered its question. Authors write it as a block quote whose first line is `[!EXPLANATION]`.
 //!
 //! The parser moves the explanation to the front of [`Page::notes`](crate::Page::notes), so that
-//! code which shows a page's body never gives the answer away.
+//! displaying a page's body never gives away the answer.
 
 use super::tree::{Block, Inline};
 

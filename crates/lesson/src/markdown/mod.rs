@@ -53,7 +53,7 @@ struct Builder {
 }
 
 enum OpenElement {
-    /// Inline content, such as a paragraph or the bare text of a list item.
+    /// Inline content, such as the text of a paragraph or of a list item.
     Line(SpanKind, Vec<Inline>),
     Code(String),
     Blocks(Vec<Block>),
@@ -83,8 +83,8 @@ impl Builder {
             Event::SoftBreak if self.is_in_answer() => self.add(Inline::Break),
             Event::SoftBreak => self.add_text(" "),
             Event::HardBreak => self.add(Inline::Break),
-            // Ignore the other events. They come from Markdown extensions that are not enabled, or
-            // are horizontal rules, which lessons use only to separate pages.
+            // Ignore the other events: horizontal rules, and events from Markdown extensions that
+            // we do not enable. Lessons use horizontal rules only to separate pages.
             _ => {}
         }
         Ok(())
@@ -142,8 +142,8 @@ impl Builder {
         }
     }
 
-    /// Validates the list that was just closed. If it contains choices, it must contain nothing
-    /// else, and it becomes a [`Block::Choices`].
+    /// Validates the list that was just closed. A list that contains choices must contain nothing
+    /// else, and is converted to a [`Block::Choices`].
     fn check_choices(&mut self) -> Result<(), Mistake> {
         let blocks = match self.open.last_mut() {
             Some(OpenElement::Blocks(blocks)) => blocks,
@@ -175,8 +175,9 @@ impl Builder {
         if self.open.is_empty() { Ok(()) } else { Err(Mistake::ChoicesMixed) }
     }
 
-    /// Closes the text of a tight list item. The Markdown parser does not wrap such text in a
-    /// paragraph, so it emits no end event for it.
+    /// Closes the text of an item in a tight list (one with no blank lines between items). The
+    /// Markdown parser does not wrap such text in a paragraph, so no event marks the end of the
+    /// text.
     fn close_bare_text(&mut self) {
         let is_bare_text = |open: &OpenElement| {
             matches!(open, OpenElement::Line(SpanKind::Paragraph | SpanKind::Choice(_), _))
@@ -237,7 +238,8 @@ impl Builder {
         }
     }
 
-    /// Adds an inline element. If no paragraph is open, as in a tight list item, this opens one.
+    /// Adds an inline element. Opens a paragraph first if none is open, which happens in a tight
+    /// list.
     fn add(&mut self, part: Inline) {
         match self.open.last_mut() {
             Some(OpenElement::Line(_, line)) => line.push(part),

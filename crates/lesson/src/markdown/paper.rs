@@ -1,4 +1,4 @@
-//! Links from section numbers such as §5.4.2 to the Raft paper.
+//! Turns section numbers such as §5.4.2 into links to the Raft paper.
 
 use std::ops::{Range, RangeInclusive};
 
@@ -39,13 +39,13 @@ const DISSERTATION: &str =
 /// The chapters of the dissertation that have numbered sections.
 const CHAPTERS: RangeInclusive<u8> = 2..=12;
 
-/// The words that mark a section number as referring to the dissertation, when they precede it.
+/// A section number that comes after one of these words refers to the dissertation.
 const DISSERTATION_BEFORE: [&str; 5] =
     ["dissertation", "диссертация", "диссертации", "博士论文", "学位论文"];
-/// The words that mark a section number as referring to the dissertation, when they follow it.
+/// A section number that comes before one of these phrases refers to the dissertation.
 const DISSERTATION_AFTER: [&str; 2] = [" of the dissertation", " диссертации"];
 
-/// Returns the byte range and URL of each section reference in a text.
+/// Returns the byte range and URL of each section reference in `text`.
 pub(super) fn references(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
     text.match_indices('§').filter_map(|(at, sign)| {
         let number = number_at_start(&text[at + sign.len()..]);
@@ -59,7 +59,7 @@ pub(super) fn references(text: &str) -> impl Iterator<Item = (Range<usize>, Stri
     })
 }
 
-/// Returns the section number at the start of a text, without a trailing period.
+/// Returns the section number at the start of `text`, without a trailing period.
 fn number_at_start(text: &str) -> &str {
     let is_other = |letter: char| !letter.is_ascii_digit() && letter != '.';
     text[..text.find(is_other).unwrap_or(text.len())].trim_end_matches('.')

@@ -97,7 +97,7 @@ impl Link {
 }
 
 impl Block {
-    /// Returns all links in this block, including those in the feedback on choices.
+    /// Returns all links in this block, including those in each choice's feedback.
     #[must_use]
     pub fn links(&self) -> Vec<&Link> {
         match self {
@@ -112,7 +112,7 @@ impl Block {
         }
     }
 
-    /// Appends the UI elements that this block links to.
+    /// Appends to `targets` every UI element that this block links to.
     pub(crate) fn add_targets(&self, targets: &mut Vec<Target>) {
         match self {
             Self::Heading(line) | Self::Paragraph(line) => add_targets(line, targets),

@@ -1,4 +1,4 @@
-//! Builds the quiz questions for a reader who plays a server. The questions ask how the server
+//! Builds the quiz questions for a reader who acts as a server. The questions ask how the server
 //! handles one input, and the correct answers are taken from the simulation.
 
 use cluster::{Cluster, Envelope, Event, EventKind, NetworkEvent, Origin, ServerEvent};
@@ -11,7 +11,8 @@ use super::question::{
     Answer, Call, MAX_QUESTIONS, Question, Receivers, SeatResponse, Service, Topic,
 };
 
-/// A builder for the questions about one server, given its state before and after the input.
+/// A builder for the questions about one server. It compares the server's state before and after
+/// the input.
 pub(super) struct QuestionBuilder<'a> {
     pub(super) cluster: &'a Cluster,
     pub(super) input: &'a Call,
@@ -26,14 +27,14 @@ impl QuestionBuilder<'_> {
         questions.take(MAX_QUESTIONS).collect()
     }
 
-    /// Returns the server that the reader plays.
+    /// Returns the ID of the server that the reader is acting as.
     fn server_id(&self) -> ServerId {
         self.before.id()
     }
 
-    /// Returns the possible topics for this input and role, most important first. They do not
-    /// depend on the outcome, because the choice of questions would otherwise give away the
-    /// answers.
+    /// Returns the possible topics for this input and role, most important first. The topics do not
+    /// depend on how the server handles the input. If they did, the questions themselves would give
+    /// away the answers.
     fn topics(&self) -> Vec<Topic> {
         match self.input {
             Call::Envelope(envelope) => self.message_topics(envelope),
@@ -57,7 +58,7 @@ impl QuestionBuilder<'_> {
             MessageKind::AppendEntries | MessageKind::InstallSnapshot => {
                 vec![Some(Topic::Response), term, role, Some(Topic::Log), Some(Topic::Commit)]
             }
-            // Do not ask for the reply, because the leader answers a follower's read only after a
+            // Do not ask about the reply, because the leader answers a follower's read only after a
             // majority has confirmed its leadership.
             MessageKind::ReadIndex if is_leader && term.is_none() => {
                 vec![Some(Topic::Role), Some(Topic::Sends)]
@@ -108,7 +109,7 @@ impl QuestionBuilder<'_> {
         })
     }
 
-    /// Returns the distinct choices for a topic, or none if the answer is a number.
+    /// Returns the distinct choices for a topic, or an empty list if the answer is a number.
     fn choices(&self, topic: Topic) -> Vec<Answer> {
         let choices: Vec<Answer> = match topic {
             Topic::Response => [SeatResponse::Yes, SeatResponse::No, SeatResponse::Silence]
@@ -160,7 +161,7 @@ impl QuestionBuilder<'_> {
         vec![MessageKind::RequestVote, MessageKind::AppendEntries, input_specific]
     }
 
-    /// Returns the choices for how the server handles a client.
+    /// Returns the choices for how the server handles a client request.
     fn client_choices(&self) -> Vec<Service> {
         let others = || self.cluster.servers().without(self.server_id()).iter();
         let known = self.before.known_leader().filter(|leader| *leader != self.server_id());
@@ -218,7 +219,8 @@ impl QuestionBuilder<'_> {
         }
     }
 
-    /// Returns the payload of the entry appended for a client, including its session if it has one.
+    /// Returns the payload of the entry that the server appended for a client request. The payload
+    /// includes the client's session, if there is one.
     fn appended(&self) -> Option<Payload> {
         self.step_events().find_map(|step| match step.effect {
             Effect::Appended { payload, .. } => Some(payload),
@@ -226,7 +228,7 @@ impl QuestionBuilder<'_> {
         })
     }
 
-    /// Returns the events of the server's own step.
+    /// Returns the events that the server itself produced while handling the input.
     fn step_events(&self) -> impl Iterator<Item = &raft::StepEvent> {
         self.events.iter().filter_map(|event| match &event.kind {
             EventKind::Server(ServerEvent::Acted(server, step)) if *server == self.server_id() => {
@@ -273,7 +275,8 @@ impl QuestionBuilder<'_> {
         }
     }
 
-    /// Returns the kind of message that the server sent, preferring one of the offered kinds.
+    /// Returns the kind of message that the server sent. If it sent several kinds, prefers one that
+    /// is among the question's choices.
     fn message(&self) -> Option<MessageKind> {
         let sent = || self.sent().map(|envelope| envelope.message.kind());
         let is_offered = |kind: &MessageKind| self.message_kind_choices().contains(kind);

@@ -1,11 +1,11 @@
-//! Lets the reader play a server.
+//! A quiz in which the reader acts as a server.
 //!
-//! A seat is a server that the reader plays. When a message, a client request or an election
-//! timeout reaches it, the reader is asked what the server does.
+//! Such a server is called a *seat*. When it receives an input (a message, a client request or an
+//! election timeout), the reader is asked what the server should do.
 //!
-//! This module does not reimplement Raft to find the correct answers. It delivers the input in a
-//! copy of the cluster, and derives the answers from the resulting events and from the change in
-//! the server's state.
+//! This module does not reimplement Raft to find the correct answers. Instead, it clones the
+//! cluster and delivers the input in the clone. It then derives the answers from the resulting
+//! events and from the change in the server's state.
 
 mod builder;
 mod question;

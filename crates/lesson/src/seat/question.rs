@@ -1,5 +1,5 @@
-//! The quiz for a seat, which is a server that the reader plays: the inputs that the server can
-//! receive, the questions about them, and the possible answers.
+//! Types for the quiz in which the reader acts as a server: the inputs that the server can receive,
+//! the questions about those inputs, and the possible answers.
 
 use std::rc::Rc;
 
@@ -9,7 +9,7 @@ use raft::{Log, MessageKind, RoleKind, Rule, ServerId, Value};
 /// The maximum number of questions about one input.
 pub const MAX_QUESTIONS: usize = 4;
 
-/// An input to a server that the reader plays.
+/// An input to the server that the reader is acting as.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Call {
     /// A message arrives.
@@ -27,25 +27,25 @@ pub enum Call {
 pub enum Topic {
     /// The server's reply.
     Response,
-    /// The server's `currentTerm` afterwards.
+    /// The server's `currentTerm` after the input.
     Term,
-    /// The server's `votedFor` afterwards.
+    /// The server's `votedFor` after the input.
     Vote,
-    /// The server's role afterwards.
+    /// The server's role after the input.
     Role,
-    /// The server's log afterwards.
+    /// The server's log after the input.
     Log,
-    /// The server's `commitIndex` afterwards.
+    /// The server's `commitIndex` after the input.
     Commit,
-    /// The leader's `matchIndex` for this follower afterwards.
+    /// The leader's `matchIndex` for this follower after the input.
     Match(ServerId),
-    /// The leader's `nextIndex` for this follower afterwards.
+    /// The leader's `nextIndex` for this follower after the input.
     Next(ServerId),
-    /// The receivers of the messages that the server sends.
+    /// The recipients of the messages that the server sends.
     Sends,
     /// The kind of message that the server sends to its peers.
     Message,
-    /// The way the server handles the client.
+    /// The way the server handles the client's request.
     Client,
 }
 
@@ -60,7 +60,7 @@ pub enum SeatResponse {
     Silence,
 }
 
-/// The receivers of a server's messages.
+/// The recipients of a server's messages.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Receivers {
     /// No message is sent.
@@ -96,11 +96,11 @@ pub enum Answer {
     Role(RoleKind),
     /// A log.
     Log(Log),
-    /// The receivers of the server's messages.
+    /// The recipients of the server's messages.
     Sends(Receivers),
     /// The kind of message sent, if any.
     Message(Option<MessageKind>),
-    /// A way to handle a client.
+    /// A way to handle a client's request.
     Client(Service),
 }
 
@@ -111,11 +111,11 @@ pub struct Question {
     pub topic: Topic,
     /// The value before the input, if the question asks how a value changes.
     pub present: Option<Answer>,
-    /// The answers to choose from, or empty if the answer is a number to be typed.
+    /// The answers to choose from. The list is empty if the reader has to type a number.
     pub choices: Vec<Answer>,
     /// The correct answer, which is what Raft does.
     pub right: Answer,
-    /// The rule of the paper that determines the answer.
+    /// The rule from the paper that determines the answer.
     pub rule: Option<Rule>,
 }
 
@@ -134,8 +134,8 @@ impl Question {
         }
     }
 
-    /// Parses the output of [`Self::write_answer`]. Returns `None` if it is not valid for this
-    /// question.
+    /// Parses the output of [`Self::write_answer`]. Returns `None` if `text` is not a valid answer
+    /// to this question.
     #[must_use]
     pub fn read_answer(&self, text: &str) -> Option<Answer> {
         let number: u64 = text.parse().ok()?;

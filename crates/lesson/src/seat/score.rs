@@ -1,5 +1,5 @@
-//! The reader's quiz score. A seat is a server that the reader plays, and a turn is the set of
-//! questions about one input to that server.
+//! The reader's quiz score. In the quiz, the reader acts as a server, which is called a *seat*. A
+//! *turn* is the set of questions about one input to that server.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use raft::ServerId;
 
 use super::turn::Turn;
 
-/// The number of questions answered, and how many of them correctly.
+/// The number of questions answered, and the number answered correctly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Points {
     /// The number of correct answers.
@@ -16,11 +16,11 @@ pub struct Points {
     pub asked: usize,
 }
 
-/// The maximum number of scored turns that are remembered in order to avoid scoring one twice. The
-/// oldest are forgotten first.
+/// The maximum number of turns that a [`Score`] remembers. It remembers them so that no turn is
+/// scored twice, and forgets the oldest first.
 pub const MAX_COUNTED: usize = 1_000;
 
-/// The points of each seat. A turn counts only once, even if the reader rewinds and answers again.
+/// The points for each seat. A turn counts only once, even if the reader rewinds and answers again.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Score {
     points: BTreeMap<ServerId, Points>,
@@ -42,7 +42,7 @@ impl Score {
         Self::from_stored(points, counted)
     }
 
-    /// Returns the points of each seat.
+    /// Returns the points for each seat.
     #[must_use]
     pub fn points(&self) -> &BTreeMap<ServerId, Points> {
         &self.points
@@ -68,13 +68,13 @@ impl Score {
         points.right += grades.iter().filter(|&&is_correct| is_correct).count();
     }
 
-    /// Returns the points of one seat.
+    /// Returns the points for one seat.
     #[must_use]
     pub fn of(&self, server: ServerId) -> Points {
         self.points.get(&server).copied().unwrap_or_default()
     }
 
-    /// Returns the sum over all seats.
+    /// Returns the total points for all seats.
     #[must_use]
     pub fn total(&self) -> Points {
         self.points.values().fold(Points::default(), |sum, points| Points {

@@ -1,5 +1,5 @@
-//! [`Turn`]: one input to a seat, which is a server that the reader plays, together with the
-//! questions about how Raft handles that input.
+//! [`Turn`]: one input to a seat, together with the questions about how Raft handles that input. A
+//! *seat* is a server that the reader is acting as.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
@@ -51,7 +51,7 @@ pub fn may_reach(seats: ServerSet, cluster: &Cluster, command: &Command) -> bool
     }
 }
 
-/// Returns the receiving server and its input if the event delivers one.
+/// Returns the input that this event delivers, if any, and the server that receives it.
 fn delivered_input(event: &Event) -> Option<(ServerId, Call)> {
     Some(match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(envelope)) => {
@@ -69,9 +69,9 @@ fn delivered_input(event: &Event) -> Option<(ServerId, Call)> {
 }
 
 impl Turn {
-    /// Creates the turn for the input that this command delivers to one of the seats. If a
-    /// redirected client reaches several seats, only the first gets a turn. Returns `None` if no
-    /// running seat receives an input.
+    /// Creates the turn for the input that this command delivers to one of the seats. A client that
+    /// is redirected may reach several seats, in which case only the first seat gets a turn.
+    /// Returns `None` if no seat receives an input, or if that seat's server is not running.
     #[must_use]
     pub fn new(seats: ServerSet, before: &Rc<Cluster>, command: &Command) -> Option<Self> {
         if !may_reach(seats, before, command) {
@@ -112,7 +112,7 @@ impl Turn {
         &self.input
     }
 
-    /// Returns the incoming message, if the input is one.
+    /// Returns the incoming message, or `None` if the input is not a message.
     #[must_use]
     pub fn note(&self) -> Option<&Envelope> {
         match &self.input {
@@ -163,8 +163,9 @@ impl Turn {
         is_heartbeat && !self.events.iter().any(changes)
     }
 
-    /// Returns whether a leader starts confirming its leadership for a read. The paper does that
-    /// with heartbeats (§8), whereas the simulator has a separate `ReadIndex` message.
+    /// Returns whether the server is a leader that, in this turn, starts confirming its leadership
+    /// in order to serve a read. The paper does that with heartbeats (§8), whereas the simulator
+    /// has a separate `ReadIndex` message.
     #[must_use]
     pub fn confirms_read(&self) -> bool {
         self.sheet().is_some_and(Server::is_leader)
@@ -186,8 +187,8 @@ impl Turn {
     }
 
     /// Returns a hash that identifies this turn. It stays the same when the reader rewinds and
-    /// reaches the turn again. Another compiler version may hash differently, in which case a
-    /// stored turn is counted a second time.
+    /// reaches the turn again. A build from a different compiler version may produce a different
+    /// hash, in which case a turn that is already in the stored score can be counted again.
     pub(super) fn fingerprint(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         match &self.input {

@@ -1,8 +1,9 @@
-//! The state transitions ("actions") that Figure 2 of the paper allows, applied to server states
-//! that are only partly known. `states.rs` uses them to decide whether a trace line is possible.
+//! The state transitions ("actions") that Figure 2 of the paper allows. They operate on server
+//! states that are only partly known. `states.rs` uses the actions to decide whether a trace line
+//! is possible.
 //!
 //! Conditions that involve a majority are checked in `rules.rs` instead. `docs/trace-format.md`
-//! lists the behavior that the actions allow in addition to Figure 2.
+//! lists what the actions allow beyond Figure 2.
 
 use std::rc::Rc;
 
@@ -11,8 +12,8 @@ use crate::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState,
 };
 
-/// The number of entries kept at the end of a log that the checker infers from AppendEntries
-/// requests because the trace does not report it.
+/// The maximum number of entries kept in an inferred log. When the trace does not report a server's
+/// log, the checker infers it from `AppendEntries` requests and keeps only the newest entries.
 const TRACKED_ENTRIES: usize = 256;
 
 /// An inclusive range of possible values.
@@ -53,7 +54,7 @@ impl Interval {
     }
 }
 
-/// A state that a server may be in. `None` means unknown.
+/// A state that a server may be in. A field is `None` if its value is unknown.
 #[derive(Clone, Debug)]
 pub(crate) struct PossibleState {
     term: Interval,
@@ -122,7 +123,7 @@ impl PossibleState {
             && (self.log.is_none() || self.log == other.log)
     }
 
-    /// Returns whether this state is the leader of exactly this term.
+    /// Returns whether a server in this state is the leader and its term is known to be `term`.
     pub(crate) fn is_leader_of(&self, term: Option<u64>) -> bool {
         self.role == Leader && term.is_some_and(|term| self.term == Interval(term, term))
     }
@@ -143,8 +144,8 @@ impl PossibleState {
     }
 
     /// Returns whether a server in this state can send the message, and narrows the state to what
-    /// the message implies. Unless the trace is complete, a send may be logged late, after the
-    /// server has moved to another term.
+    /// the message implies. Unless the trace is complete (reports every step), an outgoing message
+    /// may be logged late, after the server has moved to a newer term.
     pub(crate) fn can_send(&mut self, message: &ObservedMessage, is_complete: bool) -> bool {
         let Some(term) = message.term else { return true };
         if self.term.1 > term && !is_complete {
@@ -178,7 +179,7 @@ impl PossibleState {
         Self { role, ..self.clone() }
     }
 
-    /// All servers: convert to follower on seeing a newer term (§5.1).
+    /// Adopts a newer term and converts to follower, as all servers must (§5.1).
     fn adopts_term(&self, term: u64) -> Option<Self> {
         let newer = Interval(term, term);
         (self.term.0 < term).then(|| Self {
@@ -188,19 +189,19 @@ impl PossibleState {
         })
     }
 
-    /// Candidates: increment the term and vote for self (§5.2).
+    /// Starts an election: the server increments its term and votes for itself (§5.2).
     fn campaigns(&self, name: &str) -> Option<Self> {
         let (term, vote) = (self.term.plus_one(), Some(Some(name.into())));
         (self.role != Leader).then(|| Self { term, vote, ..self.becomes(Candidate) })
     }
 
-    /// Candidates: become leader after winning the vote (§5.2).
+    /// Makes a candidate the leader, as if it had won the election (§5.2).
     fn wins(&self) -> Option<Self> {
         (self.role == Candidate).then(|| self.becomes(Leader))
     }
 
-    /// Leaders: append the reported entries, which must be of the current term, and possibly
-    /// advance the commit index (§5.3).
+    /// Appends the reported entries to a leader's log, provided that they are from its current
+    /// term, and allows its commit index to advance (§5.3).
     fn advance_as_leader(&mut self, reported: &ObservedState) {
         let extends = |(known, reported): (&Rc<ObservedLog>, &Rc<ObservedLog>)| {
             let mut new = reported.entries_from(known.last_index() + 1);
@@ -214,8 +215,8 @@ impl PossibleState {
         self.commit = self.commit.or_more();
     }
 
-    /// Handles a request of the current term by granting the vote or appending the entries (§5.2 to
-    /// §5.4). Returns `None` if the server is not allowed to do so.
+    /// Handles a request from the current term by granting the vote or appending the entries (§5.2
+    /// to §5.4). Returns `None` if the server is not allowed to do so.
     fn handles_request(&self, message: &ObservedMessage) -> Option<Self> {
         let mut next = self.becomes(Follower);
         if self.role == Leader || !next.term.narrow_to(message.term) {
@@ -299,9 +300,9 @@ impl Stepper<'_> {
     }
 
     /// Adds the states reachable through steps that the trace may have omitted since the server's
-    /// previous line. Any step of Figure 2 is possible, with one exception: `keeps_log` means that
-    /// the trace reports every `AppendEntries`, so the log cannot have changed unnoticed before a
-    /// message or a timeout.
+    /// previous line. Any step in Figure 2 is possible, with one exception. If `keeps_log` is true,
+    /// the trace reports every `AppendEntries`. In that case, when the current line is a message or
+    /// a timeout, we assume that no omitted step has changed the log.
     pub(crate) fn take_unreported_steps(
         &mut self,
         received: Option<&ObservedMessage>,
@@ -329,7 +330,8 @@ impl Stepper<'_> {
         self.take_internal_steps();
     }
 
-    /// Adds the steps that need no message. Stepping down is always possible (CheckQuorum).
+    /// Adds the states that a server can reach without receiving a message. A leader can always
+    /// step down, because the implementation may use CheckQuorum.
     fn take_internal_steps(&mut self) {
         self.add_optional_step(&|state| Some(state.becomes(Follower)));
         self.add_optional_step(&PossibleState::wins);

@@ -1,5 +1,5 @@
 //! The data that each rule needs from a trace line (a "step"). If no step in the trace has that
-//! data, the rule is reported as unchecked, never as passed.
+//! data, the rule is reported as unchecked rather than as passed.
 
 use super::knowledge::{ObservedStep, newly_committed};
 use crate::model::observation::{ObservedEvent, ObservedRpc};

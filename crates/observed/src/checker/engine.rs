@@ -21,7 +21,7 @@ use crate::model::observation::{Observation, ObservedEvent, ObservedState};
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceMistake, TraceReason};
 
-/// A step that violates a rule of Raft.
+/// A violation of one of Raft's rules by a step in the trace.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct TraceBreach {
     /// The line number, starting at 1, or 0 if the step did not come from a file.
@@ -60,7 +60,7 @@ fn deserialize_rule<'de, D: Deserializer<'de>>(
     RULES.iter().find(|rule| rule.name == name).ok_or_else(|| Error::custom("no such rule"))
 }
 
-/// The totals of a check, and the limits that it reached.
+/// The totals from checking a trace, and any limits that the checker hit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct TraceSummary {
     /// The number of lines that report an event.
@@ -71,7 +71,8 @@ pub struct TraceSummary {
     pub has_clocks: bool,
     /// The largest number of possible states that the checker had to track for one server.
     pub most_states: usize,
-    /// The first line after which a server had more than [`MAX_STATES`] possible states.
+    /// The number of the first line that left a server with more than [`MAX_STATES`] possible
+    /// states.
     pub out_of_bound: Option<usize>,
     /// The enabled options.
     pub options: TraceOptions,
@@ -80,8 +81,8 @@ pub struct TraceSummary {
 }
 
 impl TraceSummary {
-    /// Adds line `number` and its violations to the totals. `run` is the summary of the run that
-    /// the line belongs to.
+    /// Adds a line and its violations to the totals. `number` is the line number, and `run` is the
+    /// summary of the run that the line belongs to.
     pub(super) fn add_line(&mut self, run: Self, violations: usize, number: usize) {
         self.lines += 1;
         self.breaches += violations;
@@ -92,7 +93,8 @@ impl TraceSummary {
         }
     }
 
-    /// Returns a sentence about the part of the trace that was not checked, if any.
+    /// Returns a warning that says what the checker could not check, or `None` if no warning is
+    /// needed.
     #[must_use]
     pub fn caveat(&self, texts: &Texts) -> Option<String> {
         if self.has_clocks {
@@ -110,10 +112,11 @@ pub struct TraceChecker {
     cluster: ClusterKnowledge,
     summary: TraceSummary,
     stalls: Stalls,
-    /// The violations already reported, by rule, server and term. Used only for the rules that
-    /// would otherwise report the same violation again for every message.
+    /// The violations already reported, identified by rule, server and term. This is used only for
+    /// the rules that would otherwise report the same violation again for every message.
     reported: BTreeSet<(&'static str, String, Option<u64>)>,
-    /// One bit for each of [`RULES`], set if some step had the data to check it.
+    /// A bitmask with one bit per rule in [`RULES`]. A rule's bit is 1 if some step had the data
+    /// needed to check that rule.
     pub(super) checked: u64,
 }
 
@@ -125,7 +128,7 @@ impl TraceChecker {
         (cluster.is_complete, cluster.reports_votes, cluster.reports_acks) = (true, true, true);
     }
 
-    /// Enables exactly these options from now on.
+    /// Enables these options and disables all others, starting with the next line.
     pub fn allow(&mut self, options: TraceOptions) {
         (self.cluster.options, self.summary.options) = (options, options);
     }
@@ -140,7 +143,7 @@ impl TraceChecker {
         &self.cluster.names
     }
 
-    /// Applies the settings of the whole trace.
+    /// Applies the settings that hold for the whole trace.
     pub(super) fn configure(&mut self, options: TraceOptions, is_complete: bool, is_merged: bool) {
         self.allow(options);
         self.cluster.is_merged = is_merged;
@@ -177,7 +180,7 @@ impl TraceChecker {
         if self.cluster.names.len() > MAX_NAMES { Err(too_many()) } else { Ok(found) }
     }
 
-    /// Applies the line's metadata, which controls how it is checked.
+    /// Applies the metadata that controls how the line is checked.
     fn prepare_for(&mut self, content: &LineContent, position: Position) {
         let metadata = &content.metadata;
         if let Some(first) = content.observations.first().filter(|_| metadata.rolls_back) {
@@ -189,7 +192,8 @@ impl TraceChecker {
             time: content.time.as_ref().and_then(|time| time.parse().ok()),
             applied: metadata.applied,
             used_options: metadata.used_options.clone(),
-            // `raft.tla` specifies only basic Raft, so ignore its errors if any extension is on.
+            // `raft.tla` specifies only basic Raft, so ignore violations of that specification if
+            // any Raft extension is enabled.
             tla_error: metadata
                 .tla_error
                 .clone()
