@@ -5,8 +5,9 @@ use std::str::FromStr;
 
 /// The current question and the score so far.
 ///
-/// The browser stores it as text, such as `17 9 12`, followed by `true` or `false` if the current
-/// question has been answered.
+/// The browser stores this as text. For example, `17 9 12` means that the learner is on question 17
+/// and has answered 9 of 12 correctly. Once the current question has been answered, the text also
+/// ends with the verdict, `true` or `false`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ExamScore {
     /// The number of the current question, starting at 0.

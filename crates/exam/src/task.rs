@@ -9,14 +9,14 @@ use crate::scenario::leaders::Reigns;
 use crate::scenario::replication::Copies;
 use crate::scenario::simulation::{Election, LAST_PART, Simulation};
 
-/// The kind of an exam question.
+/// The kind of question that is asked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExamQuestion {
     /// Can these logs occur?
     CanArise,
-    /// Which servers can win the next election if no log changes first?
+    /// Which servers can win the next election, assuming that the logs stay as they are?
     CanWin,
-    /// Up to which index can no future leader overwrite the log?
+    /// Up to which index are the entries safe from being overwritten by a future leader?
     IsSafe,
     /// Has the client been told that its command succeeded?
     IsAnswered(Copies),
@@ -40,11 +40,12 @@ pub enum Why {
     Arose(Vec<Election>),
     /// The logs cannot occur.
     Forbidden(Forbidden),
-    /// For each server, the result of the election if it campaigns next.
+    /// For each server, the election result that it would get if it became the next candidate.
     Elections(Vec<Election>),
-    /// The servers that can win, and one of them that lacks [`Task::first_unsafe_entry`], if any.
+    /// The servers that can win the next election. The second field names one of them that lacks
+    /// [`Task::first_unsafe_entry`], if there is such a server.
     Winners(ServerSet, Option<ServerId>),
-    /// The number of servers that the leader knows to have the entry, including itself.
+    /// The number of copies of the entry that the leader knows about, including its own.
     Known(usize),
 }
 
@@ -53,10 +54,10 @@ pub enum Why {
 pub struct Task {
     /// The question asked.
     pub question: ExamQuestion,
-    /// The figure of the paper that shows these logs, if any. Naming the figure gives away that the
-    /// logs can occur, so show it only with the answer.
+    /// The number of the figure in the paper that shows these logs, if any. Show it only with the
+    /// answer, because it gives away that the logs can occur.
     pub figure: Option<&'static str>,
-    /// The current term of all servers.
+    /// The current term, which is the same on all servers.
     pub term: Term,
     /// The terms of the entries in each server's log.
     pub logs: Vec<Vec<Term>>,
@@ -85,8 +86,8 @@ impl Task {
         }
     }
 
-    /// Returns whether the learner may select several choices. Even then, at least one choice is
-    /// correct.
+    /// Returns whether the learner may select several choices. Such a question always has at least
+    /// one correct choice.
     #[must_use]
     pub fn takes_several(&self) -> bool {
         matches!(self.answer, ExamAnswer::Servers(_))
@@ -103,25 +104,25 @@ impl Task {
         choices.filter(|(_, choice)| is_correct(*choice)).map(|(nth, _)| nth).collect()
     }
 
-    /// Finds the first index that is not safe in an [`ExamQuestion::IsSafe`] question. Returns the
-    /// most replicated entry at that index and the servers that have it, or `None` if every entry
-    /// is safe.
+    /// Returns the first unsafe entry in an [`ExamQuestion::IsSafe`] question, together with the
+    /// servers that have it. If the logs have different entries at the first unsafe index, this
+    /// picks the one with the most copies. Returns `None` if every entry is safe.
     #[must_use]
     pub fn first_unsafe_entry(&self) -> Option<(EntryId, ServerSet)> {
         let ExamAnswer::UpTo(safe) = self.answer else { return None };
         most_replicated(&self.logs, safe + 1)
     }
 
-    /// Splits the script into the history and the last part, which is replayed for the learner. If
-    /// the question is about a client request, the last part starts at that request. Otherwise it
-    /// starts at the last term in which a log changed.
+    /// Splits the script in two: the earlier history, and the last part, which is replayed for the
+    /// learner. If the question is about a client request, the last part starts at that request.
+    /// Otherwise it starts with the election for the last term in which a log changed.
     #[must_use]
     pub fn split_script(&self) -> Option<(&str, &str)> {
         self.script.as_ref()?.split_once(LAST_PART)
     }
 
-    /// Builds a question about the logs that `reigns` produce. Returns `None` if one of the leaders
-    /// cannot be elected or the logs are not `suitable`.
+    /// Builds a question about the logs that result from `reigns`. Returns `None` if one of the
+    /// leaders cannot be elected or if `suitable` rejects the logs.
     pub(super) fn about(
         question: ExamQuestion,
         servers: usize,
@@ -174,8 +175,8 @@ impl Task {
         Self { question, figure: None, term, logs, answer, why, script }
     }
 
-    /// Builds a question that asks whether these logs can occur with all servers in `term`. Returns
-    /// `None` unless they provably cannot.
+    /// Builds a question that asks whether these logs can occur when all servers are in `term`.
+    /// Returns `None` unless we can prove that the logs are impossible.
     pub(super) fn impossible(term: Term, logs: Vec<Vec<Term>>) -> Option<Self> {
         let why = Why::Forbidden(reason_against(term, &logs)?);
         let (question, answer) = (ExamQuestion::CanArise, ExamAnswer::Is(false));

@@ -1,6 +1,6 @@
 //! The topics that an exam can cover.
 
-/// The topic of a question. There is one for each kind of question.
+/// The topic of a question. Each kind of question has its own topic.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Topic {
     /// Which servers can win an election.
@@ -17,7 +17,7 @@ impl Topic {
     /// All topics.
     pub const ALL: &[Self] = &[Self::Elections, Self::Logs, Self::Safety, Self::Clients];
 
-    /// Returns the topic's name in a link.
+    /// Returns the name that identifies the topic in URLs.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -5,7 +5,8 @@ use std::fmt;
 use raft::Micros;
 use script::Span;
 
-/// A duration in microseconds that is displayed in milliseconds without rounding, such as `2.5`.
+/// A duration that is stored in microseconds but displayed in milliseconds, without rounding. For
+/// example, `Millis(2500)` is displayed as `2.5`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Millis(pub Micros);
 
@@ -26,14 +27,15 @@ pub struct Interval {
 }
 
 impl Interval {
-    /// Returns the range between two whole numbers of milliseconds.
+    /// Creates a range from its minimum and maximum in milliseconds.
     #[must_use]
     pub const fn ms(min: u64, max: u64) -> Self {
         Self { min_us: min * 1_000, max_us: max * 1_000 }
     }
 
-    /// Parses a range such as `150ms..300ms` or `150-300`, or a single duration for both ends. The
-    /// units are `us`, `ms` and `s`, and a number without a unit is in milliseconds.
+    /// Parses a range such as `150ms..300ms` or `150-300`. A single duration is also accepted, and
+    /// becomes both the minimum and the maximum. The units are `us`, `ms` and `s`, and a number
+    /// without a unit is in milliseconds.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let ends = ["..", "-", "–"].into_iter().find_map(|separator| text.split_once(separator));
@@ -41,8 +43,8 @@ impl Interval {
         Some(Self { min_us: parse_duration(min)?, max_us: parse_duration(max)? })
     }
 
-    /// Returns both ends in milliseconds with `separator` between them, or one number if they are
-    /// equal.
+    /// Formats the minimum and the maximum in milliseconds, with `separator` between them. If they
+    /// are equal, the result is a single number.
     #[must_use]
     pub fn in_ms(self, separator: &str) -> String {
         if self.min_us == self.max_us {
@@ -62,7 +64,7 @@ impl fmt::Display for Interval {
     }
 }
 
-/// Parses a decimal number with an optional unit. Fails if it is not a whole number of
+/// Parses a decimal number with an optional unit. Fails if the duration is not a whole number of
 /// microseconds.
 fn parse_duration(text: &str) -> Option<Micros> {
     let text = text.trim();

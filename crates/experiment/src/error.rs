@@ -38,7 +38,7 @@ impl Parameter {
         Self::Seed,
     ];
 
-    /// Returns the parameter's name in a link.
+    /// Returns the name that identifies the parameter in URLs.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -56,8 +56,9 @@ impl Parameter {
     #[must_use]
     pub fn limits(self) -> RangeInclusive<u64> {
         match self {
-            // The lower limit keeps the heartbeat interval, which is half the timeout, valid. The
-            // upper limit lets a whole trial fit in a single `run` command of a script.
+            // The heartbeat interval is half the timeout, so the lower limit is twice the shortest
+            // valid interval. The upper limit lets a whole trial fit in a single `run` command in a
+            // script.
             Self::Timeout => 2 * MIN_PERIOD_US..=30_000_000,
             Self::Latency | Self::Disk => 0..=MAX_LATENCY_US,
             // A smaller cluster has no majority once its leader has crashed.

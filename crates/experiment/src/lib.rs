@@ -1,9 +1,9 @@
-//! The election experiment of the Raft paper (§9.3, Figure 16): crash the leader many times and
-//! measure how long the cluster is without one.
+//! The election experiment from the Raft paper (§9.3, Figure 16): crash the leader many times and
+//! measure how long the cluster goes without a leader.
 //!
 //! Every trial is an ordinary run of a [`cluster::Cluster`], so it can be replayed as a
-//! [script](Setup::script) or [in the visualizer](Setup::replay). A trial depends only on the
-//! [`Setup`] and its number, so trials can run in any order and on any number of threads.
+//! [script](Setup::script) or [in the visualizer](Setup::replay). The result depends only on the
+//! [`Setup`] and the trial number, so trials can run in any order and on any number of threads.
 //!
 //! ```
 //! use experiment::{Results, Setup};

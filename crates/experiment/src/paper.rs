@@ -1,8 +1,8 @@
-//! The published measurements behind Figure 16 of the Raft paper. They are only displayed for
-//! comparison, and the experiment's results are not computed from them.
+//! The published measurements behind Figure 16 of the Raft paper. We display them for comparison
+//! only. They are not used to compute our own results.
 //!
-//! The values are computed from Diego Ongaro's measurements, as published in the repository
-//! `heidihoward/ocaml-raft-data` under the MIT license.
+//! The statistics in this file are computed from Diego Ongaro's measurements, as published in the
+//! repository `heidihoward/ocaml-raft-data` under the MIT license.
 
 use crate::duration::Interval;
 use crate::error::Parameter;
@@ -25,7 +25,7 @@ const fn row(timeout: Interval, median_ms: u64, p95_ms: u64, max_ms: u64) -> Pub
     Published { timeout, median_ms, p95_ms, max_ms }
 }
 
-/// The ten curves of Figure 16.
+/// The statistics for the ten curves in Figure 16.
 pub const PUBLISHED: [Published; 10] = [
     row(Interval::ms(150, 150), 40_882, 104_974, 528_012),
     row(Interval::ms(150, 151), 1_198, 3_901, 8_232),
@@ -39,14 +39,16 @@ pub const PUBLISHED: [Published; 10] = [
     row(Interval::ms(12, 24), 30, 66, 152),
 ];
 
-/// The curves of the figure's upper graph, which varies the amount of randomness.
+/// The curves in the figure's upper graph, which varies the amount of randomness in the election
+/// timeout.
 pub const VARYING_RANDOMNESS: &[Published] = PUBLISHED.split_at(6).0;
 
-/// The curves of the figure's lower graph, which scales the timeout.
+/// The curves in the figure's lower graph, which scales the whole timeout range up and down.
 pub const VARYING_TIMEOUT: &[Published] = PUBLISHED.split_at(5).1;
 
 impl Published {
-    /// Returns the paper's measurements if `setup` reproduces one of its curves.
+    /// Returns the paper's measurements for `setup`, or `None` if no curve in Figure 16 has those
+    /// settings. The seed and the number of trials are ignored.
     #[must_use]
     pub fn of(setup: &Setup) -> Option<Self> {
         let mut differences = setup.differences(Setup::FIGURE_16);

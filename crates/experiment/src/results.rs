@@ -12,8 +12,8 @@ pub const CSV_HEADER: &str = "trial,downtime_ms,finished,terms,split_votes,crash
     timeout_min_ms,timeout_max_ms,latency_min_ms,latency_max_ms,disk_min_ms,disk_max_ms,\
     servers,logs,seed\n";
 
-/// A set of trials, ordered by downtime. A trial that hit the time limit is called unfinished. It
-/// ranks above every finished trial, so it still counts toward the percentiles.
+/// A set of trials, ordered by downtime. A trial is *unfinished* if it hit the time limit.
+/// Unfinished trials sort after all finished ones, so they still count toward the percentiles.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Results {
     trials: Vec<Trial>,
@@ -38,8 +38,8 @@ impl Results {
         self.trials.len() - self.finished().len()
     }
 
-    /// Returns the trial at this percentile by the nearest-rank method, or `None` if there are no
-    /// trials. The 50th is the median and the 100th is the worst.
+    /// Returns the trial at this percentile, or `None` if there are no trials. This uses the
+    /// nearest-rank method: the 50th percentile is the median, and the 100th is the worst trial.
     #[must_use]
     pub fn percentile(&self, percent: usize) -> Option<&Trial> {
         self.trials.get((self.trials.len() * percent).div_ceil(100).saturating_sub(1))

@@ -18,13 +18,13 @@ const LIMIT_IN_TIMEOUTS: u64 = 100;
 pub enum Logs {
     /// All logs are the same, so any follower can win.
     Equal,
-    /// Every log has a different length, so the election restriction (§5.4.1) rules out the
-    /// followers with the shortest ones.
+    /// Each follower's log has a different length, so the election restriction (§5.4.1) keeps the
+    /// followers with the shortest logs from winning.
     Unequal,
 }
 
 impl Logs {
-    /// Returns the name in links and on the command line.
+    /// Returns the name that identifies this option in URLs and on the command line.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -36,8 +36,8 @@ impl Logs {
 
 /// The settings of an experiment.
 ///
-/// The text form is a query string, such as `timeout=150-155&servers=7`. It lists the timeout and
-/// every other parameter that differs from [`Setup::FIGURE_16`].
+/// The text form is a query string, such as `timeout=150-155&servers=7`. It always includes the
+/// timeout. The other parameters appear only if they differ from [`Setup::FIGURE_16`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Setup {
     /// The election timeout.
@@ -66,9 +66,9 @@ impl Default for Setup {
 }
 
 impl Setup {
-    /// The setup of the paper's Figure 16. The paper gives only the sum of the network and disk
-    /// latencies, so the two values here were fitted to the paper's median downtimes. See
-    /// `docs/experiment.md`.
+    /// The setup for Figure 16 in the paper. The paper does not give the network and disk latencies
+    /// separately, only their combined time, so we fitted the two values to its median downtimes.
+    /// See `docs/experiment.md`.
     pub const FIGURE_16: Self = Self {
         timeout: Interval::ms(150, 300),
         latency: Interval { min_us: 500, max_us: 500 },
@@ -137,7 +137,7 @@ impl Setup {
         })
     }
 
-    /// Returns the parameters other than the timeout that differ from those of `other`.
+    /// Returns the parameters whose values differ between `self` and `other`, ignoring the timeout.
     pub fn differences(self, other: Self) -> impl Iterator<Item = Parameter> {
         let differs = move |it: &Parameter| self.get(*it) != other.get(*it);
         Parameter::ALL.into_iter().filter(|it| *it != Parameter::Timeout).filter(differs)
@@ -149,14 +149,14 @@ impl Setup {
         LIMIT_IN_TIMEOUTS * self.timeout.max_us
     }
 
-    /// Returns the settings of one trial's cluster.
+    /// Returns the cluster settings for one trial.
     pub(crate) fn settings(&self, seed: u64) -> Settings {
         let raft = Config {
             election_timeout_min_us: self.timeout.min_us,
             election_timeout_max_us: self.timeout.max_us,
             heartbeat_us: self.timeout.min_us / 2,
-            // The network loses no messages, so a shorter interval would only resend more requests
-            // to the crashed leader.
+            // The network loses no messages, so retrying sooner would only send more requests to
+            // the crashed leader.
             retry_us: self.timeout.max_us,
             leader_stickiness: false,
             ..Config::default()

@@ -25,12 +25,13 @@ pub struct Trial {
     pub downtime_us: Option<Micros>,
     /// The number of terms that began after the crash.
     pub terms: u32,
-    /// The number of those terms that ended in a split vote: several candidates competed, at least
-    /// one of them had a log that could win, and none won.
+    /// The number of terms after the crash that ended in a split vote. A vote counts as split if
+    /// several candidates competed and none won, even though at least one had a log that was
+    /// up-to-date enough to win.
     pub split_votes: u32,
 }
 
-/// A trial as a recorded run.
+/// A recording of a trial, for replay in the visualizer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Replay {
     /// The run, up to the end of the trial.
@@ -96,7 +97,7 @@ struct Simulation {
     cluster: Cluster,
     actions: Vec<Act>,
     moments: u64,
-    /// The events of the last command.
+    /// The events caused by the most recent command.
     events: Vec<Event>,
 }
 
@@ -136,8 +137,8 @@ impl Simulation {
         self.actions.push(action);
     }
 
-    /// Gives S1 and S2 the longest log, and each subsequent server one entry fewer than the
-    /// previous one.
+    /// Boots the servers with logs of different lengths. S1 and S2 get the longest log, S3 gets one
+    /// entry fewer, S4 two fewer, and so on.
     fn boot_unequal_logs(&mut self, leader: ServerId) {
         let values = ["a", "b", "c", "d", "e", "f", "g", "h"].map(Value::new);
         let entry = |value| Entry { term: 1, payload: Payload::Value(value) };
@@ -169,8 +170,8 @@ impl Simulation {
         }
     }
 
-    /// Steps the cluster until every running server follows the same leader. Returns that time, or
-    /// `None` if it is later than `limit`.
+    /// Steps the cluster until every running server follows the same leader. Returns the time at
+    /// which that happens, or `None` if it does not happen by `limit`.
     fn await_leader(
         &mut self,
         limit: Micros,
@@ -214,13 +215,13 @@ fn follows_one_leader(cluster: &Cluster) -> bool {
     })
 }
 
-/// The candidates and winners of the terms after the crash.
+/// The elections that took place after the crash.
 struct Elections {
     /// The term of the crashed leader.
     old_term: Term,
     /// The running servers whose logs are at least as up-to-date as those of a majority.
     eligible: ServerSet,
-    /// For each later term, its candidates and whether one of them won.
+    /// For each term after `old_term`, the candidates and whether one of them won.
     terms: Vec<(ServerSet, bool)>,
 }
 

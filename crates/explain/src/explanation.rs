@@ -13,12 +13,12 @@ pub struct Explanation {
     pub rule: Option<Rule>,
     /// The server that the explanation is about.
     pub server: Option<ServerId>,
-    /// The text, which describes the event and its reason.
+    /// The text that says what happened and why.
     pub text: String,
     /// Whether the event is significant enough to keep in the event list. Votes, role changes, log
     /// changes, commits and faults are notable. Heartbeats and their replies are not.
     pub is_notable: bool,
-    /// The disabled rules that would have prevented the event.
+    /// The disabled rules that would have prevented the event if they had been enabled.
     pub violated_rules: BrokenRules,
 }
 
@@ -59,8 +59,8 @@ impl Explanation {
     }
 }
 
-/// Returns the length of the text up to and including its first colon or period. Quoted client
-/// values are skipped, since they can contain either.
+/// Returns the length of the text up to and including its first colon or period. We skip quoted
+/// client values, since they can contain colons and periods of their own.
 fn headline_len(text: &str) -> usize {
     let mut is_quoted = false;
     for (at, char) in text.char_indices() {

@@ -7,7 +7,7 @@ use raft::{
 };
 use text::{Arg, Texts, key};
 
-/// The maximum length of a list of entry values in a sentence, in characters.
+/// The maximum number of characters that a list of entry values can take up in a sentence.
 pub(super) const MAX_VALUE_CHARS: usize = 40;
 
 /// Joins items into a list, such as `S1, S2 and S3`.
@@ -44,8 +44,8 @@ pub(super) fn entry_values<'a>(
     payloads(entries.into_iter().map(|(_, payload)| payload), MAX_VALUE_CHARS)
 }
 
-/// Lists as many payloads as fit in `max_chars`, followed by the number of omitted ones, such as `a
-/// b c +5`. The first payload is always listed.
+/// Lists as many payloads as fit in `max_chars`, and then says how many were left out. The result
+/// looks like `a b c +5`. The first payload is always listed.
 pub(super) fn payloads<'a>(
     payloads: impl IntoIterator<Item = &'a Payload>,
     max_chars: usize,
@@ -106,7 +106,7 @@ pub fn decimal(texts: &Texts, whole: u64, decimals: &str) -> String {
     texts.with(key!("number-decimal"), &[("whole", whole.into()), ("decimals", decimals.into())])
 }
 
-/// Formats a time in seconds with three decimals, enough to distinguish events.
+/// Formats a time in seconds with three decimal places, which is enough to tell events apart.
 #[must_use]
 pub fn seconds(texts: &Texts, at: Micros) -> String {
     decimal(texts, at / 1_000_000, &format!("{:03}", at / 1_000 % 1_000))
@@ -124,18 +124,19 @@ pub fn in_seconds(texts: &Texts, seconds: String) -> String {
     texts.with(key!("number-seconds"), &[("seconds", seconds.into())])
 }
 
-/// Formats an entry's index and term as `2 (term 1)`, to follow the word "index".
+/// Formats an entry's index and term, such as `2 (term 1)`. The result is meant to follow the word
+/// "index" in a sentence.
 pub(super) fn index_and_term(texts: &Texts, id: EntryId) -> Arg {
     texts.with(key!("why-entry"), &[("index", id.index.into()), ("term", id.term.into())]).into()
 }
 
-/// Returns the server as a text argument, or `nobody`.
+/// Returns the server's name as a text argument, or `nobody` if `server` is `None`.
 pub(super) fn server_or_nobody(server: Option<ServerId>) -> Arg {
     server.map_or_else(|| "nobody".into(), Arg::from)
 }
 
-/// Returns the word that identifies this kind of message in the Fluent catalogs, where it selects a
-/// variant of a text.
+/// Returns the keyword for this kind of message. The Fluent catalogs use it to choose between the
+/// variants of a text.
 pub(super) fn kind(message: &Message) -> &'static str {
     match message {
         Message::RequestVote(_) => "request-vote",

@@ -9,7 +9,7 @@ use super::random::{Generator, random, topic_of};
 use crate::task::{ExamAnswer, ExamQuestion, Task};
 use crate::topic::Topic;
 
-/// The maximum number of question numbers that one selection scans. It usually needs under a
+/// The maximum number of questions that one scan looks at. A scan usually ends after fewer than a
 /// hundred.
 const MAX_SCAN: usize = 100_000;
 
@@ -29,15 +29,15 @@ fn class_of(task: &Task) -> Option<usize> {
         (ExamQuestion::IsAnswered(copies), _) if copies.led_again => None,
         (_, ExamAnswer::Is(yes)) => Some(usize::from(yes)),
         (_, ExamAnswer::UpTo(index)) => Some(index.checked_sub(1)?.min(2) as usize),
-        // The class depends on the number of possible winners, starting at two. Questions in which
-        // every server can win are skipped, because that answer is too easy to guess.
+        // Two possible winners are class 0, three are class 1, and so on. We skip questions in
+        // which every server can win, because that answer is too easy to guess.
         (_, ExamAnswer::Servers(winners)) if winners.len() == task.logs.len() => None,
         (_, ExamAnswer::Servers(winners)) => winners.len().checked_sub(2),
     }
 }
 
-/// Returns the first question, starting at number `from`, that has this topic and answer class and
-/// is not in `taken`.
+/// Scans upward from question number `from`, and returns the first question that has the given
+/// topic and answer class and is not in `taken`.
 fn find(from: u64, (topic, class): (Topic, usize), taken: &[(u64, Task)]) -> Option<(u64, Task)> {
     let is_new = |task: &Task| {
         taken.iter().all(|(_, other)| (other.question, &other.logs) != (task.question, &task.logs))
@@ -47,24 +47,25 @@ fn find(from: u64, (topic, class): (Topic, usize), taken: &[(u64, Task)]) -> Opt
     tasks.find(|(_, task)| class_of(task) == Some(class) && is_new(task))
 }
 
-/// Returns the number of the question to practice after question `number`: the next curated
-/// question, or else a later generated one. Over a sequence of calls, topics and answers are
-/// balanced.
+/// Returns the number of the practice question that follows question `number`. The curated
+/// questions come first, in order. After them we skip ahead through the generated questions, so
+/// that topics and answers are balanced over many calls.
 #[must_use]
 pub fn next_number(number: u64) -> u64 {
     let next = number.wrapping_add(1);
     if next < CHOSEN {
         return next;
     }
-    // Invert the seed, so that this draw is independent of the question with the same number.
+    // Question `number` was itself generated from the seed `number`. Flip the bits, so that we get
+    // unrelated random choices here.
     let mut generator = Generator::new(!number);
     let topic = Topic::ALL[generator.below(Topic::ALL.len())];
     let class = generator.below(classes(topic));
     find(next, (topic, class), &[]).map_or(next, |(number, _)| number)
 }
 
-/// Returns `count` different questions with their numbers, spread evenly over the topics and over
-/// the answer classes of each topic.
+/// Returns `count` different questions, each with its number. They are spread evenly over the
+/// topics and over the answer classes of each topic.
 pub(crate) fn select(topics: &[Topic], count: usize, seed: u64) -> Vec<(u64, Task)> {
     let mut generator = Generator::new(seed);
     let mut topic_deck = Vec::new();
@@ -82,7 +83,8 @@ pub(crate) fn select(topics: &[Topic], count: usize, seed: u64) -> Vec<(u64, Tas
     selected
 }
 
-/// Removes a random number from the deck, after refilling an empty deck with `0..size`.
+/// Removes a random number from the deck and returns it. An empty deck is first refilled with
+/// `0..size`.
 fn deal(deck: &mut Vec<usize>, size: usize, generator: &mut Generator) -> usize {
     if deck.is_empty() {
         deck.extend(0..size);

@@ -1,13 +1,16 @@
-//! The curated questions: those from the paper's figures, and typical exam questions.
+//! The curated questions. Some come from the figures in the Raft paper, and the others are typical
+//! exam questions.
 //!
-//! This file lists only scenarios and impossible logs. The answers are always computed.
+//! This file defines only the scenarios and the impossible logs. It contains no answers, because
+//! those are always computed.
 
 use raft::Term;
 
 use crate::scenario::replication::Copies;
 use crate::task::{ExamQuestion, Task};
 
-/// Figure 7 of the paper: S1 is the leader for term 8, and S2 to S7 are followers (a) to (f).
+/// Figure 7 of the paper: S1 has the log of the leader for term 8, and S2 to S7 have the logs of
+/// followers (a) to (f).
 const FIGURE_7: &str = "S7+3 *:3 | S7+3 | S7+5 | S6+4 S1:5 S2:5 S3:4 S4:5 S5:5 | S1+2 S2:7 S4:7 S5:7 | \
                         S4+4 S1:10 S2:9 S5:10 | S5+2";
 
@@ -27,8 +30,9 @@ use ExamQuestion::{CanArise, CanWin, IsSafe};
 
 /// The definition of a curated question.
 enum Curated {
-    /// A question about the logs after a sequence of leaders. The fields are the paper's figure,
-    /// the question, the cluster size and the [`Reigns`](crate::Reigns) as text.
+    /// A question about the logs that a sequence of leaders leaves behind. The fields are the
+    /// figure number in the paper (if any), the question, the cluster size and the text form of the
+    /// [`Reigns`](crate::Reigns).
     AfterLeaders(Option<&'static str>, ExamQuestion, usize, &'static str),
     /// Logs that cannot occur.
     Impossible(&'static [&'static [Term]]),
@@ -79,7 +83,7 @@ const ALL: &[Curated] = &[
 /// The number of curated questions.
 pub const CHOSEN: u64 = ALL.len() as u64;
 
-/// Returns the curated question with this number, or `None` past the last one.
+/// Returns the curated question with this number, or `None` if there is no such question.
 pub(crate) fn curated(number: u64) -> Option<Task> {
     match ALL.get(usize::try_from(number).ok()?)? {
         AfterLeaders(figure, question, servers, reigns) => {

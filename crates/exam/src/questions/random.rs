@@ -17,8 +17,8 @@ const MAX_ATTEMPTS: usize = 1_000;
 /// A function that tries to generate a question.
 type Draw = fn(&mut Generator) -> Option<Task>;
 
-/// The kinds of question. Rooms and links store question numbers, so nothing in this file may
-/// change the question that a number identifies.
+/// The kinds of questions. Rooms and links refer to questions by number, so any edit to this file
+/// must keep generating the same question for each number.
 const KINDS: [(Topic, Draw); 5] = [
     (Topic::Logs, Generator::possible_logs),
     (Topic::Logs, Generator::impossible_logs),
@@ -35,7 +35,7 @@ pub(crate) fn random(number: u64) -> Option<Task> {
     (0..MAX_ATTEMPTS).find_map(|_| draw(&mut generator))
 }
 
-/// Returns the topic of a generated question without the cost of generating it.
+/// Returns the topic of question `number`. This is cheaper than generating the question.
 pub(crate) fn topic_of(number: u64) -> Topic {
     KINDS[Generator::new(number).below(KINDS.len())].0
 }
@@ -74,7 +74,8 @@ impl Generator {
         Task::about(question, servers, &reigns, is_worth_asking)
     }
 
-    /// Generates impossible logs by changing one entry in logs that did occur.
+    /// Generates impossible logs. We take the logs from a simulated run and change the term of one
+    /// entry.
     fn impossible_logs(&mut self) -> Option<Task> {
         let Task { term, mut logs, .. } = self.possible_logs()?;
         let nth = self.below(logs.len());
@@ -83,8 +84,9 @@ impl Generator {
         *log.get_mut(index)? = 1 + self.below(term as usize) as Term;
         let task = Task::impossible(term, logs)
             .filter(|task| task.logs.iter().all(|log| log.is_sorted()))?;
-        // Logs that imply two leaders in one term are easy to spot, so keep only one in eight. This
-        // favors logs that imply an election that could not have been won.
+        // Logs that imply two leaders in one term are easy to spot, so keep only one in eight of
+        // them. That gives us more of the harder cases, in which some leader could not have won its
+        // election.
         let is_obvious =
             matches!(task.why, Why::Forbidden(Forbidden::Table(Unreachable::TwoLeaders(_))));
         (!is_obvious || self.below(8) == 0).then_some(task)

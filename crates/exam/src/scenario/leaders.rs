@@ -1,4 +1,5 @@
-//! The history that leads up to a question: the leaders of each term and their entries.
+//! The history that leads up to a question: who the leader was in each term, and which entries it
+//! appended and replicated.
 
 use std::str::FromStr;
 
@@ -11,14 +12,16 @@ pub struct Reign {
     pub leader: ServerId,
     /// The number of client requests that the leader appends.
     pub entries: usize,
-    /// The followers that receive the leader's log, each with the last index that it receives.
+    /// The followers that the leader replicates to. Each is paired with the index of the last entry
+    /// that it receives.
     pub reached: Vec<(ServerId, Index)>,
 }
 
-/// A sequence of leaders' terms, starting in term 1.
+/// A sequence of consecutive terms, starting with term 1.
 ///
-/// In the text form `S1+2 *:2 | S3+1 S2:3`, S1 becomes leader, appends two entries and replicates
-/// them to all servers. Then S3 becomes leader, appends one entry and replicates it to S2.
+/// The text form looks like `S1+2 *:2 | S3+1 S2:3`. Here S1 becomes leader, appends two entries and
+/// replicates its log up to index 2 to all servers. Then S3 becomes leader, appends one entry and
+/// replicates its log up to index 3 to S2.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Reigns(pub Vec<Reign>);
 

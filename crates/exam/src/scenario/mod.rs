@@ -1,4 +1,4 @@
-//! The scenarios that produce the logs for a question, and the simulation that plays them.
+//! The scenarios that produce the logs for a question, and the simulation that runs them.
 
 pub(crate) mod leaders;
 pub(crate) mod replication;

@@ -20,7 +20,7 @@ pub struct Copies {
 }
 
 impl Copies {
-    /// Plays the scenario and returns whether the client got a reply.
+    /// Runs the scenario and returns whether the client got a reply.
     pub(crate) fn play(self, simulation: &mut Simulation) -> Result<bool, Sentence> {
         let [leader, followers @ ..] =
             &ServerSet::first(self.servers).iter().collect::<Vec<_>>()[..]

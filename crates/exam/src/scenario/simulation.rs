@@ -10,10 +10,11 @@ use super::leaders::{Reign, Reigns};
 /// backs up one entry per request.
 const MAX_ROUND_TRIPS: usize = 100;
 
-/// The values that clients request, in order.
+/// The values that clients submit, one letter per request.
 const VALUES: &str = "abcdefghijklmnopqrstuvwxyz";
 
-/// The script comment that marks the last part of a scenario, which is replayed for the learner.
+/// The script comment that marks where the last part of a scenario begins. The learner sees a
+/// replay of that part.
 pub(crate) const LAST_PART: &str = "# The last part of the scenario.\n";
 
 /// The result of an election.
@@ -35,15 +36,16 @@ impl Election {
     }
 }
 
-/// A cluster whose messages are held until delivered, and the script of everything done to it.
+/// A cluster in which every message stays in flight until we deliver or drop it. Everything that we
+/// do to the cluster is recorded in a script.
 #[derive(Clone, Debug)]
 pub(crate) struct Simulation {
     runner: Runner,
     script: String,
-    /// The events caused by the last script line.
+    /// The events caused by the most recent script line.
     events: Vec<Event>,
     requests: usize,
-    /// The offset in `script` of the timeout that started the last election.
+    /// The offset in `script` of the `timeout` line that started the most recent election.
     last_election: usize,
     /// The offset in `script` at which the scenario's last part begins. See [`LAST_PART`].
     last_part: usize,
@@ -62,8 +64,8 @@ impl Simulation {
         Ok(simulation)
     }
 
-    /// Plays the leaders' terms in order and returns the election that began each one. Stops after
-    /// the first lost election.
+    /// Simulates the terms in order and returns the election that began each one. Stops as soon as
+    /// a candidate loses its election.
     pub(crate) fn play(&mut self, reigns: &Reigns) -> Result<Vec<Election>, Sentence> {
         let mut elections = Vec::new();
         for reign in &reigns.0 {
@@ -81,7 +83,7 @@ impl Simulation {
         self.runner.cluster()
     }
 
-    /// Returns the recorded script, followed by an `expect` for the current logs.
+    /// Returns the recorded script, with a final `expect` line that checks the current logs.
     pub(crate) fn into_script(self) -> String {
         let log = |(server, terms): (ServerId, Vec<Term>)| match terms.as_slice() {
             [] => format!("{server} log empty"),
@@ -121,7 +123,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Makes an elected leader append and replicate the entries of its term.
+    /// Makes the newly elected leader append entries and replicate its log as `reign` describes.
     fn lead(&mut self, reign: &Reign) -> Result<(), Sentence> {
         let before = self.logs();
         for _ in 0..reign.entries {
@@ -138,8 +140,8 @@ impl Simulation {
         Ok(())
     }
 
-    /// Makes a server start an election in a new term and collects all votes. It becomes leader if
-    /// it gets a majority.
+    /// Makes a server start an election in a new term, and delivers all the vote requests and
+    /// replies. The server becomes leader if it gets a majority.
     pub(crate) fn elect(&mut self, candidate: ServerId) -> Result<Election, Sentence> {
         if self.cluster().node(candidate).is_some_and(Node::is_leader) {
             self.run(&format!("crash {candidate}"))?;

@@ -1,9 +1,8 @@
-//! Detects steps that are possible only because the user has disabled a Raft rule. A reaction is
-//! everything that one server did in response to one input.
+//! Detects server reactions that are possible only because the user has disabled a Raft rule. A
+//! reaction is everything that one server did in response to one input.
 //!
-//! The usual explanation would be false for a reaction that violates a rule. Its text instead
-//! states what the server did and the fact that should have prevented it, such as the candidate's
-//! log being out of date.
+//! If a reaction violates a rule, the usual explanation would be false. We instead say what the
+//! server did and why Raft forbids it, for example because the candidate's log is out of date.
 
 use cluster::{DiskNews, Envelope, Node, Unwritten};
 use raft::{
@@ -21,13 +20,13 @@ use crate::explanation::Explanation;
 #[derive(Debug)]
 pub(crate) struct RuleViolation {
     pub(crate) rule: BreakableRule,
-    /// The fact that should have prevented the reaction, as a clause.
+    /// The reason why Raft forbids the reaction. It is worded as a clause that follows "because".
     why: String,
 }
 
 impl Narrator<'_> {
-    /// Explains a reaction that violates rules. `behavior` is the text for what the server did, and
-    /// `args` are its arguments.
+    /// Explains a reaction that violates one or more rules. `behavior` is the key of the text that
+    /// says what the server did, and `args` are the arguments for that text.
     pub(crate) fn explain_violations(
         &self,
         rule: Rule,
@@ -47,7 +46,8 @@ impl Narrator<'_> {
         Explanation { violated_rules, ..Explanation::for_rule(rule, text).notable() }
     }
 
-    /// Returns whether `rule` is disabled in this run, or `false` if the cluster is unknown.
+    /// Returns whether `rule` is disabled in this run. Returns `false` if the cluster's state
+    /// before the step is not available.
     pub(crate) fn is_disabled(&self, rule: BreakableRule) -> bool {
         self.before.is_some_and(|before| before.settings().raft.broken.contains(rule))
     }
@@ -167,8 +167,8 @@ impl Narrator<'_> {
         (other != envelope.from).then(|| self.violation(rule, key, &[("other", other.into())]))
     }
 
-    /// Returns the candidate that `voter` voted for in this term before a crash erased its vote.
-    /// The vote is found only if the candidate has counted it or a message in flight reveals it.
+    /// Returns the candidate that `voter` voted for in this term before a crash erased its vote. We
+    /// can find that vote only if the candidate has counted it or a message in flight reveals it.
     fn forgotten_vote(&self, voter: ServerId, term: Term) -> Option<ServerId> {
         let before = self.before.filter(|_| self.is_disabled(BreakableRule::PersistVote))?;
         let has_counted = |node: &&Node| {
@@ -258,8 +258,8 @@ impl Narrator<'_> {
         self.majority_violation(reaction.server, granted, key!("why-no-majority"))
     }
 
-    /// Returns a violation if a leader confirms its leadership with replies from less than a
-    /// majority, in which case it may have been deposed.
+    /// Returns a violation if a leader treats its leadership as confirmed without replies from a
+    /// majority. Such a leader may already have been deposed.
     pub(crate) fn leadership_violation(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
         let leader = self.node(reaction.server)?.server()?.role().as_leader()?;
         let confirmed_by = |from: ServerId| {
@@ -282,8 +282,8 @@ impl Narrator<'_> {
     }
 
     /// Returns the rules that a leader violated when it advanced its commit index. The index can
-    /// advance several times in one reaction: committing C-old,new makes the leader append C-new,
-    /// which it may be able to commit at once under the new configuration.
+    /// advance several times in one reaction. For example, committing C-old,new makes the leader
+    /// append C-new, and the new configuration may let it commit that entry immediately.
     pub(crate) fn commit_violations(&self, reaction: &Reaction<'_>) -> Vec<RuleViolation> {
         let Some(node) = self.node(reaction.server) else { return Vec::new() };
         let persistent = node.persistent();
@@ -304,8 +304,8 @@ impl Narrator<'_> {
         older_term.into_iter().chain(too_few).collect()
     }
 
-    /// Returns a violation if less than a majority acknowledged the entry, or less than a majority
-    /// actually stores it.
+    /// Returns a violation if the entry has not been acknowledged by a majority, or is not actually
+    /// stored on a majority.
     pub(crate) fn too_few_replicas(
         &self,
         reaction: &Reaction<'_>,
@@ -337,8 +337,8 @@ impl Narrator<'_> {
         rules.into_iter().find(|&rule| self.is_disabled(rule))
     }
 
-    /// Returns the servers that have acknowledged the leader's log up to `index`, including the
-    /// leader.
+    /// Returns the servers that have acknowledged the leader's log up to `index`. The leader itself
+    /// is always included.
     pub(crate) fn acknowledged(&self, reaction: &Reaction<'_>, index: Index) -> ServerSet {
         let leader =
             self.node(reaction.server).and_then(Node::server).and_then(|it| it.role().as_leader());
@@ -385,7 +385,8 @@ impl Narrator<'_> {
         lacks.then(|| self.violation(rule, key!("why-lacks-it"), &args))
     }
 
-    /// Returns a violation if `follower` accepted entries although its log does not contain `prev`.
+    /// Returns a violation if `follower` accepted entries even though its log does not contain
+    /// `prev`.
     pub(crate) fn skipped_consistency_check(
         &self,
         follower: ServerId,
@@ -427,8 +428,8 @@ impl Narrator<'_> {
             .then(|| self.violation(BreakableRule::SessionDedup, key!("why-applied"), &args))
     }
 
-    /// Returns the first entry in this reaction that made the server apply a client command for the
-    /// second time.
+    /// Looks for a client command that the server had already applied and that it applied again in
+    /// this reaction. Returns the first entry with such a command, together with the violation.
     pub(crate) fn applied_twice(
         &self,
         reaction: &Reaction<'_>,
@@ -461,7 +462,7 @@ impl Narrator<'_> {
             .then(|| self.violation(rule, why, &[]))
     }
 
-    /// Returns a violation if a leader serves a read before it has committed an entry of its own
+    /// Returns a violation if a leader serves a read before it has committed an entry from its own
     /// term.
     pub(crate) fn early_read(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
         let rule = BreakableRule::CommitBeforeRead;
@@ -477,7 +478,7 @@ impl Narrator<'_> {
         self.violation(BreakableRule::JointConsensus, key!("why-no-joint"), &[])
     }
 
-    /// Returns a violation if a leader began a single-server change before committing an entry of
+    /// Returns a violation if a leader began a single-server change before committing an entry from
     /// its own term.
     pub(crate) fn early_change(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
         let rule = BreakableRule::CommitBeforeChange;

@@ -1,5 +1,5 @@
-//! The input for explaining a simulation step: its events grouped by server, the cluster before the
-//! step, and the disabled rules that the step violates.
+//! The information that we need to explain a simulation step: the step's events grouped by server,
+//! the cluster's state before the step, and any disabled rules that the step violates.
 
 pub(crate) mod disabled_rules;
 pub(crate) mod narrator;

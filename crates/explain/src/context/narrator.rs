@@ -1,6 +1,6 @@
-//! [`Narrator`]: the context for explaining a simulation step, which consists of the localized
-//! texts and the cluster before the step. A reaction is everything that one server did in response
-//! to one input.
+//! [`Narrator`] holds the context for explaining a simulation step: the localized texts and the
+//! cluster's state before the step. Several of its methods take a [`Reaction`], which is everything
+//! that one server did in response to one input.
 
 use cluster::{Cluster, Deviation, Envelope, Node, Origin};
 use raft::{EntryId, Micros, Role, RoleKind, ServerId, ServerSet};
@@ -19,7 +19,8 @@ pub(crate) struct Narrator<'a> {
 }
 
 impl<'a> Narrator<'a> {
-    /// Returns a remark if the message is a duplicate or forged.
+    /// Returns a remark that points out a duplicated or forged message, or `None` for an ordinary
+    /// message.
     pub(crate) fn remark(&self, envelope: &Envelope) -> Option<String> {
         match envelope.origin {
             Origin::Sent(_) => None,
@@ -35,7 +36,7 @@ impl<'a> Narrator<'a> {
         before.node(server)
     }
 
-    /// Returns whether no rule is disabled, or `true` if the cluster is unknown.
+    /// Returns whether all rules are enabled. If `before` is `None`, we assume that they are.
     pub(crate) fn all_rules_enabled(&self) -> bool {
         self.before.is_none_or(|before| before.settings().raft.broken.is_empty())
     }
@@ -45,7 +46,8 @@ impl<'a> Narrator<'a> {
         self.node(server).and_then(Node::server).map(|server| server.role().kind())
     }
 
-    /// Returns the server's role before the step as a text argument.
+    /// Returns the `role` argument for a localized text. Its value is the server's role before the
+    /// step.
     pub(crate) fn role_arg(&self, server: ServerId) -> (&'static str, Arg) {
         ("role", self.role_of(server).map_or("unknown", RoleKind::name).into())
     }
@@ -64,9 +66,10 @@ impl<'a> Narrator<'a> {
         self.acted.contains(reaction.server) || timer.is_some_and(|it| it.ends_at > reaction.at)
     }
 
-    /// Returns how the user forced the server to answer a request: with a rejection or with
-    /// silence. In both cases the server skipped Raft's rules. A forced acceptance returns `None`,
-    /// because the server then runs the usual rules with fewer checks.
+    /// Returns how the user forced the server to respond to a request: by rejecting it or by
+    /// staying silent. In both cases the server skipped Raft's rules. If the user forced it to
+    /// accept the request, this returns `None`, because the server then runs the usual rules with
+    /// fewer checks.
     pub(crate) fn forced_reply(&self, reaction: &Reaction<'_>) -> Option<Deviation> {
         let Cause::Envelope(request) = reaction.cause else { return None };
         let effects = &reaction.effects;
@@ -86,7 +89,7 @@ impl<'a> Narrator<'a> {
         node.map_or(reaction.effects.cluster_size(), |node| node.configuration().voters().len())
     }
 
-    /// Returns an entry's index and term as a text argument.
+    /// Formats an entry's index and term as an argument for a localized text.
     pub(crate) fn entry(&self, id: EntryId) -> Arg {
         index_and_term(self.texts, id)
     }
@@ -99,9 +102,9 @@ impl<'a> Narrator<'a> {
 
     /// Returns whether the entries that conflict with this message are certainly uncommitted.
     ///
-    /// They are uncommitted if the sender is the elected leader of the message's term and no server
-    /// has reached a later term. By Leader Completeness the sender then has every committed entry.
-    /// This argument fails if any rule is disabled.
+    /// They are uncommitted if the sender was elected leader in the message's term and no server
+    /// has reached a later term. In that case, Leader Completeness guarantees that the sender has
+    /// every committed entry. This reasoning does not hold if any rule is disabled.
     pub(crate) fn conflicts_are_uncommitted(&self, envelope: &Envelope) -> bool {
         let term = envelope.message.term();
         self.all_rules_enabled()

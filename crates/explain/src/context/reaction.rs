@@ -48,7 +48,7 @@ pub(crate) enum Cause<'a> {
 /// The effects of a reaction on the server and on the rest of the cluster.
 #[derive(Default, Debug)]
 pub(crate) struct Effects<'a> {
-    /// Whether any rule of Raft fired, apart from sending messages.
+    /// Whether the server acted on any Raft rule. Merely sending a message does not count.
     pub(crate) has_acted: bool,
     /// The newer term that the server learned of.
     pub(crate) newer_term: Option<Term>,
@@ -63,15 +63,16 @@ pub(crate) struct Effects<'a> {
     pub(crate) counted_denial: bool,
     pub(crate) appended: Vec<(EntryId, Payload)>,
     pub(crate) truncated: Option<(EntryId, EntryId)>,
-    /// The commit index before and after.
+    /// The commit index before and after the reaction.
     pub(crate) commit: Option<(Index, Index)>,
-    /// Every value that the commit index advanced to, since one commit can lead to another.
+    /// Each new value of the commit index, in order. There can be several, because one commit can
+    /// lead to another.
     pub(crate) commit_steps: Vec<Index>,
-    /// The commit index at the time a membership change began, or `None` if the index had not
-    /// advanced earlier in this reaction.
+    /// The commit index at the point in this reaction where a membership change began. It is `None`
+    /// unless the commit index had already advanced in this reaction by then.
     pub(crate) commit_before_change: Option<Index>,
-    /// An entry that a majority stores but that the leader may not commit because it is from an
-    /// earlier term (§5.4.2), together with the leader's term.
+    /// An entry that the leader cannot commit yet, paired with the leader's term. The entry is
+    /// stored on a majority, but it is from an earlier term (§5.4.2).
     pub(crate) deferred_commit: Option<(EntryId, Term)>,
     pub(crate) applied: Vec<(EntryId, Payload)>,
     pub(crate) progress: Option<ProgressUpdate>,
@@ -95,24 +96,29 @@ pub(crate) struct Effects<'a> {
     /// The servers that were added to the simulation.
     pub(crate) joined: ServerSet,
     pub(crate) config_changes: Vec<ConfigChange>,
-    /// The new servers that started catching up with the leader's log before becoming voters.
+    /// The new servers that started catching up with the leader's log. They must catch up before
+    /// they become voters.
     pub(crate) catch_up: Option<ServerSet>,
     pub(crate) catch_up_ended: Option<ServerSet>,
     pub(crate) snapshot: Option<EntryId>,
-    /// A stored snapshot chunk: the snapshot's last entry and the number of values received so far.
+    /// The snapshot chunk that the server stored, if any. The fields are the snapshot's last entry
+    /// and the number of values received so far.
     pub(crate) chunk: Option<(EntryId, u64)>,
-    /// An installed snapshot: its last entry and whether the log after it was kept.
+    /// The snapshot that the server installed, if any. The fields are the snapshot's last entry and
+    /// whether the server kept the log entries that follow it.
     pub(crate) installed: Option<(EntryId, bool)>,
     pub(crate) transfer: Option<ServerId>,
     pub(crate) transfer_ended: Option<ServerId>,
-    /// An accepted read, with its read index if that is already known.
+    /// `Some` if the server accepted a read. The inner value is the read index, if it is already
+    /// known.
     pub(crate) read_accepted: Option<Option<Index>>,
-    /// The end of the lease, if the server relied on one to answer a read.
+    /// The time at which the lease expires, if the server relied on a lease to answer a read.
     pub(crate) lease_ends_at: Option<Micros>,
     /// Whether the server became ready to answer a read. This is set even if the client has given
     /// up and gets no answer.
     pub(crate) read_ready: bool,
-    /// The leader that this follower asked for a read index, in order to serve a read itself.
+    /// The leader that this follower asked for a read index. The follower needs that index to serve
+    /// a read itself.
     pub(crate) read_index_source: Option<ServerId>,
     /// The read results returned to clients.
     pub(crate) reads_answered: Vec<&'a str>,
@@ -120,7 +126,7 @@ pub(crate) struct Effects<'a> {
     pub(crate) reads_unanswered: Vec<ServerId>,
 }
 
-/// A change of the configuration that a server uses.
+/// A change in the configuration that a server uses.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ConfigChange {
     pub(crate) rule: Rule,
@@ -174,8 +180,8 @@ pub(crate) fn parts(events: &[Event]) -> Vec<StepPart<'_>> {
     parts
 }
 
-/// Returns the part that begins with this event: a reaction if the event is an input to a server,
-/// and an external event otherwise.
+/// Starts a new [`StepPart`] with this event. The part is a reaction if the event is an input to a
+/// server, and an external event otherwise.
 fn start_part(event: &Event) -> StepPart<'_> {
     let reaction = |server, cause| {
         StepPart::Reaction(Box::new(Reaction {
@@ -225,8 +231,8 @@ fn start_part(event: &Event) -> StepPart<'_> {
 }
 
 impl<'a> Effects<'a> {
-    /// Records an event as an effect of `server`'s reaction. Returns `false` if the event is not
-    /// part of it.
+    /// Records an event as an effect of `server`'s reaction. Returns `false` if the event does not
+    /// belong to the reaction.
     fn record(&mut self, server: ServerId, kind: &'a EventKind) -> bool {
         match kind {
             EventKind::Server(ServerEvent::Acted(_, event)) => {
@@ -361,7 +367,8 @@ impl<'a> Effects<'a> {
         self.config_changes.last()
     }
 
-    /// Returns the receiver and the last entry of a snapshot whose first chunk was sent.
+    /// Returns the receiver and the snapshot's last entry if the server sent the first chunk of a
+    /// snapshot.
     pub(crate) fn snapshot_sent(&self) -> Option<(ServerId, EntryId)> {
         self.sent.iter().find_map(|envelope| match envelope.message {
             Message::InstallSnapshot(InstallSnapshot { last, offset: 0, .. }) => {

@@ -189,8 +189,8 @@ pub fn rule_sentences(texts: &Texts, rule: BreakableRule) -> (String, String) {
     (texts.get(requirement), texts.get(instead))
 }
 
-/// Returns the keys of a rule's name, of its requirement, and of what servers do while it is
-/// disabled.
+/// Returns the keys of three texts about a rule: its name, what it requires, and what servers do
+/// while it is disabled.
 fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
     match rule {
         BreakableRule::VoteOnce => {
@@ -381,7 +381,7 @@ fn in_ms(at: Micros) -> Arg {
     (at / 1_000).into()
 }
 
-/// Returns a safety property's short name and its definition, which cites the paper.
+/// Returns a safety property's short name and its definition. The definition cites the paper.
 #[must_use]
 pub fn property(texts: &Texts, property: Property) -> (String, String) {
     let (name, sentence) = match property {

@@ -1,4 +1,4 @@
-//! Error messages for user input and files, in the page's language.
+//! Localized error messages for invalid user input and invalid files.
 
 use script::Sentence;
 use share::file::FileError;
@@ -6,7 +6,7 @@ use text::{Arg, Texts, small};
 
 use super::commands::{rejection, rule_name, value_error, violation};
 
-/// Formats an error as a clause that can follow a colon, without a final period.
+/// Formats an error as a clause that can follow a colon. The clause has no final period.
 #[must_use]
 pub fn sentence(texts: &Texts, error: &Sentence) -> String {
     match error {
@@ -31,8 +31,8 @@ pub fn file_error(texts: &Texts, error: &FileError) -> String {
     if error.place.is_empty() { message } else { format!("{}: {message}", error.place) }
 }
 
-/// Turns a sentence into a clause. Removes the final period and lowercases the first letter, unless
-/// the sentence starts with a name such as `S1`.
+/// Turns a sentence into a clause by removing the final period and lowercasing the first letter. A
+/// leading server name such as `S1` keeps its capital letter.
 fn as_clause(sentence: &str) -> String {
     let clause = sentence.trim_end_matches(['.', '。']);
     let mut chars = clause.chars();

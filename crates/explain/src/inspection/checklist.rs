@@ -17,7 +17,7 @@ pub(super) struct Checklist<'a> {
     pub(super) narrator: &'a Narrator<'a>,
     pub(super) reaction: &'a Reaction<'a>,
     pub(super) effects: &'a Effects<'a>,
-    /// The server before the step.
+    /// The server's state before the step.
     pub(super) server: &'a Server,
     checks: Vec<Check>,
 }
@@ -49,8 +49,8 @@ impl<'a> Checklist<'a> {
         self.checks.push(Check { condition, values, verdict, is_deciding: false });
     }
 
-    /// Adds a check after which the server proceeded. If `is_violated` is set, the condition was
-    /// false, and the server proceeded only because the rule was disabled or overridden.
+    /// Adds a check that did not stop the server. If `is_violated` is set, the condition was false,
+    /// and the server proceeded only because the rule was disabled or overridden.
     pub(super) fn add_enforced(&mut self, condition: Condition, is_violated: bool, values: String) {
         let values = match is_violated {
             true => self.text(key!("step-value-disabled"), &[("values", values.into())]),
@@ -59,9 +59,9 @@ impl<'a> Checklist<'a> {
         self.add(condition, Verdict::bypassed_if(is_violated), values);
     }
 
-    /// Returns the checks, with one of them marked as having decided the outcome. In order of
-    /// preference, that is the failed check, the first bypassed check, the check that caused the
-    /// main state change, or the last check.
+    /// Returns the checks, after marking the one that decided the outcome. We mark the failed check
+    /// if there is one, or else the first bypassed check. Failing that, we mark the check that
+    /// caused the main state change, and as a last resort the final check.
     pub(super) fn finish(mut self) -> Vec<Check> {
         let find = |condition, verdict| {
             self.checks.iter().position(|it| (it.condition, it.verdict) == (condition, verdict))
@@ -82,7 +82,7 @@ impl<'a> Checklist<'a> {
         self.checks
     }
 
-    /// Returns the name of the server's role after it has seen the message's term.
+    /// Returns the name of the role that the server has once it has processed the message's term.
     pub(super) fn role(&self) -> String {
         let has_stepped_down = self.effects.newer_term.and(self.effects.stepped_down).is_some();
         let role = if has_stepped_down { RoleKind::Follower } else { self.server.role().kind() };
@@ -116,8 +116,8 @@ impl<'a> Checklist<'a> {
     }
 
     /// Adds the leader's two commit checks: that a majority stores the entry, and that the entry is
-    /// from the current term. If no entry reached a majority, only the first check is added, as
-    /// unmet, for the entry at `pending_index`.
+    /// from the current term. If no entry has reached a majority, we add only the first check. It
+    /// then refers to the entry at `pending_index` and is marked as unmet.
     pub(super) fn add_commit(&mut self, pending_index: Option<Index>) {
         let committed = self.effects.commit_steps.first().copied();
         let held_back = self.effects.deferred_commit.map(|(id, _)| id.index);
@@ -142,8 +142,8 @@ impl<'a> Checklist<'a> {
         }
     }
 
-    /// Returns whether the leader has written the entry at `index` to disk. Its own copy does not
-    /// count toward a majority before that.
+    /// Returns whether the leader has written the entry at `index` to disk. Until it has, its own
+    /// copy does not count toward a majority.
     fn is_durable(&self, index: Index) -> bool {
         let server = self.reaction.server;
         self.narrator.before.is_none_or(|before| {
@@ -167,8 +167,8 @@ impl<'a> Checklist<'a> {
         self.add_confirmation(ServerSet::from_iter([self.reaction.server]));
     }
 
-    /// Adds the check that the leader's leadership is confirmed, by the servers in `confirmed_by`
-    /// or by a lease, so that it may answer a read.
+    /// Adds the check that the server is still the leader, which it must confirm before it answers
+    /// a read. The confirmation comes either from the servers in `confirmed_by` or from a lease.
     pub(super) fn add_confirmation(&mut self, confirmed_by: ServerSet) {
         if let Some(until) = self.effects.lease_ends_at {
             let values =
@@ -181,8 +181,8 @@ impl<'a> Checklist<'a> {
         if self.effects.read_ready {
             return self.add_enforced(Condition::Confirmed, !is_majority, values);
         }
-        // The leader answers a follower's read index request with a message and reports no separate
-        // event, so look for that message.
+        // When the leader answers a follower's request for a read index, the only sign of it is the
+        // reply message, so we look for that.
         let is_answered = self.effects.sent.iter().any(|it| it.message.kind().is_reply());
         let values = if is_answered && !is_majority { String::new() } else { values };
         self.add(Condition::Confirmed, Verdict::met_if(is_answered || is_majority), values);

@@ -4,19 +4,19 @@
 use raft::{MessageKind, Reason};
 use text::{Key, key};
 
-/// A condition that is checked during a step. It comes from Figure 2 of the paper, from Ongaro's
-/// dissertation, or from the simulated network and disks.
+/// A condition that is checked during a step. The conditions come from Figure 2 of the paper, from
+/// Ongaro's dissertation, and from the simulated network and disks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Condition {
     /// The network delivers the message.
     Delivered,
-    /// The user has not forced the server's reply.
+    /// The server chooses its reply by Raft's rules. The user has not overridden it.
     FollowsRaft,
     /// The message's term is at least `currentTerm`.
     TermIsCurrent,
-    /// A pre-vote is for a term after `currentTerm`.
+    /// The pre-vote request is for a term greater than `currentTerm`.
     TermIsFuture,
-    /// `votedFor` is null or the candidate.
+    /// `votedFor` is null or already names this candidate.
     NotVoted,
     /// The candidate's log is at least as up-to-date as the voter's.
     UpToDate,
@@ -28,7 +28,7 @@ pub enum Condition {
     Granted,
     /// The candidate has votes from a majority.
     Elected,
-    /// The receiver of a leader's request is not itself the leader.
+    /// The server that received a leader's request is not a leader itself.
     NotLeader,
     /// The log has an entry at `prevLogIndex` whose term is `prevLogTerm`.
     LogMatches,
@@ -36,7 +36,7 @@ pub enum Condition {
     NoConflict,
     /// The request has entries that are not in the log yet.
     NewEntries,
-    /// `leaderCommit` advances `commitIndex`.
+    /// The request's `leaderCommit` lets the follower advance its `commitIndex`.
     LeaderCommit,
     /// The server is the leader.
     IsLeader,
@@ -52,11 +52,11 @@ pub enum Condition {
     ChunkInOrder,
     /// The follower has the whole snapshot.
     SnapshotComplete,
-    /// The server may start an election.
+    /// The server is a voting member, so it is allowed to start an election.
     IsVoter,
     /// The election timer has expired.
     TimerExpired,
-    /// Every server has answered the last request.
+    /// Every peer has answered the last request that this server sent to it.
     AllReplied,
     /// A majority or a lease confirms that the server is still the leader.
     Confirmed,
@@ -68,7 +68,7 @@ pub enum Condition {
     Available,
     /// The command has not been applied before.
     NewCommand,
-    /// The follower knows a leader to ask for the read index.
+    /// The follower knows who the leader is, so it can ask for the read index.
     KnowsLeader,
     /// The leader has committed an entry from its own term.
     CommittedInTerm,
@@ -79,7 +79,7 @@ pub enum Condition {
 }
 
 impl Condition {
-    /// Returns the key of the condition's name.
+    /// Returns the key of the localized text that names the condition.
     #[must_use]
     pub fn key(self) -> Key {
         match self {

@@ -1,4 +1,5 @@
-//! The names of messages and of their fields as the step inspector shows them, following the paper.
+//! The message names and field names that the step inspector shows. They follow the names in the
+//! paper.
 
 use cluster::Envelope;
 use raft::{BackUpHint, Effect, EntryId, Input, Message, Micros, Reason, Server};
@@ -7,7 +8,8 @@ use text::{Texts, key};
 use super::report::Field;
 use crate::format::payloads;
 
-/// The maximum length of a list of entry values in a field or a check, in characters.
+/// The maximum number of characters that a list of entry values can take up in a message field or a
+/// check.
 pub(super) const MAX_VALUE_CHARS: usize = 16;
 
 /// Returns the RPC's name, such as `RequestVote` or `RequestVote reply`.
@@ -70,9 +72,10 @@ pub(super) fn fields(message: &Message) -> Vec<Field> {
     fields
 }
 
-/// Returns the `forced` flag of a vote request, which overrides leader stickiness, but only if
-/// `receiver` would have ignored the request without the flag. To find out, this delivers the
-/// request without the flag to a copy of `receiver`.
+/// Returns a vote request's `forced` flag as a field to display, but only if the flag makes a
+/// difference. The flag overrides leader stickiness, so it matters if `receiver` would otherwise
+/// have ignored the request. To find out, we clear the flag and deliver the request to a copy of
+/// `receiver`.
 pub(super) fn forced_flag(receiver: &Server, envelope: &Envelope, at: Micros) -> Option<Field> {
     let Message::RequestVote(mut request) = envelope.message else { return None };
     if !std::mem::take(&mut request.forced) || !receiver.config().leader_stickiness {
