@@ -1,10 +1,10 @@
-//! Checks traces and logs of other Raft implementations against the rules of the paper.
+//! Checks traces and logs from other Raft implementations against the rules in the Raft paper.
 //!
 //! A [`TraceReader`] parses each line into [`Observation`]s. A [`TraceChecker`] tracks what is
-//! known about each server and reports the steps that violate a rule. State that a trace omits is
-//! unknown and never causes a violation, so more fields enable more checks. `docs/trace-format.md`
-//! describes the format. [`check_files`] also returns a [`TraceReport`], which says which rules
-//! could be checked.
+//! known about each server and reports the steps that violate a rule. Any state that a trace omits
+//! is treated as unknown and never causes a violation. The more fields a trace reports, the more
+//! rules can be checked. `docs/trace-format.md` describes the format. [`check_files`] also returns
+//! a [`TraceReport`], which says which rules could be checked.
 //!
 //! ```
 //! let trace = r#"{"server":1,"event":"leader","term":3}
@@ -57,8 +57,8 @@ pub use self::view::run::ObservedRun;
 
 /// Checks a whole trace and calls `found` with the line number and details of each violation.
 ///
-/// # Errors Fails if the trace cannot be read. Any violations reported before the error remain
-/// valid.
+/// # Errors
+/// Fails if the trace cannot be read. Any violations reported before the error remain valid.
 pub fn check(
     trace: &mut impl BufRead,
     found: impl FnMut(usize, TraceBreach),
@@ -68,8 +68,8 @@ pub fn check(
 
 /// Checks a trace like [`check`], with a custom reader.
 ///
-/// # Errors Fails if the trace cannot be read. Any violations reported before the error remain
-/// valid.
+/// # Errors
+/// Fails if the trace cannot be read. Any violations reported before the error remain valid.
 pub fn check_read_by(
     reader: TraceReader,
     trace: &mut impl BufRead,
@@ -85,11 +85,12 @@ pub fn check_read_by(
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct TraceOutcome {
-    /// The numbers of events and violations.
+    /// A summary that includes the event and violation counts.
     pub summary: TraceSummary,
     /// The rules that could be checked, and the warnings.
     pub report: TraceReport,
-    /// If reading stopped early, the index of the file that failed and the error.
+    /// The error that stopped the reader early, if any, paired with the index of the file that
+    /// caused it.
     pub error: Option<(usize, TraceMistake)>,
 }
 

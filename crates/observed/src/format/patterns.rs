@@ -1,8 +1,9 @@
-//! User-defined patterns for plain-text logs. Each line of a pattern file has an event and a
-//! regular expression whose groups are named after the fields in `docs/trace-format.md`.
+//! User-defined patterns for plain-text logs. Each line of a pattern file has an event name and a
+//! regular expression. The expression's capture groups are named after the fields in
+//! `docs/trace-format.md`.
 //!
-//! Patterns are untrusted input, so their number, their size and the length of the matched text are
-//! bounded.
+//! Patterns are untrusted input, so we limit the number of patterns, their size, and how much of
+//! each log line they are matched against.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -24,7 +25,7 @@ pub const MAX_DESCRIPTION_BYTES: usize = 1 << 16;
 /// The maximum number of patterns.
 const MAX_PATTERNS: usize = 32;
 
-/// Patterns are matched against only this many bytes at the start of a line.
+/// The maximum number of bytes at the start of a log line that patterns are matched against.
 const MAX_MATCHED_BYTES: usize = 1 << 11;
 
 /// A set of patterns that turns a plain-text log into a trace.
@@ -39,7 +40,7 @@ pub struct TraceDescription {
 /// One line of a pattern file.
 #[derive(Debug)]
 struct Pattern {
-    /// The field values that all matching lines share.
+    /// The fields to which the pattern gives a fixed value, such as `voteGranted=true`.
     constants: Vec<(TraceField, Value)>,
     pattern: Regex,
     /// The line number in the pattern file.
@@ -76,8 +77,8 @@ impl TraceFieldKind {
     }
 }
 
-/// The fields that a pattern can set: the name in `docs/trace-format.md`, the type, and whether the
-/// field belongs to the line's `message` object.
+/// The fields that a pattern can set. Each entry gives the field's name (see
+/// `docs/trace-format.md`), its type, and whether it belongs to the line's `message` object.
 const FIELDS: [(&str, TraceFieldKind, bool); 30] = [
     ("server", TraceFieldKind::Text, false),
     ("event", TraceFieldKind::Text, false),
@@ -120,10 +121,11 @@ fn field(name: &str) -> Result<TraceField, TraceReason> {
 }
 
 impl TraceDescription {
-    /// Parses a pattern file. Each line is `event name=value … pattern`, and `#` starts a comment.
+    /// Parses a pattern file. Each line has the form `event name=value … pattern`. A line that
+    /// starts with `#` is a comment.
     ///
     /// # Errors
-    /// Returns the first invalid line.
+    /// Fails if the file is too large or has an invalid line. The error gives the line number.
     pub fn of(text: &str) -> Result<Self, TraceMistake> {
         Self::parse(text, true)
     }
@@ -132,7 +134,7 @@ impl TraceDescription {
     /// then omit `server`, which defaults to the file's name.
     ///
     /// # Errors
-    /// Returns the first invalid line.
+    /// Fails if the file is too large or has an invalid line. The error gives the line number.
     pub fn for_server_files(text: &str) -> Result<Self, TraceMistake> {
         Self::parse(text, false)
     }
@@ -162,7 +164,8 @@ impl TraceDescription {
         Ok(Self { lines: patterns.iter().map(line).collect::<Result<_, _>>()?, parser: None })
     }
 
-    /// Returns whether this is a ShiViz parser expression, whose events may span several lines.
+    /// Returns whether the pattern file holds a ShiViz parser expression. If so, one event in the
+    /// log may span several lines.
     #[must_use]
     pub fn is_of_clocks(&self) -> bool {
         self.parser.is_some()
@@ -193,7 +196,7 @@ impl TraceDescription {
         Ok(self.lines.iter().find_map(try_pattern))
     }
 
-    /// Converts a line to the native format with the first pattern that matches.
+    /// Converts a log line to our native JSON format, using the first pattern that matches.
     fn to_json(&self, line: &str) -> Result<Option<(&Pattern, String)>, TraceReason> {
         let line = beginning(line).trim_end();
         let found = self.lines.iter().find_map(|it| Some((it, it.pattern.captures(line)?)));
@@ -215,8 +218,8 @@ impl TraceFormat for PatternFormat {
         self.native.name_file(name, &lines.collect::<Vec<_>>());
     }
 
-    /// Tries the raw line first, because a pattern may be written to match the JSON wrapper or the
-    /// color codes too.
+    /// Tries the raw line before the unwrapped one, because the user's pattern may expect the log
+    /// collector's JSON wrapper or the color codes to be present.
     fn read_wrapped(
         &mut self,
         raw: &str,
@@ -354,7 +357,7 @@ pub fn pattern_for(line: &str) -> String {
 /// Parses a leading `name=value` constant and returns it with the rest of the line.
 fn parse_constant(rest: &str) -> Option<(TraceField, Result<Value, TraceReason>, &str)> {
     let (word, after) = rest.trim_start().split_once(char::is_whitespace)?;
-    // `term={term}` and `term=\d+` are not constants, but the start of the regular expression.
+    // `term={term}` and `term=\d+` are not constants. They begin the regular expression.
     let (name, value) =
         word.split_once('=').filter(|(_, value)| !value.contains(['{', '(', '[', '\\']))?;
     let field = field(name).ok()?;

@@ -1,6 +1,6 @@
 //! Parses the INFO log of TiKV and other programs that use tikv/raft-rs. This log reports elections
-//! and restarts, but not replication. Each line has a message followed by fields, which are written
-//! as `[term=5]`, as `term: 5` or in JSON.
+//! and restarts, but not replication. Each line has a log message followed by fields, which are
+//! written as `[term=5]`, as `term: 5` or in JSON.
 
 use std::collections::BTreeSet;
 
@@ -40,7 +40,8 @@ impl TraceFormat for RaftRsFormat {
     }
 }
 
-/// Parses a line into the acting server's name and its steps.
+/// Parses a line and returns the name of the server that logged it, along with the steps it
+/// reports.
 fn steps(line: &str) -> Option<(String, Steps)> {
     let server = number(line, "raft_id")?.to_string();
     let (term, members) = (number(line, " at term"), members(line));
@@ -56,7 +57,7 @@ fn steps(line: &str) -> Option<(String, Steps)> {
     } else if line.contains("became follower at term") || line.contains("became pre-candidate") {
         state.role = Some(Follower);
     } else if line.contains("newRaft") {
-        // The previous line reported the term.
+        // The term is already known from the previous log line.
         let log = ObservedLog::ending(number(line, "last index")?, number(line, "last term"));
         (state.log, state.commit) = (log.map(Into::into), number(line, "commit"));
         event = ObservedEvent::Restarted;
@@ -66,8 +67,9 @@ fn steps(line: &str) -> Option<(String, Steps)> {
     Some((server, vec![(event, state)]))
 }
 
-/// Parses `[logterm: 5, index: 9, vote: 0] cast vote for 3 [logterm: 5, index: 9] at term 6` into
-/// the voter's previous state and the request.
+/// Parses a line that grants or denies a vote, such as
+/// `[logterm: 5, index: 9, vote: 0] cast vote for 3 [logterm: 5, index: 9] at term 6`. Returns two
+/// steps: the first reports the voter's previous state, and in the second it receives the request.
 fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<Steps> {
     let (voter, request) = line[line.find("[logterm")?..].split_once("] ")?;
     if line.contains("MsgRequestPreVote") {
@@ -96,7 +98,7 @@ pub(super) fn number(text: &str, name: &str) -> Option<u64> {
     })
 }
 
-/// Parses the sets written as `voters: {1, 2}`.
+/// Parses the sets of voting members, each of which is written like `voters: {1, 2}`.
 fn members(line: &str) -> Vec<BTreeSet<String>> {
     let sets = line.split("voters: {").skip(1).filter_map(|after| after.split('}').next());
     sets.filter(|set| !set.is_empty())

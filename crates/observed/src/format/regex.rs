@@ -1,5 +1,6 @@
-//! Compiles untrusted regular expressions. `regex_lite` does not backtrack, so matching takes at
-//! most time proportional to the line length times the expression size.
+//! Compiles untrusted regular expressions. `regex_lite` does not backtrack, so in the worst case,
+//! matching time is proportional to the length of the line multiplied by the size of the
+//! expression.
 
 use regex_lite::{Regex, RegexBuilder};
 use text::key;
@@ -13,7 +14,7 @@ pub(super) const MAX_PATTERN_BYTES: usize = 1 << 18;
 pub(super) fn compile(pattern: &str, max_bytes: usize) -> Result<Regex, TraceReason> {
     let built = RegexBuilder::new(pattern).multi_line(true).size_limit(max_bytes).build();
     built.map_err(|error| {
-        // `regex_lite` has no error kinds, so match on the message.
+        // `regex_lite` has no error kinds, so we inspect the error message.
         let message = error.to_string();
         let kinds = [
             ("size limit", key!("trace-pattern-large")),
@@ -26,8 +27,8 @@ pub(super) fn compile(pattern: &str, max_bytes: usize) -> Result<Regex, TraceRea
     })
 }
 
-/// Compiles an expression in JavaScript syntax, where a brace that does not start a repetition
-/// count is a literal.
+/// Compiles an expression written in JavaScript syntax. In that syntax, `{` is a literal character
+/// unless it starts a repetition count such as `{2,3}`.
 pub(super) fn compile_javascript(pattern: &str) -> Result<Regex, TraceReason> {
     let (mut strict, mut is_escaped) = (String::new(), false);
     for (at, character) in pattern.char_indices() {

@@ -1,6 +1,7 @@
 //! Parses logs for the ShiViz visualizer, in which each event has free text, a host and a vector
-//! clock. A *parser expression* is a regular expression that captures these three parts. If there
-//! is none, the layout is detected from the first line that has a clock.
+//! clock. A *parser expression* is a regular expression that captures these three parts. If no
+//! parser expression is given, we work out how the parts are arranged from the first line that has
+//! a clock.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -21,12 +22,13 @@ const MAX_EVENT_LINES: usize = 32;
 /// The number of lines that are searched for the first clock.
 const SAMPLED_LINES: usize = 200;
 
-/// The number of opening braces per line that are tried as the start of a clock.
+/// The maximum number of opening braces in one line at which we try to parse a clock.
 const SAMPLED_BRACES: usize = 8;
 
 /// The arrangement of an event's parts.
 enum EventLayout {
-    /// A parser expression and the number of lines that it spans.
+    /// The layout is given by a parser expression. The number says how many log lines an event
+    /// spans.
     Described(Regex, usize),
     /// The text is on the same line as the clock.
     OneLine,
@@ -38,9 +40,10 @@ enum EventLayout {
 
 pub(super) struct ShiVizFormat {
     layout: EventLayout,
-    /// The delimiter between two executions, if it is not `=== name ===`.
+    /// The pattern for the line that separates two executions of the program in one log. If it is
+    /// `None`, the separator is a line of the form `=== name ===`.
     delimiter: Option<Regex>,
-    /// The latest lines that do not belong to an event yet.
+    /// The most recently read lines that are not yet part of an event.
     window: VecDeque<(String, LineOrigin)>,
     events: ClockedEvents,
 }
@@ -87,7 +90,7 @@ impl ShiVizFormat {
             return Ok(EventLayout::detect(&lines).map(Self::new));
         };
         let format = Self::described(parser(first).map_err(|reason| reason.at(1))?);
-        // The delimiter line is often omitted, in which case the second line belongs to an event.
+        // The delimiter is often omitted, in which case the second line belongs to an event.
         let second = lines.get(1).filter(|line| line.contains("(?<") || line.starts_with('^'));
         let delimiter = second.map(|line| compile_javascript(line).map_err(|reason| reason.at(2)));
         Ok(Some(Self { delimiter: delimiter.transpose()?, ..format }))
@@ -128,7 +131,8 @@ impl EventLayout {
         let event = |nth: usize| Some((nth, RawEvent::parse(before(nth), lines[nth])?));
         let (nth, first) = (0..lines.len()).find_map(event)?;
         // Other logs also contain JSON objects with numeric values. A real clock advances with
-        // every event on its host, so reject the log if too many of the counters repeat.
+        // every event on its host, so a log in which too many counters repeat is not treated as a
+        // ShiViz log. We skip this test if the line has the usual `host {clock}` form.
         let execution = (nth..lines.len()).take_while(|nth| !is_heading(lines[*nth]));
         let counts: Vec<_> = execution
             .filter_map(event)
@@ -202,8 +206,8 @@ impl RawEvent {
     }
 }
 
-/// Returns the end of the last occurrence of `word`, unless it is part of a longer word or a JSON
-/// key.
+/// Returns the offset just past the last occurrence of `word`. Returns `None` if that occurrence is
+/// a JSON key or part of a longer word.
 fn end_of_word(text: &str, word: &str) -> Option<usize> {
     let (before, after) = text.rsplit_once(word)?;
     let is_part =

@@ -1,7 +1,7 @@
 //! Replays the output of `raft-workshop trace` against `raft.tla`, Ongaro's TLA+ specification. The
 //! specification is stricter than Figure 2: it determines the initial state, the next message that
-//! a leader sends, how far a leader commits and how many times a message can be delivered. Vote
-//! majorities are not checked here but in `rules.rs`.
+//! a leader sends, how far a leader commits and how many times a message can be delivered. The
+//! check that a new leader has a majority of the votes is in `rules.rs`, not here.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
@@ -15,7 +15,8 @@ use crate::model::observation::{
 };
 use crate::model::reason::TraceReason;
 
-/// The `raft.tla` action of a line. The `trace` crate documents the mapping.
+/// The `raft.tla` action that a trace line reports. The `trace` crate documents how these names map
+/// to the specification's actions.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 pub(super) enum TlaAction {
     Timeout,
@@ -34,7 +35,7 @@ pub(super) enum TlaAction {
 pub(super) struct Specification {
     /// The servers seen so far. The trace does not state the cluster size.
     servers: BTreeMap<String, SpecifiedServer>,
-    /// The number of copies of each message in flight, by digest.
+    /// The number of in-flight copies of each message, keyed by the message's digest.
     messages: HashMap<u64, usize>,
 }
 
@@ -60,7 +61,7 @@ fn guard(holds: bool, condition: &str) -> Result<(), TraceReason> {
         .ok_or_else(|| TraceReason::new(key!("trace-tla-disabled")).with("condition", condition))
 }
 
-/// Rejects a field that differs from the expected value.
+/// Rejects a step if the reported value of a field differs from the expected value.
 fn expect<T: PartialEq>(
     field: &str,
     [reported, expected]: [T; 2],
@@ -78,7 +79,8 @@ fn expect_number(field: &str, reported: u64, expected: u64) -> Result<(), TraceR
 }
 
 impl Specification {
-    /// Applies a line's actions, then adopts its reported state even if the line is rejected.
+    /// Applies a trace line to the specification's variables. The server then takes on the state
+    /// that the line reports, even if the specification rejects the line.
     pub(super) fn apply(
         &mut self,
         action: TlaAction,
@@ -199,7 +201,7 @@ impl SpecifiedServer {
     }
 
     /// Handles a message. The specification splits `Receive` into several actions, such as updating
-    /// the term and then handling the request. This applies all of them at once.
+    /// the term and then handling the request. This function applies all of them in one step.
     fn receive(&mut self, message: &ObservedMessage) -> Result<(), TraceReason> {
         let (term, from) = (message.term.unwrap_or_default(), || message.from.clone());
         if term > self.term {
@@ -234,7 +236,8 @@ impl SpecifiedServer {
         Ok(())
     }
 
-    /// Adopts the line's state, if it has one, and fails if it differs from the expected state.
+    /// Replaces the server's state with the one that the trace line reports, if any. Returns an
+    /// error if the two states differed.
     fn adopt_reported(&mut self, reported: &ObservedState) -> Result<(), TraceReason> {
         let (Some(term), Some(role), Some(vote), Some(log), Some(commit)) =
             (reported.term, reported.role, &reported.voted_for, &reported.log, reported.commit)

@@ -76,8 +76,8 @@ impl TlaFormat {
         let reply = step.event.message().filter(|_| action == TlaAction::Recv);
         let reply = reply.and_then(|request| reply_to(request, &step.state));
         let tla_error = self.0.apply(action, &step, reply.as_ref()).err();
-        // A duplicated message shows up when its copy is received, so a `Dup` action yields an
-        // event only if the specification rejects it.
+        // A `Dup` action needs no event of its own, because the duplicate shows up when it is
+        // received. We yield an event only if the specification rejects the action.
         let yields_event = action != TlaAction::Dup || tla_error.is_some();
         if action == TlaAction::Dup {
             step.event = ObservedEvent::Other;
@@ -99,7 +99,8 @@ impl TlaFormat {
     }
 }
 
-/// Returns the reply that `raft.tla` sends to a request, given the receiver's state afterwards.
+/// Returns the reply that `raft.tla` sends to a request. `state` is the receiver's state after it
+/// has handled the request.
 fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<ObservedMessage> {
     let (is_current, log) = (request.term == state.term, state.log.as_ref()?);
     let rpc = match &request.rpc {
@@ -120,8 +121,8 @@ fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<Observed
     Some(ObservedMessage { id: None, from, to, term: state.term, rpc })
 }
 
-/// Converts a line to an observation. `Drop` and `Dup` are attributed to the message's receiver,
-/// regardless of `i`.
+/// Converts a line to an observation. `Drop` and `Dup` are attributed to the message's receiver, no
+/// matter which server the line's `i` field names.
 fn observation(TlaLine { e, i, m, st }: TlaLine) -> Result<Observation, TraceReason> {
     let missing = |field| TraceReason::new(key!("trace-field-missing")).with("field", field);
     let wrong = |field| TraceReason::new(key!("trace-field-wrong")).with("field", field);

@@ -11,9 +11,9 @@ const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
 /// Decodes a whole text file, such as a script or a lesson.
 ///
-/// Accepts UTF-8 and UTF-16 in either byte order, with or without a byte order mark. The result
-/// has no byte order mark, and its lines end in `\n` even if the file uses `\r\n` or `\r`. Invalid
-/// sequences become U+FFFD.
+/// Accepts UTF-8, UTF-16LE and UTF-16BE, with or without a byte order mark. The result has no byte
+/// order mark, and its lines end in `\n` even if the file uses `\r\n` or `\r`. Invalid sequences
+/// become U+FFFD.
 ///
 /// ```
 /// assert_eq!(observed::decode_text(b"\xff\xfea\0\r\0b\0"), "a\nb");
@@ -35,8 +35,8 @@ enum Utf16 {
 }
 
 impl Utf16 {
-    /// Detects UTF-16 from a byte order mark, or from the zero bytes in two leading ASCII
-    /// characters.
+    /// Detects UTF-16 from a byte order mark, or from the zero bytes that appear when the text
+    /// starts with two ASCII characters.
     fn detect(bytes: &[u8]) -> Option<Self> {
         match bytes {
             [0xff, 0xfe, ..] | [9..=126, 0, 9..=126, 0, ..] => Some(Self::Little),
@@ -89,7 +89,8 @@ fn peek<'a>(mut file: Box<dyn Read + 'a>) -> io::Result<(Vec<u8>, Box<dyn Read +
     Ok((prefix.clone(), Box::new(Cursor::new(prefix).chain(file))))
 }
 
-/// A reader that fails with [`io::ErrorKind::FileTooLarge`] after [`MAX_DECOMPRESSED_BYTES`].
+/// A reader that fails with [`io::ErrorKind::FileTooLarge`] once it has read more than
+/// [`MAX_DECOMPRESSED_BYTES`].
 struct Limited<R> {
     inner: R,
     bytes: u64,

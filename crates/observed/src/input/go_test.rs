@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::rc::Rc;
 
-/// The length, in characters, to which a test's name or failure message is truncated.
+/// The maximum length of a test name or failure message, in characters. Longer ones are truncated.
 const MAX_CHARS: usize = 200;
 
-/// The maximum number of server instances that are remembered.
+/// The maximum number of server instances to remember. An instance is one run of a server, so every
+/// restart creates a new one.
 const MAX_INSTANCES: usize = 100_000;
 
 /// The test to which a line belongs.
@@ -16,7 +17,8 @@ const MAX_INSTANCES: usize = 100_000;
 pub(crate) struct TestId {
     /// The number of earlier tests in the same file.
     ordinal: usize,
-    /// The name in `=== RUN`, which only `go test -v` prints.
+    /// The name of the test function, taken from the `=== RUN` line. Only `go test -v` prints that
+    /// line.
     function: Option<Rc<str>>,
 }
 
@@ -28,9 +30,10 @@ pub(crate) struct TestTracker {
     title: Option<Rc<str>>,
     /// Whether the current test has printed its result.
     has_ended: bool,
-    /// Whether the previous line was `--- FAIL`, which is followed by the reason.
+    /// Whether the previous line was `--- FAIL`. The reason for the failure comes right after such
+    /// a line.
     expects_reason: bool,
-    /// Whether a server has started without any state in the current test.
+    /// Whether any server has started from an empty state during the current test.
     has_booted: bool,
     /// The ordinal of the test in which each server instance first appeared.
     instances: BTreeMap<String, usize>,
@@ -67,9 +70,9 @@ impl TestTracker {
         (has_failed || is_reason).then(|| short(line))
     }
 
-    /// Records that a server starts without any state. If the current test has printed its result,
-    /// this starts the next test. No other event does, because the old test's servers may keep
-    /// logging until they are killed.
+    /// Records that a server has started from an empty state. If the current test has already
+    /// printed its result, we take this as the start of the next test. Other server events cannot
+    /// mark the start, because the old test's servers may keep logging until they are killed.
     pub(crate) fn server_boots(&mut self) {
         if self.has_ended {
             self.start(None);

@@ -1,4 +1,4 @@
-//! Turns the bytes of a file into lines of text, whatever the trace format.
+//! Turns the bytes of a file into lines of text, regardless of the trace format.
 
 pub(crate) mod decode;
 pub(crate) mod go_test;

@@ -1,5 +1,5 @@
 //! Splits text into records. A record is normally a line. In a JSON array or pretty-printed JSON,
-//! it is a top-level object.
+//! each top-level object is a record.
 
 use std::io::{self, BufRead};
 use std::ops::Range;
@@ -14,14 +14,15 @@ pub(crate) struct Records<R> {
     source: R,
     /// Whether the records are JSON objects rather than lines.
     is_document: bool,
-    /// Whether a lone `\r` ends a line. This is assumed if the file has far more `\r` than `\n`.
+    /// Whether a lone `\r` ends a line. We assume that it does if the start of the file has more
+    /// than twice as many `\r` characters as `\n` characters.
     splits_at_cr: bool,
     /// The current record. Reading stops once it is longer than [`MAX_LINE_BYTES`].
     pub(crate) record: Vec<u8>,
     /// The number of the line on which the current record starts.
     pub(crate) number: usize,
     pub(crate) bytes: Range<u64>,
-    /// Whether the file ends in the middle of the current record's line.
+    /// Whether the file ends before the current record's closing line break or brace.
     pub(crate) is_unterminated: bool,
     line_breaks: usize,
 }
@@ -101,7 +102,8 @@ struct ObjectScanner {
 impl ObjectScanner {
     fn ends_at(&mut self, byte: u8) -> bool {
         match byte {
-            // A JSON string cannot contain a line break, so the record is damaged.
+            // A line break outside an object ends the record. So does one inside a string: JSON
+            // does not allow that, so the record is damaged.
             b'\n' if self.depth == 0 || self.in_string => return true,
             _ if self.is_escaped => self.is_escaped = false,
             b'\\' if self.in_string => self.is_escaped = true,

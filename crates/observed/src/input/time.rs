@@ -1,4 +1,5 @@
-//! Finds and parses the timestamps in log lines. They are used to merge several files in order.
+//! Finds and parses the timestamps in log lines. The timestamps are used to merge several files in
+//! chronological order.
 
 /// A timestamp in a line.
 pub(crate) struct Timestamp<'a> {
@@ -8,7 +9,8 @@ pub(crate) struct Timestamp<'a> {
     pub(crate) has_date: bool,
 }
 
-/// Finds the first `HH:MM:SS`, with any date before it and any fraction and time zone after it.
+/// Finds the first `HH:MM:SS`, along with the date before it and the fractional seconds and time
+/// zone after it, if they are present.
 pub(crate) fn find(line: &str) -> Option<Timestamp<'_>> {
     let bytes = line.as_bytes();
     let at = bytes.windows(8).position(|it| has_shape(it, "00:00:00"))?;
@@ -43,21 +45,23 @@ pub(crate) fn find(line: &str) -> Option<Timestamp<'_>> {
     Some(Timestamp { text: &line[date.unwrap_or(at)..end], seconds, has_date: date.is_some() })
 }
 
-/// Returns whether `bytes` starts like `shape`, in which `0` means any digit.
+/// Returns whether the start of `bytes` matches the template `shape`, in which `0` stands for any
+/// digit.
 fn has_shape(bytes: &[u8], shape: &str) -> bool {
     let fits =
         |(byte, want): (&u8, u8)| if want == b'0' { byte.is_ascii_digit() } else { *byte == want };
     bytes.len() >= shape.len() && bytes.iter().zip(shape.bytes()).all(fits)
 }
 
-/// Returns the days since 1970-01-01. Years start in March, so that a leap day comes last.
+/// Returns the number of days since 1970-01-01. The calculation treats March as the first month, so
+/// that a leap day falls at the end of the year.
 fn days(year: i64, month: i64, day: i64) -> i64 {
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469
 }
 
-/// Returns the sort key for merging a line with other files: its `time` field, or else a timestamp
-/// in its text.
+/// Returns the key that orders a line relative to the lines of other files. The key comes from the
+/// line's `time` field or from a timestamp in its text.
 pub(crate) fn sort_key(time: Option<&str>, line: &str) -> Option<f64> {
     let number = time.and_then(|time| time.parse().ok()).filter(|it: &f64| it.is_finite());
     number.or_else(|| {

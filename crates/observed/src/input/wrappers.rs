@@ -1,16 +1,17 @@
-//! Removes terminal color codes from a line, and the JSON object in which a log collector wraps it.
+//! Strips terminal color codes from a line. If a log collector has wrapped the line in a JSON
+//! object, this module also removes that wrapper.
 
 use std::borrow::Cow;
 
 use serde::Deserialize;
 
-/// A line of Docker's `json-file` driver, of `go test -json` or of `journalctl -o json`.
+/// A line of output from Docker's `json-file` driver, `go test -json` or `journalctl -o json`.
 #[derive(Deserialize)]
 struct Wrapper {
     #[serde(alias = "Output", alias = "MESSAGE")]
     log: String,
-    /// Present only if the object is a trace line rather than a wrapper. Its `log` is then the Raft
-    /// log.
+    /// A field that only trace lines have. If it is present, the object is not a wrapper, and `log`
+    /// holds the Raft log.
     event: Option<serde::de::IgnoredAny>,
 }
 
@@ -21,7 +22,7 @@ pub(crate) fn unwrap(line: &str, may_be_wrapped: bool) -> Cow<'_, str> {
     if line.contains('\x1b') { Cow::Owned(without_colors(&line)) } else { line }
 }
 
-/// Returns the content of a JSON wrapper, or `None` if the line is not one.
+/// Returns the content of a JSON wrapper, or `None` if the line is not wrapped.
 pub(crate) fn wrapped(line: &str) -> Option<String> {
     let keys = ["\"log\":\"", "\"log\": \"", "\"Output\":", "\"MESSAGE\""];
     if !line.starts_with('{') || !keys.iter().any(|key| line.contains(key)) {

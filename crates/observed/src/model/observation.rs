@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-/// The maximum number of entries, counted from the end of a log, that are stored for the viewer.
-/// The checker sees all entries.
+/// The maximum number of entries per log that are stored for the viewer. If a log is longer, only
+/// its end is stored. The checker still sees all entries.
 const MAX_STORED_ENTRIES: usize = 2_000;
 
 /// An event at one server.
@@ -27,7 +27,7 @@ pub struct Observation {
 /// An event at a server, in as much detail as the rules need.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum ObservedEvent {
-    /// Any other event. Only the reported state is checked.
+    /// An event that no other variant covers. Only the reported state is checked.
     #[default]
     Other,
     /// The server sent a message. Sending does not change its state.
@@ -40,7 +40,7 @@ pub enum ObservedEvent {
     Restarted,
     /// The server crashed.
     Crashed,
-    /// A message to or from the server was lost. No state changes.
+    /// A message to or from the server was lost. The loss does not change any state.
     Lost(ObservedMessage),
     /// The server applied the command with this request ID at this log index.
     Applied(String, u64),
@@ -53,8 +53,8 @@ pub enum ObservedEvent {
     Noted {
         /// The event's text in the log.
         words: String,
-        /// The events on other hosts that causally precede this one directly, each as its host's
-        /// name and its position in the trace.
+        /// This event's direct causal predecessors on other hosts. Each pair holds the
+        /// predecessor's host name and its position in the trace.
         senders: Vec<(String, usize)>,
     },
 }
@@ -74,10 +74,11 @@ pub struct ObservedState {
     pub commit: Option<u64>,
     /// lastApplied.
     pub applied: Option<u64>,
-    /// The voting members. Joint consensus has two sets, each of which needs a majority.
+    /// The voting members. During joint consensus there are two sets, and a decision needs a
+    /// majority of each.
     pub members: Vec<BTreeSet<String>>,
-    /// The new election timeout, exactly as the trace spells it, if this step reset the election
-    /// timer.
+    /// The new election timeout, if this step reset the election timer. The value is kept exactly
+    /// as it appears in the trace.
     pub new_timeout: Option<String>,
     /// The initial nextIndex of each peer, if this step made the server leader.
     pub next_index: Vec<(String, u64)>,
@@ -96,8 +97,8 @@ pub enum ObservedRole {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(from = "PackedLog", into = "PackedLog")]
 pub struct ObservedLog {
-    /// The index of the first listed entry. It is above 1 after a snapshot, or if the trace only
-    /// reports the end of the log.
+    /// The index of the first entry in `terms`. It is greater than 1 after a snapshot, or if the
+    /// trace only reports the end of the log.
     pub first: u64,
     /// The terms of the entries from that index on.
     pub terms: Vec<u64>,
@@ -152,8 +153,8 @@ pub struct ObservedMessage {
     pub from: String,
     /// The receiver's name.
     pub to: String,
-    /// The message's term, or `None` if it is unknown or the receiver need not adopt it, as with a
-    /// pre-vote.
+    /// The message's term. This is `None` if the term is unknown, or if the receiver does not have
+    /// to adopt it, as with a pre-vote.
     pub term: Option<u64>,
     /// The RPC type and remaining fields.
     pub rpc: ObservedRpc,
@@ -195,10 +196,10 @@ pub enum ObservedRpc {
 impl Observation {
     /// Returns the reported state, with omitted variables inferred from the event where possible.
     ///
-    /// A server that restarts is a follower. A server that sends a message is in that message's
-    /// term. It is the leader if the message is an AppendEntries, and it has voted for the receiver
-    /// if the message grants a vote. Nothing is inferred from a message of an older term, because
-    /// the send may have been logged late.
+    /// A server that restarts is a follower. When a server sends a message, its current term is the
+    /// message's term. If the message is an AppendEntries, the sender is the leader. If the message
+    /// grants a vote, the sender has voted for the receiver. Nothing is inferred from a message
+    /// whose term is older than the sender's, because the send may have been logged late.
     pub(crate) fn implied(&self, known_term: Option<u64>) -> Cow<'_, ObservedState> {
         let mut state = Cow::Borrowed(&self.state);
         if self.event == ObservedEvent::Restarted {
@@ -237,8 +238,9 @@ impl ObservedEvent {
 }
 
 impl ObservedMessage {
-    /// Returns a hash that matches a sent message with its receipt. The hash covers the sender, the
-    /// receiver and the ID, or the whole message if there is no ID.
+    /// Returns a hash for pairing the event that sends a message with the event that receives it.
+    /// If the message has an ID, the hash covers the sender, the receiver and the ID. Otherwise it
+    /// covers the whole message.
     pub(crate) fn digest(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         match &self.id {
@@ -250,12 +252,12 @@ impl ObservedMessage {
 }
 
 impl ObservedState {
-    /// Clears the volatile state: everything except term, vote and log (Figure 2).
+    /// Clears the role, commitIndex and lastApplied, which are volatile state (Figure 2).
     pub(crate) fn clear_volatile(&mut self) {
         (self.role, self.commit, self.applied) = (None, None, None);
     }
 
-    /// Overwrites the variables that a later line reports.
+    /// Updates this state with the values that a later trace line reports.
     pub(crate) fn learn(&mut self, reported: &Self) {
         fn update<T: Clone>(known: &mut Option<T>, reported: &Option<T>) {
             if reported.is_some() {
@@ -281,8 +283,8 @@ impl ObservedState {
 }
 
 impl ObservedLog {
-    /// Creates a log when only its last index, and possibly its last term, is known. Returns `None`
-    /// if the index exceeds [`MAX_INDEX`].
+    /// Creates a log from just its last index and, if known, its last term. Returns `None` if the
+    /// index exceeds [`MAX_INDEX`].
     pub(crate) fn ending(index: u64, term: Option<u64>) -> Option<Self> {
         let terms: Vec<u64> = term.filter(|_| index > 0).into_iter().collect();
         (index <= MAX_INDEX).then(|| Self { first: index + 1 - terms.len() as u64, terms })
@@ -324,7 +326,7 @@ impl ObservedLog {
         &self.terms[before as usize..]
     }
 
-    /// Formats the terms of the last few entries. If earlier entries are left out, their number
+    /// Formats the terms of the last few entries. If earlier entries are left out, a count of them
     /// comes first, as in `40 + [3, 3, 4]`.
     pub(crate) fn abbreviated(&self) -> String {
         const LISTED_ENTRIES: usize = 6;
@@ -340,13 +342,14 @@ impl ObservedLog {
         Self { first, terms: self.terms_from(first).to_vec() }
     }
 
-    /// Returns whether the log may contain this entry. Entries before `first` are assumed to match.
+    /// Returns whether the log contains this entry. Entries before `first` are unknown, so we
+    /// assume that they match.
     pub(crate) fn has(&self, Place { term, index }: Place) -> bool {
         index < self.first || self.term_at(index) == Some(term)
     }
 
-    /// Returns whether the log may contain all the entries in an AppendEntries request, as well as
-    /// the entry at its prevLogIndex.
+    /// Returns whether the log contains all the entries in an AppendEntries request, as well as the
+    /// entry at the request's prevLogIndex. Anything unknown is assumed to match.
     pub(crate) fn has_all_of(&self, rpc: &ObservedRpc) -> bool {
         let ObservedRpc::AppendEntries { prev: Some(prev), entries, .. } = rpc else {
             return true;
@@ -368,8 +371,8 @@ impl ObservedLog {
         (common < old.len()).then(|| self.first.max(later.first) + common as u64)
     }
 
-    /// Returns the log that results from handling an `AppendEntries` of the current term, or `None`
-    /// if the trace lacks the data to compute it.
+    /// Returns the log that results from handling an AppendEntries request from the current term,
+    /// or `None` if the trace lacks the data to compute it.
     pub(crate) fn appended(&self, rpc: &ObservedRpc) -> Option<Self> {
         let ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } = rpc
         else {

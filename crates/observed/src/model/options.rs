@@ -1,5 +1,5 @@
-//! The extensions of basic Raft that a traced implementation may use. Each extension is an option
-//! of the checker. If the option is off, using the extension is a violation.
+//! The extensions to basic Raft that the implementation being checked may use. The checker has one
+//! option for each extension. If the option is off, using the extension is a violation.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use text::{Key, key};
 
 use crate::model::reason::TraceReason;
 
-/// An extension of basic Raft. `docs/trace-format.md` lists what each one allows.
+/// An extension to basic Raft. `docs/trace-format.md` lists what each one allows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(missing_docs, reason = "the variants use the standard names of the extensions")]
 pub enum TraceOption {
@@ -41,7 +41,7 @@ impl TraceOption {
         self.name_and_description().0
     }
 
-    /// Returns the catalog key of the option's description.
+    /// Returns the key of the option's description in the translation catalog.
     #[must_use]
     pub fn says(self) -> Key {
         self.name_and_description().1
@@ -90,7 +90,7 @@ impl TraceOptions {
     /// The empty set.
     pub const NONE: Self = Self(0);
 
-    /// Parses a comma-separated list of names, `all` or `none`.
+    /// Parses a comma-separated list of option names. Also accepts `all` and `none`.
     ///
     /// # Errors
     /// Fails on an unknown name.

@@ -6,7 +6,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Arg, Key, Texts};
 
-/// A translatable error message: a catalog key and its arguments.
+/// A translatable error message: a key in the translation catalog, plus the message's arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TraceReason {
     #[serde(serialize_with = "serialize_key", deserialize_with = "deserialize_key")]
@@ -44,8 +44,8 @@ impl TraceReason {
         self
     }
 
-    /// Returns the `server` argument. A rule sets it when the server at fault is not the one that
-    /// wrote the trace line.
+    /// Returns the `server` argument. A rule check sets this argument when the server at fault is
+    /// not the one that wrote the trace line.
     pub(crate) fn server(&self) -> Option<&str> {
         self.args.iter().find_map(|NamedArg(name, value)| match value {
             Arg::Words(server) if name == "server" => Some(server.as_str()),

@@ -21,22 +21,22 @@ pub const BEGINNING_BYTES: u32 = 1 << 20;
 
 const BUFFER_BYTES: usize = 1 << 16;
 
-/// The maximum number of characters stored for a line that cannot be read back from its file.
+/// The maximum number of characters to keep from a line that cannot be reread from its file later,
+/// for example because the file is compressed.
 const MAX_STORED_CHARS: usize = 1_000;
 
 /// The name used for a file without a path.
 const UNNAMED: &str = "-";
 
-/// Returns whether a file that starts with this text is in a known format. It may still contain
-/// errors.
+/// Returns whether a file that starts with this text is in a known format. The file may still
+/// contain errors.
 #[must_use]
 pub fn is_known(beginning: &str) -> bool {
     let beginning = beginning.trim_start_matches('\u{feff}');
     !matches!(format_of(&sample(beginning), beginning), Ok(None))
 }
 
-/// Decodes the first bytes of a file, which may be compressed, into at most [`BEGINNING_BYTES`] of
-/// text.
+/// Decodes the first bytes of a possibly compressed file into at most [`BEGINNING_BYTES`] of text.
 #[must_use]
 pub fn decode_beginning(bytes: &[u8]) -> String {
     let mut text = Vec::new();
@@ -48,7 +48,7 @@ pub fn decode_beginning(bytes: &[u8]) -> String {
     decode_text(&text)
 }
 
-/// Splits the beginning of a file into unwrapped lines.
+/// Splits the beginning of a file into lines, and removes their color codes and JSON wrappers.
 fn sample(beginning: &str) -> Vec<String> {
     let (mut records, mut lines) = (Records::new(beginning.as_bytes(), beginning), Vec::new());
     while records.advance().unwrap_or_default() {
@@ -79,24 +79,29 @@ pub(super) struct FileLines<'a> {
     records: Records<BufReader<Box<dyn Read + 'a>>>,
     index: usize,
     name: String,
-    /// The format or, until one is detected, a guess at what the file is.
+    /// The parser for the file's format. Until a format is detected, this holds an error with our
+    /// best guess at what kind of file it is.
     format: Result<Box<dyn TraceFormat>, TraceReason>,
     /// Whether a line can be fetched from the file by its byte range.
     is_verbatim: bool,
-    /// Whether the start of the file has JSON wrappers. Looking for them in every line is slow.
+    /// Whether any line at the start of the file has a log collector's JSON wrapper. If none does,
+    /// we do not look for wrappers in later lines, because the search is slow.
     has_wrappers: bool,
     is_merged: bool,
     is_exhausted: bool,
-    /// If the current line holds several steps, the line and the offset of its next step.
+    /// The current line and the offset of its next step. This is set only while a line that holds
+    /// several steps is partly parsed.
     rest: Option<(String, usize)>,
     tests: TestTracker,
-    /// The latest timestamp on an event line. Tracked only when several files are merged.
+    /// The most recently read timestamp on a line that reports an event. It is tracked only when
+    /// several files are merged.
     time: Option<f64>,
     has_events: bool,
 }
 
 impl<'a> FileLines<'a> {
-    /// Opens the file at position `index` of a trace. Detects the format unless it is given.
+    /// Opens one of a trace's files. `index` is its position in the list of files. If `format` is
+    /// `None`, the format is detected from the content.
     pub(super) fn open(
         content: Box<dyn Read + 'a>,
         index: usize,
@@ -140,7 +145,8 @@ impl<'a> FileLines<'a> {
         self.time.unwrap_or(f64::NEG_INFINITY)
     }
 
-    /// Returns the next line, which may report no event, or `None` at the end.
+    /// Returns the next line, whether or not it reports an event. Returns `None` at the end of the
+    /// file.
     pub(super) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceMistake> {
         if self.rest.is_none() && !self.is_exhausted {
             let advanced = self.records.advance();

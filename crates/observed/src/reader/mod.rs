@@ -1,4 +1,4 @@
-//! Reads one or several files as a single sequence of parsed lines.
+//! Reads one or more files as a single sequence of parsed lines.
 
 mod file;
 
@@ -24,17 +24,17 @@ pub struct TraceFile<'a> {
 }
 
 impl<'a> TraceFile<'a> {
-    /// Wraps a file's content. A line that does not name its server is attributed to a server named
-    /// after the file.
+    /// Wraps a file's content. If a line does not say which server wrote it, the server's name is
+    /// taken from the file name.
     pub fn new(path: impl Into<String>, content: impl Read + 'a) -> Self {
         Self { path: path.into(), content: Box::new(content) }
     }
 }
 
-/// An error that stops reading, and the index of its file.
+/// The index of a file, and the error that stopped the reader in that file.
 pub(crate) type FileError = (usize, TraceMistake);
 
-/// The settings for reading a trace. By default, the format is detected.
+/// The settings for reading a trace. By default, the format is detected automatically.
 #[derive(Debug, Default)]
 pub struct TraceReader {
     description: Option<TraceDescription>,
@@ -75,8 +75,8 @@ impl TraceReader {
     }
 }
 
-/// Returns each file's name without directory and extensions, or its whole path if that is needed
-/// to tell the files apart.
+/// Returns a default server name for each file. This is the file's name without its directory and
+/// extensions, or the whole path if two files would otherwise get the same name.
 fn server_names(files: &[TraceFile]) -> Vec<String> {
     let stem = |file: &TraceFile| {
         let name = file.path.rsplit(['/', '\\']).next().unwrap_or_default();
@@ -99,7 +99,7 @@ fn server_names(files: &[TraceFile]) -> Vec<String> {
     files.iter().enumerate().map(name).collect()
 }
 
-/// A reader that adds the bytes it reads to a shared total.
+/// A reader that counts the bytes it reads and adds the count to a shared total.
 struct Counted<R> {
     inner: R,
     bytes: Rc<Cell<u64>>,
@@ -120,19 +120,21 @@ struct Source<'a> {
     is_finished: bool,
 }
 
-/// The parsed lines of all files, merged by time. Each file keeps its own order.
+/// The parsed lines of all files, merged by time. Lines from the same file stay in their original
+/// order.
 pub(crate) struct TraceLines<'a> {
     sources: Vec<Source<'a>>,
     bytes: Rc<Cell<u64>>,
     /// The options that override the trace's own.
     options: Option<TraceOptions>,
-    /// The user's patterns. They are taken at the end of the trace to report those that never
-    /// matched.
+    /// The user's patterns. At the end of the trace, we report the ones that never matched and set
+    /// this to `None`.
     description: Option<Rc<TraceDescription>>,
 }
 
 impl TraceLines<'_> {
-    /// Returns the number of bytes read, before decompression.
+    /// Returns the number of bytes read so far. For a compressed file, this counts compressed
+    /// bytes.
     pub(crate) fn bytes(&self) -> u64 {
         self.bytes.get()
     }
@@ -141,7 +143,8 @@ impl TraceLines<'_> {
         self.sources.len() > 1
     }
 
-    /// Returns the next line, which may report no event, or `None` at the end.
+    /// Returns the next line, whether or not it reports an event. Returns `None` at the end of the
+    /// trace.
     pub(crate) fn next_line(&mut self) -> Result<Option<ParsedLine>, FileError> {
         let mut line = self.earliest()?.or_else(|| self.unused_patterns());
         if let Some((_, content)) = &mut line {

@@ -1,5 +1,6 @@
-//! Compact storage for the trace viewer. Lines are serialized in blocks, and each is decoded on
-//! demand into a *moment*: the line together with the state of every server after it.
+//! Compact storage for the trace viewer. Trace lines are serialized in blocks. When the viewer
+//! needs a line, it is decoded into a *moment*, which is the line together with the state of every
+//! server after that line.
 
 use std::ops::Range;
 use std::{iter, mem};
@@ -9,14 +10,15 @@ use serde::{Deserialize, Serialize};
 use super::moment::{ObservedMoment, ObservedServers};
 use crate::format::ParsedLine;
 
-/// The maximum number of lines in a block. Showing one line decodes up to this many.
+/// The maximum number of lines in a block. To show one line, we may have to decode its whole block.
 const BLOCK_LINES: usize = 64;
 
 /// Consecutive lines from one test or Raft group, serialized together with the state needed to
 /// display them.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct LineBlock {
-    /// The position of the first line.
+    /// The position of the block's first line in the trace, counting only lines that report an
+    /// event.
     pub(crate) first: usize,
     run: usize,
     /// The serialized state of all servers before the block, followed by the serialized lines.

@@ -6,14 +6,15 @@ use std::ops::RangeInclusive;
 use crate::checker::knowledge::LogChange;
 use crate::model::observation::ObservedState;
 
-/// The changed parts of a server's state. A part that was unknown before counts as unchanged.
+/// The changed parts of a server's state. A part whose old value is unknown counts as unchanged.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StateChange {
     /// Whether the term changed.
     pub term: bool,
     /// Whether the role changed.
     pub role: bool,
-    /// Whether the vote changed. A vote in a new term counts even if it is for the same server.
+    /// Whether the vote changed. A vote in a new term counts as a change, even if it goes to the
+    /// same candidate as before.
     pub vote: bool,
     /// The indexes of the truncated entries.
     pub torn: Option<RangeInclusive<u64>>,

@@ -1,5 +1,5 @@
-//! Compares two traces server by server. The interleaving of different servers is ignored, because
-//! it varies from run to run.
+//! Compares two traces server by server. The way that different servers' events interleave is
+//! ignored, because it varies from run to run.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -9,13 +9,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::observation::{Observation, ObservedEvent};
 
-/// The maximum number of differences reported per server. Later ones often follow from the first.
+/// The maximum number of differences reported per server. Later differences are often just
+/// consequences of the first one.
 const MAX_DIFFERENCES: usize = 100;
 
-/// The maximum number of a server's lines that are skipped to realign the traces.
+/// The maximum number of lines to skip in each trace when realigning a server's lines after a
+/// difference.
 const MAX_SKIPPED: usize = 100;
 
-/// The number of consecutive equal lines after which the traces count as realigned.
+/// The number of consecutive lines that must match for the traces to count as realigned.
 const RESYNC_LINES: usize = 3;
 
 /// A point at which a server behaves differently in two traces.
@@ -28,7 +30,8 @@ pub struct TraceDifference {
     /// The position of the corresponding line in the other trace, or `None` if the server has no
     /// more lines there.
     pub there: Option<usize>,
-    /// The position to show in this trace: the differing line, or else the server's last line.
+    /// The position that the viewer shows in this trace. It is that of the differing line, or of
+    /// the server's last line if `here` is `None`.
     pub place: usize,
 }
 
@@ -117,7 +120,8 @@ fn differences(
     found
 }
 
-/// Returns the fewest lines to skip in each trace so that the two match again.
+/// Returns how many lines to skip in each trace so that the two match again. Skips as few lines in
+/// total as possible.
 fn find_resync(ours: &[LineDigest], theirs: &[LineDigest]) -> Option<(usize, usize)> {
     let are_equal_again = |&(our_skip, their_skip): &(usize, usize)| {
         let (Some(ours), Some(theirs)) = (ours.get(our_skip..), theirs.get(their_skip..)) else {

@@ -1,5 +1,6 @@
-//! Localized descriptions of a trace's events, state changes and messages. Most of them describe a
-//! *moment*: a trace line together with the state of every server after it.
+//! Localized descriptions of a trace's events, state changes and messages. Most of the functions
+//! describe a *moment*, which is a trace line together with the state of every server after that
+//! line.
 
 use std::ops::RangeInclusive;
 
@@ -168,9 +169,9 @@ impl ObservedMoment {
 }
 
 impl ObservedRun {
-    /// Describes a difference between two traces. Returns the differing moment and its description,
-    /// first for this trace and then for the other. The two descriptions are identical if the
-    /// difference lies in a detail that they omit.
+    /// Describes a difference between two traces. Returns two pairs, one for this trace and one for
+    /// `other`. Each pair holds the moment at which the traces differ and a description of that
+    /// moment. The two descriptions can be identical, because they do not mention every detail.
     #[must_use]
     pub fn tell_difference(
         &self,
@@ -203,8 +204,8 @@ impl ObservedRun {
     }
 }
 
-/// Returns the catalog key of the reason why a server rejected a request, if its state reveals the
-/// reason.
+/// Returns the catalog key of the text that explains why a server rejected a request. Returns
+/// `None` if the server's state does not reveal the reason.
 fn rejection_reason(message: &ObservedMessage, state: &ObservedState) -> Option<Key> {
     let last_entry = state.log.as_ref().and_then(|log| log.last());
     match message.rpc {
@@ -219,7 +220,7 @@ fn rejection_reason(message: &ObservedMessage, state: &ObservedState) -> Option<
     }
 }
 
-/// Describes the log's entry at an index, or its absence.
+/// Describes the log entry at index `entry`, or says that the log has no such entry.
 fn entry_in(state: &ObservedState, entry: u64, texts: &Texts) -> String {
     let term = state.log.as_ref().and_then(|log| log.term_at(entry));
     let entry = ("entry", entry.into());

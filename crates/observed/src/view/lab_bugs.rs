@@ -1,9 +1,10 @@
-//! Explanations of the bugs in `examples/lab`, whose traces make up the debugging exercises.
+//! Explanations of the deliberate bugs in `examples/lab`. Each debugging exercise is a trace that
+//! shows one of these bugs.
 
 use text::{Key, key};
 
-/// Returns the catalog key of the text that explains the bug behind the named exercise trace,
-/// including its effect and its fix.
+/// Returns the catalog key of the explanation for the exercise called `name`. The explanation
+/// describes the bug, its effect and how to fix it.
 #[must_use]
 pub fn mistake_behind(name: &str) -> Option<Key> {
     Some(match name {

@@ -13,7 +13,8 @@ use crate::model::observation::{
     Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
 
-/// The last reported state of each server, by name. Clones share unchanged servers.
+/// The last reported state of each server, by name. Clones of this map share a server's state until
+/// that state changes.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct ObservedServers(BTreeMap<Rc<str>, Rc<ObservedServer>>);
 
@@ -42,7 +43,8 @@ impl ObservedServers {
 /// A trace line and the cluster state after it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ObservedMoment {
-    /// The position among the lines that report an event, starting at 0.
+    /// The line's position in the trace, starting at 0. Only lines that report an event are
+    /// counted.
     pub place: usize,
     /// The line number in the file, starting at 1.
     pub number: usize,
@@ -53,9 +55,10 @@ pub struct ObservedMoment {
     /// A copy of the start of the line. It is set only if the line cannot be read back from the
     /// file through `bytes`, for example because the file is compressed.
     pub text: Option<String>,
-    /// The index in [`TraceReport::runs`](crate::TraceReport::runs).
+    /// The index of the line's test or Raft group in
+    /// [`TraceReport::runs`](crate::TraceReport::runs).
     pub run: usize,
-    /// The timestamp, exactly as the line spells it.
+    /// The timestamp, exactly as it appears in the line.
     pub time: Option<String>,
     /// The name of the server that acted.
     pub server: String,
@@ -68,7 +71,8 @@ pub struct ObservedMoment {
     servers: ObservedServers,
     /// Whether the server granted the vote or accepted the entries, if the line shows it.
     pub consent: Option<bool>,
-    /// For a send, the position of the line that receives or drops the message, and vice versa.
+    /// The position of the line at the other end of the message. If this line sends the message,
+    /// that is the line where it is received or lost. Otherwise it is the line that sent it.
     pub other_end: Option<usize>,
 }
 
@@ -83,7 +87,8 @@ impl ObservedMoment {
         let before = observations.first().and_then(|first| servers.0.get(first.server.as_str()));
         let before = before.map(|known| ObservedServer::clone(known)).unwrap_or_default();
         observations.iter().for_each(|observation| servers.learn(observation));
-        // The last observation is the event. Any others only report the state before it.
+        // The last observation is the event. Any earlier ones only report the state before the
+        // event.
         let Observation { server, event, state } = observations.pop().unwrap_or_default();
         let accepted = match &event {
             ObservedEvent::Received(message) => was_accepted(message, &state),
@@ -124,7 +129,7 @@ impl ObservedMoment {
         names.into_iter().map(str::to_owned).collect()
     }
 
-    /// Returns whether a server has crashed and has been silent since.
+    /// Returns whether a server has crashed and has not logged an event since.
     #[must_use]
     pub fn is_crashed(&self, server: &str) -> bool {
         self.servers.0.get(server).is_some_and(|known| known.is_crashed)
@@ -153,7 +158,7 @@ impl ObservedMoment {
     }
 }
 
-/// Infers from the receiver's state after a request whether it accepted the request.
+/// Infers whether the receiver accepted a request, based on its state after handling the request.
 fn was_accepted(message: &ObservedMessage, after: &ObservedState) -> Option<bool> {
     if message.term.is_some() && after.term.is_some() && message.term != after.term {
         return matches!(

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-/// The number of characters that fit on a server's card.
+/// The number of characters of a name that fit on a server's card in the viewer.
 const WIDTH: usize = 5;
 
-/// Returns a label for each name. Long names are cut to the shortest part that tells them all
-/// apart, such as the port of an address or the start of a hash.
+/// Returns a label for each name. Long names are shortened to a part that is just long enough to
+/// tell them all apart, such as the port of an address or the start of a hash.
 ///
 /// ```
 /// let names = ["127.0.0.1:8184", "127.0.0.1:8185"].map(String::from);

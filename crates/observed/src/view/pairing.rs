@@ -1,20 +1,21 @@
-//! Pairs the line that sends a message with the line that receives or drops it. Messages are
-//! matched by ID, or else by content.
+//! Pairs the trace line where a message is sent with the line where it is received or lost.
+//! Messages are matched by ID, or by content if they have no ID.
 
 use std::collections::{HashMap, VecDeque};
 
 use crate::model::observation::ObservedEvent;
 
-/// A sent message is remembered for at least this many lines.
+/// The minimum number of trace lines for which we remember a sent message that is still unmatched.
 const PAIRING_WINDOW: usize = 20_000;
 
-/// The positions at which the unmatched messages were sent, by digest.
+/// The positions at which the unmatched messages were sent, keyed by message digest.
 #[derive(Debug, Default)]
 pub(crate) struct MessagesInFlight(HashMap<u64, VecDeque<usize>>);
 
 impl MessagesInFlight {
-    /// Records the event at `position`. If it receives or drops a message, returns the position of
-    /// the send. Equal messages are matched first in, first out.
+    /// Records the event at `position`. If the event is the receipt or loss of a message, returns
+    /// the position at which that message was sent. Identical messages are matched in the order in
+    /// which they were sent.
     pub(crate) fn sender(
         &mut self,
         position: usize,

@@ -1,5 +1,6 @@
 //! Reads and checks a trace incrementally, and delivers the result in *pieces* that a web worker
-//! can send to the page. A piece holds a batch of parsed lines in compact form, without their text.
+//! can send to the main thread. A piece holds a batch of parsed lines in compact form, without
+//! their text.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufRead;
@@ -21,18 +22,18 @@ use crate::reader::{FileError, TraceFile, TraceLines, TraceReader};
 /// The memory limit for a trace's stored lines, in bytes.
 const MAX_STORED_BYTES: usize = 1 << 30;
 
-/// The memory that each line uses outside its block: its digest and the position of its paired
-/// line.
+/// The number of bytes that each line needs outside its block. They hold the line's digest and the
+/// position of the line at the other end of its message.
 const BYTES_PER_LINE: usize = 12;
 
-/// The number of violations stored. Past this limit, a violation is stored only if it is the first
-/// for its rule.
+/// The limit on the number of stored violations. Once it is reached, we store only the first
+/// violation of each rule.
 const MAX_STORED_VIOLATIONS: usize = 1_000;
 
 /// The number of lines read between two calls to `is_due` in [`TraceReading::next_piece`].
 const POLL_INTERVAL: usize = 64;
 
-/// The progress of reading a trace.
+/// The progress made so far in reading a trace.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct TraceProgress {
     /// The number of bytes read.
@@ -56,7 +57,8 @@ pub struct TraceProgress {
 pub struct TracePiece {
     pub(crate) blocks: Vec<LineBlock>,
     pub(crate) violations: Vec<(usize, TraceBreach)>,
-    /// The positions of the sending and the receiving line of each message.
+    /// One pair of line positions per message: where it was sent, and where it was received or
+    /// lost.
     pub(crate) message_pairs: Vec<(usize, usize)>,
     pub(crate) digests: TraceDigests,
     /// The names of all servers seen so far.
@@ -68,7 +70,7 @@ pub struct TracePiece {
 }
 
 impl TracePiece {
-    /// Serializes the piece. Only the same build can deserialize it.
+    /// Serializes the piece. Only the same build of the program can deserialize it.
     #[must_use]
     pub fn pack(&self) -> Vec<u8> {
         postcard::to_extend(self, Vec::new()).unwrap_or_default()
@@ -99,7 +101,7 @@ impl<'a> TraceReading<'a> {
         Self::of_files(reader, vec![TraceFile::new("", trace)])
     }
 
-    /// Starts reading a trace of one or several files.
+    /// Starts reading a trace that consists of one or more files.
     #[must_use]
     pub fn of_files(reader: TraceReader, files: Vec<TraceFile<'a>>) -> Self {
         Self {
