@@ -1,5 +1,5 @@
-//! Points, rectangles and the size of the stage (the area where the cluster is drawn), in CSS
-//! pixels.
+//! Points, rectangles and the size of the stage, which is the area where the cluster is drawn. All
+//! lengths are in CSS pixels.
 
 /// A point on the stage, in CSS pixels from its top left corner.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]

@@ -1,8 +1,8 @@
-//! Computes the geometry of everything that the page draws, without a browser.
+//! Computes the geometry of everything that the web app draws. This crate does not need a browser.
 //!
-//! Shapes are pure functions of the cluster and the virtual time. The one exception is the messages
-//! on the stage, the area where the cluster is drawn. Their positions also depend on the previous
-//! frame, so that they do not jump.
+//! Shapes are pure functions of the cluster and the virtual time, with one exception. On the stage
+//! (the area where the cluster is drawn), a message's position also depends on where it was in the
+//! previous frame. This keeps messages from jumping.
 
 pub mod diagram;
 mod geometry;

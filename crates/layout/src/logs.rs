@@ -11,12 +11,13 @@ use raft::{Index, Log, Micros, Payload, Server, Term, Value};
 
 use crate::stage::server::ServerView;
 
-/// While the clock runs, a change to a log stays highlighted until this much virtual time or this
-/// many steps have passed, whichever comes first.
+/// While the clock runs, a change to a log stays highlighted for at most this much virtual time.
 const RECENT_US: Micros = 25_000;
+/// While the clock runs, a change to a log stays highlighted for at most this many simulation
+/// steps.
 const RECENT_STEPS: usize = 16;
 
-/// A state machine's summary covers at most this many of the most recently applied commands.
+/// The maximum number of commands in the summary of a state machine. Older commands are left out.
 const MAX_SUMMARIZED: usize = 100;
 
 /// The visible range of log indexes.
@@ -31,8 +32,9 @@ pub struct LogWindow {
 }
 
 impl LogWindow {
-    /// Creates a window that starts at `requested`, or follows the end of the logs if that is
-    /// `None`. It extends at most one index past the longest log, where the next entry will go.
+    /// Creates a window that starts at `requested`. If `requested` is `None`, the window shows the
+    /// end of the logs. It cannot scroll further than one index past the longest log, which is
+    /// where the next entry will go.
     #[must_use]
     pub fn new(requested: Option<Index>, columns: usize, longest: Index) -> Self {
         let window = Self { first: 1, columns: columns.max(1) as Index, longest };
@@ -40,7 +42,7 @@ impl LogWindow {
         Self { first: first.min(window.latest()), ..window }
     }
 
-    /// Returns the first index of the window when it shows the end of the logs.
+    /// Returns the index at which the window starts when it is scrolled to the end of the logs.
     #[must_use]
     pub fn latest(self) -> Index {
         (self.longest + 2).saturating_sub(self.columns).max(1)
@@ -135,10 +137,11 @@ pub struct LogRow {
 pub enum CellStatus {
     /// The log ends before this index.
     Empty,
-    /// The log has just been truncated, and used to have an entry of this term here.
+    /// The log has just been truncated. The fields are the term and payload of the entry that used
+    /// to be here.
     Truncated(Term, Payload),
-    /// The entry was compacted into the snapshot. Only the term of the snapshot's last entry is
-    /// known.
+    /// The entry was compacted into the snapshot. The field holds its term if it is the snapshot's
+    /// last entry. The terms of earlier entries are unknown.
     Snapshot(Option<Term>),
     /// An entry.
     Entry(LogEntry),
@@ -155,9 +158,9 @@ pub struct LogEntry {
     pub is_committed: bool,
     /// Whether it has just been appended.
     pub is_new: bool,
-    /// Whether a different entry is committed at this index, so that this one will be overwritten.
+    /// Whether this entry will be overwritten because a different entry is committed at its index.
     pub is_doomed: bool,
-    /// The entry that it has just overwritten.
+    /// The term and payload of the entry that this one has just overwritten, if any.
     pub replaced: Option<(Term, Payload)>,
 }
 
@@ -216,8 +219,8 @@ impl Logs {
         Some((first, last))
     }
 
-    /// Summarizes a state machine: each variable's latest value if all commands are like `x=3`, and
-    /// otherwise the commands in order.
+    /// Summarizes a state machine. If all commands are assignments such as `x=3`, the summary shows
+    /// each variable's latest value. Otherwise it lists the commands in order.
     #[must_use]
     pub fn machine(server: &Server) -> String {
         let values = server.volatile().state_machine.values();
@@ -235,8 +238,9 @@ impl Logs {
         }
     }
 
-    /// Returns the `matchIndex` and `nextIndex` for a server, as recorded by the newest leader on
-    /// its side of the network. Returns `None` if that leader does not replicate to it.
+    /// Returns the `matchIndex` and `nextIndex` that the leader has recorded for `node`. We use the
+    /// newest leader on the same side of any network partition. Returns `None` if there is no such
+    /// leader, if that leader does not replicate to `node`, or if `node` is itself a leader.
     #[must_use]
     pub fn progress(cluster: &Cluster, node: &Node) -> Option<(Index, Index)> {
         let sides = cluster.network().sides();
@@ -275,7 +279,8 @@ fn cell(all_logs: &AllLogs<'_>, server: &ServerView, earlier: &Log, column: Colu
     })
 }
 
-/// A view of all servers' logs, for finding and resolving conflicts.
+/// A view of all servers' logs. It finds conflicts and works out which of the conflicting entries
+/// is committed.
 struct AllLogs<'a> {
     nodes: &'a [Node],
 }

@@ -1,16 +1,18 @@
-//! QR codes for links, to be scanned from a projector.
+//! Encodes links as QR codes that an audience can scan from a projector screen.
 
 use std::fmt::Write;
 
 use qrcodegen::{QrCode, QrCodeEcc};
 
-/// The width of the quiet zone that scanners need, in modules.
+/// The width of the quiet zone, which is the blank border that scanners need. It is measured in
+/// modules (the code's small squares).
 const QUIET: i32 = 4;
 
 /// The maximum number of characters in a QR code.
 pub const MAX_QR_CHARS: usize = 2_953;
 
-/// A QR code as an SVG path in a square of `size` by `size` modules (the code's small squares).
+/// A QR code, drawn as an SVG path. It is a grid of `size` by `size` small squares, which are
+/// called modules.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Code {
     /// The side length in modules, including the quiet zone.
@@ -20,7 +22,7 @@ pub struct Code {
 }
 
 impl Code {
-    /// Encodes a text. Returns `None` if it is too long.
+    /// Encodes `text` as a QR code. Returns `None` if the text is too long.
     #[must_use]
     pub fn new(text: &str) -> Option<Self> {
         // A projected code is never damaged, so use the lowest error correction level. That takes

@@ -6,7 +6,7 @@ use raft::{Effect, Micros, RoleKind, Rule, ServerId};
 
 use super::geometry::{Point, Rect};
 
-/// The width of the diagram. All its lengths are percentages of the width.
+/// The width of the diagram. All lengths in the diagram are percentages of this width.
 pub const ROLES_WIDTH: f64 = 100.0;
 
 const NODE: (f64, f64) = (42.0, 11.0);
@@ -15,7 +15,7 @@ const GAP: f64 = 25.0;
 /// The space above the first role, for the startup arrow.
 const TOP: f64 = 11.0;
 const MIDDLE: f64 = 51.0;
-/// The part of a gap that is reserved for the label of a self-transition.
+/// The part of the gap between two roles that is reserved for the label of a self-loop.
 const LOOP: f64 = 5.0;
 /// The distance of the downward and upward arrows from the center line.
 const ARROW_OFFSET: f64 = 4.0;
@@ -40,7 +40,7 @@ pub struct RoleArrow {
     pub from: Option<RoleKind>,
     /// The new role.
     pub to: RoleKind,
-    /// The points of the line. The arrowhead is at the last one.
+    /// The points that the arrow passes through. The arrowhead is at the last one.
     pub line: Vec<Point>,
     /// The area for the transition's label.
     pub label: Rect,
@@ -180,7 +180,7 @@ fn self_loop(node: &RoleBox) -> RoleArrow {
 }
 
 /// Returns a server's most recent role change. `steps` must yield simulation steps from newest to
-/// oldest, each as the cluster before the step and the step's events.
+/// oldest. Each item holds the cluster as it was before the step, and the events of that step.
 pub fn last_transition<'a>(
     steps: impl IntoIterator<Item = (&'a Cluster, &'a [Event])>,
     server: ServerId,

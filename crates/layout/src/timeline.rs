@@ -1,13 +1,14 @@
 //! Lays out the timeline, which shows a run's terms as bands, as in Figure 5 of the paper. Icons
-//! along the bands show the run's marks: notable events such as crashes and elections.
+//! along the bands show the run's *marks*, which are notable events such as crashes and elections.
+//! A cursor points to the current time.
 //!
-//! The timeline shows a [`TimelineWindow`] on a [`Strip`] of a given width. Items that are too
-//! close together are merged, so the number of shapes is bounded by the width, however long the run
-//! is.
+//! The visible part of the run is a [`TimelineWindow`], and it is drawn on a [`Strip`] of a given
+//! width. Items that are too close together are merged, so the number of shapes is bounded by the
+//! width no matter how long the run is.
 //!
-//! The axis normally measures time. While the user holds messages back to deliver them by hand, no
-//! time passes and all events would coincide. The axis then counts simulation steps (moments)
-//! instead. See [`TimelineUnit`].
+//! The axis normally measures time. But no time passes while the user holds messages back to
+//! deliver them by hand, so all events would land on the same spot. In that case, the axis counts
+//! simulation steps instead. These steps are also called *moments*. See [`TimelineUnit`].
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -19,20 +20,22 @@ use text::{Texts, key};
 /// The shortest time span that the timeline shows.
 pub const MIN_SPAN_US: Micros = 10_000;
 
-/// The minimum span of the whole-run view, used when a run has just begun.
+/// The shortest time span that is shown when the user views the whole run. It matters only when a
+/// run has just begun.
 const MIN_WHOLE_SPAN_US: Micros = 200_000;
 
-/// The width in pixels below which adjacent bands are merged.
+/// Adjacent bands are merged if they are narrower than this many pixels.
 const MIN_BAND_PX: f64 = 2.0;
 
-/// The minimum distance in pixels between the strokes that mark exact event positions.
+/// The minimum distance between two strokes, in pixels. A stroke is a thin line that shows exactly
+/// where a mark is.
 const STROKE_PX: f64 = 3.0;
 
 /// The maximum width of a digit or lowercase letter, relative to the font size.
 const CHAR_WIDTH_EM: f64 = 0.53;
 
-/// When the cursor leaves the window, the window jumps to follow it. These are the cursor's
-/// positions after a backward and a forward jump, in eighths of the window's width.
+/// Where the cursor ends up after the window jumps to follow it, in eighths of the window's width.
+/// The first value is for a backward jump, and the second is for a forward jump.
 const CURSOR_EIGHTHS: [u64; 2] = [1, 7];
 
 /// The possible tick intervals on a time axis, from 1 ms to 6 h.
@@ -68,7 +71,7 @@ const SECOND_US: Micros = 1_000_000;
 const MINUTE_US: Micros = 60 * SECOND_US;
 const HOUR_US: Micros = 60 * MINUTE_US;
 
-/// The possible tick intervals on an event axis.
+/// The possible tick intervals on an axis that counts simulation steps.
 const TICK_STEPS_EVENTS: [u64; 19] = [
     1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
     200_000, 500_000, 1_000_000,
@@ -80,11 +83,12 @@ pub enum TimelineUnit {
     /// Microseconds.
     #[default]
     Time,
-    /// Events, each as wide as [`EVENT_US`].
+    /// Simulation steps. Each step takes up [`EVENT_US`] on the axis.
     Events,
 }
 
-/// The width of one event on an event axis, expressed in microseconds.
+/// The length of one simulation step on an axis that counts steps. Positions on the axis are always
+/// in microseconds, so we treat each step as if it took this long.
 pub const EVENT_US: Micros = 10_000;
 
 impl TimelineUnit {
@@ -108,8 +112,8 @@ pub struct TimelineWindow {
 }
 
 impl TimelineWindow {
-    /// Returns a window for a whole run up to `end`, with some slack so that it does not change
-    /// every time `end` grows.
+    /// Returns a window that shows a whole run, from its start to `end`. The window extends a
+    /// little further, so that it does not have to change every time `end` grows.
     #[must_use]
     pub fn whole(end: Micros) -> Self {
         let step = end.max(MIN_WHOLE_SPAN_US).next_power_of_two() / 8;
@@ -195,7 +199,8 @@ pub struct TimelineView {
     unit: TimelineUnit,
     /// The visible window, or `None` for the whole run.
     window: Option<TimelineWindow>,
-    /// The cursor's time when the user panned the cursor out of view, if it is still out of view.
+    /// The position of the cursor when the user panned away from it. This is `None` once the window
+    /// follows the cursor again.
     panned_away_at: Option<Micros>,
 }
 
@@ -207,8 +212,8 @@ impl TimelineView {
     }
 
     /// Updates the view for the current time. The window normally follows the cursor. If the user
-    /// has panned away from the cursor, the window stays put until the cursor comes back into view
-    /// or is moved while playback is paused.
+    /// has panned away from the cursor, the window stays put. It starts following again when the
+    /// cursor comes back into view, or when the user moves the cursor while playback is paused.
     #[must_use]
     pub fn following(self, now: Micros, playing: bool) -> Self {
         let stays_put = self.panned_away_at.is_some_and(|at| playing || at == now);
@@ -268,13 +273,14 @@ pub struct Strip {
 }
 
 impl Strip {
-    /// Returns an upper bound for a text's width in pixels.
+    /// Returns an upper bound on the width of `text`, in pixels.
     #[must_use]
     pub fn text_width(&self, text: &str) -> f64 {
         text::letters(text) as f64 * CHAR_WIDTH_EM * self.font
     }
 
-    /// Returns the first of these texts that fits in `available` pixels. Texts are never truncated.
+    /// Returns the first string in `texts` that fits in `available` pixels. Strings are never
+    /// truncated.
     #[must_use]
     pub fn first_that_fits(&self, texts: &[String], available: f64) -> Option<String> {
         texts.iter().find(|text| self.text_width(text) <= available).cloned()
@@ -295,7 +301,7 @@ pub struct Band {
     pub from: f64,
     /// The right edge, which is the end of the strip if the term is still running.
     pub to: f64,
-    /// The point at which a leader was elected, or the right edge if none was.
+    /// The x coordinate at which a leader was elected, or the right edge if the term had no leader.
     pub elected: f64,
     /// The servers that were elected.
     pub leaders: ServerSet,
@@ -316,7 +322,7 @@ impl Band {
 pub struct MarkGroup {
     /// The center of the icon.
     pub x: f64,
-    /// The most important mark, or the earliest of equally important ones.
+    /// The mark with the highest priority in the group. In a tie, the earliest one wins.
     pub mark: Mark,
     /// The number of marks in the group.
     pub count: usize,
@@ -333,7 +339,8 @@ pub struct Tick {
     pub text: Option<String>,
 }
 
-/// A point where another branch forks from this one, or where this one forked from its parent.
+/// A point where the run's history forks. Either another branch splits off from the current branch
+/// here, or the current branch splits off from its parent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ForkPoint {
     /// The number of moments that the two branches share.
@@ -392,7 +399,7 @@ pub struct TimelineLayout {
     pub bands: Vec<Band>,
     /// The icons for the run's marks, grouped so that no two overlap.
     pub markers: Vec<MarkGroup>,
-    /// The exact positions of the marks.
+    /// The x coordinates of the thin lines that show exactly where the marks are.
     pub strokes: Vec<f64>,
     /// The bookmarks and forks.
     pub flags: Vec<Flag>,
@@ -429,8 +436,9 @@ impl<'a> TimelineRun<'a> {
     fn marks_from(&self, from: Micros) -> Box<dyn Iterator<Item = &'a Mark> + 'a> {
         match self.unit {
             TimelineUnit::Time => Box::new(self.branch.marks_between(from, Micros::MAX)),
-            // Subtract 1, because `marks_after` excludes the position that it is given. No mark is
-            // at position 0, so saturating there loses nothing.
+            // Subtract 1, because `marks_after` excludes the position that it is given. The
+            // subtraction saturates at 0, which is harmless because there is never a mark at
+            // position 0.
             TimelineUnit::Events => {
                 Box::new(self.branch.marks_after(from.div_ceil(EVENT_US).saturating_sub(1)))
             }
@@ -531,7 +539,7 @@ fn bands(spans: &[TermSpan], window: TimelineWindow, strip: Strip) -> Vec<Band> 
     for span in spans {
         let (from, to) = (x(span.from), span.to.map_or(strip.width, x));
         let narrow = |from: f64, to: f64| to - from < MIN_BAND_PX;
-        // Merge a short term into the previous band if that also consists of short terms.
+        // Merge a short term into the previous band if that band also consists of short terms.
         if let Some(last) = bands.last_mut()
             && narrow(from, to)
             && (last.is_merged() || narrow(last.from, last.to))

@@ -6,7 +6,7 @@ use super::markdown::PageChoice;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Answers(Vec<PageAnswer>);
 
-/// The reader's answer to the question of one page.
+/// The reader's answer to the question on one page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct PageAnswer {
     /// The page index, starting at 0.
@@ -65,7 +65,8 @@ impl Answers {
 }
 
 impl PageAnswer {
-    /// Returns whether the `nth` choice has been graded, in which case its feedback is shown.
+    /// Returns whether the `nth` choice has been graded. The reader sees the feedback for every
+    /// graded choice.
     #[must_use]
     pub fn is_graded(&self, nth: usize) -> bool {
         self.judged & (1 << nth) != 0

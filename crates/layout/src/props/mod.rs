@@ -1,7 +1,7 @@
-//! The page layout of the printed props for the pen-and-paper role-play, in which each player acts
-//! as a server. The props are rule pages, ID cards, role signs, state sheets and blank messages.
+//! Lays out the printed props for the pen-and-paper role-play, in which each player acts as a
+//! server. The props are rule pages, ID cards, role signs, state sheets and blank messages.
 //!
-//! Props are cut from a rectangle of fixed size, which is divided into an even grid. The rectangle
+//! Props are cut out of a rectangle of fixed size, which is divided into equal cells. The rectangle
 //! and its cut marks fit on every [`Paper`], so a prop has the same size on A4 and on Letter.
 
 mod seats;
@@ -10,13 +10,14 @@ use raft::{MAX_SERVERS, MessageKind, ServerSet};
 
 pub use self::seats::{PICTURE, Picture, PictureArrow, SEAT, Seat, picture};
 
-/// A length in tenths of a millimeter, a unit in which both paper sizes are integers.
+/// A length in tenths of a millimeter. In this unit, the dimensions of both A4 and Letter are
+/// integers.
 pub type Tenths = u32;
 
 /// The margin that a printer may leave blank at each edge.
 pub const MARGIN: Tenths = 100;
 
-/// The minimum number of players. With fewer, a majority is not interesting.
+/// The minimum number of players. With fewer than three, a majority would have to include everyone.
 pub const MIN_PLAYERS: usize = 3;
 
 /// The maximum number of players.
@@ -34,7 +35,7 @@ const CUT: (Tenths, Tenths) = (1800, 2400);
 /// The length of a cut mark outside the cut area.
 const MARK: Tenths = 40;
 
-/// The gap between such a mark and the cut area.
+/// The gap between the cut area and the marks outside it.
 const MARK_GAP: Tenths = 10;
 
 /// The arm length of the cross that marks where four pieces meet.
@@ -108,13 +109,13 @@ pub struct Area {
 pub enum PropKind {
     /// The rules, one page per game.
     Rules,
-    /// Lots (ID cards), which the players draw at random to find out which server they play.
+    /// ID cards. Each player draws one at random to find out which server to play.
     Lots,
     /// Signs that a player turns to show follower, candidate or leader.
     Signs,
     /// Sheets for a server's persistent and volatile state.
     StateSheets,
-    /// Instructions for handling a note, which is the game's prop for a message.
+    /// Instructions for handling notes. A note is a slip of paper that represents a message.
     Help,
     /// Blank RequestVote notes.
     RequestVote,
@@ -152,7 +153,8 @@ impl PropKind {
         }
     }
 
-    /// Returns whether spare copies are useful, which is true of everything except lots and rules.
+    /// Returns whether spare copies are useful. This is true for every kind except the ID cards and
+    /// the rules.
     #[must_use]
     pub fn allows_spares(self) -> bool {
         !matches!(self, Self::Rules | Self::Lots)
@@ -269,8 +271,8 @@ pub struct CutMark {
 /// One prop on a page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Piece {
-    /// The index among the pieces of its kind. For props that differ per server or per game, it
-    /// determines which server or game the piece is for.
+    /// The index of this piece among all pieces of its kind. If each server or game has its own
+    /// version of the prop, the index determines which version this is.
     pub number: usize,
     /// The position on the page.
     pub area: Area,
@@ -279,7 +281,8 @@ pub struct Piece {
 /// A page of props.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PrintedPage {
-    /// The kind of prop. A page has only one kind, so that a stack of pages can be cut at once.
+    /// The kind of prop. A page has only one kind, so that a whole stack of pages can be cut
+    /// together.
     pub kind: PropKind,
     /// The paper size.
     pub paper: Paper,
@@ -333,8 +336,8 @@ impl PrintJob {
         self
     }
 
-    /// Sets the number of pages of this kind, clamped to between 1 and [`MAX_PAGES`]. This has no
-    /// effect on kinds that need no spare copies.
+    /// Sets the number of pages of this kind, clamped to the range from 1 to [`MAX_PAGES`]. This
+    /// has no effect on kinds that do not allow spare copies.
     #[must_use]
     pub fn with_pages(mut self, kind: PropKind, pages: usize) -> Self {
         if kind.allows_spares() {
@@ -367,8 +370,8 @@ impl PrintJob {
         self.quantities[kind as usize].pages.unwrap_or_else(|| kind.pages_needed(self.players))
     }
 
-    /// Returns the piece count for this kind, whether or not the kind is selected for printing.
-    /// Kinds with spare copies fill whole pages.
+    /// Returns the piece count for this kind, whether or not the kind is selected for printing. If
+    /// the kind allows spare copies, every page is filled completely.
     #[must_use]
     pub fn pieces_of(&self, kind: PropKind) -> usize {
         if kind.allows_spares() {
@@ -408,7 +411,7 @@ pub fn rules_font_size(text: &str) -> f64 {
     (CAPACITY / letters.max(1.0)).sqrt().clamp(8.5, 13.0)
 }
 
-/// The assignment of players to parts in the games.
+/// The cast of the games, which determines who plays which part.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Cast {
     /// The number of players.
@@ -422,9 +425,9 @@ impl Cast {
         ServerSet::first(self.players)
     }
 
-    /// Returns the candidates in the split vote game. The votes must divide among them so that
-    /// nobody gets a majority. That takes two candidates for an even number of players and three
-    /// for an odd number.
+    /// Returns the candidates in the split-vote game. The votes must be split among them so that
+    /// nobody gets a majority. That takes two candidates if the number of players is even, and
+    /// three if it is odd.
     #[must_use]
     pub fn candidates(self) -> ServerSet {
         ServerSet::first(2 + self.players % 2)
@@ -437,7 +440,8 @@ impl Cast {
         ServerSet::first(self.old_member_count())
     }
 
-    /// Returns the members after the change, when all other players have joined.
+    /// Returns the members after the membership change. By then, every player has joined the
+    /// cluster.
     #[must_use]
     pub fn new_members(self) -> ServerSet {
         self.all()

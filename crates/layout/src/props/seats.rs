@@ -8,7 +8,8 @@ use raft::{RoleKind, ServerId, ServerSet};
 use super::Cast;
 use crate::{Point, Rect};
 
-/// The width and height of the illustration. All its lengths are percentages of the width.
+/// The width and height of the illustration. All lengths in the illustration are percentages of its
+/// width.
 pub const PICTURE: (f64, f64) = (100.0, 60.0);
 
 /// The radius of a seat.
@@ -27,7 +28,7 @@ pub struct Seat {
     pub server: ServerId,
     /// The center of the seat.
     pub center: Point,
-    /// The role on the seat's sign.
+    /// The role that the player's sign shows.
     pub role: RoleKind,
 }
 
@@ -135,7 +136,7 @@ fn split_vote(cast: Cast) -> Picture {
     })
 }
 
-/// Illustrates one server behind a partition that blocks its notes.
+/// Illustrates a partition that isolates one server and blocks the notes that it sends.
 fn partitioned(cast: Cast, isolated: ServerId) -> Picture {
     let position = Point { x: 11.0, y: 30.0 };
     let others = cast.all().without(isolated);

@@ -1,4 +1,5 @@
-//! The recent requests and replies between clients and servers (§8).
+//! Lists the requests that clients have recently sent to servers, and the replies (§8 of the
+//! paper).
 
 use cluster::{ClientEvent, Event, EventKind, ReadNews};
 use raft::{ClientSession, Micros, ServerId};
@@ -17,19 +18,21 @@ pub enum ClientRpc {
     Read,
     /// A redirect to this leader.
     Redirect(ServerId),
-    /// A rejection by a server that knows no leader.
+    /// A rejection from a server that does not know who the leader is.
     NoLeader,
     /// The confirmation that this value was committed and applied.
     Committed(String),
     /// The result of a read: the state machine's contents.
     ReadResult(String),
-    /// The result of a stale read: a client had seen a newer state before this read began.
+    /// The result of a stale read. A read is stale if a client had already seen a newer state
+    /// before the read began.
     StaleRead(String),
     /// A request that will never be answered.
     Unanswered,
 }
 
-/// A request or reply, with its server and its position in the run.
+/// A request or reply, together with the server involved and the simulation step in which it
+/// happened.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientActivity {
     /// A unique key: the number of the simulation step and an index within that step.
@@ -49,7 +52,8 @@ impl ClientRpc {
         !matches!(self, Self::Request(_) | Self::Retry(..) | Self::Read)
     }
 
-    /// Returns the value of the `data-said` attribute.
+    /// Returns the name that identifies this kind of request or reply in the `data-said` HTML
+    /// attribute.
     #[must_use]
     pub fn name(&self) -> &'static str {
         match self {
@@ -85,7 +89,8 @@ pub fn client_activity<'a>(
     activity
 }
 
-/// Returns the client request or reply in an event, if any, with the server involved.
+/// Extracts the client request or reply from an event, along with the server involved. Returns
+/// `None` if the event is neither a request nor a reply.
 pub(crate) fn client_message(kind: &EventKind) -> Option<(ServerId, ClientRpc)> {
     Some(match kind {
         EventKind::Client(ClientEvent::Asked(server, value)) => {

@@ -7,7 +7,7 @@ use raft::ServerId;
 use super::ring::Layout;
 use crate::geometry::{Point, Rect};
 
-/// The distance of a lane from the middle of its link, in em.
+/// The distance between a lane and the center line of its link, in em.
 const OFFSET_EM: f64 = 0.55;
 
 /// The gap between a card and the end of a lane, in em.
@@ -23,7 +23,8 @@ pub struct Lane {
 }
 
 impl Lane {
-    /// Returns the point at a fraction of the path, from 0 to 1.
+    /// Returns the point that is `fraction` of the way along the path, where 0 is the start and 1
+    /// is the end.
     #[must_use]
     pub fn at(&self, fraction: f64) -> Point {
         self.start.toward(self.end, fraction)
@@ -38,8 +39,8 @@ impl Lane {
         [self.end, base.moved(-y * half, x * half), base.moved(y * half, -x * half)]
     }
 
-    /// Returns the fraction of the path at which the lane leaves `rect`. The lane must start inside
-    /// `rect`.
+    /// Returns the point where the lane leaves `rect`, as a fraction of its length. The lane must
+    /// start inside `rect`.
     fn exit(&self, rect: &Rect) -> f64 {
         let along = |start: f64, end: f64, center: f64, size: f64| {
             let distance = end - start;
@@ -62,7 +63,8 @@ impl Layout {
         self.between(from, to, 0.0)
     }
 
-    /// Returns the lane for messages from one server to another, to the right of their link.
+    /// Returns the lane for messages from one server to another. Like road traffic, messages keep
+    /// to the right of the link's center line.
     #[must_use]
     pub fn lane(&self, from: ServerId, to: ServerId) -> Lane {
         self.between(from, to, OFFSET_EM * self.em)
@@ -77,13 +79,15 @@ impl Layout {
         let ends = |gap: f64| {
             (whole.exit(&from.grown(gap, gap)), 1.0 - whole.reversed().exit(&to.grown(gap, gap)))
         };
-        // If two cards almost touch, the gaps would overlap and reverse the lane, so omit them.
+        // We normally leave a gap at each end of the lane. If the cards almost touch, the gaps
+        // would overlap and the lane would point backward, so we leave them out.
         let padded = ends(2.0 * GAP_EM * self.em);
         let (start, end) = if padded.0 < padded.1 { padded } else { ends(0.0) };
         Lane { start: whole.at(start), end: whole.at(end) }
     }
 
-    /// Returns the part of a lane up to the partition or the cut that blocks it.
+    /// Returns the part of a lane that a blocked message travels. It ends at the partition, or
+    /// halfway if only this link is cut.
     #[must_use]
     pub fn blocked_lane(&self, from: ServerId, to: ServerId) -> Lane {
         let lane = self.lane(from, to);

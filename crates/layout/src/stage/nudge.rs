@@ -1,16 +1,20 @@
-//! Moves a resting message's card slightly off its lane when it would otherwise overlap a server.
+//! Keeps messages from covering servers while the clock is stopped. A message's card normally sits
+//! on its lane, the path from sender to receiver. If the card would overlap a server there, we move
+//! it slightly.
 
 use super::ring::Layout;
 use crate::geometry::Rect;
 
-/// The size of the "next" tag at the top right corner of a card, in em.
+/// The size of the "next" tag, in em. The tag sits at the top right corner of a card and marks the
+/// message that will be delivered next.
 const TAG_EM: (f64, f64) = (3.0, 1.1);
 
 /// The number of offsets to try in each direction.
 const STEPS: i32 = 4;
 
-/// Returns the offset at which `card` and its tag cover the least server area, preferring a short
-/// offset. The card stays on the stage and still covers its spot on the lane.
+/// Returns how far to move `card` so that the card and its tag overlap the servers as little as
+/// possible. Shorter moves are preferred. The card stays on the stage and still covers its original
+/// spot on the lane.
 pub(super) fn nudge(card: Rect, layout: &Layout) -> (f64, f64) {
     let cost = |(x, y): (f64, f64)| {
         let card = Rect { center: card.center.moved(x, y), ..card };

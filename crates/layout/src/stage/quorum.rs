@@ -1,10 +1,11 @@
-//! Decides which quorums to display. Here a quorum is a group of servers that needs a majority to
-//! agree, together with the current tally (§6).
+//! Decides which quorums to display (§6 of the paper). Here, a quorum is a group of servers in
+//! which a majority must agree. Each quorum comes with a count of the servers that have agreed so
+//! far.
 //!
 //! During joint consensus there are two groups, the old members and the new members. There are also
-//! two if the membership was changed in a single step and two servers campaign under different
-//! configurations (Figure 10). Otherwise there is one group, which is displayed only if some server
-//! in the simulation is not a voter.
+//! two groups if the membership was changed in a single step and two servers campaign under
+//! different configurations (Figure 10). Otherwise there is one group, which is displayed only if
+//! some server in the simulation is not a voter.
 
 use cluster::{Cluster, Node};
 use raft::{Index, Role, Server, ServerId, ServerSet};
@@ -32,14 +33,16 @@ impl QuorumKind {
     }
 }
 
-/// A group of servers of which a majority must agree.
+/// A group of servers in which a majority must agree.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Quorum {
     /// The configuration.
     pub kind: QuorumKind,
     /// Its voters.
     pub members: ServerSet,
-    /// The number of voters that have voted or stored the latest configuration entry.
+    /// The number of voters that agree so far. During an election, these are the voters that
+    /// granted their vote. Under a leader, they are normally the voters that have stored its latest
+    /// configuration entry.
     pub have: usize,
     /// The size of a majority.
     pub needed: usize,
@@ -83,8 +86,8 @@ fn leaders_and_candidates(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     servers.filter(|server| !matches!(server.role(), Role::Follower { .. }))
 }
 
-/// Finds two leaders or candidates of the newest term that use different configurations. The server
-/// with the older configuration comes first.
+/// Finds two leaders or candidates that are both in the newest term but use different
+/// configurations. The server with the older configuration comes first.
 fn rival_configurations(cluster: &Cluster) -> Option<[&Server; 2]> {
     let term = leaders_and_candidates(cluster).map(Server::current_term).max()?;
     let mut newest = leaders_and_candidates(cluster)
@@ -97,7 +100,8 @@ fn rival_configurations(cluster: &Cluster) -> Option<[&Server; 2]> {
     Some(both)
 }
 
-/// Returns the quorum for the configuration that `server` uses, counting the votes cast for it.
+/// Returns the quorum for the configuration that `server` uses. The tally counts the votes cast for
+/// `server`.
 fn quorum_of(cluster: &Cluster, server: &Server, kind: QuorumKind) -> Quorum {
     let configuration = server.configuration();
     let term = server.current_term();

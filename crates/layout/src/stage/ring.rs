@@ -1,5 +1,6 @@
-//! Positions and sizes the server cards on the stage, the main drawing of the cluster. The cards
-//! form one ring, or one ring per side during a network partition.
+//! Computes the position and size of each server's card on the stage (the main drawing of the
+//! cluster). The cards normally form one ring. During a network partition, each side has its own
+//! ring.
 
 use std::f64::consts::{PI, TAU};
 
@@ -8,36 +9,41 @@ use raft::{ServerId, ServerSet};
 
 use crate::geometry::{Point, Rect, Space};
 
-/// The sizes of a full and a compact card, in em. They must match `stage.css`.
+/// The width and height of a full-size card, in em. They must match `stage.css`.
 const CARD_EM: (f64, f64) = (11.2, 4.7);
+/// The width and height of a compact card, in em. They must match `stage.css`.
 const COMPACT_CARD_EM: (f64, f64) = (7.6, 4.3);
 
-/// The smallest font sizes of a full and a compact card, in CSS pixels.
+/// The smallest font size for a full-size card, in CSS pixels.
 const MIN_EM: f64 = 14.5;
+/// The smallest font size for a compact card, in CSS pixels. We go below it only to keep the cards
+/// from overlapping.
 const MIN_COMPACT_EM: f64 = 12.0;
 
-/// The largest font size, relative to the page's.
+/// The largest font size for a card, as a multiple of the page's font size.
 const MAX_REM: f64 = 1.3;
 
-/// The largest fraction of the stage that the cards may cover, normally and in the projector view.
-/// The rest is for the messages.
+/// The largest fraction of the stage that the cards may cover. The rest is for the messages.
 const MAX_COVERAGE: f64 = 0.23;
+/// The largest fraction of the stage that the cards may cover in the projector view.
 const MAX_PROJECTED_COVERAGE: f64 = 0.29;
 
-/// The height of the strip at the top that holds the clients and the stage's status indicators, in
-/// em.
+/// The height of the strip along the top of the stage, in em. The strip holds the clients and the
+/// status indicators.
 const STRIP_EM: f64 = 2.1;
 
-/// The space above a card for its tags, and below it for its buttons, in em.
+/// The space above a card for its tags, in em.
 const TOP_EM: f64 = 0.95;
+/// The space below a card for its buttons, in em.
 const BOTTOM_EM: f64 = 1.25;
 
 /// The width of the top left corner that holds the clients, as a fraction of the stage's width. If
 /// a card would overlap that corner, the whole top strip is reserved instead.
 const CORNER_FRACTION: f64 = 0.34;
 
-/// The height of a group's label and the distance between two groups, in em.
+/// The height of a group's label, in em. A group is one side of a partition.
 const LABEL_EM: f64 = 1.7;
+/// The distance between two groups, in em.
 const GROUP_GAP_EM: f64 = 1.4;
 
 /// The maximum number of groups side by side.
@@ -82,7 +88,8 @@ pub fn sides(cluster: &Cluster) -> Vec<ServerSet> {
 }
 
 impl Layout {
-    /// Arranges the servers with the largest cards that leave room for messages.
+    /// Arranges the servers, making their cards as large as possible while leaving room for
+    /// messages.
     #[must_use]
     pub fn new(space: Space, servers: usize, sides: &[ServerSet], is_projected: bool) -> Self {
         let max_coverage = if is_projected { MAX_PROJECTED_COVERAGE } else { MAX_COVERAGE };
@@ -189,7 +196,7 @@ impl Layout {
         Some(group.area.grown(GROUP_GAP_EM * self.em, GROUP_GAP_EM * self.em))
     }
 
-    /// Returns a zigzag line for each gap between two groups in a row.
+    /// Returns the zigzag lines that separate neighboring groups in the same row.
     #[must_use]
     pub fn partition_lines(&self) -> Vec<Vec<Point>> {
         let zigzag = |pair: &[Group]| {
@@ -206,7 +213,7 @@ impl Layout {
     }
 }
 
-/// Divides an area among the sides, giving more width to those with more servers.
+/// Divides an area among the sides of a partition. Sides with more servers get more width.
 fn groups_in(area: Rect, sides: &[ServerSet], em: f64) -> Vec<Group> {
     let weight = |side: &ServerSet| match side.len() {
         ..=2 => 1.0,

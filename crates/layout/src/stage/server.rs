@@ -28,7 +28,7 @@ pub struct ServerView {
     /// Whether its election timer is running. The remaining time is painted separately in every
     /// frame.
     pub has_timer: bool,
-    /// The vote count in its election, or `None` if it is a follower.
+    /// The votes that it has received, or `None` if it is a follower.
     pub votes: Option<Votes>,
     /// `Some` if it is involved in a safety violation. The inner value is the log index of the
     /// violation, if there is one.
@@ -42,7 +42,7 @@ pub struct ServerView {
 /// The votes that a candidate or leader has received.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Votes {
-    /// The number of votes for it, including its own.
+    /// The number of votes granted, including the server's vote for itself.
     pub granted: usize,
     /// The number of voters that denied their vote.
     pub denied: usize,
@@ -71,7 +71,7 @@ pub enum Membership {
     Member,
     /// A server that receives the log but does not vote.
     Learner,
-    /// A server that receives the log before it becomes a voter.
+    /// A server that is catching up on the log before it becomes a voter.
     CatchingUp,
     /// A server outside the configuration.
     NonMember,
@@ -101,7 +101,7 @@ impl ServerView {
         }
     }
 
-    /// Returns the value of the `data-log` attribute, such as `a@1 b@1`.
+    /// Returns the log as text for the `data-log` HTML attribute, for example `a@1 b@1`.
     #[must_use]
     pub fn log_text(&self) -> String {
         let entries: Vec<String> = self.log.entries().map(ToString::to_string).collect();
@@ -110,7 +110,7 @@ impl ServerView {
 }
 
 /// Returns a server's membership according to its own configuration or the leader's, whichever is
-/// newer. The leader's matters because a server may not know yet that it was added or removed.
+/// newer. We consult the leader because a server may not know yet that it was added or removed.
 fn membership(cluster: &Cluster, id: ServerId) -> Membership {
     let leader = cluster.leaders().next();
     let includes = |node: &&Node| node.configuration().contains(id);
@@ -118,8 +118,8 @@ fn membership(cluster: &Cluster, id: ServerId) -> Membership {
         |node: &Node| node.persistent().configuration_at(ServerSet::default(), Index::MAX).1;
     let server_node = cluster.node(id);
     let leader_node = leader.and_then(|leader| cluster.node(leader.id())).filter(|leader_node| {
-        // Use the leader's configuration, unless the server disagrees about its own membership and
-        // has a newer configuration.
+        // Use the leader's configuration, unless the server's is newer and the two disagree about
+        // whether the server is a member.
         server_node.is_none_or(|server_node| {
             includes(&server_node) == includes(leader_node)
                 || config_index(server_node) <= config_index(leader_node)

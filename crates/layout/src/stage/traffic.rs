@@ -1,10 +1,13 @@
 //! Decides where each in-flight message appears on the stage (the main drawing of the cluster), and
 //! whether it takes the form of a labeled card or a small dot.
 //!
-//! While the clock runs, a message moves along its lane, the path from sender to receiver, and
-//! keeps the form that it started with. While the clock is stopped, each message rests at a free
-//! spot on its lane and stays there until it is delivered. Both cases depend on the previous frame,
-//! so [`Traffic`] is updated rather than rebuilt.
+//! While the clock runs, a message keeps the form that it started with and moves along its lane,
+//! which is the path from sender to receiver. While the clock is stopped, each message *rests* at a
+//! free spot on its lane and stays there until it is delivered. Both cases depend on the previous
+//! frame, so [`Traffic`] is updated rather than rebuilt.
+//!
+//! Cards are mainly for *important* messages. A message is important unless it is routine (such as
+//! a heartbeat) or cannot be delivered.
 
 use std::rc::Rc;
 
@@ -16,27 +19,28 @@ use super::nudge::nudge;
 use super::ring::Layout;
 use crate::geometry::{Point, Rect};
 
-/// If more than this many important messages are resting, only the newest ones and those in
-/// [`Scene::marked`] are drawn as cards.
+/// The number of important messages that can rest on the stage before it counts as crowded. On a
+/// crowded stage, only the newest messages and those in [`Scene::marked`] are drawn as cards.
 const MAX_UNCROWDED: usize = 6;
 
-/// The maximum number of message cards when the server cards are full-size and when they are
-/// compact.
+/// The maximum number of message cards when the server cards are full-size.
 const MAX_CARDS: usize = 8;
+/// The maximum number of message cards when the server cards are compact.
 const MAX_COMPACT_CARDS: usize = 4;
 
-/// Only this many messages get a search for a free spot. With more, the stage is full anyway.
+/// The maximum number of messages for which we search for a free spot. Beyond that, the stage is
+/// full anyway.
 const MAX_SEARCHED: usize = 48;
 
 /// The size of a dot, in em.
 const DOT_EM: (f64, f64) = (1.7, 1.3);
 
-/// The departure phase, as a fraction of the flight time and a fraction of the path: a message
-/// covers the first 28% of its path in the first 10% of the time. Arrival is symmetric, so a
-/// message spends most of its time clear of both servers' cards.
+/// How quickly a message leaves its sender, as (fraction of the flight time, fraction of the path).
+/// It covers the first 28% of its path in the first 10% of the time. It speeds up in the same way
+/// when it arrives, so it spends most of its time clear of both servers' cards.
 const DEPARTURE: (f64, f64) = (0.1, 0.28);
 
-/// The fraction of the path at which a new message prefers to rest.
+/// The preferred resting spot for a new message, as a fraction of its path.
 const RESTING_FRACTION: f64 = 0.42;
 
 /// The way in which a message is drawn.
@@ -44,7 +48,7 @@ const RESTING_FRACTION: f64 = 0.42;
 pub enum Form {
     /// A card with the RPC's name and its most important value.
     Card,
-    /// A small symbol for its kind.
+    /// A small symbol that shows what kind of message it is.
     Dot,
 }
 
@@ -62,13 +66,13 @@ pub struct Flight {
     pub is_minor: bool,
     /// Whether it cannot be delivered yet, and so stops short of its receiver.
     pub waits: bool,
-    /// The time at which it last started moving, and the fraction of its path that it had covered
-    /// by then.
+    /// The time at which it last started moving, and the fraction of its path that it had already
+    /// covered at that time.
     from: (Micros, f64),
     is_resting: bool,
     /// The size of its card in CSS pixels.
     size: (f64, f64),
-    /// The offset that keeps its card clear of the servers at the spot where it last rested.
+    /// How far its card was moved off the lane to avoid the servers the last time it rested.
     nudge: (f64, f64),
 }
 
@@ -93,8 +97,8 @@ impl Flight {
         if self.waits { progress.min(fraction.max(1.0 - departure_length)) } else { progress }
     }
 
-    /// Returns the scale of the message at a fraction of the path. It grows out of its sender and
-    /// shrinks into its receiver.
+    /// Returns the scale at which to draw the message when it is `fraction` of the way along its
+    /// path. A message grows as it leaves its sender and shrinks as it reaches its receiver.
     #[must_use]
     pub fn scale(&self, fraction: f64) -> f64 {
         if self.is_resting && fraction <= self.from.1 {
@@ -103,7 +107,8 @@ impl Flight {
         (0.3 + 0.7 * fraction.min(1.0 - fraction) / DEPARTURE.1).min(1.0)
     }
 
-    /// Returns the area that the message covers at a fraction of the path, in the given form.
+    /// Returns the area that the message would cover in the given form, `fraction` of the way along
+    /// its path.
     #[must_use]
     pub fn rect(&self, fraction: f64, form: Form, layout: &Layout) -> Rect {
         let (width, height) = match form {
@@ -113,7 +118,7 @@ impl Flight {
         Rect { center: self.center(fraction, form), width, height }
     }
 
-    /// Returns the center of the message at a fraction of the path.
+    /// Returns the center of the message when it is `fraction` of the way along its path.
     #[must_use]
     pub fn position(&self, fraction: f64) -> Point {
         self.center(fraction, self.form)
@@ -151,11 +156,12 @@ fn ease(value: f64, (x, y): (f64, f64)) -> f64 {
 pub struct Scene<'a> {
     /// The cluster.
     pub cluster: &'a Cluster,
-    /// The cluster before the latest step. A message that was not in flight then counts as new.
+    /// The cluster as it was before the latest simulation step. We compare against it to find the
+    /// messages that this step sent.
     pub before: Option<&'a Cluster>,
     /// The arrangement of the servers.
     pub layout: &'a Layout,
-    /// Whether the messages rest because the clock is stopped.
+    /// Whether the clock is stopped, in which case the messages rest.
     pub is_resting: bool,
     /// The message that will be delivered next and the message that the user selected. Both are
     /// drawn as cards even if there is little room.
@@ -242,15 +248,16 @@ impl Traffic {
         as_card.or_else(|| search(Form::Dot, &reserved)).or_else(|| search(Form::Dot, &dots))
     }
 
-    /// Shows the marked messages as cards, and the other important ones too if they fit.
+    /// Chooses the form of each resting message. The messages in [`Scene::marked`] have priority as
+    /// cards. Other important messages become cards if there is room.
     fn choose_resting_forms(&mut self, scene: &Scene<'_>) {
         let layout = scene.layout;
         let is_important = |it: &Flight| !it.is_minor && !it.waits;
         let is_uncrowded =
             self.flights.iter().filter(|it| is_important(it)).count() <= MAX_UNCROWDED;
         let card = |it: &Flight| it.rect(it.from.1, Form::Card, layout);
-        // The selected message may cover a server, because the user can deselect it. The next
-        // message becomes a card only if every server can still be tapped.
+        // The selected message may cover a server, because the user can deselect it. The message
+        // that will be delivered next becomes a card only if the user can still tap every server.
         let [next, selected] = scene.marked;
         let is_marked = |it: &Flight| {
             let id = Some(it.envelope.id);
@@ -294,13 +301,15 @@ impl Traffic {
     }
 }
 
-/// Returns the fractions of its lane at which a message may rest, the nearest to `preferred` first.
+/// Returns the spots where a message may rest, as fractions of its lane. The spots nearest to
+/// `preferred` come first.
 fn spots_near(preferred: f64) -> impl Iterator<Item = f64> {
     let offsets = (0..40).map(|nth| f64::from((nth + 1) / 2 * (1 - nth % 2 * 2)) * 0.035);
     offsets.map(move |it| preferred + it).filter(|it| (0.1..0.86).contains(it))
 }
 
-/// Returns whether a message in this area, or the tag above it, covers the middle of a server.
+/// Returns whether a message drawn in `area` would cover the center of a server. The tag above the
+/// message counts as part of it.
 fn hides_server(area: Rect, layout: &Layout) -> bool {
     let area = area.grown(2.0 * layout.em, 2.0 * layout.em);
     layout.cards.iter().any(|server| area.overlaps(&Rect { width: 1.0, height: 1.0, ..*server }))
@@ -341,7 +350,7 @@ fn continue_flight(
     match previous {
         Some(previous) if previous.is_resting => {
             (flight.from, flight.nudge) = ((cluster.now(), previous.from.1), previous.nudge);
-            // The old spot may be taken if the servers have moved.
+            // If the servers have moved, the old spot may no longer be free.
             flight.is_resting = scene.is_resting && previous.lane == lane;
         }
         Some(previous) if previous.from.0 <= cluster.now() => {

@@ -1,5 +1,5 @@
-//! [`Catalog`]: all lessons of one language. A lesson is identified by its slug, such as
-//! `split-vote`.
+//! The [`Catalog`], which holds all lessons in one language. A lesson is identified by its slug,
+//! such as `split-vote`.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::format::packed::{self, PackError, Unpacked};
 use crate::format::redirects::Redirects;
 use crate::lesson::{LearnerQuestion, Lesson};
 
-/// The lessons of one language, in course order, with the glossary and the redirects.
+/// All lessons in one language, in course order, together with the glossary and the redirects.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Catalog {
     lessons: Vec<Rc<Lesson>>,
@@ -42,8 +42,8 @@ impl Catalog {
         Self { glossary, ..self }
     }
 
-    /// Returns this catalog with redirects for retired lessons. A retired lesson is one that has
-    /// been removed, but that old links may still name.
+    /// Returns this catalog with redirects for retired lessons. A retired lesson has been removed
+    /// from the course, but old links may still point to it.
     #[must_use]
     pub fn with_redirects(self, redirects: Redirects) -> Self {
         Self { redirects, ..self }
@@ -53,7 +53,7 @@ impl Catalog {
         Self { glossary, redirects, ..Self::new(lessons) }
     }
 
-    /// Serializes the lessons in the packed format that the page downloads.
+    /// Serializes the catalog in the packed format that the browser downloads.
     #[must_use]
     pub fn pack(&self) -> String {
         packed::pack_course(self.lessons.iter().map(Rc::as_ref), &self.glossary, &self.redirects)
@@ -89,16 +89,16 @@ impl Catalog {
         self.lessons.iter().find(|lesson| lesson.slug == slug)
     }
 
-    /// If `slug` names a retired lesson, returns the lesson that replaced it and the index of the
-    /// page where its content now starts.
+    /// Looks up the retired lesson `slug`. Returns the lesson that replaced it, and the index of
+    /// the page where the old content now starts. Returns `None` if `slug` is not a retired lesson.
     #[must_use]
     pub fn replacement(&self, slug: &str) -> Option<(&Rc<Lesson>, usize)> {
         let redirect = self.redirects.get(slug)?;
         Some((self.get(&redirect.to)?, redirect.page))
     }
 
-    /// If `slug` names a retired lesson, returns the slug of its replacement. Otherwise returns
-    /// `slug`.
+    /// Returns `slug` unchanged, unless it names a retired lesson. For a retired lesson, returns
+    /// the slug of the lesson that replaced it.
     #[must_use]
     pub fn current_slug<'a>(&'a self, slug: &'a str) -> &'a str {
         self.redirects.get(slug).map_or(slug, |redirect| &redirect.to)

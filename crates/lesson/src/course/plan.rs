@@ -1,5 +1,5 @@
-//! Lesson plans. A plan lists the lessons of a workshop in teaching order, each by its slug (its
-//! ID).
+//! Lesson plans. A plan lists the lessons of a workshop in teaching order. Each lesson is
+//! identified by its slug, such as `split-vote`.
 
 use std::rc::Rc;
 
@@ -9,8 +9,8 @@ use crate::lesson::Lesson;
 /// The maximum number of lessons in a plan.
 pub const MAX_PLAN: usize = 60;
 
-/// The slugs of a workshop's lessons in teaching order, without duplicates. The text form is
-/// `terms,game-1,game-2`.
+/// The slugs of a workshop's lessons in teaching order, without duplicates. As text, a plan is a
+/// comma-separated list such as `terms,game-1,game-2`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Plan {
     slugs: Vec<String>,
@@ -26,8 +26,8 @@ pub struct LeftOut {
 }
 
 impl Plan {
-    /// Parses a plan, and also returns the slugs that had to be dropped. The slug of a lesson that
-    /// has been removed is replaced according to the catalog's redirects.
+    /// Parses a plan, and also returns the slugs that had to be dropped. If a lesson has been
+    /// removed and the catalog has a redirect for it, the plan gets the replacement lesson instead.
     #[must_use]
     pub fn read(text: &str, catalog: &Catalog) -> (Self, LeftOut) {
         let mut names = Vec::new();
@@ -107,7 +107,8 @@ impl Plan {
     }
 }
 
-/// The reading order: plan order for the lessons in a plan, and course order for all others.
+/// The order in which lessons are read. Lessons in the active plan follow the plan's order, and all
+/// others follow the course order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Curriculum {
     /// All lessons. The catalog is empty until it has been downloaded.
@@ -145,8 +146,8 @@ impl Curriculum {
         self.catalog.get(self.plan.slugs.get(index)?)
     }
 
-    /// Returns the progress through the plan for a reader who is on page index `page` of the lesson
-    /// `slug`. Returns `None` if the lesson is not in the plan.
+    /// Returns how far a reader has progressed through the plan. `slug` is the current lesson, and
+    /// `page` is the index of the current page. Returns `None` if the lesson is not in the plan.
     #[must_use]
     pub fn progress(&self, slug: &str, page: usize) -> Option<PlanProgress> {
         let index = self.plan.index(slug)?;
@@ -166,7 +167,7 @@ pub struct PlanProgress {
     pub lesson: usize,
     /// The number of lessons in the plan.
     pub count: usize,
-    /// The estimated minutes for the rest of this lesson and all later ones.
+    /// The estimated number of minutes needed to finish this lesson and all later ones.
     pub minutes_left: u64,
 }
 

@@ -9,7 +9,8 @@ use crate::lesson::Lesson;
 /// this.
 pub const MAX_READ: usize = 200;
 
-/// The lessons that the reader has finished, oldest first. The text form is `problem,terms`.
+/// The lessons that the reader has finished, in the order in which they were finished. They are
+/// stored as a comma-separated list of slugs (lesson IDs), such as `problem,terms`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ReadLessons {
     slugs: Vec<String>,
@@ -29,8 +30,8 @@ impl ReadLessons {
         self.slugs.join(",")
     }
 
-    /// Returns a copy in which each lesson that has been removed from the course is replaced by the
-    /// lesson that it redirects to.
+    /// Returns a copy with the catalog's redirects applied, so that removed lessons are swapped for
+    /// their replacements.
     #[must_use]
     pub fn redirected(&self, catalog: &Catalog) -> Self {
         self.slugs
@@ -44,7 +45,8 @@ impl ReadLessons {
         self.slugs.iter().any(|it| it == slug)
     }
 
-    /// Records this lesson as the most recently finished, dropping the oldest if the list is full.
+    /// Records that the reader has just finished this lesson. If the list is full, its oldest entry
+    /// is dropped.
     #[must_use]
     pub fn with(mut self, slug: &str) -> Self {
         self.slugs.retain(|it| it != slug);
@@ -55,8 +57,9 @@ impl ReadLessons {
         self
     }
 
-    /// Returns the first unread lesson after the most recently finished one, wrapping around at the
-    /// end. Returns `None` if all have been read.
+    /// Returns the next unread lesson. The search starts from the lesson that was finished most
+    /// recently, and wraps around at the end of the course. Returns `None` if every lesson has been
+    /// read.
     #[must_use]
     pub fn next<'a>(&self, catalog: &'a Catalog) -> Option<&'a Rc<Lesson>> {
         let lessons = catalog.lessons();

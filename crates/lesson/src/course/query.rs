@@ -18,14 +18,15 @@ const STOP_WORDS: &str = "a after an and are as at be before by can do does for 
     would you \
     а в если зачем и из как какой когда ли на нужен нужна нужно от по почему при с у что это";
 
-/// The number of leading letters that an approximate match compares.
+/// An approximate match compares only this many letters at the start of each word.
 const APPROXIMATE_LETTERS: usize = 5;
 
 /// A parsed query.
 pub(super) struct Query {
     /// The stems of all words.
     all_stems: Vec<String>,
-    /// The stems of all words except stop words. If the query has only stop words, they are kept.
+    /// The stems of all words except stop words. If the query consists entirely of stop words, we
+    /// keep them all.
     pub(super) stems: Vec<String>,
 }
 
@@ -57,17 +58,18 @@ impl Query {
         Self { all_stems: self.all_stems.clone(), stems }
     }
 
-    /// Returns how many of the query's words occur in a normalized text.
+    /// Returns how many of the query's words occur in `text`, which must be normalized.
     pub(super) fn count_in(&self, text: &str) -> usize {
         self.stems.iter().filter(|word| has_prefix(text, word)).count()
     }
 
-    /// Returns whether all of the query's words occur in a normalized text.
+    /// Returns whether all of the query's words occur in `text`, which must be normalized.
     pub(super) fn occurs_in(&self, text: &str) -> bool {
         self.stems.iter().all(|word| has_prefix(text, word))
     }
 
-    /// Returns whether a normalized text consists of exactly the query's words, in any inflection.
+    /// Returns whether `text` consists of exactly the query's words, ignoring word endings such as
+    /// plurals. `text` must be normalized.
     pub(super) fn matches_exactly(&self, text: &str) -> bool {
         let words: Vec<&str> = words_of(text).map(stem).collect();
         words.len() == self.all_stems.len()

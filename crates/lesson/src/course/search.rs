@@ -1,6 +1,6 @@
-//! Full-text search over the glossary and the lessons. It covers each lesson's title, keywords,
-//! learner questions, text and explanations, and the names of the Raft rules that the lesson
-//! disables.
+//! Full-text search over the glossary and the lessons. For each lesson, the search covers the
+//! title, keywords, text and explanations. It also covers the learner questions that the lesson
+//! answers, and the names of the Raft rules that it disables.
 
 use std::rc::Rc;
 
@@ -14,8 +14,8 @@ use crate::format::glossary::{Glossary, GlossaryEntry};
 use crate::lesson::{Lesson, Page};
 use crate::markdown::{Block, Link, plain_text};
 
-/// The score of a match, depending on where it occurs. A title scores high because it says what the
-/// lesson is about, whereas the body mentions many other things.
+// The score of a match depends on where it occurs. A title scores high because it says what the
+// lesson is about, whereas the body mentions many other things.
 const TITLE: u32 = 50;
 const KEYWORD: u32 = 60;
 const QUESTION: u32 = 20;
@@ -32,7 +32,8 @@ const EXACT_MATCH: u32 = 1_000;
 /// The bonus for a query that matches a whole learner question.
 const EXACT_QUESTION: u32 = 500;
 
-/// The bonus for a query of three or more words that all occur in one learner question.
+/// The bonus that applies when a query has three or more words and a single learner question
+/// contains them all.
 const SIMILAR_QUESTION: u32 = 150;
 
 /// A search result.
@@ -40,7 +41,7 @@ const SIMILAR_QUESTION: u32 = 150;
 pub struct FoundPage {
     /// The lesson.
     pub lesson: Rc<Lesson>,
-    /// The index of the best matching page.
+    /// The index of the page that matches best.
     pub page: usize,
 }
 
@@ -50,7 +51,8 @@ pub struct LessonIndex {
     lessons: Vec<IndexedLesson>,
     /// The learner questions, normalized by [`normalize`].
     questions: Vec<(String, AnswerPlace)>,
-    /// The glossary entries, each with its term and synonyms normalized by [`normalize`].
+    /// The glossary entries. Each is paired with its term and synonyms, normalized by
+    /// [`normalize`].
     terms: Vec<(Vec<String>, GlossaryEntry)>,
 }
 
@@ -70,7 +72,7 @@ struct Passage {
 }
 
 impl LessonIndex {
-    /// Indexes the lessons. `rule_name` returns a rule's name as the page shows it.
+    /// Indexes the lessons. `rule_name` returns a rule's name as it appears in the UI.
     #[must_use]
     pub fn new(catalog: &Catalog, rule_name: &dyn Fn(BreakableRule) -> String) -> Self {
         let lesson = |lesson: &Rc<Lesson>| IndexedLesson {
@@ -85,9 +87,10 @@ impl LessonIndex {
         }
     }
 
-    /// Returns the lessons that contain all words of the query, best match first, each with its
-    /// best page. If there are none, returns the lessons in which one passage approximately matches
-    /// most of the words.
+    /// Returns the lessons that contain all words of the query, with the best match first. Each
+    /// result includes the page that matches best. If no lesson contains all the words, we fall
+    /// back to approximate matching, and return the lessons that have most of the words in a single
+    /// passage.
     #[must_use]
     pub fn lessons(&self, query: &str) -> Vec<FoundPage> {
         let query = Query::parse(query);
@@ -158,7 +161,8 @@ impl IndexedLesson {
             };
             (bonus, query.count_in(&passage.text), passage.score)
         };
-        // Reverse, so that the first passage wins a tie.
+        // `max_by_key` returns the last maximum, so iterate in reverse to let the first passage win
+        // a tie.
         let best = self.passages.iter().rev().max_by_key(rank)?;
         let (bonus, count, score) = rank(&best);
         // Words that occur in one passage score higher than the same words scattered over the
@@ -194,8 +198,8 @@ fn passages(
         passages.extend(rules.map(|rule| passage(nth, RULE, &rule_name(rule))));
         passages.push(passage(nth, BODY, &plain_text(&page.body)));
         passages.push(passage(nth, BODY, &plain_text(page.explanation())));
-        // Index the speaker notes only if the lesson has no explanations, because a reader does not
-        // see them otherwise.
+        // Index the speaker notes only if the lesson has no explanations. If it has any, readers
+        // never see the notes.
         if !lesson.has_explanations() {
             passages.push(passage(nth, NOTES, &plain_text(&page.notes)));
         }
