@@ -1,6 +1,7 @@
-//! Tracks the connection between the *stage*, which is the window that the audience sees, and a
-//! presenter's window, which controls it. [`Follower`] is the presenter's side, and [`Audience`]
-//! and [`RoomScreen`] are the stage's side.
+//! Tracks the connection between a presenter's window and the *stage*. The stage is the window that
+//! the audience sees, and the presenter's window controls it. The presenter's window keeps its
+//! state in a [`Follower`], which is unrelated to Raft followers. The stage keeps its state in an
+//! [`Audience`] and a [`RoomScreen`].
 
 use super::message::{LessonPosition, PresenterMessage, StageReport};
 
@@ -10,7 +11,7 @@ pub const HEARTBEAT_MS: u32 = 2_000;
 /// The number of unanswered heartbeats after which a stage is considered gone.
 const MAX_UNANSWERED: u32 = 3;
 
-/// A presenter's view of the stage that it follows.
+/// What a presenter's window knows about the stage that it follows.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Follower {
     /// The name that identifies the stage window. It initially comes from the URL.
@@ -84,16 +85,16 @@ impl Follower {
     }
 }
 
-/// Whether a presenter's window is connected to the stage, which determines whether the stage shows
-/// its own controls.
+/// The stage's display mode. By default, the stage hides its own controls while a presenter's
+/// window is connected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Audience {
-    /// There is no presenter, and the page shows all its controls.
+    /// There is no presenter, and the stage shows all its controls.
     #[default]
     Alone,
-    /// There is a presenter, and the page shows only the cluster and the lesson.
+    /// There is a presenter, and the stage shows only the cluster and the lesson.
     Presented,
-    /// There is a presenter, but the user has asked for the controls on this page too.
+    /// There is a presenter, but the user has asked to see the controls on the stage as well.
     PresentedWithControls,
 }
 
@@ -128,18 +129,19 @@ impl Audience {
 pub struct RoomScreen {
     /// Whether the screen is blanked.
     pub is_blank: bool,
-    /// The lesson and zero-based page whose speaker notes are revealed.
+    /// The page whose speaker notes the audience can see, as a lesson ID and a zero-based page
+    /// index.
     revealed: Option<(String, usize)>,
 }
 
 impl RoomScreen {
-    /// Toggles blanking.
+    /// Blanks the screen, or restores it if it is already blank.
     #[must_use]
     pub fn with_blank_toggled(self) -> Self {
         Self { is_blank: !self.is_blank, ..self }
     }
 
-    /// Toggles the speaker notes of a page.
+    /// Shows or hides the speaker notes for the lesson page at `position`.
     #[must_use]
     pub fn with_notes_toggled(self, position: &LessonPosition) -> Self {
         let is_revealed = self.reveals(position);
@@ -147,7 +149,7 @@ impl RoomScreen {
         Self { revealed, ..self }
     }
 
-    /// Returns whether the speaker notes of this particular page are revealed.
+    /// Returns whether the audience can see the speaker notes for the lesson page at `position`.
     #[must_use]
     pub fn reveals(&self, position: &LessonPosition) -> bool {
         self.revealed

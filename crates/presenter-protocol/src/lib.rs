@@ -1,6 +1,6 @@
-//! The protocol between the *stage*, which is the window that the audience sees, and the
-//! presenter's window. This crate has the messages ([`message`]), the pairing of windows
-//! ([`follow`]) and the lesson timers ([`timer`]). It does not depend on a browser.
+//! The protocol between the presenter's window and the *stage*, the window that the audience sees.
+//! This crate defines the messages ([`message`]), tracks the connection between the two windows
+//! ([`follow`]) and times the lessons ([`timer`]). It does not depend on a browser.
 
 pub mod follow;
 pub mod message;

@@ -1,8 +1,8 @@
-//! The JSON messages between the *stage*, which is the window that the audience sees, and the
-//! presenter's window.
+//! The JSON messages between the presenter's window and the *stage*, the window that the audience
+//! sees.
 //!
 //! The stage reports its state, and the presenter sends commands. Unknown messages are ignored,
-//! because the other window may run a different version of the page.
+//! because the other window may run a different version of the app.
 
 use app_state::{
     Action, ClockAction, ClusterAction, LessonAction, Preset, SeatAction, TravelAction, UiAction,
@@ -13,14 +13,14 @@ use share::View;
 
 use super::timer::LessonTimer;
 
-/// A message on the channel.
+/// A message from one window to the other.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum PresenterMessage {
     /// The state of the named stage.
     Report(String, Box<StageReport>),
     /// The named stage is closing or reloading.
     Left(String),
-    /// A command for the named stage, or for any stage.
+    /// A command for the named stage, or for any stage if the name is `None`.
     Command(Option<String>, PresenterCommand),
 }
 
@@ -34,13 +34,13 @@ pub enum PresenterCommand {
     Heartbeat,
     /// A presenter's window has closed.
     Bye,
-    /// The forward key.
+    /// Advances the lesson, as the stage's forward button does.
     Forward,
-    /// The back key.
+    /// Reverses the last [`Forward`](Self::Forward).
     Backward,
-    /// One event or lesson step forward.
+    /// Runs the next event or, in a lesson, the next step.
     Step,
-    /// One event or lesson step back.
+    /// Goes back one event or, in a lesson, one step.
     Back,
     PlayPause,
     Hold,
@@ -59,14 +59,14 @@ pub enum PresenterCommand {
     Redo,
     /// Switches to a view, or back to the cluster view if that view is already shown.
     ToggleView(#[serde(with = "ViewDef")] View),
-    /// Toggles blanking of the audience's screen.
+    /// Blanks the audience's screen, or restores it if it is already blank.
     Blank,
-    /// Reveals the answer to the open question. If there is none, shows or hides the speaker notes
-    /// on the audience's screen.
+    /// Reveals the answer to the open question. If no question is open, shows or hides the speaker
+    /// notes on the audience's screen.
     Reveal,
-    /// Runs script lines.
+    /// Runs the given lines of a script.
     Play(String),
-    /// Opens a lesson at a zero-based page.
+    /// Opens the named lesson at the given page. Pages are numbered from 0.
     Open(String, usize),
     /// Pauses or resumes the lesson's timer.
     PauseTimer,
@@ -83,7 +83,7 @@ enum ViewDef {
 }
 
 impl PresenterCommand {
-    /// Returns the action for this command, or `None` if it does not concern the app state.
+    /// Returns the action for this command, or `None` if the command does not affect the app state.
     #[must_use]
     pub fn action(&self) -> Option<Action> {
         use cluster::Command;
@@ -123,12 +123,12 @@ impl PresenterCommand {
 /// The state of a stage, as reported to its presenters.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct StageReport {
-    /// The page's language.
+    /// The language of the stage's user interface.
     pub lang: String,
     /// The position in the current lesson.
     pub position: Option<LessonPosition>,
-    /// The serialized lesson, if it was opened from a file and so is not in the presenter's
-    /// catalog.
+    /// The serialized lesson. It is sent only for a lesson that was opened from a file, because the
+    /// presenter's catalog does not include such a lesson.
     pub text: Option<String>,
     /// The user's current task, as a sentence.
     pub task: Option<String>,
@@ -142,11 +142,11 @@ pub struct StageReport {
     pub is_holding: bool,
     /// The virtual time, in microseconds.
     pub time: Micros,
-    /// The number of real seconds that one virtual second takes.
+    /// The number of real seconds per second of virtual time.
     pub slowdown: u32,
     /// The text of the current notice.
     pub notice: Option<String>,
-    /// The active plan, as the text of a `lesson::Plan`.
+    /// The lessons planned for this workshop, as a serialized `lesson::Plan`.
     pub plan: String,
     /// The time spent on the lesson.
     pub timer: LessonTimer,
@@ -154,17 +154,17 @@ pub struct StageReport {
     pub hides_controls: bool,
     /// Whether the screen is blanked.
     pub is_blank: bool,
-    /// Whether the page's speaker notes are revealed.
+    /// Whether the audience can see the speaker notes for the current lesson page.
     pub is_revealed: bool,
-    /// The view in the middle of the page.
+    /// The view shown in the center of the stage.
     #[serde(with = "ViewDef")]
     pub view: View,
     /// The description of the safety violation, if there is one.
     pub violation: Option<String>,
     /// The servers.
     pub servers: Vec<ServerReport>,
-    /// The id and label of each message in flight, such as `S1→S2 AppendEntries`. It is empty while
-    /// the clock is running.
+    /// The ID and label of each message in flight. A label looks like `S1→S2 AppendEntries`. The
+    /// list is empty while the clock is running.
     pub messages: Vec<(u64, String)>,
 }
 
@@ -190,15 +190,15 @@ pub struct ServerReport {
 /// A position in a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct LessonPosition {
-    /// The lesson's id.
+    /// The lesson's ID.
     pub slug: String,
-    /// The zero-based page.
+    /// The zero-based index of the page.
     pub page: usize,
     /// The number of completed steps on the page.
     pub done: usize,
     /// The total number of steps on the page.
     pub count: usize,
-    /// Whether the lesson is closed.
+    /// Whether the user has left the lesson. A closed lesson keeps its progress.
     pub is_closed: bool,
 }
 

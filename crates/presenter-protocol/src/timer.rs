@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct LessonTimer {
     /// The time that had elapsed when the timer was last started.
     pub spent_ms: u64,
-    /// The time of that start, or `None` while the timer is stopped.
+    /// The time at which the timer was last started, or `None` while the timer is stopped.
     pub since_ms: Option<u64>,
 }
 
@@ -34,7 +34,8 @@ impl LessonTimer {
         self.spent_ms.saturating_add(running)
     }
 
-    /// Returns the time by which a lesson of `minutes` minutes has overrun, if it has.
+    /// Returns how far the lesson has run over its allotted `minutes`, or `None` if it has not run
+    /// over.
     #[must_use]
     pub fn overrun_ms(self, now_ms: u64, minutes: u32) -> Option<u64> {
         self.elapsed_ms(now_ms).checked_sub(u64::from(minutes) * 60_000).filter(|&over| over > 0)
@@ -62,7 +63,8 @@ impl Timers {
         self.lesson.as_ref().and_then(|lesson| self.of.get(lesson)).copied().unwrap_or_default()
     }
 
-    /// Stops the current timer and starts the timer for `lesson`, if there is one.
+    /// Stops the current timer and starts the timer for `lesson`. If `lesson` is `None`, no timer
+    /// is started.
     pub fn switch_to(&mut self, lesson: Option<&str>, now_ms: u64) {
         if self.lesson.as_deref() != lesson {
             self.stop(now_ms);

@@ -12,11 +12,11 @@ pub enum BreakableRule {
     /// `currentTerm` and `votedFor` are persisted before replying (§5.2). If disabled, a crash
     /// erases them.
     PersistVote,
-    /// A voter denies a candidate whose log is less up-to-date (§5.4.1). If disabled, logs are not
-    /// compared.
+    /// A voter denies its vote to a candidate whose log is less up-to-date (§5.4.1). If disabled,
+    /// logs are not compared.
     UpToDateCheck,
-    /// A leader commits only entries of its own term by counting replicas (§5.4.2). If disabled, it
-    /// also commits entries of earlier terms by counting replicas.
+    /// A leader commits an entry by counting replicas only if the entry is from its own term
+    /// (§5.4.2). If disabled, it also commits entries from earlier terms this way.
     CurrentTermCommit,
     /// A follower accepts entries only if the preceding entry matches (§5.3). If disabled, it skips
     /// this consistency check.
@@ -36,12 +36,13 @@ pub enum BreakableRule {
     JointConsensus,
     /// A retried command is applied once (§8). If disabled, every copy in the log is applied.
     SessionDedup,
-    /// A read is answered only after a majority confirms the leader (§8). If disabled, the server
-    /// answers from its local state.
+    /// A read is answered only after a majority confirms that the server is still leader (§8). If
+    /// disabled, the server answers from its local state.
     ReadConfirmation,
-    /// A leader answers reads only after committing an entry of its own term, which is the purpose
-    /// of the no-op (§8). If disabled, it trusts its current `commitIndex`. Whether the leader
-    /// appends a no-op is a separate setting, [`Config::no_op`](crate::Config::no_op).
+    /// A leader answers reads only after committing an entry from its own term (§8). The no-op
+    /// exists to provide such an entry. If the rule is disabled, the leader trusts its current
+    /// `commitIndex`. Whether the leader appends a no-op is a separate setting,
+    /// [`Config::no_op`](crate::Config::no_op).
     CommitBeforeRead,
     /// Log entries are persisted before replying (Figure 2). If disabled, a crash erases them.
     PersistLog,
@@ -52,7 +53,7 @@ pub enum BreakableRule {
 }
 
 impl BreakableRule {
-    /// All rules, in the order of the paper's sections. Rules added later are at the end.
+    /// All rules, mostly in the order of the paper's sections. New rules go at the end.
     pub const ALL: [Self; 15] = [
         Self::StepDownOnNewerTerm,
         Self::VoteOnce,
@@ -93,7 +94,8 @@ impl BreakableRule {
         }
     }
 
-    /// Returns the section of the paper that states the rule. `diss.` marks Ongaro's dissertation.
+    /// Returns the section of the paper that states the rule. The prefix `diss.` means that the
+    /// section is in Ongaro's dissertation.
     #[must_use]
     pub fn section(self) -> &'static str {
         match self {

@@ -44,12 +44,13 @@ pub struct Config {
     pub leader_stickiness: bool,
     /// Whether a leader steps down when a majority stops replying (dissertation §6.2).
     pub check_quorum: bool,
-    /// Whether lease reads are on: after a majority acknowledges it, the leader serves reads
-    /// locally for the minimum election timeout (dissertation §6.4.1).
+    /// Whether lease reads are on (dissertation §6.4.1). A leader that a majority has acknowledged
+    /// then holds a lease and can serve reads locally. The lease lasts as long as the minimum
+    /// election timeout.
     pub lease: bool,
     /// The number of applied entries that triggers a snapshot. `None` disables automatic snapshots.
     pub snapshot_at: Option<usize>,
-    /// The maximum number of values in one snapshot chunk.
+    /// The maximum number of state machine values in one snapshot chunk.
     pub snapshot_chunk: usize,
     /// Whether to use single-server membership changes instead of joint consensus (dissertation
     /// §4.1). If true, a new leader appends a no-op regardless of `no_op`.
@@ -143,7 +144,7 @@ impl Config {
     }
 
     /// Returns whether lease reads are on without leader stickiness. This is unsafe: voters can
-    /// elect a new leader while the old one still answers reads from its lease.
+    /// elect a new leader while the old one still answers reads under its lease.
     #[must_use]
     pub fn has_unsafe_leases(&self) -> bool {
         self.lease && !self.leader_stickiness

@@ -1,6 +1,7 @@
 //! The output of a step: its effects, the rule that caused each, and the reasons for rejections.
 //!
-//! The page's narration and explanations, the transcripts and the tests all rely on these events.
+//! The visualizer's narration and explanations, the transcripts and the tests all rely on these
+//! events.
 
 use crate::log::Payload;
 use crate::message::{Message, MessageKind};
@@ -39,17 +40,17 @@ pub enum Effect {
     },
     /// The server became leader.
     BecameLeader {
-        /// The term that it leads.
+        /// The term in which it is leader.
         term: Term,
         /// The servers that voted for it.
         votes: ServerSet,
     },
     /// A pre-candidate, candidate or leader became a follower.
     SteppedDown {
-        /// Its current term, which may be newer than the one it led.
+        /// Its current term, which may be newer than the term that it had before stepping down.
         term: Term,
     },
-    /// The server learned which server leads its current term.
+    /// The server learned who the leader is in its current term.
     FoundLeader {
         /// The leader.
         leader: ServerId,
@@ -69,7 +70,7 @@ pub enum Effect {
         /// sets.
         tallies: Tallies,
     },
-    /// A candidate or pre-candidate recorded a denied vote.
+    /// A candidate or pre-candidate recorded that a server denied it a vote.
     RefusalCounted {
         /// The server that denied its vote.
         voter: ServerId,
@@ -130,8 +131,8 @@ pub enum Effect {
         /// The command.
         value: Value,
     },
-    /// The server's configuration changed, because a configuration entry was appended or truncated
-    /// or a snapshot was installed (§6).
+    /// The server's configuration changed (§6). This happens when it appends a configuration entry,
+    /// truncates one, or installs a snapshot.
     MembersChanged {
         /// The previous configuration.
         from: Configuration,
@@ -183,8 +184,8 @@ pub enum Effect {
     ReadTaken {
         /// The read's ID.
         id: u64,
-        /// The read index, which must be applied before answering. `None` until the leader has
-        /// committed an entry of its term.
+        /// The read index. The server must apply its log up to this index before it answers. `None`
+        /// until the leader has committed an entry of its term.
         index: Option<Index>,
     },
     /// The leader confirmed its leadership with a quorum and answered a read.
@@ -228,7 +229,7 @@ pub enum Effect {
         until: Micros,
     },
     /// The server answered a read from its state machine. Either it is a follower that has applied
-    /// the read index (dissertation §6.4), or read confirmation is disabled.
+    /// its log up to the read index (dissertation §6.4), or read confirmation is disabled.
     ReadFromApplied {
         /// The read's ID.
         id: u64,
@@ -297,7 +298,8 @@ pub enum Rule {
     /// In each term, a server votes for the first candidate whose log is at least as up-to-date as
     /// its own.
     GrantVote,
-    /// A server denies its vote if it has already voted or the candidate's log is less up-to-date.
+    /// A server denies its vote if it has already voted, or if the candidate's log is less
+    /// up-to-date.
     RefuseVote,
     /// A candidate that receives votes from a majority becomes leader.
     CountVotes,
@@ -325,7 +327,8 @@ pub enum Rule {
     AdvanceCommitIndex,
     /// An entry from an earlier term is never committed by counting replicas.
     CurrentTermOnly,
-    /// A follower adopts the leader's `commitIndex`, up to the last entry known to match.
+    /// A follower adopts the leader's `commitIndex`, but only up to the last entry that is known to
+    /// match the leader's log.
     FollowCommitIndex,
     /// Committed entries are applied to the state machine, in log order.
     Apply,
@@ -335,11 +338,11 @@ pub enum Rule {
     LateReply,
     /// Before starting an election, a server checks that it could win.
     PreVote,
-    /// A server grants a pre-vote if it has not recently heard from a leader and the candidate's
+    /// A server grants a pre-vote if it has not recently heard from a leader and if the candidate's
     /// log is at least as up-to-date as its own.
     GrantPreVote,
-    /// A server denies a pre-vote if it has recently heard from a leader or the candidate's log is
-    /// less up-to-date than its own.
+    /// A server denies a pre-vote if it has recently heard from a leader, or if the candidate's log
+    /// is less up-to-date than its own.
     RefusePreVote,
     /// A pre-candidate that receives pre-votes from a majority becomes a candidate.
     CountPreVotes,
@@ -361,9 +364,9 @@ pub enum Rule {
     LeaveCluster,
     /// A server reverts to the previous configuration when a configuration entry is truncated.
     RollBackMembers,
-    /// A snapshot replaces applied entries.
+    /// A server replaces its applied entries with a snapshot.
     TakeSnapshot,
-    /// A follower that needs compacted entries receives the leader's snapshot.
+    /// A follower receives the leader's snapshot if it needs entries that the leader has compacted.
     InstallSnapshot,
     /// A leader transfers leadership to a follower that has its entire log.
     TransferLeadership,
@@ -469,8 +472,8 @@ impl Rule {
         }
     }
 
-    /// Returns the section of the extended Raft paper that states the rule. `diss.` marks Ongaro's
-    /// dissertation.
+    /// Returns the section of the extended Raft paper that states the rule. The prefix `diss.`
+    /// means that the section is in Ongaro's dissertation.
     #[must_use]
     pub fn section(self) -> &'static str {
         match self {
@@ -513,8 +516,8 @@ impl Rule {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Reason {
     /// The message is from an earlier term (§5.1). A `PreVote` or a granted `PreVoteReply` carries
-    /// a proposed term and is stale as soon as that term has begun, so for these messages `theirs`
-    /// can equal `ours`.
+    /// a proposed term, and becomes stale as soon as that term begins. For these two messages,
+    /// `theirs` can therefore equal `ours`.
     StaleTerm {
         /// The term in the message.
         theirs: Term,
@@ -552,12 +555,12 @@ pub enum Reason {
     AlreadyMatched(Index),
     /// The rejection is obsolete: the leader has already backed up past this index.
     AlreadyBackedUp(Index),
-    /// The receiver is the leader of this term, but the message is either a leader's request in the
-    /// same term or a reply from the receiver to itself. With all rules enabled, such a message
-    /// must be forged.
+    /// The leader received a message that it should never get: either a request from a second
+    /// leader in the same term, or a reply from itself. With all rules enabled, this can only
+    /// happen if the message is forged.
     LeadsItself,
-    /// The given server is a live leader (§6). Either it is the receiver itself, or the receiver
-    /// heard from it within the minimum election timeout.
+    /// The receiver believes that the given server is still the leader (§6). Either the receiver is
+    /// that leader, or it has heard from that leader within the minimum election timeout.
     LeaderAlive(ServerId),
     /// The receiver is not a voter and must not start an election.
     NotAVoter,
@@ -566,14 +569,15 @@ pub enum Reason {
         /// The number of values that the follower has received.
         received: u64,
     },
-    /// The read with this ID, or the `ReadIndex` round with this number, was already answered or
-    /// abandoned.
+    /// The reply is for a read that was already answered or abandoned. The value is the read's ID
+    /// or the number of the `ReadIndex` round.
     NoSuchRead(u64),
     /// The reply is about a snapshot or chunk that the leader is no longer sending.
     OtherSnapshot(EntryId),
     /// The receiver recently acknowledged a leader whose lease may still be valid (dissertation
     /// §6.4.1). The receiver no longer knows which server that was.
     LeaseMayHold,
-    /// The reply is from the current term, but rejects a request from an earlier term (§5.1).
+    /// The reply carries the current term, but it rejects a request that was sent in an earlier
+    /// term (§5.1).
     StaleRequest,
 }

@@ -1,16 +1,17 @@
 //! A readable implementation of the Raft consensus algorithm, for teaching and simulation.
 //!
-//! Raft keeps a log of commands identical across a cluster of servers (which other implementations
-//! call nodes). Time is divided into terms, each with at most one leader. A follower that does not
-//! hear from a leader within a randomized timeout starts an election, and wins it with the votes of
-//! a majority. The leader appends client commands to its log and replicates them with
-//! `AppendEntries`. Once a majority has stored an entry from the leader's current term, that entry
-//! and all earlier ones are committed, and every server applies them to its state machine in order.
+//! Raft keeps a log of commands identical across a cluster of servers (other implementations call
+//! them nodes). Time is divided into terms, each with at most one leader. A follower that does not
+//! hear from a leader within a randomized timeout starts an election. It wins if a majority votes
+//! for it. The leader appends client commands to its log and replicates them with `AppendEntries`.
+//! Once a majority has stored an entry from the leader's current term, that entry and all earlier
+//! ones are committed, and every server applies them to its state machine in order.
 //!
 //! This crate implements Figure 2 of the extended Raft paper, along with membership changes,
 //! snapshots, client sessions, linearizable reads, pre-vote, check quorum, leadership transfer and
-//! pipelining. A reference such as §5.2 is to the paper, unless it names Ongaro's dissertation.
-//! Each [`BreakableRule`] can be disabled to show what goes wrong without it.
+//! pipelining. Section numbers such as §5.2 refer to the paper, unless they are marked as coming
+//! from Ongaro's dissertation. Each [`BreakableRule`] can be disabled to show what goes wrong
+//! without it.
 //!
 //! A [`Server`] is deterministic and performs no I/O. The caller passes an [`Input`] and the
 //! current time to [`Server::step`], which updates the server and reports what it did as
@@ -83,14 +84,14 @@
 //!
 //! - **Persist before sending.** [`Effect::Sent`] asks the caller to send a message. Make
 //!   [`Server::persistent`] durable before you send a message or answer a client. Otherwise a
-//!   server that crashes can forget a vote or an entry that it has acknowledged, which can elect
-//!   two leaders or lose a committed entry.
-//! - **Report asynchronous writes.** A leader may send entries while it is still writing them
-//!   (dissertation §10.2.1). To enable this optimization, call [`Server::set_written`] after
-//!   starting the server and pass [`Input::Written`] after each write. All other messages must
-//!   still wait until the state that they depend on is durable.
-//! - **Restart from the durable state.** Pass it to [`Server::start`] with the same initial
-//!   members. If a write fails, stop the server instead of retrying.
+//!   server that crashes can forget a vote or an entry that it has acknowledged, and the cluster
+//!   can then elect two leaders or lose a committed entry.
+//! - **Report asynchronous writes.** A leader may send entries while it is still writing them to
+//!   its own disk (dissertation §10.2.1). To enable this optimization, call [`Server::set_written`]
+//!   after starting the server and pass [`Input::Written`] after each write. All other messages
+//!   must still wait until the state that they depend on is durable.
+//! - **Restart from the durable state.** Pass that state to [`Server::start`], along with the same
+//!   initial members as before. If a write fails, stop the server instead of retrying.
 //! - **Drive the timers.** After each step, read [`Server::next_timer`] and pass [`Input::Timer`]
 //!   when it is due. Time must not go backward.
 //! - **Deliver messages with the correct sender.** They may be lost, delayed, reordered or
@@ -105,7 +106,7 @@
 //!
 //! This is a teaching core, not a production library.
 //!
-//! - A cluster has at most 9 servers ([`MAX_SERVERS`]), and a command at most 16 bytes
+//! - A cluster has at most 9 servers ([`MAX_SERVERS`]), and a command is at most 16 bytes long
 //!   ([`MAX_VALUE_BYTES`]).
 //! - The [`StateMachine`] is fixed: it is the list of applied commands. The state machine and the
 //!   log are both held in memory.
@@ -113,14 +114,14 @@
 //! - Client sessions never expire (dissertation §6.3).
 //! - A removed server is notified of its removal only once (the paper does not specify this). If it
 //!   misses that message, it keeps starting elections.
-//! - A new server counts as caught up once it reaches the commit index. The dissertation measures
-//!   catch-up in timed rounds instead (§4.2.1).
+//! - A new server counts as caught up once its log reaches the leader's commit index. The
+//!   dissertation measures catch-up in timed rounds instead (§4.2.1).
 //! - `RequestVote` and `PreVote` replies identify only a term, not a request. A candidate can
 //!   therefore mistake the denial of an older request for a denial of its current one, and a
 //!   pre-candidate can count a pre-vote that was granted in an earlier attempt for the same term.
 //!   Neither affects safety.
 //! - Lease reads assume that all clocks run at the same rate.
-//! - Like Raft itself, it does not tolerate Byzantine faults.
+//! - Like Raft itself, this crate does not tolerate Byzantine faults.
 //!
 //! # Where each rule is implemented
 //!

@@ -29,7 +29,7 @@ pub enum Message {
     InstallSnapshot(InstallSnapshot),
     /// The reply to an `InstallSnapshot`.
     InstallSnapshotReply(InstallSnapshotReply),
-    /// A leader's request to start an election immediately (dissertation §3.10).
+    /// A leader's request that the receiver start an election immediately (dissertation §3.10).
     TimeoutNow(TimeoutNow),
     /// A request to confirm leadership for a read, or to obtain a read index (§8).
     ReadIndex(ReadIndex),
@@ -44,8 +44,9 @@ pub struct RequestVote {
     pub term: Term,
     /// The candidate's `lastLogIndex` and `lastLogTerm` (§5.4.1).
     pub last: EntryId,
-    /// Whether a leadership transfer or an operator triggered the election. A forced election
-    /// overrides leader stickiness (§6; dissertation §4.2.3).
+    /// Whether the election overrides leader stickiness (§6; dissertation §4.2.3). This is set in a
+    /// leadership transfer. It is also set when an operator triggers the election, unless voters
+    /// have to honor leases.
     pub forced: bool,
 }
 
@@ -101,13 +102,14 @@ pub struct PreVote {
 /// The reply to a `PreVote`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PreVoteReply {
-    /// The requested term if granted, and the voter's current term otherwise.
+    /// The requested term if the pre-vote was granted, and the voter's current term otherwise.
     pub term: Term,
     /// Whether the pre-vote was granted.
     pub granted: bool,
 }
 
-/// A chunk of the leader's snapshot, for a follower that needs compacted entries (§7).
+/// A chunk of the leader's snapshot, for a follower that needs entries that the leader has
+/// compacted (§7).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct InstallSnapshot {
     /// The leader's term.
@@ -142,7 +144,7 @@ pub struct InstallSnapshotReply {
     pub done: bool,
 }
 
-/// A leader's request to start an election immediately (dissertation §3.10).
+/// A leader's request that the receiver start an election immediately (dissertation §3.10).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct TimeoutNow {
     /// The leader's term.
@@ -169,7 +171,7 @@ pub struct ReadIndexReply {
     pub term: Term,
     /// The round that this reply answers; 0 if the request was from an earlier term.
     pub round: u64,
-    /// The read index, in a leader's reply to a follower.
+    /// The read index. It is set only when a leader replies to a follower.
     pub commit: Option<Index>,
 }
 

@@ -12,7 +12,7 @@ use crate::types::{MAX_SERVERS, ServerId, ServerSet};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Configuration {
     members: ServerSet,
-    /// C-new in a joint configuration, in which case `members` is C-old.
+    /// The voters of C-new if this is a joint configuration. `members` then holds C-old.
     new: Option<ServerSet>,
     /// The learners, which receive the log but do not vote (dissertation §4.2.1). In a joint
     /// configuration, these are the learners after the change.
@@ -91,7 +91,7 @@ impl Configuration {
         self.voters().union(self.learners)
     }
 
-    /// Returns the voters, or those of C-old in a joint configuration.
+    /// Returns the voters. In a joint configuration, returns only the voters of C-old.
     #[must_use]
     pub fn old(self) -> ServerSet {
         self.members
@@ -109,13 +109,13 @@ impl Configuration {
         self.new.is_some()
     }
 
-    /// Iterates over the voter sets that each need a majority: one, or two in a joint
-    /// configuration.
+    /// Iterates over the sets of voters. A joint configuration has two sets, and any other has one.
+    /// A decision needs a majority of each set.
     pub fn parts(self) -> impl Iterator<Item = ServerSet> + Clone {
         [self.members].into_iter().chain(self.new)
     }
 
-    /// Returns the voters of both C-old and C-new.
+    /// Returns all voters. In a joint configuration, this is the union of C-old and C-new.
     #[must_use]
     pub fn voters(self) -> ServerSet {
         self.new.map_or(self.members, |new| self.members.union(new))

@@ -1,4 +1,4 @@
-//! The request to read a trace, which the page sends to its web worker.
+//! The request that the web page sends to its worker to start reading a trace.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,14 +9,14 @@ use crate::reader::TraceReader;
 /// The settings of a [`TraceReader`], in a form that can be sent to a worker.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct ReadRequest {
-    /// The text of a pattern file, for a plain-text log.
+    /// The contents of a pattern file, which describes how to parse a plain-text log.
     pub patterns: Option<String>,
-    /// The options that override the trace's own.
+    /// The options to use instead of those that the trace declares.
     pub options: Option<TraceOptions>,
 }
 
 impl ReadRequest {
-    /// Serializes the request. Only the same build can deserialize it.
+    /// Serializes the request. Only the same build of this crate can deserialize it.
     #[must_use]
     pub fn pack(&self) -> Vec<u8> {
         postcard::to_extend(self, Vec::new()).unwrap_or_default()
@@ -28,7 +28,7 @@ impl ReadRequest {
         postcard::from_bytes(bytes).ok()
     }
 
-    /// Returns the requested reader, or `None` if the patterns are invalid.
+    /// Creates a reader with these settings. Returns `None` if the patterns are invalid.
     #[must_use]
     pub fn reader(&self) -> Option<TraceReader> {
         let patterns = self.patterns.as_deref().map(TraceDescription::of).transpose().ok()?;

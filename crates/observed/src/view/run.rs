@@ -1,5 +1,8 @@
-//! A checked trace as the viewer stores it, with random access to its lines. A line is returned as
-//! a *moment*, which also includes the state of every server after that line.
+//! Stores a checked trace for the viewer and provides random access to its lines.
+//!
+//! Only lines that report an event are stored. A line's *position* is its zero-based index among
+//! them. Looking up a position returns a *moment*: the line together with the state of every server
+//! after that line.
 
 use std::ops::Range;
 
@@ -17,8 +20,9 @@ use crate::reader::TraceReader;
 pub struct ObservedRun {
     blocks: Vec<LineBlock>,
     violations: Vec<(usize, TraceBreach)>,
-    /// For each line, the position of its matching send or receive line. A line without a match
-    /// holds its own position.
+    /// Links the line that sends a message with the line that receives it. The element for each of
+    /// the two lines holds the position of the other. For an unpaired line, the element holds that
+    /// line's own position.
     other_ends: Vec<u32>,
     digests: TraceDigests,
     names: Vec<String>,
@@ -28,7 +32,7 @@ pub struct ObservedRun {
 }
 
 impl ObservedRun {
-    /// Reads a whole trace in a known format.
+    /// Reads a whole trace in one of the built-in formats.
     #[must_use]
     pub fn of(trace: &str) -> Self {
         Self::read_by(TraceReader::default(), trace.as_bytes())
@@ -58,25 +62,27 @@ impl ObservedRun {
         }
     }
 
-    /// Returns the progress of reading.
+    /// Returns how much of the trace has been read.
     #[must_use]
     pub fn progress(&self) -> &TraceProgress {
         &self.progress
     }
 
-    /// Returns the report so far: the rules that could be checked, and the warnings.
+    /// Returns the report on the lines read so far. It lists the rules that could be checked and
+    /// any warnings.
     #[must_use]
     pub fn report(&self) -> &TraceReport {
         &self.report
     }
 
-    /// Returns the index of the file in which reading failed, if it did.
+    /// Returns the index of the file that could not be read, if any.
     #[must_use]
     pub fn failed_file(&self) -> Option<usize> {
         self.failed_file
     }
 
-    /// Returns the differences from another trace, in trace order. Both must be fully read.
+    /// Returns the differences from another trace, in trace order. Both traces must have been read
+    /// to the end.
     #[must_use]
     pub fn differences_from(&self, other: &Self) -> Vec<TraceDifference> {
         self.digests.differences_from(&other.digests)
@@ -106,12 +112,13 @@ impl ObservedRun {
         &self.violations
     }
 
-    /// Returns `count` choices for the quiz that asks which rule the trace violates, in the order
-    /// of the paper. The correct choice is the first violated rule. The others are unrelated rules
-    /// that the same line does not violate.
+    /// Returns `count` choices for the quiz that asks which rule the trace violates. The correct
+    /// choice is the rule behind the first violation. The wrong choices are unrelated rules that
+    /// the offending line does not violate. The choices are listed in the order in which the Raft
+    /// paper covers them.
     #[must_use]
     pub fn rules_to_choose_from(&self, count: usize) -> Vec<&'static RaftRule> {
-        /// The distance between the answers in [`RULES`].
+        /// How far apart the choices are in [`RULES`].
         const STRIDE: usize = 5;
         let Some((position, first)) = self.violations.first() else {
             return Vec::new();
@@ -130,7 +137,8 @@ impl ObservedRun {
         chosen.into_iter().map(|nth| &RULES[nth]).collect()
     }
 
-    /// Returns all server names in natural order.
+    /// Returns all server names, sorted by length and then alphabetically, so `S2` comes before
+    /// `S10`.
     #[must_use]
     pub fn names(&self) -> &[String] {
         &self.names

@@ -14,10 +14,11 @@ const MAX_SERVERS: usize = 9;
 const MAX_ENTRIES: u64 = 500;
 
 impl ObservedMoment {
-    /// Returns a script that boots each server with its reported persistent state. The first name
-    /// becomes S1. State that the trace does not report is left empty. A trace has no commands, so
-    /// each entry gets a letter as its value, and entries with the same index and term get the same
-    /// letter. Returns `None` if there are too many servers or entries for the simulator.
+    /// Returns a script that boots each server with its reported persistent state. The first server
+    /// in `names` becomes S1, the second S2, and so on. State that the trace does not report is
+    /// left empty. A trace does not record client commands, so each entry gets a letter as its
+    /// value. Entries with the same index and term get the same letter. Returns `None` if there are
+    /// too many servers or entries for the simulator.
     #[must_use]
     pub fn to_script(&self, names: &[String]) -> Option<String> {
         let unknown = ObservedState::default();
@@ -52,7 +53,8 @@ impl ObservedMoment {
     }
 }
 
-/// Returns a log's terms by index. Entries compacted into a snapshot are taken from other servers.
+/// Returns the term of each entry in a server's log, keyed by index. If the server has compacted an
+/// entry into a snapshot, we look up its term in the other servers' logs.
 fn entries(state: &ObservedState, all: &[&ObservedState]) -> BTreeMap<u64, u64> {
     let Some(log) = state.log.as_deref() else {
         return BTreeMap::new();

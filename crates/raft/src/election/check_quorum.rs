@@ -1,4 +1,4 @@
-//! Check quorum and leader stickiness.
+//! Two optional features: *check quorum* and *leader stickiness*.
 //!
 //! A leader that stops hearing from a majority steps down (dissertation §6.2). Conversely, a server
 //! that has recently heard from a leader ignores candidates (§6).
@@ -10,7 +10,8 @@ use crate::state::{Persistent, QuorumWatch};
 use crate::types::{MAX_SERVERS, Micros, ServerId};
 
 impl Server {
-    /// Returns the initial check quorum state, in which every server counts as having just replied.
+    /// Returns the state that a new leader uses to check its quorum. Initially, every server is
+    /// treated as if it had just replied.
     pub(crate) fn start_quorum_watch(&self, now: Micros) -> QuorumWatch {
         let next_check_at = now + self.config.election_timeout_max_us;
         QuorumWatch { answered_at: [now; MAX_SERVERS], looks_at: next_check_at }
@@ -49,12 +50,13 @@ impl Server {
 
     /// Returns whether leader stickiness requires ignoring this message (§6).
     ///
-    /// Some servers start elections over and over, for example one that was removed without knowing
-    /// it, or one that can send but not receive. To limit the disruption, a server that has
+    /// A server may start elections over and over, for example because it does not know that it was
+    /// removed, or because it can send but not receive. To limit the disruption, a server that has
     /// recently heard from a leader ignores `RequestVote`: it neither adopts the term nor grants
-    /// its vote. Forced elections are exempt (dissertation §4.2.3).
+    /// its vote. A request with the `forced` flag is exempt, as in a leadership transfer
+    /// (dissertation §4.2.3).
     ///
-    /// A leader also ignores a newer term in a reply from a server that it no longer replicates to.
+    /// A leader also ignores a reply with a newer term if it no longer replicates to the sender.
     /// Such a reply comes from a removed server that started an election before it learned of its
     /// removal.
     pub(crate) fn is_disruptive(&self, now: Micros, from: ServerId, message: &Message) -> bool {
@@ -77,7 +79,7 @@ impl Server {
     }
 
     /// Returns the current leader if this server heard from it within the minimum election timeout.
-    /// A leader returns itself.
+    /// If this server is the leader, returns its own ID.
     pub(crate) fn recent_leader(&self, now: Micros) -> Option<ServerId> {
         if self.is_leader() {
             return Some(self.id);

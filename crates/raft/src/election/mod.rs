@@ -44,7 +44,8 @@ impl Server {
         self.become_leader_if_elected(step);
     }
 
-    /// Increments the term, votes for itself and resets the election timer (§5.2).
+    /// Increments the term, records the server's vote for itself and resets the election timer
+    /// (§5.2).
     fn become_candidate(&mut self, step: &mut Step<'_>, rule: Rule, forced: bool) {
         self.abort_follower_reads(step);
         let from = self.persistent.current_term;
@@ -61,7 +62,8 @@ impl Server {
         step.emit(rule, Effect::TimerStarted { timeout_us });
     }
 
-    /// Returns the initial state of a candidate or pre-candidate: its own vote and a new timeout.
+    /// Returns the initial state of a candidate or pre-candidate, which has only its own vote and a
+    /// fresh election timeout.
     pub(crate) fn new_candidate(&mut self, step: &Step<'_>, forced: bool) -> Candidate {
         Candidate {
             votes: ServerSet::from_iter([self.id]),
@@ -120,8 +122,8 @@ impl Server {
         self.stale_log_rejection(last, log.last())
     }
 
-    /// Returns a reason to deny the vote unless the candidate's log is at least as up-to-date as
-    /// the voter's (§5.4.1).
+    /// Returns a reason to deny the vote if the candidate's log is less up-to-date than the voter's
+    /// (§5.4.1).
     pub(crate) fn stale_log_rejection(&self, theirs: EntryId, ours: EntryId) -> Option<Reason> {
         let is_behind =
             !is_up_to_date(theirs, ours) && !self.is_broken(BreakableRule::UpToDateCheck);
@@ -155,9 +157,9 @@ impl Server {
             return self.ignore(step, voter, kind, Reason::NotCandidate);
         }
         if granted && self.waits_for_lease(step.now) {
-            // A leader may still hold a lease that this server confirmed, so this server must not
-            // win yet. Leaving the vote uncounted makes it retry the request until the lease has
-            // expired.
+            // This server recently acknowledged a leader whose lease may still be valid, so it must
+            // not win yet. We leave the vote uncounted, which makes the server keep retrying its
+            // request until the lease has expired.
             let reason = Reason::LeaseMayHold;
             return step.emit(Rule::StickToLeader, Effect::Ignored { from: voter, kind, reason });
         }
@@ -203,8 +205,8 @@ impl Server {
         }
     }
 
-    /// Initializes `nextIndex` to the end of the log and `matchIndex` to 0, and announces the new
-    /// leader to all followers (§5.2, §5.3).
+    /// Initializes `nextIndex` to the index just past the end of the log and `matchIndex` to 0, and
+    /// announces the new leader to all followers (§5.2, §5.3).
     fn become_leader(&mut self, step: &mut Step<'_>, votes: ServerSet) {
         let term = self.persistent.current_term;
         let progress = Progress {
@@ -227,9 +229,9 @@ impl Server {
             lease: Lease::None,
         });
         step.emit(Rule::CountVotes, Effect::BecameLeader { term, votes });
-        // A membership change that an earlier leader left unfinished can continue only after an
-        // entry of this term commits (§5.4.2), and a single-server change cannot start before then.
-        // Both cases need a no-op, even if `no_op` is off.
+        // The leader must commit an entry from its own term before it can finish an earlier
+        // leader's membership change (§5.4.2) or start a single-server change. In both cases we
+        // append a no-op, even if `no_op` is off.
         let is_changing = self.configuration.is_joint() || !self.is_configuration_committed();
         if self.config.no_op || self.config.single_server_changes || is_changing {
             self.append_as_leader(step, Rule::BecomeLeader, Payload::NoOp);
@@ -258,8 +260,8 @@ impl Server {
 }
 
 /// Returns whether the candidate's log is at least as up-to-date as the voter's, given their last
-/// entries. The log with the later last term is more up-to-date. If the terms are equal, the longer
-/// log is (§5.4.1).
+/// entries. The log whose last entry has the later term is more up-to-date. If the last terms are
+/// equal, the longer log is more up-to-date (§5.4.1).
 #[must_use]
 pub fn is_up_to_date(candidate: EntryId, voter: EntryId) -> bool {
     (candidate.term, candidate.index) >= (voter.term, voter.index)

@@ -87,7 +87,7 @@ impl Server {
         self.campaign_if_pre_vote_won(step);
     }
 
-    /// Starts the real election once a majority has granted its pre-vote.
+    /// Starts the real election once this server has pre-votes from a majority.
     fn campaign_if_pre_vote_won(&mut self, step: &mut Step<'_>) {
         if let Role::PreCandidate(Candidate { votes, forced, .. }) = self.volatile.role
             && self.configuration.has_quorum(votes, self.config.broken)

@@ -17,7 +17,7 @@ pub enum TransferRefusal {
     ToItself,
     /// The target is not a voter, or will not be one after the current membership change.
     NotAVoter(ServerId),
-    /// A transfer to this server is already in progress.
+    /// A transfer to the given server is already in progress.
     UnderWay(ServerId),
 }
 
@@ -66,8 +66,9 @@ impl Server {
         }
     }
 
-    /// Sends `TimeoutNow` if the target has the leader's entire log, and returns whether it did.
-    /// The leader calls this again on every heartbeat in case the message was lost.
+    /// Sends `TimeoutNow` if the target has the leader's entire log, and returns whether the
+    /// message was sent. The leader calls this again on every heartbeat in case the message was
+    /// lost.
     pub(crate) fn transfer_if_caught_up(&mut self, step: &mut Step<'_>) -> bool {
         let Some((leader, Transfer { target, .. })) =
             self.volatile.role.as_leader().and_then(|leader| Some((leader, leader.transfer?)))

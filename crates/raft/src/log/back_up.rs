@@ -7,7 +7,8 @@
 use crate::log::Log;
 use crate::types::{EntryId, Index};
 
-/// A hint in a rejected `AppendEntries` that lets the leader back up by more than one entry.
+/// A hint that a follower sends when it rejects an `AppendEntries`. It lets the leader back up by
+/// more than one entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum BackUpHint {
     /// The follower has a conflicting entry at `prevLogIndex`. The value is the follower's first
@@ -55,9 +56,9 @@ impl BackUpHint {
     }
 }
 
-/// Counts how many rejections it takes a leader to find where the two logs match, starting from
-/// `next_index`. Returns two counts: the first for backing up one term at a time, and the second
-/// for backing up one entry at a time.
+/// Counts the rejections that a leader receives while it backs up from `next_index` to a point
+/// where the two logs match. Returns two counts: the first for backing up one term at a time, and
+/// the second for backing up one entry at a time.
 #[must_use]
 pub fn refusals_until_logs_meet(leader: &Log, follower: &Log, next_index: Index) -> (u64, u64) {
     let agrees = |next: Index| {

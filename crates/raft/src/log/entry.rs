@@ -14,8 +14,8 @@ pub enum Payload {
     NoOp,
     /// A client's command.
     Value(Value),
-    /// A command from a client with a session, applied once even if it is retried (§8). It is
-    /// displayed like a plain value.
+    /// A command from a client that has a session. The command is applied only once, even if the
+    /// client retries it (§8). It is displayed like a plain value.
     Command(ClientSession, Value),
     /// A new configuration (§6).
     Members(Configuration),

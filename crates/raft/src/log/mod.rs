@@ -15,7 +15,7 @@ use crate::types::{EntryId, Index, Term};
 /// Cloning is cheap because clones share their unchanged entries.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Log {
-    /// The last entry that the snapshot covers, which precedes the first of `entries`.
+    /// The last entry that the snapshot covers. `entries` begins right after it.
     start: EntryId,
     entries: List<Entry>,
 }
@@ -75,8 +75,9 @@ impl Log {
     /// Returns the index and term of the entry before `index`, or `0@0` for index 1.
     ///
     /// # Panics
-    /// Panics if that term is unknown. A leader never triggers this: it only sends entries that
-    /// follow its snapshot, and `nextIndex` never exceeds its last index plus one.
+    /// Panics if the log does not know the term of that entry. A leader never triggers this: it
+    /// only sends entries that follow its snapshot, and `nextIndex` never exceeds its last index
+    /// plus one.
     #[must_use]
     pub fn before(&self, index: Index) -> EntryId {
         let index = index.saturating_sub(1);
@@ -112,8 +113,8 @@ impl Log {
         })
     }
 
-    /// Returns whether both logs end with the same entry and match at every index that neither has
-    /// compacted.
+    /// Returns whether both logs end with the same entry and match at every index that both still
+    /// store.
     #[must_use]
     pub fn agrees_with(&self, other: &Self) -> bool {
         let (shorter, longer) =

@@ -42,7 +42,7 @@ impl Server {
         }
     }
 
-    /// Handles a learner change. A promoted learner must first catch up, like every new member
+    /// Handles a learner change. Like any new voter, a learner must catch up before it is promoted
     /// (§6).
     pub(crate) fn handle_change_learner(
         &mut self,

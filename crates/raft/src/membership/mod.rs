@@ -35,13 +35,14 @@ pub enum ChangeRefusal {
     NoChange,
     /// Another change is in progress, and these new servers are still catching up.
     CatchingUp(ServerSet),
-    /// Another change is in progress, and this configuration is not committed yet.
+    /// Another change is in progress, and the given configuration is not committed yet.
     NotCommitted(Configuration),
     /// The leader is transferring leadership and cannot append entries (dissertation §3.10).
     HandingOver(ServerId),
     /// The change affects several servers, but single-server changes are on (dissertation §4.1).
     SeveralServers(ServerSet),
-    /// The leader must commit an entry of this term before it makes a single-server change.
+    /// The leader must commit an entry from its current term before it makes a single-server
+    /// change.
     NothingCommitted(Term),
     /// The server cannot be added as a learner because it is a voter. It has to be demoted instead.
     Votes(ServerId),
@@ -85,8 +86,9 @@ impl fmt::Display for ChangeRefusal {
 }
 
 impl Server {
-    /// Returns why the voters cannot be changed to `target`, or `None` if they can. Requesting the
-    /// current voters while new servers are catching up cancels that change.
+    /// Returns why the voters cannot be changed to `target`, or `None` if they can. While new
+    /// servers are catching up, `target` is allowed to equal the current voters. Such a request
+    /// cancels the change in progress.
     #[must_use]
     pub fn reason_to_refuse_change(&self, target: ServerSet) -> Option<ChangeRefusal> {
         let is_current = self.configuration.old() == target;
@@ -161,9 +163,9 @@ impl Server {
         self.begin_change_if_caught_up(step);
     }
 
-    /// Resets the leader's replication state for each server in `servers` that the leader is not
-    /// already replicating to. A joining server may have been a member before, and its log may have
-    /// changed since then, so any leftover state cannot be trusted.
+    /// Resets the leader's replication state for `servers`, skipping any that it is already
+    /// replicating to. A joining server may have been a member before, and its log may have changed
+    /// since then, so we cannot trust any leftover state.
     pub(crate) fn reset_joining_servers(&mut self, servers: ServerSet) {
         for server in servers.difference(self.receivers()).without(self.id).iter() {
             self.pinned.release(server);
@@ -206,8 +208,8 @@ impl Server {
         }
     }
 
-    /// Begins a membership change that makes `target` the voters. Learners remain learners unless
-    /// they are in `target`.
+    /// Begins changing the set of voters to `target`. Learners remain learners unless they are in
+    /// `target`.
     fn begin_change(&mut self, step: &mut Step<'_>, target: ServerSet) {
         let learners = self.configuration.learners().difference(target);
         self.begin_change_to(step, target, learners);
@@ -249,8 +251,9 @@ impl Server {
     /// Takes the next step after a configuration entry commits (§6).
     ///
     /// If C-old,new has committed, the leader appends C-new, unless a leadership transfer is in
-    /// progress. If C-new has committed, the leader notifies the removed servers (`leaving`) once
-    /// so that they do not start elections, and steps down if it was itself removed.
+    /// progress. If C-new has committed, the leader sends one last message to the removed servers
+    /// (`leaving`) so that they do not start elections. It then steps down if it was itself
+    /// removed.
     pub(crate) fn continue_change(&mut self, step: &mut Step<'_>, leaving: ServerSet) {
         if !self.is_leader() || !self.is_configuration_committed() {
             return;
@@ -297,7 +300,8 @@ impl Server {
         }
     }
 
-    /// Reverts to the previous configuration if the current one's entry was truncated (§6).
+    /// Reverts to the previous configuration if the entry that held the current configuration was
+    /// truncated (§6).
     pub(crate) fn roll_back_configuration(&mut self, step: &mut Step<'_>) {
         if self.configuration_index > self.persistent.log.last_index() {
             let from = self.configuration;
@@ -320,10 +324,10 @@ impl Server {
 
     /// Returns whether this server may start an election (§6).
     ///
-    /// Normally only voters may. A removed server may also start one until it knows that its
-    /// removal is committed, because it could be the only server with an up-to-date log. A restart
-    /// erases that knowledge, so a restarted server may campaign if it was a voter in the previous
-    /// configuration.
+    /// Normally only voters can start elections. However, a removed server could be the only one
+    /// with an up-to-date log, so it can keep starting elections until it learns that its removal
+    /// is committed. A server forgets its `commitIndex` when it restarts, so after a restart it can
+    /// campaign again if it was a voter in the previous configuration.
     #[must_use]
     pub fn may_campaign(&self) -> bool {
         let before = || self.configuration_at(self.configuration_index - 1).0;
@@ -331,8 +335,9 @@ impl Server {
             || (!self.is_configuration_committed() && before().contains(self.id))
     }
 
-    /// Returns whether this server cannot even be forced to start an election, because it is a
-    /// learner (dissertation §4.2.1) or does not know the configuration yet.
+    /// Returns whether this server never starts an election, even if an operator triggers one. This
+    /// is the case for a learner (dissertation §4.2.1) and for a server that does not know the
+    /// configuration yet.
     #[must_use]
     pub fn never_campaigns(&self) -> bool {
         let is_learner = self.configuration.learners().contains(self.id);

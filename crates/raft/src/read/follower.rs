@@ -1,5 +1,5 @@
 //! Follower reads (dissertation §6.4). A follower asks the leader for a read index and answers the
-//! client once it has applied that index.
+//! client once it has applied its log up to that index.
 
 use crate::breakable::BreakableRule;
 use crate::event::{Effect, Reason, Rule};
@@ -10,7 +10,7 @@ use crate::types::{Index, Micros, ServerId, Term};
 
 impl Server {
     /// Starts a follower read (dissertation §6.4). A leader handles it as an ordinary read. A
-    /// non-voter redirects the client, because it may never learn of new commits.
+    /// non-voter might never learn of new commits, so it redirects the client.
     pub(crate) fn handle_read_here(&mut self, step: &mut Step<'_>, id: u64) {
         if self.is_leader() || !self.configuration.contains(self.id) {
             return self.handle_read(step, id);
@@ -41,8 +41,8 @@ impl Server {
         );
     }
 
-    /// Resends overdue read index requests (§5.5). Called whenever the follower hears from the
-    /// leader.
+    /// Asks the leader for a read index again if its reply is overdue (§5.5). Called whenever the
+    /// follower hears from the leader.
     ///
     /// The timeout allows for two round trips: one from the follower to the leader, and one from
     /// the leader to a quorum.
@@ -86,9 +86,9 @@ impl Server {
         self.ignore(step, leader, MessageKind::ReadIndexReply, reason);
     }
 
-    /// Answers the reads whose read index has been applied (dissertation §6.4). A server that is no
-    /// longer a voter abandons its pending reads instead, because it may never learn of new
-    /// commits.
+    /// Answers each read once the log has been applied up to its read index (dissertation §6.4). A
+    /// server that is no longer a voter abandons its pending reads instead, because it may never
+    /// learn of new commits.
     pub(crate) fn answer_follower_reads(&mut self, step: &mut Step<'_>) {
         if !self.configuration.contains(self.id) {
             return self.abort_follower_reads(step);

@@ -1,12 +1,11 @@
-//! Lease reads (dissertation §6.4.1). Once a majority has confirmed its leadership, a leader can
-//! serve reads locally for one election timeout, because no other leader can be elected in that
-//! time.
+//! Lease reads (dissertation §6.4.1). A leader that a majority has acknowledged can serve reads
+//! locally for one election timeout, because no other leader can be elected in that time.
 //!
 //! This relies on two conditions. First, all clocks must run at the same rate. Second, a server
 //! that recently heard from a leader must not help to elect a different one. It therefore ignores
-//! candidates (leader stickiness, §6), and it does not win an election itself, because that would
-//! count its own vote. The only exception is a leadership transfer, in which the leader gives up
-//! its lease.
+//! candidates (leader stickiness, §6). It must not win an election itself either, because its own
+//! vote would then help to elect a new leader. The only exception is a leadership transfer, in
+//! which the leader gives up its lease.
 
 use crate::server::Server;
 use crate::state::Lease;
@@ -23,7 +22,8 @@ impl Server {
         (self.config.lease && now < ends_at).then_some(ends_at)
     }
 
-    /// Extends the lease after a majority has confirmed a round that started at `began_at`.
+    /// Extends the lease after a majority has replied to a round of `ReadIndex` requests that
+    /// started at `began_at`.
     pub(crate) fn extend_lease(&mut self, began_at: Micros) {
         if let Some(leader) = self.volatile.role.as_leader_mut()
             && leader.lease != Lease::GivenUp
@@ -40,19 +40,19 @@ impl Server {
         }
     }
 
-    /// Returns the time until which this server must honor a leader's lease, or `None` if it need
-    /// not (dissertation §6.4.1). Any leader that the server has recently heard from may hold a
-    /// lease. The server may no longer know which leader that was, because it may have changed
-    /// terms or restarted since.
+    /// Returns the time until which this server must honor a leader's lease, or `None` if there is
+    /// no lease to honor (dissertation §6.4.1). Any leader that the server has recently heard from
+    /// may hold a lease. The server may no longer know which leader that was, because it may have
+    /// changed terms or restarted since.
     #[must_use]
     pub fn owes_lease_until(&self, now: Micros) -> Option<Micros> {
         let ends_at = self.volatile.leader_contact_at? + self.config.election_timeout_min_us;
         (self.config.lease && now < ends_at).then_some(ends_at)
     }
 
-    /// Returns whether this is a candidate that must not win yet, because a leader may still hold a
-    /// lease that this server confirmed (dissertation §6.4.1). This can only happen if the caller
-    /// fired the election timer before its deadline.
+    /// Returns whether this is a candidate that must not win yet, because it recently acknowledged
+    /// a leader whose lease may still be valid (dissertation §6.4.1). This can only happen if the
+    /// caller fired the election timer before its deadline.
     #[must_use]
     pub fn waits_for_lease(&self, now: Micros) -> bool {
         self.config.protects_leases()

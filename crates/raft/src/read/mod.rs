@@ -1,5 +1,6 @@
 //! Linearizable reads that bypass the log (§8; dissertation §6.4). The leader records its
-//! `commitIndex` as the read index, confirms with a quorum that it is still leader, and answers.
+//! `commitIndex` as the read index, confirms with a quorum that it is still leader, and then
+//! answers the read.
 
 mod follower;
 mod lease;
@@ -28,8 +29,7 @@ impl Server {
         let Some(leader) = self.volatile.role.as_leader_mut() else {
             return;
         };
-        // If this is a retry of a queued read, keep that read and the confirmations that it has
-        // collected.
+        // If this is a retry of a queued read, keep the original read along with its confirmations.
         let is_known = leader.reads.iter().any(|read| (read.id, read.follower) == (id, follower));
         step.emit(Rule::ReadIndex, Effect::ReadTaken { id, index });
         if !is_known {
@@ -69,7 +69,8 @@ impl Server {
         self.confirm_leadership(step);
     }
 
-    /// Starts one confirmation round for all reads that are not yet part of a round (§8).
+    /// Starts a new round of `ReadIndex` requests to confirm that this server is still leader (§8).
+    /// The round covers all reads that are not yet part of an earlier one.
     fn confirm_leadership(&mut self, step: &mut Step<'_>) {
         let skips_confirmation = self.is_broken(BreakableRule::ReadConfirmation);
         if skips_confirmation || self.lease_ends_at(step.now).is_some() {
@@ -107,9 +108,9 @@ impl Server {
         }
     }
 
-    /// Handles a `ReadIndex` request. If it comes from the leader, a follower replies to confirm
-    /// that leadership. If it comes from a follower, the leader queues it and replies after
-    /// confirming its own leadership (dissertation §6.4).
+    /// Handles a `ReadIndex` request. If it comes from the leader, the follower replies to confirm
+    /// that it still recognizes that leader. If it comes from a follower, the leader queues it and
+    /// replies after confirming its own leadership (dissertation §6.4).
     pub(crate) fn handle_read_index(
         &mut self,
         step: &mut Step<'_>,
@@ -122,8 +123,8 @@ impl Server {
         if term < ours {
             let reason = Reason::StaleTerm { theirs: term, ours };
             step.emit(Rule::StaleTerm, Effect::Refused { from: sender, kind, reason });
-            // Reply with round 0. Round numbers restart in every term, so the sender could mistake
-            // an echo of `round` for the confirmation of a later read.
+            // Reply with round 0. Round numbers restart in every term, so if we echoed `round`, the
+            // sender could mistake this reply for the confirmation of a later read.
             self.send(step, Rule::StaleTerm, sender, reply(0), Some(reason));
         } else if follower && self.is_leader() {
             self.enqueue_read(step, round, Some(sender));
