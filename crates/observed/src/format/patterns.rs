@@ -35,6 +35,8 @@ pub struct TraceDescription {
     /// A ShiViz parser expression (the regular expression that ShiViz uses to split a log into
     /// events). If it is set, there are no other patterns.
     parser: Option<Regex>,
+    /// The line numbers of the patterns that are ignored because the file has a parser expression.
+    ignored: Vec<usize>,
 }
 
 /// One line of a pattern file.
@@ -154,14 +156,17 @@ impl TraceDescription {
         if let Some((nth, line)) = patterns.iter().find(|(_, line)| shiviz::is_parser(line)) {
             let parser = shiviz::parser(line.trim_start_matches("shiviz ").trim_start());
             let parser = parser.map_err(|reason| reason.at(nth + 1))?;
-            return Ok(Self { lines: Vec::new(), parser: Some(parser) });
+            let others = patterns.iter().filter(|(other, _)| other != nth);
+            let ignored = others.map(|(other, _)| other + 1).collect();
+            return Ok(Self { lines: Vec::new(), parser: Some(parser), ignored });
         }
         let max_bytes = MAX_PATTERN_BYTES / patterns.len().max(1);
         let line = |(nth, line): &(usize, &str)| {
             Pattern::parse(line, nth + 1, max_bytes, needs_server)
                 .map_err(|reason| reason.at(nth + 1))
         };
-        Ok(Self { lines: patterns.iter().map(line).collect::<Result<_, _>>()?, parser: None })
+        let lines = patterns.iter().map(line).collect::<Result<_, _>>()?;
+        Ok(Self { lines, parser: None, ignored: Vec::new() })
     }
 
     /// Returns whether the pattern file holds a ShiViz parser expression. If so, one event in the
@@ -181,7 +186,8 @@ impl TraceDescription {
 
     /// Returns the line numbers of the patterns that have not matched any line.
     pub(crate) fn unused(&self) -> impl Iterator<Item = usize> {
-        self.lines.iter().filter(|it| !it.has_matched.load(Ordering::Relaxed)).map(|it| it.number)
+        let unmatched = self.lines.iter().filter(|it| !it.has_matched.load(Ordering::Relaxed));
+        unmatched.map(|it| it.number).chain(self.ignored.iter().copied())
     }
 
     /// Returns the fields recognized in a line, or `None` if no pattern matches.

@@ -155,6 +155,16 @@ fn each_test_in_a_file_is_a_run() {
 }
 
 #[test]
+fn a_pattern_next_to_a_shiviz_expression_is_reported_as_unused() {
+    let patterns = "leader S{server} leads\n(?<host>\\S*) (?<clock>{.*}) (?<event>.*)";
+    let reader = TraceReader::described(TraceDescription::of(patterns).unwrap());
+    expect![[r#"
+        unused-pattern: the pattern on line 1 of the pattern file matches nothing
+    "#]]
+    .assert_eq(&check(reader, &[("run.log", b"a {\"a\":1} S1 leads\n")]).1);
+}
+
+#[test]
 fn a_pattern_that_matches_nothing_is_reported() {
     let patterns = TraceDescription::of(&observed::decode_text(&case("24.words")));
     let reader = TraceReader::described(patterns.expect("the patterns are valid"));
