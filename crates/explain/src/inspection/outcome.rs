@@ -6,6 +6,7 @@ use text::{Texts, key};
 
 use super::fields::{fields, name};
 use super::report::Field;
+use crate::context::narrator::Narrator;
 use crate::context::reaction::{Cause, Effects, Reaction};
 use crate::format::servers;
 
@@ -75,13 +76,18 @@ fn client_result(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
 }
 
 /// Returns the variables from Figure 2 that changed when the server handled the input.
-pub(super) fn changes(reaction: &Reaction<'_>) -> Vec<Field> {
+pub(super) fn changes(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Field> {
     let effects = &reaction.effects;
     let term = effects.candidate_term.or(effects.newer_term);
     let vote = effects.candidate_term.map(|_| reaction.server).or(effects.voted_for);
     let mut changes = Vec::new();
     changes.extend(term.map(|term| Field::new("currentTerm", term)));
     changes.extend(vote.map(|vote| Field::new("votedFor", vote)));
+    // Moving to a newer term clears the vote from the old term.
+    let old_vote = narrator.node(reaction.server).and_then(|node| node.persistent().voted_for);
+    if term.is_some() && vote.is_none() && old_vote.is_some() {
+        changes.push(Field::new("votedFor", "null"));
+    }
     if let (Cause::Envelope(reply), Some(progress)) = (reaction.cause, effects.progress) {
         if progress.rule != Rule::BackUp {
             changes.push(Field::new(&format!("matchIndex[{}]", reply.from), progress.match_index));

@@ -126,7 +126,7 @@ fn reaction_inspection(
     Some(Inspection {
         section: section(reaction, lines),
         result: outcome::result(narrator.texts, reaction, waits_for_disk(reaction.server, events)),
-        changes: outcome::changes(reaction),
+        changes: outcome::changes(narrator, reaction),
         ..inspection
     })
 }

@@ -125,7 +125,7 @@ fn a_stale_log_is_denied_a_vote_and_then_overwritten() {
               Passed: Term is not stale | 2 > 1, moves to term 2
               Passed: No other vote in this term | votedFor = null
             > Failed: Candidate’s log is up to date | last term 0 < 1
-            = Steps down to follower · Reply: voteGranted = false, term = 2 [currentTerm 2] The forced flag makes S1 answer although it has a leader.
+            = Steps down to follower · Reply: voteGranted = false, term = 2 [currentTerm 2] [votedFor null] The forced flag makes S1 answer although it has a leader.
             S2 → S1 AppendEntries [term 2] [prevLogIndex 0] [prevLogTerm 0] [entries [b]] [leaderCommit 0] §5.3
               Passed: Term is not stale | 2 = 2
               Passed: Log matches at prevLogIndex | start of the log
