@@ -20,7 +20,7 @@ use self::root::{App, AppProps};
 use crate::ui::loading_screen::{self, FetchError};
 use crate::ui::{browser, language};
 
-/// The file name of the deferred part, without its hash.
+/// The name of the file that contains the deferred code, without the hash.
 const DEFERRED_FILE: &str = "page_deferred.wasm";
 
 /// Starts the page. `fetch` loads the deferred code.
@@ -56,8 +56,8 @@ pub fn run(fetch: fn() -> Fetch) {
 }
 
 /// Replaces the loading screen with an element to render into. The app cannot use the body as its
-/// root: the trace viewer is a second Yew app inside the body, and this app would receive its
-/// clicks.
+/// root: the trace viewer is a second Yew app inside the body, and clicks in the viewer would reach
+/// this app too.
 fn create_root() -> Option<web_sys::Element> {
     let document = web_sys::window()?.document()?;
     let root = document.create_element("div").ok()?;

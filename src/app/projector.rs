@@ -1,5 +1,5 @@
-//! The header of the projector view, a simplified page for showing to an audience. Its buttons open
-//! the lessons, the presenter's window and a shared room.
+//! The header of the projector view, which is a simplified page meant for an audience. The header's
+//! buttons open the lesson list, the presenter's window and a shared room.
 
 use app_state::{Panel, UiAction};
 use text::key;
@@ -11,7 +11,8 @@ use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
 
-/// Renders the header. Also covers the page in black while the presenter has blanked the screen.
+/// Renders the header. If the presenter has blanked the screen, this also renders a black overlay
+/// that covers the page.
 #[component]
 pub fn ProjectorHeader(props: &SafetyProps) -> Html {
     let shared = use_shared();

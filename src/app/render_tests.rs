@@ -30,10 +30,11 @@ const STYLE: &str = concat!(
     include_str!("../../static/style/tape.css"),
 );
 
-/// The polling interval for renders, which is a few frames.
+/// How long we wait at a time while polling the render count. This is a few frames.
 const PERIOD_MS: u32 = 100;
 
-/// The number of intervals after which a paused page must have settled, even on a slow machine.
+/// How many times we poll the render count before giving up. A paused page must have stopped
+/// re-rendering by then, even on a slow machine.
 const MAX_PERIODS: u32 = 100;
 
 async fn wait() {
@@ -101,8 +102,9 @@ async fn an_action_rerenders_only_what_it_affects() {
     typing_an_answer_does_not_rerender_the_stage().await;
 }
 
-/// Unlike a request value, a typed answer goes straight into the app state, because the buttons
-/// next to it depend on it. It must still not re-render the stage.
+/// Unlike the value of a client request, an answer goes straight into the app state as it is typed,
+/// because the buttons next to the field depend on the answer. Even so, typing must not re-render
+/// the stage.
 async fn typing_an_answer_does_not_rerender_the_stage() {
     let root = page(|state| {
         let server = ServerId::new(3).expect("3 is a valid server id");

@@ -1,5 +1,5 @@
 //! The root component, which owns the state, provides the contexts and lays out the page. The
-//! *stage* is the drawing of the cluster in the middle.
+//! *stage* is the drawing of the cluster in the middle of the page.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -40,7 +40,7 @@ use crate::ui::shared::{Shared, Store};
 pub struct AppProps {
     /// The initial state.
     pub state: AppState,
-    /// Whether the page is embedded in another one and shows only the stage.
+    /// Whether the page is embedded in another page, in which case it shows only the stage.
     #[prop_or_default]
     pub embedded: bool,
     /// The localized strings for the initial language.
@@ -55,7 +55,7 @@ pub struct AppProps {
 /// Renders the page.
 #[component]
 pub fn App(props: &AppProps) -> Html {
-    // Long: it creates all the contexts, and nests their providers in a single `html!` tree.
+    // Long: this function creates all the contexts and nests their providers in one `html!` tree.
     let state = use_reducer(|| Store::new(props.state.clone()));
     let clock = use_memo((), |()| Cell::new(state.cluster().now() as f64));
     let texts = use_state(|| props.texts.clone());
@@ -176,8 +176,8 @@ fn embedded(state: &AppState) -> Html {
     }
 }
 
-/// Renders the content above the stage: the header, the warning banner and, in a lesson, the state
-/// diagram of the server roles.
+/// Renders the content above the stage: the header, the warning banner and, during a lesson, the
+/// state diagram of the server roles.
 fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Language>) -> Html {
     let safety = SafetyProps::of(state.cluster());
     html! {
@@ -216,7 +216,8 @@ fn side_and_timeline(state: &AppState, settled: &AppState, painter: &Painter) ->
     }
 }
 
-/// Renders the selected view with the narration and the log table, and any panel that covers it.
+/// Renders the selected view, the narration and the log table. If a panel covers the view, this
+/// renders the panel too.
 fn main_section(
     state: &AppState,
     settled: &AppState,

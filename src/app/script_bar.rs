@@ -12,7 +12,7 @@ use crate::ui::shared::use_shared;
 /// Properties of [`ScriptBar`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ScriptBarProps {
-    /// The script and the progress through it.
+    /// The script and how far it has run.
     pub program: Program,
 }
 

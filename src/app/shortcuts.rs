@@ -18,8 +18,8 @@ use crate::ui::shared::Shared;
 enum Shortcut {
     Dispatch(Action),
     ToggleTheme,
-    /// Picks the answer with this number or, if there is no question, opens the menu of the server
-    /// with this number.
+    /// Picks the answer with this number. If there is no such answer to pick, the digit opens a
+    /// server's menu instead: for example, 3 opens S3's menu.
     Digit(char),
     /// Focuses the language selector.
     FocusLanguage,
@@ -90,9 +90,9 @@ fn shortcut_with_control(key: &str, shift: bool) -> Option<Shortcut> {
     }
 }
 
-/// Installs the keyboard shortcuts. On an embedded page, they cannot open panels. `covered_by` is
-/// the panel that hides the cluster, if any. While there is one, shortcuts cannot change the
-/// cluster.
+/// Installs the keyboard shortcuts. On an embedded page, the shortcuts that open panels are
+/// disabled. `covered_by` is the panel that hides the cluster, if any. While the cluster is hidden,
+/// only some shortcuts work (see `applies_while_covered`).
 #[hook]
 pub fn use_keys(shared: &Shared, embedded: bool, covered_by: Option<Panel>) {
     let shared = shared.clone();
@@ -112,13 +112,14 @@ pub fn use_keys(shared: &Shared, embedded: bool, covered_by: Option<Panel>) {
 
 fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Option<Panel>) {
     let key = latin_key(event);
-    // Escape closes one thing at a time, starting with the menu on top.
+    // Escape closes one thing at a time, starting with any open pop-up menu.
     if key == "Escape" && focus::close_popover() {
         event.stop_immediate_propagation();
         return;
     }
     if key == "Escape" {
-        // The server's menu is about to close, so move the focus back to its card.
+        // If the focus is in a server's menu, that menu is about to close, so move the focus back
+        // to the server's card.
         focus::first(".stage:has(.server-menu :focus) .card-open[aria-expanded=true]");
     }
     if event.default_prevented() || belongs_to_target(event, &key) {
@@ -176,8 +177,9 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
 /// Returns whether a shortcut applies while the panel `covered_by` hides the cluster.
 ///
 /// The print view accepts only the shortcuts that close it. Other panels accept shortcuts that
-/// affect only the user interface. In addition, the plan accepts lesson navigation and the exam
-/// accepts Page Down. The lesson list leaves Page Up and Page Down to the browser, for scrolling.
+/// affect only the user interface. In addition, the overview of the lesson plan accepts the keys
+/// that navigate a lesson, and the exam accepts Page Down. The lesson list leaves Page Up and Page
+/// Down to the browser, for scrolling.
 fn applies_while_covered(covered_by: Panel, shortcut: &Shortcut) -> bool {
     let closes = [Action::Ui(UiAction::Close), Action::Ui(UiAction::TogglePanel(Panel::Props))];
     match shortcut {

@@ -1,5 +1,5 @@
-//! The behavior of a page that is embedded in a slide: it plays only while the slide is visible,
-//! and the presenter's clicker keeps controlling the slide deck.
+//! The behavior of a page that is embedded in a slide: the simulation runs only while the slide is
+//! visible, and the presenter's clicker keeps controlling the slide deck.
 
 use app_state::{AppState, ClockAction, TravelAction};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
@@ -11,10 +11,10 @@ use yew::prelude::*;
 use crate::ui::browser;
 use crate::ui::shared::Shared;
 
-/// The controls that do not work without the keyboard focus.
+/// A CSS selector for the controls that need the keyboard focus in order to work.
 const FIELDS: &str = "input, select, textarea, label";
 
-/// The keys of a clicker, and the reveal.js commands that they map to.
+/// The keys that a clicker sends, and the reveal.js commands that they map to.
 const CLICKER_KEYS: [(&str, &str); 2] =
     [("PageDown", r#"{"method":"next"}"#), ("PageUp", r#"{"method":"prev"}"#)];
 
@@ -57,12 +57,12 @@ pub(super) fn use_slide(shared: &Shared, state: &AppState, embedded: bool) {
     });
 }
 
-/// A change to the clock.
+/// A change to the simulation's playback.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Change {
     Pause,
-    /// Pauses and seeks to the start. The slide has never been visible, but the clock was already
-    /// running before this code was downloaded.
+    /// Pauses and seeks to the start. This is for a slide that has not been shown yet: the
+    /// simulation starts before this code is downloaded, so it may already have advanced.
     Rewind,
     Resume,
 }
@@ -87,7 +87,7 @@ impl Playback {
     }
 }
 
-/// The listeners that connect the page to its slide. Dropping it removes them.
+/// The listeners that connect the page to its slide. Dropping this struct removes them.
 struct Slide {
     observer: IntersectionObserver,
     _on_intersection: Closure<dyn FnMut(JsValue)>,
@@ -109,7 +109,8 @@ impl Slide {
         });
         let observer = IntersectionObserver::new(on_intersection.as_ref());
         observer.observe(&root);
-        // reveal.js announces slide changes. With some transitions, a hidden slide stays in view.
+        // reveal.js announces slide changes. We need these messages because, with some transitions,
+        // a hidden slide stays inside the viewport and the observer still reports it as visible.
         let on_message = EventListener::new(&window, "message", move |event| {
             match event.unchecked_ref::<MessageEvent>().data().as_string().as_deref() {
                 Some("slide:start") => is_current.set(true),
@@ -158,8 +159,9 @@ fn return_focus(event: &Event, deck: &Window) {
     }
 }
 
-/// Passes a clicker's key to the deck if the frame has the focus anyway, such as after typing in a
-/// field. Escape only returns the focus.
+/// Forwards a key press from the clicker to the deck, and gives the focus back to the deck. This is
+/// needed when the frame does have the focus, for example after the user has typed in a field.
+/// Escape also gives the focus back, but is not forwarded.
 fn forward_clicker(event: &Event, deck: &Window) {
     let Some(key) = event.dyn_ref().map(KeyboardEvent::key) else { return };
     let command = CLICKER_KEYS.iter().find(|(name, _)| *name == key);

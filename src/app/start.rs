@@ -7,16 +7,18 @@ use text::Language;
 use crate::storage::{autosave, links};
 use crate::ui::browser::{fresh_seed, is_embedded, prefers_reduced_motion, query, query_param};
 
-/// The number of seeds to try for a new cluster. About 2–3% of seeds start with a split vote.
+/// The maximum number of seeds to try for a new cluster. We reject a seed if its first election
+/// ends in a split vote, which happens for about 2–3% of seeds.
 const MAX_SEED_ATTEMPTS: usize = 20;
 
-/// Returns whether there is a saved or linked run for [`requested_run`] to restore. An embedded
-/// page ignores saved state, because it shares its storage with other frames in the tab.
+/// Returns whether the tab's storage or the URL contains a run for [`requested_run`] to restore. An
+/// embedded page ignores saved state, because it shares its storage with other frames in the tab.
 pub(crate) fn has_requested_run() -> bool {
     (!is_embedded() && autosave::has_tab_session()) || links::has_run()
 }
 
-/// Returns the tab's run from before a reload, or else the run in the URL's fragment.
+/// Returns the run that was open before the tab was reloaded. If there is none, returns the run in
+/// the URL's fragment.
 pub(crate) fn requested_run() -> Option<Result<AppState, Notice>> {
     let saved = if is_embedded() { None } else { autosave::restore_tab_session() };
     saved.or_else(|| links::linked_run().map(|opened| state_of(&opened?)))
@@ -30,8 +32,9 @@ fn state_of(opened: &share::Opened) -> Result<AppState, Notice> {
     })
 }
 
-/// Returns the state for the requested run, or else for a new cluster configured by the URL. If
-/// `failed_language` is set, the state has a notice about it, unless there is a more important one.
+/// Returns the state for the requested run, or else for a new cluster configured by the URL.
+/// `failed_language` is the language whose translations failed to load, if any. The user sees a
+/// notice about that failure, unless there is a notice about the requested run.
 #[must_use]
 pub fn initial_state(
     requested: Option<Result<AppState, Notice>>,

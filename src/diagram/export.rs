@@ -18,11 +18,13 @@ use crate::ui::button::Button;
 use crate::ui::download;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The font size and width of the image, chosen to fit a slide.
+/// The image's font size in pixels, chosen to suit a slide.
 const REM: f64 = 20.0;
+
+/// The image's width in pixels, chosen to fit a slide.
 const WIDTH: f64 = 1500.0;
 
-/// The PNG scale factor, which keeps the image sharp on a projector.
+/// The factor by which a PNG is scaled up so that it looks sharp on a projector.
 const PNG_SCALE: f64 = 2.0;
 
 /// The largest canvas height that all browsers support.

@@ -25,7 +25,8 @@ pub struct LaneHeadersProps {
     pub position: u64,
     /// Whether to show the branch's name.
     pub named: bool,
-    /// The cluster at this position. If it is `None`, the run is replayed to compute it.
+    /// The cluster at this position. If this is `None`, we compute the cluster by replaying the
+    /// run.
     pub cluster: Option<Rc<Cluster>>,
 }
 

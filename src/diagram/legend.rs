@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// The symbols, each with the catalog key of its description.
+/// The symbols, each with the translation key of its description.
 const SYMBOLS: [(Sample, Key); 17] = [
     (Sample::Follower, key!("role-follower")),
     (Sample::PreCandidate, key!("role-pre-candidate")),

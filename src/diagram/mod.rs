@@ -1,8 +1,8 @@
 //! The space-time diagram and its toolbar. Each server has a lane, and time runs downward.
 //!
 //! Each row is one simulation step. Consecutive rows are grouped into strips, and a strip's SVG is
-//! rendered once and reused while it stays in view. Only the visible strips and one more at either
-//! end are in the DOM.
+//! rendered once and reused while it stays in view. The DOM contains only the visible strips, plus
+//! at most one more above and one more below.
 
 mod export;
 mod lane_headers;
@@ -111,8 +111,8 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     }
 }
 
-/// Returns a callback that seeks to just after a row. It does nothing while the diagram shows only
-/// the comparison branch instead of the current one.
+/// Returns a callback that seeks to the position just after the given row. The callback does
+/// nothing while the diagram shows the comparison branch in place of the current branch.
 fn seek_callback(shared: &Shared, runs: &Runs) -> Callback<u64> {
     let is_current = runs.primary().0.id() == runs.current.0.id();
     let (shared, len) = (shared.clone(), if is_current { runs.current.0.len() } else { 0 });

@@ -1,5 +1,5 @@
-//! Types shared by the components of the space-time diagram: the run being drawn, which is one
-//! branch of the history, and the row or arrow that the user points at.
+//! Types shared by the components of the space-time diagram: the run being drawn and the row or
+//! arrow that the user is pointing at. A run is one branch of the history.
 
 use std::rc::Rc;
 

@@ -13,13 +13,13 @@ use super::run::{DiagramRun, RunKey};
 /// The minimum width for two runs side by side, in rem.
 const TWO_RUNS_REM: f64 = 48.0;
 
-/// The runs of a diagram.
+/// The runs in a diagram.
 pub(super) struct Runs {
     /// The current branch.
     pub(super) current: DiagramRun,
     /// The branch to compare it with.
     pub(super) other: Option<DiagramRun>,
-    /// The first difference between the two.
+    /// The first difference between the two branches.
     pub(super) difference: Option<Difference>,
     /// The runs to draw, from left to right.
     pub(super) shown: Vec<DiagramRun>,
@@ -54,7 +54,7 @@ pub(super) fn use_runs(history: &History, space: Space) -> Runs {
 }
 
 impl Runs {
-    /// Returns the run that the tooltip and the row labels describe, which is the leftmost one.
+    /// Returns the leftmost run, which is the one that the tooltip and the row labels describe.
     pub(super) fn primary(&self) -> &DiagramRun {
         &self.shown[0]
     }
@@ -75,9 +75,9 @@ impl Runs {
 /// A cached comparison: the key and length of each run, and their first difference.
 type CachedDifference = (RunKey, u64, RunKey, u64, Difference);
 
-/// Returns the first difference between two runs. The result is cached. Runs only grow, so a
-/// difference in a row that both runs have is final. Any other result is recomputed when a run
-/// grows.
+/// Returns the first difference between two runs. The result is cached. A run can only grow at its
+/// end, so once we find a difference in a row that exists in both runs, the result can never
+/// change. Any other result is recomputed when a run grows.
 #[hook]
 fn use_difference(
     history: &History,

@@ -20,7 +20,7 @@ const MARGIN_ROWS: u64 = 12;
 /// viewport.
 const FOLLOW_THRESHOLD: f64 = 0.85;
 
-/// The first and last strip that are rendered.
+/// The indexes of the first and last strips to render.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct StripRange {
     first: u64,
@@ -28,7 +28,8 @@ pub struct StripRange {
 }
 
 impl StripRange {
-    /// Returns the rendered strips that exist in a run of `len` rows.
+    /// Returns the indexes of the strips to render, leaving out any that are outside `extent` or
+    /// past the end of the run. The run has `len` rows.
     pub fn range(self, extent: Extent, len: u64) -> Range<u64> {
         let end = len.min(extent.first + extent.rows).div_ceil(STRIP_ROWS);
         self.first.max(extent.first / STRIP_ROWS)..end.min(self.last + 1)
@@ -129,8 +130,8 @@ impl ScrollWindow {
         self.scroll.borrow_mut().scroll_top = element.scroll_top();
     }
 
-    /// Adjusts the scroll position after the extent has changed, so that the same rows stay
-    /// visible.
+    /// Adjusts the scroll position after the range of scrollable rows (the extent) has changed, so
+    /// that the same rows stay visible.
     fn shift_extent(&self) {
         let mut scroll = self.scroll.borrow_mut();
         let before = std::mem::replace(&mut scroll.extent, self.extent);
@@ -142,7 +143,7 @@ impl ScrollWindow {
     }
 
     /// Returns whether the user has scrolled. The browser also changes `scrollTop` when the content
-    /// gets shorter, which does not count.
+    /// gets shorter, but we do not count that as scrolling by the user.
     fn has_user_scrolled(&self, element: &HtmlElement) -> bool {
         let end = element.scroll_height() - element.client_height();
         (element.scroll_top() - self.scroll.borrow().scroll_top.min(end)).abs() > 2
@@ -150,7 +151,7 @@ impl ScrollWindow {
 
     fn follow(&self, position: u64) {
         // The user may have scrolled even though the scroll event has not arrived yet. In that
-        // case, leave the position alone.
+        // case, leave the scroll position alone.
         let Some(element) = self.element().filter(|it| !self.has_user_scrolled(it)) else { return };
         let (y, top) = (self.y(position), f64::from(element.scroll_top()));
         if y > top + self.height * FOLLOW_THRESHOLD {
@@ -181,7 +182,8 @@ impl ScrollWindow {
         by_user
     }
 
-    /// Scrolls a row into view, either to the middle or by as little as possible.
+    /// Scrolls a row into view. If `centered` is set, the row ends up in the middle of the
+    /// viewport. Otherwise we scroll as little as possible.
     pub fn scroll_into_view(&self, row: u64, centered: bool) {
         let Some(element) = self.element() else { return };
         self.scroll.borrow_mut().top_row = row;
@@ -197,7 +199,8 @@ impl ScrollWindow {
         self.update_strips();
     }
 
-    /// Returns the row under the pointer in a run of `len` rows.
+    /// Returns the row under the pointer, or `None` if the pointer is past the end of the run. The
+    /// run has `len` rows.
     pub fn row_at(&self, event: &MouseEvent, len: u64) -> Option<u64> {
         let element = self.element()?;
         let top = element.get_bounding_client_rect().top();

@@ -1,5 +1,6 @@
 //! Tracks the space-time diagram's focused row and the row or arrow under the pointer. Rows have no
-//! event listeners of their own. Instead, the row is computed from the pointer's coordinates.
+//! event listeners of their own. Instead, we use the pointer's coordinates to work out which row it
+//! is over.
 
 use cluster::EnvelopeId;
 use web_sys::Element;

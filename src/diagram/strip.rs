@@ -1,5 +1,5 @@
-//! A strip is a group of consecutive rows of the space-time diagram that are rendered together, as
-//! one SVG element plus a label per row for screen readers.
+//! A strip is a group of consecutive rows of the space-time diagram that are rendered together.
+//! Each strip consists of one SVG element and, for screen readers, one label per row.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -45,8 +45,9 @@ pub struct StripProps {
 }
 
 impl StripProps {
-    /// Returns the strip's row range, and the end of the rows that affect its drawing. Later rows
-    /// matter because an arrow that starts in the strip can end up to [`REACH`] rows below it.
+    /// Returns the strip's range of rows, and the index just past the last row that affects how the
+    /// strip is drawn. Rows below the strip matter because an arrow that starts in the strip can
+    /// end up to [`REACH`] rows below it.
     fn range(&self) -> (std::ops::Range<u64>, u64) {
         let (first, len) = (self.index * STRIP_ROWS, self.run.0.len());
         let end = (first + STRIP_ROWS).min(len);

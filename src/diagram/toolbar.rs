@@ -25,7 +25,7 @@ pub struct ToolbarProps {
     pub current: DiagramRun,
     /// The branch to compare it with.
     pub other: Option<DiagramRun>,
-    /// The first difference between the two.
+    /// The first difference between the two branches.
     pub difference: Option<Difference>,
     /// Whether the view scrolls with the current position.
     pub follows: bool,

@@ -20,8 +20,8 @@ pub struct TooltipProps {
     pub top: f64,
     /// The row height.
     pub row: f64,
-    /// The width to the right of this run's diagram, in pixels. It is 0 unless a second run is
-    /// drawn there.
+    /// The width of the area to the right of this run's diagram, in pixels. It is 0 unless a second
+    /// run is drawn there.
     pub right: f64,
     /// Whether the tooltip is placed above the row.
     pub above: bool,

@@ -1,4 +1,4 @@
-//! The answer buttons of an exam question.
+//! The answer buttons for an exam question.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -17,11 +17,11 @@ pub(crate) struct AnswersProps {
     /// The choices that the user has submitted and may still change.
     #[prop_or_default]
     pub(crate) chosen: Option<BTreeSet<u8>>,
-    /// The reason why the question can no longer be answered. When it is set, the correct choices
-    /// are marked.
+    /// The reason why the question can no longer be answered. When this is set, the correct choices
+    /// are highlighted.
     #[prop_or_default]
     pub(crate) settled: Option<AttrValue>,
-    /// The callback that receives the selected indexes into [`Task::choices`].
+    /// The callback that receives the user's selection, as indexes into [`Task::choices`].
     pub(crate) onanswer: Callback<BTreeSet<u8>>,
 }
 

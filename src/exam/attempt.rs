@@ -17,7 +17,7 @@ use crate::ui::shared::use_shared;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FixedExamProps {
-    /// The exam, which must not change while the component is mounted.
+    /// The exam's topics, length and seed. These must not change while the component is mounted.
     pub(super) plan: ExamPlan,
     /// The buttons next to the title.
     pub(super) buttons: Html,
@@ -32,7 +32,8 @@ pub(super) fn FixedExam(props: &FixedExamProps) -> Html {
         plan.questions().into_iter().map(|(_, task)| Rc::new(task)).collect()
     });
     let total = tasks.len();
-    // A position one past the last question shows the page that confirms finishing the exam.
+    // When the position is one past the last question, we ask the learner to confirm that they want
+    // to finish the exam.
     let state = use_state_eq(|| {
         let attempt = load_attempt(&plan, total);
         let position = (0..total).find(|it| attempt.answer(*it).is_none()).unwrap_or(total);

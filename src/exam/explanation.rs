@@ -67,7 +67,7 @@ fn describe_term(shared: &Shared, election: &Election) -> String {
     shared.texts.with(key!("exam-why-led"), &args)
 }
 
-/// Describes the outcome of an election with this candidate.
+/// Describes whether the candidate in `election` wins or loses, and why.
 fn describe_candidacy(shared: &Shared, election: &Election, servers: usize) -> String {
     let args = [
         ("server", election.leader.into()),

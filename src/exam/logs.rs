@@ -1,4 +1,4 @@
-//! A table of logs that shows only each entry's term, like the figures in the paper.
+//! A table of logs that shows only each entry's term, like the figures in the Raft paper.
 
 use raft::{ServerId, ServerSet, Term};
 use text::key;

@@ -1,9 +1,9 @@
 //! The exam, a quiz about Raft logs: which states can occur, who can win an election, and which
 //! entries are safe. The answers are computed by running the Raft implementation.
 //!
-//! A single user either takes an exam of fixed length or practices with an endless series of
-//! questions. In a room, where a whole audience answers together, the components that show one
-//! question are reused.
+//! A user working alone either takes an exam of fixed length or practices with an endless series of
+//! questions. A whole audience can also answer together in a shared room, which reuses the
+//! components that show a single question.
 
 mod answers;
 mod attempt;
@@ -37,14 +37,16 @@ use crate::ui::shared::use_shared;
 
 #[derive(Clone, PartialEq)]
 enum Screen {
-    /// The form for a new exam, with these values of [`ExamPlan::PARAMETERS`].
+    /// The form for a new exam. The strings are the form's initial values, one for each of
+    /// [`ExamPlan::PARAMETERS`].
     Setup([String; 3]),
     Exam(ExamPlan),
     Practice,
 }
 
 thread_local! {
-    /// The screen to return to when the exam is opened again, for example after a replay.
+    /// The screen to return to when the exam is opened again, for example after the user has
+    /// replayed a question's scenario.
     static LAST_SCREEN: RefCell<Option<Screen>> = const { RefCell::new(None) };
 }
 
@@ -59,7 +61,8 @@ impl Screen {
     /// shows the error.
     fn take_from_url() -> Option<Self> {
         let params = ExamPlan::PARAMETERS.map(browser::query_param);
-        // `seed` is also the cluster's URL parameter, so it does not request an exam on its own.
+        // The `seed` parameter also sets the cluster's seed, so it is not enough on its own to
+        // request an exam.
         if params[..2].iter().all(Option::is_none) {
             return storage::question_in_url().map(|_| Self::Practice);
         }
@@ -73,7 +76,7 @@ impl Screen {
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct SoloExamProps {
-    /// The progress through the practice questions.
+    /// The current practice question and the score so far.
     pub(crate) score: ExamScore,
     pub(crate) onscore: Callback<ExamScore>,
 }

@@ -10,8 +10,8 @@ use super::question::{explanation, question};
 use crate::ui::browser;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Prints arbitrary content instead of the page. Returns the hidden markup that holds the content,
-/// which the caller must render, and the callback that starts printing.
+/// Lets a component print arbitrary content instead of the page. Returns hidden markup that holds
+/// the content, and a callback that starts printing. The caller must render the markup.
 #[hook]
 pub(super) fn use_printing() -> (Html, Callback<Html>) {
     let content = use_state(|| None::<Html>);
@@ -33,8 +33,8 @@ pub(super) fn use_printing() -> (Html, Callback<Html>) {
     (portal.unwrap_or_default(), print)
 }
 
-/// Renders the title of a printout, which identifies the exam and has a line for the learner's
-/// name.
+/// Renders the header of a printout. The header identifies the exam and has a line for the
+/// learner's name.
 pub(super) fn heading(shared: &Shared, plan: &ExamPlan, questions: usize) -> Html {
     html! {
         <header>

@@ -36,8 +36,8 @@ pub(crate) fn ExamPage(props: &ExamPageProps) -> Html {
     let node = use_node_ref();
     {
         let node = node.clone();
-        // Answering removes the focused button. Focus this panel instead, or keyboard navigation
-        // would restart at the top of the page.
+        // Answering removes the focused button. Move the focus to this panel, because otherwise
+        // keyboard navigation would restart at the top of the page.
         use_effect(move || {
             if let Some(page) = node.cast::<HtmlElement>().filter(|_| browser::focused().is_none())
             {
@@ -63,7 +63,7 @@ pub(crate) fn ExamPage(props: &ExamPageProps) -> Html {
     }
 }
 
-/// Renders the question, its logs, and the content `below`.
+/// Renders the question and its logs, followed by the markup in `below`.
 pub(crate) fn question(shared: &Shared, task: &Task, below: Html) -> Html {
     let (servers, entries) = (task.logs.len(), task.logs.iter().map(Vec::len).max().unwrap_or(0));
     html! {
@@ -116,7 +116,8 @@ pub(crate) fn NextButtons(props: &NextButtonsProps) -> Html {
     }
 }
 
-/// Renders the button that replays a question's scenario, unless its logs cannot occur.
+/// Renders the button that replays a question's scenario. There is no button if the question shows
+/// logs that cannot occur in Raft.
 pub(super) fn replay_button(shared: &Shared, task: &Rc<Task>) -> Html {
     let onclick = {
         let (shared, task) = (shared.clone(), task.clone());
@@ -132,7 +133,7 @@ pub(super) fn replay_button(shared: &Shared, task: &Rc<Task>) -> Html {
 /// actions also fast-forward through the scenario's earlier history, so that the user's next step
 /// begins the part that the question is about.
 ///
-/// Animation is turned off while fast-forwarding, and is then set to `animates`.
+/// Animation is turned off while fast-forwarding. Afterward, it is turned on if `animates` is true.
 #[must_use]
 pub fn replay_actions(task: &Task, animates: bool) -> Vec<Action> {
     let Some((history, last_part)) = task.split_script() else { return Vec::new() };
@@ -151,7 +152,7 @@ pub(crate) struct VerdictProps {
     pub(crate) is_right: bool,
 }
 
-/// Renders whether the answer was correct, and why.
+/// Renders a message that says whether the answer was correct, followed by the explanation.
 #[component]
 pub(crate) fn Verdict(props: &VerdictProps) -> Html {
     let shared = use_shared();

@@ -1,5 +1,5 @@
-//! The review of a finished exam: the score, and every question with its explanation. It can be
-//! shown on screen, printed or saved as a text file.
+//! The review of a finished exam: the score, and every question with its explanation. The review
+//! can be shown on screen, printed or saved as a text file.
 
 use std::rc::Rc;
 
@@ -72,7 +72,8 @@ impl ReviewProps {
         shared.texts.with(key!("exam-result"), &args)
     }
 
-    /// Returns a sentence that states the learner's answer, and whether that answer is correct.
+    /// Returns a sentence that states the learner's answer, and a flag that is `true` if the answer
+    /// is correct.
     fn answer(&self, shared: &Shared, position: usize) -> (String, bool) {
         let task = &self.tasks[position];
         let Some(chosen) = self.attempt.answer(position) else {

@@ -1,5 +1,5 @@
-//! The form for setting up an exam. From it, the user can start the exam, copy its link or print
-//! it.
+//! The form for setting up an exam. The form's buttons let the user start the exam, print it or
+//! copy a link to it.
 
 use std::rc::Rc;
 

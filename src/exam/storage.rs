@@ -9,7 +9,8 @@ use crate::ui::browser;
 /// question.
 pub(super) const PARAM: &str = "exam";
 
-/// The storage key of the practice score. Each exam attempt's key starts with it too.
+/// The storage key for the practice score. It is also the prefix of the keys under which exam
+/// attempts are stored.
 const STORAGE_KEY: &str = "raft-workshop-exam";
 
 /// Returns the practice score and a callback that saves a new score. The score is `None` until it
@@ -69,7 +70,7 @@ fn save(key: &str, value: &str) {
     }
 }
 
-/// Returns the link that opens an exam on the page at `address`.
+/// Returns a link that opens an exam. `address` is the URL of the page.
 pub(super) fn link(address: &str, plan: &ExamPlan) -> String {
     format!("{address}?{PARAM}&{plan}")
 }

@@ -1,6 +1,6 @@
-//! The interactive chart of the election experiment. It plots the cumulative distribution of
-//! downtime for each series (the trials of one setup). The user picks a trial with the pointer or
-//! the arrow keys, and opens it with a click or Enter.
+//! The interactive chart for the election experiment. It plots the cumulative distribution of
+//! downtime for each series. A series is a set of trials that share the same settings. The user
+//! picks a trial with the pointer or the arrow keys, and opens it with a click or Enter.
 
 use std::rc::Rc;
 
@@ -18,14 +18,14 @@ use crate::ui::space::use_space;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ChartProps {
     pub(super) series: Vec<Rc<Series>>,
-    /// The series that the arrow keys navigate.
+    /// The series whose trials the arrow keys move through.
     pub(super) selected: Option<Rc<Series>>,
-    /// The callback that opens the trial with this setup and number.
+    /// The callback that opens a trial, given the trial's setup and number.
     pub(super) onopen: Callback<(Setup, u32)>,
 }
 
-/// Identifies a trial in the chart by its series' [`Series::slot`] and its rank, which is its index
-/// when the series is sorted by downtime.
+/// Identifies a trial in the chart by its series' [`Series::slot`] and by its rank. The rank is the
+/// trial's index when the series is sorted by downtime.
 type Cursor = (usize, usize);
 
 /// Renders the chart.
@@ -70,9 +70,9 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
             <div class={classes!("experiment-chart", tip.is_some().then_some("pointing"))} ref={node}
                 {onmousemove} {onclick} onmouseleave={hide.reform(|_| ())} onfocusout={hide.reform(|_| ())}>
                 <div>{ Html::from_html_unchecked((*drawing).clone()) }</div>
-                // Use `if let` rather than a bare `Option`, which has no node while it is `None`.
-                // Otherwise Yew would recreate the slider when the tooltip appears, and the slider
-                // would lose the focus.
+                // Use `if let` rather than a bare `Option`. A bare `Option` produces no node while
+                // it is `None`, so Yew would recreate the slider when the tooltip appears, and the
+                // slider would lose the focus.
                 if let Some(slider) = slider { { slider } }
                 if let Some(tip) = tip { { tip } }
             </div>
@@ -92,8 +92,8 @@ fn open(onopen: &Callback<(Setup, u32)>, series: &Series, rank: usize) {
     }
 }
 
-/// Renders a slider that moves along the selected series, for keyboard users. It starts at the
-/// median. Returns `None` until the series has a trial.
+/// Renders a slider that lets keyboard users move through the trials in the selected series. The
+/// slider starts at the median trial. Returns `None` until the series has a trial.
 fn slider(
     shared: &Shared,
     series: &Rc<Series>,

@@ -1,6 +1,6 @@
 //! Background tasks: autosave, opening links and files, loading lessons, and the connections to the
-//! presenter's window and to a shared room. Their code is deferred, which means that it is
-//! downloaded after the first paint.
+//! presenter's window and to a shared room. The code for these tasks is deferred: it is downloaded
+//! after the first paint.
 
 use app_state::AppState;
 use web_sys::FileList;
@@ -29,7 +29,7 @@ pub struct Provided {
     pub library: Library,
     /// The lesson plan.
     pub planning: Planning,
-    /// The connection to a presenter.
+    /// The state of the projector view and of its connection to the presenter's window.
     pub presenter: PresenterState,
     /// The connection to a room.
     pub room: RoomState,
@@ -42,7 +42,7 @@ pub struct Provided {
 pub struct BackgroundProps {
     /// The app state.
     pub state: AppState,
-    /// Whether the page is embedded in another one.
+    /// Whether the page is embedded in another page.
     pub embedded: bool,
     /// The callback that receives the [`Provided`] values whenever they change.
     pub onprovide: Callback<Provided>,

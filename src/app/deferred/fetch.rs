@@ -1,5 +1,5 @@
-//! Downloads the deferred code: the second WebAssembly file, which has everything that the first
-//! paint does not need.
+//! Downloads the deferred code. This is a second WebAssembly file that contains everything the page
+//! does not need for its first paint.
 
 use std::pin::Pin;
 use std::rc::Rc;
@@ -69,7 +69,8 @@ impl PartialEq for DeferredState {
     }
 }
 
-/// Starts the download after the first render. Returns its status and a callback that retries it.
+/// Starts the download after the first render. Returns the download's status and a callback for
+/// retrying the download.
 #[hook]
 pub fn use_deferred(source: Source, texts: &Rc<Texts>) -> (DeferredState, Callback<MouseEvent>) {
     let state = use_state_eq(|| match source {

@@ -1,10 +1,10 @@
 //! The deferred code, which is everything that the first paint does not need: the other views, the
-//! panels, lessons, the role-play, the print view and background tasks. It is fetched as soon as
-//! the cluster is on screen.
+//! panels, lessons, the role-play, the print view and background tasks. This code is fetched as
+//! soon as the cluster is on screen.
 //!
 //! In a release build, everything reachable only from [`DEFERRED`] goes into a separate file. Code
-//! on the path to the first paint therefore passes a [`Part`] to [`Deferred`] and never refers to
-//! the components themselves.
+//! that runs before the first paint must therefore never refer to a deferred component directly. To
+//! render one, it passes a [`Part`] to [`Deferred`].
 
 mod background;
 mod fetch;
@@ -32,7 +32,7 @@ pub fn Deferred(props: &DeferredProps) -> Html {
     match use_context::<DeferredState>() {
         Some(DeferredState::Loaded(deferred)) => (deferred.render)(props.part.clone()),
         Some(DeferredState::Loading) if props.part.needs_loading_message() => html! { <Loading /> },
-        // A failed download is reported once for all parts, by `LoadError`.
+        // If the download failed, `LoadError` shows a single error for all the parts.
         _ => props.part.placeholder(),
     }
 }

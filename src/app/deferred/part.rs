@@ -1,5 +1,5 @@
-//! The parts of the page whose code is *deferred*: it ships in a second WebAssembly file that is
-//! downloaded after the first paint. The *stage* is the drawing of the cluster.
+//! The parts of the page whose code is *deferred*. Deferred code ships in a second WebAssembly
+//! file, which is downloaded after the first paint.
 
 use app_state::{AppState, Notice};
 use yew::prelude::*;
@@ -31,12 +31,13 @@ use crate::timeline::timeline;
 pub struct DeferredPart {
     /// The function that renders a part.
     pub(super) render: fn(Part) -> Html,
-    /// The function that restores the run from before a reload, or else from the URL.
+    /// The function that restores the run that was open before the page was reloaded. If there is
+    /// no such run, it loads the one in the URL.
     pub(crate) requested_run: fn() -> Option<Result<AppState, Notice>>,
 }
 
-/// The root of the deferred code. Code that runs before the first paint must not refer to it, or
-/// the deferred code ends up in the first WebAssembly file.
+/// The root of the deferred code. Code that runs before the first paint must not refer to this
+/// static. Otherwise the deferred code would end up in the first WebAssembly file.
 pub static DEFERRED: DeferredPart =
     DeferredPart { render: Part::render, requested_run: start::requested_run };
 
@@ -49,7 +50,7 @@ pub enum Part {
     Diagram(DiagramProps),
     /// The log table or the Logs view.
     Logs(LogsProps),
-    /// The controls on top of the stage.
+    /// The controls that are overlaid on the stage (the drawing of the cluster).
     Overlay(OverlayProps),
     /// The header of the projector view.
     Projector(SafetyProps),
@@ -63,17 +64,19 @@ pub enum Part {
     Lobby(LobbyProps),
     /// A participant's view of a room.
     Participant(Box<ParticipantViewProps>),
-    /// The overview of the active plan.
+    /// The overview of the active lesson plan.
     PlanOverview(AppState),
-    /// The offer to play the introductory tour.
+    /// The prompt that invites the user to take the introductory tour.
     StoryOffer,
     /// The current page of a lesson.
     Lesson(AppState),
-    /// The follower, candidate and leader state diagram above the stage.
+    /// The state diagram of the server roles (follower, candidate and leader), shown above the
+    /// stage.
     Roles(AppState),
-    /// The servers that the user plays, and the score.
+    /// The bar that shows the user's score and the servers that the user is acting as.
     SeatBar(AppState),
-    /// The questions for a server that the user plays, or the graded answers.
+    /// The panel for a user who is acting as a server. It shows the questions to answer, or the
+    /// graded answers.
     SeatPanel(AppState),
     /// The panel next to the stage.
     Panel(AppState),
@@ -117,8 +120,8 @@ impl Part {
         }
     }
 
-    /// Returns markup that reserves the part's space until it has loaded, so that the layout does
-    /// not jump.
+    /// Returns markup that reserves space for the part while its code is loading, so that the
+    /// layout does not jump.
     pub(super) fn placeholder(&self) -> Html {
         match self {
             Self::Timeline(..) => html! { <div class="tape"><div class="tape-strip"></div></div> },
@@ -139,8 +142,8 @@ impl Part {
             | Self::PrintView(_) => true,
             Self::Logs(props) => props.is_large,
             Self::Panel(state) => state.ui().panel().is_some_and(|panel| !panel.covers_stage()),
-            // The timeline has a placeholder, and no lesson, seat or script can be active before
-            // the deferred code has loaded.
+            // The timeline has a placeholder, and the user cannot open a lesson, act as a server or
+            // run a script until the deferred code has loaded.
             Self::Projector(_)
             | Self::Overlay(_)
             | Self::Participant(_)
