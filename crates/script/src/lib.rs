@@ -1,6 +1,6 @@
-//! The script language: commands for a simulated Raft cluster and assertions about it, one per
-//! line. Lessons, tests, the page's "copy as script" and `raft-workshop play` all use it. The
-//! language reference is `docs/scripts.md`.
+//! The script language. Each line of a script is either a command for a simulated Raft cluster or
+//! an assertion about that cluster. Lessons, tests, `raft-workshop play` and the web page's "copy
+//! as script" feature all use this language. The language reference is `docs/scripts.md`.
 //!
 //! ```
 //! let script = script::parse(
@@ -23,7 +23,8 @@
 //! the same [`Cluster::apply`](cluster::Cluster::apply) that the page uses. [`transcript`] formats
 //! the resulting events, and [`copy`] converts the commands of a run back into a script.
 //!
-//! An [`Instruction`] displays as a line that parses back to it, and so do [`Conditions`].
+//! If you print an [`Instruction`] and parse the text, you get the same instruction back. The same
+//! is true of [`Conditions`].
 
 pub mod copy;
 mod language;

@@ -1,5 +1,6 @@
-//! Resource limits for untrusted scripts. They keep parsing and running within a few seconds and
-//! bounded memory. Exceeding a limit produces an error that names it.
+//! Resource limits for untrusted scripts. They ensure that parsing and running a script takes only
+//! a few seconds and a bounded amount of memory. If a script exceeds a limit, the error says which
+//! one.
 
 use raft::Micros;
 
@@ -15,12 +16,13 @@ pub const MAX_LINE_BYTES: usize = 4_096;
 /// The maximum number of events that one `step`, `settle` or `split-vote` line may execute.
 pub const MAX_STEPS_PER_LINE: u64 = 100_000;
 
-/// The maximum work for one script, measured in events. Large messages count extra, and so do
-/// events that occur while many messages are in flight.
+/// The maximum amount of work that one script may do, measured in events. An event costs extra if
+/// it involves a large message, or if it occurs while many messages are in flight.
 pub const MAX_EVENTS_PER_SCRIPT: usize = 1_000_000;
 
 /// The maximum duration of one `run` line: one hour.
 pub const MAX_RUN_US: Micros = 3_600_000_000;
 
-/// The virtual time that an `until` line waits before it fails: ten seconds.
+/// The longest that an `until` line waits for its condition before failing: ten seconds of virtual
+/// time.
 pub const MAX_UNTIL_US: Micros = 10_000_000;

@@ -1,10 +1,10 @@
 //! Translatable error messages.
 //!
 //! A [`Sentence`] holds a key into the translation catalog, and the arguments for that message. The
-//! page renders it in the user's language. With the `english` feature, it also implements
-//! `Display`, using `static/texts/en`. That implementation prints errors from `raft` and `cluster`
-//! with their own `Display`, because those crates have no catalog and their text appears in
-//! transcripts.
+//! page renders it in the user's language. With the `english` feature, `Sentence` also implements
+//! `Display`, using the catalog in `static/texts/en`. Errors from the `raft` and `cluster` crates
+//! are an exception: they are printed by their own `Display` implementations, because those crates
+//! have no catalog and their error messages appear in transcripts.
 
 #[cfg(feature = "english")]
 use std::{fmt, sync::OnceLock};
@@ -52,7 +52,7 @@ impl SentencePart {
 }
 
 impl Sentence {
-    /// Returns the catalog message with this key, which has no placeholders.
+    /// Returns the catalog message with this key. Use it for messages that have no placeholders.
     #[must_use]
     pub fn of(key: Key) -> Self {
         Self::Text(key, Vec::new())
@@ -109,7 +109,7 @@ impl From<ValueError> for Sentence {
     }
 }
 
-/// Explains which Raft invariant makes a booted state unreachable.
+/// Explains why Raft cannot reach the state given by the `boot` lines.
 impl From<Unreachable> for Sentence {
     fn from(reason: Unreachable) -> Self {
         let (key, term) = match reason {

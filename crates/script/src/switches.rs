@@ -4,7 +4,7 @@ use cluster::{MAX_LATENCY_US, Settings};
 use raft::{MAX_PIPELINE, Micros};
 use text::{Key, key};
 
-/// A switch in the settings panel. Some also have a numeric value while they are on.
+/// A switch in the settings panel. Some switches also have a numeric value while they are on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Switch {
     /// A server runs a pre-vote before it starts an election.
@@ -15,15 +15,18 @@ pub enum Switch {
     CheckQuorum,
     /// A new leader appends a no-op entry.
     NoOp,
-    /// A server takes a snapshot after applying this many entries.
+    /// A server takes snapshots automatically. The value is the number of entries that it applies
+    /// before taking one.
     SnapshotAt,
-    /// Clients retry after this long.
+    /// Clients retry their requests. The value is how long they wait before retrying.
     ClientRetry,
-    /// Writes take up to this long.
+    /// Disk writes take time. The value is the longest that a write can take.
     Disk,
-    /// A leader serves reads from its lease, without a round of confirmation.
+    /// A leader that holds a lease serves reads without first confirming that it is still the
+    /// leader.
     Lease,
-    /// A leader backs up by a whole term after a rejection.
+    /// When a follower rejects entries, the leader moves `nextIndex` back by a whole term rather
+    /// than by one entry.
     BackUpByTerms,
     /// A leader sends entries without waiting for replies.
     Pipeline,
@@ -119,7 +122,7 @@ impl Switch {
         }
     }
 
-    /// Returns the initial, minimum and maximum value.
+    /// Returns the switch's initial, minimum and maximum values, in that order.
     #[must_use]
     pub fn range(self) -> (u64, u64, u64) {
         match self.unit() {
@@ -131,7 +134,7 @@ impl Switch {
         }
     }
 
-    /// Returns `settings` with this switch set to `value`, or turned off for `None`.
+    /// Returns a copy of `settings` with this switch set to `value`. `None` turns the switch off.
     #[must_use]
     pub fn set(self, settings: &Settings, value: Option<u64>) -> Settings {
         let mut settings = *settings;
@@ -156,7 +159,7 @@ impl Switch {
         settings
     }
 
-    /// Returns `settings` with this switch copied from `others`.
+    /// Returns a copy of `settings` in which this switch has the same value as in `others`.
     #[must_use]
     pub fn with_value_of(self, settings: &Settings, others: &Settings) -> Settings {
         match self {

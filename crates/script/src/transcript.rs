@@ -216,8 +216,8 @@ fn sent(envelope: &Envelope) -> String {
     }
 }
 
-/// Formats a message as in `S1->S2 #12 RequestVote term 3 last 4@2`, followed by the reason if it
-/// is a rejection.
+/// Formats a message, for example as `S1->S2 #12 RequestVote term 3 last 4@2`. If the message is a
+/// rejection, the reason follows in parentheses.
 fn envelope_text(envelope: &Envelope) -> String {
     let Envelope { id, from, to, message, .. } = envelope;
     let reason = envelope
@@ -351,8 +351,8 @@ fn effect(effect: &Effect) -> String {
     }
 }
 
-/// Describes a message sent by a standalone server. A cluster reports its messages as network
-/// events instead, which include a message number.
+/// Describes a message sent by a standalone server. In a cluster, messages are reported as network
+/// events instead, and those events include a message number.
 fn sent_message(message: &Message, to: raft::ServerId) -> String {
     format!("sends {to} {}", MessageText(message))
 }

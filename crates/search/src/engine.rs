@@ -1,8 +1,9 @@
-//! The model checker's main loop. It is breadth-first, so the first schedule that it finds is a
-//! shortest one.
+//! The model checker's main loop. The search is breadth-first, so the first schedule that it finds
+//! is as short as possible.
 //!
 //! A *schedule* is a sequence of events, such as timeouts and message deliveries. Each step of the
-//! search is an *action*: one event, or a few related ones, such as an election with its votes.
+//! search is an *action*. An action is either one event or a few related events, such as an
+//! election and its votes.
 
 use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasherDefault, Hasher};
@@ -24,15 +25,16 @@ use crate::state::SearchState;
 
 /// A search for a schedule that violates a safety property or reaches another goal.
 ///
-/// The search only runs inside [`Search::advance`]; drop it to cancel it. Its result does not
-/// depend on how the work is divided between calls.
+/// The search only runs during calls to [`Search::advance`], and its result does not depend on how
+/// the work is divided between those calls. To cancel a search, drop it.
 #[derive(Debug)]
 pub struct Search {
     goal: SearchGoal,
     cache: StepCache,
     /// The initial state of the search.
     start: SearchState,
-    /// The same initial state as a simulated cluster, on which found schedules are replayed.
+    /// The initial state again, in the form of a simulated cluster. When we find a schedule, we
+    /// replay it on this cluster.
     simulation: Simulation,
     /// Every state found so far, in order of discovery.
     nodes: Vec<SearchNode>,
@@ -47,11 +49,11 @@ pub struct Search {
     outcome: Option<Outcome>,
     /// A reusable buffer for the actions that are enabled in the state being expanded.
     actions: Vec<Action>,
-    /// Whether partial-order reduction is on. It is unsound if the goal is a sequence (`A then B`),
-    /// or if each state holds a complete simulated cluster.
+    /// Whether partial-order reduction is on. The reduction is unsound if the goal is a sequence
+    /// (`A then B`), or if each state holds a complete simulated cluster.
     partial_order_reduction: bool,
-    /// Searches of restricted versions of the model, which run before the main search. See
-    /// [`Model::delays_reads`].
+    /// The searches that run before the main search. Each explores a restricted version of the
+    /// model. See [`Model::delays_reads`].
     first_passes: VecDeque<Self>,
 }
 
@@ -63,7 +65,8 @@ struct SearchNode {
 }
 
 /// A state that has been found but not yet expanded. It is recomputed from its parent when it is
-/// dequeued. Siblings share their parent, which cuts memory use to about a tenth.
+/// dequeued. Siblings share one copy of their parent, so this takes about a tenth of the memory
+/// that storing each state would.
 #[derive(Debug)]
 struct Queued {
     node: u32,
@@ -75,7 +78,8 @@ struct Queued {
 /// The progress of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SearchProgress {
-    /// The number of distinct states found, up to renaming of servers.
+    /// The number of distinct states found. States that differ only in the names of the servers
+    /// count as one.
     pub states: usize,
     /// The number of states generated, including duplicates.
     pub generated: u64,
@@ -86,7 +90,8 @@ pub struct SearchProgress {
     /// The approximate memory use, in bytes.
     pub bytes: usize,
     /// The number of schedules that reached the goal but could not be replayed in the simulator,
-    /// because a client retried at a different server than intended. They do not count as found.
+    /// because a client sent its retry to a different server than the schedule intended. The search
+    /// skips these schedules and continues.
     pub unplayable: u64,
 }
 
@@ -113,9 +118,10 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// Combines this outcome with that of the next search from the same cluster. A found schedule
-    /// takes precedence. Otherwise, if either search gave up, the result is the one that gave up at
-    /// the smaller depth.
+    /// Combines this outcome with the outcome of the next search that starts from the same cluster.
+    /// If either search found a schedule, that outcome wins. Otherwise, if either search gave up,
+    /// so does the combined search. If both gave up, the outcome with the smaller depth is
+    /// returned.
     #[must_use]
     pub fn together_with(self, next: Self) -> Self {
         match (&self, &next) {
@@ -129,11 +135,11 @@ impl Outcome {
 /// A schedule that reaches the goal, as a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FoundSchedule {
-    /// The commands, with comments that describe their effects. The last line is an `expect` for
-    /// the goal.
+    /// The commands, with comments that describe their effects. The last line is an `expect` that
+    /// checks the goal.
     pub script: String,
-    /// Descriptions of the actions, before shrinking. No schedule has fewer actions, unless
-    /// [`Model::delays_reads`] is true.
+    /// Descriptions of the actions, before the schedule was shrunk by removing unnecessary events.
+    /// No schedule reaches the goal in fewer actions, unless [`Model::delays_reads`] is true.
     pub acts: Vec<String>,
     /// The events that remain after shrinking.
     pub events: Vec<Happening>,
@@ -190,9 +196,10 @@ impl Search {
         Ok(search)
     }
 
-    /// Creates a search of a restricted `model`, with at most `terms` terms, in which only
-    /// ReadIndex messages and their replies can be delayed. It takes over a dozen actions before a
-    /// reply to an old ReadIndex can confirm a new read, which is too deep for the full search.
+    /// Creates a search of a restricted version of `model`. That version has at most `terms` terms,
+    /// and only ReadIndex messages and their replies can be delayed in it. We need it because a
+    /// schedule in which a reply to an old ReadIndex confirms a new read is more than a dozen
+    /// actions long, and the full search cannot go that deep.
     fn for_delayed_reads(mut model: Model, terms: u8) -> Self {
         // Leave out disk stalls: they need a complete simulated cluster in every state.
         model.bounds = Bounds { terms, stalls: 0, ..model.bounds };
@@ -201,9 +208,9 @@ impl Search {
         Self::begin(SearchGoal::default(), cache, start, Simulation::new(&model))
     }
 
-    /// Creates searches for any violation that is reachable from this cluster. Run them in order:
-    /// the first is the cheapest, because it starts no election and sends no client request.
-    /// Returns `None` if a property is already violated.
+    /// Creates searches that start from this cluster's current state and look for any safety
+    /// violation. Run them in order: the first is the cheapest, because it starts no election and
+    /// sends no client request. Returns `None` if a property is already violated.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster) -> Option<Vec<Self>> {
         if cluster.violation().is_some() {
@@ -270,7 +277,7 @@ impl Search {
         self
     }
 
-    /// Disables the reductions for goals that only concern logs.
+    /// Disables the optimizations that apply when the goal depends only on the logs.
     #[cfg(test)]
     pub(crate) fn without_log_reductions(mut self) -> Self {
         self.cache.only_logs_matter = false;

@@ -28,7 +28,7 @@ impl fmt::Display for Span {
     }
 }
 
-/// The comparison between an actual number and the number in a condition.
+/// The way a condition compares the actual value with the number written in the script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Comparison {
     /// Equal to the number.
@@ -54,7 +54,7 @@ impl Comparison {
     }
 }
 
-/// A number in a condition, such as `>= 3`.
+/// A number in a condition, together with its comparison operator, such as `>= 3`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Number {
     /// The comparison operator.
@@ -87,7 +87,8 @@ impl fmt::Display for Number {
     }
 }
 
-/// A filter for messages by sender, receiver and kind. `None` matches anything.
+/// A filter that selects messages by sender, receiver and kind. A field that is `None` matches
+/// anything.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct NoteFilter {
     /// The sender.
@@ -137,7 +138,8 @@ pub enum Field {
     Last(EntryId),
     /// The election was forced rather than started by a timeout.
     Forced,
-    /// The entry that precedes the new ones: prevLogIndex and prevLogTerm.
+    /// The index and term of the entry just before the new entries (`prevLogIndex` and
+    /// `prevLogTerm`).
     Prev(EntryId),
     /// The entries. [`MessageText`] omits the field if there are none.
     Entries(Entries),
@@ -153,7 +155,7 @@ pub enum Field {
     Match(Number),
     /// The index at which the consistency check failed.
     At(Number),
-    /// The follower's first entry of the conflicting term.
+    /// The first entry in the follower's log that has the conflicting term.
     Conflict(EntryId),
     /// The follower's last index, if its log is too short.
     End(Number),
@@ -167,7 +169,8 @@ pub enum Field {
     Received(Number),
     /// The snapshot is complete.
     Done,
-    /// The number of the ReadIndex round in which the leader confirms its leadership.
+    /// The number of the ReadIndex round in which the leader confirms its leadership. If a follower
+    /// sent the request, this is the read's ID instead.
     Round(Number),
     /// The sender is a follower that will serve the read itself.
     Follower,
@@ -299,8 +302,8 @@ impl Field {
         [term, Self::Refused].into_iter().chain(at).chain(hint).collect()
     }
 
-    /// Returns whether the message has all the `expected` fields, with numbers that satisfy their
-    /// comparisons.
+    /// Returns whether the message matches all the `expected` fields. A numeric field matches if
+    /// the message's value satisfies the comparison, so `term >= 3` matches term 4.
     #[must_use]
     pub fn all_match(expected: &[Self], message: &Message) -> bool {
         let actual = Self::all_of(message);
@@ -360,7 +363,7 @@ impl fmt::Display for Field {
     }
 }
 
-/// A message that displays as its kind followed by its fields.
+/// A wrapper that displays a message in script syntax: first its kind, then its fields.
 #[derive(Clone, Copy, Debug)]
 pub struct MessageText<'a>(pub &'a Message);
 

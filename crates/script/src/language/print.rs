@@ -135,7 +135,7 @@ impl<T: fmt::Display> fmt::Display for SpacedItems<'_, T> {
     }
 }
 
-/// A list that displays with a space before each item, or as `empty`.
+/// A list that displays with a space before each item. An empty list displays as the word `empty`.
 struct OrEmpty<'a, T>(&'a [T]);
 
 impl<T: fmt::Display> fmt::Display for OrEmpty<'_, T> {
@@ -149,7 +149,8 @@ pub(crate) struct PersistentText<'a>(pub(crate) &'a Persistent);
 
 impl fmt::Display for PersistentText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // `boot` has no syntax for a snapshot, so a booted state never has one.
+        // `boot` has no syntax for a snapshot, so the state from a `boot` line never includes a
+        // snapshot.
         let Persistent { current_term, voted_for, log, snapshot: _ } = self.0;
         write!(f, " term {current_term}")?;
         if let Some(candidate) = voted_for {

@@ -24,25 +24,25 @@ use crate::runner::sink::{EarlyExit, EventSink, Listener};
 use crate::runner::statement::{Error, Statement};
 use crate::sentence::{Sentence, SentencePart};
 
-/// The number of entries or messages that can be examined for the same cost as one event.
+/// Examining this many entries or messages costs as much as one event.
 const ITEMS_PER_EVENT: usize = 64;
 
-/// The number of entries in a message that cost as much as one event.
+/// Carrying this many entries in a message costs as much as one event.
 const ENTRIES_PER_EVENT: usize = 4;
 
-/// The number of bytes in a read result that cost as much as one event.
+/// Returning this many bytes from a read costs as much as one event.
 const BYTES_PER_EVENT: usize = 256;
 
 /// An interpreter for scripts. It owns a cluster, which initially has five servers.
 #[derive(Clone, Debug)]
 pub struct Runner {
     cluster: Cluster,
-    /// The initial states from `boot` lines. A setting that is changed before the first event
-    /// rebuilds the cluster, and these states are then applied again.
+    /// The initial states from `boot` lines. If a setting changes before the first event, we
+    /// rebuild the cluster and apply these states again.
     boots: Vec<(ServerId, Persistent)>,
     /// Whether a `boot!` line has disabled the check that Raft can reach the initial state.
     skips_reachability_check: bool,
-    /// Whether the clock has been started, even by `run 0ms`.
+    /// Whether a `run` line has started the clock. Even `run 0ms` counts.
     started: bool,
     /// The fault injection rate, in percent.
     fault_percent: Option<u8>,
@@ -50,11 +50,11 @@ pub struct Runner {
     work_done: usize,
     /// The work limit, measured in events.
     limit: usize,
-    /// The changes made to the cluster since [`Runner::record`].
+    /// The changes made to the cluster since [`Runner::record`] was called.
     record: Option<Vec<Played>>,
 }
 
-/// A change that a line made to the cluster.
+/// A change that a script line made to the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Played {
     /// The cluster was recreated with these settings. The commands restore the servers' initial
@@ -77,7 +77,8 @@ impl Runner {
         Self::with_limit(MAX_EVENTS_PER_SCRIPT)
     }
 
-    /// Creates a runner with the default cluster and this work limit, measured in events.
+    /// Creates a runner with the default cluster and the given work limit, which is measured in
+    /// events.
     #[must_use]
     pub fn with_limit(limit: usize) -> Self {
         let cluster = Cluster::new(Settings::default()).expect("the default settings are valid");
@@ -109,7 +110,8 @@ impl Runner {
         self.record = Some(Vec::new());
     }
 
-    /// Returns the changes made to the cluster since [`Runner::record`], and stops recording.
+    /// Returns the changes made to the cluster since [`Runner::record`] was called, and stops
+    /// recording.
     pub fn take_record(&mut self) -> Vec<Played> {
         self.record.take().unwrap_or_default()
     }
@@ -131,7 +133,7 @@ impl Runner {
     }
 
     /// Executes a line and streams its events to `listener` in batches, so that memory use does not
-    /// grow with the length of the run. Returns `Break` if the listener stopped the line.
+    /// grow with the length of the run. Returns `Break` if the listener asked to stop.
     ///
     /// # Errors
     /// Fails if the line cannot be executed or an expectation does not hold. The events before the
@@ -241,7 +243,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Returns the server in `servers` if it is the only one and is a learner.
+    /// Returns the learner if `servers` consists of a single learner and nothing else.
     fn only_learner(&self, servers: ServerSet) -> Option<ServerId> {
         let learners = self.cluster.configuration().learners();
         servers.iter().next().filter(|&it| servers.len() == 1 && learners.contains(it))
@@ -268,7 +270,7 @@ impl Runner {
     /// script that may end right after its `boot` lines.
     ///
     /// # Errors
-    /// Returns the Raft invariant that the booted state violates.
+    /// Fails if that state is unreachable. The error names the Raft invariant that it violates.
     pub fn check_reachable(&self) -> Result<(), Sentence> {
         if self.skips_reachability_check
             || self.boots.is_empty()
@@ -305,7 +307,8 @@ impl Runner {
         self.started || self.cluster.steps() > 0 || self.cluster.now() > 0
     }
 
-    /// Recreates the cluster with these settings, keeping the mode and the booted states.
+    /// Recreates the cluster with these settings, keeping the clock mode and the states from `boot`
+    /// lines.
     fn rebuild(&mut self, settings: Settings) -> Result<(), Sentence> {
         let mut cluster = Cluster::new(settings)?;
         let mode = mode_command(self.cluster.mode());
@@ -333,7 +336,7 @@ impl Runner {
         self.rebuild(Settings { seed, ..*self.cluster.settings() })
     }
 
-    /// Changes a setting. Before the first event this rebuilds the cluster with new random
+    /// Changes a setting. Before the first event, this rebuilds the cluster with new random
     /// timeouts, so that the order of setup lines does not matter.
     fn set(&mut self, setting: Setting, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
         let settings = setting.applied_to(*self.cluster.settings());
@@ -424,7 +427,7 @@ impl Runner {
         Err(Sentence::with(key!("error-not-within"), parts).into())
     }
 
-    /// Runs the clock for `time` or until `goal` holds, even in hold mode.
+    /// Runs the clock for `time`, or until `goal` is met. The clock runs even in hold mode.
     fn run_clock(
         &mut self,
         time: Micros,
@@ -533,7 +536,7 @@ impl Runner {
         };
         self.check_servers(filter.servers())?;
         let envelopes = || self.envelopes(filter);
-        // Prefer a message that can be delivered now to one that is blocked.
+        // When picking a single message, we only pick a blocked one if there is no other.
         let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
         let selected: Vec<EnvelopeId> = match selector {
             Selector::Newest(_) => {

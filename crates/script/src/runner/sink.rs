@@ -11,12 +11,12 @@ use crate::sentence::Sentence;
 /// enough to use little memory.
 const BATCH_EVENTS: usize = 1_000;
 
-/// A callback that receives each batch of events, with the cluster's state after them. Returning
-/// `Break` stops the line.
+/// A callback that receives each batch of events, along with the state of the cluster after that
+/// batch. It can return `Break` to stop executing the current script line.
 pub type Listener<'a> = dyn FnMut(&Cluster, &[Event]) -> ControlFlow<()> + 'a;
 
-/// A buffer for a line's events. It holds at most one batch if there is a listener, and all events
-/// otherwise.
+/// A buffer for the events that a script line produces. If there is a listener, the buffer holds
+/// one batch at a time. Otherwise it keeps all the events.
 pub(crate) struct EventSink<'a> {
     /// The events that the listener has not received yet.
     pub(crate) events: &'a mut Vec<Event>,
@@ -56,8 +56,8 @@ impl<T: Into<Sentence>> From<T> for EarlyExit {
 }
 
 impl EarlyExit {
-    /// Converts a line's result to the public form, in which a stop by the listener is not an
-    /// error.
+    /// Converts a line's result to the type that the public API returns. If the listener asked to
+    /// stop, the result is `Ok(Break)` rather than an error.
     pub(crate) fn into_flow(result: Result<(), Self>) -> Result<ControlFlow<()>, Sentence> {
         match result {
             Ok(()) => Ok(ControlFlow::Continue(())),

@@ -18,8 +18,8 @@ pub struct Script {
 /// An instruction with its line number.
 ///
 /// A statement holds pointers to the functions that execute it, so the interpreter is linked only
-/// into binaries that create statements. This keeps it out of the page's initial download, which
-/// merely passes statements around.
+/// into binaries that create statements. This keeps the interpreter out of the code that the web
+/// page downloads first, because that code only passes statements around.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Statement {
     /// The line number, starting at 1.
@@ -29,7 +29,7 @@ pub struct Statement {
     pub(crate) interpreter: Interpreter,
 }
 
-/// The functions that execute a line and check that the booted state is reachable.
+/// Pointers to the two [`Runner`] methods that a statement needs.
 // Cycle of 2 files: a runner executes statements, and a statement points to the runner's methods.
 #[derive(Clone, Copy)]
 pub(crate) struct Interpreter {
@@ -72,7 +72,7 @@ impl Statement {
     /// [`Runner::check_reachable`].
     ///
     /// # Errors
-    /// Returns the Raft invariant that the booted state violates.
+    /// Fails if that state is unreachable. The error names the Raft invariant that it violates.
     pub fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
         let result = (self.interpreter.check_reachable)(runner);
         result.map_err(|sentence| Error { line: self.number, sentence })

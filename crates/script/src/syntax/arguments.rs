@@ -32,7 +32,7 @@ fn switch(cursor: &mut Cursor<'_>) -> Result<bool, Sentence> {
     cursor.one_of(key!("error-what-switch"), &[("on", true), ("off", false)])
 }
 
-/// Parses the word `off` as `None`, and anything else with `parse`.
+/// Returns `None` if the next word is `off`. Otherwise, parses the value with `parse`.
 pub(crate) fn off_or<'a, T>(
     cursor: &mut Cursor<'a>,
     parse: impl Fn(&mut Cursor<'a>) -> Result<T, Sentence>,
@@ -80,7 +80,8 @@ const SETTINGS: [(&str, SettingParser); 21] = [
     }),
 ];
 
-/// Parses the write latency, or `lies` or `honest` followed by servers.
+/// Parses the rest of `set disk`. This is either the write latency, or a keyword (`lies` or
+/// `honest`) followed by a list of servers.
 fn disk(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
     let honesty = [("lies", Honesty::Lies), ("honest", Honesty::Honest)];
     for (word, honesty) in honesty {
@@ -91,7 +92,7 @@ fn disk(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
     off_or(cursor, Cursor::times).map(Setting::Disk)
 }
 
-/// Parses one or more drifts such as `S2 +10%`, or `off` to reset every clock.
+/// Parses one or more clock drifts, such as `S2 +10%`. The word `off` resets every clock instead.
 fn clocks(cursor: &mut Cursor<'_>) -> Result<ClockRates, Sentence> {
     if cursor.eat_word("off") {
         return Ok(ClockRates::default());
@@ -135,7 +136,7 @@ enum BootPart {
 const BOOT_PARTS: [(&str, BootPart); 3] =
     [("term", BootPart::Term), ("voted", BootPart::Voted), ("log", BootPart::Log)];
 
-/// Parses the persistent state of a `boot` line. The fields may come in any order.
+/// Parses the persistent state in a `boot` line. The fields may come in any order.
 pub(crate) fn persistent(cursor: &mut Cursor<'_>) -> Result<Persistent, Sentence> {
     let (mut term, mut voted, mut log) = (None, None, None);
     while !cursor.is_done() {
@@ -248,13 +249,14 @@ pub(crate) fn selector(cursor: &mut Cursor<'_>) -> Result<Selector, Sentence> {
     Ok(if newest { Selector::Newest(filter) } else { Selector::Matching(filter) })
 }
 
-/// Parses the message of a `forge` line: its kind and its fields.
+/// Parses the message in a `forge` line: its kind and its fields.
 pub(crate) fn forged_message(cursor: &mut Cursor<'_>) -> Result<Message, Sentence> {
     let kind = kind(cursor)?;
     message(kind, fields(cursor, kind)?)
 }
 
-/// Parses the fields of a message of this kind. They may come in any order, but only once each.
+/// Parses the fields of a message of this kind. The fields may come in any order, but none may
+/// appear twice.
 fn fields(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Vec<Field>, Sentence> {
     let mut fields: Vec<Field> = Vec::new();
     while !cursor.is_at_end_of_clause() {
@@ -331,8 +333,9 @@ fn values(cursor: &mut Cursor<'_>) -> Result<Vec<Value>, Sentence> {
     Ok(values)
 }
 
-/// The fields of a message that a `forge` line injects. The term is required, and so is the result
-/// if the message is a reply. Any other field defaults to zero, empty or false.
+/// The fields of a message that a `forge` line injects. The term is required. A reply to
+/// RequestVote, PreVote or AppendEntries also needs a result (`granted`, `accepted` or `refused`).
+/// Every other field defaults to zero, empty or false.
 #[derive(Default)]
 struct MessageFields {
     term: Term,
@@ -581,7 +584,7 @@ fn message_pattern(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
     Ok(Fact::Note(filter, fields))
 }
 
-/// Parses `crash 2 forge 0` or `only timeout 1 deliver`.
+/// Parses the rest of a `limit` line, such as `crash 2 forge 0` or `only timeout 1 deliver`.
 pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActLimits, Sentence> {
     let is_only = cursor.eat_word(ONLY);
     let mut named = Vec::new();

@@ -44,7 +44,7 @@ pub enum ButtonPlace {
     Rules,
 }
 
-/// Builds a pair of a placeholder's name and value. `server = to` gives the placeholder `server`
+/// Builds the `(name, value)` pair for a placeholder. `server = to` gives the placeholder `server`
 /// the value of `to`, and plain `server` is short for `server = server`.
 macro_rules! part {
     ($placeholder:ident) => {
@@ -55,15 +55,15 @@ macro_rules! part {
     };
 }
 
-/// Generates one function per attribute of the declarations, so that a binary links only the
-/// attributes that it uses.
+/// Generates code from the command declarations below. Each attribute gets its own function or
+/// constant, so that a binary links only the attributes that it uses. The attributes are:
 ///
 /// - `name`, `read`: the script keyword and the parser for the rest of the line. Commands that
 ///   share a keyword must be adjacent and share a parser.
-/// - `print`: the rest of the line, as arguments to `write!`. It must parse back to the same
-///   command.
-/// - `button`: the button's location and label. For a button in a panel, the label is that of the
-///   button that opens the panel.
+/// - `print`: the rest of the line, as arguments to `write!`. The printed line must parse back to
+///   the same command.
+/// - `button`: the button's location and label. If the command's button is inside a separate
+///   panel, such as the rules panel, this is the label of the button that opens the panel.
 /// - `undo`, `task`: the texts for undoing the command and for asking a reader to perform it.
 /// - `with`: the values of the placeholders in those texts.
 ///
@@ -98,13 +98,13 @@ macro_rules! commands {
             f.write_str(name(command))?;
             match *command {
                 $($command => write!(f, $($print),+),)*
-                // `SetDisk` shares the keyword `set` with the settings, so it is parsed along with
-                // them and has no declaration here.
+                // `SetDisk` uses the keyword `set`, just as the settings do, so the parser for
+                // `set` handles it and it has no declaration here.
                 Command::SetDisk(server, None) => write!(f, " disk {server} off"),
                 Command::SetDisk(server, Some((min, max))) => {
                     write!(f, " disk {server} {}..{}", Span(min), Span(max))
                 }
-                // These have their own `Instruction` variants, which print them.
+                // These commands have their own `Instruction` variants and are printed there.
                 Command::Set(_) | Command::Run(_) | Command::Step => Ok(()),
             }
         }
@@ -364,8 +364,9 @@ pub fn undo_words(command: &Command) -> Sentence {
     Sentence::Text(undo_key(command), parts(command))
 }
 
-/// Returns the text that asks a reader to perform one command, or the same command on several
-/// servers. Returns `None` if the command has no such text.
+/// Returns the text that asks the reader of a lesson to perform `commands`. The slice holds either
+/// one command or the same command for several servers. Returns `None` if the command has no such
+/// text.
 #[must_use]
 pub fn task_words(commands: &[Command]) -> Option<Sentence> {
     let first = commands.first()?;
@@ -387,8 +388,8 @@ fn join_servers(servers: impl Iterator<Item = ServerId>) -> String {
     servers.map(|server| server.to_string()).collect::<Vec<_>>().join(", ")
 }
 
-/// The keywords of `deviate`, which makes a server's next reply disobey Raft. If a deviation has
-/// several keywords, the first one is printed.
+/// The keywords that a `deviate` line accepts. Such a line dictates a server's next reply,
+/// regardless of Raft's rules. If a deviation has several keywords, the first one is printed.
 const DEVIATIONS: [(&str, Deviation); 4] = [
     ("granted", Deviation::Yes),
     ("accepted", Deviation::Yes),
@@ -465,7 +466,8 @@ fn on_link(
     link(cursor).and_then(|(from, to)| apply(command(from, to)))
 }
 
-/// Parses the rest of `heal`, which heals the whole network, or `heal S1->S2`.
+/// Parses the rest of a `heal` line. Plain `heal` heals the whole network, and `heal S1->S2` heals
+/// one link.
 fn heal(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     if cursor.is_done() {
         return apply(Command::Heal);

@@ -20,7 +20,7 @@ pub(crate) const AND: &str = "and";
 /// The keyword between conditions that must hold one after another.
 pub(crate) const THEN: &str = "then";
 
-/// The unparsed rest of a line. It never starts with whitespace.
+/// The part of a line that has not been parsed yet. It never starts with whitespace.
 #[derive(Clone, Copy)]
 pub(crate) struct Cursor<'a> {
     rest: &'a str,
@@ -40,7 +40,7 @@ impl<'a> Cursor<'a> {
         self.rest.is_empty()
     }
 
-    /// Returns whether the cursor is at the end of the line or of a condition.
+    /// Returns whether the cursor is at the end of the line or at the end of a condition.
     pub(crate) fn is_at_end_of_clause(self) -> bool {
         self.is_done() || [AND, THEN].contains(&self.peek())
     }
@@ -94,7 +94,7 @@ impl<'a> Cursor<'a> {
         Err(Sentence::with(key!("error-surplus"), [("found", self.found().into())]))
     }
 
-    /// Returns the next item, quoted for an error message.
+    /// Returns the text up to the next whitespace, quoted for an error message.
     fn found(self) -> String {
         quote_input(self.peek_item())
     }
@@ -104,7 +104,8 @@ impl<'a> Cursor<'a> {
         self.expected_sentence(Sentence::of(what))
     }
 
-    /// Builds the same error as [`Self::expected`] from a description that has placeholders.
+    /// Builds the same error as [`Self::expected`], but takes a description that can have
+    /// placeholders.
     pub(crate) fn expected_sentence(self, what: Sentence) -> Sentence {
         let what = ("what", what.into());
         if self.is_done() {
@@ -145,7 +146,7 @@ impl<'a> Cursor<'a> {
         Ok(server)
     }
 
-    /// Returns whether a server name comes next, even one that is out of range.
+    /// Returns whether a server name comes next. A name counts even if its number is out of range.
     pub(crate) fn at_server(self) -> bool {
         parse_server(self.peek()).is_some()
     }
@@ -299,7 +300,7 @@ impl<'a> Cursor<'a> {
 /// The description of an entry in error messages.
 pub(crate) const ENTRY_DESCRIPTION: Key = key!("error-what-entry");
 
-/// Builds the error for a value outside `min` to `max`, inclusive.
+/// Builds the error for a value outside the range `min..=max`.
 pub(crate) fn out_of_range(word: &str, min: impl Display, max: impl Display) -> Sentence {
     let parts = [
         ("found", quote_input(word).into()),
@@ -347,15 +348,16 @@ fn parse_time(word: &str) -> Option<Micros> {
     Some(time)
 }
 
-/// Quotes user input for an error message, truncated and with invisible characters escaped.
+/// Quotes user input for an error message. Long input is truncated, and invisible characters are
+/// escaped.
 pub(crate) fn quote_input(text: &str) -> String {
     let start: String = text.chars().take(MAX_QUOTED_CHARS).flat_map(char::escape_debug).collect();
     let ellipsis = if text.chars().nth(MAX_QUOTED_CHARS).is_some() { "…" } else { "" };
     format!("`{start}{ellipsis}`")
 }
 
-/// Builds the error for an unknown keyword. It suggests the nearest valid keyword, or else lists
-/// them all.
+/// Builds the error for an unknown keyword. The error suggests the most similar valid keyword. If
+/// none is similar enough, it lists them all.
 pub(crate) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
     let hint = match nearest(word, known) {
         Some(near) => Sentence::with(key!("error-did-you-mean"), [("near", near.into())]),
@@ -365,9 +367,9 @@ pub(crate) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
     Sentence::with(key!("error-unknown"), parts)
 }
 
-/// Returns the nearest keyword, allowing about one typo per three letters.
+/// Returns the keyword that is most similar to `word`, allowing about one typo per three letters.
 fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
-    // A word this long resembles no keyword, and comparing it would be slow.
+    // A word this long cannot be a misspelled keyword, and comparing it would be slow.
     if word.chars().nth(MAX_QUOTED_CHARS).is_some() {
         return None;
     }

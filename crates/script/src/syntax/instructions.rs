@@ -1,7 +1,8 @@
-//! Parses and prints instructions, the parsed form of script lines.
+//! Parses and prints instructions. An instruction is the parsed form of a script line.
 //!
-//! To add an instruction, add a row to [`VERBS`] and an arm to its `Display`. The printed line must
-//! parse back to the same instruction. Cluster commands are declared in [`commands`] instead.
+//! To add an instruction, add a row to [`VERBS`] and a match arm to the `Display` implementation
+//! for [`Instruction`]. The printed line must parse back to the same instruction. Cluster commands
+//! are declared in [`commands`] instead.
 
 use std::fmt;
 
@@ -51,7 +52,8 @@ pub(crate) fn command(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> 
     cursor.one_of(key!("error-what-command"), &verbs)?(cursor)
 }
 
-/// Parses a setting of the whole cluster, or the write latency of one server: `disk S2 50ms..80ms`.
+/// Parses the rest of a `set` line. This is either a cluster-wide setting or one server's write
+/// latency, as in `disk S2 50ms..80ms`.
 fn set_instruction(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     let mut ahead = *cursor;
     if !(ahead.eat_word("disk") && ahead.at_server()) {

@@ -16,7 +16,7 @@ use crate::syntax::instructions::command;
 /// Parses a whole script.
 ///
 /// # Errors
-/// Returns the error of the first line that does not parse.
+/// Returns the error for the first line that does not parse.
 pub fn parse(text: &str) -> Result<Script, Error> {
     lines(text).collect::<Result<_, _>>().map(|lines| Script { lines })
 }
@@ -25,7 +25,7 @@ pub fn parse(text: &str) -> Result<Script, Error> {
 /// binary.
 ///
 /// # Errors
-/// Returns the error of the first line that does not parse.
+/// Returns the error for the first line that does not parse.
 pub fn check(text: &str) -> Result<(), Error> {
     instructions(text).try_for_each(|line| line.map(|_| ()))
 }
@@ -75,7 +75,8 @@ pub fn parse_line(line: &str) -> Result<Option<Instruction>, Sentence> {
     Ok(Some(command))
 }
 
-/// Parses a sequence of conditions in `expect` syntax, separated by `then`.
+/// Parses a sequence of stages separated by `then`. Each stage is written like the conditions in an
+/// `expect` line.
 ///
 /// # Errors
 /// Returns the syntax error.
@@ -113,8 +114,9 @@ impl Error {
     /// Returns the byte range to highlight for this error. `line` is the text of the line on which
     /// the error occurred.
     ///
-    /// The range covers the offending token if there is one, and is empty if a token is missing at
-    /// the end of the line. Otherwise it covers the whole instruction.
+    /// If a particular token caused the error, the range covers that token. If a token is missing
+    /// at the end of the line, the range is empty. For any other error, it covers the whole
+    /// instruction.
     #[must_use]
     pub fn span(&self, line: &str) -> Range<usize> {
         let code = without_comment(line).trim_end();
