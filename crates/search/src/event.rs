@@ -15,7 +15,7 @@ pub enum Happening {
     Duplicate(ServerId, ServerId, Message),
     /// A client sends a request to a leader.
     Request(ServerId, Value),
-    /// The most recent client retries its request at this leader.
+    /// The client that sent the most recent request sends it again, to this leader.
     Repeat(ServerId),
     /// A server crashes.
     Crash(ServerId),
@@ -27,11 +27,12 @@ pub enum Happening {
     Read(ServerId),
     /// A server restarts with an empty disk.
     Wipe(ServerId),
-    /// This much time passes, during which no message arrives and no election starts.
+    /// The clock advances by the given duration. No message arrives and no election starts in the
+    /// meantime.
     Wait(Micros),
     /// The oldest in-flight message with this sender, receiver and content is dropped.
     Drop(ServerId, ServerId, Message),
-    /// A server's election timer is set to fire after this much time.
+    /// A server's election timer is set to fire after the given duration.
     SetTimer(ServerId, Micros),
     /// A server is paused.
     Pause(ServerId),
@@ -45,6 +46,6 @@ pub enum Happening {
     Demote(ServerId),
     /// A server's disk stalls and stops completing writes.
     Stall(ServerId),
-    /// A stalled disk completes its writes.
+    /// A server's stalled disk recovers and completes its pending writes.
     Write(ServerId),
 }

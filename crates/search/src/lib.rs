@@ -1,10 +1,10 @@
 //! A bounded model checker for small Raft clusters. It explores schedules breadth-first until one
 //! violates a safety property or reaches another [`SearchGoal`].
 //!
-//! A [`Model`] gives the cluster size, the disabled rules and the [`Bounds`]. A [`Search`] is a
-//! plain value that runs incrementally: it reads no clock and starts no thread, and dropping it
-//! cancels it. Its result is a [`FoundSchedule`], whose script replays the schedule and ends by
-//! asserting the goal.
+//! A [`Model`] specifies the cluster size, the disabled rules and the [`Bounds`]. A [`Search`] is a
+//! plain value that runs incrementally: it never reads the clock or starts a thread. To cancel a
+//! search, drop it. The result is a [`FoundSchedule`], whose script replays the schedule and ends
+//! by asserting the goal.
 //!
 //! ```
 //! use raft::BreakableRule;
@@ -37,12 +37,13 @@
 //! # Ok::<(), search::ModelError>(())
 //! ```
 //!
-//! The search runs the servers of [`raft`] and checks them with [`cluster::Safety`]; there is no
-//! separate specification. Before a schedule is reported, it is replayed on a
-//! [`Cluster`](cluster::Cluster), shrunk, and run once more as a script.
+//! The search runs the real server implementation from the [`raft`] crate and checks it with
+//! [`cluster::Safety`]; there is no separate specification. Before a schedule is reported, it is
+//! replayed on a [`Cluster`](cluster::Cluster), shrunk, and run once more as a script.
 //!
 //! `docs/search.md` describes the actions, the reductions and what "shortest" means. A search that
-//! finds nothing is not a proof: [`Model::omissions`] lists what it did not cover.
+//! finds nothing does not prove that the cluster is safe: [`Model::omissions`] lists what the
+//! search did not cover.
 
 mod engine;
 mod event;

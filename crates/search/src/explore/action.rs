@@ -2,8 +2,8 @@
 //!
 //! An [`Action`] is one step of the search; a [`Happening`](crate::Happening) is one event in the
 //! cluster. With [`Grain::SingleEvents`], every action is one event. Otherwise an action is a short
-//! sequence of related events. Any message that it leaves undelivered is lost, unless the model
-//! allows late deliveries.
+//! sequence of related events. Any message that such an action does not deliver is lost, unless the
+//! model allows messages to arrive late.
 
 use std::sync::Arc;
 
@@ -26,9 +26,10 @@ pub(crate) enum Action {
     Exchange { leader: ServerId, follower: ServerId },
     /// The leader's heartbeat reaches one follower, but the reply is lost.
     UnansweredHeartbeat { leader: ServerId, follower: ServerId },
-    /// A client sends the leader a request. The number is an index into the list of values.
+    /// A client sends the leader a request. The number selects the request's value: it is an index
+    /// into the list of values that clients may request.
     Request(ServerId, u8),
-    /// The most recent client retries its request at this leader.
+    /// The client that sent the most recent request sends it again, to this leader.
     Repeat(ServerId),
     /// A server crashes.
     Crash(ServerId),
@@ -38,7 +39,8 @@ pub(crate) enum Action {
     Members(ServerSet),
     /// The delayed message with this index is delivered. Its reply is not delivered in this action.
     Late(u16),
-    /// The in-flight message with this index is delivered. With [`Grain::Acts`], so is its reply.
+    /// The in-flight message with this index is delivered. With [`Grain::Acts`], the reply is
+    /// delivered too.
     Deliver(u16),
     /// The in-flight message with this index is duplicated.
     Duplicate(u16),
@@ -46,7 +48,7 @@ pub(crate) enum Action {
     Timeout(ServerId),
     /// A heartbeat timer fires.
     Heartbeat(ServerId),
-    /// A client reads from this server, and all the resulting messages are delivered at once.
+    /// A client reads from this server, and all the resulting messages are delivered immediately.
     Read(ServerId),
     /// A client reads from the leader, and all the leader's ReadIndex messages are delayed.
     DelayedRead(ServerId),
@@ -55,9 +57,10 @@ pub(crate) enum Action {
     /// A server restarts with an empty disk.
     Wipe(ServerId),
     /// A client reads from the leader, and only the servers in `asked` confirm its leadership. The
-    /// leader acquires a lease if they form a quorum with it.
+    /// leader acquires a lease if it and those servers together form a quorum.
     Confirm { leader: ServerId, asked: ServerSet },
-    /// Time passes until, by this server's clock, every lease that it has granted has expired.
+    /// Time passes until every lease that this server has confirmed has expired, as measured by the
+    /// server's own clock.
     Wait(ServerId),
     /// An election that stops halfway: the candidate times out, and the servers in `asked` receive
     /// its first request (PreVote or RequestVote). Their replies are delivered only if `answered`
@@ -73,9 +76,9 @@ pub(crate) enum Action {
     Demote(ServerId),
     /// A server's disk stalls and stops completing writes.
     Stall(ServerId),
-    /// A stalled disk completes its writes.
+    /// A server's stalled disk recovers and completes its pending writes.
     Write(ServerId),
-    /// Time advances to the time that the goal requires.
+    /// The clock advances far enough to satisfy the goal's `time` conditions.
     PassTime,
     /// Does nothing itself, but gives [`crate::goal::arrange`] a chance to complete the goal by
     /// dropping or duplicating messages, setting timers or pausing servers.
@@ -132,7 +135,7 @@ fn peers_up(server: &Server, state: &SearchState) -> ServerSet {
     server.peers().iter().filter(|&peer| state.up(peer).is_some()).collect()
 }
 
-/// Adds the elections that stop halfway, so that their messages are still in flight.
+/// Adds the elections that stop halfway and leave their messages in flight.
 fn partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     if model.grain != Grain::Acts || state.used.lost_elections == model.bounds.lost_elections {
@@ -193,7 +196,8 @@ fn disks(state: &SearchState, simulation: &Simulation, model: &Model, actions: &
 
 /// Adds the actions that acquire a lease or wait for one to expire (dissertation §6.4.1).
 ///
-/// Expiry times are the only times worth waiting for: no new action becomes enabled between them.
+/// We only ever wait until a lease expires, because no new action becomes enabled between one
+/// expiry and the next.
 fn leases(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     for server in state.leaders().filter(|it| it.lease_ends_at(state.now).is_none()) {
         let leader = server.id();
@@ -208,8 +212,8 @@ fn leases(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
 
 fn faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let may_crash = |server: &Server| {
-        // If only the logs matter, crash only leaders. A crash can affect the logs only by letting
-        // a leader become a candidate again.
+        // If the goal depends only on the logs, there is no point in crashing anyone but a leader.
+        // The only way a crash can affect the logs is by letting a leader become a candidate again.
         state.used.crashes < cache.model.bounds.crashes
             && (!cache.only_logs_matter || server.is_leader())
     };
@@ -242,8 +246,8 @@ fn clients(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
         }
     }
     if cache.model.has_reads() {
-        // A follower read returns the same result as a leader read, so it is only worth trying when
-        // read confirmation is disabled.
+        // A follower read returns the same result as a leader read, so we try follower reads only
+        // when read confirmation is disabled.
         let skips_confirmation = cache.model.broken.contains(BreakableRule::ReadConfirmation);
         let serves_reads =
             |id: &ServerId| state.up(*id).is_some_and(|it| skips_confirmation || it.is_leader());
@@ -272,7 +276,8 @@ fn subsets(set: ServerSet) -> impl Iterator<Item = ServerSet> {
 }
 
 /// Adds an election for each combination of a candidate, a set of voters that would form a quorum,
-/// and a term. Only two terms are tried: the highest term among the voters, and the one after it.
+/// and a term. We try at most two terms: the highest term among the voters, and the one after it.
+/// In either case, the candidate advances its own term by at least one.
 ///
 /// If the bounds allow another lost election, the voters need not form a quorum. If the goal
 /// depends only on the logs, only minimal quorums are tried.
@@ -291,8 +296,8 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
                 server.configuration().has_quorum(voters, model.broken)
             };
             let could_ask_fewer = || {
-                // Never leave out a voter that is a leader. The request makes it step down, after
-                // which it can become a candidate again.
+                // Asking a leader for its vote is never redundant. The RequestVote makes that
+                // leader step down, which lets it become a candidate again.
                 let leads = |server: &ServerId| state.up(*server).is_some_and(Server::is_leader);
                 let others: ServerSet = asked.iter().filter(|it| !leads(it)).collect();
                 let without = |one| others.iter().filter(|&it| it != one).collect();
@@ -305,8 +310,9 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
             let terms = asked.iter().filter_map(|it| state.up(it)).map(Server::current_term);
             let latest = terms.max().unwrap_or(0);
             let high = (term + 1).max(latest + 1);
-            // If only the logs matter, no election is ever lost. Every term that some server has
-            // reached then already has a leader, so only a new term can be won.
+            // If the goal depends only on the logs, we never explore a lost election. Every
+            // existing term has therefore had a leader already, and the candidate can win only in a
+            // new term.
             let low = if cache.only_logs_matter { high } else { (term + 1).max(latest) };
             for election_term in low..=high.min(cache.last_term) {
                 // Skip elections that would take more than 255 timeouts.
@@ -344,9 +350,9 @@ fn late_messages(state: &SearchState, model: &Model, actions: &mut Vec<Action>) 
     }
 }
 
-/// Adds the actions that delay the messages of a ReadIndex round until a later term. They leave
-/// room in the bounds for one more read and one more late delivery, which
-/// [`Action::ReadWithLateReplies`] needs in order to check for a stale read.
+/// Adds the actions that delay the messages of a ReadIndex round until a later term. We keep one
+/// read and one late delivery in reserve, because [`Action::ReadWithLateReplies`] needs them to
+/// check for a stale read.
 fn delayed_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     if state.used.reads + 1 < model.bounds.reads {
         actions.extend(state.leaders().map(Server::id).map(Action::DelayedRead));
@@ -393,7 +399,7 @@ fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
 }
 
 impl Action {
-    /// Describes this action. `state` is the state before it.
+    /// Describes this action. `state` is the state just before the action runs.
     pub(crate) fn describe(self, state: &SearchState) -> String {
         let envelope = |nth: u16| {
             let DigestedEnvelope { from, to, message, .. } = &*state.envelopes[usize::from(nth)];
@@ -491,14 +497,14 @@ impl Action {
     /// Returns whether the search can skip this action after `last`, because running the two in the
     /// opposite order leads to the same state. `before` is the state in which `last` ran.
     ///
-    /// The action is skipped if it has a lower rank than `last`, touches a single server that
-    /// `last` did not touch, and is invisible to the safety checker. The last condition ensures
-    /// that skipping it hides no violation.
+    /// The action is skipped if three conditions hold. It must have a lower rank than `last`. It
+    /// must touch only one server, and `last` must not have touched that server. Finally, it must
+    /// be invisible to the safety checker, so that skipping it cannot hide a violation.
     ///
-    /// No state is lost: the swapped order is either explored, or is itself skipped in favor of an
-    /// order that starts with an even lower rank. Ranks cannot decrease forever, so some order is
-    /// explored. Ranks do not depend on server names, so the rule is compatible with symmetry
-    /// reduction.
+    /// The search does not miss any state this way. Either it explores the opposite order, or it
+    /// skips that order too, in favor of one that starts with an even lower rank. Ranks cannot
+    /// decrease forever, so some order is explored. Ranks do not depend on server names, so the
+    /// rule is compatible with symmetry reduction.
     pub(crate) fn commutes_with(self, last: Self, before: &SearchState, model: &Model) -> bool {
         let server = match self {
             Self::Crash(server) | Self::Restart(server) => server,
@@ -517,8 +523,10 @@ impl Action {
 
 /// Returns the servers whose state determines whether a candidate is a member.
 ///
-/// A forced election overrides leader stickiness only if the candidate is a member. Until the first
-/// membership change, every server is one. Afterwards, the answer can depend on any server's log.
+/// The search normally forces elections, so that voters respond even if they have recently heard
+/// from a leader. However, only a member of the cluster can force an election. Until the first
+/// membership change, all servers are members. After that, any server's log can affect whether the
+/// candidate is still a member.
 fn servers_deciding_membership(state: &SearchState) -> ServerSet {
     if state.used.changes == 0 { ServerSet::default() } else { state.servers() }
 }

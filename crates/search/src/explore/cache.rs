@@ -1,9 +1,10 @@
-//! Steps servers and checks the safety properties for the model checker, and caches the results.
+//! Runs server steps and safety checks for the model checker, and caches their results.
 //!
 //! Search states share as much data as possible: a step allocates only the parts that it changes.
 //! The *history* of a state is what the safety checker remembers about the past, such as the leader
-//! of each term. A *full simulation* is a complete simulated cluster, which a state holds only if
-//! the search needs more than the servers, such as timers or disks.
+//! of each term. A *full simulation* is a complete simulated cluster. A state holds a full
+//! simulation only if the search has to model something besides the servers, such as timers or
+//! disks.
 
 use std::collections::HashMap;
 use std::rc::Rc;
@@ -23,8 +24,8 @@ use crate::replay::Simulation;
 use crate::state::fingerprint::{self, ServerDigests, TrackedFields, hash_of};
 use crate::state::{CheckerHistory, DigestedEnvelope, SearchState, ServerState, Usage};
 
-/// The approximate size limit of the cache, in bytes. When it is exceeded the cache is cleared,
-/// which slows the search for a while.
+/// The approximate size limit of the cache, in bytes. When the cache outgrows this limit, we clear
+/// it, which slows the search for a while.
 const MAX_CACHE_BYTES: usize = 64 << 20;
 
 /// The result of a server's step.
@@ -32,16 +33,17 @@ const MAX_CACHE_BYTES: usize = 64 << 20;
 struct StepResult {
     server_state: Arc<ServerState>,
     sent: Box<[Arc<DigestedEnvelope>]>,
-    /// The events of the step. Empty if they cannot affect the safety checker.
+    /// The events that the step produced, other than sending messages. Empty if the step cannot
+    /// affect the safety checker.
     step_events: Box<[raft::StepEvent]>,
     id: u32,
 }
 
-/// The checker's result for a step: its new history, and the violation, if any.
+/// The result of checking a step: the safety checker's new history, and the violation, if any.
 type CheckResult = (Arc<CheckerHistory>, Option<Violation>);
 
-/// The configuration of a search, and a cache of step results. Servers are deterministic, and most
-/// steps have already been computed in some other state.
+/// The configuration of a search, and a cache of step results. Caching works because servers are
+/// deterministic, and it pays off because most steps recur in many search states.
 #[derive(Debug)]
 pub(crate) struct StepCache {
     pub(crate) model: Model,
@@ -51,9 +53,10 @@ pub(crate) struct StepCache {
     pub(crate) settings: Settings,
     /// The highest term in which an election may start.
     pub(crate) last_term: Term,
-    /// The ASCII letter that the first client request writes. Later requests use the next letters.
+    /// The value of the first client request, as an ASCII letter. Later requests use the letters
+    /// that follow it.
     pub(crate) first_letter: u8,
-    /// Whether the messages that were in flight in the initial state can still be delivered.
+    /// Whether the search can deliver messages that were already in flight when it started.
     pub(crate) has_initial_messages: bool,
     /// Whether ReadIndex messages and their replies are the only ones that can be delayed.
     pub(crate) only_reads_are_late: bool,
@@ -61,8 +64,8 @@ pub(crate) struct StepCache {
     has_simulations: bool,
     /// The optional parts of a server's state that the fingerprint includes.
     tracked: TrackedFields,
-    /// Whether the goal depends only on the logs and no rule is disabled. The safety checker can
-    /// then be skipped, and only elections won by a minimal quorum need to be tried.
+    /// Whether the goal depends only on the logs and no rule is disabled. If so, we can skip the
+    /// safety checker, and we only need to try the elections that a minimal quorum decides.
     pub(crate) only_logs_matter: bool,
     pub(crate) required_logs: RequiredLogs,
     /// The messages sent by the current action.
@@ -83,7 +86,7 @@ pub(crate) struct StepCache {
 type Cache<K, V> = HashMap<K, V, FixedState>;
 
 impl StepCache {
-    /// Creates the cache for a search for `goal`. The model must be valid.
+    /// Creates the cache that is used to search for `goal`. The model must be valid.
     pub(crate) fn new(model: Model, goal: &SearchGoal) -> Self {
         Self {
             model,
@@ -115,8 +118,9 @@ impl StepCache {
         }
     }
 
-    /// Creates the cache for a search for stale reads in which only read messages are delayed. It
-    /// steps the servers directly, which is much cheaper than a full simulation in each state.
+    /// Creates the cache for a search that looks for stale reads and delays only ReadIndex messages
+    /// and their replies. This search steps the servers directly, which is much cheaper than
+    /// keeping a full simulation in each state.
     pub(crate) fn for_delayed_reads(model: Model) -> Self {
         Self {
             only_reads_are_late: true,
@@ -125,8 +129,8 @@ impl StepCache {
         }
     }
 
-    /// Creates the cache for a search from an existing cluster. The model must come from
-    /// [`Model::from_cluster`].
+    /// Creates the cache for a search that starts from an existing cluster. The model must come
+    /// from [`Model::from_cluster`].
     pub(crate) fn from_cluster(model: Model, cluster: &Cluster) -> Self {
         let persistent_states = || cluster.nodes().iter().map(Node::persistent);
         let latest =
@@ -163,8 +167,8 @@ impl StepCache {
         !self.only_logs_matter || self.required_logs.are_reachable(state, &self.model)
     }
 
-    /// Returns how much time must pass before the goal's next conditions can hold, or `None` if
-    /// their time has already passed.
+    /// Returns how much time must pass before the next stage of the goal can hold, or `None` if it
+    /// is already too late.
     pub(crate) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
         self.monitor.as_ref().map_or(Some(0), |monitor| monitor.time_to_next(state))
     }
@@ -335,8 +339,8 @@ impl SearchState {
     /// Creates a search state from a cluster: its nodes, in-flight messages and checker history.
     pub(crate) fn from_cluster(cluster: &Cluster, cache: &mut StepCache) -> Self {
         let intern = |node: &Node| {
-            // Complete any pending writes, because the replay of a schedule completes every write
-            // at once.
+            // Complete any pending writes, because writes complete immediately when a schedule is
+            // replayed.
             let mut node = node.clone();
             node.up_mut().into_iter().for_each(|server| server.set_written(Written::EVERYTHING));
             cache.server_state(&node)
@@ -417,8 +421,8 @@ impl SearchState {
         self.step_with(cache, envelope.to, input, envelope.input)
     }
 
-    /// Replaces a server after a crash, restart or wipe, and informs the checker of any lost
-    /// entries.
+    /// Replaces a server's state after a crash, restart or wipe. If the server has lost log
+    /// entries, notifies the safety checker.
     pub(crate) fn replace_node(&mut self, cache: &mut StepCache, node: Node) {
         let slot = node.id().slot();
         let log = &node.persistent().log;

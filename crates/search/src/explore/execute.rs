@@ -1,8 +1,8 @@
 //! Executes one action of the model checker, such as an election or a crash, on a search state.
 //!
-//! Normally the servers are stepped directly through the [`StepCache`]. If the search needs more
-//! than the servers, such as timers or disks, each state holds a complete simulated cluster (a
-//! *full simulation*), and the events are applied to that cluster instead.
+//! Normally the servers are stepped directly through the [`StepCache`]. Some searches also have to
+//! model other things, such as timers or disks. In those searches, each state holds a complete
+//! simulated cluster (a *full simulation*), and the events are applied to that cluster instead.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -29,13 +29,13 @@ type MessageQueue = VecDeque<(ServerId, ServerId, Message)>;
 pub(crate) enum ActionResult {
     /// The schedule can continue from the new state.
     Continues,
-    /// The action leads to no state worth exploring. For example, an election was lost although the
-    /// bounds allow no more lost elections.
+    /// The action leads to no state worth exploring. For example, the candidate lost its election,
+    /// but the schedule has already reached the bound on lost elections.
     Skipped,
     /// The goal was reached.
     Reached,
-    /// A safety property was violated without reaching the goal. A violation stops the cluster, so
-    /// the schedule cannot continue.
+    /// A safety property was violated, but the goal was not reached. A violation stops the cluster,
+    /// so the schedule cannot continue.
     Stopped,
 }
 
@@ -50,7 +50,7 @@ fn value(nth: u8, cache: &StepCache) -> Value {
 }
 
 impl Action {
-    /// Executes the action and appends its events to `recorded`, if given.
+    /// Executes the action. If `recorded` is given, appends the action's events to it.
     pub(crate) fn execute(
         self,
         state: &mut SearchState,
@@ -89,8 +89,8 @@ impl Execution<'_> {
         }
     }
 
-    /// Applies an event to the full simulation if there is one, and calls `step_directly`
-    /// otherwise.
+    /// Applies an event to the full simulation. If the state has no full simulation, calls
+    /// `step_directly` instead.
     fn apply_event(
         &mut self,
         event: Happening,
@@ -170,9 +170,11 @@ impl Execution<'_> {
     }
 
     /// Tries a read on copies of the servers, to see whether it returns stale data. The search
-    /// state is left unchanged, because a schedule has no use for a read that is not stale.
+    /// state is left unchanged, because a read that returns fresh data does not bring the search
+    /// closer to a violation.
     ///
-    /// If `late` is given, its messages are delivered instead of the messages that the read causes.
+    /// If `late` is given, we deliver the messages in that queue instead of the ones that the read
+    /// generates.
     fn probe_read(
         &mut self,
         server: ServerId,
@@ -218,8 +220,8 @@ impl Execution<'_> {
         }
     }
 
-    /// Starts a read and leaves its ReadIndex messages in flight. A leader that has not yet
-    /// committed an entry in its term sends none, in which case the action is skipped.
+    /// Starts a read and leaves its ReadIndex messages in flight. If the leader has not yet
+    /// committed an entry in its term, it sends no such messages, and the action is skipped.
     fn delay_read(&mut self, leader: ServerId) -> Result<ActionResult, ActionResult> {
         // Count down from `u64::MAX`, so that the ID never collides with one from `probe_read`.
         let id = u64::MAX - u64::from(self.state.used.reads);
@@ -228,7 +230,8 @@ impl Execution<'_> {
         Ok(if self.cache.sent.is_empty() { ActionResult::Skipped } else { ActionResult::Continues })
     }
 
-    /// Returns as many of the in-flight replies to `leader` as the bound on late messages allows.
+    /// Returns the in-flight replies addressed to `leader`, up to the number of late deliveries
+    /// that the bounds still allow.
     fn late_replies_to(&self, leader: ServerId) -> MessageQueue {
         let allowed = self.cache.model.bounds.late - self.state.used.late;
         let in_flight = self.state.envelopes.iter();
@@ -280,8 +283,8 @@ impl Execution<'_> {
         if span > 0 && self.cache.model.leases.is_none() { self.wait(span) } else { Ok(()) }
     }
 
-    /// Delivers the requests of this kind that the current action has sent to the servers in
-    /// `asked`. If `answered` is set, delivers their replies too.
+    /// Delivers the current action's requests of this kind, but only to the servers in `asked`. If
+    /// `answered` is set, delivers their replies too.
     fn deliver_requests(
         &mut self,
         kind: MessageKind,
@@ -313,8 +316,9 @@ impl Execution<'_> {
         self.deliver_requests(kind, asked, answered)
     }
 
-    /// Fires the candidate's election timer `times` times. With pre-vote, stops as soon as the term
-    /// has increased by `times`, which can happen early because a denial may carry a higher term.
+    /// Fires the candidate's election timer `times` times. With pre-vote, we stop as soon as the
+    /// candidate's term has increased by `times`. That can take fewer timeouts, because a server
+    /// that denies a pre-vote may reply with a higher term.
     fn campaign(
         &mut self,
         candidate: ServerId,
@@ -409,7 +413,8 @@ impl Execution<'_> {
         self.apply_event(Happening::Repeat(leader), |it| it.submit(leader, it.state.used.value))
     }
 
-    /// Sends the most recent client's request to this leader.
+    /// Sends the `nth` value to this leader, on behalf of the client that made the most recent
+    /// request.
     fn submit(&mut self, leader: ServerId, nth: u8) -> Result<(), ActionResult> {
         let client = ClientId(self.state.used.requests.into());
         let session = ClientSession { client, serial: 1 };
@@ -423,8 +428,8 @@ impl Execution<'_> {
     }
 
     fn crash(&mut self, server: ServerId) -> Result<(), ActionResult> {
-        // If only the logs matter, crashes are not counted. Only leaders crash then, so the bound
-        // on terms already limits the number of crashes.
+        // If the goal depends only on the logs, we do not count crashes. Such a search crashes only
+        // leaders, so the bound on terms already limits the number of crashes.
         self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
         self.apply_event(Happening::Crash(server), |it| it.change_node(server, Node::crashed))
     }
@@ -492,7 +497,7 @@ impl Execution<'_> {
     fn time_out(&mut self, server: ServerId) -> Result<(), ActionResult> {
         if self.cache.has_initial_messages && self.state.used.waits > 0 {
             // After a wait, the messages in flight are overdue, and the simulator would deliver
-            // them before firing any timer. Drop them, as the replay does.
+            // them before firing any timer. Drop them, just as we do when we replay the schedule.
             self.state.envelopes.clear();
         }
         // As in the simulator, a removed server cannot force an election. It gets an ordinary
@@ -522,8 +527,8 @@ impl Execution<'_> {
         self.check(verdict)
     }
 
-    /// Removes and returns the newest undelivered message from `from` to `to` that the current
-    /// action has sent.
+    /// Removes and returns the newest undelivered message that `from` has sent to `to` during the
+    /// current action.
     fn take_last(&mut self, from: ServerId, to: ServerId) -> Option<Arc<DigestedEnvelope>> {
         let sent = &mut self.cache.sent;
         let position =
@@ -545,8 +550,8 @@ impl Execution<'_> {
                 let servers = &state.servers;
                 state.envelopes.retain(|envelope| {
                     if is_about_reads(envelope) {
-                        // Keep even a ReadIndex from an earlier term, because its rejection may be
-                        // delivered late.
+                        // Keep a ReadIndex even if it is from an earlier term, because the reply
+                        // that rejects it may be delivered late.
                         return cache.model.delays_reads();
                     }
                     let receiver = servers[envelope.to.slot()].node.persistent();
@@ -644,7 +649,8 @@ impl Execution<'_> {
 
     /// Finishes an action on a full simulation. Drops every in-flight message except those that a
     /// later action may deliver and those that the goal needs. If the goal cannot tell several
-    /// messages apart, one of them is enough. Then updates the search state from the simulation.
+    /// messages apart, we keep only one of them. Finally, we update the search state from the
+    /// simulation.
     fn sync_simulation(&mut self) {
         if self.state.simulation.is_none() {
             return;
@@ -667,7 +673,7 @@ impl Execution<'_> {
     }
 }
 
-/// Steps a copy of a server that is not part of any search state.
+/// Steps a temporary copy of a server, without affecting any search state.
 fn step_node(
     node: &mut Node,
     (now, input): (Micros, Input<'_>),
@@ -690,9 +696,9 @@ fn carries_entries(envelope: &DigestedEnvelope) -> bool {
     matches!(&envelope.message, Message::AppendEntries(request) if !request.entries.is_empty())
 }
 
-/// Returns whether the message is a reply that can never have an effect, so that it is safe to
-/// drop. This relies on terms never decreasing, and on a follower never becoming candidate or
-/// leader again in the same term.
+/// Returns whether the message is a reply that can never have an effect and is therefore safe to
+/// drop. We assume that terms never decrease, and that a follower never becomes a candidate or a
+/// leader without moving to a new term.
 fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool {
     let receiver_term = receiver.persistent().current_term;
     let role = receiver.server().map(Server::role);

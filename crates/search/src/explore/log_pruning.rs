@@ -1,4 +1,4 @@
-//! Prunes the search states from which the logs that the goal requires can no longer be reached.
+//! Prunes a search state if the servers can no longer end up with the logs that the goal requires.
 //!
 //! A goal is a sequence of *stages*, as in `S1 log a@1 then S1 log b@2`, and each stage may require
 //! different logs.

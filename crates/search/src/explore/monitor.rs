@@ -27,14 +27,17 @@ use crate::state::fingerprint::mix;
 #[derive(Debug)]
 pub(crate) struct GoalMonitor {
     stages: Vec<Stage>,
-    /// The conditions on single servers, indexed by bit.
+    /// The conditions that each depend on a single server. The `n`th condition is cached in bit
+    /// `n`.
     server_conditions: Vec<(ServerId, Conditions)>,
     /// The servers that the goal names.
     named: ServerSet,
-    /// For each server that the goal names, the first server that it can be swapped with without
-    /// changing the goal. Servers with the same representative are interchangeable.
+    /// The representative of each server that the goal names. Two servers are interchangeable if
+    /// swapping them leaves the goal unchanged. In each group of interchangeable servers, the one
+    /// with the lowest ID represents them all.
     representatives: [Option<ServerId>; MAX_SERVERS],
-    /// The values that clients may request, each with the term that the goal requires for it.
+    /// The values that clients may request. Each is paired with the term that its entry must have,
+    /// if the goal specifies a term.
     values: Vec<(Value, Option<Term>)>,
     settings: Settings,
     initial_nodes: Vec<Node>,
@@ -43,7 +46,7 @@ pub(crate) struct GoalMonitor {
 /// One stage of the goal: conditions that must hold at the same time.
 #[derive(Debug)]
 struct Stage {
-    /// For each server, the bits that must be set.
+    /// For each server, a bitmask of the `server_conditions` that it must satisfy.
     bits: [u32; MAX_SERVERS],
     /// The cluster-wide conditions.
     cluster_conditions: Conditions,
@@ -98,7 +101,7 @@ impl GoalMonitor {
         self.representatives[server.slot()].map_or(0, |first| first.number() as u64)
     }
 
-    /// Returns the bits of the single-server conditions that hold for this node.
+    /// Returns a bitmask of the single-server conditions that this node satisfies.
     pub(crate) fn bits(&self, node: &Node) -> u32 {
         if !self.named.contains(node.id()) {
             return 0;
@@ -154,17 +157,18 @@ impl GoalMonitor {
 
 /// Methods for states that hold a full simulation.
 impl GoalMonitor {
-    /// Returns the number of leading stages that hold in this cluster.
+    /// Returns how many consecutive stages hold in this cluster, starting from the first.
     pub(crate) fn stages_satisfied_by(&self, cluster: &Cluster) -> u16 {
         self.stages.iter().take_while(|next| next.all_conditions.hold(cluster)).count() as u16
     }
 
     /// Advances past each stage that holds, or that can be made to hold by
-    /// [arranging](crate::goal::arrange) messages, timers and pauses. Applies the events that this
-    /// takes. Returns whether the whole goal has been reached.
+    /// [arranging](crate::goal::arrange) messages, timers and pauses. Any events needed to arrange
+    /// a stage are applied to `simulation`. Returns whether the whole goal has been reached.
     ///
     /// In the middle of an action, no message is dropped, because the rest of the action may still
-    /// deliver it. The exception is the last stage, after which the action ends anyway.
+    /// deliver it. We make an exception for the goal's last stage, because the action ends as soon
+    /// as that stage holds.
     pub(crate) fn check_simulation(
         &self,
         simulation: &mut Rc<Simulation>,
@@ -189,8 +193,8 @@ impl GoalMonitor {
             if !all_conditions.hold(arranged.cluster()) {
                 return false;
             }
-            // Resume the servers that were paused for this stage. Nothing is lost, because a
-            // running server can do everything that a paused one can.
+            // Resume the servers that were paused for this stage. This rules out no schedule,
+            // because a running server can do everything that a paused one can.
             let resumed =
                 all_conditions.0.iter().filter_map(server_to_pause).map(Happening::Resume);
             recorded.extend(events.into_iter().chain(resumed.filter(|it| arranged.perform(it))));
@@ -218,7 +222,7 @@ impl GoalMonitor {
     }
 }
 
-/// Returns the server that the condition depends on, if there is only one.
+/// Returns the server that the condition depends on, if it depends on only one server.
 fn only_server(condition: &Condition) -> Option<ServerId> {
     match condition.fact {
         Fact::Leader(server) => server,
@@ -239,7 +243,8 @@ fn only_server(condition: &Condition) -> Option<ServerId> {
 }
 
 /// Returns the values that clients may request, each with its required term, if any. These are the
-/// values that the goal names, plus one other value if the bound allows further requests.
+/// values that the goal names, plus one other value if the bounds allow more requests than the
+/// named values need.
 fn values(goal: &SearchGoal, model: &Model) -> Vec<(Value, Option<Term>)> {
     let entries = goal.entries();
     let mut named: Vec<(Value, Option<Term>)> =

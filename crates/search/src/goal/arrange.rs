@@ -1,6 +1,6 @@
-//! Satisfies the conditions of a search goal that can be met at any time, simply by dropping or
-//! duplicating messages, setting a timer or pausing a server. This is called *arranging* a
-//! condition. It needs no search, and is done as soon as the goal's other conditions hold.
+//! Satisfies the goal conditions that do not need a search. Some conditions can be met at any time,
+//! simply by dropping or duplicating messages, setting a timer or pausing a server. We call this
+//! *arranging* a condition, and we do it as soon as the goal's other conditions hold.
 
 use cluster::{Cluster, Envelope, NodeState};
 use raft::{Micros, ServerId};
@@ -9,7 +9,7 @@ use script::{Condition, Conditions, Fact, Field, Number};
 use crate::event::Happening;
 use crate::model::extras::fields_in;
 
-/// The maximum number of in-flight messages that are arranged for a goal.
+/// The maximum number of messages that we put in flight to satisfy a goal.
 pub(crate) const MAX_ARRANGED_MESSAGES: usize = 100;
 
 /// The constraint that a condition puts on a number.
@@ -135,10 +135,11 @@ fn envelopes(
 
 /// Returns how many copies of each in-flight message should remain.
 ///
-/// The choice is greedy. Each round adds the message that counts toward the most unmet conditions
-/// without exceeding any upper bound, and prefers an existing message to a duplicate. If there is
-/// still a tie, it prefers a message that a later stage of the goal (after `then`) needs. At the
-/// end, all messages that a later stage needs are kept too, unless they would break a condition.
+/// The choice is greedy. In each round, we add the message that counts toward the most unmet
+/// conditions without exceeding any upper bound. To break a tie, we prefer an existing message to a
+/// duplicate. If there is still a tie, we prefer a message that is needed by a later stage of the
+/// goal (after `then`). At the end, we also keep every other message that a later stage needs,
+/// unless keeping it would break a condition.
 fn copies_needed(
     conditions: &Conditions,
     cluster: &Cluster,

@@ -1,8 +1,8 @@
 //! The goals that the model checker can search for, and the bounds that each goal needs.
 //!
 //! A goal is a sequence of *stages*, written `A then B`. Each stage is a set of conditions that
-//! must hold at the same time, in the syntax of a script's `expect` line. There, `S1 log a@1` means
-//! that S1's log has one entry, with value `a` and term 1.
+//! must hold at the same time. Conditions use the same syntax as a script's `expect` line. For
+//! example, `S1 log a@1` means that S1's log has one entry, with value `a` and term 1.
 
 pub(crate) mod arrange;
 pub(crate) mod preset;
@@ -34,7 +34,7 @@ impl SearchGoal {
     /// order, as in `S1 log a@1 then S1 log b@2`.
     ///
     /// # Errors
-    /// Fails if the conditions do not parse or name a server that is not in the cluster.
+    /// Fails if the conditions do not parse, or if they name a server that is not in the cluster.
     pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
         let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
         let conditions = preset.map(|preset| preset.conditions(servers));
@@ -138,14 +138,14 @@ impl SearchGoal {
         })
     }
 
-    /// Returns whether the goal depends on which leader each follower knows of.
+    /// Returns whether the goal depends on which server each follower believes to be the leader.
     pub(crate) fn depends_on_known_leaders(&self) -> bool {
         self.conditions().any(|condition| condition.fact == Fact::Agreed)
     }
 
-    /// Returns whether lease reads (dissertation §6.4.1) are worth the cost of modeling them. They
-    /// are if the goal is a stale read. They are also if the goal is any violation and no safety
-    /// rule is disabled, because a stale read is then the only possible violation.
+    /// Returns whether lease reads (dissertation §6.4.1) are worth modeling for this goal. That is
+    /// true in two cases. In the first, the goal is a stale read. In the second, the goal is any
+    /// violation and no safety rule is disabled, so a stale read is the only possible violation.
     #[must_use]
     pub fn depends_on_leases(&self, broken: BrokenRules) -> bool {
         let has_all_safety_rules = broken.without(BreakableRule::RandomTimeouts).is_empty();
@@ -153,8 +153,9 @@ impl SearchGoal {
             || self.facts().any(|fact| fact == Fact::Violated(Property::Linearizability))
     }
 
-    /// Returns whether the goal refers only to logs, to matchIndex, and to conditions that are
-    /// independent of the logs (the time and paused servers).
+    /// Returns whether the goal depends only on the logs. Such a goal may also have conditions on
+    /// matchIndex, as well as conditions on the time and on paused servers, which are independent
+    /// of the logs.
     pub(crate) fn is_about_logs(&self) -> bool {
         use Fact::{Log, LogText, Match, State, Terms, Time};
         let is_log_fact = |fact: &Fact| matches!(fact, Log(..) | LogText(..) | Terms(..));
@@ -214,7 +215,7 @@ pub(crate) struct RequiredEntry {
 }
 
 impl RequiredEntry {
-    /// Returns whether `entry` matches.
+    /// Returns whether `entry` has the required term and value.
     pub(crate) fn matches(&self, entry: &Entry) -> bool {
         self.term.is_none_or(|term| term == entry.term)
             && self.value.is_none_or(|value| entry.payload.value() == Some(&value))
@@ -274,7 +275,8 @@ fn any_entries(count: Index) -> Vec<(Option<Term>, Option<Value>)> {
     vec![(None, None); count.min(MAX_BOUND.into()) as usize]
 }
 
-/// Returns the index and term that some log must have reached for a message to have this field.
+/// Returns the index and term that some server must reach before a message can have this field
+/// value.
 fn min_entry_id(field: &Field) -> EntryId {
     match *field {
         Field::Last(id) | Field::Prev(id) => id,
@@ -292,8 +294,8 @@ fn min_entry_id(field: &Field) -> EntryId {
     }
 }
 
-/// Converts the negated fact `<= n` into the same fact with `n + 1`, the smallest value that
-/// satisfies the negation. Returns `None` for any other comparison.
+/// Takes the fact from a condition of the form `not … <= n`, and replaces `n` with `n + 1`. That is
+/// the smallest value that satisfies the condition. Returns `None` for any other comparison.
 fn negate_upper_bound(mut fact: Fact) -> Option<Fact> {
     let (Fact::Term(_, number)
     | Fact::Commit(_, number)
@@ -324,8 +326,9 @@ fn needs_simulation(fact: &Fact) -> bool {
 }
 
 impl Model {
-    /// Returns a small model that is likely to reach the goal, if any model can. It disables the
-    /// rules in `broken`, and any rule that the goal names in a `broken` condition.
+    /// Returns a small model in which the search is likely to reach the goal, if the goal is
+    /// reachable at all. The model disables the rules in `broken`, and any rule that the goal names
+    /// in a `broken` condition.
     #[must_use]
     pub fn for_goal(goal: &SearchGoal, broken: BrokenRules, servers: usize) -> Self {
         let broken = goal.facts().fold(broken, |broken, fact| match fact {
@@ -349,8 +352,8 @@ impl Model {
         }
     }
 
-    /// Returns a model like [`Self::for_goal`] in which leaders serve lease reads using these
-    /// clocks.
+    /// Returns a model like the one from [`Self::for_goal`], except that leaders serve lease reads
+    /// and the servers' clocks drift as specified by `clocks`.
     #[must_use]
     pub fn for_leases(
         goal: &SearchGoal,
@@ -369,8 +372,9 @@ impl Model {
     }
 }
 
-/// Returns the number of membership changes that lead to this configuration: one to remove servers,
-/// one per learner, and one for a change in progress.
+/// Returns the number of membership changes needed to reach this configuration. We count one if any
+/// server has been removed, one for each learner, and one if a change is in progress. The result is
+/// at least 1.
 fn changes_to(members: Configuration, servers: usize) -> usize {
     let removes = members.old().union(members.learners()).len() < servers;
     (usize::from(removes) + members.learners().len() + usize::from(members.is_joint())).max(1)
@@ -430,8 +434,8 @@ fn raise_bounds_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
 }
 
 /// Returns whether a crash, which resets a server's role and commit index, can make this condition
-/// hold. A crash cannot help if the condition is false for a freshly started server, as
-/// `not S1 commit 0` is.
+/// hold. A crash cannot help if the condition is false for a freshly started server. For example,
+/// it cannot help with `not S1 commit 0`.
 fn crash_can_satisfy(Condition { negated, fact }: &Condition) -> bool {
     match fact {
         Fact::Applied(_, text) => !negated || !text.is_empty(),
@@ -446,8 +450,9 @@ fn crash_can_satisfy(Condition { negated, fact }: &Condition) -> bool {
     }
 }
 
-/// Returns the number of crashes to allow. Each stage after the first gets one if a crash can help
-/// to satisfy it. The result is at least 1 if a crash can help in any stage, including the first.
+/// Returns the number of crashes to allow. We allow one crash for each stage that a crash can help
+/// to satisfy, not counting the first stage. The result is at least 1 if a crash can help in any
+/// stage, including the first.
 fn crashes_needed(goal: &SearchGoal) -> usize {
     let later = goal.stages.iter().skip(1).filter(|it| it.0.iter().any(crash_can_satisfy));
     later.count().max(goal.conditions().any(crash_can_satisfy).into())
@@ -473,7 +478,8 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let candidates =
         candidates.collect::<ServerSet>().len() + count(|fact| matches!(fact, Fact::Leaderless(_)));
     let longest = entries.iter().map(|entry| entry.index).max().unwrap_or(0);
-    // If a server must know about fewer entries than the logs hold, a reply has to be lost.
+    // The goal may require an index such as commitIndex or matchIndex to lag behind the logs. For
+    // that, a reply has to be lost.
     let missed = goal.facts().filter(|fact| match fact {
         Fact::Commit(_, number) | Fact::Match(_, _, number) => number.value < longest,
         Fact::Applied(_, text) | Fact::Committed(text) => (text.chars().count() as u64) < longest,
@@ -485,8 +491,8 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         let lists = conditions.0.iter().flat_map(|condition| members_in(&condition.fact));
         lists.map(|members| changes_to(members, servers)).max()
     };
-    // Allow one extra term per stage. An entry may have to be replicated in a later term than its
-    // own, and a stage may need a new leader to undo the previous stage.
+    // Allow one extra term per stage. An entry may have to be replicated in a later term than the
+    // one it was created in, and a stage may need a new leader to undo the previous stage.
     let later = goal.stages.len() as Term;
     let terms = newest.unwrap_or(0).saturating_add(later).clamp(3, MAX_BOUND.into()) as u8;
     // To become a candidate again, a leader has to crash, unless another server starts an election.

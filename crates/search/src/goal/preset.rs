@@ -5,7 +5,7 @@
 pub enum GoalPreset {
     /// Every server has voted and no candidate has a majority.
     SplitVote,
-    /// Two servers both believe that they are the leader.
+    /// Two servers each believe that they are the leader.
     TwoLeaders,
     /// An entry is overwritten by another leader's entry.
     OverwrittenEntry,
@@ -16,7 +16,7 @@ pub enum GoalPreset {
 }
 
 impl GoalPreset {
-    /// All presets, the easiest first.
+    /// All presets, starting with the easiest to reach.
     pub const ALL: [Self; 5] = [
         Self::SplitVote,
         Self::TwoLeaders,

@@ -32,7 +32,8 @@ const NAMES: [(Extra, &str); 9] = [
     (Extra::Time, "a clock"),
 ];
 
-/// The optional settings and actions that a model includes for its goal. The default is none.
+/// The optional settings and actions that a model includes because its goal needs them. The default
+/// is the empty set.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Extras(u16);
 
@@ -68,7 +69,7 @@ fn extras_for_fact(fact: &Fact) -> Vec<Extra> {
         Fact::Role(_, RoleKind::PreCandidate) => vec![Extra::PreVote],
         Fact::Snapshot(..) => vec![Extra::Snapshots],
         Fact::Time(_) => vec![Extra::Time],
-        // A leader answers no read until it has committed an entry (§8).
+        // A leader cannot answer a read until it has committed an entry (§8).
         Fact::Read(text) if text.is_empty() => vec![Extra::NoOp],
         _ => Vec::new(),
     };

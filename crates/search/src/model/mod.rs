@@ -14,7 +14,7 @@ use crate::model::extras::{Extra, Extras};
 /// The smallest cluster that can be searched.
 pub const MIN_SEARCH_SERVERS: usize = 2;
 
-/// The largest cluster that can be searched. Larger ones have too many schedules.
+/// The largest cluster that can be searched. Larger clusters have too many possible schedules.
 pub const MAX_SEARCH_SERVERS: usize = 5;
 
 /// The default cluster size. It is large enough to find a violation for almost every disabled rule;
@@ -34,10 +34,12 @@ pub const MAX_BOUND: u8 = 26;
 /// The default limit on the number of distinct states.
 pub const DEFAULT_MAX_STATES: usize = 4_000_000;
 
-/// The default memory limit, in bytes. A WebAssembly worker can use this much alongside the page.
+/// The default memory limit, in bytes. A WebAssembly worker can afford this much while it runs
+/// alongside the web page.
 pub const DEFAULT_MAX_BYTES: usize = 400 << 20;
 
-/// The state limit for a search from an existing cluster. It is low because a user is waiting.
+/// The state limit for a search that starts from an existing cluster. It is low because the user is
+/// waiting for the result.
 pub const MAX_STATES_FROM_CLUSTER: usize = 150_000;
 
 /// The client retry interval. It is far shorter than any server timer, so nothing else happens
@@ -48,8 +50,8 @@ pub(crate) const CLIENT_RETRY_US: Micros = 1_000;
 /// while the search waits for a retry.
 pub(crate) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
 
-/// The write latency in models with disk stalls. The script of a schedule completes each write
-/// explicitly rather than waiting this long.
+/// The write latency in models with disk stalls. A schedule's script does not wait for this latency
+/// to elapse. It completes each write explicitly instead.
 const WRITE_US: Micros = 10_000;
 
 /// The granularity of a search step.
@@ -66,39 +68,41 @@ pub enum Grain {
 /// The limits on how often each kind of event may occur in one schedule.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Bounds {
-    /// The maximum term. In a search from an existing cluster, the number of additional terms.
+    /// The maximum term. If the search starts from an existing cluster, this is the number of
+    /// additional terms instead.
     pub terms: u8,
-    /// Client requests.
+    /// The maximum number of client requests.
     pub requests: u8,
-    /// Crashes. Restarts are not counted.
+    /// The maximum number of crashes. Restarts are not counted.
     pub crashes: u8,
-    /// Deliveries of delayed messages. Applies only to [`Grain::Acts`], because a single-event
-    /// search can delay any message.
+    /// The maximum number of messages that are delivered late. Applies only to [`Grain::Acts`],
+    /// because a single-event search can delay any message.
     pub late: u8,
-    /// Client retries of an unanswered request (§8).
+    /// The maximum number of times that clients retry an unanswered request (§8).
     pub repeats: u8,
-    /// Membership changes (§6), to any subset of the servers.
+    /// The maximum number of membership changes (§6). The new membership can be any nonempty subset
+    /// of the servers.
     pub changes: u8,
-    /// Heartbeats. Applies only to [`Grain::SingleEvents`], because an action sends as many
-    /// heartbeats as it needs.
+    /// The maximum number of heartbeats. Applies only to [`Grain::SingleEvents`], because an action
+    /// sends as many heartbeats as it needs.
     pub heartbeats: u8,
-    /// Duplicated messages. Applies only to [`Grain::SingleEvents`].
+    /// The maximum number of duplicated messages. Applies only to [`Grain::SingleEvents`].
     pub duplicates: u8,
-    /// Elections that the candidate does not win. Applies only to [`Grain::Acts`], because any
-    /// election can fail in a single-event search.
+    /// The maximum number of elections that the candidate does not win. Applies only to
+    /// [`Grain::Acts`], because any election can fail in a single-event search.
     pub lost_elections: u8,
-    /// Heartbeats that arrive but whose reply is lost. Applies only to [`Grain::Acts`], because any
-    /// reply can be lost in a single-event search.
+    /// The maximum number of heartbeats that are delivered but whose reply is lost. Applies only to
+    /// [`Grain::Acts`], because any reply can be lost in a single-event search.
     pub unanswered: u8,
-    /// Restarts with an empty disk.
+    /// The maximum number of restarts with an empty disk.
     pub wipes: u8,
-    /// Periods of waiting for a lease to expire, so that a server may vote again. Applies only with
-    /// leases.
+    /// The maximum number of times that the search waits for a lease to expire so that a server can
+    /// vote again. Applies only with leases.
     pub waits: u8,
-    /// Client reads.
+    /// The maximum number of client reads.
     pub reads: u8,
-    /// Disk stalls. A stalled disk completes no writes until it recovers, and a crash loses its
-    /// pending writes.
+    /// The maximum number of disk stalls. A stalled disk completes no writes until it recovers, and
+    /// a crash loses its pending writes.
     pub stalls: u8,
 }
 
@@ -150,9 +154,9 @@ impl Bounds {
 /// for a lease is that its holder has the slowest clock and all other servers have the fastest.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaseClocks {
-    /// The drift of `S1`.
+    /// The drift of `S1`'s clock.
     pub first: i8,
-    /// The drift of every other server.
+    /// The drift of every other server's clock.
     pub others: i8,
 }
 
@@ -226,9 +230,9 @@ impl fmt::Display for ModelError {
 impl std::error::Error for ModelError {}
 
 impl Model {
-    /// Returns a small model that shows the effect of disabling these rules, provided that it has
-    /// at least [`servers_for`] servers. If no rule is disabled, searching the model must find no
-    /// violation.
+    /// Returns a small model that shows the effect of disabling these rules. For the effect to
+    /// show, `servers` must be at least the number that [`servers_for`] returns. If no rule is
+    /// disabled, searching the model must find no violation.
     #[must_use]
     pub fn for_rules(broken: BrokenRules, servers: usize) -> Self {
         let bounds = broken.iter().map(|rule| bounds_for(rule, servers)).reduce(Bounds::max);
@@ -245,14 +249,14 @@ impl Model {
         }
     }
 
-    /// Returns the two models for a search from this cluster, the smaller one first. The smaller
-    /// one starts no election and sends no client request.
+    /// Returns two models for a search that starts from this cluster. The first is the smaller one:
+    /// it allows no new elections and no client requests.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster) -> [Self; 2] {
         let settings = cluster.settings();
         let small = Bounds::default();
-        // Retrying clients need sessions, which the search cannot allocate in an existing cluster.
-        // In that case it sends no requests.
+        // Clients that retry need sessions, and the search cannot allocate sessions in an existing
+        // cluster. So if client retries are enabled, the search sends no requests.
         let requests = u8::from(settings.client_retry_us.is_none());
         let large = Bounds { terms: 2, requests, ..Bounds::default() };
         [small, large].map(|bounds| Self {
@@ -283,9 +287,9 @@ impl Model {
         self
     }
 
-    /// Returns this model with lease reads enabled and with these clock drifts. The search then
-    /// never forces an election, so it allows one wait for a lease to expire in each term after the
-    /// first.
+    /// Returns this model with lease reads enabled and with these clock drifts. With leases, the
+    /// search never forces an election, so it has to wait for the old leader's lease to expire. The
+    /// model allows one such wait for each term after the first.
     #[must_use]
     pub fn with_leases(mut self, clocks: LeaseClocks) -> Self {
         self.leases = Some(clocks);
@@ -311,7 +315,8 @@ impl Model {
         self.settings().validate().map_err(ModelError::Settings)
     }
 
-    /// Returns whether the only disabled rule affects liveness rather than safety.
+    /// Returns whether the only disabled rule is randomized timeouts, which affects liveness rather
+    /// than safety.
     ///
     /// Without randomized timeouts, elections can fail forever, but no safety property forbids
     /// that. The search fires timers in any order, so the rule makes no difference to it.
@@ -369,8 +374,9 @@ impl Model {
         self.bounds.repeats > 0
     }
 
-    /// Returns whether it matters which leader a follower knows of. A follower uses that knowledge
-    /// to redirect clients, ignore removed servers, answer pre-votes and serve reads.
+    /// Returns whether it matters which server a follower believes to be the leader. A follower
+    /// uses that knowledge to redirect clients, ignore removed servers, answer pre-votes and serve
+    /// reads.
     pub(crate) fn depends_on_known_leaders(&self) -> bool {
         self.has_sessions()
             || self.bounds.changes > 0
@@ -406,7 +412,7 @@ impl Model {
         Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
     }
 
-    /// Returns the cluster settings with the model's rules disabled.
+    /// Returns the cluster settings, with the rules in [`Self::broken`] disabled.
     pub(crate) fn broken_settings(&self) -> Settings {
         let mut settings = self.settings();
         settings.raft.broken = self.broken;
@@ -435,7 +441,8 @@ fn bounds_for(rule: BreakableRule, servers: usize) -> Bounds {
         // Figure 8 needs four terms.
         BreakableRule::CurrentTermCommit => Bounds { terms: 4, ..bounds },
         BreakableRule::JointConsensus => Bounds { changes: 1, requests: 1, ..bounds },
-        // Two concurrent changes are needed. A cluster of odd size must first remove a member.
+        // Two concurrent changes are needed. A cluster of odd size needs one more change before
+        // them, to remove a member.
         BreakableRule::CommitBeforeChange => {
             let changes = if servers.is_multiple_of(2) { 2 } else { 3 };
             Bounds { changes, requests: 0, ..bounds }

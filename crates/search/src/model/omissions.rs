@@ -18,9 +18,10 @@ pub struct Omission {
     english: &'static str,
 }
 
-/// A row of [`OMISSIONS`]: a function that returns whether a model omits the behavior, then the
-/// omission's name, catalog key and English text. The text is repeated here so that the search
-/// worker does not need the catalog.
+/// A row of [`OMISSIONS`]. The first field is a function that returns whether a model omits the
+/// behavior. The others are the omission's name, its key in the translation catalog, and its
+/// English text. We repeat the text here so that the web worker that runs the search does not need
+/// the catalog.
 type Row = (fn(&Model) -> bool, &'static str, Key, &'static str);
 
 const OMISSIONS: &[Row] = &[
@@ -142,7 +143,8 @@ impl fmt::Display for Omission {
 }
 
 impl Model {
-    /// Returns the behavior that a search of this model from a fresh cluster does not cover.
+    /// Returns the kinds of behavior that a search of this model does not cover, assuming that the
+    /// search starts from a fresh cluster.
     #[must_use]
     pub fn omissions(&self) -> Vec<Omission> {
         let omitted = OMISSIONS.iter().filter(|(is_omitted, ..)| is_omitted(self));
