@@ -44,7 +44,8 @@ fn comment_for(event: &Event) -> Option<String> {
     };
     let text = match &acted.effect {
         Effect::BecameCandidate { term } => format!("{server} becomes a candidate in term {term}"),
-        // The new term and the vote for itself are implied by becoming a candidate.
+        // A new candidate always increments its term and votes for itself, so these effects need no
+        // comment.
         _ if acted.rule == Rule::ElectionTimeout => return None,
         Effect::Voted { candidate } => format!("{server} votes for {candidate}"),
         Effect::BecameLeader { term, .. } => format!("{server} becomes leader of term {term}"),
@@ -65,7 +66,9 @@ fn comment_for(event: &Event) -> Option<String> {
 }
 
 impl fmt::Display for Model {
-    /// Formats the model as in `3 servers with vote-once disabled, in actions, at most 3 terms`.
+    /// Describes the model in one line, for example:
+    ///
+    /// `3 servers with vote-once disabled, in actions, at most 3 terms`
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} servers with ", self.servers)?;
         for (nth, rule) in self.broken.iter().enumerate() {
@@ -126,8 +129,8 @@ impl fmt::Display for SearchProgress {
 }
 
 impl Outcome {
-    /// Describes this outcome in English. Unless a schedule was found, the last line lists the
-    /// behavior that the model leaves out.
+    /// Describes this outcome in English. If no schedule was found, the last line lists the
+    /// behaviors that the model leaves out.
     #[must_use]
     pub fn describe(&self, model: &Model, goal: &SearchGoal) -> String {
         let steps = step_unit(model);

@@ -153,7 +153,8 @@ fn canonical_description(state: &SearchState, model: &Model) -> String {
     descriptions.min().expect("there is at least one permutation")
 }
 
-/// Returns the corresponding action in the renamed state `other`.
+/// Translates an action in `state` into the corresponding action in `other`, which is the same
+/// state with the servers renamed.
 fn renamed_action(
     action: Action,
     state: &SearchState,
@@ -251,7 +252,8 @@ fn walk(model: Model, choices: &[usize]) -> Vec<SearchState> {
     states
 }
 
-/// Executes one enabled action. Returns `None` if there is none or a property is violated.
+/// Executes one enabled action. Returns `None` if no action can be executed or if the action
+/// violates a safety property.
 fn random_step(
     current: &SearchState,
     cache: &mut StepCache,
@@ -298,9 +300,9 @@ proptest! {
             let Some((action, next)) = random_step(&state, &mut cache, choice) else {
                 break;
             };
-            // Renaming preserves the result as long as no term has two leaders. (With two, their
-            // names would decide which one receives a membership change, but that requires a
-            // disabled rule.)
+            // Renaming preserves the result as long as no term has two leaders. If a term had two,
+            // their names would decide which one receives a membership change. A term can only have
+            // two leaders if a rule is disabled.
             let same = renamed_action(action, &state, &other, to);
             prop_assert_eq!(same.execute(&mut other, &mut cache, None), ActionResult::Continues);
             state = next;
@@ -400,7 +402,8 @@ fn log_reductions_keep_the_shortest_schedule() {
     assert_same_length("S1 terms 1 2 and S2 terms empty and S3 terms empty", 1);
 }
 
-/// Asserts that the reductions for log goals do not lengthen the shortest schedule.
+/// Asserts that the shortest schedule has the same length with and without the reductions that
+/// apply when a goal only concerns logs.
 fn assert_same_length(text: &str, crashes: u8) {
     let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("the goal parses");
     let mut model = Model::for_goal(&goal, BrokenRules::default(), DEFAULT_SERVERS);
@@ -418,9 +421,9 @@ fn assert_same_length(text: &str, crashes: u8) {
     assert_eq!(reduced, all, "{text}");
 }
 
-/// With five servers, a search needs two million states to find the bug in single-server membership
-/// changes that Ongaro reported in 2015. To save time, this test only checks that the model allows
-/// the schedule.
+/// In 2015, Ongaro reported a bug in single-server membership changes. With five servers, a search
+/// needs two million states to find it. To save time, this test only checks that the model allows a
+/// schedule that triggers the bug.
 #[test]
 fn the_five_server_model_contains_the_single_server_change_bug() {
     let model = Model::for_rules([BreakableRule::CommitBeforeChange].into_iter().collect(), 5);
@@ -438,7 +441,7 @@ fn symmetric_states_are_counted_once() {
     while search.progress().depth < 1 {
         search.advance(1);
     }
-    // Either one server crashes, or one is elected by two, three or four others.
+    // Either one server crashes, or one is elected with votes from two, three or four others.
     assert_eq!(search.progress().states, 1 + 1 + 3);
 }
 
@@ -472,8 +475,8 @@ fn a_read_round_can_be_delayed_into_a_later_term() {
     assert_eq!(replayed.is_reached, result == ActionResult::Reached);
 }
 
-/// Executes the actions with these descriptions. Returns the result of the last one, and all
-/// events.
+/// Executes the actions with these descriptions. Returns the result of the last action and the
+/// events from all of them.
 fn execute_schedule(mut cache: StepCache, schedule: &str) -> (ActionResult, Vec<Happening>) {
     let mut state = SearchState::start(&mut cache);
     let (mut result, mut events) = (ActionResult::Continues, Vec::new());

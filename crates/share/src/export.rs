@@ -13,12 +13,13 @@ use crate::codec::script_line;
 /// Returns a script that reproduces the run.
 ///
 /// Executing the script with a [`Runner`] produces the same events as [`Run::play`], with two
-/// exceptions. The runner emits an event for each rule that is disabled from the start. And if
-/// several settings changed together, it emits one event for each.
+/// exceptions. First, the runner emits an extra event for each rule that is disabled from the
+/// start. Second, if one command changed several settings, the runner emits a separate event for
+/// each setting.
 ///
-/// # Errors
-/// Fails if the script would exceed a limit of the language, if a command cannot be expressed in
-/// it, or if the run cannot be replayed. The error names the line where this happens.
+/// # Errors Fails if the script would exceed a limit of the language, if a command cannot be
+/// written as a script line, or if the run cannot be replayed. The error includes the number of the
+/// script line that failed.
 pub fn to_script(run: &Run) -> Result<String, Error> {
     if run.start.is_some() {
         return Err(Error { line: 1, sentence: Sentence::of(key!("error-goes-on")) });
@@ -34,8 +35,8 @@ pub fn to_script(run: &Run) -> Result<String, Error> {
     script::parse(&writer.text).map(|_| writer.text)
 }
 
-/// Returns whether the run's initial server states are ones that Raft cannot reach. The script must
-/// then use `boot!`, which skips the reachability check.
+/// Returns whether the run boots its servers into a state that Raft could never reach. If so, the
+/// script must use `boot!`, which skips the reachability check.
 fn starts_from_unreachable_state(run: &Run) -> bool {
     let Ok(mut cluster) = Cluster::new(run.settings) else { return false };
     let boots = run.acts.iter().filter(|action| matches!(action.command, Command::Boot(..)));
@@ -43,7 +44,8 @@ fn starts_from_unreachable_state(run: &Run) -> bool {
     results.filter(Result::is_ok).count() > 0 && cluster.reason_unreachable().is_some()
 }
 
-/// A script under construction. Each line is executed as it is added, to keep track of the time.
+/// A script under construction. Each line is executed as it is added, so that we always know the
+/// current simulated time.
 struct ScriptWriter {
     text: String,
     lines: usize,

@@ -20,17 +20,19 @@ use crate::event::Happening;
 use crate::goal::SearchGoal;
 use crate::model::{CLIENT_RETRY_US, Model};
 
-/// The total time that may pass while waiting for client retries. It is short enough that no server
-/// timer fires and no message arrives.
+/// The maximum total time that we let pass while waiting for a client to retry. It is so short that
+/// no server timer fires and no message arrives in the meantime.
 const MAX_WAIT_US: Micros = 40_000;
 
-/// The latest time up to which servers keep running during a wait. For a wait that ends later, they
-/// are paused, so that their heartbeats do not fill the network.
+/// If a wait ends after this time, we pause the servers for the whole wait, so that their
+/// heartbeats do not fill the network.
 const MAX_UNPAUSED_US: Micros = 1_000_000;
 
-/// Returns a copy of the cluster with all pending disk writes completed, and the script lines that
-/// complete them. Call it before converting a cluster to a starting state. Otherwise the conversion
-/// would lose the replies that are waiting for those writes.
+/// Completes all pending disk writes in a copy of the cluster. Returns the copy and the script
+/// lines that complete the writes.
+///
+/// Call this before converting a cluster to a starting state. Otherwise the conversion would lose
+/// the replies that are waiting for those writes.
 #[must_use]
 pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
     let mut simulation = Simulation::with_cluster(cluster.clone());
@@ -56,12 +58,13 @@ pub(crate) struct Simulation {
     lines: Vec<Line>,
     /// The number of goal stages reached.
     reached: usize,
-    /// Whether the model has lease reads. Elections are then never forced, because a forced
+    /// Whether the model has lease reads. If it does, we never force an election, because a forced
     /// election would invalidate any lease.
     respects_leases: bool,
     /// Whether the script creates its own cluster.
     creates_cluster: bool,
-    /// Whether time has passed with all servers paused, so that messages may be overdue.
+    /// Whether we have advanced the clock while all servers were paused. If so, messages may still
+    /// be in flight after their arrival time.
     has_waited_paused: bool,
     /// The time at which the last wait ended.
     waited_until: Micros,
@@ -70,7 +73,8 @@ pub(crate) struct Simulation {
 }
 
 impl Simulation {
-    /// Creates a fresh cluster for the model, in hold mode and with the model's rules disabled.
+    /// Creates a fresh cluster for the model, in hold mode. The rules listed in `model.broken` are
+    /// disabled.
     ///
     /// # Panics
     /// Panics if the model is invalid.
@@ -90,13 +94,15 @@ impl Simulation {
         simulation
     }
 
-    /// Creates a simulation like [`Self::new`] for use in search states, which need no script.
+    /// Works like [`Self::new`], but discards the setup instructions. The simulations stored in
+    /// search states do not need a script.
     pub(crate) fn unscripted(model: &Model) -> Self {
         Self { setup: Vec::new(), ..Self::new(model) }
     }
 
-    /// Creates a simulation from an existing cluster. It switches to hold mode, resumes all servers
-    /// and turns off random duplication. Partitions stay, because explicit deliveries ignore them.
+    /// Creates a simulation from an existing cluster. The simulation switches to hold mode, resumes
+    /// all servers and turns off random duplication. Partitions are left in place, because a
+    /// command can deliver a message across a partition.
     pub(crate) fn from_cluster(cluster: &Cluster, model: &Model) -> Self {
         let mut simulation =
             Self { respects_leases: model.leases.is_some(), ..Self::with_cluster(cluster.clone()) };
@@ -125,7 +131,8 @@ impl Simulation {
         }
     }
 
-    /// Applies the commands that the cluster accepts and adds them to the script's setup.
+    /// Applies the commands and adds them to the script's setup. Skips any command that the cluster
+    /// rejects.
     fn prepare(&mut self, commands: impl Iterator<Item = Command>) {
         for command in commands {
             self.try_command(command);
@@ -148,7 +155,7 @@ impl Simulation {
         self.stalled.contains(server)
     }
 
-    /// Clears the recorded lines and returns the messages that they sent.
+    /// Clears the recorded script lines and returns the messages that were sent while they ran.
     pub(crate) fn take_sent(&mut self) -> impl Iterator<Item = Rc<Envelope>> {
         self.lines.drain(..).flat_map(|line| line.events).filter_map(|event| match event.kind {
             EventKind::Network(NetworkEvent::Sent(envelope)) => Some(envelope),
@@ -169,7 +176,8 @@ impl Simulation {
         &self.lines
     }
 
-    /// Records an `expect` line for each stage of the goal that now holds.
+    /// Records an `expect` line for each newly reached stage of the goal. Stages must be reached in
+    /// order.
     pub(crate) fn record_stages(&mut self, goal: &SearchGoal) {
         while let Some(next) = goal.stages().get(self.reached)
             && next.hold(&self.cluster)
@@ -203,7 +211,7 @@ impl Simulation {
         }
     }
 
-    /// Sets the stalled disks and returns whether the set changed.
+    /// Replaces the set of servers with stalled disks, and returns whether it changed.
     fn set_stalled(&mut self, stalled: ServerSet) -> bool {
         std::mem::replace(&mut self.stalled, stalled) != stalled
     }
@@ -392,8 +400,8 @@ impl Simulation {
         self.leads(leader) && self.try_command(Command::Request(Some(leader), value))
     }
 
-    /// Lets the client retry one server after another until it reaches this leader. Fails if
-    /// another server accepts the command first.
+    /// Lets the client resend its command to one server after another until `leader` accepts it.
+    /// Fails if another server accepts the command first.
     fn repeat(&mut self, leader: ServerId) -> bool {
         if !self.leads(leader) || self.cluster.clients().waiting() == 0 {
             return false;

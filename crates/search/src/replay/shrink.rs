@@ -15,7 +15,8 @@ const MAX_TRIED_EVENTS: usize = 300_000;
 /// The result of replaying a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedSchedule {
-    /// The events that could be applied, up to the goal or the first violation.
+    /// The events that were applied. The replay skips impossible events, and stops when it reaches
+    /// the goal or violates a safety property.
     pub happened: Vec<Happening>,
     /// The safety violation, if any.
     pub violation: Option<Violation>,
@@ -23,8 +24,8 @@ pub struct PlayedSchedule {
     pub is_reached: bool,
 }
 
-/// Replays a schedule on a fresh cluster of the model. Events whose preconditions do not hold are
-/// skipped.
+/// Replays a schedule on a fresh cluster that is set up as the model specifies. Events whose
+/// preconditions do not hold are skipped.
 ///
 /// # Panics
 /// Panics if the model is invalid.
@@ -48,7 +49,7 @@ pub(crate) fn play_from(
 }
 
 /// Replays a schedule until it reaches the goal or violates a property. Returns the resulting
-/// simulation and the events that could be applied.
+/// simulation and the events that were applied, leaving out any that were impossible.
 pub(crate) fn perform(
     start: &Simulation,
     goal: &SearchGoal,
@@ -69,7 +70,8 @@ pub(crate) fn perform(
     (simulation, applied)
 }
 
-/// A budget of [`MAX_TRIED_EVENTS`] for replaying shorter schedules.
+/// A budget for trying out shorter schedules. It allows up to [`MAX_TRIED_EVENTS`] events to be
+/// replayed in total.
 struct ReplayBudget<'a> {
     start: &'a Simulation,
     goal: &'a SearchGoal,
@@ -104,7 +106,8 @@ pub(crate) fn shrink(
     }
 }
 
-/// Removes unnecessary events, trying larger windows first as in delta debugging.
+/// Removes unnecessary events. As in delta debugging, we first try to remove large windows of
+/// consecutive events, then smaller and smaller ones.
 fn without_unnecessary(
     budget: &mut ReplayBudget<'_>,
     mut schedule: Vec<Happening>,
@@ -122,8 +125,9 @@ fn without_unnecessary(
     schedule
 }
 
-/// Tries to remove a duplication together with a later delivery or drop. If the goal requires an
-/// exact number of messages, neither event can be removed by itself.
+/// Tries to remove a pair of events: one that duplicates a message, and a later one that delivers
+/// or drops a message. If the goal requires an exact number of messages, neither event can be
+/// removed by itself.
 fn without_duplication(
     budget: &mut ReplayBudget<'_>,
     schedule: &[Happening],
@@ -140,8 +144,9 @@ fn without_duplication(
         .find_map(|played| played.is_reached.then_some(played.happened))
 }
 
-/// Tries removing each window of consecutive events, and keeps the removals that still reach the
-/// goal. Returns `None` if there are none.
+/// Splits the schedule into windows of consecutive events, and tries to remove each window in turn.
+/// A window stays out if the schedule still reaches the goal without it. Returns `None` if nothing
+/// was removed.
 fn without_windows(
     budget: &mut ReplayBudget<'_>,
     schedule: &[Happening],

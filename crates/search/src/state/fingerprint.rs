@@ -1,31 +1,37 @@
 //! State fingerprints: 64-bit digests that are equal for states that differ only in server names.
 //!
-//! A fingerprint covers exactly the data that can affect future behavior or a safety verdict:
+//! A fingerprint covers exactly the data that can affect future behavior or the result of a safety
+//! check:
 //!
 //! - for each server: whether it is up, its term, vote, log, commit index and state machine, a
 //!   candidate's votes, and a leader's nextIndex and matchIndex;
 //! - the in-flight messages, as a multiset;
 //! - the safety checker's history: who was elected in each term and with what log, the term in
-//!   which each entry was committed, the applied entries, and the positions of client commands;
-//! - how much of each bound has been used;
-//! - with leases: the time, the clock rates, when each server last heard from a leader, and when
-//!   each lease began;
-//! - with a full simulation: disks, pending reads and transfers, the last read result, and the
-//!   messages that the goal needs.
+//!   which each entry was committed, the applied entries, and where each client command is in the
+//!   log;
+//! - how much of each search bound has been used, such as the number of crashes so far;
+//! - if the model has leases: the time, the clock rates, when each server last heard from a leader,
+//!   and when each lease began;
+//! - if the state holds a complete simulated cluster: the disks, pending reads and transfers, the
+//!   result of the last read, and the messages that matter to the goal.
 //!
-//! It omits timers, because the search decides when they fire; the random number generators, which
-//! only feed timers; and who voted for a leader or denied a candidate, which only affects retries.
-//! A follower's known leader is included only if clients are redirected, the membership changes or
-//! the goal refers to it. Goals that only concern logs need even less: see [`of_logs`].
+//! A fingerprint omits timers, because the search decides when they fire. It also omits the random
+//! number generators, which are only used to set timers. Nor does it record which servers voted for
+//! a leader or denied a candidate their vote, because that only affects retries.
+//!
+//! A follower remembers which server is the leader. We include this only if it can matter, for
+//! example if clients are redirected, if the membership can change, or if the goal refers to it. If
+//! the goal only concerns logs, the fingerprint covers even less: see [`of_logs`].
 //!
 //! Servers are interchangeable unless the goal distinguishes them. Each server's data is split in
-//! two: `ServerState::local` covers the data that contains no server IDs, and `ServerState::about`
-//! has one digest per server for the data that refers to that server. The servers are sorted by a
-//! key that combines their local data with what they record about each other, and are digested in
-//! that order. If some servers tie, every order of them is tried and the smallest digest is used.
+//! two. `ServerState::local` covers the data that contains no server IDs. `ServerState::about` has
+//! one digest per server: the digest for S2, for example, covers the data that refers to S2. We
+//! sort the servers by a key that combines their local data with what they record about each other,
+//! and then hash them in that order. If several servers have the same key, we try every ordering of
+//! those servers and keep the smallest digest.
 //!
-//! Different states therefore share a fingerprint only by hash collision. With a million states per
-//! search, that happens about once in 40 million searches.
+//! States that differ in more than server names therefore share a fingerprint only if their hashes
+//! collide. With a million states per search, that happens about once in 40 million searches.
 
 use std::hash::{BuildHasher, Hash};
 
@@ -69,7 +75,8 @@ fn entry_without_names(term: Term, payload: &Payload) -> u64 {
     mix(term, payload)
 }
 
-/// Mixes the configuration at this position into the digest of each server that it names.
+/// Mixes a configuration into the digest of each of its voters and learners. `position` identifies
+/// the entry that holds the configuration.
 fn add_members(about: &mut ServerDigests, position: u64, configuration: Configuration) {
     let learners = configuration.learners();
     for (part, members) in (1..).zip(configuration.parts()).chain([(3, learners)]) {
@@ -85,8 +92,8 @@ fn add_members(about: &mut ServerDigests, position: u64, configuration: Configur
 pub(crate) struct TrackedFields {
     /// The leader that the server knows of.
     pub(crate) known_leaders: bool,
-    /// The time at which the server last heard from a leader, which determines whether it ignores
-    /// candidates.
+    /// The time at which the server last heard from a leader. This time determines whether the
+    /// server ignores candidates.
     pub(crate) leader_contact: bool,
     /// The servers' clock drifts. If set, the server's own drift and its lease are included.
     pub(crate) clocks: Option<ClockDrifts>,
@@ -94,7 +101,8 @@ pub(crate) struct TrackedFields {
     pub(crate) first_members: bool,
 }
 
-/// Returns the digests of a node: one for the data that contains no server IDs, and one per server.
+/// Returns the digests of a node. The first covers the data that contains no server IDs. The array
+/// covers what the node records about each server.
 pub(crate) fn of_node(node: &Node, tracked: TrackedFields) -> (u64, ServerDigests) {
     let mut about = [0; MAX_SERVERS];
     let persistent = node.persistent();
@@ -106,8 +114,8 @@ pub(crate) fn of_node(node: &Node, tracked: TrackedFields) -> (u64, ServerDigest
     }
     if let Some(clocks) = tracked.clocks {
         let leader = node.up().and_then(|server| server.role().as_leader());
-        // A pending read would put server names into `local`, but no read is pending between two
-        // actions.
+        // A pending read would put server names into `local`, but reads are never left pending from
+        // one search action to the next.
         let lease = leader.map(|leader| (leader.lease, leader.read_round, &leader.reads));
         local = mix(local, hash_of(&(clocks.of(node.id()), lease)));
     }
@@ -164,7 +172,7 @@ pub(crate) fn add_in_progress(
     }
 }
 
-/// Returns the digests of a node for goals that only concern logs. Commit indexes and votes are
+/// Works like [`of_node`], but for goals that only concern logs. Commit indexes and votes are
 /// omitted. Votes do not matter because such a search has no lost elections, so every term that any
 /// server has seen already has a leader.
 pub(crate) fn of_logs(node: &Node) -> (u64, ServerDigests) {
@@ -221,8 +229,8 @@ fn add_role(role: &Role, id: ServerId, tracks_leaders: bool, about: &mut ServerD
     }
 }
 
-/// Returns the digests of a message: one for the data that contains no server IDs, and one per
-/// server if the message names any servers.
+/// Returns the digests of a message. The first covers the data that contains no server IDs. The
+/// array covers what the message says about each server, and is `None` if no server is mentioned.
 pub(crate) fn of_message(message: &Message) -> (u64, Option<ServerDigests>) {
     let Message::AppendEntries(AppendEntries { term, prev, entries, commit }) = message else {
         return (hash_of(message), None);
@@ -238,18 +246,21 @@ pub(crate) fn of_message(message: &Message) -> (u64, Option<ServerDigests>) {
     (content, about)
 }
 
-/// Returns a digest of a server's state that depends on server names, for use as a cache key.
+/// Returns a digest of a server's state, for use as a cache key. Unlike a fingerprint, this digest
+/// depends on server names.
 pub(crate) fn with_names(id: ServerId, local: u64, about: &ServerDigests) -> u64 {
     about.iter().fold(mix(local, id.number() as u64), |digest, &about| mix(digest, about))
 }
 
-/// Returns a digest of the checker's history that depends on server names, for use as a cache key.
+/// Returns a digest of the safety checker's history, for use as a cache key. Unlike a fingerprint,
+/// this digest depends on server names.
 pub(crate) fn of_named_history(safety: &Safety, local: u64, about: &ServerDigests) -> u64 {
     let named = about.iter().fold(local, |digest, &about| mix(digest, about));
     safety.log_digests().fold(named, |digest, (len, last)| mix(digest, mix(len as u64, last)))
 }
 
-/// Returns a digest of a server input that depends on server names.
+/// Returns a digest of an input to a server. Unlike a fingerprint, this digest depends on server
+/// names.
 pub(crate) fn of_input(input: Input<'_>) -> u64 {
     match input {
         Input::Receive { from, message } => mix(hash_of(message), from.number() as u64),
@@ -267,8 +278,8 @@ pub(crate) fn of_input(input: Input<'_>) -> u64 {
     }
 }
 
-/// Returns the digests of the checker's history: one for the data that contains no server IDs, and
-/// one per server.
+/// Returns the digests of the safety checker's history. The first covers the data that contains no
+/// server IDs. The array covers what the checker has recorded about each server.
 pub(crate) fn of_history(safety: &Safety, model: &Model) -> (u64, ServerDigests) {
     let mut about = [0; MAX_SERVERS];
     let has_names = model.bounds.changes > 0;
@@ -286,8 +297,8 @@ pub(crate) fn of_history(safety: &Safety, model: &Model) -> (u64, ServerDigests)
     for (term, leader, chain) in safety.elected() {
         about[leader.slot()] = mix(about[leader.slot()], term);
         local = mix(local, term);
-        // `chain` is a hash chain over the leader's log. If no entry names a server, its last
-        // digest is enough, because it covers the whole log.
+        // `chain` is a hash chain over the leader's log. If no entry names a server, we only need
+        // the last digest in the chain, which covers the whole log.
         let from = if has_names { 0 } else { chain.len().saturating_sub(1) };
         local = mix(local, chain.len() as u64);
         chain.iter_from(from).for_each(|link| add_link(&mut local, &mut about, link));

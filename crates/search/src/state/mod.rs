@@ -1,8 +1,8 @@
 //! A state of the model checker: the servers, the in-flight messages, and the safety checker's
 //! history (what it remembers about past elections and commits).
 //!
-//! Each part carries precomputed digests. They are combined into a *fingerprint*, a 64-bit hash by
-//! which the search recognizes states that it has already seen.
+//! Each part carries precomputed digests. These digests are combined into a 64-bit hash, the
+//! *fingerprint*. The search uses it to recognize states that it has already seen.
 
 pub(crate) mod fingerprint;
 mod symmetry;
@@ -27,7 +27,7 @@ pub(crate) struct ServerState {
     pub(crate) node: Node,
     /// A digest of the data that contains no server IDs.
     pub(crate) local: u64,
-    /// For each server ID, a digest of what this server records about that server.
+    /// One digest per server. The digest for S2, for example, covers what `node` records about S2.
     pub(crate) about: ServerDigests,
 }
 
@@ -41,8 +41,8 @@ pub(crate) struct DigestedEnvelope {
     pub(crate) content: u64,
     /// For each server, a digest of what the message says about it. `None` if it names no server.
     pub(crate) about: Option<Box<ServerDigests>>,
-    /// A digest of the sender and the message, including any server names. It is the cache key for
-    /// delivering the message.
+    /// A digest of the sender and the message, including any server names. It is used to look up
+    /// the cached result of delivering the message.
     pub(crate) input: u64,
 }
 
@@ -62,7 +62,7 @@ impl DigestedEnvelope {
         (self.from, self.to) == (envelope.from, envelope.to) && self.message == envelope.message
     }
 
-    /// Returns whether the two have the same sender, receiver and content.
+    /// Returns whether the two messages have the same sender, receiver and content.
     pub(crate) fn equals(&self, other: &Self) -> bool {
         (self.from, self.to, self.content) == (other.from, other.to, other.content)
             && self.message == other.message
@@ -81,8 +81,8 @@ pub(crate) struct CheckerHistory {
     pub(crate) about: ServerDigests,
 }
 
-/// The amount of each [bound](crate::Bounds) that a schedule has used, and its progress toward the
-/// goal.
+/// Counters for how much of each [bound](crate::Bounds) a schedule has used, and how far the
+/// schedule has progressed toward the goal.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Usage {
     pub(crate) requests: u8,
@@ -98,7 +98,8 @@ pub(crate) struct Usage {
     pub(crate) waits: u8,
     pub(crate) reads: u8,
     pub(crate) stalls: u8,
-    /// The index of the most recently requested value, if the request may be retried.
+    /// The index of the value in the most recent client request. It is only tracked if the model
+    /// allows clients to retry.
     pub(crate) value: u8,
     /// The number of goal stages reached.
     pub(crate) reached: u16,
@@ -112,10 +113,10 @@ pub(crate) struct SearchState {
     pub(crate) envelopes: Vec<Arc<DigestedEnvelope>>,
     pub(crate) history: Arc<CheckerHistory>,
     pub(crate) used: Usage,
-    /// The virtual time. It advances only when an action waits.
+    /// The virtual time. It advances only during search actions that wait for time to pass.
     pub(crate) now: Micros,
-    /// A complete simulated cluster, if the goal or the model needs more than the servers. The
-    /// other fields are updated from it after each action.
+    /// A complete simulated cluster, if the goal or the model depends on something that the other
+    /// fields do not store. Those fields are then updated from the simulation after each action.
     pub(crate) simulation: Option<Rc<Simulation>>,
     /// A digest of the other parts of the simulation that matter to the goal: the in-flight
     /// messages and the result of the last read.
@@ -139,8 +140,8 @@ impl SearchState {
         self.servers.iter().filter_map(|server_state| server_state.node.up())
     }
 
-    /// Returns the time until which this server may neither vote nor start an election, because a
-    /// leader may still hold a lease that the server confirmed.
+    /// Returns the time until which this server must honor a leader's lease, or `None` if there is
+    /// no lease to honor. Until then, the server must not vote or start an election.
     pub(crate) fn honors_lease_until(&self, server: ServerId) -> Option<Micros> {
         self.up(server)?.owes_lease_until(self.now)
     }
@@ -168,6 +169,7 @@ impl SearchState {
 /// The approximate size of a full simulation in bytes, excluding its servers.
 const SIMULATION_BYTES: usize = 4_096;
 
-/// The average heap memory that a state does not share with any other, in bytes. It consists of the
-/// few server states and histories that the cache has evicted.
+/// The average amount of heap memory that belongs to just one search state, in bytes. Most server
+/// states and histories are shared through the cache, so this only counts the few that the cache
+/// has evicted.
 const STATE_HEAP_BYTES: usize = 320;

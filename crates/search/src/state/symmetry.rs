@@ -1,21 +1,22 @@
 //! Symmetry reduction: search states that differ only in server names get the same fingerprint (a
 //! 64-bit digest), so the model checker explores only one of them.
 //!
-//! Each server gets a *color*, a digest that does not depend on server names. The state is then
-//! digested with the servers sorted by color.
+//! Each server gets a *color*, a digest that does not depend on server names. We then sort the
+//! servers by color and hash the state in that order.
 
 use raft::MAX_SERVERS;
 
 use crate::state::fingerprint::{ServerDigests, hash_of, mix};
 use crate::state::{SearchState, ServerState};
 
-/// The maximum number of orders to try for servers that have the same color. If there are more,
-/// only one order is used, so symmetric states may be counted separately.
+/// The maximum number of orderings to try when several servers have the same color. If there are
+/// more orderings than this, we use just one, so symmetric states may be counted separately.
 const MAX_ORDERS: usize = 120;
 
 impl SearchState {
-    /// Returns a digest that is equal for states that differ only in server names, and otherwise
-    /// only by collision.
+    /// Returns the state's fingerprint. States that differ only in server names get the same
+    /// fingerprint, unless they have more than `MAX_ORDERS` orderings to try. Other states share a
+    /// fingerprint only if their hashes collide.
     pub(crate) fn fingerprint(&self) -> u64 {
         let count = self.servers.len();
         let colors = self.colors();
@@ -30,7 +31,7 @@ impl SearchState {
         self.smallest_digest(order, 0, &colors, common)
     }
 
-    /// Returns each server's color: a digest of its state that does not depend on server names.
+    /// Returns each server's color: a digest of its state, computed without regard to server names.
     fn colors(&self) -> ServerDigests {
         let mut colors = [0; MAX_SERVERS];
         for (slot, server_state) in self.servers.iter().enumerate() {
@@ -44,8 +45,9 @@ impl SearchState {
         colors
     }
 
-    /// Runs one round of color refinement: mixes into each server's color the colors of the other
-    /// servers, what they record about each other, and the messages between them.
+    /// Runs one round of color refinement. A server's new color combines its old color with the
+    /// other servers' colors, what it records about them, what they record about it, and the
+    /// messages in flight to and from it.
     fn refined(&self, colors: &ServerDigests) -> ServerDigests {
         let mut refined = *colors;
         for (one, server_state) in self.servers.iter().enumerate() {
@@ -65,7 +67,8 @@ impl SearchState {
         refined
     }
 
-    /// Returns the smallest digest over all orders that keep the colors ascending.
+    /// Tries every ordering of the servers that keeps them sorted by color, and returns the
+    /// smallest digest.
     fn smallest_digest(
         &self,
         order: &mut [usize],
@@ -113,7 +116,7 @@ impl SearchState {
     }
 }
 
-/// Returns the number of orders that keep the colors ascending.
+/// Returns the number of ways to order the servers while keeping them sorted by color.
 fn orders(order: &[usize], colors: &ServerDigests) -> usize {
     let factorial = |count: usize| (1..=count).product::<usize>();
     order

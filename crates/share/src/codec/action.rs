@@ -1,9 +1,10 @@
 //! The binary encoding of *actions*: the commands of a recorded simulation, each with the point at
 //! which it was issued.
 //!
-//! An action is encoded in three parts: its distance from the previous action, both in simulation
-//! steps (*moments*) and in microseconds; one byte that combines the kind of command with its
-//! server; and the command's arguments.
+//! An action is encoded in three parts. The first is its distance from the previous action, both in
+//! simulation steps (*moments*) and in microseconds. The second is the *command byte*, which
+//! identifies the kind of command and the server that it applies to. The command's arguments come
+//! last.
 
 use cluster::history::{Act, MAX_MOMENTS};
 use cluster::{Command, EnvelopeId, MAX_TIME_US, Settings};
@@ -15,7 +16,7 @@ use super::script_line;
 use super::settings::{RULES, read_changes, settings_after, write_changes};
 use super::values::{read_server, read_value, write_server};
 
-/// The number of command byte values reserved for each kind of command, one per server.
+/// Each kind of command reserves this many values of the command byte, one per server.
 const SERVERS_PER_KIND: u8 = 9;
 
 /// The maximum number of groups in a network partition.
@@ -42,7 +43,7 @@ command_kinds! {
 /// An encoder and decoder for a sequence of actions. Each action is stored as a delta from the
 /// previous one.
 pub(crate) struct ActionCodec {
-    /// The number of moments before the previous action.
+    /// The number of moments from the start of the simulation to the previous action.
     after: u64,
     /// The time of the previous action.
     at: Micros,
@@ -61,8 +62,8 @@ impl ActionCodec {
         let moments =
             action.after.checked_sub(self.after).filter(|_| action.after <= MAX_MOMENTS)?;
         let time = action.at.checked_sub(self.at)?;
-        // The low bit says whether any time has passed since the previous action. While the clock
-        // is paused, usually none has, and the time can be omitted.
+        // The low bit says whether any time has passed since the previous action. If not, we omit
+        // the time. This is the usual case while the clock is paused.
         out.number(moments << 1 | u64::from(time > 0));
         if time > 0 {
             out.number(time);

@@ -1,6 +1,6 @@
-//! The building blocks of the binary formats for links and browser storage: a writer and a reader
-//! for numbers and byte strings, and the *frame*, which wraps the bytes in checksummed base64url
-//! text.
+//! The building blocks of the binary formats for links and browser storage. This module has a
+//! writer and a reader for numbers and byte strings. It also defines the *frame*, which turns the
+//! bytes into base64url text with a checksum.
 //!
 //! Numbers are unsigned LEB128: seven bits per byte, least significant first, with the high bit set
 //! on every byte but the last.
@@ -47,7 +47,7 @@ impl ByteWriter {
         self.0.extend_from_slice(bytes);
     }
 
-    /// Writes a presence byte, followed by the item if there is one.
+    /// Writes a byte that says whether the item is present, followed by the item if it is.
     pub(crate) fn optional<T: ?Sized>(
         &mut self,
         item: Option<&T>,
@@ -156,7 +156,7 @@ pub(crate) enum FrameError {
     Version(u64),
     /// The end of the text is missing.
     Truncated,
-    /// The length, the alphabet or the checksum is wrong.
+    /// The length or the checksum is wrong, or the text contains an invalid character.
     Corrupt,
 }
 
@@ -220,7 +220,7 @@ fn to_base64(bytes: &[u8]) -> String {
     encoded
 }
 
-/// Decodes base64url. Ignores leftover bits so that a truncated text still decodes and can be
+/// Decodes base64url. Ignores leftover bits so that truncated input still decodes and can be
 /// reported as truncated.
 fn from_base64(encoded: &str) -> Option<Vec<u8>> {
     let mut bytes = Vec::with_capacity(encoded.len() / 4 * 3);

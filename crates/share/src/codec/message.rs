@@ -139,7 +139,8 @@ pub(crate) fn read_message(bytes: &mut ByteReader<'_>) -> Option<Message> {
     })
 }
 
-/// Encodes a reason. Existing tags must never change: give a new variant the next free tag.
+/// Encodes the reason why a server rejected a request. Existing tags must never change: give a new
+/// variant the next free tag.
 pub(crate) fn write_reason(out: &mut ByteWriter, reason: &Reason) {
     match *reason {
         Reason::StaleTerm { theirs, ours } => numbers(out, 0, &[theirs, ours]),

@@ -1,8 +1,8 @@
-//! The binary encoding of a *run* (the settings and timed commands that define a simulation), and
-//! of its display state, bookmarks and name.
+//! The binary encoding of a *run*: the settings and timed commands that define a simulation. This
+//! module also encodes the run's display state, bookmarks and name.
 //!
-//! A *moment* is one step of the simulation, and a *position* is the number of moments before a
-//! point in the run.
+//! A *moment* is one step of the simulation. A *position* identifies a point in the run: position
+//! 10 is the point after the first ten moments.
 
 use std::rc::Rc;
 
@@ -64,7 +64,8 @@ pub(crate) fn write_display_state(out: &mut ByteWriter, shown: &Shown) {
     out.byte((view * MODES.len() + mode) as u8);
 }
 
-/// Reads the display state of a run that has `moments` moments.
+/// Reads a run's display state: the position, time, clock mode and view in which it was shown.
+/// `moments` is the length of the run.
 pub(crate) fn read_display_state(bytes: &mut ByteReader<'_>, moments: u64) -> Option<Shown> {
     let (position, at) = read_position(bytes, moments)?;
     let view_and_mode = usize::from(bytes.byte()?);

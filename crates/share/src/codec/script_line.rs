@@ -8,8 +8,8 @@ use text::key;
 use super::settings::settings_after;
 
 /// Returns the script lines for a command, or `None` if the language cannot express it. `before`
-/// holds the settings before the command. The result is a single line, except that a command that
-/// changes several settings gets one `set` line for each.
+/// holds the settings that were in effect before the command. The result is normally a single line,
+/// but a command that changes several settings gets one `set` line per setting.
 pub(crate) fn to_lines(command: &Command, before: &Settings) -> Option<Vec<script::Instruction>> {
     let lines = copy::lines_with_settings(command, before, 0);
     let printed: Vec<String> = lines.iter().map(script::Instruction::to_string).collect();

@@ -26,8 +26,8 @@ pub(crate) const RULES: [BreakableRule; 15] = [
     BreakableRule::CommitBeforeChange,
 ];
 
-/// Returns the baseline settings, against which every format stores its differences. Unlike
-/// [`Settings::default`], the baseline must never change.
+/// Returns the baseline settings. In every format, a setting that is not stored takes its value
+/// from this baseline. Unlike [`Settings::default`], the baseline must never change.
 pub(crate) fn baseline_settings() -> Settings {
     Settings {
         servers: 5,

@@ -1,11 +1,13 @@
-//! The binary encoding of a *starting state*: a complete copy of a cluster, from which a saved run
-//! starts instead of starting with fresh servers.
+//! The binary encoding of a *starting state*, which is a complete copy of a cluster. A saved run
+//! can begin from such a state instead of with fresh servers.
 //!
-//! Servers tend to have similar logs and state machines. Each log or state machine is therefore
-//! stored as the length of the prefix that it shares with the previous one, followed by the rest.
-//! Rules are stored by name, and other enums by tags that must never change. Every writer
-//! destructures its type in full, so adding a field causes a compile error until the field is
-//! handled here.
+//! Servers tend to have similar logs and state machines. If a log or a state machine shares a
+//! prefix with the previous one, we therefore store only the length of that prefix, followed by
+//! whatever comes after it.
+//!
+//! Rules are stored by name. Other enums are stored as numeric tags, which must never change. Every
+//! write function destructures its type in full, so adding a field causes a compile error until the
+//! field is handled here.
 
 use cluster::{
     Envelope, EnvelopeId, Fate, Head, Held, MAX_CLIENTS, MAX_COUNTED, MAX_ELECTED, MAX_ENVELOPES,
@@ -25,18 +27,19 @@ use super::values::{
     read_value, write_configuration, write_entry, write_id, write_machine, write_server,
 };
 
-/// A flag in the mode byte. If it is set, the byte is followed by the set of servers that have
-/// deviated from Raft.
+/// A flag in the byte that stores the clock mode. If the flag is set, the byte is followed by the
+/// set of servers that have deviated from Raft.
 const HAS_DEVIATORS: u8 = 2;
 
-/// The lowest leader tag whose encoding includes the pipelined entries in flight.
+/// A leader's encoding starts with a tag. If the tag is at least this value, the encoding includes
+/// the pipelined entries that are in flight.
 const TAG_PIPELINED: u8 = 7;
 
-/// The lowest leader tag whose encoding also lists the followers that have lost acknowledged
-/// entries ([`Progress::doubted`]).
+/// If a leader's tag is at least this value, the encoding also lists the followers that have lost
+/// acknowledged entries ([`Progress::doubted`]).
 const TAG_DOUBTED: u8 = 9;
 
-/// The leader tag whose encoding also includes the start time of the lease.
+/// If a leader has this tag, the encoding also includes the start time of the lease.
 const TAG_LEASED: u8 = 11;
 
 /// The maximum length of a rule's name, in bytes.
@@ -47,7 +50,7 @@ const MAX_RULE_BYTES: usize = 40;
 struct DeltaBase {
     log: Log,
     machine: StateMachine,
-    /// The previous message's id, its send time and the rule that sent it.
+    /// The previous message's id and send time, and the Raft rule that caused it to be sent.
     message: (u64, Micros, Option<Rule>),
 }
 
@@ -183,8 +186,9 @@ fn read_node(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Startin
     Some(StartingNode { first_members, persistent, head: status })
 }
 
-/// Writes a log: its start, the number of leading entries that equal those of the previous log at
-/// the same indexes, and the remaining entries.
+/// Writes a log, beginning with the index and term that precede its first entry. If the leading
+/// entries also appear at the same indexes in the previously written log, we store only their
+/// count. The remaining entries are written in full.
 fn write_log(out: &mut ByteWriter, base: &mut DeltaBase, log: &Log) {
     write_id(out, log.start());
     let is_shared = |(id, entry): &(EntryId, &Entry)| base.log.get(id.index) == Some(*entry);
@@ -292,7 +296,8 @@ fn read_countdown(bytes: &mut ByteReader<'_>) -> Option<Countdown> {
     Some(Countdown { started_at: read_time(bytes)?, ends_at: read_time(bytes)? })
 }
 
-/// Writes a candidate without `forced`, which is part of the role's tag.
+/// Writes a candidate's state. The `forced` field is omitted, because the role's tag already
+/// encodes it.
 fn write_candidate(out: &mut ByteWriter, candidate: &Candidate) {
     let Candidate { votes, refusals: denials, election_timer, retry_at, forced: _ } = candidate;
     out.servers(*votes);
@@ -382,7 +387,8 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     }
 }
 
-/// Writes a follower's progress without `doubted`, which is written once for all followers.
+/// Writes a follower's progress. The `doubted` field is omitted, because `write_leader` stores all
+/// the doubted followers as one set.
 fn write_progress(out: &mut ByteWriter, progress: &Progress) {
     let Progress { next_index, match_index, retry_at, snapshot, doubted: _ } = progress;
     out.number(*next_index);

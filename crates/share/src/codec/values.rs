@@ -43,7 +43,8 @@ pub(crate) fn read_id(bytes: &mut ByteReader<'_>) -> Option<EntryId> {
     Some(EntryId { index: bytes.number()?, term: bytes.number()? })
 }
 
-/// Writes an entry, with its term as a delta from `term`, the term of the previous entry.
+/// Writes an entry. Its term is stored as a delta from the previous entry's term, which the caller
+/// passes in `term`.
 pub(crate) fn write_entry(out: &mut ByteWriter, term: &mut Term, entry: &Entry) {
     out.delta(*term, entry.term);
     *term = entry.term;
@@ -117,8 +118,8 @@ pub(crate) fn read_configuration(bytes: &mut ByteReader<'_>) -> Option<Configura
     Some(voters.with_learners(learners))
 }
 
-/// Writes a state machine: the length of the prefix that it shares with `before`, the remaining
-/// values, and the client sessions.
+/// Writes a state machine. Any leading values that it has in common with `before` are stored as
+/// just a count. The remaining values and the client sessions follow.
 pub(crate) fn write_machine(
     out: &mut ByteWriter,
     before: &mut StateMachine,

@@ -1,5 +1,4 @@
-//! The errors that can occur when reading or writing a run file, the JSON form of a saved
-//! simulation.
+//! The errors that can occur when reading or writing a run file (a simulation saved as JSON).
 
 #[cfg(feature = "english")]
 use std::fmt;

@@ -1,6 +1,6 @@
-//! Run files: saved simulations as JSON, which people and other programs can read and write.
+//! Run files: simulations saved as JSON, so that people and other programs can read and write them.
 //!
-//! `docs/run-format.md` describes the format. Commands are lines of the script language.
+//! `docs/run-format.md` describes the format. Commands are stored as lines of the script language.
 
 mod error;
 mod read;

@@ -1,8 +1,9 @@
 //! Reads and validates run files, the JSON form of a saved simulation (see `docs/run-format.md`).
 //!
-//! A file lists the settings and the *actions*, which are commands with the point at which each was
-//! issued. Positions are counted in *moments* (simulation steps), which the file calls events. The
-//! *rules version* identifies the simulator's behavior at the time of saving.
+//! A file lists the settings and the actions. An *action* is a command together with the point in
+//! the run at which it was issued. Such points are counted in simulation steps, which the code
+//! calls *moments* and the file calls events. The *rules version* identifies how the simulator
+//! behaved in the release that saved the file.
 
 use std::rc::Rc;
 
@@ -24,13 +25,13 @@ use crate::codec::start::read_start;
 use crate::replay::{self, Opened, Stamp};
 use crate::saved::{MAX_NAME_BYTES, Saved, Shown, View, sort_bookmarks};
 
-/// Settings that a hand-written file rarely lists, but that every file saved under rules version 1
-/// does.
+/// Settings that appear in every file saved under rules version 1, but rarely in a hand-written
+/// file.
 const RULES_1_SETTINGS: [&str; 4] = ["max-entries", "snapshot-chunk", "client-retry", "broken"];
 
-/// Checks whether a file can be opened at all. Returns an error message if it is empty or is not
-/// UTF-8 text, and so cannot be a script, a lesson or a saved run. `text` is the lossily decoded
-/// file, in which invalid bytes are replacement characters.
+/// Checks whether a file can be opened at all. Returns an error message if the file is empty or is
+/// not UTF-8 text, because then it cannot be a script, a lesson or a saved run. `text` holds the
+/// file's contents, with any invalid bytes decoded as the Unicode replacement character.
 #[must_use]
 pub fn reason_to_refuse(text: &str) -> Option<Sentence> {
     if text.trim().is_empty() {
@@ -40,12 +41,11 @@ pub fn reason_to_refuse(text: &str) -> Option<Sentence> {
     is_binary.then(|| Sentence::of(key!("file-no-text")))
 }
 
-/// Opens the run in a file and checks its replay against the recording. Show [`Opened::warning`] to
-/// the user.
+/// Reads a run from a file, replays it, and checks that the result matches what was recorded. The
+/// caller should show [`Opened::warning`] to the user.
 ///
-/// # Errors
-/// Returns the first error in the file, with its JSON path. Also fails if the run could not have
-/// been recorded by any release.
+/// # Errors Returns the first error in the file, with its JSON path. Also fails if no release of
+/// this program could have recorded the run.
 pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(FileError::too_large());
@@ -59,8 +59,8 @@ pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
 
 /// Works like [`open`], but discards the warning.
 ///
-/// # Errors
-/// Fails in the same cases as [`open`], and also if a command would have to be skipped.
+/// # Errors Fails in the same cases as [`open`], and also if the run cannot be replayed without
+/// skipping a command.
 pub fn from_json(bytes: &[u8]) -> Result<Saved, FileError> {
     open(bytes)?.into_complete().map_err(FileError::from_run_error)
 }
@@ -150,7 +150,7 @@ impl JsonNode<'_> {
     fn saved(&self) -> Result<Saved, FileError> {
         let version = self.check_format()?;
         let settings = self.required("settings")?.settings()?;
-        // Version 1 ignores `start`, like any other unknown field.
+        // Format version 1 has no `start` field, so there we ignore it like any unknown field.
         let start = self.field("start")?.filter(|_| version > FRESH_ONLY);
         let start = start.map(|start| start.start(&settings)).transpose()?.map(Rc::new);
         let moments = self.required("events")?.number(MAX_MOMENTS)?;
@@ -234,7 +234,8 @@ impl JsonNode<'_> {
         Ok(settings)
     }
 
-    /// Returns `settings` with the setting called `name` set to this value.
+    /// Reads this JSON value as the setting called `name`, and returns `settings` with that change
+    /// applied.
     fn setting(&self, name: &str, settings: Settings) -> Result<Settings, FileError> {
         match name {
             "servers" => {
