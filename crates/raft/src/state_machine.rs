@@ -18,7 +18,8 @@ impl fmt::Display for ClientId {
     }
 }
 
-/// The client and serial number that identify a command across retries (§8). Displayed as `C1.3`.
+/// A client ID and a serial number, which together identify a command even if it is retried (§8).
+/// Displayed as `C1.3` for client C1's third command.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientSession {
     /// The client.
@@ -100,8 +101,8 @@ impl StateMachine {
         *latest = session.serial.max(*latest);
     }
 
-    /// Returns a state machine with the same sessions and different values. Used to build and to
-    /// reassemble snapshot chunks.
+    /// Returns a state machine with the same sessions as this one, but with the given values. Used
+    /// to split a snapshot into chunks and to reassemble it.
     pub(crate) fn with_values(&self, values: Vec<Value>) -> Self {
         Self { values: values.into_iter().collect(), sessions: self.sessions.clone() }
     }

@@ -24,7 +24,7 @@ pub const MAX_VALUE_BYTES: usize = 16;
 pub struct ServerId(u8);
 
 impl ServerId {
-    /// Returns the ID with this number, or `None` unless the number is 1 to 9.
+    /// Returns the ID with this number, or `None` if the number is not between 1 and 9.
     #[must_use]
     pub fn new(number: usize) -> Option<Self> {
         (1..=MAX_SERVERS).contains(&number).then_some(Self(number as u8))
@@ -218,8 +218,8 @@ impl std::error::Error for ValueError {}
 /// The text form of a no-op entry.
 pub(crate) const NO_OP: &str = "no-op";
 
-/// The prefix of a configuration entry's text form: `members:S1,S2`, or `members:S1,S2/S2,S3` for
-/// C-old,new.
+/// The prefix of a configuration entry's text form. The full text looks like `members:S1,S2`, or
+/// like `members:S1,S2/S2,S3` for a joint configuration (C-old,new).
 pub(crate) const MEMBERS: &str = "members:";
 
 impl Value {

@@ -1,5 +1,5 @@
 //! The five role-play games, in which each participant acts as a Raft server. This module defines
-//! their initial states and the requests that clients make in them.
+//! each game's initial state and client requests.
 
 use cluster::{Command, Settings};
 use raft::{Config, Server, ServerId, ServerSet, Value};
@@ -15,13 +15,14 @@ pub enum Game {
     Election,
     /// Two candidates split the vote, and a later term resolves it.
     SplitVote,
-    /// A partitioned leader returns, and its uncommitted entries are overwritten.
+    /// A leader is cut off by a partition. When it reconnects, its uncommitted entries are
+    /// overwritten.
     Rollback,
     /// The cluster grows from three servers to five by joint consensus.
     Membership,
 }
 
-/// The first server, which is the leader in the games that start with one.
+/// Returns S1, which is the leader in every game that starts with a leader.
 pub(crate) fn first_server() -> ServerId {
     server(1)
 }
@@ -35,17 +36,17 @@ fn value(text: &str) -> Value {
 }
 
 impl Game {
-    /// All games, in the order of the workshop.
+    /// All games, in the order in which a workshop covers them.
     pub const ALL: [Self; 5] =
         [Self::Replication, Self::Election, Self::SplitVote, Self::Rollback, Self::Membership];
 
-    /// Returns the game's number, from 1.
+    /// Returns the game's number, starting at 1.
     #[must_use]
     pub fn number(self) -> usize {
         self as usize + 1
     }
 
-    /// Returns the number of servers that can be played.
+    /// Returns the number of servers in the game, including any that join the cluster later.
     #[must_use]
     pub fn servers(self) -> usize {
         match self {
@@ -62,9 +63,9 @@ impl Game {
         Settings { servers, seed, raft, ..Settings::default() }
     }
 
-    /// Returns two lists of commands that prepare the game. The first list is executed and all
-    /// resulting messages are delivered. The second is executed next, and its messages stay in
-    /// flight for the players to handle.
+    /// Returns two lists of commands that set up the game. The caller executes the first list and
+    /// delivers all the resulting messages. It then executes the second list, but leaves those
+    /// messages in flight for the players to handle.
     pub(crate) fn setup(self) -> (Vec<Command>, Vec<Command>) {
         let leader = first_server();
         let elect = Command::Timeout(leader);
@@ -82,9 +83,9 @@ impl Game {
         }
     }
 
-    /// Returns the sender whose messages in term 1 must reach `receiver` before any others, if the
-    /// game prescribes an order. In the split-vote game, S4 must hear from S2 first, so that each
-    /// candidate gets two votes.
+    /// Returns the server that `receiver` must hear from first in term 1, or `None` if the order
+    /// does not matter. In the split-vote game, S4 must hear from S2 first, so that each candidate
+    /// gets two votes.
     pub(crate) fn nearest_sender(self, receiver: ServerId) -> Option<ServerId> {
         (self == Self::SplitVote && receiver == server(4)).then(|| server(2))
     }
@@ -105,7 +106,8 @@ impl Game {
         let log = &leader.persistent().log;
         let is_missing =
             |command: &Value| log.entries().all(|it| it.payload.value() != Some(command));
-        // Entries of earlier terms commit only together with one of the current term (§5.4.2).
+        // Entries from earlier terms cannot be committed until an entry from the current term is
+        // committed (§5.4.2).
         let needs_entry = leader.volatile().commit_index < log.last_index()
             && log.last().term < leader.current_term();
         commands.iter().copied().map(value).find(is_missing).or(needs_entry.then(|| value("!")))

@@ -1,8 +1,8 @@
 //! Decides which input each server in a role-play game has to handle next.
 //!
-//! People are far slower than Raft's timeouts, so the virtual clock never advances. A leader is
-//! asked for heartbeats only when a follower needs one, and an election timer runs only while no
-//! leader can be reached and no election is in progress.
+//! People are far too slow for Raft's timeouts, so the virtual clock never advances. Instead, a
+//! leader is asked to send heartbeats only when a follower needs one. A server's election timer
+//! runs only while the server cannot reach a leader and no election is in progress.
 
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub enum Input {
     Request(Value),
     /// The leader's turn to send heartbeats.
     Heartbeat,
-    /// An operator's request that the leader change the voters to this set.
+    /// A request from an operator to change the voters to this set.
     ChangeMembers(ServerSet),
 }
 
@@ -84,9 +84,9 @@ fn leader_input(game: Game, cluster: &Cluster, leader: &Server) -> Option<Input>
     is_due.then_some(Input::Heartbeat)
 }
 
-/// Returns whether a server has caught up: it knows the leader, and has the leader's entries and
-/// `commitIndex`. The server may also have extra uncommitted entries, because only a conflict would
-/// remove them (§5.3).
+/// Returns whether a server has caught up, meaning that it knows who the leader is and has the
+/// leader's entries and `commitIndex`. The server may also have extra uncommitted entries, because
+/// a follower removes entries only when they conflict with the leader's (§5.3).
 pub(crate) fn is_caught_up(server: &Server, leader: &Server) -> bool {
     let last = leader.persistent().log.last();
     server.current_term() == leader.current_term()
@@ -95,7 +95,8 @@ pub(crate) fn is_caught_up(server: &Server, leader: &Server) -> bool {
         && server.volatile().commit_index == leader.volatile().commit_index
 }
 
-/// Iterates over the running servers on this server's side of any partition, including itself.
+/// Iterates over the running servers that are not cut off from server `id` by a partition,
+/// including `id` itself.
 pub(crate) fn reachable(cluster: &Cluster, id: ServerId) -> impl Iterator<Item = &Server> + Clone {
     let running = cluster.nodes().iter().filter_map(Node::up);
     running.filter(move |other| !cluster.network().is_cut(id, other.id()))
@@ -105,9 +106,12 @@ fn has_traffic(cluster: &Cluster, id: ServerId) -> bool {
     cluster.network().envelopes().iter().any(|it| it.from == id || it.to == id)
 }
 
-/// Returns whether the simulator should start an election on server `id`, which has no player. Only
-/// the reachable server with the most up-to-date log campaigns, and only if it can reach a quorum.
-/// On a tie, the election is left to one of the `played` servers.
+/// Returns whether the simulator should start an election on server `id`, which has no player.
+///
+/// Of the servers that `id` can reach, only the one with the most up-to-date log starts an
+/// election, and only if it can reach a quorum. `played` is the set of servers that have a player.
+/// If one of them ties for the most up-to-date log, the simulator leaves the election to that
+/// player.
 pub(crate) fn should_campaign(cluster: &Cluster, id: ServerId, played: ServerSet) -> bool {
     let side = reachable(cluster, id);
     let freshness = |server: &Server| {

@@ -1,17 +1,18 @@
-//! The role-play games of a room, in which every participant plays one Raft server at the same
-//! time.
+//! The role-play games for a workshop room. All participants play at the same time, and each acts
+//! as one Raft server.
 //!
 //! The state of the games is computed deterministically from the room's [`Journal`](room::Journal),
 //! a replicated list of text posts. Each post is a [`Move`], and every member's browser applies the
-//! moves in order to its own [`RolePlay`]. A move that is invalid or out of date is ignored, so the
-//! host does not need to know the rules.
+//! moves in order to its own [`RolePlay`]. The browsers ignore any move that is invalid or out of
+//! date, so the room's host does not need to know the rules.
 //!
 //! A [`Round`] is one [`Game`], played by independent [`Group`]s. Each group has a real
 //! [`Cluster`](cluster::Cluster) whose messages are held until a player handles them. Each server
 //! has at most one [`Task`] at a time, and the simulator performs the tasks of servers that have no
 //! player.
 //!
-//! [`results`] combines the answers in games and polls into a ranking and a CSV file.
+//! [`results`] combines the participants' answers from games and polls into a ranking and a CSV
+//! file.
 
 mod game;
 mod group;

@@ -1,5 +1,5 @@
-//! The moves of the role-play games. Each is appended to the room's journal, so that every member
-//! applies the same moves in the same order.
+//! The moves in the role-play games. Each move is appended to the room's journal, so that every
+//! member of the room applies the same moves in the same order.
 
 use room::{ParticipantId, RoomAct};
 use serde::{Deserialize, Serialize};
@@ -14,11 +14,13 @@ pub enum Move {
     Start {
         /// The game to play.
         game: Game,
-        /// The seed for the seating and the election timeouts.
+        /// The random seed that determines who gets which server and how long the election timeouts
+        /// are.
         seed: u32,
-        /// The participants to seat.
+        /// The participants who will be assigned to servers.
         players: Vec<ParticipantId>,
-        /// Whether wrong replies are sent instead of being corrected.
+        /// Whether a player's wrong RPC reply is actually sent, rather than replaced with the
+        /// correct one.
         uncorrected: bool,
     },
     /// The presenter pauses or resumes the round.
@@ -34,7 +36,8 @@ pub enum Move {
     },
     /// The presenter lets the simulator take over from a player until that player rejoins.
     Away(ParticipantId),
-    /// A participant takes a seat in the current round, or returns to the seat that they had.
+    /// A participant joins the current round and is assigned to a server. A returning player gets
+    /// their old server back.
     Join,
     /// A player performs their server's task.
     Play {
@@ -55,7 +58,7 @@ pub enum Fault {
     Crash(usize),
     /// Restarts the server with this number.
     Restart(usize),
-    /// Partitions the leader from the other servers. If there is no leader, partitions S1.
+    /// Isolates the leader from the other servers. If there is no leader, isolates S1.
     Partition,
     /// Removes the partition.
     Heal,

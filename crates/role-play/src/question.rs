@@ -41,7 +41,8 @@ pub enum Topic {
 /// A possible answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Choice {
-    /// A reply that grants or accepts the request, or one that does not.
+    /// An RPC reply: `true` grants the vote or accepts the entries, and `false` rejects the
+    /// request.
     Reply(bool),
     /// A `currentTerm` and a `votedFor`.
     TermAndVote(Term, Option<ServerId>),
@@ -60,7 +61,8 @@ pub enum Choice {
 pub struct Question {
     /// The subject.
     pub topic: Topic,
-    /// At least two distinct choices, in a fixed order because a move refers to them by index.
+    /// The choices. There are at least two, and all are distinct. Their order is fixed, because a
+    /// move refers to them by index.
     pub choices: Vec<Choice>,
     /// The correct choice, which is what Raft does.
     pub right: Choice,
@@ -71,7 +73,7 @@ pub struct Question {
 pub struct Decision {
     /// The player.
     pub player: ParticipantId,
-    /// The server that they played.
+    /// The server that the player was acting as.
     pub server: ServerId,
     /// The question.
     pub question: Question,
@@ -87,8 +89,8 @@ impl Decision {
     }
 }
 
-/// A summary of how a server handles an input. Once a player has handled one input correctly, later
-/// inputs with an equal summary can be treated as routine and need no questions.
+/// A summary of how a server handles an input. Once a player has shown that they can handle a
+/// situation, later inputs with the same summary can be treated as routine and need no questions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Situation {
     topics: Vec<Topic>,
@@ -129,8 +131,8 @@ pub(crate) fn examine(
     Some((questions, situation))
 }
 
-/// Finds the RPC reply that is sent in these events, and returns whether it is positive. Returns
-/// `None` if no reply is sent.
+/// Finds the RPC reply that is sent in these events, and returns whether it grants the vote or
+/// accepts the entries. Returns `None` if no reply is sent.
 pub(crate) fn reply_in(events: &[Event]) -> Option<bool> {
     events.iter().find_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Sent(envelope)) => match &envelope.message {
@@ -258,7 +260,8 @@ impl Step<'_> {
         ask(topic, offered.into_iter().map(Choice::Log), correct)
     }
 
-    /// Asks for the `commitIndex`, offering every index from the current one up to `last`.
+    /// Asks what the server's `commitIndex` will be. The choices are the indexes from its current
+    /// value up to `last`.
     fn commit(&self, topic: Topic, last: u64) -> Option<Question> {
         let offered = (self.before.volatile().commit_index..=last).map(Choice::Index);
         ask(topic, offered, Choice::Index(self.after.volatile().commit_index))
@@ -273,7 +276,7 @@ impl Step<'_> {
         ask(Topic::BackUp, offered, Choice::Index(after)).filter(|_| before != after)
     }
 
-    /// Asks for the configuration in use, if the entries contain one.
+    /// Asks which configuration the server will use, if `entries` includes a configuration entry.
     fn configuration(&self, entries: &[Entry]) -> Option<Question> {
         let received = entries.iter().rev().find_map(|entry| entry.payload.members())?;
         let target = Configuration::simple(received.new_members().unwrap_or(received.old()));

@@ -1,4 +1,4 @@
-//! The results of a room: the ranking, the questions most often missed, and the CSV export.
+//! A room's results: the ranking, the most frequently missed questions, and the CSV export.
 
 use std::cmp::{Ordering, Reverse};
 use std::collections::BTreeMap;
@@ -8,7 +8,7 @@ use room::{Journal, ParticipantId, Room, RoomQuestion};
 use crate::question::{Decision, Topic};
 use crate::round::RolePlay;
 
-/// A number of answers, and how many of them were correct.
+/// A count of answers and of how many were correct.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Tally {
     /// The number of correct answers.
@@ -18,7 +18,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Counts the correct and total answers among these decisions.
+    /// Counts these decisions and how many of them are correct.
     pub fn of<'a>(decisions: impl IntoIterator<Item = &'a Decision>) -> Self {
         let mut tally = Self::default();
         decisions.into_iter().for_each(|decision| tally.add(decision.is_right()));
@@ -53,8 +53,8 @@ impl Tally {
 pub struct Standing {
     /// The participant.
     pub player: ParticipantId,
-    /// The rank, from 1. Participants with the same proportion of correct answers have the same
-    /// rank.
+    /// The rank, starting at 1. Participants with the same proportion of correct answers have the
+    /// same rank.
     pub rank: usize,
     /// The participant's answers in games, polls and lessons.
     pub tally: Tally,
@@ -64,9 +64,9 @@ fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
     play.rounds().iter().flat_map(|round| &round.groups).flat_map(|group| group.decisions())
 }
 
-/// Ranks the participants by their proportion of correct answers. Counting correct answers would be
-/// unfair, because some servers get far more questions than others. Participants with no answers
-/// are omitted.
+/// Ranks the participants by their proportion of correct answers. Ranking them by the number of
+/// correct answers would be unfair, because some servers get far more questions than others.
+/// Participants who have not answered anything are omitted.
 #[must_use]
 pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
     let mut tallies: BTreeMap<ParticipantId, Tally> = BTreeMap::new();
@@ -94,7 +94,8 @@ pub enum Subject {
     Poll(RoomQuestion),
 }
 
-/// Returns every question that got a wrong answer, starting with the most frequently missed.
+/// Returns every question that someone answered incorrectly, starting with the most frequently
+/// missed.
 #[must_use]
 pub fn most_missed(journal: &Journal, play: &RolePlay) -> Vec<(Subject, Tally)> {
     let mut topics: BTreeMap<Topic, Tally> = BTreeMap::new();
@@ -114,8 +115,8 @@ pub fn most_missed(journal: &Journal, play: &RolePlay) -> Vec<(Subject, Tally)> 
 
 /// Formats rows as a CSV file for spreadsheets.
 ///
-/// The byte order mark makes Excel read the file as UTF-8. A cell that a spreadsheet would evaluate
-/// as a formula gets a leading apostrophe.
+/// The file starts with a byte order mark, so that Excel reads it as UTF-8. If a spreadsheet would
+/// evaluate a cell as a formula, the cell is prefixed with an apostrophe.
 pub fn csv<Row: AsRef<[String]>>(rows: &[Row], separator: char) -> String {
     let quoted = |cell: &String| {
         let is_formula =

@@ -29,7 +29,7 @@ pub struct RolePlay {
 /// One game, played by all groups.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Round {
-    /// The round's position among the room's rounds, from 0.
+    /// The round's position among the room's rounds, starting at 0.
     pub index: usize,
     /// The game.
     pub game: Game,
@@ -42,7 +42,7 @@ pub struct Round {
 }
 
 impl RolePlay {
-    /// Applies the journal's new posts. Those that are not valid moves are ignored.
+    /// Applies the journal's new posts, ignoring any that are not valid moves.
     pub fn catch_up(&mut self, journal: &Journal) {
         for post in journal.posts().iter().skip(self.applied) {
             if let Ok(next) = serde_json::from_str(&post.text) {
@@ -64,7 +64,8 @@ impl RolePlay {
         }
     }
 
-    /// Returns whether the room is still below its limit on rounds.
+    /// Returns whether another round can start without exceeding the maximum number of rounds in a
+    /// room.
     #[must_use]
     pub fn can_start(&self) -> bool {
         self.rounds.len() < MAX_ROUNDS
@@ -107,7 +108,7 @@ impl Round {
         Self { index, game, groups, is_paused: false, is_stopped: false }
     }
 
-    /// Returns the index of a player's group, and their seat.
+    /// Returns the index of a player's group and the player's seat in that group.
     #[must_use]
     pub fn find_seat(&self, player: ParticipantId) -> Option<(usize, &Seat)> {
         self.groups.iter().enumerate().find_map(|(nth, group)| Some((nth, group.seat_of(player)?)))

@@ -11,8 +11,8 @@ use crate::state::{Leader, Progress, Role, Written};
 use crate::types::{EntryId, Index, MAX_SERVERS, ServerId, ServerSet, Value};
 
 impl Server {
-    /// Appends and replicates a client's command on the leader. Other servers redirect the client
-    /// (§5.3, §8).
+    /// Handles a client's command. The leader appends and replicates it, and any other server
+    /// redirects the client (§5.3, §8).
     pub(crate) fn handle_client_request(&mut self, step: &mut Step<'_>, payload: Payload) {
         let Some(&value) = payload.value() else {
             return;
@@ -30,7 +30,8 @@ impl Server {
         }
     }
 
-    /// Replicates a command, or answers immediately if it has already been applied (§8).
+    /// Replicates a command. If the command has already been applied, answers the client
+    /// immediately instead (§8).
     fn accept_command(&mut self, step: &mut Step<'_>, payload: Payload, value: Value) {
         match payload {
             Payload::Command(session, _)
@@ -52,7 +53,7 @@ impl Server {
     }
 
     /// Appends a new entry to the leader's log (§5.3). Every entry that a leader creates goes
-    /// through this function. Returns `false` without appending during a leadership transfer
+    /// through this function. During a leadership transfer, it appends nothing and returns `false`
     /// (dissertation §3.10).
     pub(crate) fn append_as_leader(
         &mut self,
@@ -123,8 +124,8 @@ impl Server {
         }
     }
 
-    /// Sends the entries from `nextIndex` on (§5.3), or a snapshot if they have been compacted
-    /// (§7).
+    /// Sends the entries starting at `nextIndex` (§5.3), or a snapshot if those entries have been
+    /// compacted (§7).
     pub(crate) fn send_append_entries(
         &mut self,
         step: &mut Step<'_>,
@@ -181,7 +182,7 @@ impl Server {
         step.emit_with(Rule::AppendEntries, effect);
     }
 
-    /// Follows the leader of the current term and resets the election timer (§5.2).
+    /// Recognizes `leader` as the leader of the current term and resets the election timer (§5.2).
     pub(crate) fn recognize_leader(&mut self, step: &mut Step<'_>, leader: ServerId) {
         let known = matches!(
             self.volatile.role,
@@ -272,8 +273,8 @@ impl Server {
         self.roll_back_configuration(step);
     }
 
-    /// Advances a follower's `commitIndex`, up to the last entry known to match the leader's
-    /// (§5.3).
+    /// Advances a follower's `commitIndex`, but not past the last entry that is known to match the
+    /// leader's log (§5.3).
     fn follow_commit_index(&mut self, step: &mut Step<'_>, commit: Index) {
         // The log can be shorter than `commit` only if the consistency check is disabled.
         let commit = commit.min(self.persistent.log.last_index());
@@ -300,8 +301,8 @@ impl Server {
         }
     }
 
-    /// Records a follower's progress, then resumes a membership change or leadership transfer that
-    /// was waiting for it.
+    /// Records a follower's progress, then resumes any membership change or leadership transfer
+    /// that was waiting for that follower to catch up.
     pub(crate) fn record_success(
         &mut self,
         step: &mut Step<'_>,
@@ -315,11 +316,12 @@ impl Server {
         }
     }
 
-    /// Advances `nextIndex` and `matchIndex` after a success and sends any remaining entries
-    /// (§5.3). Returns whether either index changed.
+    /// Advances `nextIndex` and `matchIndex` after a successful reply, and sends any remaining
+    /// entries (§5.3). Returns whether either index changed.
     ///
-    /// A delayed or duplicate reply never decreases either index. Nor does it trigger another
-    /// request, or every duplicated message would start an extra chain of requests and replies.
+    /// A delayed or duplicate reply never decreases either index, and it does not trigger another
+    /// request. If it did, every duplicated message would start an extra chain of requests and
+    /// replies.
     fn count_replica(
         &mut self,
         step: &mut Step<'_>,
@@ -358,9 +360,9 @@ impl Server {
         true
     }
 
-    /// Lowers `nextIndex` after a rejection and retries (§5.3). It backs up by one entry, or by a
-    /// whole term if the reply has a hint, but never past `matchIndex`. Repeated rejections of the
-    /// same index count only once.
+    /// Lowers `nextIndex` after a rejection and retries (§5.3). The leader backs up by one entry,
+    /// or by a whole term if the reply has a hint, but `nextIndex` always stays above `matchIndex`.
+    /// If the same index is rejected repeatedly, the leader backs up only once.
     fn back_up(
         &mut self,
         step: &mut Step<'_>,
@@ -414,8 +416,8 @@ impl Server {
     }
 
     /// Handles a completed disk write (Figure 2; dissertation §10.2.1). A leader replicates entries
-    /// while it writes them, but counts its own copy only once that is durable. Likewise, a
-    /// candidate cannot win before its own vote is durable.
+    /// while it is still writing them to disk, but its own copy does not count toward a majority
+    /// until the write is durable. Likewise, a candidate cannot win until its own vote is durable.
     pub(crate) fn handle_written(&mut self, step: &mut Step<'_>, written: Written) {
         let before = std::mem::replace(&mut self.written, written);
         self.become_leader_if_elected(step);
@@ -440,7 +442,7 @@ impl Server {
 
 impl Progress {
     /// Resets `matchIndex` if the follower rejected that index and is known to have lost entries.
-    /// For any other follower, a rejection at `matchIndex` can only be a delayed reply.
+    /// If the follower has not lost any, a rejection at `matchIndex` can only be a delayed reply.
     fn reset_if_log_lost(&mut self, rejected_index: Index) {
         if self.doubted
             && rejected_index == self.match_index

@@ -23,8 +23,9 @@ impl Leader {
         progress.match_index + 1 == progress.next_index || self.in_flight_to(follower) > 0
     }
 
-    /// Records that a follower acknowledged everything through `up_to`, and moves the retry
-    /// deadline of the remaining requests to `retry_at`. Returns whether any are still in flight.
+    /// Records that a follower has acknowledged all entries through index `up_to`. If this
+    /// completes a request, the retry deadline for the remaining requests moves to `retry_at`.
+    /// Returns whether any requests to that follower are still in flight.
     pub(crate) fn record_ack(
         &mut self,
         follower: ServerId,
@@ -40,9 +41,11 @@ impl Leader {
         has_in_flight
     }
 
-    /// Clears the record of what was sent to a follower and what it acknowledged. Keeps
-    /// `next_index` as the first index to probe. Also keeps `doubted`, which marks a follower that
-    /// has lost entries, because acknowledgments from before the loss may still be in flight.
+    /// Clears the record of what was sent to a follower and what it acknowledged. `next_index` is
+    /// kept as the first index to probe.
+    ///
+    /// The `doubted` flag, which marks a follower that has lost entries, is kept too, because
+    /// acknowledgments that the follower sent before the loss may still be in flight.
     pub(crate) fn reset_follower(&mut self, follower: ServerId) {
         if self.in_flight_to(follower) > 0 {
             self.fall_back(follower);
@@ -63,8 +66,9 @@ impl Leader {
 }
 
 impl Server {
-    /// Fills the follower's pipeline window, advancing `nextIndex`. Returns `false` if pipelining
-    /// does not apply and the caller should send a single request, as in Figure 2.
+    /// Sends requests until the follower's pipeline window is full, and advances `nextIndex` past
+    /// them. Returns `false` if pipelining does not apply, in which case the caller should send a
+    /// single request, as in Figure 2.
     pub(crate) fn send_pipelined(
         &mut self,
         step: &mut Step<'_>,
@@ -136,8 +140,9 @@ impl Server {
         self.send(step, rule, follower, AppendEntries { term, prev, entries, commit }, None);
     }
 
-    /// Handles the rejection of a pipelined request, which means that an earlier request was lost
-    /// or overtaken. Returns `false` if the caller should back up as usual instead.
+    /// Handles the rejection of a pipelined request. Such a rejection means that an earlier request
+    /// was lost or overtaken. Returns `false` if the caller should handle the rejection instead, by
+    /// lowering `nextIndex` as usual.
     pub(crate) fn fall_back_if_pipelined(
         &mut self,
         step: &mut Step<'_>,

@@ -1,8 +1,8 @@
 //! Invariants that hold after every step (Figure 2), even with forged messages or disabled rules.
 //!
-//! `commit_index <= last_index` is not one of them, because a forged message or a disabled rule can
-//! make a server truncate committed entries. The `cluster` crate's randomized tests check it in
-//! runs without forged messages or disabled rules.
+//! `commit_index <= last_index` is not one of these invariants, because a forged message or a
+//! disabled rule can make a server truncate committed entries. The `cluster` crate's randomized
+//! tests check that inequality in runs where no message is forged and no rule is disabled.
 
 use std::fmt;
 
@@ -226,11 +226,11 @@ mod tests {
     use crate::types::EntryId;
     use crate::{BreakableRule, Config, Message, ServerId, ServerSet, Timer, Value};
 
-    /// The length of the randomized test.
+    /// The number of steps in the randomized test.
     const STEPS: u64 = 50_000;
 
-    /// The number of steps after which the test starts a new server with a different set of
-    /// disabled rules.
+    /// The number of steps for which the test uses each server. It then starts a new server with a
+    /// different set of disabled rules.
     const STEPS_PER_SERVER: u64 = 250;
 
     /// Returns the leader of a single-server cluster.

@@ -18,8 +18,8 @@ use crate::state::{Countdown, Lease, Persistent, PinnedSnapshots, Role, Volatile
 use crate::state_machine::{ClientSession, StateMachine};
 use crate::types::{EntryId, Index, Micros, ServerId, ServerSet, Term, Value};
 
-/// A deterministic Raft server that performs no I/O. Equal servers given the same calls remain
-/// equal.
+/// A deterministic Raft server that performs no I/O. If two servers start in the same state and
+/// receive the same calls, they end up in the same state.
 ///
 /// [`Server::step`] runs the protocol and is the only method that produces events. A simulator can
 /// also adjust a server with [`reconfigure`](Self::reconfigure),
@@ -30,9 +30,9 @@ pub struct Server {
     pub(crate) id: ServerId,
     /// The initial voters, used until the log or snapshot provides a configuration.
     pub(crate) first_members: ServerSet,
-    /// The latest configuration in the log, committed or not (§6).
+    /// The latest configuration in the log, whether or not it is committed (§6).
     pub(crate) configuration: Configuration,
-    /// The index of that configuration's entry, or 0 if there is none.
+    /// The index of the log entry that holds `configuration`, or 0 if there is no such entry.
     pub(crate) configuration_index: Index,
     pub(crate) config: Config,
     pub(crate) random: Pcg32,
@@ -42,10 +42,11 @@ pub struct Server {
     /// Older snapshots and compacted entries that a leader retains for followers that are catching
     /// up. Empty in other roles.
     pub(crate) pinned: PinnedSnapshots,
-    /// The last `ReadIndex` round that began before the lease settings changed. This round and
-    /// earlier ones do not grant a lease.
+    /// The last `ReadIndex` round that began before the lease settings changed. Only later rounds
+    /// can give the leader a lease.
     pub(crate) outdated_round: u64,
-    /// The cached result of `find_next_timer`, which is read far more often than it changes.
+    /// The cached result of `find_next_timer`. The next timer is looked up far more often than it
+    /// changes.
     pub(crate) next_timer: Option<(Micros, Timer)>,
 }
 
@@ -62,12 +63,12 @@ pub enum Input<'a> {
     /// A timer expires.
     Timer(Timer),
     /// An operator triggers an election. Voters respond even if they have recently heard from a
-    /// leader (§6). The exception is when voters honor leases, in which case this input acts as an
-    /// ordinary election timeout.
+    /// leader (§6). However, if lease reads and leader stickiness are both on, this input acts as
+    /// an ordinary election timeout, so that it cannot break a lease.
     ForceElection,
     /// A client submits a command.
     Request(Value),
-    /// A client with a session submits or retries a command (§8).
+    /// A client that has a session submits or retries a command (§8).
     Command(ClientSession, Value),
     /// A client reads the state machine (§8). The ID is echoed in the resulting events.
     Read(u64),
@@ -81,8 +82,8 @@ pub enum Input<'a> {
     TakeSnapshot,
     /// An operator asks the leader to transfer leadership to the given server (dissertation §3.10).
     Transfer(ServerId),
-    /// The disk reports the term and index that are now durable. Anything newer counts as not
-    /// durable until the next report.
+    /// The disk reports the term and index that are now durable. The server assumes that nothing
+    /// newer is durable until the disk reports again.
     Written(Written),
 }
 
@@ -112,7 +113,8 @@ impl Step<'_> {
         self.events.push(StepEvent { rule, effect });
     }
 
-    /// Like `emit`, but builds the event in place to avoid a copy on the heartbeat path.
+    /// Like `emit`, but builds the event in place, which saves a copy each time a heartbeat is sent
+    /// or handled.
     #[inline]
     pub(crate) fn emit_with(&mut self, rule: Rule, effect: impl FnOnce() -> Effect) {
         self.events.extend(std::iter::once_with(|| StepEvent { rule, effect: effect() }));
@@ -122,9 +124,9 @@ impl Step<'_> {
 impl Server {
     /// Starts or restarts a server as a follower with the given persistent state (§5.2).
     ///
-    /// `first_members` are the cluster's initial voters, or the empty set for a server that joins
-    /// later. `random` generates the election timeouts. `config` must pass [`Config::validate`],
-    /// which this function does not check.
+    /// `first_members` is the cluster's initial set of voters, or the empty set for a server that
+    /// joins later. `random` generates the election timeouts. `config` must pass
+    /// [`Config::validate`], but this function does not check that it does.
     #[must_use]
     pub fn start(
         id: ServerId,
@@ -138,7 +140,7 @@ impl Server {
         let start = persistent.log.start().index;
         let snapshot = persistent.snapshot.as_ref();
         let state_machine = snapshot.map_or_else(StateMachine::default, |it| it.state.clone());
-        // The server may have confirmed a leader's lease just before it crashed, so it has to act
+        // The server may have helped a leader obtain a lease just before crashing, so it has to act
         // as if it had just heard from a leader (dissertation §6.4.1).
         let may_have_confirmed = config.lease && persistent.current_term > 0;
         let mut server = Self {
@@ -175,8 +177,8 @@ impl Server {
 
     /// Processes one input at time `now` and appends the resulting events to `events`.
     ///
-    /// Persist [`Server::persistent`] before sending the messages among those events. See [the
-    /// caller's duties](crate#the-callers-duties).
+    /// Write [`Server::persistent`] to disk before sending any message that those events contain.
+    /// See [the caller's duties](crate#the-callers-duties).
     pub fn step(&mut self, now: Micros, input: Input<'_>, events: &mut Vec<StepEvent>) {
         let step = &mut Step { now, events };
         match input {
@@ -257,9 +259,10 @@ impl Server {
         self.written = written;
     }
 
-    /// Tells a leader that a follower has lost entries that it had acknowledged. The leader then
-    /// acts on a rejection at that follower's `matchIndex`, instead of ignoring it as a delayed
-    /// reply. Has no effect unless this server is a leader.
+    /// Tells a leader that a follower has lost entries that it had acknowledged. Normally, the
+    /// leader assumes that a rejection at the follower's `matchIndex` is a delayed reply and
+    /// ignores it. After this call, it acts on such a rejection. Has no effect unless this server
+    /// is a leader.
     pub fn doubt(&mut self, follower: ServerId) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
             leader.progress[follower.slot()].doubted = true;
@@ -360,7 +363,7 @@ impl Server {
         }
     }
 
-    /// Applies one entry, skipping a command that was already applied (§8).
+    /// Applies one entry, unless it holds a command that has already been applied (§8).
     fn apply(&mut self, step: &mut Step<'_>, id: EntryId, payload: Payload) {
         let state_machine = &mut self.volatile.state_machine;
         if let Payload::Command(session, _) = payload {
@@ -437,8 +440,8 @@ impl Server {
         self.configuration_index <= self.volatile.commit_index
     }
 
-    /// Returns the term of the entry at `commitIndex`, or `None` if a disabled rule allowed that
-    /// entry to be truncated.
+    /// Returns the term of the entry at `commitIndex`, or `None` if that entry was truncated
+    /// because a rule is disabled.
     pub(crate) fn last_committed_term(&self) -> Option<Term> {
         self.persistent.log.term_at(self.volatile.commit_index)
     }
@@ -497,7 +500,8 @@ impl Server {
         self.persistent.current_term
     }
 
-    /// Returns whether this server is in the leader role. It may have been deposed without knowing.
+    /// Returns whether this server is in the leader role. It may have been deposed without knowing
+    /// it.
     #[must_use]
     pub fn is_leader(&self) -> bool {
         self.volatile.role.as_leader().is_some()

@@ -2,12 +2,14 @@
 //!
 //! A reply carries its sender's current term, not the term of the request, so a reply to an old
 //! request can look current. For example, S1 sends a request in term 2 and is then elected leader
-//! of term 3. If S2 receives the request in term 3, its rejection says term 3.
+//! of term 3. If S2 is already in term 3 when the request arrives, it rejects the request with a
+//! reply that carries term 3.
 //!
-//! Such a rejection must not confirm a read, extend a lease, count toward check quorum or move
-//! `nextIndex`. To make it recognizable, the sender sets the reply's index, snapshot ID or round
-//! number to zero instead of echoing the request. That field is never zero when a current request
-//! is rejected or confirmed.
+//! Such a rejection must not confirm a read, extend a lease, count toward the leader's quorum check
+//! or move `nextIndex`. A reply normally echoes the request's index, snapshot ID or round number.
+//! When a server rejects an old request, it sets that field to zero instead, so that the leader can
+//! tell the difference. The field is never zero when a server rejects a current request or confirms
+//! a current round.
 
 use crate::event::Reason;
 use crate::message::{AppendEntriesReply, InstallSnapshotReply, Message, ReadIndexReply};
@@ -15,8 +17,8 @@ use crate::server::Server;
 use crate::types::ServerId;
 
 impl Server {
-    /// Returns why a leader must ignore a reply, or `None` if it answers a request that the leader
-    /// sent in its current term.
+    /// Returns the reason why a leader must ignore a reply, or `None` if the reply answers a
+    /// request that the leader sent in its current term.
     #[inline]
     pub(crate) fn reason_to_ignore_reply(&self, from: ServerId, reply: &Message) -> Option<Reason> {
         let (theirs, ours) = (reply.term(), self.persistent.current_term);
@@ -25,7 +27,7 @@ impl Server {
         } else if !self.is_leader() {
             Some(Reason::NotLeader)
         } else if from == self.id {
-            // Only a forged message comes from the leader itself.
+            // A message that claims to come from the leader itself must be forged.
             Some(Reason::LeadsItself)
         } else {
             rejects_stale_request(reply).then_some(Reason::StaleRequest)

@@ -66,7 +66,8 @@ impl Server {
         self.recognize_leader(step, leader);
         let mut reply =
             InstallSnapshotReply { term: ours, last: request.last, received: 0, done: true };
-        // A snapshot at or below `commitIndex` is a duplicate or is obsolete. Just acknowledge it.
+        // A snapshot that ends at or before `commitIndex` is a duplicate or is obsolete, so we just
+        // acknowledge it.
         if request.last.index > self.volatile.commit_index {
             match self.store_chunk(step, request) {
                 Ok(received) => reply.received = received,
@@ -88,8 +89,8 @@ impl Server {
         self.send(step, Rule::InstallSnapshot, leader, reply, None);
     }
 
-    /// Appends a chunk to the incoming snapshot and returns how many values have arrived (§7). The
-    /// first chunk of a different snapshot restarts the transfer.
+    /// Appends a chunk to the incoming snapshot and returns how many values have arrived so far
+    /// (§7). If this is the first chunk of a different snapshot, the transfer starts over.
     fn store_chunk(
         &mut self,
         step: &mut Step<'_>,
@@ -104,9 +105,9 @@ impl Server {
         };
         let received = incoming.values.len() as u64;
         if offset > received {
-            // This server crashed and lost chunks that it had acknowledged. Discard the rest and
-            // have the leader restart from offset zero, because the leader would mistake any other
-            // decrease in the offset for a delayed reply.
+            // This server crashed and lost chunks that it had acknowledged. Discard any chunks that
+            // we still have, and make the leader restart from offset zero. We cannot ask it to go
+            // back only part of the way, because it would mistake that for a delayed reply.
             self.volatile.incoming = None;
             return Err(Reason::ChunkMissing { received });
         }
@@ -121,8 +122,8 @@ impl Server {
         Ok(received)
     }
 
-    /// Replaces the log up to the snapshot's last entry (§7). Later entries are kept if the log
-    /// contains that entry. Otherwise the entire log is discarded.
+    /// Installs the received snapshot (§7). If the log contains the snapshot's last entry, the
+    /// entries after that one are kept. Otherwise, the entire log is discarded.
     fn install_snapshot(
         &mut self,
         step: &mut Step<'_>,
@@ -131,7 +132,7 @@ impl Server {
         let Some(Incoming { values, .. }) = self.volatile.incoming.take() else {
             return;
         };
-        // The last chunk carries the sessions.
+        // The last chunk carries the client sessions.
         let state = chunk.with_values(values);
         let kept_log = self.persistent.log.term_at(last.index) == Some(last.term);
         self.persistent.log.compact(last);

@@ -1,11 +1,13 @@
 //! The leader's side of `InstallSnapshot` (§7).
 //!
-//! A transfer takes one round trip per chunk, so a busy leader may take newer snapshots before it
-//! ends. If the transfer restarted with each new snapshot, the follower might never catch up. So
-//! once the follower has answered a chunk, the leader *pins* the snapshot: it retains that
-//! snapshot, and every entry that it compacts afterward, until the follower has caught up to the
-//! start of the leader's log. Nothing is pinned for a follower that never answers, so such a
-//! follower is always offered the newest snapshot.
+//! A transfer takes one round trip per chunk, so a busy leader may take newer snapshots before the
+//! transfer ends. If the transfer restarted with each new snapshot, the follower might never catch
+//! up.
+//!
+//! To prevent this, the leader *pins* the snapshot as soon as the follower replies to a chunk. This
+//! means that the leader keeps the snapshot, along with every entry that it compacts afterward,
+//! until the follower has caught up to the start of the leader's log. Nothing is pinned for a
+//! follower that never replies, so such a follower is always offered the newest snapshot.
 
 use std::sync::Arc;
 
@@ -18,8 +20,8 @@ use crate::state_machine::StateMachine;
 use crate::types::{EntryId, ServerId, Value};
 
 impl Server {
-    /// Returns whether this leader is still serving a follower from a snapshot older than its
-    /// newest one.
+    /// Returns whether this leader is still using a snapshot other than its newest one to bring a
+    /// follower up to date.
     #[must_use]
     pub fn is_sending_superseded_snapshot(&self) -> bool {
         self.pinned.0.iter().any(|pin| pin.snapshot.last != self.persistent.log.start())
@@ -113,8 +115,8 @@ impl Server {
         leader.is_some_and(|leader| is_compacted(leader.progress[follower.slot()].next_index))
     }
 
-    /// Records how many snapshot values a follower has received. Returns whether the count grew, or
-    /// dropped to zero because the follower crashed.
+    /// Records how many of the snapshot's values a follower has received. Returns `true` if the
+    /// count grew, or if it dropped to zero because the follower crashed.
     fn record_chunk(&mut self, follower: ServerId, last: EntryId, received: u64) -> bool {
         let values = self.snapshot_for(follower).map_or(0, |it| it.state.values().len() as u64);
         let leader = self.volatile.role.as_leader_mut();

@@ -1,4 +1,4 @@
-//! A server's state (Figure 2): persistent, volatile, and specific to its role.
+//! A server's persistent, volatile and role-specific state (Figure 2).
 
 use std::sync::Arc;
 
@@ -74,12 +74,13 @@ pub struct Volatile {
     pub last_applied: Index,
     /// The state machine as of `last_applied`.
     pub state_machine: StateMachine,
-    /// The time of the last message from a leader. An election timeout clears it, unless the server
-    /// still has to honor a lease (§6).
+    /// The time at which the server last heard from a leader. An election timeout resets this to
+    /// `None`, unless the server still has to honor a lease (§6).
     pub leader_contact_at: Option<Micros>,
     /// The partially received snapshot (§7).
     pub incoming: Option<Incoming>,
-    /// The pending follower reads (dissertation §6.4). Empty in other roles.
+    /// The pending reads that this server is serving as a follower (dissertation §6.4). Empty in
+    /// other roles.
     pub reads: Vec<FollowerRead>,
     /// The role, with the state specific to it.
     pub role: Role,
@@ -117,13 +118,14 @@ pub struct Incoming {
 /// The state of a candidate or pre-candidate.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Candidate {
-    /// The servers that voted for it, itself included.
+    /// The servers that voted for the candidate, including the candidate itself.
     pub votes: ServerSet,
-    /// The servers that denied their vote.
+    /// The servers that refused to vote for the candidate.
     pub refusals: ServerSet,
     /// The timer that starts a new election when it expires.
     pub election_timer: Countdown,
-    /// The time to resend unanswered requests, or `None` once every voter has replied.
+    /// The time at which unanswered requests will be resent, or `None` once every voter has
+    /// replied.
     pub retry_at: Option<Micros>,
     /// Whether a leadership transfer or an operator triggered the election (§6).
     pub forced: bool,
@@ -132,7 +134,7 @@ pub struct Candidate {
 /// The state of a leader.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Leader {
-    /// The servers that voted for it.
+    /// The servers that voted for the leader.
     pub votes: ServerSet,
     /// Each server's replication progress, indexed by [`ServerId::slot`]. The leader's own slot is
     /// unused.
@@ -145,7 +147,7 @@ pub struct Leader {
     pub catch_up: Option<CatchUp>,
     /// The leadership transfer in progress (dissertation §3.10).
     pub transfer: Option<Transfer>,
-    /// The check quorum state, or `None` if that feature is off.
+    /// The state of the check-quorum feature, or `None` if that feature is off.
     pub quorum_watch: Option<QuorumWatch>,
     /// The unanswered reads, in order of arrival (§8).
     pub reads: Vec<PendingRead>,
@@ -161,15 +163,16 @@ pub enum Lease {
     /// The leader has no lease.
     #[default]
     None,
-    /// A majority confirmed a round that started at this time. No server in that majority will vote
-    /// for another candidate until the minimum election timeout has passed.
+    /// A majority confirmed a `ReadIndex` round that started at this time. No server in that
+    /// majority will vote for another candidate until the minimum election timeout has passed.
     Since(Micros),
-    /// The leader has given up its lease for the rest of its term. It has sent `TimeoutNow` and
-    /// cannot know when the target will act on it.
+    /// The leader has given up its lease for the rest of its term, because it has sent `TimeoutNow`
+    /// and cannot know when the recipient will start an election.
     GivenUp,
 }
 
-/// A membership change whose new servers are catching up before they become voters (§6).
+/// A membership change that is waiting for the new servers to catch up before it makes them voters
+/// (§6).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct CatchUp {
     /// The voters after the change.
@@ -183,18 +186,18 @@ pub struct CatchUp {
 pub struct Transfer {
     /// The intended new leader.
     pub target: ServerId,
-    /// The deadline, at which the leader aborts the transfer.
+    /// The time at which the leader aborts the transfer if it has not finished.
     pub ends_at: Micros,
 }
 
-/// A leader's check quorum state.
+/// The state that a leader uses to check that a majority is still replying (check quorum).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct QuorumWatch {
-    /// The time of each server's last reply, indexed by [`ServerId::slot`]. Initially the time at
-    /// which tracking started.
+    /// The time of each server's last reply, indexed by [`ServerId::slot`]. For a server that has
+    /// not replied yet, this is the time at which tracking started.
     pub answered_at: [Micros; MAX_SERVERS],
-    /// The time of the next check. The leader then steps down unless a majority has replied within
-    /// the last election timeout.
+    /// The time of the next check. At that time, the leader steps down unless a majority has
+    /// replied within the maximum election timeout.
     pub looks_at: Micros,
 }
 
@@ -203,9 +206,10 @@ pub struct QuorumWatch {
 pub struct FollowerRead {
     /// The ID assigned by the caller.
     pub id: u64,
-    /// The read index, which must be applied before answering. `None` until the leader has replied.
+    /// The read index. The follower must apply the log up to this index before it answers. `None`
+    /// until the leader has replied.
     pub index: Option<Index>,
-    /// The time of the last request to the leader.
+    /// The time at which the follower last asked the leader for the read index.
     pub asked_at: Micros,
 }
 
@@ -214,16 +218,17 @@ pub struct FollowerRead {
 pub struct PendingRead {
     /// The ID assigned by the caller.
     pub id: u64,
-    /// The follower that is serving the read, or `None` if the leader is.
+    /// The follower that is serving the read, or `None` if the leader is serving it.
     pub follower: Option<ServerId>,
-    /// The read index, which must be applied before answering. `None` until the leader has
-    /// committed an entry of its term.
+    /// The read index. The log must be applied up to this index before the read is answered. `None`
+    /// until the leader has committed an entry from its own term.
     pub index: Option<Index>,
     /// The earliest `ReadIndex` round that can confirm this read, or 0 if none has started.
     pub round: u64,
-    /// The time at which that round started.
+    /// The time at which `round` started.
     pub asked_at: Micros,
-    /// The servers that have confirmed the leadership, the leader included.
+    /// The servers that have confirmed that this server is still the leader, including the leader
+    /// itself.
     pub confirmed_by: ServerSet,
 }
 
@@ -247,7 +252,7 @@ pub struct Progress {
     /// The highest index known to be replicated on the follower. It decreases only if the follower
     /// loses its log or rejoins the cluster.
     pub match_index: Index,
-    /// The time to resend unacknowledged entries.
+    /// The time at which unacknowledged entries will be resent.
     pub retry_at: Option<Micros>,
     /// The snapshot transfer in progress (§7): the snapshot's last entry, and how many of its
     /// values the follower has acknowledged.
@@ -301,7 +306,8 @@ impl RoleKind {
     /// All roles, in the order of a successful election.
     pub const ALL: [Self; 4] = [Self::Follower, Self::PreCandidate, Self::Candidate, Self::Leader];
 
-    /// Returns the role's name in transcripts and in the page's `data-role` attribute.
+    /// Returns the role's name as it appears in transcripts and in the web page's `data-role`
+    /// attribute.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -407,8 +413,9 @@ impl PinnedSnapshots {
         self.0.iter().find(|pin| pin.follower == follower)
     }
 
-    /// Returns the log to replicate from at `next_index`: the leader's own log, or the compacted
-    /// entries retained for this follower. Returns `None` if the follower needs a snapshot.
+    /// Returns the log from which to send the entries starting at `next_index`. This is either the
+    /// leader's own log or the compacted entries that the leader has retained for this follower.
+    /// Returns `None` if the follower needs a snapshot.
     #[inline]
     pub(crate) fn log_from<'a>(
         &'a self,
@@ -422,7 +429,8 @@ impl PinnedSnapshots {
         self.get(follower).map(|pin| &pin.entries).filter(|log| log.get(next_index).is_some())
     }
 
-    /// Adds the entries up to `last` to every pin, because the leader is about to compact them.
+    /// Copies the entries up to `last` into every `PinnedSnapshot`, because the leader is about to
+    /// compact them.
     pub(crate) fn retain_compacted(&mut self, log: &Log, last: Index) {
         for pin in &mut self.0 {
             for (_, entry) in log.iter().take_while(|(id, _)| id.index <= last) {

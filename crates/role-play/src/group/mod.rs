@@ -1,8 +1,9 @@
-//! One group of players in a role-play game, and the cluster whose servers they play.
+//! One group of players in a role-play game, and the cluster in which they act as the servers.
 //!
 //! Each server has a *seat*, which lists its players. A *task* is the server's next input, together
-//! with the questions that the player must answer about it. Once a player has mastered a situation,
-//! further tasks of that kind are *routine* and have no questions.
+//! with the questions that the player must answer about it. Once a player has shown that they can
+//! handle a kind of input correctly, they have *mastered* that situation. Their later tasks of the
+//! same kind are *routine* and have no questions.
 
 mod recording;
 mod seat;
@@ -24,12 +25,12 @@ use crate::inputs::{Input, inbox, is_caught_up, next_input, should_campaign};
 use crate::moves::Fault;
 use crate::question::{Choice, Decision, Question, Situation, examine, reply_in};
 
-/// The minimum election timeout for a player, and the maximum random time added to it, in
-/// milliseconds.
+/// The range of a player's election timeout, in milliseconds. The timeout is the first number plus
+/// a random delay of up to the second number.
 const TIMEOUT_MS: (u32, u32) = (4_000, 8_000);
 
-/// The maximum number of consecutive heartbeat rounds without progress. After one more, the group
-/// is considered stuck.
+/// The maximum number of consecutive heartbeat rounds without progress. A group that exceeds this
+/// limit is considered stuck.
 const MAX_FUTILE_HEARTBEATS: u32 = 3;
 
 /// The outcome of a group's game.
@@ -47,18 +48,20 @@ pub enum Outcome {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Group {
     game: Game,
-    /// Whether wrong replies are sent instead of being corrected.
+    /// Whether a player's wrong RPC reply is actually sent, rather than replaced with the correct
+    /// one.
     uncorrected: bool,
     recording: Recording,
-    /// The number of commands that prepared the game.
+    /// The number of commands that were executed to set up the game.
     setup_len: usize,
     seats: Vec<Seat>,
     outcome: Option<Outcome>,
     decisions: Vec<Decision>,
     feedback: BTreeMap<ParticipantId, Rc<Feedback>>,
-    /// The situations that players have handled correctly. A pair is repeated for every success.
+    /// The situations that players have handled correctly. The same pair appears once for each time
+    /// that the player got the situation right.
     mastered: Vec<(ParticipantId, Situation)>,
-    /// The id of the latest task.
+    /// The ID of the latest task.
     last_task: u32,
     /// Whether the network partition that the game starts with is still in place.
     is_split_by_game: bool,
@@ -105,7 +108,7 @@ impl Group {
         &self.recording.commands
     }
 
-    /// Returns the number of commands that prepared the game before anyone played.
+    /// Returns the number of commands that were executed to set up the game, before the first move.
     #[must_use]
     pub fn setup_len(&self) -> usize {
         self.setup_len
@@ -129,7 +132,7 @@ impl Group {
         self.seats.iter().find(|seat| seat.players.contains(&player))
     }
 
-    /// Returns the game's outcome, or `None` while it is in progress.
+    /// Returns the game's outcome, or `None` while the game is in progress.
     #[must_use]
     pub fn outcome(&self) -> Option<Outcome> {
         self.outcome
@@ -153,12 +156,12 @@ impl Group {
         inbox(self.game, self.cluster(), server)
     }
 
-    /// Iterates over the messages from a server that their receivers have not handled yet.
+    /// Iterates over the messages that a server has sent and that have not been handled yet.
     pub fn outbox(&self, server: ServerId) -> impl Iterator<Item = &Rc<Envelope>> {
         self.cluster().network().envelopes().iter().filter(move |it| it.from == server)
     }
 
-    /// Returns whether the presenter can partition or heal the network. This is not allowed while
+    /// Returns whether the presenter can partition or heal the network. Neither is allowed while
     /// the game's initial partition is in place.
     #[must_use]
     pub fn allows_partitions(&self) -> bool {
@@ -203,8 +206,8 @@ impl Group {
         }
     }
 
-    /// Performs a player's task. Returns `None`, changing nothing, if the task is not theirs or the
-    /// answers do not fit it.
+    /// Performs a player's task. Returns `None` and changes nothing if the task is not theirs, or
+    /// if `answers` does not select one valid choice for each question.
     pub(crate) fn play(&mut self, player: ParticipantId, id: u32, answers: &[u8]) -> Option<()> {
         let Seat { server, task, .. } = self.seat_of(player)?;
         let (server, task) = (*server, task.clone()?);
@@ -294,8 +297,8 @@ impl Group {
     }
 
     /// Returns the questions that a player has to answer about an input. There are none once the
-    /// player has mastered the situation, which takes two correct answers for an RPC request and
-    /// one for any other input.
+    /// player has mastered the situation. To master it, they must handle it correctly twice if the
+    /// input is an RPC request, and once otherwise.
     fn questions(
         &self,
         server: ServerId,
@@ -309,8 +312,8 @@ impl Group {
         Some((if is_routine { Vec::new() } else { questions }, situation))
     }
 
-    /// Simulates the servers that have no player until none of them can act, and then assigns the
-    /// players their tasks.
+    /// Lets the simulator act for the servers that have no player, until those servers have nothing
+    /// left to do. Then assigns the players their tasks.
     fn advance(&mut self) {
         while self.outcome.is_none() {
             self.outcome = self.evaluate_outcome();
@@ -336,8 +339,8 @@ impl Group {
         next.is_some_and(|(server, input)| self.perform(server, &input).is_some())
     }
 
-    /// Heals the game's initial partition once both sides have appended their entries. Returns
-    /// whether it healed the partition.
+    /// Heals the game's initial partition once the leaders on both sides have appended their
+    /// entries and the new leader has committed its log. Returns whether it healed the partition.
     fn heal_if_diverged(&mut self) -> bool {
         let cluster = self.cluster();
         let is_diverged = self.is_split_by_game
@@ -351,8 +354,9 @@ impl Group {
         let seat = &self.seats[slot];
         let (server, player) = (seat.server, seat.player().filter(|_| self.outcome.is_none())?);
         let input = next_input(self.game, self.cluster(), server)?;
-        // A leader keeps its client request or heartbeat task even if a message arrives meanwhile,
-        // so that the question does not change while the player is answering it.
+        // If a leader's task is to handle a client request or to send heartbeats, it keeps that
+        // task even when a message arrives. Otherwise, the question could change while the player
+        // is answering it.
         let is_current = |task: &&Rc<Task>| {
             let is_leader_task = matches!(task.input, Input::Request(_) | Input::Heartbeat)
                 && self.cluster().node(server).is_some_and(Node::is_leader);

@@ -3,7 +3,7 @@
 use cluster::history::{Act, Run};
 use cluster::{Cluster, Command, Event, Fate, Node, Settings};
 
-/// The number of commands after which a group's game is abandoned. A game takes about 100.
+/// The number of commands after which a group's game is abandoned. A typical game takes about 100.
 const MAX_COMMANDS: usize = 2_000;
 
 /// A cluster and its command history. Messages are held until they are explicitly delivered, and

@@ -1,4 +1,5 @@
-//! A seat in a role-play game: one server, the people who play it, and their current task.
+//! A seat in a role-play game: one server, the people who act as that server, and their current
+//! task.
 
 use std::rc::Rc;
 
@@ -9,15 +10,15 @@ use room::ParticipantId;
 use crate::inputs::Input;
 use crate::question::{Decision, Question, Situation};
 
-/// One server of a group and the people who play it.
+/// One server in a group's cluster, and the people who act as that server.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Seat {
     /// The server.
     pub server: ServerId,
     /// The server's players, who take turns.
     pub players: Vec<ParticipantId>,
-    /// The players who are absent. Another of the server's players takes their turns, or the
-    /// simulator does if none is left.
+    /// The players who are absent. The server's other players take over their turns. If all of them
+    /// are absent, the simulator takes over.
     pub away: Vec<ParticipantId>,
     /// The task that is waiting for a player.
     pub task: Option<Rc<Task>>,
@@ -30,7 +31,7 @@ impl Seat {
         Self { server, players: Vec::new(), away: Vec::new(), task: None, turns: 0 }
     }
 
-    /// Returns the player whose turn it is, or `None` if the simulator plays the server.
+    /// Returns the player whose turn it is, or `None` if the simulator controls the server.
     #[must_use]
     pub fn player(&self) -> Option<ParticipantId> {
         let present: Vec<_> = self.players.iter().filter(|id| !self.away.contains(id)).collect();
@@ -41,17 +42,19 @@ impl Seat {
 /// A server's next input, which one of its players must handle.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Task {
-    /// A number that is unique within the group, so that a late or repeated move is ignored.
+    /// The task's ID. It is unique within the group, so that a late or repeated move can be
+    /// recognized and ignored.
     pub id: u32,
     /// The player whose turn it is.
     pub player: ParticipantId,
     /// The input to handle.
     pub input: Input,
-    /// The questions to answer. There are none if the task is routine, such as a situation that the
-    /// player has already mastered. Performing a routine task also handles any routine messages
-    /// that are next in the inbox.
+    /// The questions to answer. There are none if the task is routine, for example because the
+    /// player has already mastered this situation. When the player performs a routine task, any
+    /// routine messages at the front of the server's inbox are handled as well.
     pub questions: Vec<Question>,
-    /// For a timeout, the randomized time for which the player has to wait, in milliseconds.
+    /// The time that the player has to wait, in milliseconds. It is random for an election timeout
+    /// and 0 for any other input.
     pub delay_ms: u32,
     pub(super) situation: Situation,
 }
@@ -59,13 +62,13 @@ pub struct Task {
 /// The result of a player's latest task.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Feedback {
-    /// The task's id.
+    /// The task's ID.
     pub task: u32,
     /// The task's input.
     pub input: Input,
     /// The graded answers.
     pub decisions: Vec<Decision>,
-    /// Whether a wrong reply was sent instead of being corrected.
+    /// Whether the player chose a wrong RPC reply and the server actually sent it.
     pub took_effect: bool,
     /// The cluster before the task.
     pub before: Cluster,
