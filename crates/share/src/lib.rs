@@ -1,21 +1,25 @@
-//! Saves and opens *runs* (recorded simulations) as links, files, scripts and browser storage.
+//! Saves *runs* (recorded simulations) as links, files or scripts, or in browser storage, and opens
+//! them again.
 //!
-//! Every format holds the inputs of a [`Run`](cluster::history::Run), not its events, so opening a
-//! run replays it. The inputs are the settings and the *actions* ([`Act`](cluster::history::Act)):
-//! commands with the position and time at which they were issued. A replay depends on the
-//! simulator's rules, which a later release may correct. Saved runs therefore record the
-//! [`RULES_VERSION`] and an [`outcome_checksum`], and the `open` functions return a
-//! [`ReplayWarning`] if the replay may differ from the recording.
+//! Every format holds the inputs of a [`Run`](cluster::history::Run) rather than its events, so
+//! opening a run means replaying it. The inputs are the settings and the *actions*. An action
+//! ([`Act`](cluster::history::Act)) is a command, together with the simulation step and the time at
+//! which it was issued.
+//!
+//! A replay depends on the simulator's rules, which may change in a later release. Saved runs
+//! therefore record the [`RULES_VERSION`] and an [`outcome_checksum`], and the `open` functions
+//! return a [`ReplayWarning`] if the replay may differ from the recording.
 //!
 //! - [`link`]: a compact encoding for the fragment of the page's URL.
 //! - [`mod@file`]: human-readable JSON, described in `docs/run-format.md`.
-//! - [`store`]: all branches of a session, for browser storage.
-//! - [`lines`]: one line per action, for streaming a run to a room.
+//! - [`store`]: the user's whole session, with every branch of its timeline, for browser storage.
+//! - [`lines`]: one line per action, for streaming a run to the participants in a workshop room.
 //! - [`to_script`]: the script language.
 //!
-//! All input is untrusted. A reader returns a value or a translatable error, in bounded time and
-//! memory. Every format is versioned and old versions stay readable, so no encoding depends on the
-//! order of an enum or on a default that may change. `docs/compatibility.md` lists the versions.
+//! All input is untrusted. Every decoder uses bounded time and memory, and returns either a value
+//! or an error that can be translated for the user. Every format is versioned, and old versions
+//! must stay readable. For that reason, no encoding depends on the order of an enum's variants or
+//! on a default that may change. `docs/compatibility.md` lists the versions.
 //!
 //! ```
 //! let json = r#"{"format": "raft-workshop-run", "version": 1, "settings": {"servers": 3},

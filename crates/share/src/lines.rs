@@ -1,9 +1,9 @@
 //! The line-based format in which a workshop room streams its run (the shared simulation) to the
-//! participants. A header with the settings comes first, followed by one line per *action*: a
-//! command with the point at which it was issued.
+//! participants. A header with the settings comes first, followed by one line per *action*. An
+//! action is a command, together with the simulation step and the time at which it was issued.
 //!
-//! The format is part of room protocol 1. Unlike a saved run, it does not record the version of the
-//! simulator's rules, because the room sends its own checksum with every update.
+//! The format is part of version 1 of the room protocol. Unlike a saved run, it does not record the
+//! version of the simulator's rules, because the room sends its own checksum with every update.
 
 use cluster::history::{Act, Run};
 use cluster::{Command, Mode, Settings};
@@ -19,7 +19,8 @@ use crate::saved::{Saved, Shown, View};
 /// contains it.
 const SEPARATOR: &str = "; ";
 
-/// Returns the header for a run: a link fragment that holds the run's settings and starting state.
+/// Returns the header for a run. The header is encoded like the URL fragment of a share link, and
+/// holds only the run's settings and starting state.
 ///
 /// # Errors
 /// Fails if the link would be too long.
@@ -28,7 +29,7 @@ pub fn write_beginning(run: &Run) -> Result<String, LinkError> {
     to_unstamped_fragment(&Saved { run: run.unplayed(), shown, bookmarks: Vec::new(), name: None })
 }
 
-/// Returns the empty run that a header describes.
+/// Parses a header into a run that has no actions or steps yet.
 ///
 /// # Errors
 /// Fails if the header is not a valid link.
@@ -37,7 +38,7 @@ pub fn read_beginning(text: &str) -> Result<Run, LinkError> {
 }
 
 /// An encoder and decoder for a sequence of actions. It tracks the settings, because a `set` line
-/// only holds what changed.
+/// holds only what changed.
 #[derive(Clone, Debug)]
 pub struct ActLines {
     settings: Settings,
@@ -60,17 +61,18 @@ impl ActLines {
         Self::after(settings, actions)
     }
 
-    /// Returns the next action as a line: the number of simulation steps before it, its virtual
-    /// time in microseconds, and its command. Returns `None` if the script language cannot express
-    /// the command.
+    /// Encodes the next action as a line with three fields: the number of simulation steps before
+    /// the action, the virtual time in microseconds, and the command. Returns `None` if the script
+    /// language cannot express the command.
     pub fn write(&mut self, action: &Act) -> Option<String> {
         let command = self.write_command(&action.command)?;
         self.settings = settings_after(self.settings, &action.command);
         Some(format!("{} {} {command}", action.after, action.at))
     }
 
-    /// Formats a command under the current settings, without advancing the codec. Returns `None` if
-    /// the script language cannot express the command.
+    /// Formats a command relative to the current settings. Unlike [`Self::write`], this does not
+    /// update the settings that the codec tracks. Returns `None` if the script language cannot
+    /// express the command.
     #[must_use]
     pub fn write_command(&self, command: &Command) -> Option<String> {
         let lines = script_line::to_lines(command, &self.settings)?;
@@ -91,7 +93,8 @@ impl ActLines {
         Ok(Act { after, at, command })
     }
 
-    /// Parses a command under the current settings, without advancing the codec.
+    /// Parses a command relative to the current settings. Unlike [`Self::read`], this does not
+    /// update the settings that the codec tracks.
     ///
     /// # Errors
     /// Fails if the text is not a valid command.

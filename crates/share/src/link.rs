@@ -1,13 +1,14 @@
 //! Share links: a run (a recorded simulation) encoded in the fragment of the page's URL.
 //!
-//! A fragment is `#r`, the format version, a dot and unpadded base64url. The encoded bytes are the
-//! length of the body, the body, and a CRC-32 of everything from the `r` on. The CRC detects a link
-//! that was damaged in transit; it does not protect against a crafted one.
+//! A fragment consists of `#r`, the format version, a dot, and data in unpadded base64url. The data
+//! has three parts: the length of the body, the body itself, and a CRC-32. The CRC covers
+//! everything before it, starting with the `r`. It detects accidental damage to a link, but does
+//! not protect against tampering.
 //!
 //! The body holds the run, its display state, its bookmarks and its name. Version 2 added an
-//! optional cluster state to start from. Version 3 added the *stamp*, which lets a later release
-//! detect that its replay differs: the version of the simulator's rules, and a checksum of the
-//! final state.
+//! optional cluster state to start from. Version 3 added the *stamp*, which consists of the version
+//! of the simulator's rules and a checksum of the final state. A later release uses the stamp to
+//! detect whether the run now replays differently.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -22,14 +23,16 @@ use crate::codec::run::{self as codec, Starts};
 use crate::replay::{self, Opened, ReplayError, Stamp};
 use crate::saved::Saved;
 
-/// The letter that identifies a link, and the current format version.
+/// The letter that identifies a link.
 const KIND: char = 'r';
+
+/// The current format version.
 const VERSION: u64 = 3;
 
-/// The last version without a rules version and an outcome checksum.
+/// The last format version that has no stamp.
 const UNSTAMPED: u64 = 2;
 
-/// The last version without a starting state.
+/// The last format version that cannot hold a starting state.
 const FRESH_ONLY: u64 = 1;
 
 /// The maximum length of a fragment.
@@ -39,8 +42,8 @@ pub const MAX_LINK_CHARS: usize = 32_000;
 /// before it shows anything.
 pub const MAX_LINK_MOMENTS: u64 = 200_000;
 
-/// The limit on the work of replaying a linked run, measured in events. An event that holds a lot
-/// of memory counts as several.
+/// The maximum cost of replaying a link's run. Most events cost 1, but an event that uses a lot of
+/// memory costs more.
 pub const MAX_LINK_WORK: usize = 2_000_000;
 
 /// The reason why a link cannot be created or opened.
@@ -58,11 +61,12 @@ pub enum LinkError {
     TooLong,
     /// The run has more than [`MAX_LINK_MOMENTS`] simulation steps.
     TooManyMoments,
-    /// Replaying the run takes more than [`MAX_LINK_WORK`].
+    /// Replaying the run costs more than [`MAX_LINK_WORK`].
     TooMuchWork,
     /// The run cannot be replayed.
     Run(RunError),
-    /// The action with this number, counted from 1, cannot be encoded.
+    /// One of the run's actions (recorded commands) cannot be encoded. The field is the action's
+    /// number, counting from 1.
     Unsayable(usize),
 }
 
@@ -134,8 +138,8 @@ pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
     encode(saved, VERSION, Some(&end))
 }
 
-/// Encodes a run in the oldest format version that can hold it, and therefore without a stamp. Room
-/// protocol 1 requires this.
+/// Encodes a run in the oldest format version that can hold it, as version 1 of the room protocol
+/// requires. The resulting fragment has no stamp.
 pub(crate) fn to_unstamped_fragment(saved: &Saved) -> Result<String, LinkError> {
     validate(&saved.run)?;
     encode(saved, if saved.run.start.is_some() { UNSTAMPED } else { FRESH_ONLY }, None)
@@ -154,8 +158,8 @@ fn encode(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<String, 
     if fragment.len() > MAX_LINK_CHARS { Err(LinkError::TooLong) } else { Ok(fragment) }
 }
 
-/// Opens the run in a URL fragment, with or without the leading `#`, and checks its replay against
-/// the recording. Show [`Opened::warning`] to the user.
+/// Decodes the run in a URL fragment and checks that it still replays as it was recorded. The
+/// leading `#` is optional. The caller should show [`Opened::warning`] to the user.
 ///
 /// # Errors
 /// Fails if the link is damaged, exceeds a limit, or holds a run that no release could have
@@ -190,7 +194,7 @@ fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
     let bookmarks = codec::read_bookmarks(bytes, run.moments)?;
     let name = codec::read_name(bytes)?.map(Into::into);
     let stamp = match version {
-        // Format version 1 was written under both rules versions 1 and 2.
+        // A link in format version 1 may have been recorded under rules version 1 or 2.
         FRESH_ONLY => Stamp::UNKNOWN,
         UNSTAMPED => Stamp::RULES_2,
         _ => Stamp::read(bytes)?,
@@ -203,7 +207,7 @@ fn check_length(run: &Run) -> Result<(), LinkError> {
     if run.moments > MAX_LINK_MOMENTS { Err(LinkError::TooManyMoments) } else { Ok(()) }
 }
 
-/// Checks that a link to the run would open, and returns the final cluster.
+/// Checks that a link to the run would open, and returns the cluster's final state.
 fn validate(run: &Run) -> Result<Cluster, LinkError> {
     check_length(run)?;
     Ok(replay::play(run, MAX_LINK_WORK)?)

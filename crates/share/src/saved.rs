@@ -23,10 +23,11 @@ pub struct Saved {
     pub name: Option<Rc<str>>,
 }
 
-/// The position and view in which a run was shown.
+/// The display state of a run: which point in the run was on screen, and in which view.
 ///
-/// The time need not be consistent with the position. The page seeks to the position, and then
-/// advances the clock toward the time but stops before the next event.
+/// The time need not be consistent with the position. The page first seeks to the position. It then
+/// advances the clock toward the saved time, stopping early if it would otherwise reach the next
+/// event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shown {
     /// The position: the number of simulation steps (moments) that had happened. It is at most the
@@ -46,14 +47,14 @@ pub enum View {
     /// The main view, in which messages travel between server cards.
     #[default]
     Table,
-    /// A sequence diagram: a line per server and an arrow per message.
+    /// A sequence diagram: one lifeline per server and one arrow per message.
     Diagram,
     /// The servers' logs, aligned by index.
     Logs,
 }
 
 impl View {
-    /// All views. Links identify a view by its position here, so the order must never change.
+    /// All views. Links identify a view by its index in this array, so the order must never change.
     pub const ALL: [Self; 3] = [Self::Table, Self::Diagram, Self::Logs];
 
     /// Returns the view's name in run files.

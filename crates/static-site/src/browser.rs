@@ -1,4 +1,4 @@
-//! Opens a served page in the user's browser.
+//! Opens a URL in the user's browser.
 
 use std::process::{Command, Stdio};
 use std::{env, io, thread};

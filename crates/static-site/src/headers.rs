@@ -14,7 +14,8 @@ pub struct SiteHeaders(BTreeMap<String, Vec<(String, String)>>);
 const REVALIDATE: (&str, &str) = ("Cache-Control", "no-cache");
 
 impl SiteHeaders {
-    /// Parses paths such as `/index.html`, each followed by indented `Name: value` lines.
+    /// Parses the contents of a `_headers` file. Each rule consists of a path, such as
+    /// `/index.html`, followed by indented `Name: value` lines.
     pub fn read(text: &str) -> Self {
         let mut headers: BTreeMap<String, Vec<(String, String)>> = BTreeMap::new();
         let mut file = String::new();

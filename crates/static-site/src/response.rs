@@ -9,7 +9,8 @@ use crate::media::media_type;
 /// The file that is served for a directory.
 pub const INDEX: &str = "index.html";
 
-/// The content codings in order of preference, each with the suffix of its precompressed files.
+/// The supported `Content-Encoding` values, in order of preference. Each is paired with the file
+/// name suffix of copies that are precompressed in that format.
 pub const CODINGS: [(&str, &str); 2] = [("br", ".br"), ("gzip", ".gz")];
 
 /// The response for one file.
@@ -44,7 +45,8 @@ pub fn respond<'a, Body>(
     Some(SiteFile { headers, body })
 }
 
-/// Returns whether the `Accept-Encoding` value `accepted` allows the given coding.
+/// Returns whether the `Accept-Encoding` value `accepted` allows the given content encoding, such
+/// as `gzip`.
 pub fn accepts(accepted: &str, coding: &str) -> bool {
     accepted.split(',').any(|item| {
         let mut parts = item.split(';').map(str::trim);

@@ -16,7 +16,8 @@ pub struct Site {
 }
 
 impl Site {
-    /// Creates a site from file contents and relative names such as `texts/ru.txt`.
+    /// Creates a site from `(name, content)` pairs. Each name is a relative path, such as
+    /// `texts/ru.txt`.
     pub fn new(files: impl IntoIterator<Item = (String, &'static [u8])>) -> Self {
         let mut files: BTreeMap<_, _> = files.into_iter().collect();
         files.remove(stamp::FILE);

@@ -3,7 +3,8 @@
 
 use proptest::test_runner::{Config, RngSeed};
 
-/// Returns a config that runs `default_cases` cases, unless the environment overrides it.
+/// Returns a config that runs `default_cases` cases, unless `PROPTEST_CASES` sets a different
+/// number.
 pub fn cases(default_cases: u32) -> Config {
     let from_env = Config::default();
     let rng_seed = match from_env.rng_seed {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 /// A code block in the documentation.
 pub struct CodeBlock {
-    /// The location of its first line, as `page:line`.
+    /// The location of the block's first line, as `page:line`.
     pub location: String,
     /// The language named after the opening fence. It is empty for an indented block.
     pub language: String,
@@ -92,8 +92,8 @@ fn parse_blocks(name: &str, page: &str) -> Vec<CodeBlock> {
     blocks
 }
 
-/// Returns every invocation of a program, such as `cargo xtask`, in indented blocks and inline
-/// code.
+/// Returns every invocation of a program, such as `cargo xtask`, that appears in the
+/// documentation's indented code blocks or inline code.
 pub fn invocations_of(program: &str) -> Vec<Invocation> {
     let mut invocations = Vec::new();
     for (name, page) in pages() {
@@ -111,8 +111,8 @@ pub fn invocations_of(program: &str) -> Vec<Invocation> {
     invocations
 }
 
-/// Returns the arguments of each invocation of a program in a shell command line. Supports quotes,
-/// pipes, a trailing redirection and a comment.
+/// Finds each invocation of a program in a shell command line and returns its arguments. The line
+/// may contain quotes, pipes, a trailing redirection and a comment.
 pub fn invocations_in(program: &str, line: &str) -> Vec<Vec<String>> {
     let mut commands = vec![vec![String::new()]];
     let mut quote = None;

@@ -50,9 +50,9 @@ pub fn check(golden: &Path, actual: &str) -> Result<(), String> {
     }
 }
 
-/// Regenerates the output lines of a golden script and keeps all other lines. `output_of` is called
-/// with each of those other lines and its 1-based number, and returns the output lines to insert
-/// after it.
+/// Regenerates the output lines of a golden script and keeps all other lines. For each line that is
+/// kept, calls `output_of` with the 1-based line number and the line. `output_of` returns the
+/// output lines to insert after that line.
 pub fn with_output(golden: &str, mut output_of: impl FnMut(usize, &str) -> Vec<String>) -> String {
     let mut output = String::new();
     for (number, line) in (1..).zip(golden.lines()) {

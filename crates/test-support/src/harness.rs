@@ -81,7 +81,7 @@ impl TestCluster {
         self.apply(Command::Run(self.cluster.now() + span_us))
     }
 
-    /// Steps until the condition holds. Panics after too many steps.
+    /// Steps the simulation until the condition holds. Panics after too many steps.
     #[track_caller]
     pub fn until(&mut self, what: &str, condition: impl Fn(&Self) -> bool) {
         for _ in 0..100_000 {
@@ -109,7 +109,8 @@ impl TestCluster {
         assert_eq!(self.cluster.leader(), Some(s(server)));
     }
 
-    /// Delivers messages, oldest first, until none is deliverable or a safety property is violated.
+    /// Delivers messages, oldest first, until no more can be delivered or a safety property is
+    /// violated.
     #[track_caller]
     pub fn settle(&mut self) {
         for _ in 0..100_000 {
@@ -137,7 +138,8 @@ impl TestCluster {
         }
     }
 
-    /// Returns whether all running servers follow one leader and have its term and log.
+    /// Returns whether all running servers follow the same leader and have the same term and log as
+    /// that leader.
     pub fn has_agreed_leader(&self) -> bool {
         let Some(leader) = self.cluster.leaders().next() else {
             return false;
@@ -154,7 +156,7 @@ impl TestCluster {
         self.cluster.leader().expect("there is a leader")
     }
 
-    /// Returns the server with this number. Panics if it is crashed.
+    /// Returns the server with this number. Panics if the server is down after a crash.
     #[track_caller]
     pub fn server(&self, number: usize) -> &Server {
         self.node(number).server().expect("the server is not crashed")
@@ -245,7 +247,8 @@ impl TestCluster {
         self.events.iter().filter(sent).count()
     }
 
-    /// Returns the time and server of every election timeout so far.
+    /// Returns every election timeout so far, as the time when it fired and the server that timed
+    /// out.
     pub fn timeouts(&self) -> Vec<(Micros, ServerId)> {
         let timeouts = self.events.iter().filter_map(|event| match event.kind {
             EventKind::Server(ServerEvent::TimedOut(server, Timer::Election)) => {

@@ -1,5 +1,5 @@
-//! Small lessons for use in tests. A lesson is a Markdown file of pages, each of which may have a
-//! multiple-choice question and a simulator script.
+//! Small lessons for use in tests. A lesson is a Markdown file that is divided into pages. Each
+//! page may have a multiple-choice question and a simulator script.
 
 /// Joins these pages into the text of a lesson file, with placeholder front matter.
 pub fn lesson_file(pages: &[&str]) -> String {

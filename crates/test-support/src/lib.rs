@@ -37,8 +37,8 @@ pub fn servers(numbers: &[usize]) -> ServerSet {
     numbers.iter().map(|&number| s(number)).collect()
 }
 
-/// The logs in Figure 7 of the paper, as the term of each entry. The leader's log comes first, then
-/// those of followers (a) to (f).
+/// The logs from Figure 7 of the Raft paper. Each log is written as a list of its entries' terms.
+/// The leader's log comes first, then those of followers (a) to (f).
 pub const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
     &[1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -49,7 +49,7 @@ pub const FIGURE_7: [&[Term]; 7] = [
     &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
 ];
 
-/// Builds the value that a client submits for the log.
+/// Builds a value that a client can submit to be appended to the log.
 pub fn value(text: &str) -> Value {
     Value::new(text).expect("the value is valid")
 }
@@ -85,7 +85,7 @@ pub fn terms(log: &Log) -> Vec<Term> {
     log.entries().map(|entry| entry.term).collect()
 }
 
-/// Builds a persistent state from a term, a vote and the terms of the log.
+/// Builds a persistent state from a term, a vote and the terms of the log entries.
 pub fn persistent_state(
     current_term: Term,
     voted_for: Option<usize>,
@@ -99,7 +99,7 @@ pub fn request_vote(term: Term, last: EntryId) -> Message {
     Message::RequestVote(RequestVote { term, last, forced: false })
 }
 
-/// Builds a `RequestVote` for an election that an operator or a leadership transfer has forced.
+/// Builds a `RequestVote` for an election that was forced by an operator or a leadership transfer.
 /// Such a request overrides leader stickiness.
 pub fn forced_request_vote(term: Term, last: EntryId) -> Message {
     Message::RequestVote(RequestVote { term, last, forced: true })
@@ -191,8 +191,8 @@ pub fn compacted(
     persistent
 }
 
-/// Builds one chunk of an `InstallSnapshot`. The snapshot covers a whole log whose entries have
-/// these terms, and the chunk carries the values in the range `offset..end`.
+/// Builds one chunk of an `InstallSnapshot`. The snapshot covers an entire log, and `terms` gives
+/// the term of each entry in that log. The chunk carries the values in the range `offset..end`.
 pub fn chunk(
     term: Term,
     terms: &[Term],

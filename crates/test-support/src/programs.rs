@@ -1,7 +1,7 @@
 //! Temporary directories and child processes that last as long as a test.
 //!
-//! The processes are web servers, NATS, and the *room host*: `raft-workshop serve`, the server for
-//! sessions that several browsers share.
+//! The processes are web servers, NATS, and the *room host*. The room host is
+//! `raft-workshop serve`, which lets several browsers share one session.
 
 use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
@@ -11,7 +11,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 use std::{env, fs, iter, process, thread};
 
-/// How long to wait for the next line of output from a starting process.
+/// How long to wait for the next line of output from a process that is starting up.
 const OUTPUT_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A temporary directory that is removed on drop.

@@ -10,9 +10,9 @@ use super::{s, value};
 
 /// One action in a schedule.
 ///
-/// Actions are generated before the cluster exists, so they pick a server or message by an
-/// arbitrary number. When the action runs, that number is reduced modulo the number of servers, or
-/// of messages in flight.
+/// Actions are generated before the cluster exists, so they identify a server or a message by an
+/// arbitrary number. When the action runs, we take that number modulo the number of servers or the
+/// number of messages in flight.
 #[derive(Clone, Debug)]
 pub enum RandomAction {
     /// Takes this many steps.
@@ -52,14 +52,14 @@ pub enum RandomAction {
     Read,
     /// Sends a read to a server, which need not be the leader.
     ReadFrom(usize),
-    /// Sends a read that the server serves itself, even if it is a follower.
+    /// Sends a read to a server, which serves the read itself even if it is a follower.
     ReadHere(usize),
-    /// Adds a voter: a new server, or an existing one that is not a member.
+    /// Adds a voter. This can be a new server or an existing server that is not yet a voter.
     Add(usize),
     /// Removes a voter.
     Remove(usize),
-    /// Replaces the voters with the servers in this bitmask. Only the bits of the existing servers
-    /// and of one new server count.
+    /// Replaces the voters with the servers in this bitmask. The mask can select any existing
+    /// server and one new server. Other bits are ignored.
     Members(u16),
     /// Adds, removes, promotes or demotes a learner.
     Learner(usize),
@@ -73,9 +73,10 @@ pub enum RandomAction {
     BackUpByTerms(bool),
     /// Sets the pipeline depth.
     Pipeline(usize),
-    /// Sets whether membership changes one server at a time.
+    /// Sets whether to use single-server membership changes instead of joint consensus.
     SingleServerChanges(bool),
-    /// Sets the number of applied entries that triggers a snapshot. `None` turns that off.
+    /// Sets the number of applied entries that triggers a snapshot. `None` disables automatic
+    /// snapshots.
     SnapshotAt(Option<usize>),
     SnapshotChunk(usize),
     ClientRetry(Option<Micros>),
@@ -88,9 +89,9 @@ pub enum RandomAction {
     /// Cancels a membership change whose new servers are still catching up.
     CancelChange,
     Lease(bool),
-    /// Sets the write latency of one server.
+    /// Sets the write latency of one server's disk.
     DiskOf(usize, Option<(Micros, Micros)>),
-    /// Sets the minimum election timeout, and the maximum to twice that.
+    /// Sets the minimum election timeout to this value and the maximum to twice this value.
     ElectionTimeout(Micros),
 }
 
@@ -101,14 +102,15 @@ pub struct Schedule {
     pub actions: Vec<RandomAction>,
 }
 
-/// Generates schedules with a broad mix of actions. `actions` is the range of their lengths.
+/// Generates schedules with a broad mix of actions. The number of actions in each schedule is drawn
+/// from the range `actions`.
 pub fn schedules(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     (any_settings(), vec(any_action(), actions))
         .prop_map(|(settings, actions)| Schedule { settings, actions })
 }
 
-/// Generates schedules in which leaders change before their entries are fully replicated, as in
-/// Figure 8. Logs diverge, which puts committed entries at risk.
+/// Generates schedules in which leaders are replaced before their entries are fully replicated, as
+/// in Figure 8 of the Raft paper. Logs diverge, which puts committed entries at risk.
 pub fn leader_churn(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let action = prop_oneof![
         6 => Just(RandomAction::Request),
@@ -224,8 +226,8 @@ pub fn membership_changes(actions: std::ops::Range<usize>) -> impl Strategy<Valu
     (settings, vec(action, actions)).prop_map(|(settings, actions)| Schedule { settings, actions })
 }
 
-/// Like `membership_changes`, but learners are also added, promoted and demoted (dissertation
-/// §4.2.1).
+/// Generates schedules like those of `membership_changes`, but also adds, promotes and demotes
+/// learners (dissertation §4.2.1).
 pub fn learner_changes(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let with_learners = |action: RandomAction| match action {
         RandomAction::Members(bits) => RandomAction::Learner(usize::from(bits)),
@@ -238,8 +240,8 @@ pub fn learner_changes(actions: std::ops::Range<usize>) -> impl Strategy<Value =
     })
 }
 
-/// Like `membership_changes`, but mostly with single-server changes (dissertation §4.1). Frequent
-/// partitions keep leaders from seeing each other's changes.
+/// Generates schedules like those of `membership_changes`, but mostly with single-server changes
+/// (dissertation §4.1). Frequent partitions keep leaders from seeing each other's changes.
 pub fn one_server_changes(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let single_server = |action: RandomAction| match action {
         RandomAction::Members(bits) => {
@@ -260,7 +262,7 @@ pub fn one_server_changes(actions: std::ops::Range<usize>) -> impl Strategy<Valu
     )
 }
 
-/// Generates schedules in which servers crash and need snapshots, on a lossy network.
+/// Generates schedules in which crashed servers need snapshots to catch up over a lossy network.
 pub fn snapshot_transfers(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
@@ -323,8 +325,8 @@ pub fn all_features(actions: std::ops::Range<usize>) -> impl Strategy<Value = Sc
         })
 }
 
-/// Generates schedules in which an operator starts elections and changes the timing while leaders
-/// hold leases.
+/// Generates schedules in which an operator starts elections and changes timers and election
+/// timeouts while leaders hold leases.
 pub fn lease_hazards(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
     let action = prop_oneof![
@@ -445,7 +447,7 @@ impl Schedule {
 }
 
 impl RandomAction {
-    /// Returns whether the action uses only the basic algorithm of Figure 2.
+    /// Returns whether the action uses only the basic algorithm from Figure 2 of the Raft paper.
     pub fn is_in_figure_2(&self) -> bool {
         !matches!(
             self,
@@ -602,8 +604,8 @@ impl RandomAction {
         Some(command)
     }
 
-    /// Returns the updated Raft configuration, or `None` if this action does not set one of its
-    /// options.
+    /// Returns a copy of `raft` with the option that this action sets. Returns `None` if the action
+    /// does not set a Raft option.
     fn config(&self, raft: Config) -> Option<Config> {
         Some(match *self {
             Self::MaxEntries(max_entries) => Config { max_entries, ..raft },
@@ -631,8 +633,8 @@ fn members(cluster: &Cluster) -> ServerSet {
     configuration.new_members().unwrap_or(configuration.old())
 }
 
-/// Picks a server to add as a voter. Two times out of three it prefers a brand-new server, and
-/// otherwise an existing server that is not a voter.
+/// Picks a server to add as a voter. Two times out of three, we prefer a brand-new server. The rest
+/// of the time, we prefer an existing server that is not a voter.
 fn server_to_add(cluster: &Cluster, number: usize) -> Option<ServerId> {
     let non_voters: Vec<ServerId> = cluster.servers().difference(members(cluster)).iter().collect();
     let new = ServerId::new(cluster.nodes().len() + 1);
@@ -640,7 +642,8 @@ fn server_to_add(cluster: &Cluster, number: usize) -> Option<ServerId> {
     if number.is_multiple_of(3) { old.or(new) } else { new.or(old) }
 }
 
-/// Picks a learner change for an existing server or the next new one.
+/// Picks a learner change (add, remove, promote or demote) and the server it applies to. The server
+/// is either an existing one or the next one to be created.
 fn learner_change(cluster: &Cluster, number: usize) -> Option<Command> {
     let change = LearnerChange::ALL[number % LearnerChange::ALL.len()];
     let server = number / LearnerChange::ALL.len() % (cluster.nodes().len() + 1);

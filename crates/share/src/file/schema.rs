@@ -1,4 +1,5 @@
-//! Constants shared by the reader and the writer of run files, the JSON form of a saved simulation.
+//! Constants shared by the code that reads run files and the code that writes them. A *run file* is
+//! a recorded simulation (a *run*) saved as JSON.
 
 use cluster::Mode;
 
@@ -8,18 +9,20 @@ pub(super) const FORMAT: &str = "raft-workshop-run";
 /// The format version for a run that starts from a saved cluster state.
 pub(super) const VERSION: u64 = 2;
 
-/// The format version of a run that starts with a fresh cluster.
+/// The format version for a run that starts with a fresh cluster.
 pub(super) const FRESH_ONLY: u64 = 1;
 
-/// The letter and version that prefix the encoded cluster state in the `start` field.
+/// The letter at the beginning of the `start` field, which holds the encoded cluster state.
 pub(super) const START_KIND: char = 'b';
+
+/// The version of the encoding used in the `start` field. It comes right after [`START_KIND`].
 pub(super) const START_VERSION: u64 = 1;
 
 /// The maximum size of a file.
 pub const MAX_FILE_BYTES: usize = 4 << 20;
 
-/// The limit on the work of replaying the run in a file, measured in events. An event that holds a
-/// lot of memory counts as several.
+/// The maximum cost of replaying a file's run. Most events cost 1, but an event that uses a lot of
+/// memory costs more.
 pub const MAX_FILE_WORK: usize = 20_000_000;
 
 /// The clock modes (running and paused) and their names in a file.

@@ -1,4 +1,5 @@
-//! Writes run files, the JSON form of a saved simulation (see `docs/run-format.md`).
+//! Writes run files. A *run file* is a recorded simulation (a *run*) saved as JSON. See
+//! `docs/run-format.md` for the format.
 
 use cluster::Settings;
 use cluster::history::{Bookmark, MAX_BOOKMARKS, Run};
@@ -17,11 +18,12 @@ use crate::codec::start::write_start;
 use crate::replay::{self, RULES_VERSION, outcome_checksum};
 use crate::saved::{Saved, Shown, truncate_name};
 
-/// Encodes a run as JSON. Replays the run to compute its outcome checksum, which is omitted if the
-/// run cannot be replayed.
+/// Encodes a run as JSON. The JSON includes a checksum of the final state, which this function
+/// computes by replaying the run. If the replay fails, the checksum is omitted.
 ///
 /// # Errors
-/// Fails if the file would be too large, or if the script language cannot express an action.
+/// Fails if the file would be too large, or if the script language cannot express one of the run's
+/// commands.
 pub fn to_json(saved: &Saved) -> Result<String, FileError> {
     let Saved { run, shown, bookmarks, name } = saved;
     let mut fields = vec![
@@ -81,7 +83,7 @@ fn settings_fields(settings: &Settings) -> Vec<String> {
     fields
 }
 
-/// Splits a setting's script notation into its name and its value.
+/// Formats a setting as it would appear in a script, and splits the text into a name and a value.
 fn name_and_value(setting: Setting) -> (String, String) {
     let text = setting.to_string();
     let (name, value) = text.split_once(' ').unwrap_or((&text, ""));

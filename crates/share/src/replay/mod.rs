@@ -2,11 +2,16 @@
 //! rules have changed since it was saved.
 //!
 //! A run is stored as settings and timed commands, so a change to the rules can change its outcome.
-//! A recent run records a checksum of its final state, and the replay is compared with that
-//! checksum. A *legacy* run has no checksum. It can only be compared with the event counts and
-//! times of its commands and *waypoints* (bookmarks and other saved positions), and it is also
-//! tried with settings that imitate the earlier rules. If no exact replay is possible,
-//! [`retime`](mod@retime) keeps as many commands as it can.
+//! A run saved by a recent release includes a checksum of its final state, so we can check the
+//! replay against that.
+//!
+//! A *legacy* run is one that was saved before we recorded checksums. All we can check is that its
+//! commands and *waypoints* (bookmarks and other saved positions) still fall at the recorded event
+//! counts and times. We may also replay it with settings that imitate the earlier rules, to see
+//! whether they fit better.
+//!
+//! If a run cannot be replayed exactly, [`retime`](mod@retime) adjusts the timing of its commands
+//! and keeps as many of them as it can.
 //!
 //! Opening a run replays it at most four times, each time within the caller's work limit.
 
@@ -30,7 +35,7 @@ pub use warning::{Cause, Fidelity, ReplayWarning, SkippedCommand};
 
 use crate::saved::{Saved, truncate_name};
 
-/// A run from a file or a link that is ready to be shown.
+/// A run that has been loaded from a file or a link and is ready to be shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Opened {
     /// The run, adapted to the current rules if necessary. It replays without errors.
@@ -46,7 +51,8 @@ impl Opened {
         self.warning.as_ref().map(ReplayWarning::sentence)
     }
 
-    /// Returns the run if no command was skipped, or else the error for the first skipped command.
+    /// Returns the run if no command was skipped. Otherwise, returns an error for the first skipped
+    /// command.
     pub(crate) fn into_complete(self) -> Result<Saved, RunError> {
         match self.warning.as_ref().and_then(|warning| warning.skipped.first()) {
             Some(skipped) => Err(RunError::Act(skipped.number, skipped.refusal)),
@@ -65,7 +71,8 @@ pub(crate) fn open(mut saved: Saved, stamp: Stamp, max_work: usize) -> Result<Op
     Ok(Opened { saved, warning })
 }
 
-/// Merges bookmarks that retiming has moved to the same position, since a branch allows only one.
+/// Merges bookmarks that retiming has moved to the same position, because a run can have only one
+/// bookmark per position.
 pub(crate) fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>) {
     bookmarks.dedup_by(|later, earlier| {
         let is_same_position = later.place == earlier.place;
@@ -77,7 +84,7 @@ pub(crate) fn merge_bookmarks(bookmarks: &mut Vec<Bookmark>) {
 }
 
 /// Makes `run` replayable under the current rules, and returns a warning if the replay may differ
-/// from the recording. `waypoints` is sorted by position.
+/// from the recording. `waypoints` must be sorted by position.
 ///
 /// # Errors
 /// Fails if the replay exceeds `max_work`, or if the run has an error that cannot be due to a
@@ -88,7 +95,7 @@ pub(crate) fn reconcile(
     stamp: Stamp,
     max_work: usize,
 ) -> Result<Option<ReplayWarning>, ReplayError> {
-    // Only a legacy run, which has no checksum, needs its waypoints as evidence.
+    // A legacy run has no checksum, so we check the replay against its waypoints instead.
     let evidence = if stamp.is_legacy() { &*waypoints } else { &[] };
     let mut trial = Trial::run(run, evidence, max_work);
     if let Err(error) = trial.end
@@ -102,11 +109,11 @@ pub(crate) fn reconcile(
         None => stamp.rules != Some(RULES_VERSION),
     };
 
-    // Under rules version 1, a server granted votes to other members even while it had a leader,
-    // which is close to `leader-stickiness off`. Replay a legacy run with that setting too, and use
-    // whichever replay agrees with the recording for longer. If they agree equally long but end
-    // differently, warn the user. In a tie, turn stickiness off only if the run is known to be from
-    // version 1.
+    // Under rules version 1, a server granted votes to other members even while it had a leader.
+    // Today, `leader-stickiness off` comes closest to that behavior. So we replay a legacy run with
+    // that setting too, and use whichever replay matches the recording for longer. If there is a
+    // tie, we turn stickiness off only for a run that is known to be from version 1. If the tied
+    // replays end in different states, we also warn the user.
     let mut adapted = run.clone();
     let mut stickiness_off = false;
     if stamp.is_legacy() && (!trial.matches_recording() || stamp.rules != Stamp::RULES_2.rules) {
@@ -145,8 +152,8 @@ fn checksum(trial: &Trial) -> Option<u32> {
     trial.end.as_ref().ok().map(outcome_checksum)
 }
 
-/// Returns whether a run that failed to replay may have been valid when it was saved. Otherwise the
-/// failure comes from an error in a hand-written file and should be reported.
+/// Returns whether a run that failed to replay may have been valid when it was saved. If not, the
+/// failure is due to a mistake in a hand-written file and should be reported.
 fn is_recoverable(error: ReplayError, trial: &Trial, stamp: Stamp) -> bool {
     let ReplayError::Run(RunError::Act(_, rejection) | RunError::Moment(_, rejection)) = error
     else {
@@ -155,8 +162,8 @@ fn is_recoverable(error: ReplayError, trial: &Trial, stamp: Stamp) -> bool {
     if stamp.checksum.is_some() {
         return true;
     }
-    // These rejections follow from the earlier commands alone, whatever the rules. (A server that
-    // crashed because of a failed disk write is the one exception.)
+    // These rejections depend only on the earlier commands, so a change in the rules cannot explain
+    // them. (A server that crashed because of a failed disk write is the one exception.)
     let is_user_error = matches!(
         rejection,
         Refusal::Settings(_)

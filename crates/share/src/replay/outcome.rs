@@ -9,10 +9,10 @@ use crate::codec::values::{write_id, write_payload};
 
 /// Returns the checksum that a saved run records for its final state.
 ///
-/// It is the CRC-32 of a canonical encoding of the cluster, specified in `docs/run-format.md`.
-/// Unlike [`Cluster::checksum`], it is the same in every release and on every platform. **The
-/// encoding must never change**, or every run saved so far would be reported as replaying
-/// differently.
+/// The checksum is the CRC-32 of a canonical encoding of the cluster, specified in
+/// `docs/run-format.md`. Unlike [`Cluster::checksum`], it is the same in every release and on every
+/// platform. **The encoding must never change**, or every run saved so far would be reported as
+/// replaying differently.
 ///
 /// The cost is linear in the size of the logs and does not depend on the number of events.
 #[must_use]

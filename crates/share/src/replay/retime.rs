@@ -1,16 +1,18 @@
 //! Best-effort replay of a saved run that no longer replays exactly, usually because the
 //! simulator's rules have changed.
 //!
-//! A run records each command with its time and its *position*, the number of simulation steps
-//! (*moments*) before it. Under different rules, the time and the position may no longer agree.
+//! A run records each command with its time and its *position*. The position is the number of
+//! simulation steps, also called *moments*, that came before the command. Under different rules,
+//! the time and the position may no longer agree.
 //!
-//! While the clock runs, each command is issued at its recorded time, however many events precede
-//! it. While the clock is paused, each command is issued after its recorded number of steps. If the
-//! cluster rejects a command, the replay waits briefly for the command to become valid (for
-//! example, until a leader is elected) and delays all later commands by the same amount. If waiting
-//! does not help, the command is skipped.
+//! While the clock is running, each command is issued at its recorded time, no matter how many
+//! events precede it. While the clock is paused, each command is issued after its recorded number
+//! of steps. If the cluster rejects a command, the replay waits briefly for the command to become
+//! valid (for example, until a leader is elected). All later commands are then delayed by the
+//! length of that wait. If waiting does not help, the command is skipped.
 //!
-//! Message ids shift when the events change, so a command selects the message with the nearest id.
+//! Message ids shift when the events change. A command that refers to a message is therefore
+//! applied to the in-flight message whose id is closest to the one we expect.
 
 use cluster::history::{Act, Run, RunError};
 use cluster::{Cluster, Command, Mode, Refusal};
@@ -21,12 +23,13 @@ use super::trial::{ReplayError, Waypoint, is_idle_until, play};
 use super::warning::SkippedCommand;
 use crate::codec::script_line;
 
-/// How long a rejected command waits, as a multiple of the longest election timeout.
+/// How long we wait for a rejected command to become valid, as a multiple of the maximum election
+/// timeout.
 const MAX_WAIT_TIMEOUTS: u64 = 4;
 
-/// Returns a run that issues the same commands under the current rules, and the commands that had
-/// to be skipped. Also updates `waypoints` (bookmarks and other saved positions) to refer to the
-/// new run. They must be sorted by position.
+/// Builds a new run that issues the same commands under the current rules. Returns that run and a
+/// list of the commands that had to be skipped. Also updates `waypoints` (bookmarks and other saved
+/// positions) to refer to the new run. The waypoints must be sorted by position.
 pub(super) fn retime(
     run: &Run,
     waypoints: &mut [Waypoint<'_>],
@@ -79,7 +82,7 @@ pub(super) fn retime(
     }
     while retimed.acts.pop_if(|action| is_dangling(action, player.position)).is_some() {}
     retimed.moments = player.position;
-    // The new run may exceed a limit that the recording did not.
+    // The new run may exceed a limit even though the recording stayed within it.
     play(&retimed, max_work)?;
     for (waypoint, position) in waypoints.iter_mut().zip(positions) {
         (*waypoint.position, *waypoint.at) = position;
@@ -98,18 +101,20 @@ struct Player {
     cluster: Cluster,
     /// The number of moments in the new run.
     position: u64,
-    /// The number of recorded moments that have been accounted for.
+    /// The number of moments in the recording that the replay has covered so far.
     recorded_position: u64,
     /// The time by which the new run lags behind the recording.
     delay: Micros,
-    /// The wrapping difference between message ids in the new run and in the recording.
+    /// The offset from a message's id in the recording to its id in the new run, in wrapping
+    /// arithmetic.
     id_shift: u64,
     work_left: usize,
 }
 
 impl Player {
-    /// Advances to a recorded position. If the clock is running and the position's time `at` is
-    /// known, advances to that time. Otherwise takes the recorded number of steps.
+    /// Advances the replay to a position in the recording. `at` is the time of that position, if
+    /// known. If the clock is running and we know the time, we run until that time. Otherwise, we
+    /// take the recorded number of steps.
     fn advance(&mut self, recorded_position: u64, at: Option<Micros>) -> Result<(), ReplayError> {
         let by_count = self.position + recorded_position.saturating_sub(self.recorded_position);
         self.recorded_position = self.recorded_position.max(recorded_position);
@@ -117,7 +122,8 @@ impl Player {
         loop {
             let is_behind = self.position < by_count;
             let is_due = match at.filter(|_| self.cluster.mode() == Mode::Flow) {
-                // For events at exactly the command's time, the recorded count decides the order.
+                // If an event is due at exactly the command's time, the recorded number of steps
+                // decides which of the two comes first.
                 Some(at) => {
                     !is_idle_until(&self.cluster, at) && (is_behind || self.cluster.now() < at)
                 }
@@ -142,7 +148,8 @@ impl Player {
         }
     }
 
-    /// Issues a recorded command. Returns its action in the new run, or the reason for skipping it.
+    /// Issues a recorded command. Returns the action to record in the new run, or the reason why
+    /// the command has to be skipped.
     fn issue(
         &mut self,
         command: &Command,
@@ -159,9 +166,9 @@ impl Player {
             Ok(action) => return Ok(Ok(action)),
             Err(rejection) => rejection,
         };
-        // Do not wait in these two cases. While the clock is paused, waiting would deliver messages
-        // that the user was holding back. And if the message is missing, an unrelated message could
-        // get its id in the meantime.
+        // There are two cases in which we must not wait. If the clock is paused, waiting would
+        // deliver messages that the user was holding back. If the command refers to a message that
+        // does not exist, an unrelated message could be given that id while we wait.
         if self.cluster.mode() == Mode::Hold || matches!(rejection, Refusal::NoSuchEnvelope(_)) {
             return Ok(Err(rejection));
         }
@@ -178,8 +185,9 @@ impl Player {
         Ok(Err(rejection))
     }
 
-    /// If the command names a message, redirects it to the in-flight message with the nearest id.
-    /// The recorded id is first adjusted by the shift that the previous such command needed.
+    /// If the command refers to a message, redirects the command to the in-flight message with the
+    /// nearest id. The search allows for the shift that we found last time. For example, if
+    /// recorded id 10 turned out to be 12, then for recorded id 15 we look near 17.
     fn with_nearest_message(&mut self, command: &Command) -> Command {
         let mut command = command.clone();
         if let Command::Deliver(id) | Command::Drop(id) | Command::Duplicate(id) = &mut command {

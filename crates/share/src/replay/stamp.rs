@@ -1,5 +1,5 @@
 //! The *stamp* that is saved with a run: the version of the simulator's rules and a checksum of the
-//! final state. It lets a later release detect that its replay differs from the recording.
+//! final state. A later release uses the stamp to detect whether the run now replays differently.
 
 use cluster::Cluster;
 
@@ -7,10 +7,10 @@ use super::outcome::outcome_checksum;
 use super::warning::{Cause, Fidelity, ReplayWarning};
 use crate::codec::bytes::{ByteReader, ByteWriter};
 
-/// The version of the simulator's behavior.
+/// The version of the simulator's rules, which determine how a run plays out.
 ///
-/// Raise it whenever the same settings and commands can produce different events than in the last
-/// release, and describe the change in `docs/compatibility.md`.
+/// Increment it whenever the same settings and commands can produce different events than in the
+/// last release, and describe the change in `docs/compatibility.md`.
 pub const RULES_VERSION: u64 = 3;
 
 /// The rules version and the outcome checksum of a saved run.
@@ -27,7 +27,7 @@ impl Stamp {
     pub(crate) const RULES_1: Self = Self { rules: Some(1), checksum: None };
     pub(crate) const RULES_2: Self = Self { rules: Some(2), checksum: None };
 
-    /// Writes the current rules version and, if the final cluster is given, its checksum.
+    /// Writes the current rules version and, if `end` is given, the checksum of that final state.
     pub(crate) fn write(out: &mut ByteWriter, end: Option<&Cluster>) {
         out.number(RULES_VERSION);
         out.optional(end, |out, end| out.number(outcome_checksum(end).into()));
@@ -39,13 +39,13 @@ impl Stamp {
         Some(Self { rules, checksum })
     }
 
-    /// Returns whether the run is from before rules versions and checksums were recorded.
+    /// Returns whether the run was saved before we started recording rules versions and checksums.
     pub(super) fn is_legacy(self) -> bool {
         self.checksum.is_none() && self.rules <= Self::RULES_2.rules
     }
 
-    /// Returns the warning for a run that could not be checked, or `None` if it was recorded under
-    /// the current rules.
+    /// Returns the warning for a run that could not be checked, or `None` if the run was recorded
+    /// under the current rules.
     pub(crate) fn unverified(self) -> Option<ReplayWarning> {
         (self.rules != Some(RULES_VERSION)).then(|| self.warning(Fidelity::MayDiffer))
     }

@@ -1,7 +1,7 @@
 //! Replays a saved run exactly as it was recorded, within a work limit, and checks the replay
 //! against the recorded times.
 //!
-//! A *position* in a run is the number of simulation steps before that point.
+//! A *position* identifies a point in a run by the number of simulation steps that came before it.
 
 use cluster::history::{Bookmark, Run, RunError};
 use cluster::{Cluster, Command, Mode};
@@ -19,11 +19,12 @@ pub(crate) enum ReplayError {
     TooMuchWork,
 }
 
-/// A saved position in a run, with its time: a bookmark, the point where a branch forked, or the
-/// point that was on screen.
+/// A saved position in a run, and the time at that position. It can be a bookmark, the point where
+/// a branch forked, or the point that the user was viewing.
 ///
-/// A waypoint is evidence of how the original run went. If the run's commands have to be retimed,
-/// its waypoints move too. A time of 0 means that the time is unknown.
+/// A waypoint records when the original run reached a position, so we can check a replay against
+/// it. If the run's commands have to be moved to fit the current rules, its waypoints move too. A
+/// time of 0 means that the time is unknown.
 pub(crate) struct Waypoint<'a> {
     pub(crate) position: &'a mut u64,
     pub(crate) at: &'a mut Micros,
@@ -70,19 +71,20 @@ pub(super) fn is_idle_until(cluster: &Cluster, at: Micros) -> bool {
 
 /// The result of replaying a run exactly as it was recorded.
 pub(super) struct Trial {
-    /// The final cluster, or the reason why the replay stopped.
+    /// The cluster's final state, or the reason why the replay stopped.
     pub(super) end: Result<Cluster, ReplayError>,
     /// The position of the first disagreement with the recording, or `u64::MAX` if there is none.
     pub(super) matches_until: u64,
-    /// Whether any message was delivered. Until then, all rules versions behave alike.
+    /// Whether any message was delivered. All versions of the rules behave the same until the first
+    /// delivery.
     pub(super) has_deliveries: bool,
     /// Whether the replay reached a point where rules versions 2 and 3 behave differently.
     pub(super) met_corrected_rule: bool,
 }
 
 impl Trial {
-    /// Replays `run` with at most `max_work`, measured in events. `waypoints` is sorted by
-    /// position.
+    /// Replays `run`, giving up if the work exceeds `max_work` (roughly, a number of events).
+    /// `waypoints` must be sorted by position.
     pub(super) fn run(run: &Run, mut waypoints: &[Waypoint<'_>], max_work: usize) -> Self {
         let (mut position, mut matches_until, mut work_left) = (0, u64::MAX, Some(max_work));
         let (mut has_deliveries, mut hit_corrected_rule) = (false, false);
@@ -117,7 +119,8 @@ impl Trial {
     }
 }
 
-/// Replays a run with at most `max_work`, measured in events, and returns the final cluster.
+/// Replays a run and returns the cluster's final state. Gives up if the work exceeds `max_work`
+/// (roughly, a number of events).
 pub(crate) fn play(run: &Run, max_work: usize) -> Result<Cluster, ReplayError> {
     Trial::run(run, &[], max_work).end
 }

@@ -1,5 +1,5 @@
 //! The warning that the user sees when the replay of a saved run may differ from the original,
-//! usually because the simulator's rules have changed since it was saved.
+//! usually because the simulator's rules have changed since the run was saved.
 
 #[cfg(feature = "english")]
 use std::fmt;
@@ -33,7 +33,8 @@ pub enum Cause {
     EarlierRules,
     /// The run was recorded under a later rules version.
     LaterRules,
-    /// The run was recorded under the current rules, so it was probably edited afterwards.
+    /// The run was recorded under the current rules, so a difference probably means that someone
+    /// edited it afterward.
     Modified,
 }
 
@@ -45,8 +46,8 @@ pub enum Fidelity {
     MayDiffer,
     /// Every command runs as recorded, but the checksum or a recorded time does not match.
     Differs,
-    /// The commands could not be issued after their recorded numbers of events, so they were issued
-    /// at their recorded times instead.
+    /// The commands no longer fit at the simulation steps where they were recorded, so they were
+    /// issued at their recorded times instead.
     Retimed,
 }
 
@@ -54,7 +55,7 @@ pub enum Fidelity {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct SkippedCommand {
-    /// The position of the command among the recorded actions, counted from 1.
+    /// The command's number in the list of recorded commands, counting from 1.
     pub number: usize,
     /// The command in the script language.
     pub line: String,

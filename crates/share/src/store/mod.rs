@@ -1,9 +1,9 @@
 //! Encodes the user's session as one string, for browser storage.
 //!
-//! A session has one or more *branches*. Each is a complete run (a recorded simulation), and a new
-//! one forks off when the user rewinds and does something different. The length of a run is counted
-//! in *moments*, or simulation steps. A session also includes lesson progress and the *seats*,
-//! which are the servers that the learner plays.
+//! A session has one or more *branches*. Each branch is a complete run (a recorded simulation). A
+//! new branch forks off when the user rewinds and does something different. The length of a run is
+//! counted in *moments*, or simulation steps. A session also includes lesson progress and the
+//! *seats*. A seat is a server whose decisions the learner makes.
 //!
 //! The page saves often, so the encoding is compact and saving never replays a run.
 
@@ -26,8 +26,10 @@ use crate::codec::run::{self as codec, Starts};
 use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
 use crate::saved::Shown;
 
-/// The letter that identifies a stored session, and the current format version.
+/// The letter that identifies a stored session.
 const KIND: char = 's';
+
+/// The current format version.
 const VERSION: u64 = 5;
 
 /// The last version without rules versions and outcome checksums.
@@ -36,30 +38,33 @@ const UNSTAMPED: u64 = 4;
 /// The last version without the answers to lesson questions.
 const WITHOUT_ANSWERS: u64 = 3;
 
-/// The last version without starting states, and the last one written under rules version 1.
+/// The last version that cannot hold starting states. Sessions in this version or an earlier one
+/// were recorded under rules version 1.
 const FRESH_ONLY: u64 = 2;
 
 /// The last version without seats and lesson progress.
 const RUNS_ONLY: u64 = 1;
 
-/// The maximum size of the encoded session. It is less than half of a site's usual storage quota.
+/// The maximum size of the encoded session. It is less than half of the storage quota that browsers
+/// usually give a site.
 pub const MAX_STORE_BYTES: usize = 2_000_000;
 
 /// The space available for branches, after allowing for base64 overhead and the other fields.
 const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
 
-/// The total number of moments that [`open`] replays in branches other than the current one. The
-/// page applies the same limit when it restores them.
+/// The maximum number of moments that [`open`] replays across all branches other than the current
+/// one. The page applies the same limit when it restores those branches.
 const MAX_OTHER_MOMENTS: u64 = 500_000;
 
-/// The replay work, measured in events, that [`open`] allows per moment of a branch. It is several
-/// times what a typical moment takes.
+/// How much work [`open`] may spend on replaying a branch, per moment. Work is measured in events,
+/// and this is several times as much as a typical moment needs.
 const WORK_PER_MOMENT: u64 = 20;
 
-/// The work that [`open`] allows for the current branch, whatever its length.
+/// How much work [`open`] may spend on the current branch, regardless of the branch's length.
 const MAX_CURRENT_WORK: usize = 20_000_000;
 
-/// The work that [`open`] allows for any other branch on top of [`WORK_PER_MOMENT`].
+/// A fixed amount of work that [`open`] may spend on each of the other branches, in addition to
+/// [`WORK_PER_MOMENT`] for each moment.
 const BASE_WORK: u64 = 20_000;
 
 /// A saved session.
@@ -69,11 +74,11 @@ pub struct Stored {
     pub branches: Vec<StoredBranch>,
     /// The current branch.
     pub here: BranchId,
-    /// The position and view in which the current branch was shown.
+    /// The position in the current branch that was on screen, and the view that showed it.
     pub shown: Shown,
-    /// The servers that the learner was playing.
+    /// The servers that the learner was controlling.
     pub seats: StoredSeats,
-    /// The progress through the open lesson.
+    /// The learner's progress through the lesson that was open.
     pub reading: Option<StoredReading>,
 }
 
@@ -84,7 +89,7 @@ pub struct StoredBranch {
     pub id: BranchId,
     /// The name given by the user.
     pub name: Option<Rc<str>>,
-    /// The point where it forked from its parent, which may no longer exist.
+    /// The point where the branch forked from its parent. The parent may no longer exist.
     pub fork: Option<Fork>,
     /// The complete run, including the part shared with the parent.
     pub run: Run,
@@ -102,8 +107,8 @@ pub struct StoreText {
 }
 
 impl StoreText {
-    /// Returns a warning if any branch was left out. `current_id` identifies the current branch,
-    /// whose loss gets a different warning.
+    /// Returns a warning if any branch was left out. The warning is different if the current
+    /// branch, `current_id`, is among them.
     #[must_use]
     pub fn trouble(&self, current_id: BranchId) -> Option<Sentence> {
         let others = self.left_out.iter().filter(|id| **id != current_id).count();
@@ -125,7 +130,8 @@ pub enum StoreError {
     Damaged,
     /// The text would be larger than [`MAX_STORE_BYTES`].
     TooLarge,
-    /// An action cannot be encoded. The fields are its branch and its number, counted from 1.
+    /// An action (a recorded command) cannot be encoded. The fields are the branch and the action's
+    /// number in that branch, counting from 1.
     Unsayable(BranchId, usize),
 }
 
@@ -174,7 +180,8 @@ impl From<FrameError> for StoreError {
 pub struct OpenedStore {
     /// The session, with its runs adapted to the current rules where necessary.
     pub stored: Stored,
-    /// The branches whose replay may differ from the recording, with the current branch first.
+    /// The branches whose replay may differ from the recording. If the current branch is among
+    /// them, it comes first.
     pub warnings: Vec<(BranchId, ReplayWarning)>,
 }
 
@@ -202,12 +209,12 @@ impl OpenedStore {
     }
 }
 
-/// Decodes a session and checks the replay of its branches against their recordings. Show
-/// [`OpenedStore::notice`] to the user.
+/// Decodes a session and checks that its branches still replay as they were recorded. The caller
+/// should show [`OpenedStore::notice`] to the user.
 ///
-/// A branch that is invalid or too expensive to check is returned as it was saved, with a warning
-/// if it was recorded under another rules version. If it is invalid, the error is reported later,
-/// when the branch is restored.
+/// If a branch is invalid or too expensive to check, it is returned unchanged. Such a branch gets a
+/// warning only if it was recorded under a different rules version. An invalid branch causes an
+/// error later, when it is restored.
 ///
 /// # Errors
 /// Fails if the text is too large, damaged or from a newer release.
@@ -241,15 +248,16 @@ pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
 }
 
 impl Stored {
-    /// Encodes the session. `history` must be the history that the session was taken from. It
-    /// supplies the final state of each branch, from which the outcome checksum is computed.
+    /// Encodes the session. `history` must be the history that the session was taken from. The
+    /// history supplies the final state of each branch, from which the outcome checksum is
+    /// computed.
     ///
     /// If space runs out, the oldest unnamed branches are left out first, then the oldest named
-    /// ones. A branch that is too large by itself is always left out. If that is the current
-    /// branch, the session reopens at the point where it forked.
+    /// ones. A branch that is too large to fit even on its own is always left out. If this happens
+    /// to the current branch, the session reopens at the point where that branch forked.
     ///
     /// # Errors
-    /// Fails if no branch fits, or if an action has no encoding.
+    /// Fails if no branch fits, or if an action cannot be encoded.
     pub fn to_checked_text(&self, history: &History) -> Result<StoreText, StoreError> {
         self.encode(Some(history))
     }
@@ -294,9 +302,10 @@ impl Stored {
     }
 
     /// Chooses the branch and position at which the session will reopen, given the branches that
-    /// fit. The first choice is the current branch, then the point where it forked, then the end of
-    /// the newest branch. If the current branch did not fit, its unanswered question is dropped
-    /// too. Returns `None` if `retained` is empty.
+    /// fit. We prefer the current branch. If it did not fit, we use the point where it forked from
+    /// its parent, or failing that, the end of the newest branch. In both of those cases, we also
+    /// drop any question that a seat was waiting for the learner to answer. Returns `None` if
+    /// `retained` is empty.
     fn choose_reopen_position(
         &self,
         retained: &[&StoredBranch],
@@ -318,7 +327,8 @@ impl Stored {
         Some((latest.id, shown, seats))
     }
 
-    /// Returns a branch's eviction priority. The lowest is dropped first.
+    /// Returns a branch's priority. When space runs out, the branch with the lowest priority is
+    /// dropped first.
     fn priority(&self, branch: &StoredBranch) -> impl Ord + use<> {
         (branch.id == self.here, branch.name.is_some(), branch.id)
     }
@@ -332,7 +342,8 @@ impl Stored {
         Self::decode(text).map(|(stored, _)| stored)
     }
 
-    /// Returns the session, and the rules version and outcome checksum of each of its branches.
+    /// Decodes the session. Also returns each branch's stamp, which holds its rules version and
+    /// outcome checksum.
     fn decode(text: &str) -> Result<(Self, Vec<Stamp>), StoreError> {
         if text.len() > MAX_STORE_BYTES {
             return Err(StoreError::TooLarge);

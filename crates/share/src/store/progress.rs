@@ -11,7 +11,7 @@ use crate::codec::bytes::{ByteReader, ByteWriter};
 use crate::codec::run::{read_position, write_position};
 use crate::codec::values::{read_mode, write_mode};
 
-/// The maximum number of saved steps, which is more than any realistic lesson has.
+/// The maximum number of lesson steps that can be saved. No realistic lesson has this many.
 const MAX_STEPS: usize = 2_000;
 
 /// The maximum number of answers. Each page can ask its question twice.
@@ -27,17 +27,18 @@ pub struct StoredReading {
     pub slug: Rc<str>,
     /// Whether the learner has left the lesson to experiment freely.
     pub shut: bool,
-    /// The position after each step that the learner took in the lesson. The last one is the
-    /// current position.
+    /// A checkpoint for each step that the learner took in the lesson. The last checkpoint is where
+    /// the learner is now.
     pub turns: Vec<StoredTurn>,
     /// The answers to the lesson's questions.
     pub answers: Answers,
 }
 
-/// A position in a lesson, with the corresponding position in the simulation.
+/// A checkpoint: a position in a lesson, together with the corresponding position in the
+/// simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StoredTurn {
-    /// The page, counted from 0.
+    /// The lesson page, counting from 0.
     pub page: usize,
     /// The number of script lines on that page that had been executed.
     pub line: usize,
@@ -57,7 +58,8 @@ impl StoredReading {
         self.turns.len() <= MAX_STEPS && self.slug.len() <= MAX_SLUG_BYTES
     }
 
-    /// Writes the progress, or marks it as absent if it exceeds the limits.
+    /// Writes the progress. If it exceeds the format's limits, records that there is no progress
+    /// instead.
     pub(super) fn write(progress: Option<&Self>, out: &mut ByteWriter) {
         let progress = progress.filter(|progress| progress.fits());
         out.byte(progress.is_some().into());
@@ -71,7 +73,8 @@ impl StoredReading {
         }
     }
 
-    /// Reads the progress. Storage versions before 4 have no answers.
+    /// Reads the progress. `has_answers` is false for storage versions before 4, which did not save
+    /// answers.
     pub(super) fn read(bytes: &mut ByteReader<'_>, has_answers: bool) -> Option<Option<Self>> {
         if bytes.byte()? == 0 {
             return Some(None);

@@ -1,5 +1,5 @@
-//! Saves the *seats* in browser storage. A seat is a server that the learner plays: the simulation
-//! stops to ask what the server should do, and the answers are scored.
+//! Saves the *seats* in browser storage. A seat is a server that the learner controls. The
+//! simulation stops to ask the learner what that server should do, and the answers are scored.
 
 use std::collections::BTreeMap;
 
@@ -18,18 +18,18 @@ const MAX_PENDING_BYTES: usize = 1_000;
 /// The highest score accepted from storage.
 const MAX_POINTS: usize = 1_000_000;
 
-/// The code for `Command::Step`. [`ActionCodec`] has no encoding for steps, so this is a byte that
-/// none of its encoded commands starts with.
+/// The byte that encodes `Command::Step`. [`ActionCodec`] cannot encode steps, so we use a byte
+/// that never appears at the start of its output.
 const STEP: u8 = 0xff;
 
-/// The servers that the learner plays, and their scores.
+/// The servers that the learner controls, and the learner's score for each.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StoredSeats {
-    /// The servers that the learner plays.
+    /// The servers that the learner controls.
     pub taken: ServerSet,
     /// The score of each seat.
     pub score: Score,
-    /// The command that is executed once the learner has answered the open question.
+    /// The command to execute once the learner has answered the pending question.
     pub asked: Option<Command>,
 }
 
@@ -44,8 +44,8 @@ impl StoredSeats {
         }
         out.number(self.score.counted().len() as u64);
         self.score.counted().iter().for_each(|turn| out.number(*turn));
-        // If the command cannot be encoded, save none. The question will be asked again when the
-        // simulation next reaches it.
+        // If the command cannot be encoded, leave it out. The question will be asked again the next
+        // time the simulation reaches that point.
         let pending = self.asked.as_ref().and_then(encode_command);
         out.bytes(&pending.unwrap_or_default());
     }

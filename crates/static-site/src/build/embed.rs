@@ -1,7 +1,7 @@
 //! Helpers for the CLI's build script, which embeds the web page in the `raft-workshop` binary.
 //!
-//! They decide whether `dist/` can be reused, build the page if not, and generate the Rust code
-//! that includes its files.
+//! They decide whether the build in `dist/` can be reused, and build the page if it cannot. They
+//! also generate the Rust code that includes the page's files in the binary.
 
 use std::ffi::OsStr;
 use std::fmt::Write;
@@ -11,7 +11,8 @@ use std::{env, fs, io};
 
 use super::stamp::Stamp;
 
-/// An environment variable. If it has a non-empty value, the release binary embeds no page.
+/// The name of an environment variable that turns embedding off. If it is set to a non-empty value,
+/// the release binary is built without the page.
 pub const NO_PAGE: &str = "RAFT_WORKSHOP_NO_PAGE";
 
 /// The notice for a page that was built without `wasm-opt`.
@@ -33,7 +34,7 @@ const OUTER_VARIABLES: [&str; 10] = [
     "RUSTFLAGS",
 ];
 
-/// The source of the embedded page.
+/// Where the embedded page comes from.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Source {
     /// No page is embedded. The binary can still serve a page from disk with `--dir`.
@@ -57,9 +58,9 @@ impl Source {
     }
 }
 
-/// Returns the command with which a build script builds the page into the directory `page`. The
-/// command uses `scratch` as its target directory, because the outer Cargo process holds the lock
-/// on the usual one.
+/// Returns the command that a build script runs to build the page. The output goes to the directory
+/// `page`. The command uses `scratch` as its target directory, because the outer Cargo process
+/// holds the lock on the usual one.
 pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     command.current_dir(root).args(["xtask", "dist", "--out"]).arg(page);
@@ -76,8 +77,8 @@ pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
 /// Copies a built page to the new directory `to`, skipping hidden files. Returns Rust source code
 /// for the elements of an array, with one `(name, include_bytes!(path))` pair per file.
 ///
-/// The paths refer to the copies. A debug build of the page may later overwrite the originals, and
-/// must not end up in the binary.
+/// The paths refer to the copies, because a later debug build of the page could overwrite the
+/// originals, and debug files must not end up in the binary.
 ///
 /// # Errors
 /// Fails if a file cannot be copied.

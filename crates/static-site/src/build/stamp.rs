@@ -17,7 +17,8 @@ const IGNORED: [&str; 7] = ["target", "dist", "tests", "benches", "docs", "cli",
 /// A file directly in the workspace root affects the page only if it has one of these extensions.
 const ROOT_EXTENSIONS: [&str; 4] = ["toml", "lock", "html", "rs"];
 
-/// The inputs of a release build.
+/// A record of what went into a release build: the sources, the toolchain, and whether `wasm-opt`
+/// was used.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Stamp {
     sources: u64,
@@ -47,7 +48,8 @@ impl Stamp {
         is_intact.then_some(Self { sources, toolchain, is_optimized: optimized == 1 })
     }
 
-    /// Writes the stamp, with a hash of the built files, into the directory `page`.
+    /// Writes the stamp file into the directory `page`. The file also records a hash of the built
+    /// files in that directory.
     ///
     /// # Errors
     /// Fails if the page cannot be read or the stamp cannot be written.
@@ -116,7 +118,7 @@ mod tests {
     use crate::build::fixture::Workspace;
 
     impl Workspace {
-        /// Imitates a release build into `dist/`.
+        /// Fakes a release build by writing a few files and a stamp to `dist/`.
         pub(crate) fn build(&self, is_optimized: bool) {
             self.write("dist/index.html", "release");
             self.write("dist/texts/en.txt", "texts");
