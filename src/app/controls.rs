@@ -1,4 +1,4 @@
-//! The bottom bar, with the clock controls on the left and the cluster commands on the right.
+//! The bottom bar, with the playback controls on the left and the cluster commands on the right.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::ui::draft::use_draft;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Renders the bottom bar for this state.
+/// Renders the bottom bar.
 pub fn action_bar(state: &AppState) -> Html {
     html! {
         <footer class="actions">
@@ -40,8 +40,8 @@ pub struct RevealToggleProps {
     pub name: &'static str,
 }
 
-/// Renders a toggle for content that does not fit on a phone. The stylesheet shows the content
-/// while the toggle is pressed.
+/// Renders a toggle button that reveals content that does not fit on a phone screen. The stylesheet
+/// shows that content while the toggle is on.
 #[component]
 pub fn RevealToggle(props: &RevealToggleProps) -> Html {
     let shared = use_shared();
@@ -53,7 +53,8 @@ pub fn RevealToggle(props: &RevealToggleProps) -> Html {
     }
 }
 
-/// Renders the reduced controls of an embedded page: the clock buttons and the notice.
+/// Renders the smaller set of controls for an embedded page: just the playback buttons and the
+/// notice line.
 pub fn embedded_action_bar(state: &AppState) -> Html {
     html! {
         <>
@@ -70,13 +71,13 @@ struct ClockProps {
     playing: bool,
     holding: bool,
     can_go_back: bool,
-    /// The reason why there is no next step.
+    /// The reason why the Step button is disabled, or `None` if there is a next step.
     step_rejection: Option<Refusal>,
-    /// The reason why the run cannot continue at all.
+    /// The reason why the run has stopped, or `None` if no safety property has been violated.
     stopped: Option<Refusal>,
-    /// The fixed slowdown factor, or `None` for Auto.
+    /// The factor by which playback is slowed down, or `None` if the speed is set to Auto.
     slowdown: Option<u32>,
-    /// Whether the speed is at its minimum, and whether it is at its maximum.
+    /// Two flags: whether the slowest speed is selected, and whether the fastest is.
     at_speed_limit: (bool, bool),
 }
 
@@ -174,7 +175,7 @@ struct ClusterButtonsProps {
     cluster: Rc<Cluster>,
     /// Whether the Split panel is open.
     split_open: bool,
-    /// The value typed for the next request.
+    /// The value that the user has typed for the next client request.
     typed_value: String,
     /// The default value, which is sent if the field is empty.
     next_letter: String,
@@ -231,8 +232,9 @@ struct RequestValueProps {
     is_invalid: bool,
 }
 
-/// Renders the field for the request value. Enter submits it. Enter and Escape both release the
-/// focus, so that the page's shortcuts work again.
+/// Renders the input field for the value of a client request. Pressing Enter sends the request.
+/// Enter and Escape both remove focus from the field, so that the page's keyboard shortcuts work
+/// again.
 #[component]
 fn RequestValue(props: &RequestValueProps) -> Html {
     let shared = use_shared();
@@ -256,7 +258,7 @@ fn RequestValue(props: &RequestValueProps) -> Html {
             }
             if matches!(event.key().as_str(), "Enter" | "Escape") {
                 let field: HtmlInputElement = event.target_unchecked_into();
-                // This cannot fail for a field that has the focus.
+                // This cannot fail for a field that has focus.
                 let _ = field.blur();
             }
         })

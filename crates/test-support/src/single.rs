@@ -1,8 +1,8 @@
 //! A harness for testing a single Raft server, `S1`, without the simulator. The test stands in for
 //! the rest of the cluster: it feeds messages to `S1` and inspects the responses.
 //!
-//! Other servers are referred to by number, so `2` means S2. Methods that step the server return
-//! the messages it sent, each with the number of its receiver.
+//! Other servers are referred to by number, so `2` means S2. A method that steps the server returns
+//! the messages that the server sent. Each message is paired with the number of its receiver.
 
 use raft::{
     Config, Effect, Index, Input, Leader, Message, Micros, Persistent, Role, RoleKind, Rule,
@@ -28,17 +28,17 @@ impl TestServer {
         Self::with(count, Persistent::default())
     }
 
-    /// Starts `S1` with this persistent state.
+    /// Starts `S1` with the given persistent state.
     pub fn with(count: usize, persistent: Persistent) -> Self {
         Self::seeded(1, count, Config::default(), persistent)
     }
 
-    /// Starts `S1` with these settings and this persistent state.
+    /// Starts `S1` with the given settings and persistent state.
     pub fn configured(count: usize, config: Config, persistent: Persistent) -> Self {
         Self::seeded(1, count, config, persistent)
     }
 
-    /// Starts `S1` with this seed for its election timeouts.
+    /// Starts `S1`, using `seed` to randomize its election timeouts.
     pub fn seeded(seed: u64, count: usize, config: Config, persistent: Persistent) -> Self {
         let members = ServerSet::first(count);
         let random = Pcg32::new(seed, 1);
@@ -51,7 +51,7 @@ impl TestServer {
         Self::configured_leader(count, Config::default(), term, log)
     }
 
-    /// Like `leader`, with these settings.
+    /// Returns `S1` as a newly elected leader, like `leader`, but with the given settings.
     pub fn configured_leader(count: usize, config: Config, term: Term, log: &[Term]) -> Self {
         let persistent = super::persistent_state(term - 1, None, log);
         let mut harness = Self::configured(count, config, persistent);
@@ -71,7 +71,7 @@ impl TestServer {
         harness
     }
 
-    /// Starts `S1` as a joining server that does not know the configuration yet.
+    /// Starts `S1` as a server that is joining a cluster and does not know its members yet.
     pub fn joining() -> Self {
         Self::new(0)
     }
@@ -82,7 +82,7 @@ impl TestServer {
         self.receive(follower, super::accepted(self.term(), last))
     }
 
-    /// Requests a membership change to these voters.
+    /// Requests a membership change that makes the given servers the new set of voters.
     pub fn change(&mut self, numbers: &[usize]) -> Vec<(usize, Message)> {
         self.step(Input::ChangeMembers(super::servers(numbers)))
     }
@@ -109,8 +109,9 @@ impl TestServer {
         self.step(Input::Receive { from: s(from), message: &message })
     }
 
-    /// Delivers a reply in which `follower` reports a failed consistency check for the entries that
-    /// start at its current `nextIndex`.
+    /// Delivers a reply in which `follower` rejects an `AppendEntries`. The reply says that the
+    /// consistency check failed at `nextIndex` − 1, using `S1`'s current `nextIndex` for that
+    /// follower.
     pub fn receive_rejection(&mut self, follower: usize, term: Term) -> Vec<(usize, Message)> {
         let leader = self.server.role().as_leader();
         let next = leader.map_or(1, |leader| leader.progress[s(follower).slot()].next_index);
@@ -122,13 +123,14 @@ impl TestServer {
         self.step(Input::Request(value(text)))
     }
 
-    /// Advances time to this timer's deadline and fires it, skipping any earlier timers.
+    /// Advances the clock to the deadline of `timer` and fires that timer. Timers with earlier
+    /// deadlines do not fire.
     pub fn fire(&mut self, timer: Timer) -> Vec<(usize, Message)> {
         self.now = self.now.max(self.ends_at(timer).expect("this timer is running"));
         self.step(Input::Timer(timer))
     }
 
-    /// Returns this timer's deadline if it is running.
+    /// Returns the deadline of `timer`, or `None` if the timer is not running.
     pub fn ends_at(&self, timer: Timer) -> Option<Micros> {
         match (timer, self.server.role()) {
             (Timer::Election, role) => role.election_timer().map(|timer| timer.ends_at),
@@ -164,12 +166,12 @@ impl TestServer {
         sent.collect()
     }
 
-    /// Returns whether a rule fired in the last step.
+    /// Returns whether `rule` fired in the last step.
     pub fn fired(&self, rule: Rule) -> bool {
         self.step_events.iter().any(|event| event.rule == rule)
     }
 
-    /// Returns the indexes applied in the last step.
+    /// Returns the indexes of the entries that were applied in the last step.
     pub fn just_applied(&self) -> Vec<Index> {
         let applied = self.step_events.iter().filter_map(|event| match event.effect {
             Effect::Applied { id, .. } => Some(id.index),

@@ -1,6 +1,6 @@
 //! Checks that the simulator is deterministic across platforms. Each scenario below runs a fixed
-//! sequence of commands, and the hash of its events must match a recorded digest both natively and
-//! in WebAssembly.
+//! sequence of commands, and we hash the resulting events. The hash must match the recorded digest
+//! in both native and WebAssembly builds.
 
 use cluster::{Cluster, Command, Event, Settings};
 use raft::{Config, ServerSet};
@@ -41,8 +41,8 @@ pub fn check() {
 }
 
 /// Returns the FNV-1a hash of the events' `Debug` output. The fields `hint` and `learners` are
-/// always empty in these scenarios. They are removed from the text, because the recorded digests do
-/// not cover them.
+/// always empty in these scenarios. We remove them from the output before hashing it, because the
+/// recorded digests do not cover them.
 fn digest(events: &[Event]) -> u64 {
     let text = |event: &Event| {
         format!("{event:?}\n").replace(", hint: None", "").replace(", learners: {}", "")
@@ -53,7 +53,7 @@ fn digest(events: &[Event]) -> u64 {
     })
 }
 
-/// A cluster and its event log. Rejected commands are skipped.
+/// A cluster and its event log. If the cluster rejects a command, the recorder ignores the error.
 struct RunRecorder {
     cluster: Cluster,
     events: Vec<Event>,

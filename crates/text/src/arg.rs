@@ -4,7 +4,8 @@ use std::fmt;
 
 use raft::{EntryId, ServerId};
 
-/// An argument for a text: a number, which can select a plural form, or a string.
+/// An argument for a localized text. It is either a number or a string. A number can select a
+/// plural form.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Arg {
     /// A number.

@@ -1,11 +1,12 @@
 //! Lowercasing for the alphabets of the supported languages. The standard library's `to_lowercase`
 //! would add Unicode's full case tables to the page's download.
 
-/// The offset from an uppercase letter to its lowercase form, for A to Z and А to Я.
+/// The offset from an uppercase letter to its lowercase form, for the Latin letters A to Z and the
+/// Cyrillic letters А to Я.
 const BASIC_OFFSET: u32 = 0x20;
 
-/// The offset from an uppercase letter to its lowercase form, for Ѐ to Џ, which includes the
-/// Russian Ё.
+/// The offset from an uppercase letter to its lowercase form, for the Cyrillic letters Ѐ to Џ. This
+/// range includes the Russian Ё.
 const EXTENDED_OFFSET: u32 = 0x50;
 
 /// Lowercases an ASCII or Cyrillic letter. Any other character is returned unchanged.
@@ -19,7 +20,7 @@ pub fn small(letter: char) -> char {
     char::from_u32(letter as u32 + offset).unwrap_or(letter)
 }
 
-/// Lowercases a text with [`small`].
+/// Lowercases a string by applying [`small`] to each character.
 #[must_use]
 pub fn in_small_letters(text: &str) -> String {
     text.chars().map(small).collect()

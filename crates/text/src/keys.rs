@@ -1,5 +1,5 @@
-//! Keys, which identify localized texts. A key is the index of a text's name among all names in
-//! `static/texts/en`, and is looked up at compile time.
+//! Keys, which identify localized texts. The names of all texts in `static/texts/en` form a sorted
+//! list, and a key is an index into that list. `key!` looks up the index at compile time.
 
 use std::fmt;
 
@@ -75,7 +75,7 @@ impl Key {
 // Every key must fit in a `u16`.
 const _: () = assert!(COUNT <= u16::MAX as usize);
 
-/// Compares two byte strings like `<`, which is not available in a `const fn`.
+/// Returns whether `one` sorts before `other`. A `const fn` cannot compare slices with `<`.
 const fn is_before(one: &[u8], other: &[u8]) -> bool {
     let mut at = 0;
     while at < one.len() && at < other.len() {

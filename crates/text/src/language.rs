@@ -2,7 +2,7 @@
 
 use super::plural::{self, PluralRule};
 
-/// Concatenates the files in one language's directory of `static/texts`.
+/// Concatenates the Fluent files in one language's directory under `static/texts`.
 #[cfg(feature = "ftl")]
 macro_rules! catalog {
     ($language:literal) => {
@@ -23,13 +23,14 @@ macro_rules! catalog {
 /// 1. Add a variant here and to [`Language::ALL`], and fill in the `match` arms that the compiler
 ///    then asks for. Add a rule to `plural.rs` if none of the existing ones fits.
 /// 2. Translate `static/texts/en` and `static/lessons/en` into directories named after the language
-///    code, and `static/glossary/en.md` into a file with that name.
-/// 3. Add the code and the startup messages to `index.html`, and the update prompt to
-///    `static/install/offline.js`. Both run before the WebAssembly has loaded.
-/// 4. Add size limits for its three generated files to `xtask/budget.txt`.
+///    code, and translate `static/glossary/en.md` into a file that is also named after the code.
+/// 3. Add the language code and the translated startup messages to `index.html`. Add the translated
+///    update prompt to `static/install/offline.js`. The scripts in both files run before the
+///    WebAssembly module has loaded.
+/// 4. Add size limits for the language's three generated files to `xtask/budget.txt`.
 ///
-/// A language with uppercase letters outside ASCII and Cyrillic also needs support for them in
-/// the lowercasing function [`small`](crate::small). A test fails until that is added.
+/// If the language has uppercase letters that are neither ASCII nor Cyrillic, also add them to the
+/// lowercasing function [`small`](crate::small). A test fails until you do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
     /// English.

@@ -1,13 +1,13 @@
 //! The page's text catalog and its localization.
 //!
 //! Each language has a directory of Fluent files in `static/texts`. Fluent lets a translator
-//! reorder a sentence and choose plural forms by the rules of the language. A text that has no
+//! reorder a sentence and choose plural forms according to the language's rules. A text that has no
 //! translation falls back to English.
 //!
 //! The page's binary contains neither the texts nor a Fluent parser. At build time each catalog,
-//! English included, is compiled to two tables (see `table.rs`). One is downloaded alongside the
-//! binary and the other after the first paint. Native programs parse the Fluent files themselves,
-//! using the `ftl` feature.
+//! including the English one, is compiled to two tables (see `table.rs`). One is downloaded
+//! alongside the binary and the other after the first paint. Native programs enable the `ftl`
+//! feature and parse the Fluent files directly.
 //!
 //! [`Language`] lists the supported languages and explains how to add one.
 

@@ -1,11 +1,11 @@
-//! Tables: the compiled form of a language's Fluent catalog. They are generated at build time and
-//! downloaded by the page.
+//! A table is the compiled form of a language's Fluent catalog. Tables are generated at build time
+//! and downloaded by the page.
 //!
 //! A table is plain text, so any web server can compress it and the browser can decode it. The
-//! first line gives the format, the fingerprint of the keys and the language. The second line lists
-//! the variable names. The rest has one pattern (a text with placeholders) per key, in key order.
-//! Literal text is stored as is, and every other element starts with a control character that no
-//! text may contain:
+//! first line gives the format version, a fingerprint and the language. The fingerprint is a hash
+//! of the names of all texts and variables. The second line lists the variable names. The rest of
+//! the table has one pattern (a text with placeholders) per key, in key order. Literal text is
+//! stored as is, and every other element starts with a control character that no text may contain:
 //!
 //! | Character | Followed by | Meaning |
 //! | --- | --- | --- |
@@ -13,9 +13,10 @@
 //! | [`ARG`] | A name index | The value of that variable |
 //! | [`CHOICE`] | A name index, the default variant's index, the variants, [`END`] | The variant that matches the variable, or else the default |
 //!
-//! A variant consists of its key (a decimal number, a word or a plural category), [`END`] and a
-//! pattern. An index `n` is encoded as the single character [`FIRST_NUMBER`] + `n`. References to
-//! other texts are inlined.
+//! A name index is a position in the list of variable names. A variant consists of its key, then
+//! [`END`], then a pattern. The variant's key is a decimal number, a word or a plural category. An
+//! index `n` is encoded as the single character [`FIRST_NUMBER`] + `n`. References to other texts
+//! are inlined.
 //!
 //! A table is validated once when it is loaded. After that, texts are formatted directly from it
 //! without building a syntax tree.
@@ -33,16 +34,16 @@ const FORMAT: &str = "texts 1";
 /// The terminator of a pattern, a variant's key or a list of variants.
 pub(super) const END: char = '\u{0}';
 
-/// The prefix of a variable.
+/// The character that marks the start of a variable.
 pub(super) const ARG: char = '\u{1}';
 
-/// The prefix of a selector.
+/// The character that marks the start of a selector.
 pub(super) const CHOICE: char = '\u{2}';
 
 /// The character that encodes index 0. The next character encodes 1, and so on.
 pub(super) const FIRST_NUMBER: char = ' ';
 
-/// The maximum nesting depth of selectors, which is more than any text needs.
+/// The maximum nesting depth of selectors. No text needs this many levels.
 pub(super) const MAX_DEPTH: usize = 8;
 
 /// The reason why a table is invalid.
@@ -55,7 +56,8 @@ pub enum TableError {
     /// The language is not supported, or the deferred table is in a different language than the
     /// initial one.
     UnknownLanguage(String),
-    /// The text with this index is malformed. Trailing data is reported as one more text.
+    /// The text with this index is malformed. If there is extra data after the last text, the index
+    /// is one past that text's index.
     Broken(usize),
 }
 
@@ -133,8 +135,8 @@ impl TextTable {
     }
 }
 
-/// Validates the patterns and returns their byte offsets. `begin` is the offset of the first one,
-/// and `names` is the number of variable names.
+/// Validates the patterns and returns their byte offsets. `begin` is the offset of the first
+/// pattern, and `names` is the number of variable names.
 fn offsets(patterns: &str, begin: usize, names: usize) -> Result<Vec<usize>, TableError> {
     let mut cursor = Cursor(patterns);
     let mut offsets = Vec::with_capacity(COUNT);
@@ -160,8 +162,8 @@ enum TablePart<'a> {
 struct Cursor<'a>(&'a str);
 
 impl<'a> Cursor<'a> {
-    /// Reads the next part. Returns `Some(None)` at the end of the pattern and `None` if it is
-    /// truncated.
+    /// Reads the next part. Returns `Some(None)` at the end of the pattern, and `None` if the
+    /// pattern is truncated.
     fn part(&mut self) -> Option<Option<TablePart<'a>>> {
         let literal = self.literal()?;
         if !literal.is_empty() {
@@ -196,14 +198,14 @@ impl<'a> Cursor<'a> {
         (self.character()? as usize).checked_sub(FIRST_NUMBER as usize)
     }
 
-    /// Reads the key of the next variant, which is empty after the last one.
+    /// Reads the key of the next variant. Returns an empty key if there are no more variants.
     fn variant(&mut self) -> Option<&'a str> {
         let key = self.literal()?;
         (self.character()? == END).then_some(key)
     }
 
     /// Skips a pattern. Returns `None` if it is truncated or invalid. `names` is the number of
-    /// variable names, and `depth` is the remaining nesting depth allowed for selectors.
+    /// variable names, and `depth` is how many more levels of nested selectors are allowed.
     fn skip(&mut self, names: usize, depth: usize) -> Option<()> {
         while let Some(part) = self.part()? {
             match part {
@@ -235,7 +237,7 @@ struct PatternFormatter<'a> {
 }
 
 impl<'a> PatternFormatter<'a> {
-    /// Formats a pattern and moves the cursor past it. Returns `None` if it is truncated.
+    /// Formats a pattern and moves the cursor past it. Returns `None` if the pattern is truncated.
     fn write(&mut self, pattern: &mut Cursor<'a>) -> Option<()> {
         while let Some(part) = pattern.part()? {
             match part {

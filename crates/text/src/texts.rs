@@ -1,4 +1,4 @@
-//! [`Texts`]: looks up and formats the localized texts of one language.
+//! Defines [`Texts`], which looks up and formats the localized texts of one language.
 
 use std::fmt;
 use std::sync::OnceLock;
@@ -37,8 +37,8 @@ impl Texts {
         if deferred.lang != self.initial.lang {
             return Err(TableError::UnknownLanguage(deferred.lang));
         }
-        // `set` fails if the table is already loaded. That is harmless, because it is the same
-        // table.
+        // `set` fails if the deferred texts are already loaded. We can ignore that, because the new
+        // table is the same as the loaded one.
         let _ = self.deferred.set(deferred);
         Ok(())
     }

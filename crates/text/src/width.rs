@@ -1,16 +1,17 @@
-//! Estimates the width of a text without a browser.
+//! Estimates the display width of a string without measuring it in a browser.
 
-/// The first full-width character. Chinese characters and punctuation come after it.
+/// The first character that we treat as full-width. Chinese characters and Chinese punctuation come
+/// after it.
 const FIRST_WIDE: char = '\u{2e80}';
 
-/// Returns the display width of a text in columns. A Chinese character takes two columns, and any
+/// Returns the display width of a string in columns. A Chinese character takes two columns, and any
 /// other character takes one.
 #[must_use]
 pub fn letters(text: &str) -> usize {
     text.chars().map(width).sum()
 }
 
-/// Truncates a text to at most `max` columns, adding an ellipsis if anything was removed.
+/// Truncates a string to at most `max` columns, adding an ellipsis if anything was removed.
 #[must_use]
 pub fn shortened(text: &str, max: usize) -> String {
     if letters(text) <= max {

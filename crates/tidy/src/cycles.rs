@@ -11,7 +11,8 @@ type Graph = BTreeMap<Segments, BTreeSet<Segments>>;
 /// Returns the cycles between files, each as a list of module paths.
 ///
 /// A cycle is allowed if one of its files justifies it with a comment `// Cycle of 2 files: …`. The
-/// number must match, so that no file can join the cycle unnoticed.
+/// number in the comment must equal the number of files in the cycle, so that no file can join the
+/// cycle unnoticed.
 #[must_use]
 pub fn file_cycles(files: &Files) -> Vec<Vec<String>> {
     let edges = |module: &Segments| {
@@ -22,11 +23,11 @@ pub fn file_cycles(files: &Files) -> Vec<Vec<String>> {
     names(&cycles)
 }
 
-/// Returns the cycles that involve a directory. Each directory counts as one node, and is compared
-/// with its sibling files and directories.
+/// Returns the cycles that involve a directory. We treat each directory as a single node, and look
+/// for cycles among the files and directories that share a parent.
 ///
-/// Such a cycle can exist without any cycle between files: `app/root.rs` may use `room.rs`, which
-/// in turn uses `app/keys.rs`.
+/// Such a cycle can exist without any cycle between files: for example, `app/root.rs` might use
+/// `room.rs`, which in turn uses `app/keys.rs`.
 #[must_use]
 pub fn dir_cycles(files: &Files) -> Vec<Vec<String>> {
     let mut siblings = Graph::new();

@@ -17,7 +17,7 @@ pub struct Function {
     pub name: String,
     /// The file that defines it.
     pub file: PathBuf,
-    /// The line of its name, counted from 1.
+    /// The 1-based number of the line that contains the function's name.
     pub line: usize,
     /// The number of lines in its body, excluding comments and blank lines.
     pub body_lines: usize,
@@ -38,7 +38,7 @@ pub fn functions_under(dir: &Path) -> io::Result<Vec<Function>> {
     Ok(functions)
 }
 
-/// Returns the functions in `code`, the contents of `file`.
+/// Returns the functions in one source file. `file` is its path and `code` is its contents.
 ///
 /// # Errors
 /// Fails if the code is not valid Rust.

@@ -19,12 +19,13 @@ pub struct Files(BTreeMap<Segments, File>);
 #[derive(Default, Debug)]
 struct File {
     mentions: Mentions,
-    /// The `N` of a `// Cycle of N files: …` comment in this file, which permits such a cycle.
+    /// The `N` in this file's `// Cycle of N files: …` comment, if it has one. The comment allows
+    /// the file to be part of a cycle of that size.
     justified_cycle_size: Option<usize>,
 }
 
 impl Files {
-    /// Reads all source files under a crate's `src`.
+    /// Reads all source files under a crate's `src` directory.
     ///
     /// # Errors
     /// Fails if a file cannot be read or is not valid Rust.
@@ -82,7 +83,8 @@ impl Files {
         used
     }
 
-    /// Adds to `used` the files that the module `current` and its inline modules refer to.
+    /// Finds the files that the module `current` and its inline modules refer to, and adds them to
+    /// `used`.
     fn collect<'a>(
         &'a self,
         current: &[String],
@@ -91,7 +93,7 @@ impl Files {
     ) {
         let paths = mentions.used.iter().filter_map(|path| self.absolute(current, path));
         used.extend(paths.filter_map(|path| self.defining_file(&path, 0)));
-        // A re-export is a dependency only if the file also uses the name itself.
+        // A re-export counts as a dependency only if the module's own code also uses the name.
         let used_reexports =
             mentions.reexports.iter().filter(|(name, _)| mentions.identifiers.contains(*name));
         let used_reexports = used_reexports.filter_map(|(_, path)| self.absolute(current, path));

@@ -1,9 +1,9 @@
 //! Structural checks of the workspace's source code.
 //!
-//! Cargo forbids dependency cycles between crates but not within one. [`file_cycles`] and
-//! [`dir_cycles`] find the cycles within a crate, and [`functions_in`] measures function lengths so
-//! that a test can limit them. This crate's tests run the checks on every package, and also verify
-//! the paths and links in the documentation.
+//! Cargo forbids dependency cycles between crates but allows them between the modules of one crate.
+//! [`file_cycles`] and [`dir_cycles`] find the cycles within a crate, and [`functions_in`] measures
+//! function lengths so that a test can limit them. This crate's tests run the checks on every
+//! package, and also verify the paths and links in the documentation.
 
 mod cycles;
 mod functions;

@@ -1,6 +1,7 @@
 //! Finds the Rust paths, such as `super::log::Log`, that a source file mentions.
 //!
-//! This scans tokens rather than a syntax tree, so that it also sees inside macros such as `html!`.
+//! We scan tokens rather than a syntax tree, so that we also find the paths inside macros such as
+//! `html!`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::Peekable;
@@ -27,7 +28,7 @@ pub struct Mentions {
 type Tokens = Peekable<IntoIter<TokenTree>>;
 
 impl Mentions {
-    /// Collects the names in the tokens of a module.
+    /// Collects the paths and identifiers from a module's tokens.
     pub fn in_tokens(tokens: TokenStream) -> Self {
         let mut mentions = Self::default();
         mentions.read(tokens);

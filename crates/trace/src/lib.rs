@@ -1,5 +1,6 @@
-//! Exports a simulator run as a trace for [`raft.tla`](https://github.com/ongardie/raft.tla), with
-//! one JSON object per line, so that it can be validated against that specification.
+//! Exports a simulator run as a trace for [`raft.tla`](https://github.com/ongardie/raft.tla), so
+//! that the run can be validated against that specification. The trace has one JSON object per
+//! line.
 //!
 //! ```text
 //! {"e":"Timeout","i":"s1","st":{"term":2,"role":"candidate","voted":"s1","log":[],"commit":0}}
@@ -7,23 +8,24 @@
 //! ```
 //!
 //! `e` is the event, `i` the acting server, `m` the message and `st` the state of `i` afterwards.
-//! One simulator step can produce several lines, and each line has the state after that line's
-//! actions. A [`Tracer`] reconstructs the states from the event log and never inspects a server.
+//! One simulator step can produce several lines, and each line corresponds to one or more
+//! `raft.tla` actions. A line reports the state after those actions. A [`Tracer`] reconstructs the
+//! states from the event log and never inspects a server.
 //!
 //! # Lines and actions
 //!
-//! | line | actions of `raft.tla`, in order | `st` |
+//! | line | `raft.tla` actions, in order | `st` |
 //! | --- | --- | --- |
-//! | `Timeout` | `Timeout(i)`, then the vote for itself: `RequestVote(i, i)`, `HandleRequestVoteRequest`, `HandleRequestVoteResponse` | includes the vote, because the simulator's candidate votes for itself without a message |
+//! | `Timeout` | `Timeout(i)`, then the candidate's vote for itself: `RequestVote(i, i)`, `HandleRequestVoteRequest`, `HandleRequestVoteResponse` | includes the vote, because the simulator's candidate votes for itself without a message |
 //! | `Send` of `rv` | `RequestVote(i, j)`, including retries | unchanged |
 //! | `Send` of `ae` | `AppendEntries(i, j)`, including heartbeats and retries | unchanged |
-//! | `Recv` | `UpdateTerm` if the message's term is newer. For an `ae`: "return to follower state" if `i` is a candidate in that term, "conflict" for each removed entry, and "append" if the entry is missing. Finally the message's handler or `DropStaleResponse` | after all of these, but before `BecomeLeader` and `AdvanceCommitIndex` |
+//! | `Recv` | `UpdateTerm` if the message's term is newer. For an `ae`: "return to follower state" if `i` is a candidate in that term, "conflict" for each entry that `i` removes, and "append" if `i` lacks the message's entry. Finally, the message's handler or `DropStaleResponse` | after all of these, but before `BecomeLeader` and `AdvanceCommitIndex` |
 //! | `BecomeLeader` | `BecomeLeader(i)`, after the `Recv` of the deciding vote, or after the `Timeout` in a single-server cluster | leader |
 //! | `Propose` | `ClientRequest(i, v)` | includes the new entry |
 //! | `Commit` | a leader's `AdvanceCommitIndex(i)`, only if the index advances. A follower commits in its `Recv` | the new commit index |
-//! | `Drop` | `DropMessage(m)`: a message lost at random, in a partition, by a command or at a crashed receiver, or a stale reply (see below) | none; `i` is the receiver |
+//! | `Drop` | `DropMessage(m)`: the message was lost at random, blocked by a partition, dropped by a command or sent to a crashed server. A stale reply is also traced as a `Drop` (see below) | none; `i` is the receiver |
 //! | `Dup` | `DuplicateMessage(m)` | none; `i` is the sender |
-//! | `Restart` | `Restart(i)`. The crash has no line, because the server does nothing in between | follower with commit index 0 |
+//! | `Restart` | `Restart(i)`. The crash has no line, because the server does nothing between the crash and the restart | follower with commit index 0 |
 //!
 //! Replies have no `Send` line, because in `raft.tla` the action that consumes a request also
 //! sends the reply. The specification does not model timers, pauses, partitions, clients or the
@@ -32,30 +34,33 @@
 //! # Differences in representation
 //!
 //! - Terms start at 1 in `raft.tla` and at 0 in the simulator, so every term in a trace is one
-//!   higher. Index 0 has term 0 in both (`LastTerm`, `mprevLogTerm`).
+//!   higher than in the simulator. Index 0 has term 0 in both (`LastTerm`, `mprevLogTerm`).
 //! - In `raft.tla`, the `commit` of an `ae` is `Min({commitIndex[i], lastEntry})`. The simulator
-//!   sends commitIndex unchanged and the follower takes the minimum, as in Figure 2. The trace has
-//!   the minimum in both `Send` and `Recv`.
-//! - In `raft.tla`, a stale reply moves `nextIndex` or `matchIndex` back. The simulator ignores it.
-//!   The specification has no action that receives such a reply and ignores it, so the trace has a
-//!   `Drop` instead. This applies to an acknowledgment below `matchIndex`, to a rejection when
-//!   `nextIndex` is already `matchIndex` + 1, and to a rejection of any index other than
+//!   sends `commitIndex` unchanged and the follower takes the minimum, as in Figure 2. The trace
+//!   has the minimum in both `Send` and `Recv`.
+//! - In `raft.tla`, a stale reply moves `nextIndex` or `matchIndex` back. The simulator ignores the
+//!   reply. The specification has no action that receives such a reply and ignores it, so the trace
+//!   has a `Drop` instead. This applies to an acknowledgment below `matchIndex`, to a rejection
+//!   when `nextIndex` is already `matchIndex` + 1, and to a rejection of any index other than
 //!   `nextIndex` − 1. A reply that `raft.tla` would also ignore is traced as a `Recv`.
-//! - In the simulator, a server with a live leader ignores RequestVote (§6), which is traced as a
-//!   `Drop`. The `rv` of a forced election has `"forced":true` and is never ignored.
+//! - In the simulator, a server ignores RequestVote while it believes that the leader is alive
+//!   (§6). The ignored request is traced as a `Drop`. A forced election, such as one that an
+//!   operator triggers, overrides this rule. Its `rv` has `"forced":true` and is never ignored.
 //!
 //! # Differences in behavior
 //!
 //! - In `raft.tla`, an old `ae` can lower a follower's commit index ("This could make our
 //!   commitIndex decrease […] but that doesn't really affect anything"). The simulator follows
-//!   Figure 2, so `st` has the larger value.
-//! - A reply that exceeds the simulator's limit on messages in flight is never received. This is
-//!   valid in `raft.tla`, where a message may stay in the message bag forever.
+//!   Figure 2, so the commit index in `st` does not decrease.
+//! - The simulator limits the number of messages in flight. A reply that is sent when this limit
+//!   has been reached is never received. This is valid in `raft.tla`, where a message may stay in
+//!   the message bag forever.
 //!
 //! # Limits
 //!
-//! `raft.tla` models only Figure 2, starts from empty logs and sends one entry at a time. Other
-//! settings, and events for which it has no action, cause an [`Untraceable`] error.
+//! `raft.tla` models only Figure 2, starts from empty logs and sends one entry at a time. Tracing
+//! fails with an [`Untraceable`] error if the run's settings go beyond this model, or if `raft.tla`
+//! has no action for an event.
 
 mod record;
 mod shadow;
@@ -83,7 +88,8 @@ pub struct Tracer {
     /// The messages in flight.
     envelopes: BTreeMap<EnvelopeId, TracedEnvelope>,
     /// The action, server and message of a `Timeout` or `Recv` line that has not been emitted yet.
-    /// The line reports the server's state after the step, so it waits for the step's effects.
+    /// The line reports the server's state after the step, so we hold it back until we have applied
+    /// the step's effects.
     pending_line: Option<(TraceAction, ServerId, Option<TracedEnvelope>)>,
     /// The number of records emitted.
     recorded: u64,
@@ -94,7 +100,7 @@ pub struct Tracer {
 /// The reason a run cannot be checked against `raft.tla`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Untraceable {
-    /// `AppendEntries` may carry more than one entry.
+    /// The settings allow an `AppendEntries` to carry more than one entry.
     MaxEntries(usize),
     /// Leaders append a no-op entry at the start of their term.
     NoOp,
@@ -133,7 +139,7 @@ impl fmt::Display for Untraceable {
 impl std::error::Error for Untraceable {}
 
 impl Tracer {
-    /// Creates a tracer for this many servers in their initial state.
+    /// Creates a tracer for a cluster with the given number of servers, all in their initial state.
     #[must_use]
     pub fn new(servers: usize) -> Self {
         Self {
@@ -163,8 +169,8 @@ impl Tracer {
     }
 
     /// Starts a script command. Pass its events to [`Tracer::follow`], and then call
-    /// [`Tracer::end_command`]. The events may be split into batches, but those of one simulator
-    /// step must stay together.
+    /// [`Tracer::end_command`]. The events may be split into batches, but all events from one
+    /// simulator step must be in the same batch.
     ///
     /// # Errors
     /// Fails if the run cannot be traced.
@@ -187,7 +193,7 @@ impl Tracer {
         Ok(())
     }
 
-    /// Ends the current command. `cluster` is the state after it.
+    /// Ends the current command. `cluster` is the state after the command.
     ///
     /// # Errors
     /// Fails if the run cannot be traced. The records emitted so far are then unusable.
@@ -221,7 +227,8 @@ impl Tracer {
         emit: &mut impl FnMut(Record),
     ) -> Result<(), Untraceable> {
         let no_action = || Untraceable::NoAction(transcript::line(event).trim_start().to_string());
-        // The pending line collects the effects of one server step. Any other event ends it.
+        // The pending line collects the effects of one server step. Any other kind of event means
+        // that the step is over, so we emit the line.
         if !matches!(event.kind, EventKind::Server(ServerEvent::Acted(..))) {
             self.emit_pending_line(emit);
         }
@@ -278,7 +285,8 @@ impl Tracer {
                 | ClientEvent::Unanswered(..),
             )
             | EventKind::Violated(_) => {}
-            // Examples are a forged message and a server booted with a preset state.
+            // `raft.tla` has no action for any other event, such as forging a message or booting a
+            // server with a preset state.
             _ => return Err(no_action()),
         }
         Ok(())
@@ -303,12 +311,13 @@ impl Tracer {
         if let Effect::Ignored { reason: Reason::LeaderAlive(_), .. } = effect
             && let Some((TraceAction::Recv, _, Some(envelope))) = self.pending_line.take()
         {
-            // A server with a live leader ignores RequestVote, which is equivalent to a loss.
+            // The server ignored a RequestVote because it believes that the leader is alive. This
+            // is equivalent to losing the message.
             self.emit(Record::of_network(TraceAction::Drop, envelope), emit);
         }
         let action = match effect {
             Effect::BecameCandidate { .. } => {
-                // Keep the line open until the candidate has voted for itself.
+                // Hold back the `Timeout` line until the candidate has voted for itself.
                 self.pending_line = Some((TraceAction::Timeout, server, None));
                 None
             }

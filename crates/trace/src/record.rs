@@ -32,7 +32,7 @@ pub(super) enum TraceAction {
 }
 
 /// A message with its sender and receiver. It has no ID, because `raft.tla` does not distinguish
-/// equal messages.
+/// between identical messages.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct TracedEnvelope {
     pub(super) from: ServerId,
@@ -40,14 +40,14 @@ pub(super) struct TracedEnvelope {
     pub(super) message: Message,
 }
 
-/// The part of a server's state that a trace reports. Terms start at 0, as in the simulator, and
-/// are shifted to start at 1 on output.
+/// The part of a server's state that a trace reports. Terms start at 0 here, as in the simulator.
+/// They are shifted to start at 1 when the line is written.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(super) struct TracedState {
     pub(super) term: Term,
     pub(super) role: TracedRole,
     pub(super) voted_for: Option<ServerId>,
-    /// The terms of the entries.
+    /// The term of each log entry.
     pub(super) log: Vec<Term>,
     pub(super) commit_index: Index,
 }
@@ -61,7 +61,7 @@ pub(super) enum TracedRole {
 }
 
 impl TracedEnvelope {
-    /// Copies an envelope's addresses and message. Returns `None` if `raft.tla` has no such
+    /// Copies an envelope's sender, receiver and message. Returns `None` if `raft.tla` has no such
     /// message.
     pub(super) fn from_envelope(envelope: &Envelope) -> Option<Self> {
         let known = matches!(
@@ -164,7 +164,7 @@ impl fmt::Display for TracedState {
     }
 }
 
-/// A server name in the trace's form: `s1` for `S1`.
+/// A server's name as it appears in a trace, where `S1` is written `s1`.
 struct TracedServer(ServerId);
 
 impl fmt::Display for TracedServer {
@@ -173,7 +173,7 @@ impl fmt::Display for TracedServer {
     }
 }
 
-/// The terms of entries, as a JSON array.
+/// The terms of a list of log entries, displayed as a JSON array.
 struct Terms<I>(I);
 
 impl<I: Iterator<Item = Term> + Clone> fmt::Display for Terms<I> {
@@ -191,7 +191,8 @@ fn tla_term(term: Term) -> Term {
     term + 1
 }
 
-/// Returns an entry's term in the numbering of `raft.tla`. Index 0 has term 0 in both.
+/// Returns an entry's term in the numbering of `raft.tla`. Index 0 has term 0 in both `raft.tla`
+/// and the simulator.
 fn tla_entry_term(id: EntryId) -> Term {
     if id.index == 0 { 0 } else { tla_term(id.term) }
 }

@@ -1,6 +1,6 @@
 //! Keeps a shadow copy of a server's state, rebuilt from the effects that the server reports (such
-//! as "voted" or "appended"). The tracer needs it because `raft.tla` splits one simulator step into
-//! several actions, and the trace reports the state after each of them.
+//! as "voted" or "appended"). The tracer needs this copy because `raft.tla` splits one simulator
+//! step into several actions, and the trace reports the state after each of them.
 
 use raft::{AppendEntriesReply, Effect, Index, MAX_SERVERS, Message, Payload, Reason};
 
@@ -10,8 +10,8 @@ use super::record::{TracedEnvelope, TracedRole, TracedState};
 #[derive(Clone, Default, Debug)]
 pub(super) struct Shadow {
     state: TracedState,
-    /// While the server is leader, the progress of each follower, indexed by
-    /// [`slot`](raft::ServerId::slot).
+    /// The progress of each follower, indexed by [`slot`](raft::ServerId::slot). It is meaningful
+    /// only while this server is the leader.
     progress: [TracedProgress; MAX_SERVERS],
 }
 
@@ -87,8 +87,8 @@ impl Shadow {
         self.state.commit_index = 0;
     }
 
-    /// Returns whether this is a stale reply, which the simulator ignores but which would move
-    /// `nextIndex` or `matchIndex` back in `raft.tla`.
+    /// Returns whether the message is a stale reply. The simulator ignores such a reply, but in
+    /// `raft.tla` it would move `nextIndex` or `matchIndex` back.
     pub(super) fn is_stale_reply(&self, envelope: &TracedEnvelope) -> bool {
         let Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, .. }) =
             envelope.message

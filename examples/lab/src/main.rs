@@ -1,4 +1,5 @@
-//! A small Raft with selectable classic bugs, which writes a trace of its steps.
+//! A small Raft implementation that writes a trace of its steps. You can switch on one of several
+//! classic bugs from the command line.
 //!
 //!     cargo run -p lab -- --mistake old-votes-count --seed 594 > run.jsonl
 //!     raft-workshop check run.jsonl
@@ -19,7 +20,7 @@ use std::sync::mpsc::channel;
 use raft::{Disk, Raft, SERVERS};
 use world::World;
 
-/// The selectable bugs, in the order of Figure 2.
+/// The selectable bugs, in the same order as the rules that they break in Figure 2.
 const BUGS: [&str; 13] = [
     "vote-not-persisted",
     "logs-not-compared",
@@ -41,7 +42,7 @@ const USAGE: &str = "usage: lab [--mistake NAME] [--seed NUMBER] [--lines NUMBER
 /// The settings of a run.
 #[derive(Debug)]
 struct Settings {
-    /// The bug to enable, or empty for none.
+    /// The name of the bug to enable. An empty string means no bug.
     bug: &'static str,
     seed: u64,
     lines: usize,
@@ -61,7 +62,7 @@ fn main() -> ExitCode {
     };
     let run = run(&settings);
     let mut out = BufWriter::new(io::stdout().lock());
-    // A closed pipe, as with `head`, is not an error.
+    // Ignore write errors, so that piping the output into `head` does not fail.
     let _ = run.trace.iter().try_for_each(|line| writeln!(out, "{line}"));
     if let Some(index) = run.apply_error {
         eprintln!("apply error: two servers have applied different commands at index {index}");
@@ -83,7 +84,8 @@ fn parse_arguments(mut arguments: impl Iterator<Item = String>) -> Option<Settin
     Some(settings)
 }
 
-/// Runs the cluster with a stream of client commands, random crashes and partitions.
+/// Runs the cluster while randomly submitting client commands, crashing servers and partitioning
+/// the network.
 fn run(settings: &Settings) -> Run {
     let Settings { bug, seed, lines } = *settings;
     let world = World::new(seed);

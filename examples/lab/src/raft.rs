@@ -1,9 +1,10 @@
 //! A small Raft implementation that follows Figure 2 of the paper, in the same order and with the
-//! same names. Each `has_bug` check marks a classic bug that the command line can switch on.
+//! same names. Each `has_bug` check marks a classic bug that you can switch on from the command
+//! line.
 //!
 //! As in the MIT 6.5840 labs, each server has one lock and each RPC runs in its own thread. A
-//! server keeps the lock between checking a condition and acting on it, but never holds it during
-//! an RPC.
+//! server holds the lock from the time it checks a condition until it has acted on the result. It
+//! never holds the lock while waiting for the reply to an RPC.
 
 use std::collections::BTreeMap;
 use std::sync::mpsc::Sender;
@@ -15,10 +16,13 @@ use crate::world::World;
 /// The cluster size. Servers are numbered from 1.
 pub const SERVERS: usize = 3;
 
-// In milliseconds.
+/// The interval between heartbeats, in milliseconds.
 const HEARTBEAT: u64 = 100;
+/// The minimum election timeout, in milliseconds. Each timeout is random, up to twice this long.
 const ELECTION_TIMEOUT: u64 = 250;
+/// How long an RPC handler waits for the lock before giving up, in milliseconds.
 const CALL_TIMEOUT: u64 = 1_000;
+/// The delay between attempts to take the lock, in milliseconds.
 const LOCK_RETRY: u64 = 20;
 
 pub struct Raft {
@@ -26,7 +30,7 @@ pub struct Raft {
     world: Arc<World<Raft>>,
     /// The name of the enabled bug.
     bug: &'static str,
-    /// Sends each applied index and command to the state machine.
+    /// The channel to the state machine. It carries the index and command of each applied entry.
     apply: Sender<(usize, u64)>,
     state: Mutex<State>,
 }
@@ -58,8 +62,8 @@ struct State {
     role: Role,
     votes: usize,
     election_at: u64,
-    /// The new election timeout, if the timer was reset since the lock was taken. It is used only
-    /// for the trace.
+    /// The new election timeout, if the timer has been reset since the lock was taken. It is used
+    /// only for the trace.
     new_timeout: Option<u64>,
     disk: Disk,
     has_crashed: bool,
@@ -79,14 +83,15 @@ impl Default for Disk {
     }
 }
 
-/// RequestVote RPC, at the receiver.
+/// The receiver's side of the RequestVote RPC.
 impl Raft {
     pub fn request_vote(&self, args: &RequestVote) -> Option<RequestVoteReply> {
         let mut state = self.lock_within(CALL_TIMEOUT)?;
         self.observe_term(&mut state, args.term);
 
         // 1. Deny the vote if the term is stale (§5.1).
-        // 2. Vote once per term, and only for a log that is at least as up-to-date (§5.2, §5.4).
+        // 2. Vote for at most one candidate per term, and only if its log is at least as up-to-date
+        //    as ours (§5.2, §5.4).
         let can_vote = state.voted_for.is_none_or(|candidate| candidate == args.candidate_id);
         let mut is_up_to_date = (args.last_log_term, args.last_log_index) >= state.last_entry();
         if self.has_bug("logs-not-compared") {
@@ -111,7 +116,7 @@ impl Raft {
     }
 }
 
-/// AppendEntries RPC, at the receiver.
+/// The receiver's side of the AppendEntries RPC.
 impl Raft {
     pub fn append_entries(&self, args: &AppendEntries) -> Option<AppendEntriesReply> {
         let mut state = self.lock_within(CALL_TIMEOUT)?;
@@ -133,12 +138,13 @@ impl Raft {
         if is_stale {
             return false;
         }
-        // The sender leads this term, so a candidate steps down (§5.2).
+        // The sender is the leader for this term, so a candidate steps down (§5.2).
         state.role = Role::Follower;
         self.restart_election_timer(state);
 
         if self.has_bug("heartbeat-always-succeeds") && args.entries.is_empty() {
-            // Bug: the leader counts entries that this server lacks, and commits them.
+            // Bug: this server reports success even if it lacks entries, so the leader counts them
+            // as replicated and commits them.
             return true;
         }
         // 2. Reject unless the log has a matching entry at prevLogIndex (§5.3).
@@ -158,7 +164,7 @@ impl Raft {
             // Bug: a delayed message removes entries that newer messages have already appended.
             state.log.truncate(args.last_index() + 1);
         }
-        // 5. Commit up to leaderCommit, but not past the last entry of this message.
+        // 5. Commit up to leaderCommit, but not past the last entry in this message.
         let committed = args.leader_commit.min(args.last_index());
         state.commit_index = state.commit_index.max(committed);
         true
@@ -179,7 +185,7 @@ impl Raft {
         state.current_term = term;
         state.voted_for = None;
         if self.has_bug("leader-stays") && state.role == Role::Leader {
-            // Bug: the server leads a term in which it was never elected.
+            // Bug: the server remains leader in a term in which it was never elected.
             return;
         }
         state.role = Role::Follower;
@@ -190,7 +196,7 @@ impl Raft {
         while state.last_applied < state.commit_index {
             state.last_applied += 1;
             if let Some(entry) = state.log.get(state.last_applied) {
-                // The receiver is gone only when the run has ended.
+                // The send fails only if the run has ended and the channel is closed.
                 let _ = self.apply.send((state.last_applied, entry.command));
             }
         }
@@ -212,7 +218,8 @@ impl Raft {
     fn restart_election_timer(&self, state: &mut State) {
         let timeout = ELECTION_TIMEOUT + self.world.random(ELECTION_TIMEOUT);
         state.election_at = self.world.now() + timeout;
-        // Leave the timer out of the traces of unrelated bugs, where it would only distract.
+        // If the enabled bug has nothing to do with the timer, leave the timeout out of the trace,
+        // where it would only be a distraction.
         let reports_timeout = ["", "any-message-restarts-timer", "lock-held"].contains(&self.bug);
         state.new_timeout = reports_timeout.then_some(timeout);
     }
@@ -300,7 +307,7 @@ impl Raft {
         Some(())
     }
 
-    /// Periodically sends each peer the entries from its nextIndex on.
+    /// Periodically sends each peer all entries starting at that peer's `nextIndex`.
     fn send_heartbeats(self: &Arc<Self>, term: u64) -> Option<()> {
         loop {
             let mut state = self.lock()?;
@@ -359,8 +366,8 @@ impl Raft {
         Some(())
     }
 
-    /// Commits the last entry that a majority has stored, if it is from the current term (§5.3,
-    /// §5.4).
+    /// Commits the last entry that is stored on a majority of servers, provided that the entry is
+    /// from the current term (§5.3, §5.4).
     fn commit(&self, state: &mut State) {
         for index in (state.commit_index + 1..state.log.len()).rev() {
             let replicas = state.match_index.values().filter(|matched| **matched >= index).count();
@@ -409,13 +416,13 @@ impl Raft {
         Some(state.disk.clone())
     }
 
-    /// Locks the state. Returns `None` after a crash, which ends the server's threads.
+    /// Locks the state. Returns `None` if the server has crashed, so that the calling thread exits.
     fn lock(&self) -> Option<MutexGuard<'_, State>> {
         self.lock_within(u64::MAX)
     }
 
-    /// Locks the state like `lock`, but gives up after `ms`. Between attempts it sleeps on the
-    /// simulated clock, so that the thread holding the lock can run.
+    /// Locks the state like `lock`, but gives up after `ms` milliseconds. Between attempts it
+    /// sleeps on the simulated clock, so that the thread holding the lock can run.
     fn lock_within(&self, ms: u64) -> Option<MutexGuard<'_, State>> {
         for _ in 0..ms / LOCK_RETRY {
             match self.state.try_lock() {

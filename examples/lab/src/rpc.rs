@@ -1,4 +1,4 @@
-//! The RPCs of Figure 2 and their trace format (docs/trace-format.md).
+//! The RPCs from Figure 2, and how they are written in a trace (see `docs/trace-format.md`).
 
 use std::fmt;
 
@@ -38,13 +38,14 @@ pub struct AppendEntriesReply {
 }
 
 impl AppendEntries {
-    /// Returns the index up to which the logs match if the follower accepts this request.
+    /// Returns the last log index that this request covers. If the follower accepts the request,
+    /// its log matches the leader's up to this index.
     pub fn last_index(&self) -> usize {
         self.prev_log_index + self.entries.len()
     }
 }
 
-/// Returns the terms of the entries.
+/// Returns the term of each entry.
 pub fn terms(entries: &[Entry]) -> Vec<u64> {
     entries.iter().map(|entry| entry.term).collect()
 }
@@ -74,7 +75,8 @@ impl fmt::Display for AppendEntries {
 }
 
 impl AppendEntriesReply {
-    /// Formats the reply for the leader's trace line, with matchIndex computed from the request.
+    /// Formats the reply for the trace line that the leader writes. The reply has no `matchIndex`
+    /// field, so we compute that value from the request.
     pub fn to_json(&self, args: &AppendEntries) -> String {
         let Self { term, success } = self;
         let matches = if *success { args.last_index() } else { 0 };

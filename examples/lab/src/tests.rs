@@ -8,7 +8,8 @@ use test_support::golden;
 
 use super::{BUGS, Run, Settings, run};
 
-/// Each bug, a seed that triggers it and the rule that it violates.
+/// The test cases. Each has a bug, a seed that triggers the bug, and the rule that the bug
+/// violates.
 const CASES: [(&str, u64, &str); 13] = [
     ("vote-not-persisted", 1, "vote-once"),
     ("logs-not-compared", 60, "up-to-date-vote"),
@@ -25,10 +26,10 @@ const CASES: [(&str, u64, &str); 13] = [
     ("old-term-committed", 9, "current-term-commit"),
 ];
 
-/// The one bug that causes many violations in every run.
+/// The only bug that causes many violations in every run.
 const TIMER_BUG: &str = "any-message-restarts-timer";
 
-/// Returns the line and rule of each violation in a run's trace.
+/// Returns the line number and rule name for each violation in a run's trace.
 fn violations(run: &Run) -> Vec<(usize, &'static str)> {
     let mut found = Vec::new();
     let trace = run.trace.join("\n");
@@ -38,8 +39,8 @@ fn violations(run: &Run) -> Vec<(usize, &'static str)> {
     found
 }
 
-/// The files in `traces/` are exercises in which the user looks for the faulty line, so each must
-/// have exactly one violation.
+/// The files in `traces/` are exercises in which the user looks for the faulty line, so each file
+/// must have exactly one violation.
 #[test]
 fn every_bug_shows_in_one_line_of_its_trace() {
     for (bug, seed, rule) in CASES {
@@ -57,7 +58,7 @@ fn every_bug_shows_in_one_line_of_its_trace() {
     assert_eq!(CASES.map(|(bug, ..)| bug), BUGS);
 }
 
-/// Needless timer resets are safe but delay elections, so a run with the timer bug needs more
+/// Unnecessary timer resets are safe but delay elections, so a run with the timer bug needs more
 /// simulated time to produce the same number of trace lines.
 #[test]
 fn the_correct_implementation_has_no_violations_and_is_faster() {

@@ -18,8 +18,8 @@ struct Inner {
     /// The simulated time, in milliseconds.
     now: u64,
     random: u64,
-    /// The channel that wakes each sleeping thread, ordered by due time and then by sequence
-    /// number.
+    /// One channel per sleeping thread, used to wake it. The channels are ordered by wake-up time,
+    /// and ties are broken by the order in which the wake-ups were scheduled.
     sleepers: BTreeMap<(u64, u64), Sender<()>>,
     sleeps: u64,
     /// The server that is partitioned from the others.
@@ -45,7 +45,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
         self.inner().now
     }
 
-    /// Returns a random number less than `below` (SplitMix64).
+    /// Returns a random number less than `below`. The generator is SplitMix64.
     pub fn random(&self, below: u64) -> u64 {
         let mut inner = self.inner();
         inner.random = inner.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -54,7 +54,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
         (mixed ^ mixed >> 31) % below
     }
 
-    /// Sleeps for `ms` of simulated time. Returns `None` if the run ends first.
+    /// Sleeps for `ms` milliseconds of simulated time. Returns `None` if the run ends first.
     pub fn sleep(&self, ms: u64) -> Option<()> {
         let woken = self.inner().schedule_wakeup(ms);
         self.inner().wake_next();
@@ -85,7 +85,8 @@ impl<Server: Send + Sync + 'static> World<Server> {
         Some(reply)
     }
 
-    /// Delays a message. One in ten is lost, and two in ten are slow enough to be overtaken.
+    /// Delays a message. One in ten messages is lost, and two in ten are so slow that later
+    /// messages can overtake them.
     fn transmit(&self, ends: [usize; 2]) -> Option<()> {
         let ms = match self.random(10) {
             0 => return None,
@@ -103,7 +104,7 @@ impl<Server: Send + Sync + 'static> World<Server> {
         self.inner().cut_off = server;
     }
 
-    /// Registers the server that receives RPCs for this name.
+    /// Registers `server` to receive the RPCs that are sent to `name`.
     pub fn register(&self, name: usize, server: Arc<Server>) {
         self.servers().insert(name, server);
     }
@@ -147,7 +148,7 @@ impl Inner {
     }
 }
 
-/// Wakes the next thread when this one ends, even in a panic.
+/// A guard that wakes the next thread when the current thread exits, even if it panics.
 struct WakeNext<Server: Send + Sync + 'static>(Arc<World<Server>>);
 
 impl<Server: Send + Sync + 'static> Drop for WakeNext<Server> {

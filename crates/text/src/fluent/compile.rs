@@ -1,5 +1,5 @@
-//! Parses a Fluent catalog and compiles it to tables, the compact format that the page downloads
-//! (see `table.rs`).
+//! Parses a Fluent catalog and compiles it to the compact tables that the page downloads.
+//! `table.rs` describes their format.
 
 use std::fmt;
 use std::sync::LazyLock;
@@ -16,7 +16,8 @@ use crate::language::Language;
 use crate::table::{self, CHOICE};
 use crate::texts::Texts;
 
-/// The maximum depth of references between texts. Anything deeper is treated as a cycle.
+/// The limit on chains of references from one text to another. A chain of this many references is
+/// treated as a cycle.
 const MAX_DEPTH: usize = 5;
 
 /// The reason why a catalog is invalid.
@@ -26,7 +27,7 @@ pub enum TextError {
     UnknownLanguage(String),
     /// The file is not valid Fluent.
     Syntax {
-        /// The line of the first error, starting at 1.
+        /// The 1-based line number of the first error.
         line: usize,
         /// The parser's error message, in English.
         mistake: String,
@@ -56,8 +57,8 @@ pub enum TextError {
         /// The name of the unknown argument.
         named: String,
     },
-    /// The text with this key is part of a reference cycle: it references itself, directly or
-    /// through other texts.
+    /// Following the references from the text with this key leads into a cycle. A chain of
+    /// references that is too long is reported in the same way.
     Circle(String),
 }
 
@@ -95,7 +96,7 @@ impl Texts {
         Self::from_tables(TABLES.clone())
     }
 
-    /// Parses the Fluent catalog of a language. Missing texts fall back to English.
+    /// Parses a language's Fluent catalog. Missing texts fall back to English.
     ///
     /// # Errors
     ///
@@ -111,9 +112,9 @@ impl Texts {
     }
 }
 
-/// Compiles the Fluent catalog of a language to two tables: the texts needed for the first paint,
-/// for [`Texts::from_table`], and the deferred texts, for [`Texts::complete`]. Missing texts fall
-/// back to English.
+/// Compiles a language's Fluent catalog to two tables. The first has the texts that the page needs
+/// for its first paint, and is loaded with [`Texts::from_table`]. The second has the remaining
+/// (deferred) texts, and is loaded with [`Texts::complete`]. Missing texts fall back to English.
 ///
 /// # Errors
 ///
@@ -188,7 +189,7 @@ fn syntax_error(source: &str, errors: &[ParserError]) -> TextError {
     }
 }
 
-/// An error in a pattern, before the text's key is attached.
+/// An error in a pattern. `in_text` turns it into a `TextError` by adding the text's key.
 enum PatternError {
     Unsupported(&'static str),
     NoSuchText(String),

@@ -1,5 +1,5 @@
-//! Decides which texts are deferred. The page downloads the texts for its first paint at startup,
-//! and the deferred texts later, along with the code that uses them.
+//! Decides which texts are deferred. At startup, the page downloads only the texts that it needs
+//! for its first paint. It downloads the deferred texts later, along with the code that uses them.
 
 /// The key prefixes of deferred texts.
 const DEFERRED_PREFIXES: &[&str] = &[
@@ -39,7 +39,7 @@ const DEFERRED_PREFIXES: &[&str] = &[
     "what-",
 ];
 
-/// Keys that have a deferred prefix but are needed for the first paint.
+/// Keys that match one of `DEFERRED_PREFIXES` but are needed for the first paint.
 const NOT_DEFERRED: [&str; 3] = ["presenter-blocked", "props-button", "share-drop"];
 
 /// Returns whether the text with this key is deferred.

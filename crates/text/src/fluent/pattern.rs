@@ -1,5 +1,5 @@
-//! The syntax tree of a Fluent text (a pattern), and its serialization to the table format that
-//! `table.rs` describes.
+//! The syntax tree of a localized text, which Fluent calls a pattern. This module also serializes
+//! patterns to the table format that `table.rs` describes.
 //!
 //! The catalogs use a small subset of Fluent: literal text, variables, references to other texts,
 //! and selectors on a number or a word. A full Fluent implementation with every language's plural
@@ -21,19 +21,20 @@ pub(crate) enum PatternPart {
     Literal(String),
     /// A variable.
     Arg(String),
-    /// A reference to another text, which gets the same arguments.
+    /// A reference to another text. That text is formatted with the same arguments as this one.
     Text(Key),
-    /// A selector: one of several variants, chosen by a variable. `default_index` is the index of
-    /// the default variant.
+    /// A selector, which picks one of several variants based on the value of a variable.
+    /// `default_index` is the index of the default variant.
     Choice { arg: String, variants: Vec<(PatternSelector, Pattern)>, default_index: usize },
 }
 
 /// The key of a variant.
 #[derive(Clone)]
 pub(crate) enum PatternSelector {
-    /// Exactly this number.
+    /// A key that matches exactly this number.
     Number(u64),
-    /// This word, or any number in this plural category.
+    /// A key that matches this word. If the word names a plural category, such as `few`, the key
+    /// also matches any number in that category.
     Word(String),
 }
 
@@ -65,8 +66,8 @@ pub(crate) fn parts(pattern: &Pattern) -> Vec<&PatternPart> {
     all
 }
 
-/// Returns the maximum nesting depth of selectors in a pattern, including those in the texts that
-/// it references. The references must not form a cycle.
+/// Returns how deeply selectors are nested in a pattern. Selectors in referenced texts count too.
+/// The references must not form a cycle.
 pub(crate) fn depth(patterns: &[Pattern], pattern: &Pattern) -> usize {
     let part_depth = |part: &PatternPart| match part {
         PatternPart::Literal(_) | PatternPart::Arg(_) => 0,

@@ -1,4 +1,5 @@
-//! The Fluent sources as constants. [`Language::catalog`] covers every language.
+//! The Fluent source of each catalog, as a constant. To look up the source for any supported
+//! language, use [`Language::catalog`].
 
 use crate::language::Language;
 
