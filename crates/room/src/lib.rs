@@ -5,14 +5,15 @@
 //! broadcasts it. [`Room`] is the state machine that the host and every page compute from those
 //! entries. A page that joins late gets a snapshot of the [`Room`] instead of the whole log.
 //!
-//! The host never runs Raft. It stores each *run*, the recorded commands of a simulation, as opaque
-//! text. One of the presenter's pages, the *conductor*, publishes the runs, and every other page
-//! replays them in its own simulator. A room has one or more clusters, which the protocol calls
-//! *tables*, and each has its own run. A participant who plays a server has a *seat*. Requests from
-//! a seat ([`Wish`]) are queued in the room until the conductor executes them.
+//! The host never runs Raft. A *run* is a recording of a simulation's commands, and the host stores
+//! it as opaque text. One of the presenter's pages, the *conductor*, publishes the runs, and every
+//! other page replays them in its own simulator. A room has one or more clusters, each with its own
+//! run. The protocol calls these clusters *tables*. A participant can play the role of a server,
+//! which is then that participant's *seat*. Requests from seated participants ([`Wish`]) are queued
+//! in the room until the conductor executes them.
 //!
-//! Each room also has a [`Journal`]. It stores the scored answers and the *posts*, which are short
-//! texts that record the moves of the role-play games.
+//! Each room also has a [`Journal`]. It stores the participants' scored answers. It also stores
+//! *posts*, which are short strings that record the moves in the role-play games.
 //!
 //! The crate does no I/O. [`RoomHost`] is the host's side of the protocol and [`Client`] is a
 //! page's side. [`Watchdog`] detects a dead connection. `docs/room-protocol.md` describes the wire

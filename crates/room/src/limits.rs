@@ -1,7 +1,8 @@
-//! The size and rate limits of rooms. A page (browser tab) that exceeds one gets an error.
+//! The size and rate limits of rooms. A page (browser tab) that exceeds a limit gets an error.
 //!
-//! A *seat* is a server that a participant plays. A *post* is a text in the room's journal, such as
-//! a move in a role-play game.
+//! A participant can play the role of a server, which is then that participant's *seat*. A *post*
+//! is a string that a member adds to the room's journal, for example to record a move in a
+//! role-play game.
 
 /// The maximum number of participants in a room.
 pub const MAX_PARTICIPANTS: usize = 2_000;
@@ -15,19 +16,22 @@ pub const MAX_ROOMS: usize = 200;
 /// The maximum size of a message to the host.
 pub const MAX_MESSAGE_BYTES: usize = 64 << 10;
 
-/// The maximum actions per second from one participant, averaged over a few seconds.
+/// The maximum number of actions per second from one participant, averaged over a few seconds.
 pub const MAX_ACTS_A_SECOND: u32 = 20;
 
-/// The maximum actions per second from a presenter page, which also publishes playback progress.
+/// The maximum number of actions per second from a presenter page. This limit is higher because the
+/// presenter also publishes playback progress.
 pub const MAX_PRESENTER_ACTS_A_SECOND: u32 = 100;
 
-/// The number of wrong codes that one address may send in a burst.
+/// The number of wrong room codes that one IP address may send in a burst.
 pub const MAX_TRIES_AT_ONCE: u64 = 100;
 
-/// The time in milliseconds after which an address may send one more wrong code.
+/// How long an IP address must wait between wrong room codes once it has used up its burst, in
+/// milliseconds.
 pub const TRY_COST_MS: u64 = 1_000;
 
-/// The maximum number of actions in a room. Playback progress does not count.
+/// The maximum number of actions in a room. Actions that only report playback progress do not
+/// count.
 pub const MAX_ACTS_IN_ROOM: u64 = 100_000;
 
 /// The maximum number of actions by one participant. When a participant leaves or is removed, their
@@ -44,16 +48,16 @@ pub const MAX_NAME_CHARS: usize = 40;
 /// The maximum number of clusters in a room.
 pub const MAX_TABLES: usize = 12;
 
-/// The maximum size of one cluster's run (its initial state and commands) as text.
+/// The maximum size of the text that records one cluster's initial state and commands.
 pub const MAX_RUN_BYTES: usize = 1 << 20;
 
 /// The maximum size of an answer that a participant gives on behalf of their server.
 pub const MAX_ANSWER_BYTES: usize = 400;
 
-/// The maximum number of pending seat requests in a cluster.
+/// The maximum number of pending requests from all the seated participants in a cluster.
 pub const MAX_WISHES: usize = 500;
 
-/// The maximum number of pending seat requests from one participant.
+/// The maximum number of pending requests from one seated participant.
 pub const MAX_WISHES_EACH: usize = 20;
 
 /// The maximum number of choices in a poll.
@@ -62,15 +66,18 @@ pub const MAX_CHOICES: u8 = 16;
 /// The maximum size of a participant's post.
 pub const MAX_POST_BYTES: usize = 100;
 
-/// The maximum size of a presenter's post, which may list every participant.
+/// The maximum size of a presenter's post. Such a post may need to list every participant.
 pub const MAX_PRESENTER_POST_BYTES: usize = 24 << 10;
 
-/// The total size of a room's posts at which participants can no longer post.
+/// The limit on the total size of a room's posts. Participants cannot add a post that would exceed
+/// it.
 pub const MAX_JOURNAL_BYTES: usize = 2 << 20;
 
-/// The total size of a room's posts at which the presenter can no longer post either.
+/// The slightly higher limit that applies instead of [`MAX_JOURNAL_BYTES`] when the presenter
+/// posts.
 pub const MAX_PRESENTER_JOURNAL_BYTES: usize = MAX_JOURNAL_BYTES + (256 << 10);
 
-/// The maximum number of answers to polls and seats that a journal keeps. Later answers count only
-/// toward the participants' totals.
+/// The maximum number of scored answers that a journal keeps, including both poll votes and answers
+/// given on behalf of a server. Answers that do not fit still count toward the participants'
+/// scores.
 pub const MAX_KEPT_ANSWERS: usize = 100_000;

@@ -10,19 +10,20 @@ use crate::model::rejection::RoomRefusal;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
 
-/// The protocol version. The host rejects any other with [`HostTrouble::Version`].
+/// The protocol version. The host rejects any other version with [`HostTrouble::Version`].
 pub const PROTOCOL: u32 = 1;
 
-/// The query parameter of the WebSocket URL with which a page asks for heartbeats. Heartbeats are
+/// The query parameter that a page adds to the WebSocket URL to ask for heartbeats. Heartbeats are
 /// opt-in because older pages fail on unknown messages. The page opts in through the URL rather
 /// than with a message, because older hosts also fail on unknown messages.
 pub const HEARTBEAT_QUERY: &str = "heartbeat=1";
 
-/// The query parameter of the WebSocket URL with which a page asks for snapshots to include the
+/// The query parameter that a page adds to the WebSocket URL to get snapshots that include the
 /// room's [`Journal`]. It is opt-in for the same reasons as [`HEARTBEAT_QUERY`].
 pub const JOURNAL_QUERY: &str = "journal=1";
 
-/// A snapshot for a page that has asked for the journal. It replaces [`FromHost::Short`].
+/// A snapshot for a page that has asked for the journal. The host sends it instead of
+/// [`FromHost::Short`].
 #[derive(Serialize, Deserialize)]
 pub(crate) struct FullSnapshot {
     pub journal: Journal,
@@ -38,11 +39,11 @@ impl FullSnapshot {
 /// message to distinguish a quiet room from a dead connection.
 pub const HEARTBEAT: &str = r#"{"heartbeat":{}}"#;
 
-/// The time between heartbeats. The first is sent as soon as the connection opens.
+/// The time between heartbeats. The first heartbeat is sent as soon as the connection opens.
 pub const HEARTBEAT_INTERVAL_MS: u64 = 2_500;
 
 /// A temporary failure of the host's store. The host reports it as a WebSocket close code, so a
-/// page that does not know the code sees an ordinary disconnection and reconnects.
+/// page that does not recognize that close code sees an ordinary disconnection and reconnects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Outage {
@@ -74,8 +75,8 @@ impl Outage {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum ToHost {
-    /// Opens a room with this page as its presenter. Repeating it with the same token returns the
-    /// same room.
+    /// Opens a room with this page as its presenter. If the page resends this message with the same
+    /// token, it gets the same room.
     Open {
         /// [`PROTOCOL`].
         version: u32,
@@ -96,13 +97,14 @@ pub enum ToHost {
         /// The number of the last entry that the page has, or 0.
         #[serde(default)]
         seen: u64,
-        /// The secret from [`RoomAct::Invite`], which admits the page as a presenter page.
+        /// The secret from [`RoomAct::Invite`], which lets the page join as a presenter page.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         invitation: Option<RoomToken>,
     },
     /// Submits an action. The page must wait for the reply before it submits another.
     Do {
-        /// A sequence number per token, from 1. An action resent with the same id is applied once.
+        /// The action's sequence number. Each token has its own sequence, which starts at 1. If an
+        /// action is resent with the same id, it is applied only once.
         id: u64,
         /// The requested action.
         act: RoomAct,
@@ -125,7 +127,7 @@ impl ToHost {
             {
                 Err(HostTrouble::Version)
             }
-            // Only the host may write these actions.
+            // Only the host may create these actions.
             Ok(Self::Do { act: RoomAct::Come { .. } | RoomAct::ComeToLead, .. }) => {
                 Err(HostTrouble::Unreadable)
             }
@@ -147,7 +149,8 @@ fn version_of(text: &str) -> Option<u32> {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum FromHost {
-    /// Confirms that the page is in the room. The entries that it is missing follow.
+    /// Confirms that the page is in the room. The host then sends any entries that the page is
+    /// missing.
     Welcome {
         /// The room's code.
         room: String,
@@ -158,14 +161,14 @@ pub enum FromHost {
         last_id: u64,
         /// The number of the room's last entry.
         number: u64,
-        /// The host's public URL, such as `http://192.168.0.7:8080/`. If it is empty, the page
-        /// should use the URL that it was loaded from.
+        /// The host's public URL, such as `http://192.168.0.7:8080/`. If the string is empty, the
+        /// page should use its own URL instead.
         #[serde(default, skip_serializing_if = "String::is_empty")]
         address: String,
-        /// The number of hours for which the host keeps the room once it is empty.
+        /// How many hours the host keeps the room after everyone has disconnected.
         kept_hours: u32,
     },
-    /// The entries after the page's last one, in order.
+    /// The log entries that the page does not have yet, in order.
     News(Vec<RoomEntry>),
     /// A snapshot that replaces the page's copy of the room. The host sends one whenever a page is
     /// too far out of date.
@@ -178,15 +181,15 @@ pub enum FromHost {
         /// The entry's number.
         number: u64,
     },
-    /// Rejects an action, which had no effect.
+    /// Reports that an action was rejected and had no effect.
     Refused {
         /// The action's id.
         id: u64,
-        /// The rule or limit that it violated.
+        /// The rule or limit that the action violated.
         why: RoomRefusal,
     },
-    /// The connected members, each listed once. `None` is the page that opened the room. Only
-    /// presenter pages receive this.
+    /// The connected members, each listed once. `None` stands for the page that opened the room.
+    /// Only presenter pages receive this.
     Here(Vec<Option<ParticipantId>>),
     /// Reports a fatal error. The host then closes the connection.
     Trouble(HostTrouble),
@@ -207,7 +210,7 @@ pub enum HostTrouble {
     Refused(RoomRefusal),
     /// The host has reached its room limit.
     TooManyRooms,
-    /// The page's address has sent too many wrong codes or opened too many rooms.
+    /// The page's IP address has sent too many wrong room codes or opened too many rooms.
     TooManyTries,
     /// The page's message is malformed.
     Unreadable,

@@ -1,13 +1,13 @@
-//! Converts the commands of a recorded simulation (a *run*) into a script that replays it. The page
-//! uses this for "copy as script".
+//! Converts the commands of a recorded simulation (a *run*) into a script that replays it. The web
+//! app uses this for "copy as script".
 
 use cluster::{Cluster, Command, EnvelopeId, Settings};
 use raft::Micros;
 
 use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
 
-/// Returns the lines that create a cluster with these settings: its size, its seed, and every
-/// setting that differs from the default.
+/// Returns the script lines that create a cluster with these settings. They specify the cluster's
+/// size, its seed, and every setting that differs from the default.
 #[must_use]
 pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     let first = [Instruction::Cluster(settings.servers), Instruction::Seed(settings.seed)];
@@ -15,18 +15,21 @@ pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     first.into_iter().chain(changes(&Settings::default(), settings)).chain(broken).collect()
 }
 
-/// Returns the lines for a command that was applied to the cluster `before`. Running these lines in
-/// order after the [`preamble`] reproduces the run.
+/// Returns the script lines for one command. `before` is the cluster's state just before the
+/// command was applied. To reproduce a run, execute the [`preamble`] and then the lines for each
+/// command in order.
 ///
 /// If a setting or rule changes before the first event, put `run 0ms` before the change. Until the
 /// clock has started, the script commands `set`, `break` and `mend` choose new random election
-/// timeouts, whereas [`Command::Set`] does not.
+/// timeouts. [`Command::Set`] does not, so without the extra line the replay would differ from the
+/// run.
 #[must_use]
 pub fn lines(command: &Command, before: &Cluster) -> Vec<Instruction> {
     lines_with_settings(command, before.settings(), before.now())
 }
 
-/// Returns the same as [`lines`], given only the settings and the time before the command.
+/// Returns the same result as [`lines`], but takes only the cluster's settings and current time
+/// instead of the whole cluster. Both must be from just before the command.
 #[must_use]
 pub fn lines_with_settings(command: &Command, before: &Settings, now: Micros) -> Vec<Instruction> {
     let envelope =

@@ -1,8 +1,8 @@
 //! The client side of the protocol: a page's copy of the room and its queue of actions.
 //!
-//! A *page* is a browser tab that is connected to the room. It belongs to a participant or to the
-//! presenter. The presenter can have several pages, and one of them, the *conductor*, runs the
-//! simulation for everyone.
+//! A *page* is a browser tab that is connected to the room. Each page belongs to a participant or
+//! to the presenter. The presenter can have several pages, and one of them, the *conductor*, runs
+//! the simulation for everyone.
 //!
 //! This module does no I/O. The caller owns the socket, passes incoming messages to
 //! [`Client::hear`] and sends whatever [`Client::next_message`] returns.
@@ -37,7 +37,7 @@ pub struct Client {
     participant_id: Option<ParticipantId>,
     /// Whether this is a presenter page.
     is_presenter: bool,
-    /// The secret that admits this page as a presenter page.
+    /// The secret that lets this page join as a presenter page.
     invitation: Option<RoomToken>,
     room: Room,
     journal: Journal,
@@ -45,25 +45,25 @@ pub struct Client {
     connected: Vec<ParticipantId>,
     /// Whether the page that opened the room is connected.
     is_opener_connected: bool,
-    /// The Unix time in milliseconds at which the conductor was first seen to be absent.
+    /// When this page first noticed that the conductor was disconnected, in Unix milliseconds.
     absent_since: Option<u64>,
     /// The host's public URL, or empty.
     address: String,
-    /// The number of hours for which the host keeps the room once it is empty. It is 0 until the
-    /// host has welcomed this page.
+    /// How many hours the host keeps the room after everyone has disconnected. This is 0 until the
+    /// host's welcome message arrives.
     retention_hours: u32,
     /// Whether the host has ever admitted this page.
     is_member: bool,
     /// Whether the host has admitted this page on the current connection.
     is_admitted: bool,
-    /// The number of the room's last log entry when the host welcomed this page.
+    /// The number of the last entry in the room's log, as reported in the host's welcome message.
     welcome_number: u64,
     /// The id of the last action that the host has accepted or rejected.
     last_id: u64,
-    /// The queued actions. The first is in flight if `is_sent` is set.
+    /// The queued actions. If `is_sent` is set, the first one is in flight.
     queue: VecDeque<RoomAct>,
     is_sent: bool,
-    /// Whether the first action in the queue has been sent on this connection or an earlier one.
+    /// Whether the first action in the queue has ever been sent, even on an earlier connection.
     was_sent: bool,
 }
 
@@ -72,9 +72,9 @@ pub struct Client {
 pub enum Reception {
     /// The room or the list of connected pages may have changed.
     News,
-    /// The host rejected this action for this reason.
+    /// The host rejected an action. The fields are the action and the reason.
     Refused(RoomAct, RoomRefusal),
-    /// An entry is missing, so the page must reconnect.
+    /// A log entry is missing, so the page must reconnect.
     Gap,
     /// The host reported a fatal error and is closing the connection.
     Trouble(HostTrouble),
@@ -178,9 +178,10 @@ impl Client {
         Some(ToHost::Do { id: self.last_id + 1, act: action })
     }
 
-    /// Parses and processes a message from the host. Unlike [`Client::hear`], it also accepts the
-    /// snapshots that [`JOURNAL_QUERY`](crate::JOURNAL_QUERY) asks for. An unknown message is
-    /// reported as a version mismatch.
+    /// Parses and processes a message from the host. Unlike [`Client::hear`], this method also
+    /// accepts snapshots that include the journal. A page gets those if it connects with
+    /// [`JOURNAL_QUERY`](crate::JOURNAL_QUERY). An unknown message is reported as a version
+    /// mismatch.
     pub fn receive(&mut self, text: &str) -> Reception {
         let reception = if text.starts_with(FullSnapshot::PREFIX) {
             serde_json::from_str(text).map(|FullSnapshot { journal, short: room }| {
@@ -201,7 +202,7 @@ impl Client {
         serde_json::to_string(&snapshot).unwrap_or_default()
     }
 
-    /// Returns this page's copy of the journal. It is complete only if the page connects with
+    /// Returns this page's copy of the journal. The copy is complete only if the page connects with
     /// [`JOURNAL_QUERY`](crate::JOURNAL_QUERY).
     #[must_use]
     pub fn journal(&self) -> &Journal {
@@ -225,9 +226,9 @@ impl Client {
                 // The action is then resent under the same id, and the host repeats its reply.
                 let is_unanswered = self.was_sent && last_id == self.last_id + 1;
                 if !is_unanswered {
-                    // Rejections are not persisted, so a restarted host can report an older id.
-                    // Adopting it would resend the pending action under a different id, and the
-                    // action could then be applied twice.
+                    // Rejections are not persisted, so a restarted host can report an older id. If
+                    // we adopted that id, we would resend the pending action under a different id
+                    // than before, and the host could apply the action twice.
                     self.last_id = self.last_id.max(last_id);
                 }
                 (self.is_member, self.is_admitted, self.is_sent) = (true, true, false);
@@ -265,7 +266,7 @@ impl Client {
         }
     }
 
-    /// Removes and returns the action in flight, provided that the host's reply `id` refers to it.
+    /// Removes and returns the in-flight action if its id matches `id`, the id in the host's reply.
     fn complete(&mut self, id: u64) -> Option<RoomAct> {
         if id != self.last_id + 1 {
             return None;
@@ -293,14 +294,14 @@ impl Client {
         self.token
     }
 
-    /// Returns the host's public URL, for use in join links. If it is empty, the page should use
-    /// the URL that it was loaded from.
+    /// Returns the host's public URL, for use in join links. If the string is empty, the page
+    /// should use its own URL instead.
     #[must_use]
     pub fn address(&self) -> &str {
         &self.address
     }
 
-    /// Returns the number of hours for which the host keeps the room once it is empty.
+    /// Returns how many hours the host keeps the room after everyone has disconnected.
     #[must_use]
     pub fn kept_hours(&self) -> u32 {
         self.retention_hours
@@ -336,7 +337,7 @@ impl Client {
         self.is_conductor_gone(now_ms)
     }
 
-    /// Returns this page's participant id, or `None` if it opened the room.
+    /// Returns this page's participant id, or `None` if this is the page that opened the room.
     #[must_use]
     pub fn you(&self) -> Option<ParticipantId> {
         self.participant_id
@@ -360,7 +361,7 @@ impl Client {
         self.is_admitted
     }
 
-    /// Returns whether the page is in the room and has caught up with its log.
+    /// Returns whether the page is in the room and has caught up with the room's log.
     #[must_use]
     pub fn knows_room(&self) -> bool {
         self.is_admitted && self.room.number >= self.welcome_number

@@ -1,13 +1,14 @@
 //! Failure detection for a page's connection to the host.
 //!
-//! A WebSocket whose network has disappeared can stay open for minutes, so the page enforces its
-//! own deadlines. They are counted in timer ticks rather than wall-clock time: a page that was
-//! suspended or busy gets to read its pending messages before it gives up on the connection.
+//! A WebSocket can stay open for minutes after the network goes down, so the page (the browser tab)
+//! enforces its own deadlines. We count them in timer ticks rather than wall-clock time. That way,
+//! a page that was suspended or busy can read its pending messages before it gives up on the
+//! connection.
 
 use crate::protocol::{FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostTrouble, ToHost};
 
-/// The number of ticks allowed for the socket to open. The host then gets as many again to send its
-/// welcome message.
+/// The number of ticks allowed for the socket to open. Once the socket is open, the host gets the
+/// same number of ticks to send its welcome message.
 const CONNECT_TICKS: u32 = 8;
 
 /// The number of ticks allowed between messages from a host that sends heartbeats.
@@ -19,11 +20,11 @@ const REPLY_TICKS: u32 = 10;
 /// The maximum number of times that the deadlines are doubled. See [`Watchdog::slow_downloads`].
 const MAX_DOUBLINGS: u32 = 4;
 
-/// The delay before the first reconnection attempt, and the longest delay.
+/// The range of delays between reconnection attempts, as `(initial, maximum)`.
 const RETRY_DELAY_MS: (u32, u32) = (300, 3_000);
 
-/// The maximum size of a message that the watchdog parses. Any longer message is an update to the
-/// room, and is passed on unparsed.
+/// The maximum size of a message that the watchdog parses. A message that exceeds this size must be
+/// a room update, so it is passed on without being parsed.
 const MAX_CONTROL_BYTES: usize = 1 << 10;
 
 /// Decides when a page should abandon its connection and when it should try a new one.
@@ -35,10 +36,10 @@ pub struct Watchdog {
     connection: Connection,
     /// The number of consecutive failed connections.
     failures: u32,
-    /// The number of consecutive connections that timed out right after the welcome message, when
-    /// the room's snapshot may still have been downloading. A browser reports no progress during
-    /// that download, so each such timeout doubles the deadlines. Otherwise a page on a slow link
-    /// could never join a large room.
+    /// The number of consecutive connections that timed out right after the welcome message. At
+    /// that point the room's snapshot may still be downloading, but we cannot tell, because
+    /// browsers report no progress until the whole message has arrived. So we double the deadlines
+    /// after each of these timeouts. Otherwise a page on a slow link could never join a large room.
     slow_downloads: u32,
 }
 
@@ -52,7 +53,8 @@ struct Connection {
     /// because older hosts send no heartbeats and their silence does not indicate a failure.
     last_received_ms: Option<u64>,
     silent_ticks: u32,
-    /// The ticks spent waiting for the welcome, or for the reply to the action in flight.
+    /// The number of ticks spent waiting for the welcome message, or for the reply to the action in
+    /// flight.
     waiting_ticks: u32,
     has_action_in_flight: bool,
 }
@@ -61,7 +63,7 @@ struct Connection {
 enum Phase {
     #[default]
     Connecting,
-    /// The welcome was the last message, so a snapshot may be downloading.
+    /// Nothing has arrived since the welcome message, so a snapshot may be downloading.
     Welcomed,
     Established,
 }
@@ -70,7 +72,7 @@ impl Watchdog {
     /// The interval at which to call [`Watchdog::tick`].
     pub const TICK_MS: u32 = 1_000;
 
-    /// Starts the deadline for a new connection.
+    /// Records the start of a connection attempt, which resets the deadlines.
     pub fn connecting(&mut self) {
         self.connection = Connection::default();
     }
@@ -88,9 +90,9 @@ impl Watchdog {
     /// Records a message from the host and returns whether to pass it to the
     /// [`Client`](crate::Client).
     ///
-    /// Returns `false` for a heartbeat, and for a rate-limit error while the page is joining a
-    /// room. The host closes the connection after that error, and the page then retries as it does
-    /// after any disconnection.
+    /// Returns `false` for a heartbeat. Also returns `false` for a rate-limit error that arrives
+    /// while the page is joining a room. The host closes the connection after that error, and the
+    /// page then retries as it does after any disconnection.
     pub fn received(&mut self, now_ms: u64, text: &str) -> bool {
         let connection = &mut self.connection;
         let is_heartbeat = text == HEARTBEAT;
@@ -137,7 +139,7 @@ impl Watchdog {
     }
 
     /// Returns whether a page that has just become visible should reconnect without waiting for a
-    /// deadline. Phones cut the connections of hidden pages, often without closing the socket.
+    /// deadline. Phones drop the connections of background tabs, often without closing the socket.
     #[must_use]
     pub fn is_stale(&self, now_ms: u64) -> bool {
         let is_recent = |last_ms: u64| now_ms.abs_diff(last_ms) < 2 * HEARTBEAT_INTERVAL_MS;
@@ -146,8 +148,9 @@ impl Watchdog {
     }
 
     /// Records a failed connection and returns the delay in milliseconds before the next attempt.
-    /// The delay grows exponentially. `jitter`, from 0 to 1, shortens it by up to half, so that a
-    /// whole class does not reconnect at the same instant.
+    /// The delay grows exponentially. `jitter` is a random number from 0 to 1 that shortens the
+    /// delay by up to half, so that the students in a class do not all reconnect at the same
+    /// instant.
     pub fn failed(&mut self, jitter: f64) -> u32 {
         let (first, longest) = RETRY_DELAY_MS;
         let delay = longest.min(first << self.failures.min(8));

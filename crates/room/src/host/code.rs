@@ -1,7 +1,7 @@
-//! Room codes: six letters and digits that are easy to read aloud.
+//! Room codes: six-character strings of letters and digits that are easy to read aloud.
 
-/// The alphabet of room codes. It has no look-alikes (0 and O, 1 and I, 8 and B), and no vowels, so
-/// that no code spells a word.
+/// The alphabet of room codes. No two of its characters look alike, as 0 and O, 1 and I, or 8 and B
+/// do. It also has no vowels, so a code cannot spell a word.
 const ALPHABET: &[u8] = b"23456789CDFHJKMNPRTVWX";
 
 /// The length of a code. Six characters give over 100 million codes. At one guess per second,
@@ -18,8 +18,8 @@ pub fn generate(mut random: u64) -> String {
     (0..LENGTH).map(|_| letter()).collect()
 }
 
-/// Normalizes a typed code. Ignores case, spaces and dashes, and maps look-alike characters,
-/// including Cyrillic ones, to the code alphabet.
+/// Normalizes a code that a user has typed. Ignores case, spaces and dashes, and maps look-alike
+/// characters, including Cyrillic ones, to the code alphabet.
 pub fn normalize(typed: &str) -> String {
     let upper = typed.chars().flat_map(char::to_uppercase).filter(|c| c.is_alphanumeric());
     upper

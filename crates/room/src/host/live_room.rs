@@ -10,11 +10,11 @@ use super::stored_room::{Member, Recipient, StoredRoom};
 
 pub const HOUR_MS: u64 = 3_600_000;
 
-/// The number of free slots that a page's outgoing queue needs before an update is sent. The spare
-/// slots are reserved for replies.
+/// The number of slots that must be free in a page's outgoing queue before we send it an update.
+/// The update takes only one slot, which leaves the rest for replies.
 const SPACE_FOR_UPDATE: usize = 3;
 
-/// The time after which a silent host, and every page on it, counts as disconnected.
+/// How long another host may stay silent before we treat it and all its pages as disconnected.
 const HOST_TIMEOUT_MS: u64 = 5_000;
 
 /// A page that is in a room.
@@ -33,7 +33,7 @@ pub struct RoomPage {
 #[derive(Clone, Debug)]
 struct HostReport {
     at_ms: u64,
-    /// The members connected to that host, with the times at which they entered.
+    /// The members connected to that host, each with the time at which they entered the room.
     pages: BTreeMap<Member, u64>,
 }
 
@@ -46,7 +46,7 @@ pub struct LiveRoom {
     pub pages: BTreeMap<PageId, RoomPage>,
     /// The latest report from each of the other hosts, keyed by host id.
     remote: BTreeMap<u64, HostReport>,
-    /// The Unix time in milliseconds at which a page was last connected.
+    /// The last time that any page was connected to the room, in Unix milliseconds.
     pub last_occupied_ms: u64,
     /// Whether presenters need a new list of connected pages.
     pub presence_changed: bool,
@@ -85,8 +85,9 @@ impl LiveRoom {
         }
     }
 
-    /// Returns whether the room can be deleted: it is empty, and has either ended or expired. A
-    /// room with no entries expires after an hour.
+    /// Returns whether the room can be deleted: nobody is connected, and the room has either ended
+    /// or expired. A room expires once it has been unoccupied for `retention_ms`, or for one hour
+    /// if its log is empty.
     pub fn has_ended(&self, now_ms: u64, retention_ms: u64) -> bool {
         let room = self.stored.room();
         let retention_ms = if room.number == 0 { HOUR_MS } else { retention_ms };
@@ -100,8 +101,9 @@ impl LiveRoom {
         local.chain(self.remote.values().flat_map(|report| report.pages.keys())).copied().collect()
     }
 
-    /// Records which members are connected to another host. If a member has connected to that host
-    /// more recently than to this one, removes the member's local page. Returns the removed pages.
+    /// Records which members are connected to another host. If a member connected to that host more
+    /// recently than to this one, the member's page on this host is removed from the room. Returns
+    /// the removed pages.
     pub fn record_remote_pages(
         &mut self,
         now_ms: u64,

@@ -5,9 +5,10 @@
 //! The caller runs a loop: pass every pending message to [`RoomHost::hear`], persist the records
 //! from [`RoomHost::take_unsaved`], and only then call [`RoomHost::tell`] to send the replies.
 //!
-//! Several hosts can serve the same rooms if their writes are totally ordered. A host that loses a
-//! write conflict restores a clone of itself from before the batch, applies the winning entries
-//! with [`RoomHost::apply_remote_entry`] and processes the batch again. Action ids make this retry
+//! Several hosts can serve the same rooms if their writes are totally ordered. Each host clones its
+//! state before it processes a batch of messages. If its write then conflicts with another host's
+//! and fails, it rolls back to the clone, applies the other host's entries with
+//! [`RoomHost::apply_remote_entry`] and processes the batch again. Action ids make this retry
 //! idempotent.
 
 mod code;
@@ -54,8 +55,8 @@ pub struct PageMessage {
 /// The host's configuration, which is sent to every page that enters a room.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct HostFacts {
-    /// The host's public URL, for use in join links. If it is empty, each page uses the URL that it
-    /// was loaded from.
+    /// The host's public URL, for use in join links. If the string is empty, each page uses its own
+    /// URL instead.
     pub address: String,
     /// The number of hours after which an empty room expires.
     pub kept_hours: u32,
@@ -66,20 +67,22 @@ pub struct HostFacts {
 pub struct RoomHost {
     config: HostFacts,
     rooms: BTreeMap<String, LiveRoom>,
-    /// The room code of each page that has entered a room.
+    /// The code of the room that each page has entered.
     page_rooms: BTreeMap<PageId, String>,
     /// The rate limit on wrong room codes, per network.
     wrong_codes: BTreeMap<IpAddr, RateLimit>,
     /// The rate limit on opening rooms, per network.
     new_rooms: BTreeMap<IpAddr, RateLimit>,
-    /// The codes of stored rooms that could not be loaded. They are not reused.
+    /// The codes of stored rooms that could not be loaded. These codes are never given to new
+    /// rooms.
     set_aside: BTreeSet<String>,
     unsaved: Vec<ToKeep>,
     replies: Vec<(PageId, FromHost)>,
 }
 
-/// The rate-limit cost of opening a room, where a wrong room code costs 1. It allows a burst of 50
-/// rooms, then one every 2 seconds.
+/// The number of attempts that the rate limiter charges for opening a room. (A wrong room code
+/// counts as one attempt.) At this cost, a network can open 50 rooms in a burst, then one every 2
+/// seconds.
 const OPEN_ROOM_COST: u64 = 2;
 
 impl RoomHost {
@@ -110,7 +113,8 @@ impl RoomHost {
             stored.restore(record, text.len());
         }
         self.set_aside.remove(code);
-        // Treat the room as occupied recently enough that it has at least an hour left.
+        // If necessary, move the last-occupied time forward so that the room has at least an hour
+        // left before it expires.
         let grace_ms = now_ms.saturating_sub(self.retention_ms()) + HOUR_MS;
         let last_occupied_ms = stored.last_ms().max(grace_ms);
         match self.rooms.get_mut(code) {
@@ -122,8 +126,8 @@ impl RoomHost {
         Ok(())
     }
 
-    /// Applies an entry that another host has persisted. Ignores it unless it is the room's next
-    /// entry.
+    /// Applies an entry that another host has persisted. The entry is ignored unless it comes next
+    /// in the room's log.
     ///
     /// # Errors
     /// Fails if the entry is malformed.
@@ -154,8 +158,8 @@ impl RoomHost {
         self.unload(code, HostTrouble::Refused(RoomRefusal::Over));
     }
 
-    /// Stops serving a room whose records cannot be read, and reserves its code so that no new room
-    /// overwrites them. Returns `false` if the room was already set aside.
+    /// Stops serving a room whose records cannot be read. The room's code stays reserved, so that
+    /// no new room overwrites those records. Returns `false` if the room was already set aside.
     pub fn set_aside(&mut self, code: &str) -> bool {
         self.unload(code, HostTrouble::NoRoom);
         self.set_aside.insert(code.to_owned())
@@ -174,7 +178,8 @@ impl RoomHost {
         }
     }
 
-    /// Serializes the list of connected pages, for [`RoomHost::hear_host`] on the other hosts.
+    /// Serializes the list of connected pages, which the other hosts pass to
+    /// [`RoomHost::hear_host`].
     pub fn pages_here(&self) -> String {
         let pages = |room: &LiveRoom| -> Vec<(Member, u64)> {
             room.pages.values().map(|page| (page.member, page.since_ms)).collect()
@@ -198,7 +203,7 @@ impl RoomHost {
         replaced.into_iter().for_each(|page| self.disconnect(page, HostTrouble::Elsewhere));
     }
 
-    /// Returns the number of rooms and the number of pages in them.
+    /// Returns the number of rooms and the total number of pages that are in a room on this host.
     pub fn counts(&self) -> (usize, usize) {
         (self.rooms.len(), self.page_rooms.len())
     }
@@ -296,7 +301,8 @@ impl RoomHost {
             if has_space {
                 queues.push(page, to_json(&message).into());
             }
-            // A page with no space for a reply is disconnected, and retries on a new connection.
+            // If a page's queue has no space for a reply, we disconnect the page. It then retries
+            // on a new connection.
             if !has_space || matches!(message, FromHost::Trouble(_)) {
                 queues.close(page);
             }
@@ -457,7 +463,7 @@ fn removed_by(action: &RoomAct) -> Option<ParticipantId> {
     if let RoomAct::Remove(id) = action { Some(*id) } else { None }
 }
 
-/// Takes a snapshot of a room, which replaces its stored entries.
+/// Takes a snapshot of a room. In the store, the snapshot replaces the room's log entries.
 fn take_snapshot(code: &str, stored: &mut StoredRoom) -> ToKeep {
     let text = to_json(stored);
     stored.record_snapshot(text.len());

@@ -1,6 +1,6 @@
 //! A token-bucket rate limiter.
 
-/// A budget measured in milliseconds, which refills in real time.
+/// A budget of milliseconds. It regains one millisecond for every millisecond that passes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct RateLimit {
     /// The time at which the budget will be full again.

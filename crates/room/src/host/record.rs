@@ -5,10 +5,11 @@ use serde::{Deserialize, Serialize};
 use crate::model::action::RoomEntry;
 use crate::model::token::RoomToken;
 
-/// A change to the store. Changes must be persisted in order, before any page learns of them.
+/// A change to the store. Changes must be persisted in order, before any page (browser tab) is
+/// notified of them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ToKeep {
-    /// A snapshot of a room, which replaces everything stored for it.
+    /// A snapshot, which replaces everything that is stored for the room.
     Room {
         /// The room's code.
         code: String,
@@ -47,7 +48,7 @@ impl ToKeep {
 pub struct StoredEntry {
     /// The entry as it is broadcast.
     pub entry: RoomEntry,
-    /// The sequence number that the sender gave the action, which is used to detect retries.
+    /// The sequence number that the sender gave the action. The host uses it to detect retries.
     pub id: u64,
     /// A new member's token, or the secret of an invitation.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -18,13 +18,14 @@ use crate::model::state::Room;
 use crate::model::token::RoomToken;
 use crate::protocol::{FromHost, FullSnapshot};
 
-/// A member of a room. `None` is the page that opened it.
+/// A member of a room. `None` stands for the page that opened the room.
 pub type Member = Option<ParticipantId>;
 
 /// The number of the entry that an action produced, or the reason it was rejected.
 pub type ActionOutcome = Result<u64, RoomRefusal>;
 
-/// The kind of page that receives an update, which determines how much of the journal it gets.
+/// The kind of page that an update is sent to. This determines how much of the journal the update
+/// includes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Recipient {
     WithoutJournal,
@@ -33,18 +34,18 @@ pub enum Recipient {
 }
 
 /// The burst size of the action rate limit, expressed as a duration. At 20 actions per second, a
-/// member may send 60 actions at once.
+/// member may send 60 actions in one burst.
 const BURST_MS: u64 = 3_000;
 
-/// The maximum number of member records. When it is reached, the records of everyone who has left
-/// are dropped.
+/// The maximum number of member records. When a room reaches this limit, we drop the records of
+/// everyone who has left.
 const MAX_MEMBER_RECORDS: usize = 2 * MAX_PARTICIPANTS;
 
-/// The minimum size of the log, in bytes, before it is compacted into a snapshot.
+/// The size in bytes that the log must exceed before it can be compacted into a snapshot.
 const MIN_SNAPSHOT_BYTES: usize = 64 << 10;
 
-/// A room's public state plus the secrets that identify its members. Its JSON is the stored
-/// snapshot, so the serialized field names must not change.
+/// A room's public state plus the secrets that identify its members. Snapshots are stored as the
+/// JSON form of this struct, so the serialized field names must not change.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoredRoom {
@@ -56,14 +57,15 @@ pub struct StoredRoom {
     #[serde(default, skip_serializing_if = "Journal::is_empty")]
     journal: Journal,
     presenter: MemberRecord,
-    /// The single-use secret that admits another presenter page.
+    /// The single-use secret that lets another presenter page join.
     #[serde(default)]
     invitation: Option<RoomToken>,
     /// Everyone who has joined, up to [`MAX_MEMBER_RECORDS`]. Removed members stay here so that
     /// their tokens are rejected.
     #[serde(rename = "badges")]
     members: BTreeMap<ParticipantId, MemberRecord>,
-    /// The latest entries and their sizes, for pages that are only slightly out of date.
+    /// The latest entries and their sizes. We use them to update pages that are only slightly
+    /// behind.
     #[serde(skip)]
     recent: VecDeque<(RoomEntry, usize)>,
     #[serde(skip)]
@@ -74,7 +76,8 @@ pub struct StoredRoom {
     /// The size of the last snapshot.
     #[serde(skip)]
     snapshot_bytes: usize,
-    /// Serialized updates, keyed by the last entry that the receiving page has.
+    /// A cache of serialized updates. The key is the number of the receiving page's last entry and
+    /// the kind of page.
     #[serde(skip)]
     updates: BTreeMap<(u64, Recipient), Arc<str>>,
 }
@@ -129,8 +132,8 @@ impl StoredRoom {
         self.push(entry, bytes);
     }
 
-    /// Stores the token that accompanies an entry. It is either a new invitation secret or the
-    /// token of a member who has just joined.
+    /// Stores the token that accompanies an entry. The token is either a new invitation secret or
+    /// the token of a member who has just joined.
     fn record_token(&mut self, entry: &RoomEntry, token: Option<RoomToken>) {
         match (&entry.act, entry.by, token) {
             (RoomAct::Invite(_), ..) => self.invitation = token,
@@ -199,8 +202,8 @@ impl StoredRoom {
     /// Validates an action and returns its outcome. If the action is new and accepted, also returns
     /// the log entry that the caller must append.
     ///
-    /// A retry of the member's last action returns the original outcome. A retry of any earlier
-    /// action returns `None`.
+    /// If the member is retrying their last action, returns the original outcome. If they are
+    /// retrying an earlier action, returns `None`.
     pub fn submit(
         &mut self,
         now_ms: u64,
@@ -256,8 +259,8 @@ impl StoredRoom {
         self.recent.push_back((entry, bytes));
     }
 
-    /// Returns whether the entries since the last snapshot take up more space than the snapshot
-    /// itself, so that the log should be compacted.
+    /// Returns whether the log should be compacted. That is the case once the entries since the
+    /// last snapshot take up more space than both the snapshot itself and [`MIN_SNAPSHOT_BYTES`].
     pub fn needs_snapshot(&self) -> bool {
         self.bytes_since_snapshot > self.snapshot_bytes.max(MIN_SNAPSHOT_BYTES)
     }
@@ -280,7 +283,8 @@ impl StoredRoom {
     }
 
     /// Returns the serialized update for a page whose last entry is number `seen`. The update
-    /// contains the entries that the page is missing, or a snapshot if those are no longer cached.
+    /// contains the entries that the page is missing, or a snapshot if the page has no entries yet
+    /// or the missing ones are no longer cached.
     pub fn update_after(&mut self, seen: u64, recipient: Recipient) -> Arc<str> {
         let (room, journal, recent) = (&self.room, &self.journal, &self.recent);
         let updates = self.updates.entry((seen, recipient)).or_insert_with(|| {

@@ -1,8 +1,9 @@
 //! The actions that make up a room's log.
 //!
 //! A *page* is a member's browser tab. The *conductor* is the presenter page that runs the
-//! simulation and publishes each cluster's *run*, the commands executed so far. A participant who
-//! plays a server has a *seat*, and is asked what that server should do.
+//! simulation. It publishes each cluster's *run*, which is the list of commands executed so far. A
+//! participant can play the role of a server, which is then that participant's *seat*. A seated
+//! participant is asked what their server should do.
 
 use std::collections::BTreeSet;
 
@@ -16,13 +17,13 @@ use super::token::RoomToken;
 #[serde(transparent)]
 pub struct ParticipantId(pub u32);
 
-/// A seat: one server of one cluster, played by a participant.
+/// A seat, which identifies the cluster and the server that a participant controls.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoomSeat {
     /// The index of the cluster, from 0.
     pub table: u8,
-    /// The server's number: 3 is S3.
+    /// The server's number, such as 3 for S3.
     pub server: u8,
 }
 
@@ -30,7 +31,7 @@ pub struct RoomSeat {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoomEntry {
-    /// The position in the log, from 1 and without gaps.
+    /// The position in the log. Entries are numbered consecutively, starting at 1.
     pub number: u64,
     /// Milliseconds since the room was opened.
     pub at_ms: u64,
@@ -45,12 +46,12 @@ pub struct RoomEntry {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RoomAct {
-    /// A participant joined. Only the host writes this.
+    /// A participant joined. Only the host can create this action.
     Come {
         /// The display name, which may be empty.
         name: String,
     },
-    /// Another presenter page joined. Only the host writes this.
+    /// Another presenter page joined. Only the host can create this action.
     ComeToLead,
     /// Changes the participant's name.
     Rename {
@@ -64,7 +65,7 @@ pub enum RoomAct {
     /// Reports that the participant's simulation has diverged: its checksum differs from the
     /// conductor's.
     Differ,
-    /// Answers the question that the participant's server is being asked.
+    /// Answers the pending question about what the participant's server should do.
     Answer {
         /// The position in the run at which the question was asked.
         place: u64,
@@ -84,16 +85,16 @@ pub enum RoomAct {
         chosen: BTreeSet<u8>,
     },
 
-    /// Makes the sending presenter page the conductor.
+    /// Makes the sender, which must be a presenter page, the conductor.
     Conduct,
-    /// Sets or revokes the single-use secret that admits another presenter page. The host strips
+    /// Sets or revokes the single-use secret that lets another presenter page join. The host strips
     /// the secret before it broadcasts the entry.
     Invite(Option<RoomToken>),
-    /// Publishes a cluster's current position and any changes to its run.
+    /// Publishes the current position in a cluster's run, along with any changes to that run.
     Show(ShownTable),
-    /// Selects the cluster, by index, that the presenter's screen shows.
+    /// Selects which cluster the presenter's screen shows. The value is the cluster's index.
     Stage(u8),
-    /// Locks or unlocks the room for new participants.
+    /// Locks or unlocks the room. New participants cannot join a locked room.
     Lock(bool),
     /// Removes a member. They can rejoin with a new token unless the room is locked.
     Remove(ParticipantId),
@@ -101,13 +102,13 @@ pub enum RoomAct {
     Seat(Vec<(ParticipantId, Option<RoomSeat>)>),
     /// Sets the rules for how seated participants answer.
     Answering(Answering),
-    /// Records whether each listed participant answered correctly for their server.
+    /// Records whether each listed participant answered correctly on behalf of their server.
     Score(Vec<(ParticipantId, bool)>),
     /// Starts a poll.
     Ask(Poll),
     /// Closes the poll and shows its results.
     Reveal {
-        /// The correct choices, if the question has any, indexed as in [`RoomAct::Vote`].
+        /// The indexes of the correct choices, or `None` if the poll is not scored.
         right: Option<BTreeSet<u8>>,
     },
     /// Dismisses the poll.
@@ -120,7 +121,8 @@ pub enum RoomAct {
 const POST_POSITION: u64 = u32::MAX as u64;
 
 impl RoomAct {
-    /// Returns the action that appends a text to the room's [`Journal`](crate::Journal).
+    /// Returns the action that appends `text` to the room's [`Journal`](crate::Journal) as a
+    /// *post*.
     ///
     /// A post is encoded as an answer at a position that no run reaches, so clients that know
     /// nothing about journals can parse the entry and ignore it.
@@ -171,22 +173,23 @@ pub struct ShownTable {
     /// Whether messages are held for manual delivery.
     #[serde(default)]
     pub holds: bool,
-    /// Whether playback resumes automatically once the awaited answer arrives or the held messages
-    /// are released.
+    /// Whether playback resumes automatically once the pending question is answered or the held
+    /// messages are released.
     #[serde(default)]
     pub resumes: bool,
     /// The open lesson, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lesson: Option<Box<ShownLesson>>,
-    /// The question that the run is waiting on, or an empty string if there is none. It consists of
-    /// the server whose player must answer, a space, and the pending command as a script line.
+    /// The question that must be answered before the run can continue, or an empty string if there
+    /// is none. The string has two parts, separated by a space. The first names the server whose
+    /// player must answer. The second is the pending command, written as a script line.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub waits: String,
     /// The checksum of the cluster's state. Empty while a long run is being sent in parts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub checksum: String,
-    /// The number of the log entry up to which the conductor has processed the participants'
-    /// requests.
+    /// The number of an entry in the room's log. The conductor has processed all the participants'
+    /// requests up to and including that entry.
     #[serde(default)]
     pub dealt_with: u64,
 }
@@ -206,12 +209,12 @@ pub struct ShownLesson {
     pub place: u64,
     /// The virtual time after those lines, in microseconds.
     pub at_us: u64,
-    /// Whether messages were held.
+    /// Whether messages were being held for manual delivery after those lines.
     pub holds: bool,
     /// Whether the answer to the page's question has been revealed.
     #[serde(default)]
     pub is_answered: bool,
-    /// Whether the run has since departed from the lesson.
+    /// Whether the run has diverged from the lesson's script since those lines were executed.
     #[serde(default)]
     pub is_left: bool,
 }
@@ -228,9 +231,10 @@ impl ShownLesson {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Answering {
-    /// Whether a wrong answer is executed instead of being corrected and scored.
+    /// Whether the server does what the participant says even if the answer is wrong. Otherwise, a
+    /// wrong answer is corrected and scored.
     pub happens: bool,
-    /// The rule for a seat that several people share.
+    /// The rule that picks the answer when several people share a seat.
     pub together: SeatedTogether,
     /// The time limit in seconds, or 0 for no limit. When it expires, the server does what Raft
     /// prescribes.
@@ -251,7 +255,8 @@ pub enum SeatedTogether {
     Majority,
 }
 
-/// The id of a question. Every page has the question's text and shows it in its own language.
+/// The id of a question. Every browser tab already has the question's text and shows it in the
+/// user's language.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum RoomQuestion {
@@ -280,7 +285,8 @@ pub struct Poll {
 }
 
 impl Poll {
-    /// Returns whether this is a challenge: a poll whose only choice means "solved".
+    /// Returns whether this poll represents a challenge in a lesson. Such a poll has only one
+    /// choice, and participants vote for it to report that they have solved the challenge.
     #[must_use]
     pub fn is_challenge(&self) -> bool {
         self.choices == 1

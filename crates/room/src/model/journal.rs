@@ -1,7 +1,7 @@
 //! The journal: the part of a room's history that survives log compaction.
 //!
-//! It holds the scored answers and the *posts*, which are short texts that record the moves of the
-//! role-play games.
+//! It holds the participants' scored answers. It also holds *posts*, which are short strings that
+//! record the moves in the role-play games.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,8 +13,9 @@ use super::rejection::RoomRefusal;
 use super::state::Room;
 use crate::limits::{MAX_JOURNAL_BYTES, MAX_KEPT_ANSWERS, MAX_PRESENTER_JOURNAL_BYTES};
 
-/// The posts and scored answers of a room, which [`Room`] does not hold. The host and every page
-/// compute the journal from the log. It only grows, and cloning it is cheap.
+/// A room's posts and scored answers, which are kept separately from [`Room`]. The host and every
+/// page (browser tab) compute the journal from the log. The journal is append-only and cheap to
+/// clone.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Journal {
     posts: Arc<Vec<Post>>,
@@ -24,27 +25,28 @@ pub struct Journal {
     bytes: usize,
 }
 
-/// A text that a member appended to the journal with [`RoomAct::post`]. Only pages interpret it.
+/// A string that a member appended to the journal with [`RoomAct::post`]. The host treats it as
+/// opaque; only pages interpret it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Post {
-    /// The participant who posted it, or `None` for any presenter page.
+    /// The participant who posted it, or `None` if it came from a presenter page.
     pub by: Option<ParticipantId>,
     /// The content.
     pub text: String,
 }
 
-/// A question and its scored answers. It is either a poll or a question to the participants who
-/// play a server (a seat).
+/// A question and its scored answers. The question is either a poll or a *seat question*, which
+/// asks the participants who control a server what that server should do.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ScoredQuestion {
-    /// The poll's question, or `None` for a question at a seat.
+    /// The poll's question, or `None` for a seat question.
     pub question: Option<RoomQuestion>,
     /// The poll's correct choices.
     pub right: BTreeSet<u8>,
     /// Each participant's choices, and whether the answer was correct. The choices are empty for a
-    /// question at a seat.
+    /// seat question.
     pub answers: Vec<(ParticipantId, BTreeSet<u8>, bool)>,
 }
 
@@ -85,9 +87,9 @@ impl Journal {
         }
     }
 
-    /// Checks that the journal can accept the action, if it is a post. Participants cannot post
-    /// until the presenter has. The presenter's size limit is higher, so that they can still stop a
-    /// game that has filled the journal.
+    /// Checks that the journal can accept a post. Any other action passes the check. The first post
+    /// must come from the presenter. The presenter also has a higher size limit than participants
+    /// do, and so can still stop a game that has filled the journal.
     pub(crate) fn check(&self, is_presenter: bool, action: &RoomAct) -> Result<(), RoomRefusal> {
         let limit = if is_presenter { MAX_PRESENTER_JOURNAL_BYTES } else { MAX_JOURNAL_BYTES };
         match action.as_post() {
@@ -97,13 +99,13 @@ impl Journal {
         }
     }
 
-    /// Returns the journal as participants receive it, which omits the scored answers.
+    /// Returns a copy of the journal without the scored answers, for sending to participants.
     pub(crate) fn for_participants(&self) -> Self {
         Self { scored: Arc::default(), ..self.clone() }
     }
 }
 
-/// Returns the answers that an action scores, if any.
+/// Returns the question and its scored answers if the action scores a question.
 fn scored_by(room: &Room, action: &RoomAct) -> Option<ScoredQuestion> {
     match action {
         RoomAct::Reveal { right: Some(correct) } => {

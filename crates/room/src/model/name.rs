@@ -3,10 +3,12 @@
 use super::rejection::RoomRefusal;
 use crate::limits::MAX_NAME_CHARS;
 
-/// The zero-width non-joiner and joiner, which Persian, Indic scripts and emoji sequences need.
+/// The zero-width non-joiner and zero-width joiner. They are needed in Persian, in Indic scripts
+/// and in emoji sequences.
 const JOINERS: [char; 2] = ['\u{200C}', '\u{200D}'];
 
-/// Checks that a name is short and has no invisible characters, except for single joiners.
+/// Checks that a name is not too long and has no invisible characters. Joiners are allowed, but not
+/// at the start of the name and not two in a row.
 pub(super) fn check_name(name: &str) -> Result<(), RoomRefusal> {
     let is_valid = name.is_empty()
         || (name.chars().count() <= MAX_NAME_CHARS
@@ -16,7 +18,8 @@ pub(super) fn check_name(name: &str) -> Result<(), RoomRefusal> {
     if is_valid { Ok(()) } else { Err(RoomRefusal::Name) }
 }
 
-/// Returns whether a character is a control, a bidirectional format character or a blank filler.
+/// Returns whether a character is a control character, a bidirectional format character or a blank
+/// filler.
 fn is_invisible(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{61C}' | '\u{200B}' | '\u{200E}' | '\u{200F}' | '\u{FEFF}')

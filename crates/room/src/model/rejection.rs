@@ -6,15 +6,16 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RoomRefusal {
-    /// The action requires a presenter page.
+    /// Only a presenter page (one of the presenter's browser tabs) may perform the action.
     OnlyPresenter,
-    /// The action requires the conductor, the one presenter page that runs the simulation.
+    /// Only the conductor may perform the action. The conductor is the presenter page that runs the
+    /// simulation.
     NotConducting,
     /// The invitation has been used or revoked.
     NotInvited,
-    /// The action requires a participant.
+    /// Only a participant may perform the action.
     OnlyParticipant,
-    /// The action requires a seat, and the participant is not playing a server.
+    /// The participant must have a seat (play the role of a server) to perform the action.
     NoSeat,
     /// The seat is not available.
     SeatTaken,
@@ -34,9 +35,10 @@ pub enum RoomRefusal {
     NoSuchChoice,
     /// The poll's results have already been revealed.
     Revealed,
-    /// The limit on participants, clusters, actions or seat requests has been reached.
+    /// The room has reached a limit, such as the maximum number of participants, clusters, actions
+    /// or pending requests.
     Full,
-    /// The run, an answer or a message is too long.
+    /// A message, an answer or a cluster's recorded run is too long.
     TooLong,
     /// The sender exceeded the action rate limit.
     TooFast,

@@ -7,14 +7,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::limits::MAX_RUN_BYTES;
 
-/// A run as the host stores it: text that only pages interpret.
+/// A run in the form that the host stores. The text is opaque to the host; only the members'
+/// browser tabs interpret it.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RunText {
     /// The initial state, encoded as a share link with no commands.
     pub beginning: String,
-    /// The run's commands in order. Each has three space-separated parts: the number of moments
-    /// before it, the virtual time in microseconds and a script line.
+    /// The run's commands in order. Each string has three space-separated parts: the number of
+    /// moments before the command, the virtual time in microseconds and the command itself as a
+    /// script line.
     pub acts: Vec<String>,
     /// The run's length in moments.
     pub moments: u64,

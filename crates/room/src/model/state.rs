@@ -1,8 +1,8 @@
 //! The room state machine, which the host and every page compute from the log.
 //!
 //! A *page* is a member's browser tab. The *conductor* is the presenter page that runs the
-//! simulation and publishes each cluster's *run*, the commands executed so far. A participant who
-//! plays a server has a *seat*.
+//! simulation. It publishes each cluster's *run*, which is the list of commands executed so far. A
+//! participant can play the role of a server, which is then that participant's *seat*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ use crate::limits::{
     MAX_WISHES_EACH,
 };
 
-/// The state of a room after a prefix of its log.
+/// The state of a room after applying its log up to some entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Room {
@@ -39,7 +39,7 @@ pub struct Room {
     /// The presenter pages besides the one that opened the room.
     #[serde(default)]
     pub leading: BTreeSet<ParticipantId>,
-    /// The presenter page that publishes the runs. `None` is the page that opened the room.
+    /// The presenter page that publishes the runs. `None` stands for the page that opened the room.
     #[serde(default)]
     pub conductor: Option<ParticipantId>,
     /// The index of the cluster that the presenter's screen shows.
@@ -67,7 +67,7 @@ pub struct Participant {
     pub name: String,
     /// The participant's seat, if any.
     pub seat: Option<RoomSeat>,
-    /// The number of correct answers, at a seat or in a poll.
+    /// The number of correct answers, whether given in a poll or on behalf of a server.
     pub right: u32,
     /// The number of scored answers.
     pub answered: u32,
@@ -90,7 +90,7 @@ pub struct RoomTable {
     pub shown: ShownTable,
     /// The number of the last log entry that updated this cluster.
     pub number: u64,
-    /// The seat requests that the conductor has not processed yet.
+    /// The requests from seated participants that the conductor has not processed yet.
     pub wishes: Vec<Wish>,
 }
 
@@ -98,7 +98,7 @@ pub struct RoomTable {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Wish {
-    /// The number of the entry that made the request.
+    /// The number of the log entry that contains the request.
     pub number: u64,
     /// The participant who made it.
     pub by: ParticipantId,
@@ -121,10 +121,10 @@ impl Room {
         seats.filter(move |seat| seat.table == cluster)
     }
 
-    /// Returns whether a participant may take a seat. The seat must be free, and moving must not
-    /// leave another server without a player. The cluster must also have at least one player
-    /// already. Only the presenter may seat the first player, because a cluster with players pauses
-    /// to wait for their answers.
+    /// Returns whether a participant may take a seat. The seat must be free, and a participant who
+    /// already has a seat may move only if someone else stays in the old seat. The cluster must
+    /// also have at least one player already. Only the presenter may seat the first player, because
+    /// a cluster with players pauses to wait for their answers.
     #[must_use]
     pub fn can_take(&self, member: ParticipantId, seat: RoomSeat) -> bool {
         let players = |seat: RoomSeat| self.seats_at(seat.table).filter(|it| *it == seat).count();
@@ -206,7 +206,8 @@ impl Room {
             }
             RoomAct::Remove(id) if self.has(Some(*id)) => Ok(()),
             RoomAct::Remove(_) => Err(RoomRefusal::Nobody),
-            // Participants who have left are skipped, so that the others still get their seats.
+            // The list may include participants who have left. We accept it anyway, so that the
+            // others still get their seats.
             RoomAct::Seat(seats) => seats.iter().try_for_each(|(_, seat)| {
                 let exists = |seat: &RoomSeat| usize::from(seat.table) < MAX_TABLES;
                 if seat.as_ref().is_none_or(exists) { Ok(()) } else { Err(RoomRefusal::Full) }
@@ -412,8 +413,8 @@ impl Room {
         self.acts = self.acts.saturating_sub(actions);
         self.votes.remove(&id);
         self.leading.remove(&id);
-        // If the conductor is removed, the page that opened the room takes over. That page cannot
-        // be removed.
+        // If the conductor is removed, the page that opened the room takes over. The page that
+        // opened the room can never be removed itself.
         self.conductor.take_if(|conductor| *conductor == id);
         for cluster in &mut self.tables {
             cluster.wishes.retain(|request| request.by != id);
@@ -465,7 +466,8 @@ impl RoomTable {
     }
 }
 
-/// Returns whether an action counts toward [`MAX_ACTS_IN_ROOM`]. Playback progress does not.
+/// Returns whether an action counts toward [`MAX_ACTS_IN_ROOM`]. An action that only reports
+/// playback progress does not count.
 fn counts_toward_limit(action: &RoomAct) -> bool {
     match action {
         RoomAct::Show(shown) => shown.edit.as_ref().is_some_and(|edit| !edit.acts.is_empty()),

@@ -1,5 +1,5 @@
-//! The `limit` instruction. When a lesson asks the reader to reach a goal, it can limit how often
-//! they use each kind of action, as in `limit crash 2 forge 0`.
+//! The `limit` instruction. When a lesson asks the reader to reach a goal, the lesson can limit how
+//! many times they use each kind of action, as in `limit crash 2 forge 0`.
 
 use std::fmt;
 
@@ -32,12 +32,12 @@ pub enum ActKind {
     Cut,
     /// A membership change is requested.
     Members,
-    /// Any other action. Repairs, such as restarting a server, and commands that only advance the
-    /// simulation are never counted.
+    /// Any other action. This excludes repairs, such as restarting a server, and commands that only
+    /// advance the simulation. Those are never counted.
     Other,
 }
 
-/// The keyword of each kind, in the order of the variants.
+/// The script keyword for each kind of action, in the same order as the variants of [`ActKind`].
 pub(crate) const KINDS: [(&str, ActKind); 13] = [
     ("timeout", ActKind::Timeout),
     ("heartbeat", ActKind::Heartbeat),
@@ -57,7 +57,7 @@ pub(crate) const KINDS: [(&str, ActKind); 13] = [
 /// The keyword that forbids all actions that are not listed.
 pub(crate) const ONLY: &str = "only";
 
-/// The number of times that each kind of action may be used to reach a goal.
+/// The limits on how many times the reader may use each kind of action to reach a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ActLimits {
     /// Whether actions that are not listed are forbidden.
@@ -105,7 +105,8 @@ impl ActCounts {
         self.0[kind as usize]
     }
 
-    /// Counts an applied command. Deliveries are counted by [`Self::count_arrivals`] instead.
+    /// Counts a command that has been applied. Deliveries are counted by [`Self::count_arrivals`]
+    /// instead.
     pub fn count(&mut self, command: &Command) {
         let kind = match command {
             Command::Timeout(_) => ActKind::Timeout,
@@ -134,7 +135,7 @@ impl ActCounts {
         self.0[kind as usize] += 1;
     }
 
-    /// Counts the messages that arrived between two states of a run.
+    /// Counts the messages that arrived between the states `before` and `after`.
     pub fn count_arrivals(&mut self, before: &Cluster, after: &Cluster) {
         self.0[ActKind::Deliver as usize] += after.deliveries().saturating_sub(before.deliveries());
     }

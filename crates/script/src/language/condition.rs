@@ -1,5 +1,5 @@
 //! The conditions in a script's `expect`, `until` and `goal` lines, such as `S1 term 3`. This
-//! module evaluates them, and describes the cluster's actual state when one fails.
+//! module evaluates them, and describes the cluster's actual state when a condition does not hold.
 
 use std::rc::Rc;
 
@@ -13,10 +13,10 @@ use text::{Key, key};
 use crate::language::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
 use crate::sentence::{Sentence, SentencePart};
 
-/// The maximum number of characters of a log or list that an error quotes.
+/// The maximum number of characters to show when an error message quotes a log or a list.
 const MAX_QUOTED_CHARS: usize = 200;
 
-/// The maximum number of in-flight messages that an error lists.
+/// The maximum number of in-flight messages to list in an error.
 const MAX_LISTED_MESSAGES: usize = 5;
 
 /// Conditions that must all hold at the same time.
@@ -35,7 +35,7 @@ pub struct Condition {
 /// A predicate on the state of a cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fact {
-    /// A running server is leader. If a server is given, it must be that one.
+    /// Some running server is a leader. If the fact names a server, that server must be a leader.
     Leader(Option<ServerId>),
     /// The number of running servers that believe they are leader.
     Leaders(Number),
@@ -43,17 +43,17 @@ pub enum Fact {
     Agreed,
     /// The server has this role.
     Role(ServerId, RoleKind),
-    /// The server is up, paused or crashed.
+    /// The server is in this state (up, paused or crashed).
     State(ServerId, NodeState),
     /// The server's term.
     Term(ServerId, Number),
-    /// The candidate that the server voted for in its term, if any.
+    /// The candidate that the server voted for in its current term, if any.
     Voted(ServerId, Option<ServerId>),
     /// The values in the server's log, concatenated.
     LogText(ServerId, String),
     /// The entries of the server's log.
     Log(ServerId, Vec<Entry>),
-    /// The terms of the entries of the server's log.
+    /// The term of each entry in the server's log.
     Terms(ServerId, Vec<Term>),
     /// The server's commit index.
     Commit(ServerId, Number),
@@ -61,9 +61,9 @@ pub enum Fact {
     Applied(ServerId, String),
     /// The values that any leader has committed, concatenated.
     Committed(String),
-    /// A leader's matchIndex for another server.
+    /// A leader's `matchIndex` for another server.
     Match(ServerId, ServerId, Number),
-    /// A leader's nextIndex for another server.
+    /// A leader's `nextIndex` for another server.
     Next(ServerId, ServerId, Number),
     /// The term has ended without a leader.
     Leaderless(Number),
@@ -107,7 +107,8 @@ impl Conditions {
         self.0.iter().all(|condition| condition.holds(cluster))
     }
 
-    /// Describes the actual state that makes the first failing condition false.
+    /// Finds the first condition that does not hold and describes the relevant part of the
+    /// cluster's actual state.
     #[must_use]
     pub fn actual(&self, cluster: &Cluster) -> Sentence {
         let fails = |condition: &&Condition| !condition.holds(cluster);
@@ -116,7 +117,8 @@ impl Conditions {
             .map_or_else(|| describe_leaders(cluster), |condition| condition.fact.actual(cluster))
     }
 
-    /// Returns the next time at which the passage of time alone could make a condition hold.
+    /// Returns the next time at which a condition could become true just because the clock has
+    /// advanced.
     #[must_use]
     pub fn next_moment(&self, cluster: &Cluster) -> Option<Micros> {
         self.0.iter().filter_map(|condition| condition.next_change_at(cluster)).min()
@@ -145,7 +147,8 @@ impl Condition {
         self.fact.holds(cluster) != self.negated
     }
 
-    /// Returns the next time at which the passage of time alone could make the condition hold.
+    /// Returns the next time at which the condition could become true just because the clock has
+    /// advanced.
     fn next_change_at(&self, cluster: &Cluster) -> Option<Micros> {
         let threshold = match &self.fact {
             Fact::Time(number) => number.value,
@@ -404,7 +407,7 @@ impl Fact {
     }
 }
 
-/// Builds a sentence whose `server` placeholder is this server.
+/// Builds a sentence and fills in its `server` placeholder with this server.
 fn server_sentence<const N: usize>(
     server: ServerId,
     key: Key,
@@ -494,8 +497,8 @@ fn time_left(cluster: &Cluster, server: ServerId) -> Option<Micros> {
 
 /// Returns whether any term that satisfies `number` has ended without a leader.
 ///
-/// The scan goes downward from the highest term that a majority has moved past. It ends quickly,
-/// because it only continues past a term that had a leader or still has a candidate.
+/// We start at the highest term that a majority has moved past, and work backward. The search is
+/// short, because it stops at the first term that never had a leader and has no candidate left.
 fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
     let mut terms: Vec<Term> =
         cluster.nodes().iter().map(|node| node.persistent().current_term).collect();
@@ -619,7 +622,7 @@ fn describe_persistent(
     cluster.node(id).map_or_else(|| no_such_server(id), |node| describe(node.persistent()))
 }
 
-/// Describes a server's volatile state with `describe`, unless the server has crashed.
+/// Describes a server's volatile state with `describe`, or reports that the server has crashed.
 fn describe_volatile(
     cluster: &Cluster,
     id: ServerId,
@@ -640,8 +643,8 @@ fn entries_text(log: &Log) -> SentencePart {
     if entries.len() == 0 {
         return Sentence::of(key!("actual-empty")).into();
     }
-    // Each entry prints as at least three characters, so entries beyond this many would be cut off
-    // anyway.
+    // Each entry prints as at least three characters, so anything after the first
+    // `MAX_QUOTED_CHARS` entries would be cut off anyway.
     let texts: Vec<String> =
         entries.take(MAX_QUOTED_CHARS).map(|entry| entry.to_string()).collect();
     truncated(&texts.join(" ")).into()

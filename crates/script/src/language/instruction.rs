@@ -1,7 +1,7 @@
 //! The parsed form of a script line.
 //!
-//! In *hold mode*, the clock is paused and messages stay in flight until a line delivers them.
-//! `boot` lines give servers their initial persistent state.
+//! In *hold mode*, the clock is paused and messages stay in flight until a script line delivers
+//! them. A `boot` line sets a server's initial persistent state.
 
 use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
@@ -10,7 +10,8 @@ use crate::language::action_limits::ActLimits;
 use crate::language::condition::Conditions;
 use crate::language::notation::NoteFilter;
 
-/// The instruction on one line. It displays as a line that parses back to it.
+/// The instruction on one line of a script. If you format an instruction and parse the result, you
+/// get the same instruction back.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Instruction {
     /// Creates a new cluster at time 0, with the current seed and settings.
@@ -27,15 +28,16 @@ pub enum Instruction {
     Until(Conditions),
     /// Applies one command, or the same command to several servers in order.
     ///
-    /// The list is never empty and never contains a command that has its own variant. Outside this
-    /// crate, build it with [`Instruction::apply`] or [`Instruction::apply_to_each`].
+    /// The list is never empty and never contains a command that has its own `Instruction` variant.
+    /// Outside this crate, build this variant with [`Instruction::apply`] or
+    /// [`Instruction::apply_to_each`].
     #[non_exhaustive]
     Apply {
         /// The commands, at least one.
         commands: Vec<Command>,
     },
     /// Starts a server from this persistent state, without checking that Raft could produce such a
-    /// state (`boot!`).
+    /// state. Scripts write this as `boot!`.
     BootAnyway(ServerId, Persistent),
     /// Delivers, drops or duplicates messages.
     Notes(NoteAct, Selector),
@@ -44,10 +46,10 @@ pub enum Instruction {
     /// Injects random faults at this rate, in percent, while the clock runs. `None` stops the
     /// injection and repairs the faults.
     Trouble(Option<u8>),
-    /// Forces a split vote and runs until its term has ended.
+    /// Forces a split vote and runs the clock until the term of that election has ended.
     ///
-    /// The line `split-vote begin` (`Command::SplitVote`) only sets up the split vote. That form
-    /// appears when a session in which the user stepped through a split vote is copied as a script.
+    /// The line `split-vote begin` (`Command::SplitVote`) only sets up the split vote. You get that
+    /// line if you step through a split vote and then copy the session as a script.
     SplitVote,
     /// Asks the leader to add these members.
     Add(ServerSet),
@@ -60,8 +62,8 @@ pub enum Instruction {
     Goal(Conditions),
     /// Limits the actions that the reader may use to reach the next goal.
     Limit(ActLimits),
-    /// Lets the reader of a lesson play these servers: each message to them waits until the reader
-    /// decides how to respond. The instruction has no effect outside a lesson.
+    /// Lets the reader of a lesson control these servers. Each message to one of them is held until
+    /// the reader decides how to respond. The instruction has no effect outside a lesson.
     Ask(ServerSet),
     /// Asks the reader of a lesson to perform this instruction. Outside a lesson, the instruction
     /// is simply executed.
@@ -91,8 +93,8 @@ impl Instruction {
         Self::Apply { commands: servers.iter().map(|server| command(*server)).collect() }
     }
 
-    /// Returns whether the instruction is only setup: it configures the cluster without advancing
-    /// the simulation.
+    /// Returns whether the instruction only configures the cluster, without advancing the
+    /// simulation.
     #[must_use]
     pub fn sets_the_stage(&self) -> bool {
         match self {
@@ -191,18 +193,20 @@ pub enum Setting {
     SnapshotAt(Option<usize>),
     /// The maximum number of values in one snapshot chunk.
     SnapshotChunk(usize),
-    /// The time after which a client retries, or `None` for no retries.
+    /// How long a client waits before it retries a request, or `None` for no retries.
     ClientRetry(Option<Micros>),
     /// The minimum and maximum write latency, or `None` for instant writes.
     Disk(Option<(Micros, Micros)>),
-    /// The exact set of servers whose disks acknowledge writes without persisting them.
+    /// The servers whose disks acknowledge writes without persisting them. All other disks become
+    /// honest.
     DiskLies(ServerSet),
     /// Whether these servers' disks persist the writes that they acknowledge. Other disks are
     /// unchanged.
     DiskOf(ServerSet, Honesty),
-    /// Whether a leader serves reads from its lease, without a round of confirmation.
+    /// Whether a leader serves reads from its lease, without first confirming that it is still the
+    /// leader.
     Lease(bool),
-    /// The clock drift of some servers.
+    /// The clock drift of the listed servers.
     Clock(ClockRates),
     /// Whether a leader backs up by a whole term after a rejection, rather than by one entry.
     BackUpByTerms(bool),
@@ -217,11 +221,12 @@ pub enum Setting {
 pub enum Honesty {
     /// Acknowledged writes are durable.
     Honest,
-    /// Writes are acknowledged at once but not persisted.
+    /// Writes are acknowledged immediately but not persisted.
     Lies,
 }
 
-/// The clock drift of some servers, in percent. An empty value resets every clock.
+/// A list of servers and their clock drifts, in percent. Applying an empty list resets the drift of
+/// every clock.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ClockRates([Option<i8>; MAX_SERVERS]);
 
@@ -279,7 +284,8 @@ impl Setting {
     }
 
     /// Returns whether this setting is left out when a transcript or a run file lists the settings.
-    /// Newer settings are left out while they are off, so that older transcripts stay unchanged.
+    /// The newer settings are listed only if they are turned on, so that existing transcripts stay
+    /// unchanged.
     #[must_use]
     pub fn is_omitted(self) -> bool {
         match self {
@@ -367,8 +373,8 @@ impl Setting {
 pub enum Selector {
     /// The message with this number.
     Number(EnvelopeId),
-    /// The oldest matching message if both sender and receiver are given; otherwise all matching
-    /// messages.
+    /// The messages that match the filter. If the filter names both a sender and a receiver, only
+    /// the oldest match is selected.
     Matching(NoteFilter),
     /// The newest matching message.
     Newest(NoteFilter),
