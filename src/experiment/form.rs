@@ -62,8 +62,8 @@ fn field(shared: &Shared, lab: &Lab, parameter: Parameter) -> Html {
         session::update(|lab| lab.set_field(parameter, text));
     };
     let is_invalid = lab.failure() == Some(&Failure::Setup(Error::Invalid(parameter)));
-    // Request a phone's numeric keypad only for plain numbers. A range needs a dash, which the
-    // keypad lacks.
+    // On a phone, ask for the numeric keypad only if the field takes a single number. A range needs
+    // a dash, which the keypad lacks.
     let is_count = matches!(parameter, Parameter::Servers | Parameter::Trials | Parameter::Seed);
     html! {
         <label>
@@ -91,7 +91,8 @@ fn logs_field(shared: &Shared, node: NodeRef) -> Html {
     }
 }
 
-/// Renders the error or the progress. Screen readers announce the result once the run has ended.
+/// Renders the status area, which shows the progress and any error. It also has a summary for
+/// screen readers, which appears once all trials have run.
 fn status(shared: &Shared, lab: &Lab) -> Html {
     let texts = &shared.texts;
     let progress = lab.running().map(|series| {

@@ -1,5 +1,7 @@
-//! The state of the election experiment's view: the form's contents and the results so far. The
-//! results are grouped into series, each of which holds the trials of one setup.
+//! The state behind the election experiment's view: the form's contents and the results so far.
+//!
+//! A *setup* is one combination of settings, and a *trial* is one simulated leader crash. A
+//! *series* holds all the trials that share a setup.
 
 use std::rc::Rc;
 
@@ -10,7 +12,7 @@ use crate::search::protocol::TrialReport;
 /// The maximum number of series. Adding one more removes the oldest.
 const MAX_SERIES: usize = 12;
 
-/// The trials of one setup, shown as one curve and one table row.
+/// The trials that share a setup. A series is shown as one curve and one table row.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Series {
     pub(super) setup: Setup,
@@ -34,8 +36,7 @@ impl Series {
     }
 
     /// Converts a number of trials to a height on the chart, from 0 to 1. While the series is
-    /// running, the height is relative to the planned number of trials, so the curve grows as
-    /// results arrive.
+    /// running, we divide by the planned number of trials, so the curve grows as results arrive.
     pub(super) fn cumulative_fraction(&self, trials: usize) -> f64 {
         let done = self.results.trials().len().max(1);
         trials as f64 / if self.is_pending { f64::from(self.setup.trials) } else { done as f64 }
@@ -98,7 +99,7 @@ impl Lab {
         (self.selected, self.failure) = (Some(setup), None);
     }
 
-    /// Runs the settings in the form.
+    /// Runs the experiment with the settings in the form.
     pub(super) fn run_form(&mut self) {
         let read = |setup: Setup, parameter| {
             // Accept a decimal comma, which many languages use.
@@ -107,7 +108,7 @@ impl Lab {
         self.run(Parameter::ALL.into_iter().try_fold(Setup::FIGURE_16, read));
     }
 
-    /// Runs the settings in a link's query string.
+    /// Runs the experiment with the settings in a link's query string.
     pub(super) fn run_link(&mut self, query: &str) {
         self.run(query.parse());
     }
@@ -115,16 +116,16 @@ impl Lab {
     /// Queues one series for each of the given curves from Figure 16 of the paper.
     pub(super) fn run_preset(&mut self, rows: &[Published]) {
         for row in rows {
-            // With a fixed timeout, every trial runs to the time limit, so run fewer trials. The
-            // paper did the same.
+            // If the election timeout is not randomized, every trial runs until the time limit, so
+            // we run fewer trials. The paper's authors also ran fewer in this case.
             let is_fixed = row.timeout.min_us == row.timeout.max_us;
             let trials = if is_fixed { 100 } else { Setup::FIGURE_16.trials };
             self.run(Ok(Setup { timeout: row.timeout, trials, ..Setup::FIGURE_16 }));
         }
     }
 
-    /// Queues a series. If a series with the same setup exists, it is restarted, unless it is still
-    /// pending.
+    /// Queues a series. If there is already a series with the same setup, we restart that one, or
+    /// leave it alone if it is still pending.
     fn run(&mut self, setup: Result<Setup, Error>) {
         let setup = match setup {
             Ok(setup) => setup,
@@ -150,7 +151,7 @@ impl Lab {
         }));
     }
 
-    /// Records the worker's report on the running series.
+    /// Records a report from the web worker about the series that it is running.
     pub(super) fn receive(&mut self, report: TrialReport) {
         let Some(series) = self.series.iter_mut().find(|it| it.is_pending) else { return };
         let (setup, series) = (series.setup, Rc::make_mut(series));

@@ -56,12 +56,12 @@ pub(super) fn name(texts: &Texts, setup: &Setup) -> String {
     range(texts, setup.timeout)
 }
 
-/// Describes the settings in which a setup differs from the paper's.
+/// Lists the settings that differ from those in the paper, other than the election timeout.
 pub(super) fn differences(texts: &Texts, setup: &Setup) -> String {
     describe(texts, setup, setup.differences(Setup::FIGURE_16))
 }
 
-/// Describes these parameters of a setup.
+/// Describes the value that `setup` has for each of the given parameters.
 pub(super) fn describe(
     texts: &Texts,
     setup: &Setup,
@@ -84,8 +84,8 @@ pub(super) fn describe(
     parameters.map(describe).collect::<Vec<_>>().join(" · ")
 }
 
-/// Returns a series' downtime at a percentile in milliseconds. If the trial at that percentile hit
-/// the time limit, returns the limit as a lower bound.
+/// Returns the given percentile of a series' downtime, in milliseconds. If the trial at that
+/// percentile hit the time limit, its downtime is unknown, so we return `>` followed by the limit.
 pub(super) fn percentile(texts: &Texts, series: &Series, percent: usize) -> String {
     match series.results.percentile(percent).map(|trial| trial.downtime_us) {
         Some(Some(us)) => millis(texts, us),

@@ -1,7 +1,8 @@
-//! A link, for use in lessons, that opens the election experiment.
+//! A link that opens the election experiment from a lesson.
 //!
-//! The presenter's window renders lessons too. To keep the experiment's code out of that binary,
-//! the link only stores a request, which the experiment's view reads when it opens.
+//! The presenter window also renders lessons, but it is a separate binary and should not have to
+//! include the experiment's code. So clicking the link only stores the requested settings and asks
+//! the app to open the experiment's view, which then reads them.
 
 use std::cell::Cell;
 
@@ -28,9 +29,8 @@ pub struct ExperimentLinkProps {
     pub children: Html,
 }
 
-/// Renders a link that opens the experiment and runs it, while the lesson stays on its current
-/// page. The presenter's window cannot show the experiment, so there the link is rendered as plain
-/// text.
+/// Renders a link that opens the experiment and runs it. The lesson stays on its current page. The
+/// presenter window cannot show the experiment, so it gets plain text instead of a link.
 #[component]
 pub fn ExperimentLink(props: &ExperimentLinkProps) -> Html {
     let Some(shared) = use_context::<Shared>() else { return props.children.clone() };

@@ -1,8 +1,9 @@
-//! The view for the paper's election experiment (Figure 16), which measures how long a cluster is
-//! without a leader after a crash. It has a form, a chart of the downtime and a table of results.
+//! The view for the paper's election experiment (Figure 16), which measures how long a cluster has
+//! no leader after the leader crashes. The view has a form, a chart of this downtime and a table of
+//! results.
 //!
-//! The `lab` module defines the state. The `session` module keeps that state and the web worker
-//! that runs the trials alive while the view is closed.
+//! The `lab` module defines the view's state, and a web worker runs the trials. The `session`
+//! module keeps both of them alive while the view is closed.
 
 mod chart;
 mod export;
@@ -34,7 +35,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Renders the experiment in front of the stage, where the cluster is drawn.
+/// Renders the experiment's view, which covers the drawing of the cluster.
 #[component]
 pub fn ExperimentView() -> Html {
     let shared = use_shared();
@@ -99,9 +100,10 @@ fn clear_url() {
     }
 }
 
-/// Closes the experiment and opens a trial on the stage, paused just after the crash.
+/// Closes the experiment and loads a trial into the simulator, paused just after the leader
+/// crashes.
 fn open_trial(shared: &Shared, setup: &Setup, number: u32) {
-    // The worker has already run this trial, so it cannot fail.
+    // The worker has already run this trial, so replaying it cannot fail.
     let Ok(replay) = setup.replay(number) else { return };
     let (position, at) = (replay.crash_position, replay.trial.crash_us);
     let shown = Shown { place: position, at, mode: Mode::Flow, view: View::default() };

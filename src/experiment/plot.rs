@@ -9,7 +9,7 @@ use raft::Micros;
 
 use super::lab::Series;
 
-/// The axes of a chart, in pixels from its top left corner.
+/// The axes of a chart. Coordinates are in pixels, measured from the chart's top left corner.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Plot {
     pub(super) width: f64,
@@ -60,7 +60,8 @@ impl Plot {
         bottom - (bottom - top) * fraction
     }
 
-    /// Returns whether a tick has a label. If the ticks are dense, only powers of ten do.
+    /// Returns whether a tick has a label. If the ticks are close together, only powers of ten are
+    /// labeled.
     pub(super) fn is_labeled(&self, tick: Micros) -> bool {
         self.x(2 * tick) - self.x(tick) >= 3.4 * self.font || 10_u64.pow(tick.ilog10()) == tick
     }
@@ -74,8 +75,8 @@ impl Plot {
         (self.x(us.unwrap_or(series.setup.limit_us())), self.y(fraction))
     }
 
-    /// Returns the series and the rank of the trial nearest to a position, if that trial is close
-    /// enough to be picked.
+    /// Finds the trial nearest to the point `(x, y)` and returns its series and rank. Returns
+    /// `None` if even that trial is too far away to be selected.
     pub(super) fn nearest<'a>(
         &self,
         series: &'a [Rc<Series>],
@@ -91,8 +92,8 @@ impl Plot {
     }
 }
 
-/// Samples a series for drawing. Returns about `count` evenly spaced ranks, plus every rank in the
-/// slow tail, where the points are far apart.
+/// Chooses which of a series' trials to draw. Returns about `count` evenly spaced ranks. It also
+/// returns the ranks of all the slowest trials, because their points are far apart.
 pub(super) fn ranks(series: &Series, count: usize) -> impl Iterator<Item = usize> + use<> {
     let finished = series.results.finished().len();
     let (tail, end) =

@@ -16,7 +16,7 @@ struct Session {
     lab: Lab,
     /// The worker and the setup that it is running.
     worker: Option<(Setup, RunningJob)>,
-    /// The handle that re-renders the view while it is open.
+    /// The handle for re-rendering the view, or `None` while the view is closed.
     view: Option<UseForceUpdateHandle>,
 }
 
@@ -35,7 +35,8 @@ pub(super) fn use_lab() -> Lab {
     SESSION.with_borrow(|session| session.lab.clone())
 }
 
-/// Changes the state, and starts or stops the worker to match.
+/// Changes the state, then starts or stops the worker so that it runs the first pending series, if
+/// there is one.
 pub(super) fn update(change: impl FnOnce(&mut Lab)) {
     let view = SESSION.with_borrow_mut(|session| {
         change(&mut session.lab);

@@ -17,8 +17,8 @@ use crate::ui::names::term_class;
 const COLORS: [&str; 6] = ["#1f5da3", "#865306", "#0e6b55", "#93336b", "#4a54b8", "#a03d16"];
 const TEXT_COLOR: &str = "#22201c";
 
-/// The order in which colors are assigned to series, so that the first few are the easiest to tell
-/// apart.
+/// The order in which colors are assigned to series. The colors that are easiest to tell apart come
+/// first.
 const COLOR_ORDER: [usize; 6] = [0, 5, 2, 3, 1, 4];
 
 /// Returns the CSS class that sets a series' color.
@@ -44,7 +44,8 @@ pub(super) fn chart(
     )
 }
 
-/// Returns a standalone file with the chart and, below it, the settings and results of each series.
+/// Returns a standalone SVG file that shows the chart, with each series' settings and results below
+/// it.
 pub(super) fn file(texts: &Texts, series: &[Rc<Series>]) -> String {
     let plot = Plot::new(series, 1_100.0, 560.0, 18.0);
     let mut body = content(texts, &plot, series, None);
@@ -72,7 +73,8 @@ pub(super) fn file(texts: &Texts, series: &[Rc<Series>]) -> String {
 fn content(texts: &Texts, plot: &Plot, series: &[Rc<Series>], selected: Option<usize>) -> String {
     let mut svg = axes(texts, plot);
     svg.extend(series.iter().map(|it| curve(plot, it, selected == Some(it.slot))));
-    // The badges go on top of all curves, each at its own height so that they do not overlap.
+    // Draw the letter badges last, so that no curve covers them. Each badge sits at a different
+    // height, which keeps them from overlapping.
     for series in series.iter().filter(|it| !it.results.trials().is_empty()) {
         let percent = [72, 62, 82, 38, 28, 18, 8, 67, 57, 77, 33, 23][series.slot];
         let rank = series.results.trials().len() * percent / 100;
@@ -111,7 +113,8 @@ fn axes(texts: &Texts, plot: &Plot) -> String {
     format!(r##"<path class="grid" d="{grid}" stroke="#cfc5b2"/>{labels}"##)
 }
 
-/// Draws a series' cumulative distribution, and diamonds at the paper's median and 95th percentile.
+/// Draws a series' cumulative distribution. If the paper has results for the same setup, diamonds
+/// mark the published median and 95th percentile.
 fn curve(plot: &Plot, series: &Series, is_selected: bool) -> String {
     if series.results.trials().is_empty() {
         return String::new();

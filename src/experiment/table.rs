@@ -12,14 +12,14 @@ use super::{labels, session, svg};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The percentiles that describe a curve to screen readers.
+/// The percentiles that screen reader users get in place of each curve.
 const PERCENTILES: [usize; 7] = [10, 25, 50, 75, 90, 95, 99];
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ResultTableProps {
     pub(super) series: Vec<Rc<Series>>,
     pub(super) selected: Rc<Series>,
-    /// The callback that opens the trial with this setup and number.
+    /// The callback that opens a trial, given its setup and its number.
     pub(super) onopen: Callback<(Setup, u32)>,
 }
 
@@ -64,7 +64,7 @@ pub(super) fn ResultTable(props: &ResultTableProps) -> Html {
     }
 }
 
-/// Renders a series' results and, below them, its remarks.
+/// Renders a row with a series' results, followed by a row with its [`remarks`], if it has any.
 fn rows(shared: &Shared, series: &Series, is_selected: bool) -> Html {
     let (texts, setup) = (&shared.texts, series.setup);
     let paper = Published::of(&setup);
@@ -101,8 +101,8 @@ fn rows(shared: &Shared, series: &Series, is_selected: bool) -> Html {
     }
 }
 
-/// Returns the remarks on a series: which settings differ from the paper's, whether it was
-/// cancelled, and how many trials hit the time limit.
+/// Returns the remarks about a series: which settings differ from those in the paper, whether the
+/// series was cancelled, and how many trials hit the time limit.
 fn remarks(shared: &Shared, series: &Series) -> String {
     let (texts, results) = (&shared.texts, &series.results);
     let args = [

@@ -13,7 +13,7 @@ use crate::ui::shared::{Shared, use_shared};
 /// Properties of [`Clients`].
 #[derive(Clone, Properties)]
 pub struct ClientsProps {
-    /// The run.
+    /// The current branch of the simulation's history.
     pub branch: Rc<Branch>,
     /// The most recent simulation steps, oldest first.
     pub past: Rc<VecDeque<Rc<Moment>>>,

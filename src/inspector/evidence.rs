@@ -1,8 +1,9 @@
 //! The details that appear when the user selects an explanation in the History tab.
 //!
-//! They highlight the values that decided the outcome, and quote the condition from Figure 2 of the
-//! paper with those values filled in. A "what if" button starts a new branch of the run in which
-//! the deciding rule is disabled, or restored if it was disabled.
+//! We highlight the values that determined the outcome of the step. We also quote the relevant
+//! condition from Figure 2 of the paper, with those values filled in. A "what if" button starts a
+//! new branch of the run without the Raft rule that caused the outcome. If that rule is already
+//! disabled, the new branch restores it instead.
 
 use std::rc::Rc;
 
@@ -20,9 +21,9 @@ use crate::ui::shared::{Shared, use_shared};
 /// Properties of [`Evidence`].
 #[derive(Clone, Properties)]
 pub struct EvidenceProps {
-    /// The run.
+    /// The current branch of the simulation's history.
     pub branch: Rc<Branch>,
-    /// The position in the run just after the step that is explained.
+    /// The number of simulation steps up to and including the one being explained.
     pub position: u64,
     /// The selected explanation.
     pub explanation: Explanation,
@@ -36,7 +37,7 @@ impl PartialEq for EvidenceProps {
     }
 }
 
-/// Renders the values and the condition that decided the outcome of a step.
+/// Renders the values and the condition that determined the outcome of a step.
 #[component]
 pub fn Evidence(props: &EvidenceProps) -> Html {
     let shared = use_shared();
@@ -67,8 +68,9 @@ pub fn Evidence(props: &EvidenceProps) -> Html {
 
 /// Renders the button that starts a branch with the rule toggled.
 fn what_if(shared: &Shared, position: u64, rule: BreakableRule, is_disabled: bool) -> Html {
-    // Most rules forbid an action, but these two require one. That decides whether the button asks
-    // "What if it had?" or "What if it had not?".
+    // Most rules forbid an action, but these two require one. The button asks "What if it had?"
+    // when toggling the rule would make the server take the action, and "What if it had not?"
+    // otherwise.
     let is_requirement =
         matches!(rule, BreakableRule::StepDownOnNewerTerm | BreakableRule::JointConsensus);
     let question =

@@ -16,7 +16,7 @@ use yew::prelude::*;
 use super::evidence::Evidence;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The topics by which the history can be filtered, each with its label.
+/// The topics that the user can filter the history by, each with its label.
 const TOPICS: [(Option<HistoryTopic>, Key); 4] = [
     (None, key!("why-topic-all")),
     (Some(HistoryTopic::Election), key!("why-topic-elections")),
@@ -27,7 +27,7 @@ const TOPICS: [(Option<HistoryTopic>, Key); 4] = [
 /// Properties of [`History`] and [`HistorySection`].
 #[derive(Clone, Properties)]
 pub struct HistoryProps {
-    /// The run.
+    /// The current branch of the simulation's history.
     pub branch: Rc<Branch>,
     /// The current position in the run, as a number of simulation steps.
     pub position: u64,
@@ -35,7 +35,7 @@ pub struct HistoryProps {
     pub past: Rc<VecDeque<Rc<Moment>>>,
     /// Whether playback is slow enough to explain every step.
     pub readable: bool,
-    /// A hint on what to do while the clock is stopped; `None` while it runs.
+    /// A hint about what to do while the clock is stopped, or `None` if the clock is running.
     #[prop_or_default]
     pub idle_hint: Option<AttrValue>,
 }
@@ -50,7 +50,7 @@ impl PartialEq for HistoryProps {
     }
 }
 
-/// Renders the history as a section of its own, for pages without the inspector.
+/// Renders the history as a standalone section, for screens that have no inspector.
 #[component]
 pub fn HistorySection(props: &HistoryProps) -> Html {
     let shared = use_shared();
@@ -62,9 +62,9 @@ pub fn HistorySection(props: &HistoryProps) -> Html {
     }
 }
 
-/// Renders the explanations, newest first. Routine heartbeats between them are collapsed into a
-/// count. The list is not an ARIA live region, because screen readers already announce the
-/// narration line.
+/// Renders the explanations, newest first. Routine heartbeats between two explanations are
+/// collapsed into a count. The list is not an ARIA live region, because screen readers already
+/// announce the app's one-line narration of the latest event.
 #[component]
 pub fn History(props: &HistoryProps) -> Html {
     let shared = use_shared();
@@ -121,8 +121,8 @@ fn topics(shared: &Shared, chosen: &UseStateHandle<usize>) -> Html {
     }
 }
 
-/// Renders an explanation as a button that seeks to its step. Only the first explanation is a tab
-/// stop. The others are reached with the arrow keys.
+/// Renders an explanation as a button that jumps to the step it describes. The Tab key stops only
+/// at the first explanation. The user reaches the others with the arrow keys.
 fn explanation_item(
     shared: &Shared,
     props: &HistoryProps,
@@ -175,7 +175,7 @@ fn move_focus(event: KeyboardEvent) {
         let next = if down { from.next_element_sibling() } else { from.previous_element_sibling() };
         let button = next.as_ref().and_then(|it| it.query_selector(".why-go").ok().flatten());
         if let Some(button) = button.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-            // A failure to take the focus is harmless.
+            // It does no harm if the button cannot be focused.
             let _ = button.focus();
             return;
         }

@@ -22,7 +22,7 @@ enum Tab {
     Clients,
 }
 
-/// The tabs in order, each with its name in the markup and its label.
+/// The tabs in display order. Each has a name, which is used in HTML attributes, and a label.
 const TABS: [(Tab, &str, Key); 3] = [
     (Tab::Step, "step", key!("step-tab")),
     (Tab::History, "history", key!("why-title")),
@@ -53,8 +53,8 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
         });
     }
     let waiting = state.cluster().clients().waiting();
-    // Tab lists usually switch with the arrow keys, but here those keys step through the run. So
-    // every tab is reachable with the Tab key instead.
+    // Users normally switch tabs with the arrow keys, but in this app those keys step through the
+    // simulation. So we make every tab reachable with the Tab key instead.
     let tab = |(nth, (tab, name, label)): (usize, (Tab, &str, Key))| {
         let (is_open, open) = (nth == *open, open.clone());
         html! {

@@ -17,8 +17,8 @@ enum Subject {
     Nothing,
     InFlight(Rc<Envelope>),
     Step(Rc<Moment>),
-    /// A step that is too old to be in memory and must be replayed, given as its branch and the
-    /// position just after it.
+    /// A step that is no longer in memory, so we have to replay it. The fields are the branch that
+    /// contains the step and the position just after the step.
     Earlier(Rc<Branch>, u64),
 }
 
@@ -42,8 +42,8 @@ impl Subject {
         if let Some(envelope) = selected.and_then(|id| state.cluster().network().envelope(id)) {
             return Self::InFlight(envelope.clone());
         }
-        // While the clock runs, skip routine steps such as heartbeats, which would replace each
-        // other too quickly to be read.
+        // While the clock is running, skip routine steps such as heartbeats. They go by too quickly
+        // to read.
         let is_running = state.is_playing() && !state.timeline().is_scrubbing();
         let is_shown = |moment: &&Rc<Moment>| !is_running || !explain::is_routine(&moment.events);
         if let Some(moment) = state.past().iter().rev().find(is_shown) {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::ui::browser::local_storage;
 
-/// The storage key of the completed lessons.
+/// The storage key for the list of completed lessons.
 const STORAGE_KEY: &str = "raft-workshop-done";
 
 /// Returns the completed lessons, and records the current lesson when the user finishes it. Opening
@@ -27,10 +27,10 @@ pub fn use_read_lessons(state: &AppState) -> Rc<ReadLessons> {
         let previous_status = previous_status.replace(status.clone());
         let Some((slug, true)) = status else { return };
         if previous_status == Some((slug.clone(), false)) {
-            // Reload first, because another tab may have added lessons.
+            // Read the list from storage again, because another browser tab may have added to it.
             let done = load_completed().with(slug);
             if let Some(storage) = local_storage() {
-                // If storage is full, the progress lasts for this visit only.
+                // If storage is full, the progress is lost when the user leaves the site.
                 let _ = storage.set_item(STORAGE_KEY, &done.to_text());
             }
             setter.set(done.into());
@@ -39,8 +39,8 @@ pub fn use_read_lessons(state: &AppState) -> Rc<ReadLessons> {
     (*done).clone()
 }
 
-/// Returns whether a lesson is finished. A story, which is a lesson that plays automatically, also
-/// counts as finished once it is closed.
+/// Returns whether the user has finished a lesson. A story (a lesson that advances automatically)
+/// also counts as finished if the user closes it early.
 pub(super) fn is_done(reading: &Reading) -> bool {
     reading.is_over() || (reading.lesson().is_story && reading.is_closed())
 }

@@ -9,8 +9,8 @@ use yew::Callback;
 use crate::trace::open as trace;
 use crate::ui::shared::Shared;
 
-/// Returns a callback that loads a cluster state from a trace into the simulator. The callback
-/// takes a script that sets up that state.
+/// Returns a callback that lets the trace viewer load a cluster state into the simulator. The
+/// callback takes a script that sets up that state.
 pub(crate) fn load_scenario(shared: &Shared) -> Callback<String> {
     let shared = shared.clone();
     Callback::from(move |script: String| shared.dispatch(Action::load_scenario(&script)))

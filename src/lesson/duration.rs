@@ -5,13 +5,13 @@ use std::rc::Rc;
 use lesson::{Lesson, PlanProgress};
 use text::{Texts, key};
 
-/// Describes the number of lessons and their total duration.
+/// Returns a label with the number of lessons and their total duration.
 pub(crate) fn duration_summary(texts: &Texts, lessons: &[Rc<Lesson>]) -> String {
     let minutes = lesson::minutes(lessons);
     texts.with(key!("lessons-sum"), &[("count", lessons.len().into()), ("minutes", minutes.into())])
 }
 
-/// Describes the user's position in the lesson plan and the remaining time.
+/// Returns a label that says how far the user is through the lesson plan and how much time is left.
 pub(crate) fn progress_text(texts: &Texts, progress: PlanProgress) -> String {
     let PlanProgress { lesson, count, minutes_left } = progress;
     let args =

@@ -10,7 +10,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::Shared;
 
-/// The context through which a link opens its definition in the enclosing [`Definitions`].
+/// The context that a link uses to tell the enclosing [`Definitions`] which term to show.
 #[derive(Clone, PartialEq)]
 struct OpenTerm(UseStateHandle<Option<String>>);
 
@@ -79,8 +79,8 @@ pub(super) struct TermLinkProps {
     pub(super) children: Html,
 }
 
-/// Renders a link that toggles a definition. It is plain text if the glossary lacks the term or the
-/// link is not inside [`Definitions`].
+/// Renders a link that shows or hides a definition. Falls back to plain text if the term is not in
+/// the glossary or the link is not inside [`Definitions`].
 #[component]
 pub(super) fn TermLink(props: &TermLinkProps) -> Html {
     let catalog = use_context::<Library>().and_then(|library| library.catalog);

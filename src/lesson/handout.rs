@@ -1,6 +1,6 @@
-//! The printable handout for a built-in track or a teacher's own lesson plan. It contains the
-//! lessons' pages with their explanations, tables of the cluster's state at key points, and the
-//! glossary.
+//! The printable handout for a track (a built-in lesson plan) or for a teacher's own plan. It
+//! contains the lessons' pages with their explanations, tables of the cluster's state at key
+//! points, and the glossary.
 
 use std::rc::Rc;
 use std::slice;
@@ -29,8 +29,8 @@ pub(super) struct HandoutButtonProps {
     pub(super) lessons: Vec<Rc<Lesson>>,
 }
 
-/// Renders the button that opens a handout. While the handout is open, a URL parameter names it, so
-/// that it can be linked to.
+/// Renders the button that opens a handout. While the handout is open, its ID is in the URL, so
+/// users can link to it.
 #[component]
 pub(super) fn HandoutButton(props: &HandoutButtonProps) -> Html {
     let shared = use_shared();
@@ -88,7 +88,7 @@ pub struct HandoutProps {
     pub onclose: Callback<MouseEvent>,
 }
 
-/// Renders a handout, with controls that are left out in print.
+/// Renders a handout, along with Print and Close buttons that do not appear on the printout.
 #[component]
 pub fn Handout(props: &HandoutProps) -> Html {
     let shared = use_shared();
@@ -97,8 +97,7 @@ pub fn Handout(props: &HandoutProps) -> Html {
     let node = use_node_ref();
     {
         let node = node.clone();
-        // Focus the handout so that Page Up and Page Down scroll it. A failure to focus is
-        // harmless.
+        // Focus the handout so that Page Up and Page Down scroll it. It does no harm if this fails.
         use_effect_with((), move |()| drop(node.cast::<HtmlElement>().map(|it| it.focus())));
     }
     let name = texts.get(props.track.map_or(key!("plan-title"), track_name));
@@ -161,8 +160,8 @@ fn chapter(texts: &Texts, number: usize, lesson: &Lesson) -> Html {
     }
 }
 
-/// Renders a block of a page. The choices of a question are in the same shuffled order as on
-/// screen.
+/// Renders one Markdown block from a lesson page. A question's choices are shuffled into the same
+/// order as on screen.
 fn question_or_text(lesson: &Lesson, page: usize, block: &Block) -> Html {
     let Block::Choices(choices) = block else {
         return markdown::plain_blocks(slice::from_ref(block));

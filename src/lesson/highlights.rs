@@ -13,8 +13,8 @@ pub struct HighlightsProps {
 /// Renders a stylesheet that highlights the targets wherever they are on the page.
 #[component]
 pub fn Highlights(props: &HighlightsProps) -> Html {
-    // Render an empty `<style>` rather than nothing, because some CSS rules select its siblings by
-    // position.
+    // Render an empty `<style>` rather than nothing. Some CSS rules select its siblings by
+    // position, and removing it would shift them.
     if props.targets.is_empty() {
         return html! { <style></style> };
     }
@@ -79,7 +79,8 @@ pub fn selector(target: &Target) -> String {
     }
 }
 
-/// Returns the selector for a target such as `button-hold`, whose action is `hold`.
+/// Returns the selector for a button target. For example, `button-hold` selects the button with
+/// `data-action="hold"`.
 fn control_button(target: &Target) -> String {
     button(target.to_string().trim_start_matches("button-"))
 }

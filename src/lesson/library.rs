@@ -1,4 +1,4 @@
-//! Loads the lessons in the page's language on demand.
+//! Loads the lessons on demand, in the current UI language.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -15,7 +15,8 @@ use crate::ui::browser::{query_param, session_storage};
 use crate::ui::language;
 use crate::ui::shared::Shared;
 
-/// The storage key for a lesson that the user opened from a file, in its packed (serialized) form.
+/// The storage key for a lesson that the user opened from a file. The lesson is stored in packed
+/// (serialized) form.
 const FILE_LESSON_KEY: &str = "raft-workshop-packed-lesson";
 
 /// The context that gives access to the lessons.
@@ -23,19 +24,19 @@ const FILE_LESSON_KEY: &str = "raft-workshop-packed-lesson";
 pub struct Library {
     /// The lessons, or `None` until they have loaded.
     pub catalog: Option<Rc<Catalog>>,
-    /// The callback that opens a lesson by id at a zero-based page.
+    /// The callback that opens a lesson, given its ID and a zero-based page index.
     pub open: Callback<(String, usize)>,
     /// The lessons that the user has completed.
     pub done: Rc<ReadLessons>,
 }
 
-/// A lesson to open once the lessons have loaded: its ID and its page. The page is either `Ok` with
-/// an index or `Err` with a URL parameter that has not been parsed yet.
+/// The ID of a lesson and the page to open once the lessons have loaded. The page is either `Ok`
+/// with an index or `Err` with a URL parameter that has not been parsed yet.
 type LessonRequest = (String, Result<usize, String>);
 
-/// Returns the [`Library`]. The lessons are fetched only when they are needed: when the lesson list
-/// is open, when a lesson is requested, resumed or being read, and when the presenter of a shared
-/// room has opened one.
+/// Returns the [`Library`]. The lessons are not fetched until the user needs them, that is, until
+/// the user opens the lesson list or the plan overview, or opens or resumes a lesson. In a shared
+/// room, they are also fetched when the presenter opens a lesson.
 #[hook]
 pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> Library {
     let requested = use_state_eq(|| None::<LessonRequest>);
@@ -92,8 +93,8 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
     Library { catalog, open, done }
 }
 
-/// Opens a lesson at a page. If the URL names an invalid page, opens the first page and notifies
-/// the user.
+/// Opens a lesson at the given page. If the page came from the URL and is invalid, we open the
+/// first page instead and notify the user.
 fn open(shared: &Shared, lesson: Rc<Lesson>, page: &Result<usize, String>) {
     let page = match page {
         Ok(page) => Ok(*page),
@@ -105,7 +106,7 @@ fn open(shared: &Shared, lesson: Rc<Lesson>, page: &Result<usize, String>) {
     }
 }
 
-/// Fetches the lessons in the page's language once `is_wanted` is set.
+/// Fetches the lessons in the current UI language once `is_wanted` is true.
 #[hook]
 fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
     let language = Language::of(&shared.texts);
@@ -140,7 +141,7 @@ fn find(slug: &str, lessons: &Catalog) -> Option<Rc<Lesson>> {
     lessons.get(slug).cloned().or_else(|| file_lesson(slug))
 }
 
-/// Fetches and unpacks the lessons of a language.
+/// Fetches and unpacks the lessons in the given language.
 pub(crate) async fn load(
     language: Language,
     unpack: fn(&str) -> Result<Catalog, PackError>,
@@ -150,12 +151,13 @@ pub(crate) async fn load(
     unpack(&packed).map(Rc::new).map_err(|_| ())
 }
 
-/// Returns the lesson and page in the URL, such as `?lesson=terms&page=3`.
+/// Returns the lesson and page that the URL asks for, as in `?lesson=terms&page=3`.
 fn lesson_in_url() -> Option<LessonRequest> {
     Some((query_param("lesson")?, query_param("page").map_or(Ok(0), Err)))
 }
 
-/// Saves a lesson from a file so that it survives a reload, and returns the action that opens it.
+/// Saves a lesson that came from a file to session storage, so that it survives a reload. Returns
+/// the action that opens the lesson.
 pub fn open_file_lesson(lesson: Lesson) -> Action {
     if let Some(storage) = session_storage() {
         // If storage is full, the lesson is lost on reload.

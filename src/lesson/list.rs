@@ -27,17 +27,17 @@ use crate::ui::shared::{Shared, use_shared};
 
 /// The maximum number of glossary definitions in the search results.
 const MAX_FOUND_TERMS: usize = 3;
-/// The maximum number of learner questions in the search results.
+/// The maximum number of "Common questions" entries in the search results.
 const MAX_FOUND_QUESTIONS: usize = 6;
 
 /// Properties of [`LessonList`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonListProps {
-    /// The current lesson, even if it is closed.
+    /// The lesson that the user opened most recently, even if they have since closed it.
     pub current: Option<Rc<Reading>>,
 }
 
-/// Renders the overview of the course or, during a search, the matches.
+/// Renders the course overview, or the search results if the user has typed a query.
 #[component]
 pub fn LessonList(props: &LessonListProps) -> Html {
     let shared = use_shared();
@@ -124,8 +124,9 @@ fn questions(answers: impl Iterator<Item = AnswerPlace>) -> Html {
     html! { <ul class="questions">{ for answers.map(|answer| html! { <QuestionLink {answer} /> }) }</ul> }
 }
 
-/// Renders the tracks, then collapsible sections for the topics, the glossary and the learner
-/// questions, and finally the editor for a custom lesson plan.
+/// Renders the course overview. The tracks come first. They are followed by collapsible sections
+/// for the topics, the glossary and common questions. The editor for a custom lesson plan comes
+/// last.
 #[component]
 fn Overview(props: &CourseProps) -> Html {
     let shared = use_shared();
@@ -165,7 +166,7 @@ fn Overview(props: &CourseProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct DisclosureProps {
     title: AttrValue,
-    /// A remark after the title, such as the number of lessons.
+    /// Extra text to show after the title, such as the number of lessons.
     #[prop_or_default]
     detail: AttrValue,
     children: Html,
@@ -247,7 +248,8 @@ fn SearchField(props: &SearchFieldProps) -> Html {
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         // During IME composition, Enter belongs to the input method.
         if event.key() == "Enter" && !event.is_composing() {
-            // Read the field itself, because a fast typist can be ahead of the last render.
+            // Read the value from the DOM, because a fast typist may have typed more since the last
+            // render.
             let field: HtmlInputElement = event.target_unchecked_into();
             open_best.emit(field.value());
         }
@@ -314,8 +316,8 @@ fn FoundLessons(props: &FoundLessonsProps) -> Html {
     }
 }
 
-/// Focuses an element once it appears, so that Page Up and Page Down scroll it. If a text field has
-/// the focus, it keeps it.
+/// Focuses an element once it appears, so that Page Up and Page Down scroll it. Does nothing if an
+/// input field has the focus.
 #[hook]
 fn use_focus(is_rendered: bool) -> NodeRef {
     let node = use_node_ref();
@@ -323,7 +325,7 @@ fn use_focus(is_rendered: bool) -> NodeRef {
     use_effect_with(is_rendered, move |_| {
         let is_typing = browser::focused().is_some_and(|it| it.has_type::<HtmlInputElement>());
         if let Some(element) = focused.cast::<HtmlElement>().filter(|_| !is_typing) {
-            // A failure to focus is harmless.
+            // It does no harm if the element cannot be focused.
             let _ = element.focus();
         }
     });
@@ -434,7 +436,7 @@ struct QuestionLinkProps {
     answer: AnswerPlace,
 }
 
-/// Renders a question that links to its answer.
+/// Renders a question as a link to the lesson page that answers it.
 #[component]
 fn QuestionLink(props: &QuestionLinkProps) -> Html {
     let shared = use_shared();

@@ -22,7 +22,7 @@ pub(super) fn plain_blocks(blocks: &[Block]) -> Html {
     blocks.iter().map(block).collect()
 }
 
-/// Makes the glossary links in rendered text open their definition below it.
+/// Wraps rendered text so that clicking a glossary link in it shows the definition below the text.
 pub(super) fn with_definitions(text: Html) -> Html {
     html! { <Definitions render={|definition: Vec<Block>| plain_blocks(&definition)}>{ text }</Definitions> }
 }
@@ -55,8 +55,8 @@ fn item(inner: &[Block]) -> Html {
     }
 }
 
-/// Renders a choice with its feedback and a symbol for correct or incorrect. The presenter window
-/// and the handout use this form.
+/// Renders one choice from a multiple-choice question, with its feedback and a symbol that shows
+/// whether it is correct. The presenter window and the handout show choices this way.
 fn graded_choice(choice: &PageChoice) -> Html {
     let symbol = if choice.is_right { "✓ " } else { "✗ " };
     html! { <li><b>{ symbol }{ line(&choice.answer) }</b>{ " " }{ line(&choice.why) }</li> }

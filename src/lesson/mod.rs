@@ -56,42 +56,47 @@ use crate::ui::shared::{Shared, use_shared};
 /// The delay before a hint appears, in milliseconds.
 const HINT_DELAY_MS: u32 = 12_000;
 
-/// The delay before each automatic step that follows the user's action, in milliseconds.
+/// The delay between automatic steps, in milliseconds. These steps run after the user has completed
+/// a task or answered a question.
 const STEP_DELAY_MS: u32 = 450;
 
 /// The results of an audience poll in a shared room, as markup to insert into the lesson page.
 #[derive(Clone, PartialEq, Default)]
 pub struct PollSlots {
-    /// The content below a question's choices.
+    /// The markup to show below a question's choices.
     pub answers: Html,
-    /// The content below a goal.
+    /// The markup to show below the page's goal, which is a cluster state that the user has to
+    /// reach.
     pub goal: Html,
 }
 
 /// Properties of [`Lesson`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonProps {
-    /// The lesson and the progress through it.
+    /// The lesson and the user's progress through it.
     pub reading: Rc<Reading>,
-    /// The effect of the forward button.
+    /// The action that the forward button performs.
     pub forward: Option<Forward>,
     /// Whether the back button is enabled.
     pub has_backward: bool,
-    /// Whether an audience discusses each answer before it is revealed.
+    /// Whether there is an audience. If so, answers are not revealed until the audience has had a
+    /// chance to discuss them.
     pub has_audience: bool,
-    /// The progress through the plan, if the lesson is part of it.
+    /// The user's progress through the plan, if the lesson is part of the plan.
     pub progress: Option<PlanProgress>,
-    /// Whether the story advances automatically, or `None` if this is not a story.
+    /// `Some(true)` if the lesson is a story that is advancing automatically, and `Some(false)` if
+    /// it is a paused story. `None` for any other lesson.
     pub autoplays: Option<bool>,
     /// The delay before the story advances, in milliseconds.
     pub delay_ms: Option<u32>,
-    /// Whether the page's next step plays automatically.
+    /// Whether the page's next step should run automatically.
     #[prop_or_default]
     pub continues: bool,
-    /// The next lesson of the plan, if this lesson is part of it.
+    /// The next lesson in the plan, if the current lesson is part of the plan.
     #[prop_or_default]
     pub next_planned: Option<Rc<lesson::Lesson>>,
-    /// The commands used so far for the page's goal.
+    /// The number of commands of each kind that the user has run while trying to reach the page's
+    /// goal.
     pub done: ActCounts,
     /// The results of an audience poll.
     #[prop_or_default]
@@ -156,8 +161,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
     }
 }
 
-/// Renders the lesson's title, the page number and the button that leaves the lesson. Skipping a
-/// story that is part of a plan opens the plan's next lesson.
+/// Renders the lesson's title, the page number and the button that leaves the lesson. In a story,
+/// that button skips the remaining pages and opens the next lesson in the plan, if there is one.
 fn title_bar(shared: &Shared, props: &LessonProps) -> Html {
     let (lesson, page) = (props.reading.lesson(), props.reading.page());
     let args = [("page", (page + 1).into()), ("count", lesson.pages.len().into())];
@@ -179,7 +184,7 @@ fn title_bar(shared: &Shared, props: &LessonProps) -> Html {
     }
 }
 
-/// Plays the page's next step after a short pause, as long as `continues` holds.
+/// Runs the page's next step after a short pause, as long as `continues` is true.
 #[hook]
 fn use_continue(continues: bool, step: String) {
     let shared = use_shared();
@@ -205,7 +210,8 @@ fn detour_hint(forward: Option<&Forward>, has_open_goal: bool) -> Option<Key> {
 fn status_line(texts: &Texts, reading: &Reading, detour_hint: Option<Key>) -> Html {
     let has_open_goal = reading.goal().is_some();
     let class = match detour_hint {
-        // Use the task's style, so that the server cards get the same space as with any other task.
+        // Style the goal like a task, so that it leaves as much room for the server cards as any
+        // other task does.
         _ if has_open_goal => "lesson-task",
         Some(_) => "lesson-away",
         None => "lesson-cleared",
@@ -220,9 +226,12 @@ fn status_line(texts: &Texts, reading: &Reading, detour_hint: Option<Key>) -> Ht
     }
 }
 
-/// Returns the page's status: dropped messages, a repeated question, the goal, or the final score.
+/// Returns the text for the status line, if there is anything to report. The text may say that the
+/// lesson dropped the messages in flight, or that the user is retrying a question. It may also say
+/// whether the user has reached the page's goal, or give the final score.
 fn status(texts: &Texts, reading: &Reading) -> Option<String> {
-    // At the end of a page, the explanation needs the space.
+    // Leave out the notice about dropped messages while the page's explanation is showing, because
+    // the explanation needs the space.
     let has_explanation = !reading.lesson().pages[reading.page()].explanation().is_empty();
     let is_explaining = has_explanation && reading.is_explained();
     if reading.has_dropped_all_messages() && !reading.is_replaying() && !is_explaining {

@@ -6,7 +6,8 @@ use raft::{Index, Payload};
 use text::{Texts, key};
 use yew::prelude::*;
 
-/// The maximum number of log indices in a table. Only the end of a longer log is shown.
+/// The maximum number of log indices in a table. If the logs are longer, only the last indices are
+/// shown.
 const MAX_INDICES: Index = 12;
 
 /// Renders a cluster as a table with one row per server and one column per log index.
@@ -52,7 +53,7 @@ fn state(texts: &Texts, node: &Node) -> String {
     })
 }
 
-/// Renders the entry at an index of a server's log, if it has one.
+/// Renders the entry at `index` in a server's log, if there is one.
 fn entry(texts: &Texts, node: &Node, index: Index) -> Html {
     let log = &node.persistent().log;
     if index <= log.start().index {

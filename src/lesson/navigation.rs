@@ -32,7 +32,7 @@ pub(crate) fn forward_name(forward: &Forward) -> Option<Key> {
 /// Properties of [`ForwardButton`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ForwardProps {
-    /// The effect of the button.
+    /// The action that the button performs.
     pub(super) forward: Option<Forward>,
     /// Whether the lesson is a story, which plays automatically. In a story, the button is labelled
     /// "Next" for every step.
@@ -65,17 +65,18 @@ pub(super) fn ForwardButton(props: &ForwardProps) -> Html {
 /// Properties of [`Navigation`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct NavigationProps {
-    /// The effect of the forward button.
+    /// The action that the forward button performs.
     pub(super) forward: Option<Forward>,
     /// Whether the back button is enabled.
     pub(super) has_backward: bool,
     /// The number of completed steps and the total number of steps on the page.
     pub(super) steps: (usize, usize),
-    /// Whether the story advances automatically, or `None` if this is not a story.
+    /// `Some(true)` if the lesson is a story that is advancing automatically, and `Some(false)` if
+    /// it is a paused story. `None` for any other lesson.
     pub(super) autoplays: Option<bool>,
 }
 
-/// Renders the page's progress and the back and forward buttons.
+/// Renders the back and forward buttons, and dots that show the progress through the page's steps.
 #[component]
 pub(super) fn Navigation(props: &NavigationProps) -> Html {
     let shared = use_shared();

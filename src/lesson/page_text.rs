@@ -20,16 +20,17 @@ use crate::ui::shared::use_shared;
 /// Properties of [`PageText`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct PageTextProps {
-    /// The lesson and the progress through it.
+    /// The lesson and the user's progress through it.
     pub(super) reading: Rc<Reading>,
-    /// Whether an audience discusses each answer before it is revealed.
+    /// Whether there is an audience. If so, answers are not revealed until the audience has had a
+    /// chance to discuss them.
     pub(super) has_audience: bool,
     /// The results of an audience poll.
     pub(super) results: Html,
 }
 
-/// Renders the page's text and its highlights. The explanation is scrolled into view when it
-/// appears, either at the end of the page or when a presenter reveals it.
+/// Renders the page's text and highlights the UI elements that it links to. The explanation appears
+/// when the user finishes the page or a presenter reveals it, and we then scroll it into view.
 #[component]
 pub(super) fn PageText(props: &PageTextProps) -> Html {
     let shared = use_shared();
@@ -87,9 +88,9 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
     }
 }
 
-/// Returns whether to show the speaker notes to the reader, which is necessary if the lesson has no
-/// explanations. The built-in introductory story is an exception, because it has no answers to
-/// show.
+/// Returns whether the reader should see the speaker notes. If a lesson has no explanations, its
+/// notes are the only place to find the answers. The built-in introductory story is an exception,
+/// because it has no answers to show.
 fn has_answers_in_notes(lesson: &Lesson) -> bool {
     !lesson.has_explanations() && (!lesson.is_story || lesson.slug == FROM_A_FILE)
 }

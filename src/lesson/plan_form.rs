@@ -16,7 +16,7 @@ use crate::ui::icon::Icon;
 use crate::ui::link_address::{self, use_link_address};
 use crate::ui::shared::use_shared;
 
-/// The length to which an unknown lesson ID is truncated in an error message.
+/// The maximum number of characters of an unknown lesson ID to show in an error message.
 const MAX_NAME_CHARS: usize = 40;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -93,8 +93,8 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
     }
 }
 
-/// Explains why lessons in a link were left out of the plan: they are unknown, or there are too
-/// many.
+/// Explains why some of the lessons listed in a shared link were left out of the plan. Either their
+/// IDs are unknown, or the link lists more lessons than a plan can hold.
 pub(super) fn left_out_text(texts: &Texts, left_out: &LeftOut) -> String {
     let mut sentences = Vec::new();
     if !left_out.unknown.is_empty() {
@@ -109,7 +109,7 @@ pub(super) fn left_out_text(texts: &Texts, left_out: &LeftOut) -> String {
     sentences.join(" ")
 }
 
-/// Returns a callback that copies the plan's link and reports the result.
+/// Returns a callback that copies a link to the plan and sets `status` to say whether that worked.
 fn copy_link(
     status: &UseStateHandle<Option<Key>>,
     address: &str,

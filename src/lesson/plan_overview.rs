@@ -25,11 +25,11 @@ pub struct PlanOverviewProps {
     pub curriculum: Rc<Curriculum>,
     /// The progress through the plan.
     pub progress: Option<PlanProgress>,
-    /// The effect of the forward button.
+    /// The action that the forward button performs.
     pub forward: Option<Forward>,
 }
 
-/// Renders the plan's overview for this state.
+/// Renders [`PlanOverview`] with properties taken from the app state.
 pub fn plan_overview(state: &AppState) -> Html {
     html! {
         <PlanOverview curriculum={state.lessons().curriculum().clone()} progress={state.lessons().plan_progress()}
@@ -37,7 +37,7 @@ pub fn plan_overview(state: &AppState) -> Html {
     }
 }
 
-/// Renders the plan's lessons as links, with the progress and the forward button.
+/// Renders the plan's lessons as links, along with the user's progress and the forward button.
 #[component]
 pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
     let shared = use_shared();

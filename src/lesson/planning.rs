@@ -1,6 +1,6 @@
 //! Manages the order in which lessons are taught. The default course order can be replaced by a
-//! built-in track or by a teacher's own plan. A track or plan is active while a URL parameter names
-//! it. The teacher's plan is also kept in browser storage.
+//! track (a built-in list of lessons) or by a plan (a teacher's own list). The active track or plan
+//! is recorded in a URL parameter. The plan is also kept in browser storage.
 
 use std::rc::Rc;
 
@@ -23,7 +23,7 @@ const TRACK_PARAM: &str = "track";
 /// The query parameter that opens a handout. It holds the ID of a track, or `plan`.
 pub(super) const HANDOUT_PARAM: &str = "handout";
 
-/// The storage key of the plan.
+/// The storage key for the plan.
 const STORAGE_KEY: &str = "raft-workshop-plan";
 
 /// The context that gives access to the plan and the track.
@@ -31,7 +31,8 @@ const STORAGE_KEY: &str = "raft-workshop-plan";
 pub struct Planning {
     /// The teacher's own plan, which is empty until the lessons have loaded.
     pub plan: Rc<Plan>,
-    /// The requested lessons that were left out of the plan.
+    /// The lessons that were left out when the plan was parsed, because they are unknown or did not
+    /// fit.
     pub left_out: Rc<LeftOut>,
     /// Whether the plan is active.
     pub is_followed: bool,
@@ -42,7 +43,7 @@ pub struct Planning {
     /// The callback that activates or deactivates the plan. In either case it deactivates the
     /// track.
     pub follow: Callback<bool>,
-    /// The callback that activates a track instead of the plan.
+    /// The callback that activates a track and deactivates the plan.
     pub follow_track: Callback<Track>,
 }
 
@@ -69,8 +70,8 @@ impl Order {
     }
 }
 
-/// Returns the [`Planning`] context. If the URL names a plan or a track and no lesson is in
-/// progress, this also opens the overview of that plan or track.
+/// Returns the [`Planning`] context. If the URL specifies a plan or track, this also opens its
+/// overview, unless a lesson is in progress.
 #[hook]
 pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: bool) -> Planning {
     let text = use_state_eq(|| Rc::<str>::from(""));
@@ -121,7 +122,7 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
     Planning { plan, left_out, is_followed, track, change, follow, follow_track }
 }
 
-/// Dispatches the lessons and their order to the app state whenever they change.
+/// Sends the lessons and their order to the app state whenever either one changes.
 #[hook]
 fn use_curriculum(shared: &Shared, catalog: Option<Rc<Catalog>>, plan: Plan, track: Option<Track>) {
     let shared = shared.clone();
@@ -137,8 +138,8 @@ fn use_curriculum(shared: &Shared, catalog: Option<Rc<Catalog>>, plan: Plan, tra
     });
 }
 
-/// Returns the lesson order that the URL names. Also opens the overview or the handout if the URL
-/// asks for one.
+/// Returns the lesson order that the URL specifies. Also opens the overview or the handout if the
+/// URL asks for one.
 fn apply_url_params(shared: &Shared, is_reading: bool) -> Order {
     let mut errors = Vec::new();
     let mut parse_track = |name: &str, value: String| {
@@ -162,7 +163,7 @@ fn apply_url_params(shared: &Shared, is_reading: bool) -> Order {
     order
 }
 
-/// Returns whether the URL names a plan or a track.
+/// Returns whether the URL specifies a plan or a track.
 pub(super) fn is_in_url() -> bool {
     [PLAN_PARAM, TRACK_PARAM].into_iter().any(|name| browser::query_param(name).is_some())
 }
@@ -174,7 +175,7 @@ fn saved_plan() -> Option<String> {
 /// Saves the plan for the next visit.
 fn save_plan(text: &str) {
     if let Some(storage) = browser::local_storage() {
-        // If storage is full, the plan lasts for this visit only.
+        // If storage is full, the plan will not be there on the next visit.
         let _ = storage.set_item(STORAGE_KEY, text);
     }
 }

@@ -1,6 +1,6 @@
 //! Parses a lesson file that the user has opened. The Markdown parser is a separate WebAssembly
-//! binary that is loaded on demand. It exports one global function, which takes a page's Markdown
-//! and returns the parsed result in the packed format of the `lesson` crate.
+//! binary that is loaded on demand. It exports one global function, which parses the Markdown for
+//! one lesson page. The function returns its result as a string, serialized by [`pack_text`].
 
 use js_sys::{Function, Reflect, global};
 use lesson::{Lesson, LessonError, Mistake, pack_text, read_with, unpack_text};
@@ -18,7 +18,7 @@ pub fn run() {
     let pack = Closure::<dyn Fn(String) -> String>::new(|text: String| pack_text(&text));
     // If this fails, `read` cannot find the function and reports the error.
     let _ = Reflect::set(&global(), &FUNCTION.into(), pack.as_ref());
-    // The function must live as long as the page.
+    // The function must stay alive until the browser tab is closed.
     pack.forget();
 }
 

@@ -33,7 +33,8 @@ struct RoleStripProps {
     latest: Option<Rc<Moment>>,
 }
 
-/// Renders the roles from left to right, with their servers and the transitions between them.
+/// Renders the roles from left to right, with the transitions between them. Each role lists the
+/// servers that are currently in it.
 #[component]
 fn RoleStrip(props: &RoleStripProps) -> Html {
     let shared = use_shared();
