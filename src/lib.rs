@@ -1,18 +1,19 @@
 //! The web page, built with Yew.
 //!
 //! All state is in one [`app_state::AppState`], which changes only through [`app_state::Action`]s.
-//! The `layout` crate turns it into shapes and the components render them. The page contains no
-//! Raft logic: it shows the events that the [`cluster`] reports. Between events nothing is
-//! re-rendered, and [`stage::paint`] moves the messages and timers once per frame.
+//! The `layout` crate turns that state into shapes, and the components render the shapes. The page
+//! contains no Raft logic: it shows the events that the [`cluster`] reports. Between events, no
+//! component is re-rendered. Instead, [`stage::paint`] animates the messages and timers on every
+//! frame.
 //!
 //! The modules form three layers. [`app`] is the root component and wires everything together,
-//! [`ui`] has the shared building blocks, and every other module is a feature. Features may use
-//! each other, but not in a cycle.
+//! [`ui`] contains the shared building blocks, and every other module is a feature. Features may
+//! depend on each other, as long as the dependencies do not form a cycle.
 //!
 //! The first paint needs only the stage (the drawing of the cluster) and the controls around it.
-//! Everything else is [deferred](app::deferred) to a second file. The presenter's window, the
-//! search worker, the lesson parser and the [`trace`] viewer are separate binaries in `src/bin/`;
-//! see [`ui::entry`].
+//! Everything else is [deferred](app::deferred) to a second WebAssembly file. The presenter's
+//! window, the search worker, the lesson parser and the [`trace`] viewer are separate binaries in
+//! `src/bin/`; see [`ui::entry`].
 
 pub mod app;
 pub mod diagram;

@@ -1,11 +1,12 @@
-//! The page's binary. `cargo xtask split` moves the code that the first paint does not need into a
-//! separate file in release builds. A development build is a single module.
+//! The page's binary. In release builds, `cargo xtask split` moves all code that is not needed for
+//! the first paint into a separate file. A development build is a single WebAssembly module.
 
 use raft_workshop::app::deferred::{DEFERRED, DeferredPart};
 use wasm_split_helpers::SplitLoaderError;
 
-/// Returns the code that is loaded after the first paint. Nothing else in this file may refer to
-/// `DEFERRED`, or that code stays in the first WebAssembly file.
+/// Returns the code that is loaded after the first paint. In a release build, only this function
+/// may refer to `DEFERRED`. Any other reference would keep the deferred code in the first
+/// WebAssembly file.
 #[cfg(not(debug_assertions))]
 #[wasm_split_helpers::wasm_split(deferred, fallible)]
 fn deferred_part() -> Result<&'static DeferredPart, SplitLoaderError> {

@@ -1,10 +1,10 @@
-//! The introductory story, a short lesson that plays automatically. This module has the prompt that
-//! offers it and the timer that advances it. It also reveals the page's controls one by one as the
-//! story introduces them.
+//! The introductory story, a short lesson that plays automatically. This module offers the story to
+//! the user and advances it on a timer. It also reveals the page's controls one by one as the story
+//! introduces them.
 //!
 //! The story starts only when the user accepts the offer, so that a newly loaded page is usable
-//! right away. This matters to returning users and to scripts. The offer appears in the lesson
-//! panel and disappears on the user's first action.
+//! right away. This matters to returning users and to scripts that automate the browser. The offer
+//! appears in the lesson panel and disappears on the user's first action.
 
 use app_state::{LessonAction, UiAction};
 use gloo_timers::callback::Timeout;
@@ -42,14 +42,15 @@ pub fn StoryOffer() -> Html {
 pub(super) struct StoryTimerProps {
     /// The delay before the story advances, in milliseconds.
     pub(super) delay_ms: Option<u32>,
-    /// A key that changes with each step.
+    /// An identifier for the current step. The timer restarts whenever it changes.
     pub(super) step: String,
     /// The UI elements that the story has introduced so far.
     pub(super) introduced: Vec<Target>,
 }
 
-/// Advances the story on a timer and shows the controls that it has introduced. While the page is
-/// being presented, the timer is off and the story advances manually like any other lesson.
+/// Advances the story on a timer and shows the controls that the story has introduced so far. In
+/// the projector view, the timer is off and the presenter advances the story by hand, like any
+/// other lesson.
 #[component]
 pub(super) fn StoryTimer(props: &StoryTimerProps) -> Html {
     let shared = use_shared();

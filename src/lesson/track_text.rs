@@ -1,11 +1,11 @@
-//! The localized names, topics and learning objectives of the tracks, which are the built-in lesson
-//! plans.
+//! The localized name, topic and learning objectives of each track. A track is a built-in lesson
+//! plan.
 
 use lesson::Track;
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-/// The catalog keys of a track's name, its topic and its objectives.
+/// The translation keys for a track's name, its topic and its objectives.
 type TrackKeys = (Key, Key, [Key; 3]);
 
 fn keys(track: Track) -> TrackKeys {
@@ -33,12 +33,12 @@ fn keys(track: Track) -> TrackKeys {
     }
 }
 
-/// Returns the key of a track's name, such as "45 minutes".
+/// Returns the translation key for a track's name. A typical name is "45 minutes".
 pub(super) fn track_name(track: Track) -> Key {
     keys(track).0
 }
 
-/// Returns the key of the line that says what a track covers.
+/// Returns the translation key for the short description of what a track covers.
 pub(super) fn track_topic(track: Track) -> Key {
     keys(track).1
 }

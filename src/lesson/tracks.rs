@@ -75,7 +75,8 @@ pub(super) fn TrackCard(props: &TrackCardProps) -> Html {
 }
 
 /// Returns the action that continues a track, and whether the user has already begun the track. The
-/// action resumes the lesson in progress, or else opens the first one that is not completed.
+/// action resumes the lesson in progress, if there is one. Otherwise it opens the first unfinished
+/// lesson, or starts over if all of them are finished.
 fn next_step(
     lessons: &[Rc<Lesson>],
     done: &ReadLessons,

@@ -1,5 +1,5 @@
-//! Keeps the URL in sync with the lesson and its page, so that the browser's Back and Forward
-//! buttons navigate the lesson.
+//! Keeps the URL in sync with the current lesson and page number, so that the browser's Back and
+//! Forward buttons move between the pages of a lesson.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -15,15 +15,15 @@ use super::{Library, planning};
 use crate::ui::browser::query_param;
 use crate::ui::shared::Shared;
 
-/// How long the user must stay on a page before the URL is updated, in milliseconds. The delay
-/// keeps skimming from filling the browser history, and avoids the browsers' rate limit on new
-/// entries.
+/// How long the user must stay on a lesson page before the URL is updated, in milliseconds. Without
+/// the delay, flipping through a lesson would flood the browser history and could hit the browser's
+/// rate limit on new entries.
 const DEBOUNCE_MS: u32 = 400;
 
-/// The query parameters for the lesson and its one-based page.
+/// The names of the query parameters that hold the lesson ID and the one-based page number.
 const PARAMS: [&str; 2] = ["lesson", "page"];
 
-/// A lesson id and a zero-based page.
+/// A lesson ID and a zero-based page index.
 type LessonPage = (String, usize);
 
 /// The state that keeps the URL in sync with the lesson.
@@ -33,17 +33,18 @@ struct UrlSync {
     page: Option<LessonPage>,
     /// The timer that updates the URL.
     timer: Option<Timeout>,
-    /// The rest of the query string, which Back and Forward must not change.
+    /// The query string as of the last render. After Back or Forward, we restore all of its
+    /// parameters except the lesson and the page.
     query: String,
     latest: Option<NavigationContext>,
 }
 
-/// The context needed to follow the browser's Back and Forward.
+/// The context needed to handle the browser's Back and Forward buttons.
 #[derive(Clone)]
 struct NavigationContext {
     shared: Shared,
     open: Callback<(String, usize)>,
-    /// The id of the current lesson, even if it is closed.
+    /// The ID of the current lesson, even if that lesson is closed.
     lesson: Option<String>,
     has_open_plan: bool,
 }
@@ -91,8 +92,8 @@ fn current_page(reading: &Reading) -> LessonPage {
 }
 
 impl UrlSync {
-    /// Schedules an update of the URL to this lesson page. If `page` is `None`, the lesson is
-    /// removed from the URL.
+    /// Schedules a URL update, after which the URL points to `page`. If `page` is `None`, the
+    /// lesson is removed from the URL.
     fn schedule_update(&mut self, page: Option<LessonPage>) {
         if self.page == page {
             return;
@@ -110,7 +111,7 @@ impl UrlSync {
     }
 }
 
-/// Handles `popstate` by showing the lesson page in the new URL.
+/// Handles `popstate` by showing the lesson page that the new URL points to.
 fn on_popstate(sync: &Rc<RefCell<UrlSync>>) {
     let mut state = sync.borrow_mut();
     let page = page_in_url();
@@ -144,7 +145,7 @@ fn on_popstate(sync: &Rc<RefCell<UrlSync>>) {
     }
 }
 
-/// Returns the lesson page in the URL.
+/// Returns the lesson page that the URL points to.
 fn page_in_url() -> Option<LessonPage> {
     let [lesson, page] = PARAMS.map(query_param);
     let page = page.and_then(|page| page.parse::<usize>().ok()).unwrap_or(1);
@@ -155,8 +156,8 @@ fn query() -> String {
     web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default()
 }
 
-/// Sets the URL to `query` plus this lesson page, replacing the current history entry or pushing a
-/// new one.
+/// Sets the URL's query string to `query`, with the lesson parameters taken from `page`. Overwrites
+/// the current history entry if `replaces` is true, and pushes a new entry otherwise.
 fn write_url(query: &str, page: Option<&LessonPage>, replaces: bool) -> Result<(), JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let params = UrlSearchParams::new_with_str(query)?;

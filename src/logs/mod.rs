@@ -27,9 +27,10 @@ const MIN_COLUMNS: f64 = 6.0;
 
 /// The widths of the table's parts, in rem. They must match `logs.css`.
 struct Widths {
-    /// The padding plus the column of server names.
+    /// The combined width of the padding and the column of server names.
     fixed: f64,
-    /// One of the extra columns after the entries, such as `commitIndex`.
+    /// The width of each extra column to the right of the entries, such as the `commitIndex`
+    /// column.
     extra: f64,
     /// The minimum width of an entry column.
     entry: f64,
@@ -111,8 +112,8 @@ pub fn Logs(props: &LogsProps) -> Html {
     }
 }
 
-/// Returns the level of detail and the number of entry columns for a table of this width in rem. If
-/// space is short, the extra columns are dropped first.
+/// Returns the level of detail and the number of entry columns for a table that is `width` rem
+/// wide. If space is tight, the extra columns are dropped first.
 fn fit(width: f64, longest: Index, is_large: bool) -> (Detail, usize) {
     let is_wide = is_large && width > 60.0;
     let Widths { fixed, extra, entry } = if is_wide { LARGE } else { SMALL };

@@ -16,7 +16,7 @@ use crate::ui::shared::use_shared;
 /// The number of characters that fit in the state machine column.
 const STATE_MACHINE_CHARS: usize = 7;
 
-/// The amount of state that the table shows after the entries.
+/// How much of a server's state the table shows to the right of its log entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Detail {
     /// Only `commitIndex`.
@@ -28,7 +28,7 @@ pub(super) enum Detail {
 }
 
 impl Detail {
-    /// Returns the titles of the columns after the entries.
+    /// Returns the titles of the columns to the right of the entries.
     pub(super) fn titles(self) -> &'static [Key] {
         const ALL: [Key; 5] = [
             key!("logs-commit"),
@@ -45,7 +45,8 @@ impl Detail {
 pub(super) struct ServerLogProps {
     pub(super) row: Rc<LogRow>,
     pub(super) detail: Detail,
-    /// Whether the row also shows the server's role and term, because the stage is hidden.
+    /// Whether the row also shows the server's role and term. The Logs view needs this because it
+    /// hides the server cards.
     pub(super) has_status: bool,
 }
 
@@ -136,7 +137,7 @@ fn render_cell(texts: &Texts, server: &ServerView, index: Index, status: CellSta
     }
 }
 
-/// Returns an entry's full value, its term and its state.
+/// Describes an entry in words: its full value, its term and its state, such as "committed".
 fn describe(texts: &Texts, term: Term, payload: &Payload, state: &str) -> String {
     let value = payload.members().map_or_else(|| short_value(payload), |it| it.to_string());
     let args = [("value", value.into()), ("term", term.into()), ("known", state.into())];

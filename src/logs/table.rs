@@ -1,10 +1,10 @@
-//! The markup of a log table, which the page and the trace viewer share.
+//! The markup of a log table. Both the main page and the trace viewer use it.
 
 use layout::Column;
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-/// Renders a table with one column per log index, followed by the columns titled in `extra`.
+/// Renders a table with one column per log index, followed by one column for each title in `extra`.
 pub fn table(texts: &Texts, columns: &[Column], extra: &[Key], rows: Html) -> Html {
     let column = |column: &Column| {
         html! {
@@ -35,7 +35,8 @@ pub fn table(texts: &Texts, columns: &[Column], extra: &[Key], rows: Html) -> Ht
     }
 }
 
-/// Renders the cell at one index, with a description for screen readers and the tooltip.
+/// Renders the cell for one log index. The description serves as both the tooltip and the text for
+/// screen readers.
 pub fn cell(index: u64, description: Option<String>, content: Html) -> Html {
     html! {
         <td key={index} data-index={index.to_string()} title={description.clone()}>

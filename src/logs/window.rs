@@ -1,5 +1,5 @@
-//! The controls that scroll the log table horizontally. The window is the range of log indexes that
-//! is currently visible.
+//! The controls that scroll the log table horizontally. In this module, the *window* is the range
+//! of log indexes that are currently visible.
 
 use layout::LogWindow;
 use raft::Index;
@@ -11,7 +11,7 @@ use crate::ui::button::Button;
 use crate::ui::latest::use_latest;
 use crate::ui::shared::use_shared;
 
-/// The drag or wheel distance that scrolls by one column, in CSS pixels.
+/// How far the user must drag or scroll to move the table by one column, in CSS pixels.
 const PIXELS_PER_COLUMN: f64 = 40.0;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -51,7 +51,7 @@ pub(super) fn Bar(props: &BarProps) -> Html {
     }
 }
 
-/// Renders a slider that shows the visible part of the logs.
+/// Renders a slider that shows which part of the logs is visible.
 #[component]
 fn Overview(props: &BarProps) -> Html {
     let shared = use_shared();
@@ -100,7 +100,7 @@ pub(super) struct ScrollerProps {
     pub(super) children: Html,
 }
 
-/// Scrolls the window by keyboard, wheel and dragging.
+/// Lets the user scroll the table with the keyboard, with the mouse wheel or by dragging.
 #[component]
 pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     let shared = use_shared();
@@ -115,8 +115,9 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
             scroll_to.emit(first);
         }
     };
-    // The scroll distance left over from the last whole column, and the last pointer position.
+    // The distance that the user has scrolled but that does not yet add up to a whole column.
     let remainder = use_mut_ref(|| 0.0);
+    // The pointer's last horizontal position during a drag.
     let last_x = use_mut_ref(|| None::<f64>);
     let scroll_by = {
         let (remainder, scroll_to, window) = (remainder.clone(), scroll_to.clone(), window.clone());
@@ -173,8 +174,8 @@ pub(super) fn Scroller(props: &ScrollerProps) -> Html {
     }
 }
 
-/// Returns the first visible index after a key press. `Some(None)` means that the window follows
-/// the end of the logs, and `None` means that the key does not scroll.
+/// Returns the index at which the window should start after a key press. `Some(None)` means that
+/// the window follows the end of the logs, and `None` means that the key does not scroll.
 fn first_index_after_key(window: LogWindow, key: &str) -> Option<Option<Index>> {
     match key {
         "ArrowLeft" => Some(window.moved(-1)),

@@ -1,6 +1,6 @@
-//! The narration line under the drawing of the cluster, which describes the latest event in a
-//! sentence. While the clock runs, a [`Pacer`] picks the events to narrate and keeps each sentence
-//! on screen long enough to be read.
+//! The narration line, which describes the latest event in one sentence. It appears under the
+//! drawing of the cluster. While the clock runs, a [`Pacer`] picks the events to narrate and keeps
+//! each sentence on screen long enough to be read.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -14,10 +14,10 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// The delay added to the timer, so that it cannot fire before the line is due to change.
+/// A small margin that keeps the timer from firing before the narration is due to change.
 const TIMER_SLACK_MS: u64 = 20;
 
-/// A narration with more characters than this uses a smaller font, so that it fits on two lines.
+/// The length, in characters, above which the narration uses a smaller font to fit on two lines.
 const LONG_LINE: usize = 125;
 
 /// Renders the narration line.
@@ -30,7 +30,7 @@ pub fn narration(state: &AppState) -> Html {
 struct LineProps {
     past: Rc<VecDeque<Rc<Moment>>>,
     cluster: Rc<Cluster>,
-    /// Whether the clock is running. When it is stopped, the line always describes the step on
+    /// Whether the clock is running. When it is stopped, the narration always describes the step on
     /// screen.
     is_running: bool,
 }
@@ -76,7 +76,8 @@ fn Line(LineProps { past, cluster, is_running }: &LineProps) -> Html {
     }
 }
 
-/// Returns the wall-clock time. It is always 0 in native tests, which render only once.
+/// Returns the wall-clock time. In native (non-WebAssembly) tests, which render only once, it is
+/// always 0.
 fn real_time_ms() -> u64 {
     if cfg!(target_arch = "wasm32") { js_sys::Date::now() as u64 } else { 0 }
 }

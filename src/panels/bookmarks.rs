@@ -17,13 +17,13 @@ use crate::ui::shared::use_shared;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BookmarksProps {
     pub(super) branch: Rc<Branch>,
-    /// The current position in the history, as a number of recorded steps.
+    /// The current position in the history, counted in steps from the start.
     pub(super) position: u64,
     /// The current virtual time.
     pub(super) now: Micros,
 }
 
-/// Renders a form that bookmarks the current position, and the list of bookmarks.
+/// Renders the list of bookmarks and a form for bookmarking the current position.
 #[component]
 pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     let shared = use_shared();
@@ -93,7 +93,7 @@ struct BookmarkRowProps {
     bookmark: Bookmark,
 }
 
-/// Renders a bookmark. Editing its field renames it.
+/// Renders a bookmark with a text field in which the user can rename it.
 #[component]
 fn BookmarkRow(props: &BookmarkRowProps) -> Html {
     let shared = use_shared();

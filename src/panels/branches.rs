@@ -58,8 +58,8 @@ pub(super) fn Branches(props: &BranchesProps) -> Html {
     }
 }
 
-/// Renders the branches that fork from `parent`, with their descendants. With `None`, starts from
-/// the root branches.
+/// Renders the branches that fork from `parent`, with their descendants. If `parent` is `None`,
+/// renders the whole tree, starting from the root branches.
 fn tree(
     shared: &Shared,
     history: &History,
@@ -161,19 +161,19 @@ struct NameFieldProps {
     ondone: Callback<()>,
 }
 
-/// Renders the field for a branch's name. Enter saves it and Escape cancels.
+/// Renders the field for a branch's name. Enter saves the name, and Escape cancels the edit.
 #[component]
 fn NameField(props: &NameFieldProps) -> Html {
     let shared = use_shared();
     let node = use_node_ref();
     {
-        // Set the value only once. As an attribute, it would overwrite the user's typing on every
-        // render.
+        // Set the value only once. If we passed it as an attribute, every render would overwrite
+        // what the user has typed.
         let (node, name) = (node.clone(), props.name.clone());
         use_effect_with((), move |()| {
             if let Some(field) = node.cast::<HtmlInputElement>() {
                 field.set_value(&name);
-                // A failure to take the focus is harmless.
+                // It does no harm if the field cannot be focused.
                 let _ = field.focus();
                 field.select();
             }

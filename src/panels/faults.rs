@@ -11,7 +11,7 @@ use crate::ui::toggle::Toggle;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FaultProps {
-    /// The probability of random faults in percent, if they are on.
+    /// The probability of random faults as a percentage, or `None` if fault injection is off.
     pub(super) percent: Option<u8>,
 }
 

@@ -5,7 +5,8 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// The keys of each shortcut, and the translation key of its description.
+/// The keyboard shortcuts. Each entry holds the keys to press and the translation key for the
+/// description.
 pub const KEYS: [(&str, Key); 42] = [
     ("Space", key!("keys-play")),
     ("→ .", key!("keys-step")),

@@ -16,7 +16,7 @@ use crate::ui::toggle::Toggle;
 pub(super) struct LinksProps {
     /// All servers.
     pub(super) servers: ServerSet,
-    /// The cut links, as sender and receiver.
+    /// The links that are cut, as (sender, receiver) pairs.
     pub(super) cuts: Vec<(ServerId, ServerId)>,
     /// The sides of the partition.
     pub(super) sides: Vec<ServerSet>,
@@ -41,7 +41,7 @@ impl LinksProps {
 pub(super) fn LinkGrid(props: &LinksProps) -> Html {
     let shared = use_shared();
     let both_directions = use_state_eq(|| false);
-    // The cell that Tab focuses.
+    // The cell that gets the focus when the user tabs into the grid.
     let current = use_state_eq(|| first_link(props.servers));
     let node = use_node_ref();
     let toggle = {
@@ -102,7 +102,7 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct LinkButtonProps {
     link: (ServerId, ServerId),
-    /// The directions of the link that a press cuts or heals.
+    /// Whether pressing the button affects one direction of the link or both.
     directions: LinkDirections,
     is_cut: bool,
     /// Whether a partition separates the two servers.
@@ -161,7 +161,7 @@ fn focus(grid: &NodeRef, from: ServerId, to: ServerId) {
     let button =
         grid.cast::<HtmlElement>().and_then(|grid| grid.query_selector(&link).ok().flatten());
     if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
-        // A failure to take the focus is harmless.
+        // It does no harm if the button cannot be focused.
         let _ = button.focus();
     }
 }

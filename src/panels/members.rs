@@ -75,7 +75,8 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
     }
 }
 
-/// Returns the learner changes that apply to a server: add, promote, remove, or demote a voter.
+/// Returns the learner changes to offer for a server. A voter can be demoted, a learner can be
+/// promoted or removed, and any other server can be added as a learner.
 fn learner_changes(cluster: &Cluster, server: ServerId) -> Vec<(LearnerChange, ServerId)> {
     let changes: &[LearnerChange] = if cluster.members().contains(server) {
         &[LearnerChange::Demote]
@@ -100,7 +101,7 @@ fn cluster_full(shared: &Shared) -> String {
     shared.texts.with(key!("members-table-full"), &[("most", MAX_SERVERS.into())])
 }
 
-/// Describes the current configuration, including both memberships during joint consensus.
+/// Describes the current configuration, or both the old and the new one during joint consensus.
 pub(super) fn describe_configuration(shared: &Shared, cluster: &Cluster) -> String {
     let configuration = cluster.configuration();
     let args = [
@@ -112,7 +113,8 @@ pub(super) fn describe_configuration(shared: &Shared, cluster: &Cluster) -> Stri
     shared.texts.with(key, &args)
 }
 
-/// Returns the reason why the cluster would reject the command.
+/// Returns the reason why the cluster would reject the command, or `None` if the command is
+/// allowed.
 pub(super) fn check_command(
     shared: &Shared,
     cluster: &Cluster,

@@ -54,7 +54,7 @@ enum PanelForm {
 }
 
 impl PanelForm {
-    /// Returns the form of the open panel.
+    /// Returns the contents of the open side panel, if there is one.
     fn of(state: &AppState) -> Option<Self> {
         let cluster = state.cluster();
         Some(match state.ui().panel()? {
@@ -145,7 +145,8 @@ impl PanelForm {
 
 #[derive(Clone, PartialEq, Properties)]
 struct PanelProps {
-    /// The open panel, even if it covers the stage and has no form here.
+    /// The open panel. This is also set for panels that cover the stage, although `form` is `None`
+    /// for them.
     open: Option<OpenPanel>,
     form: Option<PanelForm>,
 }
@@ -174,8 +175,8 @@ fn Panel(props: &PanelProps) -> Html {
     }
 }
 
-/// Moves the focus into a panel when it opens, and back to the element that opened it when it
-/// closes.
+/// Moves the focus into a panel when the panel opens. When the panel closes, the focus returns to
+/// the element that opened it.
 #[hook]
 fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
     let node = use_node_ref();
@@ -189,7 +190,7 @@ fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
             }
             let first = panel.query_selector("[autofocus]").ok().flatten();
             let first = first.and_then(|first| first.dyn_into().ok()).unwrap_or(panel);
-            // A failure to take the focus is harmless.
+            // It does no harm if the element cannot be focused.
             let _ = first.focus();
         } else if let (Some(opener), None) = (opener.take(), focused) {
             let _ = opener.focus();

@@ -1,5 +1,5 @@
-//! The New cluster panel, which starts a new simulation from chosen settings or from the current
-//! state.
+//! The New cluster panel, which starts a new simulation either from scratch, with settings that the
+//! user chooses, or from the current state.
 
 use app_state::RunAction;
 use cluster::{Refusal, Settings, SettingsError};
@@ -18,7 +18,7 @@ const MIN_SERVERS: usize = 3;
 /// Properties of [`NewCluster`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct NewClusterProps {
-    /// The current settings, which the form starts from.
+    /// The current settings, which are used to prefill the form.
     pub(super) settings: Settings,
     /// The reason why a new run cannot start from the current state, if there is one.
     pub(super) stop_reason: Option<Refusal>,
@@ -112,7 +112,7 @@ fn NewForm(props: &NewFormProps) -> Html {
             .iter()
             .cloned()
             .collect();
-    // The values of the last submission, which stay in the fields while an error is shown.
+    // The values that the user last submitted. They stay in the fields while an error is shown.
     let submitted = use_state(|| {
         NewClusterField::ALL.map(|field| field.value(&props.settings).to_string()).to_vec()
     });
@@ -160,7 +160,7 @@ fn NewForm(props: &NewFormProps) -> Html {
     }
 }
 
-/// A validation error of the form.
+/// An error found while validating the form.
 #[derive(Clone, Copy)]
 enum FieldError {
     Number(NewClusterField),
@@ -197,7 +197,7 @@ impl FieldError {
     }
 }
 
-/// Parses and validates the fields into settings.
+/// Parses the fields into settings and validates the result.
 fn parse_settings(texts: &[String], current: Settings) -> Result<Settings, FieldError> {
     let mut numbers = [0; NewClusterField::ALL.len()];
     for ((field, text), number) in NewClusterField::ALL.into_iter().zip(texts).zip(&mut numbers) {

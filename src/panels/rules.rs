@@ -16,7 +16,7 @@ use crate::ui::toggle::Toggle;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct RulesProps {
     pub(super) disabled: BrokenRules,
-    /// The clock drift, if leaders serve reads from leases.
+    /// The clock drift, or `None` if lease reads are off.
     pub(super) leases: Option<LeaseClocks>,
 }
 
@@ -49,7 +49,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
                 if matches!(event.key().as_str(), "ArrowLeft" | "ArrowRight") {
                     event.prevent_default();
                     selected.set(1 - nth);
-                    // A failure to take the focus is harmless.
+                    // It does no harm if the tab cannot be focused.
                     let _ = other.cast::<HtmlElement>().map(|other| other.focus());
                 }
             }

@@ -14,7 +14,7 @@ use crate::ui::toggle::Toggle;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SettingsProps {
     pub(super) settings: Settings,
-    /// The probability of random faults in percent, if they are on.
+    /// The probability of random faults as a percentage, or `None` if fault injection is off.
     pub(super) fault_percent: Option<u8>,
 }
 
@@ -52,8 +52,8 @@ pub(super) fn SettingList(props: &SettingsProps) -> Html {
     }
 }
 
-/// The option whose number field is invalid, and the rejected text, which stays in the field until
-/// the user corrects it.
+/// An option and the invalid text that the user typed into its number field. The text stays in the
+/// field until the user corrects it.
 type InvalidInput = UseStateHandle<Option<(Switch, String)>>;
 
 fn number_key(switch: Switch) -> Key {

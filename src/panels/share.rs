@@ -21,7 +21,7 @@ use crate::ui::link_address::{self, use_link_address};
 use crate::ui::qr::qr_code;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The size of the frame for slides, in pixels.
+/// The width and height, in pixels, of the `<iframe>` that embeds the run in slides.
 const IFRAME_SIZE: (u32, u32) = (1280, 720);
 
 /// The longest link that every common chat app accepts, in characters.
@@ -29,7 +29,7 @@ const SAFE_LINK_CHARS: usize = 2_000;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ShareProps {
-    /// The run and the position on screen, or `None` while the clock is running.
+    /// The run and the user's current position in it, or `None` while the clock is running.
     pub(super) saved: Option<Saved>,
 }
 
@@ -95,7 +95,7 @@ fn link_error(shared: &Shared, error: LinkError) -> String {
     shared.texts.with(key!("share-no-link"), &[("sentence", sentence.into())])
 }
 
-/// Returns the `<iframe>` markup that embeds the stage in slides.
+/// Returns the `<iframe>` markup that embeds the drawing of the cluster in slides.
 fn iframe_markup(link: &str) -> String {
     let address = link.replacen('#', "?embed#", 1);
     let (width, height) = IFRAME_SIZE;

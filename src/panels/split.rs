@@ -16,11 +16,11 @@ use crate::ui::shared::use_shared;
 pub(super) struct SplitProps {
     /// All servers.
     pub(super) servers: ServerSet,
-    /// The side of each server.
+    /// The side of the partition that each server is assigned to.
     pub(super) sides: Vec<usize>,
     /// Whether all servers are on the same side.
     pub(super) one_side: bool,
-    /// The cut links.
+    /// The properties for the grid in which individual links are cut and healed.
     pub(super) links: LinksProps,
 }
 

@@ -17,7 +17,7 @@ pub struct Channel {
 
 impl Channel {
     /// Opens the channel and passes each valid message to `on_message`. Returns `None` if the
-    /// browser does not support it.
+    /// browser does not support `BroadcastChannel`.
     pub fn open(on_message: impl Fn(PresenterMessage) + 'static) -> Option<Self> {
         let channel = BroadcastChannel::new(NAME).ok()?;
         let listener = EventListener::new(&channel, "message", move |event| {

@@ -50,7 +50,7 @@ impl DashboardProps {
         self.oncommand.reform(move |_| command.clone())
     }
 
-    /// Returns the open lesson and the position in it.
+    /// Returns the open lesson and the current position in it.
     fn open_lesson(&self) -> Option<(&Rc<Lesson>, &LessonPosition)> {
         let position = self.follower.report()?.position.as_ref()?;
         Some((self.lesson.as_ref()?, position))
@@ -133,7 +133,7 @@ fn header(props: &DashboardProps) -> Html {
     }
 }
 
-/// Describes the progress through the plan and the remaining time.
+/// Describes how far the presenter is through the lesson plan and how much time remains.
 fn plan_progress(props: &DashboardProps) -> Option<String> {
     let (lesson, position) = props.open_lesson()?;
     let progress = props.curriculum().progress(&lesson.slug, position.page)?;
@@ -183,7 +183,8 @@ fn notes(props: &DashboardProps) -> Html {
     }
 }
 
-/// Renders a page's text, with its choices in the order in which the audience sees them.
+/// Renders the text of a lesson page. Multiple-choice answers appear in the same order as on the
+/// audience's screen.
 fn page_text(lesson: &Lesson, page: usize) -> Option<Html> {
     let ordered = |block: &Block| match block {
         Block::Choices(choices) => Block::Choices(
@@ -237,7 +238,7 @@ fn next_page(props: &DashboardProps) -> Html {
     }
 }
 
-/// Renders the lessons in the plan, or all lessons if there is no plan.
+/// Renders the lessons in the lesson plan, or all lessons if there is no plan.
 fn lessons(props: &DashboardProps) -> Html {
     let plan = props.curriculum().plan;
     let lessons = props.catalog.as_deref().map(|catalog| match plan.is_empty() {
@@ -376,8 +377,8 @@ struct CommandLineProps {
     oncommand: Callback<PresenterCommand>,
 }
 
-/// Renders a field that runs any line of the script language. An invalid line stays in the field,
-/// with its error next to it.
+/// Renders a field in which the presenter can type and run any script command. An invalid command
+/// stays in the field, with an error message next to it.
 #[component]
 fn CommandLine(props: &CommandLineProps) -> Html {
     let syntax_error = use_state_eq(|| None::<String>);
@@ -468,7 +469,7 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
     }
 }
 
-/// Renders the lesson's back and forward buttons, labelled as on the stage.
+/// Renders the lesson's back and forward buttons, with the same labels as in the audience's window.
 fn navigation(props: &DashboardProps, report: &StageReport, offline: Option<AttrValue>) -> Html {
     let position = report.position.as_ref();
     let plain = |name: Key, command: PresenterCommand| {

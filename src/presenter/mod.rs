@@ -1,8 +1,8 @@
 //! The presenter's window, which shows the notes and controls that the audience should not see.
 //!
-//! The *stage*, which is the window that the audience sees, owns all state. The presenter's window
-//! only displays the stage's reports and sends it commands, so it can be closed or reloaded at any
-//! time.
+//! The window that the audience sees is called the *stage*, and it owns all state. The presenter's
+//! window only displays the stage's reports and sends commands back, so the presenter's window can
+//! be closed or reloaded at any time.
 
 mod channel;
 mod dashboard;
@@ -42,7 +42,7 @@ const STYLE: &str = concat!(
     include_str!("../../static/style/presenter.css")
 );
 
-/// Renders the window.
+/// Loads the translations and then renders the presenter's window.
 pub fn run() {
     spawn_local(async {
         // Wait for the translations, so that the window never appears briefly in the wrong
@@ -60,7 +60,7 @@ pub fn run() {
 pub struct PresenterProps {
     /// The localized strings for the initial language.
     pub texts: Rc<Texts>,
-    /// The name of the stage to connect to, from the URL.
+    /// The name of the stage to connect to, as given in the URL.
     pub stage: Option<String>,
 }
 
@@ -172,7 +172,8 @@ fn use_commands(store: &UseReducerHandle<FollowerStore>) -> Callback<PresenterCo
     send
 }
 
-/// Makes the stage's keyboard shortcuts and a presentation clicker work in this window too.
+/// Handles the stage's keyboard shortcuts in this window too, including the keys that a
+/// presentation clicker sends.
 #[hook]
 fn use_keys(send: &Callback<PresenterCommand>) {
     let send = send.clone();
@@ -279,7 +280,7 @@ fn time_of_day(now_ms: u64) -> String {
     format!("{}:{:02}", now.get_hours(), now.get_minutes())
 }
 
-/// Returns the stage that the `presenter` URL parameter names.
+/// Returns the name of the stage from the `presenter` URL parameter.
 fn stage_in_url() -> Option<String> {
     browser::query_param("presenter").filter(|stage| !stage.is_empty())
 }

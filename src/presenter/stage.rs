@@ -28,14 +28,15 @@ use crate::ui::presenter::PresenterState;
 use crate::ui::shared::Shared;
 use crate::ui::{browser, focus};
 
-/// The storage key of the stage's name.
+/// The session storage key for the stage's name.
 const NAME_KEY: &str = "raft-workshop-stage";
 
-/// The storage key of the timers.
+/// The session storage key for the lesson timers.
 const TIMERS_KEY: &str = "raft-workshop-timers";
 
-/// The time after which a silent presenter is considered gone, in milliseconds. It must exceed a
-/// minute, because browsers throttle a hidden window's timers to once a minute.
+/// How long we wait for a message from the presenter's window before treating it as disconnected,
+/// in milliseconds. This must be longer than a minute, because browsers throttle a hidden window's
+/// timers to once a minute.
 const PRESENTER_TIMEOUT_MS: u32 = 75_000;
 
 /// The interval for checking whether the presenter's window has been closed.
@@ -45,16 +46,16 @@ const POLL_MS: u32 = 2 * HEARTBEAT_MS;
 /// are listed.
 const MAX_REPORTED_MESSAGES: usize = 12;
 
-/// The latest page state, which the stage needs to answer a presenter.
+/// The latest page state, which the stage needs in order to respond to a presenter's commands.
 struct Latest {
     shared: Shared,
     open: Callback<(String, usize)>,
     report: StageReport,
-    /// Whether Escape has a panel or a selection to close.
+    /// Whether a panel is open or something is selected, in which case Escape dismisses that first.
     is_something_open: bool,
     /// Whether the list of lessons covers the stage.
     is_list_open: bool,
-    /// Whether a prompt or the page's question is waiting for an answer.
+    /// Whether the lesson page's question or a prompt is waiting for an answer.
     awaits_answer: bool,
 }
 
@@ -69,12 +70,12 @@ struct StageLink {
     projected_setter: UseStateSetter<bool>,
     screen: RoomScreen,
     screen_setter: UseStateSetter<RoomScreen>,
-    /// The serialized lesson file that was last sent to the presenter, so that it is sent only
-    /// once.
+    /// The serialized lesson file that was last sent to the presenter. We keep it to avoid sending
+    /// the same file again.
     last_sent: Option<String>,
-    /// The timer that expires when the presenter stays silent.
+    /// The timer that detects when the presenter's window has closed or stopped sending messages.
     presenter_timeout: Option<Timeout>,
-    /// The most recently opened presenter's window.
+    /// The presenter's window that this page opened most recently.
     window: Option<Window>,
     latest: Option<Latest>,
 }
@@ -252,7 +253,8 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
                 receive(&listener_link, stage.as_deref(), &command);
             }
         });
-        // Send a report so that a presenter's window that was connected before a reload reconnects.
+        // Send a report right away. If this page was just reloaded, the report lets the presenter's
+        // window reconnect.
         link.send_report();
     }
     let window = web_sys::window();
@@ -279,8 +281,8 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
     ]
 }
 
-/// Executes a presenter's command. A command that is not addressed to a specific stage only
-/// triggers a report.
+/// Executes a presenter's command. If the command is not addressed to a specific stage, we do not
+/// execute it and only send a report.
 fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &PresenterCommand) {
     let mut it = link.borrow_mut();
     if stage.is_some_and(|stage| stage != it.name) {
@@ -335,8 +337,9 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
     it.send_report();
 }
 
-/// Waits up to `remaining_ms` before treating the presenter as gone. Also polls whether the
-/// presenter's window has been closed, because a busy browser may drop the window's `Bye` message.
+/// Waits up to `remaining_ms` before treating the presenter as disconnected. Meanwhile, checks
+/// periodically whether the presenter's window has been closed, because a busy browser may drop the
+/// window's `Bye` message.
 fn watch_presenter(link: Rc<RefCell<StageLink>>, remaining_ms: u32) -> Timeout {
     Timeout::new(POLL_MS.min(remaining_ms), move || {
         let remaining_ms = remaining_ms.saturating_sub(POLL_MS);
@@ -409,7 +412,8 @@ impl StageLink {
         channel.send(&PresenterMessage::Report(self.name.clone(), report.into()));
     }
 
-    /// Announces that the page is unloading, and saves its name and timers for a reload.
+    /// Announces that the page is unloading, and saves the stage's name and timers so that they
+    /// survive a reload.
     fn leave(&self) {
         if let Some(channel) = &self.channel {
             channel.send(&PresenterMessage::Left(self.name.clone()));

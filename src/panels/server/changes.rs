@@ -35,8 +35,8 @@ pub(super) fn LastChange(props: &ServerProps) -> Html {
     }
 }
 
-/// Finds the last step that changed the server. Returns how many steps ago it was, the step itself,
-/// and the server's state after it.
+/// Finds the last step that changed the server. Returns the number of steps since then, the step
+/// itself, and the server's resulting state.
 fn last_change(
     ServerProps { cluster, past, server }: &ServerProps,
 ) -> Option<(usize, &Moment, &Node)> {

@@ -18,8 +18,8 @@ pub(super) struct DiskProps {
     pub(super) server: ServerId,
 }
 
-/// Renders the buttons that complete a pending write, wipe the disk, fail a write, or make the disk
-/// acknowledge writes that it has not persisted.
+/// Renders the buttons that complete a pending write, wipe the disk, make a write fail, or make the
+/// disk acknowledge writes that it has not persisted.
 #[component]
 pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     let shared = use_shared();

@@ -1,4 +1,5 @@
-//! The server inspector: one server's commands, state, last change and received messages.
+//! The server inspector. It has buttons that act on one server, and it shows that server's state,
+//! its last state change and the messages that it has received.
 
 mod changes;
 mod disk;
@@ -35,7 +36,7 @@ pub(super) struct ServerFormProps {
     pub(super) past: Rc<VecDeque<Rc<Moment>>>,
     /// The server to inspect.
     pub(super) server: ServerId,
-    /// Whether the user plays this server.
+    /// Whether the user is acting as this server, predicting how it responds to each event.
     pub(super) taken: bool,
 }
 
@@ -115,8 +116,8 @@ fn clock_buttons(shared: &Shared, cluster: &Cluster, id: ServerId) -> Html {
 /// The drift of a fast or slow clock, in percent.
 const CLOCK_DRIFT: i8 = 30;
 
-/// Renders the leadership transfer buttons: the leader gets one for each other server, and any
-/// other server gets one that makes it the leader.
+/// Renders the leadership transfer buttons. If `node` is the leader, there is one button for each
+/// of the other servers. Otherwise there is a single button, which transfers leadership to `node`.
 fn transfer_buttons(shared: &Shared, cluster: &Cluster, node: &Node) -> Html {
     let button = |to: ServerId| {
         let name = shared.texts.with(key!("server-transfer"), &[("server", to.into())]);

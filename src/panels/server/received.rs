@@ -1,4 +1,4 @@
-//! The last messages that a server received, and their outcomes.
+//! The messages that a server received most recently, and how it handled each one.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The number of messages shown.
+/// The maximum number of messages shown.
 const MAX_MESSAGES: usize = 5;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -46,7 +46,7 @@ pub(super) fn ReceivedMessages(props: &ReceivedProps) -> Html {
 fn item(shared: &Shared, received: &Received) -> Html {
     let is_reply = received.envelope.message.kind().is_reply();
     let (class, symbol, key) = match received.outcome {
-        // A reply requests nothing, so it cannot be accepted or rejected.
+        // A reply does not ask for anything, so it cannot be accepted or rejected.
         MessageOutcome::Accepted if is_reply => ("noted", "·", key!("inspector-noted")),
         MessageOutcome::Accepted => ("accepted", "✓", key!("inspector-accepted")),
         MessageOutcome::Rejected => ("refused", "✗", key!("inspector-refused")),

@@ -48,7 +48,7 @@ fn points(arrow: &RoleArrow) -> String {
     arrow.line.iter().map(point).collect::<Vec<_>>().join(" ")
 }
 
-/// Renders the head of a transition's arrow, highlighted if it is the `last` transition.
+/// Renders the head of an arrow, and highlights it if the arrow represents the `last` transition.
 fn arrowhead(arrow: &RoleArrow, last: Option<Transition>) -> Html {
     let [.., before, end] = &arrow.line[..] else {
         return html! {};
@@ -89,7 +89,7 @@ fn node(
     }
 }
 
-/// Renders a transition's condition.
+/// Renders the label that says what triggers a transition.
 fn condition(shared: &Shared, arrow: &RoleArrow, roles: &Roles, last: Option<Transition>) -> Html {
     let key = explain::transition_key(arrow.from, arrow.to);
     let taken = last.is_some_and(|last| last.takes(arrow));
@@ -111,7 +111,7 @@ fn change(shared: &Shared, from: RoleKind, to: RoleKind) -> String {
         .with(key!("inspector-change"), &[("from", name(from).into()), ("to", name(to).into())])
 }
 
-/// Describes the last change of role.
+/// Describes the server's most recent role change.
 fn describe_transition(shared: &Shared, last: Option<Transition>) -> String {
     let Some(Transition { at, from, to, rule }) = last else {
         return shared.texts.get(key!("inspector-no-change"));
