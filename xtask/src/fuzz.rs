@@ -1,4 +1,4 @@
-//! `cargo xtask fuzz`: runs the property tests with fresh seeds for a given time.
+//! `cargo xtask fuzz`: runs the property tests with fresh seeds for a given number of minutes.
 
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
@@ -12,8 +12,8 @@ const DEFAULT_MINUTES: u64 = 10;
 /// The longest allowed duration: one week.
 const MAX_MINUTES: u64 = 7 * 24 * 60;
 
-/// The number of cases per test and seed. With this many, one seed takes about a minute, which
-/// limits how far the command can overrun the requested duration.
+/// The number of cases that each test runs for each seed. One seed takes about a minute at this
+/// setting, so the command runs at most about a minute longer than requested.
 const CASES: &str = "1000";
 
 /// The test targets that generate their inputs from a seed.

@@ -1,7 +1,7 @@
 //! The project's build and test commands, run as `cargo xtask COMMAND`.
 //!
 //! Each command has a `run` function and an entry in [`COMMANDS`]. External prerequisites such as
-//! Trunk and Chromium are declared in [`tools`], which installs the missing ones.
+//! Trunk and Chromium are declared in [`tools`], and that module installs any that are missing.
 
 /// Like `println!`, but does not panic when stdout is closed.
 macro_rules! say {

@@ -1,7 +1,7 @@
 //! `cargo xtask serve`: a local development server that rebuilds the page on every change.
 //!
-//! Trunk builds and serves the page. Rooms, the sessions that several browsers share, need a second
-//! server: the *room host*. Trunk proxies their WebSockets to it.
+//! Trunk builds and serves the page. A *room* is a session that several browsers share. Rooms need
+//! a second server, the *room host*, and Trunk proxies WebSocket connections to that server.
 
 use std::{
     ffi::OsStr,
@@ -46,8 +46,8 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let mut server = start(&toolbox, &options, rooms_port)?;
     let mut rooms = None;
     if wait_until_listening(&mut server, options.port) {
-        // Announce the page before building the room host. The host takes minutes to compile, and
-        // the page does not need it until someone opens a room.
+        // Print the page's URL before building the room host. The host takes minutes to compile,
+        // and the page does not need it until someone opens a room.
         announce(&options);
         say!("Building the room host. Everything but rooms already works.");
         rooms = cli::start_room_host(rooms_port)
@@ -122,7 +122,7 @@ fn serve_dir() -> PathBuf {
     project::target_dir().join("serve")
 }
 
-/// Starts Trunk, which builds, serves and watches the page.
+/// Starts Trunk, which builds and serves the page and rebuilds it when a source file changes.
 fn start(toolbox: &Toolbox, options: &Options, rooms_port: u16) -> Result<Child> {
     let mut command = trunk::command(toolbox, "serve");
     command.args(["--address", "127.0.0.1", "--port", &options.port.to_string(), "--dist"]);
@@ -132,7 +132,7 @@ fn start(toolbox: &Toolbox, options: &Options, rooms_port: u16) -> Result<Child>
     command.spawn().context("cannot start Trunk")
 }
 
-/// Waits until the server accepts connections. Returns false if it exits first.
+/// Waits until the server accepts connections. Returns `false` if the server exits first.
 fn wait_until_listening(server: &mut Child, port: u16) -> bool {
     while matches!(server.try_wait(), Ok(None)) {
         if TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_ok() {

@@ -14,7 +14,7 @@ use crate::project;
 /// The extensions of the files that Windows can run, in order of precedence.
 const WINDOWS_SUFFIXES: &[&str] = &[".exe", ".cmd", ".bat"];
 
-/// Prints a line, ignoring a closed stdout.
+/// Prints a line to stdout. Unlike `println!`, this does not panic if stdout is closed.
 pub fn print_line(line: fmt::Arguments) {
     let _ = writeln!(io::stdout(), "{line}");
 }
@@ -30,8 +30,8 @@ pub fn cargo() -> Command {
 pub fn cargo_here() -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     // `cargo run` sets these variables for the xtask package, and some build scripts watch them. If
-    // we passed them on, alternating between xtask and plain Cargo would rebuild `ring` and all its
-    // dependents each time.
+    // we passed them on, Cargo would rebuild `ring` and all its dependents every time you switched
+    // between `cargo xtask` and plain `cargo`.
     for (name, _) in env::vars_os() {
         if ["CARGO_PKG_", "CARGO_MANIFEST_"].iter().any(|it| name.to_string_lossy().starts_with(it))
         {
@@ -79,19 +79,19 @@ pub fn lines_of(child: &mut Child) -> impl Iterator<Item = io::Result<String>> +
     child.stdout.take().into_iter().flat_map(|pipe| BufReader::new(pipe).lines())
 }
 
-/// Returns a command's stdout, or `None` if it cannot be started or fails.
+/// Runs a command and returns its stdout, or `None` if the command fails or cannot be started.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// Returns whether a command can be started and succeeds.
+/// Runs a command and returns whether it succeeded.
 pub fn succeeds(command: &mut Command) -> bool {
     output(command).is_some()
 }
 
 /// Returns a command that runs a program from `PATH`. Unlike [`Command::new`], it also finds the
-/// `.cmd` scripts through which Windows runs npm and its packages.
+/// `.cmd` scripts that Windows uses to run npm and the programs that npm installs.
 pub fn command(program: &str) -> Command {
     Command::new(find(program).unwrap_or_else(|| program.into()))
 }
@@ -121,14 +121,15 @@ pub fn prepend_path(command: &mut Command, dirs: &[PathBuf]) {
     }
 }
 
-/// Returns whether we run as root. Root can install system packages but cannot use Chromium's
-/// sandbox.
+/// Returns whether we are running as root. Root can install system packages but cannot use
+/// Chromium's sandbox.
 pub fn is_root() -> bool {
     output(Command::new("id").arg("-u")).is_some_and(|id| id.trim() == "0")
 }
 
 /// Switches this process and its future children to Linux's `SCHED_BATCH` policy, under which a
-/// waking thread does not preempt a running one. Does nothing on systems without that policy.
+/// thread that wakes up does not preempt a running thread. Does nothing on systems without that
+/// policy.
 pub fn prefer_throughput() {
     let pid = process::id().to_string();
     succeeds(Command::new("chrt").args(["--batch", "--all-tasks", "--pid", "0", &pid]));

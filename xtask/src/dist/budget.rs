@@ -1,8 +1,8 @@
-//! Enforces the download budget. Each file of the built page has a size limit, and so does the
-//! *first load*: the total of the files that the page needs in order to start.
+//! Enforces the download budget. Each file of the built page has a size limit. The files that the
+//! page needs in order to start are called the *first load*, and their total size has a limit too.
 //!
-//! The limits are in `xtask/budget.txt`. File sizes are exact and machine-independent, so unlike
-//! timings they can be enforced by a test.
+//! The limits are in `xtask/budget.txt`. Unlike timings, file sizes are exact and
+//! machine-independent, so a test can enforce these limits.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -111,7 +111,7 @@ fn violations(sizes: &BTreeMap<String, u64>, limits: &[SizeLimit]) -> Vec<String
     violations
 }
 
-/// Describes by how much a size exceeds its limit, or returns `None` if it is within the limit.
+/// Returns a message that says how far a size is over its limit, or `None` if it is not over.
 fn excess(name: &str, bytes: u64, limit: u64) -> Option<String> {
     let over = bytes.checked_sub(limit).filter(|&over| over > 0)?;
     Some(format!("{name} is {bytes} bytes, {over} over its limit of {limit}"))

@@ -14,7 +14,8 @@ const BROTLI_QUALITY: i32 = 11;
 /// The base-2 logarithm of the largest Brotli window that all browsers support.
 const BROTLI_WINDOW: i32 = 24;
 
-/// Writes a `.br` and a `.gz` copy next to each file, unless the copy would not be smaller.
+/// Writes a `.br` and a `.gz` copy next to each file, but only if the copy is smaller than the
+/// original.
 ///
 /// # Errors
 /// Fails if a file cannot be read or written.

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 /// The name of the single-file build: one HTML file that contains the whole page.
 pub const SINGLE: &str = "raft-workshop.html";
 
-/// The documentation page that has example configurations for web servers.
+/// The documentation page with example web server configurations.
 pub const HOSTING_DOC: &str = "docs/hosting.md";
 
 /// The file from which Netlify and Cloudflare Pages read response headers.

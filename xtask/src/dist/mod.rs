@@ -20,8 +20,9 @@ use crate::{
     tools::{optimizer::Optimizer, toolbox::Toolbox, trunk},
 };
 
-/// Builds the release into `dist/`, or into the directory given with `--out`. With `--single`, it
-/// runs Trunk and writes the self-contained HTML file, but skips the other deployment files.
+/// Builds the release into `dist/`, or into the directory given with `--out`. With `--single`, the
+/// command runs Trunk and writes the self-contained HTML file, but does not add offline support,
+/// compressed copies or `_headers`.
 ///
 /// # Errors
 /// Fails if an argument is unknown, a tool cannot be installed, or the build fails.
@@ -162,7 +163,8 @@ fn update_documented_policy() -> Result<()> {
     fs::write(&path, with_policy(&text, &policy)).with_context(|| HOSTING_DOC.to_owned())
 }
 
-/// Replaces every policy in `text`, from `default-src` up to the closing quote.
+/// Replaces every Content Security Policy in `text` with `policy`. Each one starts at `default-src`
+/// and ends before the next double quote.
 fn with_policy(text: &str, policy: &str) -> String {
     let mut parts = text.split("default-src ");
     let mut updated = parts.next().unwrap_or_default().to_owned();

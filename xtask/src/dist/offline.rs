@@ -39,8 +39,8 @@ pub fn add(dist: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Fills in the service worker's template with the name and hash of each file, and with a version
-/// that changes whenever one of them does.
+/// Fills in the service worker's template with each file's name and hash. Also fills in a version
+/// string, which changes whenever any name or hash changes.
 fn fill_template(worker: &str, files: &[String], hashes: &[String]) -> Result<String> {
     // File names and hashes are plain ASCII, so their `Debug` form is valid JavaScript.
     let list: Vec<String> =

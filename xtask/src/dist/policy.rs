@@ -24,9 +24,10 @@ pub fn for_pages_in(dir: &Path) -> Result<String> {
     Ok(policy(&hashes(pages.iter().map(String::as_str))))
 }
 
-/// Returns the policy that allows the inline scripts with these hashes, as formatted by [`hashes`].
+/// Returns a policy that allows the inline scripts with the given hashes. The argument must be in
+/// the format that [`hashes`] returns.
 fn policy(hashes: &str) -> String {
-    // Yew sets style attributes, which only 'unsafe-inline' allows.
+    // `style-src` needs 'unsafe-inline' because Yew sets `style` attributes.
     format!(
         "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'{hashes}; \
          style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self'; \
@@ -35,7 +36,7 @@ fn policy(hashes: &str) -> String {
     )
 }
 
-/// Returns the policy for the single-file build, which allows no network requests at all.
+/// Returns the policy for the single-file build. This policy allows no network requests at all.
 pub fn for_single(html: &str) -> String {
     let hashes = hashes([html].into_iter());
     format!(
@@ -45,7 +46,8 @@ pub fn for_single(html: &str) -> String {
     )
 }
 
-/// Returns the hashes of all inline scripts, sorted and deduplicated, each preceded by a space.
+/// Returns the sorted, deduplicated hashes of all inline scripts as one string, with a space before
+/// each hash.
 fn hashes<'a>(pages: impl Iterator<Item = &'a str>) -> String {
     let mut hashes: Vec<String> = pages
         .flat_map(inline_scripts)

@@ -30,8 +30,8 @@ pub fn bundle(dist: &Path) -> Result<String> {
         "dist/index.html has no <head> or no module script"
     );
     let mut page = html.replacen("<html ", "<html data-single ", 1);
-    // The page's loader reads file names from the preload links, so they have to stay. Change their
-    // `rel` so that the browser does not try to fetch the files.
+    // The preload links have to stay, because the page's loader reads file names from them. Change
+    // their `rel` so that the browser does not try to fetch the files.
     for kind in ["modulepreload", "preload"] {
         page = page.replace(&format!("rel=\"{kind}\""), &format!("rel=\"embedded-{kind}\""));
     }
@@ -59,8 +59,8 @@ pub fn bundle(dist: &Path) -> Result<String> {
     Ok(page.replacen("<head>", &meta, 1))
 }
 
-/// Replaces the references to a file in icon links and in CSS `url()` values with a `data:` URL.
-/// Returns whether the page had such a reference.
+/// Inlines a file as a `data:` URL wherever an icon link or a CSS `url()` refers to it. Returns
+/// whether the page had any such reference.
 fn inline(page: &mut String, name: &str, bytes: &[u8]) -> bool {
     let data =
         format!("data:{};base64,{}", media_type(Path::new(name)), BASE64_STANDARD.encode(bytes));

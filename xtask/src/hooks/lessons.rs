@@ -1,8 +1,8 @@
 //! `cargo xtask lessons`: packs the lessons into files that the page can download.
 //!
-//! Each language gets one file with its lessons, its glossary and the redirects from retired lesson
-//! IDs. A separate file holds the example traces from `examples/lab`, a deliberately buggy Raft
-//! implementation.
+//! Each language gets one file with its lessons, its glossary and the redirects for lessons that
+//! have been removed. A separate file holds the example traces from `examples/lab`, a deliberately
+//! buggy Raft implementation.
 
 use std::{collections::BTreeMap, fs};
 
@@ -15,7 +15,8 @@ use crate::project;
 /// Writes the packed files to Trunk's staging directory, or to `dist/` when run by hand.
 ///
 /// # Errors
-/// Fails if it is given an argument or a lesson is invalid. The error names the file and line.
+/// Fails if any argument is given, or if a lesson is invalid. For an invalid lesson, the error
+/// includes the file name and line number.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
@@ -34,7 +35,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     fs::write(project::page_dir().join("traces.txt"), traces()?).context("cannot write traces.txt")
 }
 
-/// Parses the glossary of a language, or the English one if it has no translation.
+/// Parses a language's glossary. Falls back to English if the glossary has not been translated.
 fn glossary_in(lang: &str) -> Result<Glossary> {
     let file = |lang: &str| project::root().join(format!("static/glossary/{lang}.md"));
     let path = if file(lang).exists() { file(lang) } else { file("en") };
@@ -43,7 +44,7 @@ fn glossary_in(lang: &str) -> Result<Glossary> {
     Glossary::read(&text).map_err(|error| anyhow!("{}:{error}", path.display()))
 }
 
-/// Parses the table that maps the IDs of retired lessons to their replacements.
+/// Parses the table that maps the IDs of removed lessons to their replacements.
 fn redirects() -> Result<Redirects> {
     let path = project::root().join("static/lessons/redirects.txt");
     let text =
@@ -52,7 +53,8 @@ fn redirects() -> Result<Redirects> {
         .map_err(|line| anyhow!("{}:{line}: expected `old-id new-id first-page`", path.display()))
 }
 
-/// Concatenates the lab's traces. Each one is preceded by its name and followed by a blank line.
+/// Concatenates the traces in `examples/lab/traces`. Each one is preceded by its name and followed
+/// by a blank line.
 fn traces() -> Result<String> {
     let dir = project::root().join("examples/lab/traces");
     let entries = fs::read_dir(&dir).with_context(|| dir.display().to_string())?;
@@ -66,7 +68,7 @@ fn traces() -> Result<String> {
     Ok(traces)
 }
 
-/// Parses all lessons of a language and returns them by slug.
+/// Parses all the lessons in one language and returns them keyed by slug.
 fn lessons_in(lang: &str) -> Result<BTreeMap<String, Lesson>> {
     let mut lessons = BTreeMap::new();
     let dir = project::root().join("static/lessons").join(lang);

@@ -4,8 +4,8 @@
 //!
 //! Trunk cannot do this itself: the splitter has to run between the linker and `wasm-bindgen`, and
 //! Trunk has no hook at that point. In a release build, this hook therefore starts over from the
-//! linker's output, runs the splitter and `wasm-bindgen`, and overwrites Trunk's files. The split
-//! point is in `src/main.rs`.
+//! linker's output, runs the splitter and `wasm-bindgen`, and overwrites Trunk's files. The
+//! function in `src/main.rs` that is marked `wasm_split` determines which code is deferred.
 
 use std::{
     env, fs,
@@ -26,7 +26,7 @@ const LOADER: &str = "static/deferred.js";
 /// The placeholder in the loader that we replace with the deferred module's hashed file name.
 const DEFERRED_FILE: &str = "page_deferred.wasm";
 
-/// The end of the `import` statement with which the glue code refers to the loader.
+/// The end of the glue code's `import` statement for the loader.
 const LOADER_MODULE: &str = "from \"./__wasm_split.js\"";
 
 const NEEDS: &[Need] = &[Need::Tool(&tools::WASM_SPLIT), Need::Tool(&tools::WASM_BINDGEN)];
@@ -42,10 +42,10 @@ const FEATURES: [&str; 6] = [
     "--enable-sign-ext",
 ];
 
-/// Splits the release module that Trunk is building. Does nothing for a debug build.
+/// Splits the page's module when Trunk builds a release. Does nothing for a debug build.
 ///
 /// # Errors
-/// Fails if it is given an argument, a tool cannot be installed, or the build output is not as
+/// Fails if any argument is given, a tool cannot be installed, or the build output is not as
 /// expected.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
@@ -57,8 +57,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let toolbox = Toolbox::with(NEEDS)?;
     let page = project::page_dir();
     let name = module_name(&page)?;
-    // The path is `PROFILE/BINARY.wasm`. The Cargo profile, which `index.html` selects, and the
-    // binary are both called `page`.
+    // The path is `PROFILE/BINARY.wasm`. The Cargo profile and the binary are both called `page`.
+    // The profile is selected in `index.html`.
     let module = project::target_dir().join(tools::WASM_TARGET).join("page/page.wasm");
     let split_dir = project::target_dir().join("split");
 
@@ -87,7 +87,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     })
 }
 
-/// Lists the modules of the workers and the presenter window.
+/// Lists all WebAssembly modules except the page's own. For example, the web workers and the
+/// presenter window have separate modules.
 fn other_modules(page: &Path, page_module: &str) -> Result<Vec<PathBuf>> {
     let names = fs::read_dir(page)?.filter_map(|entry| entry.ok()?.file_name().into_string().ok());
     let others = names.filter(|name| name.ends_with(".wasm") && !name.starts_with(page_module));

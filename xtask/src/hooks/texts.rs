@@ -11,7 +11,7 @@ use crate::project;
 /// Writes the tables to `texts/` in Trunk's staging directory, or in `dist/` when run by hand.
 ///
 /// # Errors
-/// Fails if it is given an argument or a catalog is invalid.
+/// Fails if any argument is given, or if a language's Fluent messages are invalid.
 pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
@@ -30,7 +30,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
 }
 
 /// Concatenates a language's Fluent files. Each file is first parsed on its own, so that a syntax
-/// error names the right file and line.
+/// error is reported with the right file name and line number.
 fn read_catalog(lang: &str) -> Result<String> {
     let dir = project::root().join("static/texts").join(lang);
     let mut catalog = String::new();

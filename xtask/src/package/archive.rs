@@ -1,4 +1,4 @@
-//! Creates and unpacks archives with the system's `tar`, which on Windows also handles zip files.
+//! Creates and unpacks archives with the system's `tar`. On Windows, `tar` also handles zip files.
 
 use std::{
     env, fs,
@@ -10,10 +10,10 @@ use anyhow::{Context, Result};
 
 use crate::shell;
 
-/// The file extension of the archive that contains the binary on this platform.
+/// The file extension that this platform uses for the archive that contains the binary.
 pub const EXTENSION: &str = if cfg!(windows) { "zip" } else { "tar.gz" };
 
-/// Packs the directory `name` in `parent`. The archive's extension selects its format.
+/// Packs the directory `parent/name` into an archive. The archive's extension selects its format.
 ///
 /// # Errors
 /// Fails if `tar` is missing or fails.
@@ -36,7 +36,7 @@ fn tar() -> Command {
     let windows = env::var_os("SystemRoot").filter(|_| cfg!(windows)).map(PathBuf::from);
     let mut command =
         Command::new(windows.map_or_else(|| "tar".into(), |it| it.join("System32/tar.exe")));
-    // Stop macOS from adding a `._` file with the extended attributes of each file.
+    // Stop macOS from storing each file's extended attributes in an extra `._` file.
     command.env("COPYFILE_DISABLE", "1");
     command
 }

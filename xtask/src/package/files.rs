@@ -1,4 +1,4 @@
-//! Writes the files of a release: an archive with the binary, an archive with the static site, the
+//! Writes the release files: an archive with the binary, an archive with the static site, the
 //! single-file page, and their checksums.
 
 use std::{
@@ -21,7 +21,7 @@ pub const PROGRAM: &str = "raft-workshop";
 /// The license files in the workspace root.
 const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
-/// The supported shells, each with the name that it expects for the completion script.
+/// The supported shells, each paired with the file name of its completion script.
 const COMPLETIONS: [(&str, &str); 4] = [
     ("bash", "raft-workshop.bash"),
     ("zsh", "_raft-workshop"),
@@ -33,9 +33,9 @@ const COMPLETIONS: [(&str, &str); 4] = [
 pub struct Release {
     /// The directory that holds the files.
     pub dir: PathBuf,
-    /// The top-level directory of the binary's archive.
+    /// The top-level directory inside the archive that contains the binary.
     pub binary_name: String,
-    /// The top-level directory of the static site's archive.
+    /// The top-level directory inside the archive that contains the static site.
     pub site_name: String,
 }
 
@@ -56,7 +56,8 @@ impl Release {
         self.dir.join(format!("{}.tar.gz", self.site_name))
     }
 
-    /// Clears the release directory and fills it, given the built binary and the page's directory.
+    /// Clears the release directory and writes the release files into it. `binary` is the path to
+    /// the built binary, and `page` is the directory that holds the built page.
     ///
     /// # Errors
     /// Fails if a file cannot be read or written, or the binary does not run.
@@ -85,7 +86,7 @@ impl Release {
     }
 }
 
-/// Copies the licenses of the project and of its font into the new directory `licenses`.
+/// Creates `dir/licenses` and copies the project's licenses and the font's license into it.
 fn add_licenses(dir: &Path) -> Result<()> {
     let (root, dir) = (project::root(), dir.join("licenses"));
     fs::create_dir_all(&dir)?;

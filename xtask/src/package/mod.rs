@@ -1,4 +1,4 @@
-//! `cargo xtask package`: builds and checks the files of a release.
+//! `cargo xtask package`: builds and checks the release files.
 
 mod archive;
 mod files;
@@ -34,8 +34,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     package("release", project::target_dir().join("release-files"))
 }
 
-/// Packages and checks the debug binary and `dist/`, which must both exist. This tests the
-/// packaging without a release build of the binary.
+/// Packages the debug binary and `dist/`, and checks the result. The binary and the page must
+/// already be built. This tests the packaging without a release build of the binary.
 ///
 /// # Errors
 /// Fails if packaging or a check fails.

@@ -24,7 +24,7 @@ const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 const UPGRADE: &str = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n\
                        Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==";
 
-/// Checks that the unpacked binary plays a script, serves the page and accepts a WebSocket
+/// Checks that the unpacked binary can run a script, serve the page and accept a WebSocket
 /// connection for a room (a shared session). If `embeds_page` is false, the binary has no page of
 /// its own, so we point it at the unpacked static site.
 ///
@@ -67,8 +67,8 @@ fn check_in(dir: &Path, release: &Release, embeds_page: bool) -> Result<()> {
     result
 }
 
-/// Checks that the server sends every file of the static site, and accepts a WebSocket. `banner` is
-/// the first line of the server's output, which contains its URL.
+/// Checks that the server serves every file of the static site and accepts a WebSocket connection.
+/// `banner` is the first line that the server printed. It contains the server's URL.
 fn check_server(banner: &str, site: &Path) -> Result<()> {
     let address = banner.split('/').nth(2).context("`serve` printed no address")?;
     let files = crate::dist::page_files(site)?;

@@ -35,7 +35,7 @@ impl Background {
         command.stdout(writer.try_clone()?).stderr(writer);
         let process = command.spawn().context("cannot start a second xtask process")?;
         let (sender, lines) = mpsc::channel();
-        // Drain the pipe right away, or the process would block once it is full.
+        // Start reading right away. Otherwise the process would block once the pipe filled up.
         thread::spawn(move || {
             let mut lines = BufReader::new(reader).split(b'\n').map_while(Result::ok);
             lines.try_for_each(|line| sender.send(String::from_utf8_lossy(&line).into_owned()))

@@ -38,7 +38,7 @@ struct TestStep {
     about: &'static str,
     /// A step that must run first because this one uses its output.
     depends_on: Option<&'static str>,
-    /// The prerequisites without which the whole step is skipped.
+    /// The prerequisites of the whole step. If one is missing, the step cannot run.
     needs: &'static [&'static [Need]],
     /// The prerequisites that only some of the step's tests need.
     optional: &'static [Optional],
@@ -162,16 +162,17 @@ const LINTER: &[Need] = &[Need::Component(&tools::CLIPPY)];
 const WASM: &[Need] = &[Need::Target(tools::WASM_TARGET)];
 const BROWSER: &[Need] = &[Need::System(&tools::BROWSER)];
 
-/// The step that runs the native tests. It and the steps up to [`DIST`] run in the foreground.
+/// The step that runs the native tests. The foreground steps start with this one and end just
+/// before [`DIST`].
 const NATIVE: &str = "native";
 
-/// The step that builds the page. It and all later steps can run in the background.
+/// The step that builds the page. The steps from this one onward can run in the background.
 const DIST: &str = "dist";
 
 /// The option that rewrites snapshots and golden files.
 const UPDATE: &str = "--update";
 
-/// The steps that have snapshots. [`UPDATE`] runs these if the user names no steps.
+/// The steps that have snapshots. [`UPDATE`] runs these if the user does not specify any steps.
 const SNAPSHOT_STEPS: [&str; 2] = [NATIVE, "browser"];
 
 /// The package whose determinism tests also run in WebAssembly.
@@ -202,7 +203,7 @@ const WASM_TIMEOUT_S: &str = "300";
 /// The name prefix of the browser tests that run in Firefox and WebKit.
 const ENGINES: &str = "engines::";
 
-/// The number of slowest browser tests to list.
+/// The number of tests to show in the list of the slowest browser tests.
 const SLOWEST_COUNT: usize = 10;
 
 /// Returns the names of the steps, in order.
@@ -214,9 +215,9 @@ pub fn step_names() -> Vec<&'static str> {
 /// that are already running in the background are allowed to finish.
 ///
 /// # Errors
-/// Fails if a step name is unknown or a step fails. A missing prerequisite is an error in CI, or if
-/// it blocks a step that the user asked for by name. In all other cases, the tests that need it are
-/// skipped and listed in the summary.
+/// Fails if a step name is unknown or a step fails. In CI, any missing prerequisite is also an
+/// error. Outside CI, it is an error only if it blocks a step that the user asked for by name.
+/// Otherwise, the affected tests are skipped and listed in the summary.
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let Options { names, update, runner_arguments } = parse(arguments)?;
     let mut steps = select(&names)?;
@@ -244,7 +245,7 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
 /// written as an `#[ignore]`d browser test.
 ///
 /// # Errors
-/// Fails if it is given an argument or the recording fails.
+/// Fails if any argument is given, or if the recording fails.
 pub fn animation(mut arguments: lexopt::Parser) -> Result<()> {
     if let Some(argument) = arguments.next()? {
         return Err(argument.unexpected().into());
@@ -282,7 +283,7 @@ fn split_into_groups<'a>(steps: &'a [&'static TestStep]) -> [&'a [&'static TestS
 /// The parsed command-line arguments.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Options {
-    /// The steps to run. Empty means all of them.
+    /// The steps to run. If the list is empty, all steps run.
     names: Vec<String>,
     /// Whether to rewrite snapshots and golden files instead of comparing against them.
     update: bool,
@@ -405,8 +406,8 @@ impl Session {
         command
     }
 
-    /// Returns the arguments for a test runner: first the user's, then a `--skip` for each group of
-    /// tests whose prerequisite is missing.
+    /// Returns the arguments for a test runner. The user's arguments come first, followed by a
+    /// `--skip` for each group of tests whose prerequisite is missing.
     fn filters(&self, optional: &[Optional]) -> Vec<OsString> {
         let tests = skips::unmet(optional, &self.missing).into_iter().flat_map(|it| it.tests);
         let skips = tests.flat_map(|test| ["--skip", test]).map(OsString::from);
@@ -439,7 +440,8 @@ fn fmt(session: &mut Session) -> Result<()> {
 
 fn clippy(session: &mut Session) -> Result<()> {
     lint(session, &["--workspace", "--all-targets"])?;
-    // `--all-targets` omits the browser tests and page benchmarks, which only run when named.
+    // `--all-targets` omits the browser tests and page benchmarks, which Cargo only builds when
+    // `--test` or `--bench` selects them.
     lint(session, &["--workspace", "--test", "*", "--bench", "*"])
 }
 
@@ -462,12 +464,12 @@ fn docs(session: &mut Session) -> Result<()> {
 fn native(session: &mut Session) -> Result<()> {
     // Do not add a target filter such as `--all-targets`: Cargo would skip the doc tests.
     let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
-    // The OS shares CPU time per thread, and the browsers of the background steps have many
-    // threads. Use several threads per core, so that the native tests get a fair share and do not
-    // finish last.
+    // The OS divides CPU time among threads, and the browsers that the background steps start have
+    // many threads. Use several threads per core, so that the native tests get a fair share and do
+    // not finish last.
     set_threads_per_core(&mut command, 4);
-    // One test runs the `serve --open` example from the docs. Make it start `true` instead of a
-    // real browser.
+    // One test runs the `serve --open` example from the docs. Make it launch the `true` command
+    // instead of a real browser.
     command.env("BROWSER", "true");
     session.count_tests(&mut command, session.filters(skips::NATIVE))
 }
@@ -499,8 +501,9 @@ fn release(session: &mut Session) -> Result<()> {
     budget::check(&project::dist_dir(), &dist::page_files(&project::dist_dir())?)
 }
 
-/// Builds the CLI binary as a side effect of `cargo test --no-run`. This reuses the build of the
-/// native tests, whereas `cargo build` would enable different features and recompile everything.
+/// Builds the CLI binary as a side effect of `cargo test --no-run`. This reuses what was compiled
+/// for the native tests, whereas `cargo build` would enable different features and recompile
+/// everything.
 fn build_host(session: &Session) -> Result<()> {
     shell::run(&mut session.cargo(&["test", "--workspace", "--test", "program", "--no-run"]))
 }
@@ -514,7 +517,8 @@ fn release_files(session: &mut Session) -> Result<()> {
 /// Returns the command that runs the browser tests, with the settings that all browsers share.
 fn browser_tests(session: &Session) -> Result<Command> {
     build_host(session)?;
-    // `--workspace` resolves the same features as the native tests, so their build is reused.
+    // With `--workspace`, Cargo enables the same features as it does for the native tests, so it
+    // can reuse that build.
     let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
     let host = project::target_dir().join("debug").join(format!("{HOST}{EXE_SUFFIX}"));
     command.env("RAFT_WORKSHOP_HOST", host).env("RAFT_WORKSHOP_DIST", project::dist_dir());
@@ -522,7 +526,8 @@ fn browser_tests(session: &Session) -> Result<Command> {
     Ok(command)
 }
 
-/// Runs the short suite in Firefox or WebKit. Each test starts its own host and browser.
+/// Runs a short suite of browser tests in Firefox or WebKit. Each test starts its own web server
+/// and browser.
 fn engine(session: &mut Session, name: &str) -> Result<()> {
     let mut command = browser_tests(session)?;
     command.env("RUST_TEST_THREADS", "1");
@@ -530,9 +535,9 @@ fn engine(session: &mut Session, name: &str) -> Result<()> {
     session.count_tests(&mut command, engine_filters(name, &session.runner_arguments))
 }
 
-/// Restricts the user's runner arguments to the tests of one browser engine. The leading arguments
-/// are name filters, and each gets the engine's prefix: `menus` becomes `engines::webkit::menus`.
-/// The options after them are unchanged.
+/// Rewrites the user's test runner arguments so that they select only one browser engine's tests.
+/// The leading arguments are name filters, and each gets the engine's prefix: `menus` becomes
+/// `engines::webkit::menus`. The options after them are unchanged.
 fn engine_filters(name: &str, given: &[OsString]) -> Vec<OsString> {
     let count = given.iter().take_while(|it| !it.to_string_lossy().starts_with('-')).count();
     let (filters, options) = given.split_at(count);
@@ -554,7 +559,7 @@ fn browser(session: &mut Session) -> Result<()> {
         command.env("RAFT_WORKSHOP_HEADLESS_SHELL", HEADLESS_SHELL);
     }
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
-    // A test spends half its time waiting for frames and timers, so run two per core.
+    // A test spends half its time waiting for frames and timers, so run two tests per core.
     set_threads_per_core(&mut command, 2);
     let times = project::target_dir().join("browser-times");
     // Delete the previous run's timings, if there are any.

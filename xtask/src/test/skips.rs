@@ -45,8 +45,8 @@ pub fn unmet<'a>(optional: &'a [Optional], missing: &Missing) -> Vec<&'a Optiona
     optional.iter().filter(|it| missing.contains(it.need)).collect()
 }
 
-/// Returns whether we run in CI, given the value of the `CI` environment variable. In CI, a missing
-/// prerequisite is an error rather than a reason to skip tests.
+/// Returns whether we are running in CI. `ci` is the value of the `CI` environment variable. In CI,
+/// a missing prerequisite is an error rather than a reason to skip tests.
 pub fn is_strict(ci: Option<&str>) -> bool {
     ci.is_some_and(|value| !["", "0", "false"].contains(&value))
 }

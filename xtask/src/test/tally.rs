@@ -1,8 +1,8 @@
-//! Counts passed and failed tests from the output of test runners.
+//! Parses the output of test runners to count how many tests passed and failed.
 
 use std::{fmt, ops::AddAssign};
 
-/// The number of passed and failed tests.
+/// The number of tests that passed and the number that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TestTally {
     pub passed: u32,

@@ -20,8 +20,8 @@ use crate::shell;
 /// The hint that is shown when a download fails.
 const NETWORK_HINT: &str = "see the output above; if you are offline, connect and try again";
 
-/// Settings for a fast build. They turn optimization off, because little of a tool's code benefits
-/// from it.
+/// Cargo settings that make a tool compile quickly. They turn optimization off, because most of a
+/// tool's code does not benefit from it.
 const QUICK_BUILD: [(&str, &str); 3] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -69,7 +69,8 @@ fn run_rustup(rustup: Option<PathBuf>, what: &str, arguments: &[&str]) -> Result
 /// Ensures that a system package is installed.
 ///
 /// # Errors
-/// Fails if it is missing, unless we run as root on Debian or Ubuntu and can install it.
+/// Fails if the package is missing and we cannot install it. We can only install packages when
+/// running as root on Debian or Ubuntu.
 pub fn system(system: &System) -> Result<()> {
     let platform = Platform::current();
     let packages = platform.packages(system);
@@ -87,7 +88,8 @@ pub fn system(system: &System) -> Result<()> {
 /// as Brotli support in nginx. On other systems, the program must already be installed.
 ///
 /// # Errors
-/// Fails if apt cannot download the package or, on other systems, if the program is missing.
+/// Fails if apt cannot download the package. On a system without apt, fails if the program is
+/// missing.
 pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
     let platform = Platform::current();
     if !platform.uses_apt() {
@@ -128,8 +130,8 @@ fn require(system: &System) -> Result<()> {
     system.find().map(drop).with_context(|| format!("no `{names}` in PATH"))
 }
 
-/// Ensures that a font for the language is installed, on Debian and Ubuntu only. On other systems
-/// this does nothing, and a browser test fails if the font is missing.
+/// Ensures that some installed font covers `font.language`. This only works on Debian and Ubuntu.
+/// On other systems it does nothing, and a browser test fails if there is no such font.
 ///
 /// # Errors
 /// Fails if the font is missing and cannot be installed.
@@ -178,7 +180,7 @@ fn apt_get(arguments: &[&str]) -> Result<()> {
 pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
     let scratch = Scratch::next_to(home)?;
     let _lock = scratch.lock()?;
-    // Another checkout may have installed it while we waited for the lock.
+    // A process in another checkout may have installed the tool while we waited for the lock.
     if tool.is_installed_in(home, version) {
         return Ok(());
     }
@@ -232,8 +234,9 @@ fn conda_install(name: &str, version: &str, dir: &Path) -> bool {
     shell::succeeds(&mut command)
 }
 
-/// Returns the `cargo install` command. It disables the crate's default features. For Trunk, those
-/// are a downloader and TLS support, which we do not use and which double the build time.
+/// Returns the `cargo install` command. The command disables the crate's default features. Trunk's
+/// default features are a downloader and TLS support. We use neither, and they double the build
+/// time.
 fn cargo_install(
     name: &str,
     version: &str,
@@ -262,11 +265,13 @@ fn npm_install(name: &str, version: &str, dir: &Path) -> Command {
     command
 }
 
-/// The scratch paths of one installation, next to the tool's final directory.
+/// The temporary paths used while installing one tool. They are in `.partial`, next to the tool's
+/// final directory.
 struct Scratch {
     /// The directory in which the tool is assembled.
     staging: PathBuf,
-    /// The directory in which apt downloads or Cargo builds. An interrupted build resumes from it.
+    /// The directory for apt's downloads or Cargo's build output. If a Cargo build is interrupted,
+    /// the next attempt reuses that output.
     build: PathBuf,
     lock: PathBuf,
 }
@@ -289,8 +294,8 @@ impl Scratch {
         })
     }
 
-    /// Waits until no other checkout is installing the same tool. Dropping the file releases the
-    /// lock.
+    /// Takes the installation lock, waiting if another process is installing the same tool.
+    /// Dropping the returned file releases the lock.
     fn lock(&self) -> Result<File> {
         File::create(&self.lock)
             .and_then(|file| file.lock().map(|()| file))

@@ -2,7 +2,7 @@
 
 use super::{Need, platform::Platform};
 
-/// A list of unmet prerequisites, each with the reason.
+/// A list of unmet prerequisites, each with the reason why it could not be installed.
 #[derive(Default)]
 pub struct Missing(Vec<(Need, String)>);
 
@@ -22,7 +22,8 @@ impl Missing {
         self.0.iter().any(|(missing, _)| missing.name() == need.name())
     }
 
-    /// Lists everything that is missing, followed by one command that installs the system packages.
+    /// Returns a message that lists everything that is missing. If possible, the message ends with
+    /// a single command that installs the missing system packages.
     pub fn describe(&self, platform: Platform) -> String {
         let mut text = String::from("missing prerequisites:");
         let mut packages: Vec<&str> = Vec::new();

@@ -1,8 +1,9 @@
 //! The external tools that the commands need.
 //!
 //! Every tool is declared below with its version. [`Toolbox::with`](toolbox::Toolbox::with) uses a
-//! tool from `PATH` if the version matches exactly. Otherwise it installs the tool once into the
-//! user's cache directory, which all checkouts share.
+//! tool from `PATH` if the version matches exactly. Otherwise it installs the tool into the *tool
+//! directory*, which by default is in the user's cache directory. All checkouts share the tool
+//! directory, so each tool is only installed once.
 
 mod install;
 pub mod missing;
@@ -33,15 +34,16 @@ pub enum Need {
     Tool(&'static Tool),
     /// A system package.
     System(&'static System),
-    /// A system package such as nginx, which Debian would start as a network service if we
-    /// installed it. We only unpack it into the tool directory.
+    /// A system package that we unpack into the tool directory instead of installing it. If we
+    /// installed a package such as nginx, Debian would start it as a network service.
     Unpacked(&'static System),
     /// A font that Debian does not install by default.
     Font(&'static Font),
 }
 
 impl Need {
-    /// Returns the name to use in messages. It also identifies the prerequisite.
+    /// Returns the name to use in messages. Two prerequisites with the same name are considered
+    /// equal.
     pub fn name(self) -> &'static str {
         match self {
             Need::Target(target) => target,
@@ -67,11 +69,12 @@ pub struct Tool {
     pub name: &'static str,
     version: Version,
     source: ToolSource,
-    /// The binaries whose `--version` is checked. Empty if there are none to check.
+    /// The binaries that we run with `--version` to check the tool's version. The list may be
+    /// empty.
     programs: &'static [&'static str],
     /// A phrase that completes "Installing NAME, which …".
     purpose: &'static str,
-    /// A rough estimate to show to the user.
+    /// A rough estimate of how long the installation takes. It is shown to the user.
     install_time: &'static str,
 }
 
@@ -85,8 +88,9 @@ enum Version {
 
 /// The registry that a tool is installed from.
 enum ToolSource {
-    /// A Rust crate, built with the given features and optionally with its own lock file. If it is
-    /// on conda-forge and micromamba is installed, the prebuilt binary is used instead.
+    /// A Rust crate, built with the given features. If `locked` is set, the build uses the crate's
+    /// own lock file. If the crate is on conda-forge and micromamba is installed, the prebuilt
+    /// binary is used instead.
     Crate {
         locked: bool,
         features: &'static str,
@@ -103,7 +107,7 @@ enum ToolSource {
 pub struct System {
     /// The name to use in messages.
     what: &'static str,
-    /// The names that the program may have. One of them must be in `PATH`.
+    /// The possible names of the executable. One of them must be in `PATH`.
     programs: &'static [&'static str],
     debian: &'static [&'static str],
     /// The packages on Ubuntu, if they differ from Debian's.
@@ -116,7 +120,7 @@ pub struct System {
 pub struct Font {
     /// The name to use in messages.
     what: &'static str,
-    /// The language it covers, as a fontconfig tag.
+    /// The language that the font covers, as a fontconfig tag.
     language: &'static str,
     /// The packages on Debian and Ubuntu.
     packages: &'static [&'static str],
@@ -212,8 +216,8 @@ pub static GECKODRIVER: Tool = Tool {
     install_time: "a few seconds with micromamba, otherwise a few minutes",
 };
 
-/// The font for the layout tests in Chinese. Without it, each character renders as an empty box of
-/// about a third of the proper width.
+/// The font for testing the layout of the Chinese page. Without it, each character renders as an
+/// empty box about a third as wide as the real character.
 pub static CHINESE_FONT: Font = Font {
     what: "a Chinese font",
     language: "zh-cn",
@@ -342,7 +346,7 @@ impl Tool {
         Ok(self.install_dir(&self.version()?)?.join("node_modules").join(self.name))
     }
 
-    /// Returns whether the tool still has to be installed with npm.
+    /// Returns whether the tool is an npm package that is not installed yet.
     pub fn needs_node(&self) -> bool {
         matches!(self.source, ToolSource::Npm) && !self.is_available()
     }
@@ -368,8 +372,9 @@ impl Tool {
         }
     }
 
-    /// Returns whether a working copy of the tool is installed in `home`. Installations are moved
-    /// into place atomically, so a package without binaries only has to exist.
+    /// Returns whether a working copy of the tool is installed in `home`. If the tool has no
+    /// binaries to check, it is enough that its directory exists, because installations are moved
+    /// into place atomically.
     pub fn is_installed_in(&self, home: &Path, version: &str) -> bool {
         let dir = self.bin_dir(home);
         let present = match self.source {
@@ -406,7 +411,8 @@ impl Tool {
     }
 }
 
-/// Returns the tool directory: `RAFT_WORKSHOP_TOOLS` if set, or else one in the user's cache.
+/// Returns the tool directory. This is `RAFT_WORKSHOP_TOOLS` if that variable is set, and otherwise
+/// `raft-workshop` in the user's cache directory.
 fn tool_dir() -> Result<PathBuf> {
     let set = |name| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     let dir = set("RAFT_WORKSHOP_TOOLS").or_else(|| {

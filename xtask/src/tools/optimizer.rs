@@ -1,5 +1,5 @@
-//! Shrinks WebAssembly modules with `wasm-opt`, if it is available. We install it from npm, and the
-//! build should also work without Node.js.
+//! Shrinks WebAssembly modules with `wasm-opt`, if it is available. It is optional because we
+//! install it from npm, and the build should also work on a machine without Node.js.
 
 use std::{fs, path::Path};
 
@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use super::{NODE, Need, WASM_OPT, toolbox::Toolbox};
 use crate::shell;
 
-/// The magic number and version that precede a module's sections.
+/// The size of a module's header, which consists of the magic number and the version.
 const HEADER_BYTES: usize = 8;
 
 /// The first bytes of the custom section that holds the function names.
@@ -18,7 +18,8 @@ const NAME_SECTION: &[u8] = b"\x04name";
 pub struct Optimizer(Option<Toolbox>);
 
 impl Optimizer {
-    /// Finds `wasm-opt`, and installs it if npm is available. Never installs Node.js.
+    /// Looks for `wasm-opt`, and installs it if it is missing and npm is available. Never installs
+    /// Node.js.
     pub fn find() -> Self {
         let is_obtainable = NODE.find().is_some() || WASM_OPT.is_available();
         let toolbox = is_obtainable.then(|| Toolbox::with(&[Need::Tool(&WASM_OPT)]));

@@ -4,7 +4,7 @@ use std::{env, fs};
 
 use super::System;
 
-/// A family of operating systems that share their package names.
+/// A family of operating systems that use the same package names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Platform {
     Debian,

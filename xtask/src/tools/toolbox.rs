@@ -18,7 +18,8 @@ impl Toolbox {
     /// Ensures that all prerequisites are installed.
     ///
     /// # Errors
-    /// Fails if any is missing and cannot be installed. The error lists all of them.
+    /// Fails if a prerequisite is missing and cannot be installed. The error lists every such
+    /// prerequisite.
     pub fn with(needs: &[Need]) -> Result<Toolbox> {
         let (toolbox, missing) = Self::provide(needs);
         ensure!(missing.is_empty(), missing.describe(Platform::current()));

@@ -15,7 +15,7 @@ pub const NEEDS_DEBUG: &[Need] = &[
     Need::Tool(&tools::WASM_BINDGEN),
 ];
 
-/// The prerequisites of a release build for which `wasm-opt` is optional.
+/// The minimum prerequisites of a release build. They do not include `wasm-opt`, which is optional.
 pub const NEEDS_UNOPTIMIZED: &[Need] = &[
     Need::Target(tools::WASM_TARGET),
     Need::Tool(&tools::TRUNK),

@@ -12,8 +12,8 @@ pub fn reported(output: &str) -> Option<&str> {
     output.split_whitespace().find(|word| word.starts_with(|first: char| first.is_ascii_digit()))
 }
 
-/// Returns whether a reported version is the wanted one. Trailing zeros may be omitted: package
-/// `132.0.0` reports itself as `132`.
+/// Returns whether the version that a program reports matches the required version. The program may
+/// omit trailing zeros. For example, `wasm-opt` 132.0.0 reports its version as `132`.
 pub fn matches(reported: &str, wanted: &str) -> bool {
     let rest = wanted.strip_prefix(reported);
     rest.is_some_and(|rest| {
@@ -37,7 +37,7 @@ fn find_locked(lock: &str, package: &str) -> Option<String> {
     value_of(lines.next()?, "version")
 }
 
-/// Returns the version of a tool that Trunk.toml requires.
+/// Returns the version that Trunk.toml requires for the given tool.
 #[cfg(test)]
 pub fn in_trunk_toml(tool: &str) -> Result<String> {
     let settings = read("Trunk.toml")?;
