@@ -1,9 +1,11 @@
-//! Keeps a presenter's page in sync with the room.
+//! Keeps a presenter's browser tab in sync with the room.
 //!
-//! Participants can be split into *groups*, each with its own cluster. One presenter page, the
-//! *conductor*, simulates all groups and publishes their runs. The presenter's other pages are on
-//! *standby* and mirror it. The *stage*, or main cluster view, shows one group, and the remaining
-//! groups are *hidden* and run in the background.
+//! Participants can be split into *groups*, each with its own cluster. The presenter may have the
+//! room open in several tabs. One of them, the *conductor*, simulates all groups and publishes
+//! their runs. The other tabs are on *standby* and mirror the conductor.
+//!
+//! The main cluster view is called the *stage*, and it shows one group. The remaining groups are
+//! *hidden* and run in the background.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -20,65 +22,68 @@ use text::key;
 use super::controller::RoomController;
 use crate::ui::shared::Shared;
 
-/// The interval between message deliveries from a server that has no player, in milliseconds.
+/// The interval between automatic message deliveries in a hidden group, in milliseconds. A message
+/// is delivered automatically only if its sender has no player.
 const PACE_MS: u64 = 1_500;
 
 /// The state of all groups.
 #[derive(Default)]
 pub(super) struct Presenting {
     groups: Vec<PresentedGroup>,
-    /// The group on the stage.
+    /// The index of the group on the stage.
     shown: usize,
-    /// Whether this page is the conductor and has caught up with the previous one. If so, this
-    /// page's runs are the authoritative ones.
+    /// Whether this tab is the conductor and has caught up with the previous conductor. If so, this
+    /// tab's runs are authoritative.
     conducts: bool,
-    /// The group that the user has asked to see.
+    /// The index of the group that the user has asked to see.
     requested: Option<usize>,
-    /// The panel that was open at the last exam check, and whether the room had an exam question
-    /// then.
+    /// The arguments of the previous call to `exam_step`: the open panel, and whether the room had
+    /// an exam question.
     exam_before: (Option<Panel>, bool),
 }
 
-/// A group of the room.
+/// The state that this tab keeps for one group.
 struct PresentedGroup {
     conductor: Conductor,
     follower: RunFollower,
-    /// The group's state, or `None` if the group is on the stage, where it uses the page's main app
-    /// state.
+    /// The group's state, or `None` if the group is on the stage. The group on the stage uses the
+    /// tab's main `AppState` instead.
     hidden: Option<AppState>,
     /// The wall-clock time of the group's last tick, in milliseconds.
     at_ms: u64,
-    /// The last update from the conducting page that was mirrored.
+    /// The conductor's most recent update that this tab has tried to mirror.
     seen: Option<SeenUpdate>,
     /// Whether that update could not be replayed.
     is_unreadable: bool,
 }
 
-/// A step that makes this page's exam panel consistent with the room's exam question.
+/// A step that makes this tab's exam panel consistent with the room's exam question.
 enum ExamStep {
-    /// Open the exam on this page.
+    /// Open the exam panel in this tab.
     Open,
-    /// Close the exam on this page.
+    /// Close the exam panel in this tab.
     Close,
     /// Withdraw the question from the room.
     Withdraw,
 }
 
-/// The number of a group's last update, and whether the lessons had loaded.
+/// The sequence number of a group's update, and whether the lessons had loaded when this tab saw
+/// that update.
 type SeenUpdate = (u64, bool);
 
 impl Presenting {
-    /// Creates the state of a conducting page whose stage shows the group with this index.
+    /// Creates the state for a tab that is already the conductor. `shown` is the index of the group
+    /// on the stage.
     pub(super) fn conducting(shown: usize) -> Self {
         Self { shown, conducts: true, ..Self::default() }
     }
 
-    /// Returns whether this page is the conductor and has the authoritative runs.
+    /// Returns whether this tab is the conductor and has the authoritative runs.
     pub(super) fn conducts(&self) -> bool {
         self.conducts
     }
 
-    /// Returns the group on the stage if this page conducts.
+    /// Returns the index of the group on the stage, or `None` if this tab is not the conductor.
     pub(super) fn conducted(&self) -> Option<usize> {
         self.conducts.then_some(self.shown)
     }
@@ -88,8 +93,8 @@ impl Presenting {
         self.requested = Some(number);
     }
 
-    /// Conducts the room or mirrors the conducting page. A standby page takes over when its user
-    /// acts or the conductor disappears.
+    /// Advances the groups if this tab is the conductor, and mirrors the conductor otherwise. A
+    /// standby tab takes over when the presenter acts in that tab or when the conductor disappears.
     pub(super) fn sync(controller: &mut RoomController, shared: &Shared, state: &AppState) {
         let Some(client) = &mut controller.client else {
             return;
@@ -118,7 +123,7 @@ impl Presenting {
         }
     }
 
-    /// Returns the step that keeps the exam panel in sync across the presenter's pages. `is_asked`
+    /// Returns the step that keeps the exam panel in sync across the presenter's tabs. `is_asked`
     /// is `true` if the room has an exam question. A presenter who opens the lobby during the exam
     /// returns to the exam when the lobby closes.
     fn exam_step(&mut self, panel: Option<Panel>, is_asked: bool) -> Option<ExamStep> {
@@ -180,8 +185,8 @@ impl Presenting {
         }
     }
 
-    /// Mirrors all groups from the conducting page. If `takes_over` is set, this page then becomes
-    /// the conductor.
+    /// Mirrors all groups from the conductor. If `takes_over` is set, this tab then becomes the
+    /// conductor.
     fn stand_by(&mut self, room: &Room, shared: &Shared, state: &AppState, takes_over: bool) {
         self.conducts = false;
         self.create_groups(room, state);
@@ -215,16 +220,17 @@ impl Presenting {
                 (hidden, Err(_)) => group.hidden = hidden,
             }
         }
-        // Warn now if this page's replay differs from the previous conductor's. From here on its
-        // runs are authoritative, so the mismatch would never be detected again.
+        // Warn now if this tab's replay differs from the previous conductor's run. From here on,
+        // this tab's runs are authoritative, so the mismatch would never be detected again.
         if self.conducts && self.has_mismatch() {
             let warning = Sentence::of(key!("room-replay-differs"));
             shared.dispatch(UiAction::Notify(Notice::Replay { warning, left_out: 0 }));
         }
     }
 
-    /// Creates a state for every group that has players. A new group starts as a copy of the stage,
-    /// and a group that already exists in the room continues from its published state.
+    /// Creates the state for every group that has players. A new group starts as a copy of the
+    /// group on the stage. A group that already exists in the room continues from its published
+    /// state.
     fn create_groups(&mut self, room: &Room, state: &AppState) {
         let groups = room.participants.values().filter_map(|it| it.seat).map(|seat| seat.table);
         let last = groups.chain([room.stage]).max().map_or(0, usize::from).max(self.shown);
@@ -255,7 +261,8 @@ impl Presenting {
             return;
         };
         if let Some(group) = self.groups.get_mut(self.shown) {
-            // Finish the step now, because a hidden group is not animated.
+            // Finish any step that is still being animated, because hidden groups have no
+            // animations.
             let step = state
                 .playback()
                 .animation()
@@ -274,7 +281,8 @@ impl Presenting {
         self.groups.iter().any(|it| it.is_unreadable || it.conductor.publish_error().is_some())
     }
 
-    /// Returns whether this standby page persistently disagrees with the conducting one.
+    /// Returns whether this tab is on standby and its replay keeps diverging from the conductor's
+    /// run.
     pub(super) fn differs(&self) -> bool {
         !self.conducts && self.has_mismatch()
     }
@@ -297,8 +305,9 @@ impl Presenting {
     }
 }
 
-/// Advances a hidden group, using the same hold mode and speed as the group on the stage. The
-/// hidden group's clock runs unless the presenter has paused.
+/// Advances a hidden group at the same speed as the group on the stage. If the stage holds messages
+/// for manual delivery, so does the hidden group. Otherwise, the hidden group's clock runs unless
+/// the presenter has paused the simulation.
 fn advance_hidden(hidden: &mut AppState, shown: &AppState, elapsed_ms: u64) {
     let is_answering = shown.playback().prompt().is_some() || shown.seats().verdict().is_some();
     let should_run = shown.is_playing() || is_answering;
@@ -324,8 +333,8 @@ fn advance_hidden(hidden: &mut AppState, shown: &AppState, elapsed_ms: u64) {
 /// opens, reveals or withdraws the poll.
 fn poll_action(state: &AppState, room: &Room) -> Option<RoomAct> {
     // Leave the poll alone during an exam, which takes precedence over a lesson. Also leave it
-    // alone while a lesson is still being restored after a reload, or the poll would be withdrawn
-    // by mistake.
+    // alone while a lesson is still being restored after a reload. No lesson is open at that point,
+    // so we would withdraw the poll by mistake.
     if room.exam_number().is_some() || state.lessons().lesson_to_resume().is_some() {
         return None;
     }
@@ -353,7 +362,7 @@ fn poll_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> {
     (choices > 0).then_some((poll, reading.answer().is_shown, right))
 }
 
-/// Returns the room's identifier for the current lesson page's question.
+/// Returns the identifier that the room uses for the question on the current lesson page.
 pub(super) fn question_id(reading: &Reading) -> RoomQuestion {
     RoomQuestion::Page { lesson: reading.lesson().slug.clone(), page: reading.page() }
 }

@@ -1,7 +1,8 @@
 //! Shows the presenter's current lesson page to each participant in their own language, along with
 //! the page's poll and its results.
 //!
-//! A *challenge* is a lesson page with a goal that each participant tries to reach on their own.
+//! A *challenge* is a lesson page that sets a goal. Each participant tries to reach the goal on
+//! their own.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -27,8 +28,8 @@ fn find<'a>(catalog: &'a Catalog, question: &RoomQuestion) -> Option<(&'a str, &
     Some((&lesson.title, lesson.pages.get(*page)?))
 }
 
-/// Returns a poll's choices in display order. Each is a pair of the number shown on screen and the
-/// index that a vote uses.
+/// Returns a poll's choices in display order. Each item is a pair: the number shown on screen, and
+/// the index that identifies the choice in a vote.
 fn display_order(poll: Option<&Poll>) -> impl Iterator<Item = (usize, u8)> {
     let order = poll.map(|poll| match &poll.question {
         RoomQuestion::Page { lesson, page } => choice_order(lesson, *page, poll.choices.into()),
@@ -37,7 +38,7 @@ fn display_order(poll: Option<&Poll>) -> impl Iterator<Item = (usize, u8)> {
     (1..).zip(order.into_iter().flatten().map(|nth| nth as u8))
 }
 
-/// Returns this page's vote in the poll.
+/// Returns the vote that this participant has cast in the poll, if any.
 pub(super) fn own_vote(client: &Client) -> Option<&BTreeSet<u8>> {
     client.room().votes.get(&client.you()?)
 }
@@ -61,7 +62,8 @@ pub(super) fn SharedPage() -> Html {
     let question = room.poll.as_ref().map(|poll| poll.question.clone()).or(page_question);
     let page = library.catalog.as_ref().and_then(|catalog| find(catalog, question.as_ref()?));
     let Some((title, page)) = page else {
-        // The lesson exists only on the presenter's page, so show numbered choices.
+        // Only the presenter's browser has this lesson, so show the choices as numbers without
+        // text.
         return html! { if room.poll.is_some() { { choices(&shared, &state, &client, &[]) } } };
     };
     let is_explained = |shown: &ShownLesson| {
@@ -70,7 +72,8 @@ pub(super) fn SharedPage() -> Html {
             && (page.choices().is_empty() || shown.is_answered)
     };
     let explanation = if shown.is_some_and(is_explained) { page.explanation() } else { &[] };
-    // A page's instructions address the presenter or one server, and would mislead other players.
+    // The instructions on a lesson page are meant for the presenter or for one particular server.
+    // They would mislead the other players, so players see the page's body only during a poll.
     let is_seated = matches!(state.role(), Some(RoomRole::Seat(_)));
     let body = if is_seated && room.poll.is_none() { &[] } else { &page.body[..] };
     if body.is_empty() && explanation.is_empty() {
@@ -98,7 +101,8 @@ pub(super) fn SharedPage() -> Html {
     }
 }
 
-/// Renders the button that starts the challenge on this page, or a confirmation once it is solved.
+/// Renders the button that opens the challenge in this participant's browser. Once they have solved
+/// the challenge, renders a confirmation instead.
 fn challenge_button(shared: &Shared, library: &Library, client: &Client) -> Option<Html> {
     let RoomQuestion::Page { lesson, page } = &client.room().poll.as_ref()?.question else {
         return None;
@@ -111,7 +115,7 @@ fn challenge_button(shared: &Shared, library: &Library, client: &Client) -> Opti
     Some(html! { <Button class="main" name={shared.text(key!("room-try"))} {onclick} /> })
 }
 
-/// Renders the choices. A vote can be changed until the answer is revealed.
+/// Renders the poll's choices. A participant can change their vote until the answer is revealed.
 fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageChoice]) -> Html {
     let room = client.room();
     let user_vote = own_vote(client);
@@ -169,13 +173,13 @@ fn RoomGoal() -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct RoomAnswersProps {
-    /// The labels of the choices; without labels they are numbered.
+    /// The labels for the choices. A choice without a label is shown as a number.
     #[prop_or_default]
     pub(super) names: Vec<AttrValue>,
 }
 
-/// Renders the poll's results on the presenter's page: the number of answers and, once revealed,
-/// their distribution.
+/// Renders the poll's results for the presenter. It shows how many participants have answered. Once
+/// the correct answer is revealed, it also shows how many picked each choice.
 #[component]
 pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     let shared = use_shared();

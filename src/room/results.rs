@@ -16,17 +16,17 @@ use crate::ui::download::save_text;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The number of missed questions that are listed.
+/// The maximum length of the list of most-missed questions.
 const MAX_MISSED: usize = 5;
 
 /// Properties of [`Results`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ResultsProps {
-    /// The button that leaves the results.
+    /// The button that closes the results view.
     pub(super) children: Html,
 }
 
-/// Renders the results with the button that exports them.
+/// Renders the results and a button that exports them as CSV.
 #[component]
 pub(super) fn Results(props: &ResultsProps) -> Html {
     let shared = use_shared();
@@ -94,7 +94,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     }
 }
 
-/// Renders a round's result, with a button that replays each group's run.
+/// Renders a round's result, with one button per group to replay that group's game.
 fn game(shared: &Shared, room: &RoomState, round: &Round) -> Html {
     let done = round.groups.iter().filter(|it| it.outcome() == Some(Outcome::Reached)).count();
     let counts = [("done", done.into()), ("groups", round.groups.len().into())];

@@ -1,5 +1,5 @@
-//! Shows one group's role-play game on the presenter's *stage*, the main cluster view, either live
-//! or as a replay.
+//! Shows one group's role-play game on the presenter's stage, either live or as a replay. The
+//! *stage* is the main cluster view.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use share::{Saved, Shown, View};
 
 use crate::ui::shared::Shared;
 
-/// The group whose run is on the stage.
+/// The group whose game is on the stage, and how much of that game has been copied there.
 pub(super) struct Watch {
     /// The round's index.
     pub(super) round: usize,
@@ -21,7 +21,7 @@ pub(super) struct Watch {
     copied: usize,
     /// The cluster's checksum after those commands.
     checksum: u64,
-    /// Whether the stage has shown the run yet.
+    /// Whether the game has appeared on the stage yet.
     has_opened: bool,
 }
 

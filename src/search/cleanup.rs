@@ -1,15 +1,14 @@
-//! Tidies a script that the model checker found, by adding `drop` lines for the messages that it
-//! never uses. Otherwise those messages would pile up on screen when the script is played.
+//! Tidies a script produced by the model checker. We add `drop` lines for the messages that the
+//! script never uses, because they would otherwise pile up on screen during playback.
 
 use cluster::{Cluster, EnvelopeId, EventKind, NetworkEvent};
 use script::{Instruction, NoteAct, NoteFilter, Runner, Selector};
 
-/// The minimum number of unused messages for which a `drop` line is added in the middle of a
-/// script.
+/// The minimum number of unused messages that a `drop` line in the middle of a script must remove.
 const MIN_BATCH: usize = 5;
 
-/// Returns the script with extra lines that drop the messages it never uses. `start` is the cluster
-/// that the script continues from, if it does not create its own.
+/// Returns the script with extra lines that drop its unused messages. If the script continues from
+/// an existing cluster instead of creating one, pass that cluster as `start`.
 ///
 /// The script is returned unchanged if the drops would affect its outcome, for example because the
 /// search goal requires a message to be in flight.
@@ -26,17 +25,17 @@ pub fn drop_unused_messages(script: &str, start: Option<&Cluster>) -> String {
     cleaned().unwrap_or_else(|| script.to_owned())
 }
 
-/// The result of playing a script to its end.
+/// The result of running a script to its end.
 struct Replay {
     end: Cluster,
-    /// The messages that no line delivered, dropped or duplicated.
+    /// The messages that the script never delivered, dropped or duplicated.
     unused: Vec<EnvelopeId>,
-    /// The number of the last line that caused an event.
+    /// The line number of the last script line that caused an event.
     last_line: usize,
 }
 
 impl Replay {
-    /// Plays a script. Returns `None` if a line fails.
+    /// Runs a script. Returns `None` if any of its lines fails.
     fn of(script: &str, start: Option<&Cluster>) -> Option<Self> {
         let mut runner = runner(start);
         let (mut events, mut last_line) = (Vec::new(), 0);
@@ -67,9 +66,9 @@ fn runner(start: Option<&Cluster>) -> Runner {
     runner
 }
 
-/// Inserts `drop` lines that remove unused messages in batches. Any that remain are dropped before
-/// the last line that causes an event, because that line may violate a safety property, after which
-/// the cluster accepts no commands.
+/// Inserts `drop` lines that remove unused messages in batches. The leftover messages are dropped
+/// just before the last line that causes an event. We cannot drop them later, because that line may
+/// violate a safety property, and the cluster accepts no commands after a violation.
 fn insert_drops(script: &str, start: Option<&Cluster>, replay: &Replay) -> Option<String> {
     let mut runner = runner(start);
     let mut lines = script::parse(script).ok()?.lines.into_iter().peekable();
@@ -92,8 +91,8 @@ fn insert_drops(script: &str, start: Option<&Cluster>, replay: &Replay) -> Optio
     Some(cleaned)
 }
 
-/// Returns the selector that matches the largest number of unused messages without matching any
-/// other message. Returns `None` if that number is below `min_batch`.
+/// Returns the selector that matches the most unused messages without matching any other message.
+/// Returns `None` if it would match fewer than `min_batch` messages.
 fn largest_batch(runner: &Runner, unused: &[EnvelopeId], min_batch: usize) -> Option<Selector> {
     let in_flight = runner.cluster().network().envelopes().iter();
     let selectors = in_flight.filter(|it| unused.contains(&it.id)).flat_map(|it| {

@@ -1,5 +1,5 @@
-//! The page's side of the web worker that runs the model checker. It starts and cancels jobs, and
-//! receives their reports.
+//! The main thread's interface to the web worker that runs the model checker. It starts and cancels
+//! jobs, and receives their reports.
 
 use gloo_events::EventListener;
 use serde::de::DeserializeOwned;
@@ -18,8 +18,8 @@ pub(super) struct SearchHandle {
     pub(super) cancel: Callback<MouseEvent>,
 }
 
-/// Returns a handle for searching `request`. Changing the request cancels the search and clears its
-/// report.
+/// Returns a handle for running the search that `request` describes. Changing the request cancels
+/// the search and clears its report.
 #[hook]
 pub(super) fn use_search(request: &SearchRequest) -> SearchHandle {
     let report = use_state_eq(|| None::<SearchReport>);
@@ -55,7 +55,7 @@ pub(super) fn use_search(request: &SearchRequest) -> SearchHandle {
     SearchHandle { report: (*report).clone(), start, cancel: Callback::from(move |_| cancel()) }
 }
 
-/// A job that is running in a worker. Dropping it terminates the worker.
+/// A job that is running in a worker. Dropping this value terminates the worker.
 #[derive(Debug)]
 pub(crate) struct RunningJob {
     worker: Worker,
@@ -63,8 +63,9 @@ pub(crate) struct RunningJob {
 }
 
 impl RunningJob {
-    /// Starts a job. `on_report` receives each report, or `None` if the worker fails. Returns
-    /// `None` if the browser has no workers.
+    /// Starts a job. `on_report` is called with each report, or with `None` if the worker fails.
+    ///
+    /// Returns `None` if the browser cannot start a worker.
     pub(crate) fn start<R: DeserializeOwned + 'static>(
         job: Job,
         on_report: Callback<Option<R>>,

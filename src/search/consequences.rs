@@ -1,6 +1,6 @@
-//! The panel that shows what can go wrong after a *deviation*: the user, playing a server, sent a
-//! reply that Raft does not allow. It runs the model checker from the resulting state and looks for
-//! a safety violation.
+//! The panel that shows what can go wrong after a deviation. A *deviation* happens when the user
+//! plays a server and sends a reply that Raft does not allow. The panel runs the model checker from
+//! the resulting state and looks for a safety violation.
 
 use app_state::{Action, DeviatingReply};
 use search::Model;
@@ -21,7 +21,7 @@ pub struct ConsequencesProps {
     pub deviated: DeviatingReply,
 }
 
-/// Renders the search's result and a button that plays the counterexample.
+/// Renders the result of the search and a button that replays the counterexample.
 #[component]
 pub fn Consequences(props: &ConsequencesProps) -> Html {
     let shared = use_shared();
@@ -43,8 +43,8 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
     };
     let play_button = |script: &str| {
         let name = shared.text(key!("outlook-show"));
-        // The search started from a cluster whose pending disk writes had completed, so begin the
-        // script with the lines that complete them.
+        // The search assumed that all pending disk writes had completed, so begin the script with
+        // the lines that complete those writes.
         let script = search::written_out(after).1 + script;
         let (shared, position, after) = (shared.clone(), position.1, after.clone());
         let onclick = move |_| {
@@ -102,7 +102,7 @@ fn describe_report(shared: &Shared, report: &SearchReport) -> AttrValue {
     }
 }
 
-/// Describes the bounds of the search: terms, requests and states.
+/// Describes the search's limits on new terms, client requests and states.
 fn bounds(shared: &Shared, model: &Model) -> String {
     let args = [
         ("terms", u64::from(model.bounds.terms).into()),

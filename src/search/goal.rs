@@ -15,7 +15,8 @@ use crate::ui::shared::use_shared;
 pub struct GoalFieldProps {
     /// The number of servers.
     pub servers: usize,
-    /// The conditions as typed, or empty to search for any safety violation.
+    /// The goal's conditions as the user typed them. An empty string means that the goal is any
+    /// safety violation.
     pub until: String,
     /// The error in the conditions, if any.
     #[prop_or_default]
@@ -24,7 +25,7 @@ pub struct GoalFieldProps {
     pub onchange: Callback<String>,
 }
 
-/// Renders the preset buttons and the collapsed editors for a custom goal.
+/// Renders a button for each preset, and a collapsible section with the editors for a custom goal.
 #[component]
 pub fn GoalField(props: &GoalFieldProps) -> Html {
     let shared = use_shared();

@@ -1,5 +1,6 @@
-//! A clickable grid in which the user draws the logs that the model checker should try to reach. It
-//! edits the text of the search goal, using conditions such as `S1 terms 1 3`.
+//! A clickable grid in which the user describes a goal for the model checker by drawing the
+//! servers' logs. Each click updates the text of the goal, where a log appears as a condition such
+//! as `S1 terms 1 3`.
 
 use raft::{ServerId, ServerSet, Term};
 use script::{Condition, Conditions, Fact, parse_stages};
@@ -12,8 +13,8 @@ use crate::ui::shared::use_shared;
 /// The maximum length of a log in the editor.
 const MAX_ENTRIES: usize = 4;
 
-/// The highest term in the editor. Clicking an entry with this term removes it and all later
-/// entries.
+/// The highest term that the editor offers. Clicking an entry that has this term removes that entry
+/// and all later ones.
 const HIGHEST_TERM: Term = 4;
 
 /// Properties of [`LogEditor`].
@@ -27,7 +28,7 @@ pub struct LogEditorProps {
     pub onchange: Callback<String>,
 }
 
-/// Renders a row of cells for each server. A click increases an entry's term.
+/// Renders a row of cells for each server. Clicking an entry increments its term.
 #[component]
 pub fn LogEditor(props: &LogEditorProps) -> Html {
     let shared = use_shared();
@@ -83,7 +84,7 @@ fn terms_of(condition: &Condition, wanted: ServerId) -> Option<&[Term]> {
     }
 }
 
-/// Returns the terms that the conditions require in a server's log.
+/// Returns the term of each entry that a server's log must contain according to the conditions.
 fn required_terms(until: &str, server: ServerId) -> Vec<Term> {
     let conditions = parse_conjunction(until);
     conditions.iter().find_map(|it| terms_of(it, server)).unwrap_or_default().to_vec()

@@ -1,8 +1,9 @@
-//! The model checker on the page. A web worker runs [`Search`](search::Search) and reports its
-//! progress.
+//! The model checker's browser interface. A web worker runs [`Search`](search::Search) and reports
+//! its progress.
 //!
-//! `worker` is the code that runs in the worker, `client` is the page's side of it, and `protocol`
-//! defines their messages. The same worker runs the trials of the election experiment.
+//! `worker` is the code that runs in the worker, `client` controls the worker from the main thread,
+//! and `protocol` defines the messages between them. The same worker code runs the trials of the
+//! election experiment.
 
 pub mod cleanup;
 pub(crate) mod client;

@@ -29,7 +29,8 @@ pub struct SearchPanelProps {
     pub leases: Option<LeaseClocks>,
 }
 
-/// Renders the goal, the search's progress, and a button that plays the result.
+/// Renders the goal editor, the progress of the search, and a button that replays the schedule if
+/// one is found.
 #[component]
 pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     let shared = use_shared();
@@ -101,11 +102,11 @@ pub fn SearchPanel(props: &SearchPanelProps) -> Html {
     }
 }
 
-/// Scrolls the nearest overflowing ancestor until the element is visible. If the element is too
-/// tall, its top stays visible. Unlike `scrollIntoView`, this never scrolls the rest of the page,
-/// or a page that embeds it.
+/// Scrolls the nearest ancestor whose content overflows until `element` is visible. If the element
+/// is too tall to fit, its top stays visible. Unlike `scrollIntoView`, this never scrolls the rest
+/// of the page, or the outer page when the app is embedded.
 fn scroll_into_view(element: &Element) {
-    /// The space to leave for the tabs above the element and for a gap below it, in rem.
+    /// The margins above and below the element, in rem. The top margin leaves room for the tabs.
     const MARGINS: (f64, f64) = (3.0, 0.5);
     let mut ancestors = std::iter::successors(element.parent_element(), |it| it.parent_element());
     let Some(scroller) = ancestors.find(|it| it.scroll_height() > it.client_height() + 1) else {
@@ -117,7 +118,7 @@ fn scroll_into_view(element: &Element) {
     scroller.set_scroll_top(scroller.scroll_top() + hidden.min(available).max(0.0).ceil() as i32);
 }
 
-/// Renders the report. If nothing was found, it also lists what the search did not cover.
+/// Renders the report. If the search found nothing, also lists what it did not cover.
 fn paragraphs(shared: &Shared, request: &SearchRequest, report: &SearchReport) -> Html {
     let found_nothing = matches!(report, SearchReport::Nothing(_) | SearchReport::GaveUp(..));
     let max_messages =
@@ -147,7 +148,8 @@ struct FoundProps {
     script: Rc<str>,
 }
 
-/// Renders a button that plays the found schedule, and the schedule's script.
+/// Renders a button that replays the schedule that the search found. The schedule's script appears
+/// below the button.
 #[component]
 fn Found(props: &FoundProps) -> Html {
     let shared = use_shared();

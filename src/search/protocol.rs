@@ -1,5 +1,5 @@
-//! The messages between the page and the web worker that runs the model checker and the election
-//! experiment.
+//! The messages that the main thread exchanges with its web worker. The worker runs the model
+//! checker and the election experiment.
 
 use cluster::history::Run;
 use cluster::{Cluster, Property};
@@ -45,10 +45,11 @@ pub struct SearchRequest {
     pub leases: Option<LeaseClocks>,
     /// The number of servers.
     pub servers: usize,
-    /// The conditions for [`SearchGoal::read`], or empty to search for any safety violation.
+    /// The goal's conditions, in the syntax that [`SearchGoal::read`] parses. An empty string means
+    /// that the goal is any safety violation.
     pub until: String,
-    /// The initial state as a share link, or empty for a new cluster. If it is set, all other
-    /// fields are ignored.
+    /// The initial state, encoded as a share link. An empty string means that the search starts
+    /// from a new cluster. If this field is not empty, all other fields are ignored.
     pub start: String,
 }
 
@@ -62,7 +63,7 @@ impl SearchRequest {
     /// Parses the goal.
     ///
     /// # Errors
-    /// Returns the reason why the conditions are invalid.
+    /// Returns an explanation if the conditions are invalid.
     pub fn goal(&self) -> Result<SearchGoal, Sentence> {
         if self.seeks_any_violation() {
             Ok(SearchGoal::default())
@@ -92,7 +93,8 @@ impl SearchRequest {
         Some(Self { start: link::to_fragment(&saved).ok()?, ..Self::default() })
     }
 
-    /// Returns the searches to run in turn until one succeeds, or `None` if the request is invalid.
+    /// Returns the searches for this request, or `None` if the request is invalid. The caller
+    /// should run them in order and stop as soon as one finds a schedule.
     pub(super) fn searches(&self) -> Option<Vec<Search>> {
         if self.start.is_empty() {
             return Search::until(self.goal().ok()?, self.model()).ok().map(|search| vec![search]);
@@ -130,9 +132,10 @@ pub enum SearchReport {
 /// The statistics of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct SearchStats {
-    /// The number of distinct states.
+    /// The number of distinct states found so far.
     pub states: usize,
-    /// The length of the longest schedule explored so far, or of the schedule that was found.
+    /// The length of the longest schedule explored so far. If the search has reached its goal, this
+    /// is the length of the schedule that reaches it.
     pub depth: usize,
     /// The approximate memory use, in megabytes.
     pub megabytes: usize,

@@ -14,7 +14,7 @@ use super::protocol::{Job, SearchReport, SearchRequest, TrialReport, decode, enc
 /// tenths of a second.
 const STATES_PER_REPORT: u64 = 20_000;
 
-/// The time between two reports of an experiment, in milliseconds.
+/// The interval between an experiment's progress reports, in milliseconds.
 const TRIAL_REPORT_MS: f64 = 50.0;
 
 /// Waits for a job and runs it.

@@ -1,5 +1,5 @@
-//! The two large cards that a user sees when playing a server: one shows the incoming input, and
-//! the other shows the server's state.
+//! The two large cards that a user sees when playing a server. One shows the input that the server
+//! must handle, and the other shows the server's state.
 
 use std::fmt::Display;
 
@@ -44,7 +44,7 @@ pub(super) fn render_input(shared: &Shared, turn: &Turn) -> Html {
     }
 }
 
-/// Renders an input that is not a message and has no term.
+/// Renders a timeout or a client request. Unlike a message, it has no term.
 fn input_card(title: &str, subtitle: &str, fields: Vec<(String, Html)>) -> Html {
     html! {
         <article class="seat-paper" aria-label={title.to_owned()}>
@@ -73,7 +73,8 @@ fn row((name, value): (String, Html)) -> Html {
     html! { <><dt>{ name }</dt><dd>{ value }</dd></> }
 }
 
-/// Returns the labels and values of a message's fields, named as in the paper's Figures 2 and 13.
+/// Returns the labels and values of a message's fields. The labels follow Figures 2 and 13 of the
+/// Raft paper.
 fn fields(shared: &Shared, message: &Message) -> Vec<(String, Html)> {
     let named =
         |name: &str, value: &dyn Display| (name.to_owned(), html! { { value.to_string() } });
@@ -187,8 +188,8 @@ fn facts(shared: &Shared, turn: &Turn, server: &Server) -> Vec<(String, Html)> {
         Role::Follower { .. } => {}
     }
     match turn.call() {
-        // Show the time since the last contact with the leader only for a pre-vote, where the
-        // answer depends on it.
+        // Only the answer to a pre-vote request depends on how long ago the server heard from the
+        // leader, so show that time only here.
         Call::Envelope(envelope) if matches!(envelope.message, Message::PreVote(_)) => {
             facts.extend(leader_contact(shared, turn.before(), server));
         }

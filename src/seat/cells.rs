@@ -8,7 +8,8 @@ use yew::prelude::*;
 use crate::ui::names::term_class;
 use crate::ui::shared::Shared;
 
-/// The number of shared entries to show before the first index at which the candidate logs differ.
+/// The number of common entries to show when a question's choices are logs. These entries come just
+/// before the first index at which the logs differ.
 const COMMON_ENTRIES: u64 = 2;
 
 /// The maximum number of entries shown for a log or message. If there are more, only the last ones
@@ -36,7 +37,7 @@ pub(super) fn first_shown_index(question: &Question) -> u64 {
     diverges_at.saturating_sub(COMMON_ENTRIES).max(1)
 }
 
-/// Renders a log from index `from` on.
+/// Renders a log, starting at index `from`.
 pub fn cells(shared: &Shared, log: &Log, from: u64) -> Html {
     let start = log.start();
     let shown: Vec<&Entry> =

@@ -37,7 +37,7 @@ pub struct SeatBarProps {
     pub score: Rc<Score>,
 }
 
-/// Renders the seat bar for this state.
+/// Renders the [`SeatBar`] for the given app state.
 pub fn seat_bar(state: &AppState) -> Html {
     html! { <SeatBar seats={state.seats().taken()} score={state.seats().score().clone()} /> }
 }
@@ -74,7 +74,7 @@ pub fn SeatBar(props: &SeatBarProps) -> Html {
 /// Properties of [`SeatPanel`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct SeatProps {
-    /// The open prompt.
+    /// The prompt that is waiting for the user's answers, if any.
     pub prompt: Option<Rc<Prompt>>,
     /// The verdict on the answers.
     pub verdict: Option<Rc<Verdict>>,
@@ -82,8 +82,8 @@ pub struct SeatProps {
     pub position: u64,
 }
 
-/// Renders the prompt or verdict for this state. If there is neither, and a server has acted on a
-/// wrong answer, renders the possible consequences of that deviation from Raft.
+/// Renders the current prompt or verdict. If there is neither, and the user has made a server send
+/// a reply that Raft does not allow, renders the possible consequences of that reply.
 pub fn seat_panel(state: &AppState) -> Html {
     let is_idle = state.playback().prompt().is_none() && state.seats().verdict().is_none();
     html! {
@@ -107,7 +107,8 @@ pub fn SeatPanel(props: &SeatProps) -> Html {
         let node = node.clone();
         let turn = prompt.as_ref().map(|it| &it.turn).or(verdict.as_ref().map(|it| &it.turn));
         let identity = (*position, turn.map(|turn| turn.server()), prompt.is_some());
-        // Focus the panel so that Tab continues from here. The page's shortcuts still work.
+        // Focus the panel so that the Tab key moves on to its controls. The app's keyboard
+        // shortcuts still work.
         use_effect_with(identity, move |&(_, server, _)| {
             if let Some(panel) = node.cast::<HtmlElement>().filter(|_| server.is_some()) {
                 // It is harmless if focusing fails.

@@ -16,7 +16,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Renders the input, the server's state and the questions.
+/// Renders the input that the server must handle, the server's state and the questions.
 pub(super) fn questions(shared: &Shared, prompt: &Prompt) -> Html {
     let turn = &prompt.turn;
     // Highlight the button that the right arrow key activates.

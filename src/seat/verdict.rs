@@ -11,7 +11,7 @@ use super::labels::{answer_text, question_text, score_text};
 use crate::ui::button::Button;
 use crate::ui::shared::Shared;
 
-/// Describes the number of correct answers.
+/// Returns the verdict's heading, which gives the number of correct answers if the user answered.
 pub(super) fn result(shared: &Shared, verdict: &Verdict) -> String {
     let server = verdict.turn.server();
     let Some(answers) = &verdict.answers else {
@@ -21,7 +21,8 @@ pub(super) fn result(shared: &Shared, verdict: &Verdict) -> String {
     score_text(shared, key!("seat-result"), Some(server), Points { right, asked: answers.len() })
 }
 
-/// Renders each question with the user's answer and Raft's, followed by the explanation.
+/// Renders each question with the user's answer and the correct answer. An explanation follows the
+/// list.
 pub(super) fn comparison(shared: &Shared, verdict: &Verdict) -> Html {
     let turn = &verdict.turn;
     let answers = verdict.answers.as_deref().unwrap_or_default();

@@ -1,5 +1,6 @@
-//! The card that represents a server in the drawing of the cluster. It shows the server's name
-//! inside a ring for the election timer, followed by the role, the term and the vote.
+//! The card that represents a server in the drawing of the cluster. The server's name appears
+//! inside a ring that shows the election timer. The card also shows the server's role, term and
+//! vote.
 
 use std::rc::Rc;
 
@@ -13,7 +14,7 @@ use yew::prelude::*;
 use crate::ui::names::{role_symbol, term_class};
 use crate::ui::shared::use_shared;
 
-/// The contents of a card, for a simulated server or one from a trace.
+/// The contents of a server's card. The server may be simulated or may come from a recorded trace.
 pub struct CardContent<'a> {
     /// The server's name.
     pub name: &'a str,
@@ -21,11 +22,11 @@ pub struct CardContent<'a> {
     pub status: String,
     /// Its term, if known.
     pub term: Option<Term>,
-    /// Whether the term has not reached the disk yet.
+    /// Whether its term is still waiting to be written to disk.
     pub is_term_unwritten: bool,
     /// Whether its election timer is running.
     pub has_timer: bool,
-    /// The last line, which is usually the vote.
+    /// The card's last line of text, which usually shows the server's vote.
     pub footer: Html,
 }
 
@@ -70,8 +71,8 @@ pub struct ServerCardProps {
     pub server: Rc<ServerView>,
     /// The card's position and size.
     pub rect: Rect,
-    /// The labels on the card's edge, such as the name of the person playing this server or the
-    /// configurations that the server belongs to.
+    /// The labels on the card's edge. For example, a label may name the person who plays this
+    /// server, or a configuration that the server belongs to.
     #[prop_or_default]
     pub tags: Vec<AttrValue>,
     /// Whether the user plays this server.
@@ -84,12 +85,13 @@ pub struct ServerCardProps {
     /// Whether the run is waiting for the user to decide what this server does.
     #[prop_or_default]
     pub is_asked: bool,
-    /// Whether its menu is open, or `None` if the user may not act on it.
+    /// Whether the server's menu is open, or `None` if the user is not allowed to control this
+    /// server.
     #[prop_or_default]
     pub is_open: Option<bool>,
 }
 
-/// Renders a simulated server's card. A click on it opens the server's menu.
+/// Renders a simulated server's card. Clicking the card opens the server's menu.
 #[component]
 pub fn ServerCard(props: &ServerCardProps) -> Html {
     let shared = use_shared();
@@ -160,7 +162,8 @@ pub fn status(texts: &Texts, server: &ServerView) -> String {
     })
 }
 
-/// Returns a symbol for a server's role or status, for lists that have no room for the word.
+/// Returns a symbol for a server's role or status. Lists use it when they have no room for the full
+/// word.
 #[must_use]
 pub fn symbol(server: &ServerView) -> &'static str {
     match (server.state, server.role) {
@@ -171,7 +174,8 @@ pub fn symbol(server: &ServerView) -> &'static str {
     }
 }
 
-/// Renders the votes that a server has received or, for a follower, whom it voted for.
+/// Renders the votes that a server has received. For a follower, renders the candidate that it
+/// voted for.
 fn footer(texts: &Texts, server: &ServerView) -> Html {
     let line = |key: Key, arg: text::Arg| {
         let class = classes!("card-vote", server.unwritten.vote.then_some("unwritten"));

@@ -1,5 +1,5 @@
-//! The box that represents the clients, in a corner of the stage (the drawing of the cluster). It
-//! lists their pending requests and the latest reply.
+//! The box that represents the clients. It sits in a corner of the cluster drawing and lists the
+//! pending requests and the latest reply.
 
 use std::rc::Rc;
 
@@ -19,8 +19,8 @@ pub(super) const MAX_LISTED: usize = 2;
 pub struct ClientProps {
     /// The latest request or reply, if it is recent.
     pub latest: Option<ClientActivity>,
-    /// The oldest pending requests, as the target server and the value to append. The value is
-    /// `None` for a read.
+    /// The oldest pending requests. Each is a pair of the target server and the value to append.
+    /// The value is `None` for a read.
     pub pending: Vec<(ServerId, Option<Value>)>,
     /// The total number of pending requests.
     pub waiting: usize,
@@ -28,7 +28,8 @@ pub struct ClientProps {
     pub layout: Rc<Layout>,
 }
 
-/// Renders the clients. A new request or reply is animated between the clients and the server.
+/// Renders the clients' box. A new request or reply appears as a label that moves between the box
+/// and the server.
 #[component]
 pub fn Client(props: &ClientProps) -> Html {
     let shared = use_shared();

@@ -13,18 +13,19 @@ use super::paint::{Instant, Painter};
 use crate::ui::latest::use_latest;
 use crate::ui::shared::{Shared, Store};
 
-/// The cap on the time between two frames, so that a background tab does not jump ahead when it
-/// becomes visible.
+/// The maximum real time that one frame can account for, in milliseconds. Without this limit, the
+/// simulation would jump ahead when a background tab becomes visible again.
 const MAX_GAP_MS: f64 = 100.0;
 
-/// The shortest and longest animation, in real time, for a step that advances the clock to the next
-/// event.
+/// The minimum and maximum duration of the animation that advances the clock to the next event, in
+/// real milliseconds.
 const STEP_MS: (f64, f64) = (150.0, 1200.0);
 
-/// The length of the animation, in real time, for a step that delivers a message.
+/// The duration of the animation that delivers a message, in real milliseconds.
 const DELIVERY_MS: f64 = 550.0;
 
-/// Runs the page's frame loop and returns its painter.
+/// Runs the animation frame loop and returns the [`Painter`] that positions the moving elements in
+/// each frame.
 #[hook]
 pub fn use_painter(
     state: &UseReducerHandle<Store>,
@@ -55,7 +56,7 @@ pub fn use_painter(
     (*painter).clone()
 }
 
-/// Returns whether the next frame will differ from this one without any input.
+/// Returns whether the next frame will differ from this one even if the user does nothing.
 fn is_moving(state: &AppState) -> bool {
     state.is_playing() || state.playback().animation().is_some()
 }
@@ -65,9 +66,9 @@ struct FrameClock {
     clock: Rc<Cell<f64>>,
     shared: Shared,
     painter: Painter,
-    /// The number of the current animation, and the real time at which it began.
+    /// The current animation's sequence number, and the real time at which the animation began.
     animation: Option<(u64, f64)>,
-    /// The real time of the last frame, or `None` if nothing was moving then.
+    /// The real time of the previous frame, or `None` if nothing was moving in that frame.
     last: Option<f64>,
 }
 
@@ -80,7 +81,7 @@ impl FrameClock {
             Some(animation) => self.animate(state, animation, at),
             None if state.is_playing() => {
                 let time = self.play(state, gap);
-                // With reduced motion, the stage changes only at events.
+                // In reduced-motion mode, the drawing changes only when an event happens.
                 let time = if state.playback().animates() { time } else { now };
                 Instant { time, delivery: None }
             }
@@ -92,13 +93,15 @@ impl FrameClock {
         self.painter.paint(instant, is_moving(state));
     }
 
-    /// Advances the clock by `gap` real milliseconds and runs the events that are due.
+    /// Advances the virtual clock to account for `gap` milliseconds of real time, and runs the
+    /// events that are due.
     fn play(&self, state: &AppState, gap: f64) -> f64 {
         let now = state.cluster().now() as f64;
         let due = state.timeline().due().map_or(f64::MAX, |at| at as f64);
         let clock = self.clock.get().max(now);
-        // If an event is overdue, the last frame could not run all its events. Continue from the
-        // cluster's time, so that the clock on screen does not get ahead of the simulation.
+        // An overdue event means that the previous frame could not run all of its events. In that
+        // case, continue from the cluster's time, so that the clock on screen does not get ahead of
+        // the simulation.
         let start = if due <= clock { now } else { clock };
         let pace = state.pace();
         let mut time = start + gap * 1000.0 / f64::from(pace.slowdown);

@@ -8,7 +8,7 @@ use crate::ui::names::term_class;
 /// The number of characters of a value that fit into a cell.
 const MAX_CHARS: usize = 3;
 
-/// Renders an entry. If the value is unknown, `value` is empty and only the term is shown.
+/// Renders an entry. If its value is unknown, pass an empty `value` to show only the term.
 pub fn entry(value: &str, term: Option<Term>, class: Classes) -> Html {
     let length = value.chars().count();
     let label: String = match length {
@@ -28,8 +28,8 @@ pub fn entry(value: &str, term: Option<Term>, class: Classes) -> Html {
     }
 }
 
-/// Returns the text on an entry's cell. A configuration is `C`, or `C±` during joint consensus, and
-/// a no-op is `∅`.
+/// Returns the text for an entry's cell. A configuration entry appears as `C`, or as `C±` if it is
+/// a joint configuration. A no-op appears as `∅`.
 #[must_use]
 pub fn short_value(payload: &Payload) -> String {
     match (payload.members(), payload.value()) {

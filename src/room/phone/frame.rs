@@ -13,11 +13,12 @@ use crate::room::labels::{error_text, group_name, name_in, rejection_text};
 use crate::ui::language_picker::Languages;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The context through which a screen's frame switches the language.
+/// The callback that switches the language. [`Frame`] receives it as a Yew context.
 #[derive(Clone, PartialEq, Default)]
 pub(super) struct LanguageChoice(pub(super) Callback<Language>);
 
-/// Returns the group index and the server that the participant plays in lessons, if any.
+/// Returns the participant's group index and the server that they play during lessons, or `None` if
+/// they do not play a server.
 pub fn lesson_seat(room: &RoomState) -> Option<(usize, ServerId)> {
     let RoomRole::Seat(seat) = room.role()? else { return None };
     Some((seat.table.into(), ServerId::new(seat.server.into())?))
@@ -43,10 +44,10 @@ pub fn notice(shared: &Shared, room: &RoomState) -> Option<String> {
 pub(super) struct FrameProps {
     /// The value of the `data-screen` attribute.
     pub(super) screen: AttrValue,
-    /// The group index and the server that the participant plays.
+    /// The index of the participant's group, and the server that they play.
     #[prop_or_default]
     pub(super) seat: Option<(usize, ServerId)>,
-    /// What to do now, or whom the participant is waiting for.
+    /// The status line, which says what the participant should do now or whom they are waiting for.
     pub(super) status: AttrValue,
     #[prop_or_default]
     pub(super) is_turn: bool,
@@ -77,11 +78,11 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
 /// Properties of [`Identity`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct IdentityProps {
-    /// The group index and the server that the participant plays.
+    /// The index of the participant's group, and the server that they play.
     pub seat: Option<(usize, ServerId)>,
 }
 
-/// Renders the participant's server, group and name. Tapping the name edits it.
+/// Renders the participant's server, group and name. They can tap the name to edit it.
 #[component]
 pub fn Identity(props: &IdentityProps) -> Html {
     let shared = use_shared();

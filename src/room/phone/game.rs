@@ -34,7 +34,8 @@ struct Player<'a> {
     seat: &'a Seat,
 }
 
-/// Returns whether a task's delay has passed. The delay restarts whenever the task changes.
+/// Returns whether a task's delay has passed. `task` holds the task's ID and its delay in
+/// milliseconds. The delay restarts whenever the task changes.
 #[hook]
 fn use_is_due(task: Option<(u32, u32)>) -> bool {
     let expired = use_state_eq(|| None);
@@ -48,14 +49,14 @@ fn use_is_due(task: Option<(u32, u32)>) -> bool {
     task.is_some_and(|(id, delay_ms)| delay_ms == 0 || *expired == Some(id))
 }
 
-/// Renders the current round for this participant. Key this component by the round, so that its
-/// state resets for each new round.
+/// Renders the current round for this participant. Use the round's index as this component's `key`,
+/// so that its state resets for each new round.
 #[component]
 pub(super) fn GameScreen() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
     let has_begun = use_state_eq(|| false);
-    // The latest task whose correction the player has read.
+    // The ID of the last task whose correction the player dismissed.
     let dismissed = use_state_eq(|| None);
     let (client, play) = (room.client(), room.play());
     let player = client.as_deref().zip(play.current()).and_then(|(client, round)| {
@@ -94,7 +95,7 @@ pub(super) fn GameScreen() -> Html {
     }
 }
 
-/// Renders the screen of a participant who has no seat in the round.
+/// Renders the screen for a participant who does not play a server in this round.
 fn spectator(shared: &Shared, room: &RoomState, round: &Round) -> Html {
     let can_join = round.unfinished().next().is_some();
     let status =
@@ -133,7 +134,7 @@ impl Player<'_> {
         Some(last_turn(self.shared, self.group.feedback(self.you)?, self.seat.server))
     }
 
-    /// Lists the group's servers, and those that the simulator plays.
+    /// Lists the group's servers and says which of them are simulated because they have no player.
     fn servers(&self) -> Html {
         let (texts, seats) = (&self.shared.texts, self.group.seats());
         let all: ServerSet = seats.iter().map(|seat| seat.server).collect();

@@ -1,5 +1,5 @@
-//! The participant's full-screen views, designed for a phone: joining, playing a game, voting and
-//! viewing the final result.
+//! The full-screen views that a participant sees on their phone. They cover joining a room, playing
+//! a game, voting and viewing the final result.
 
 mod device;
 mod frame;
@@ -51,7 +51,7 @@ pub(super) fn full_screen(
     })
 }
 
-/// Renders the form for joining, with an optional name.
+/// Renders the form for joining a room. Entering a name is optional.
 #[component]
 fn JoinScreen() -> Html {
     let shared = use_shared();
@@ -105,7 +105,7 @@ fn VoteScreen() -> Html {
     }
 }
 
-/// Renders the participant's own result once the room has ended.
+/// Renders the participant's own result after the room's session has ended.
 #[component]
 fn ResultScreen() -> Html {
     let shared = use_shared();

@@ -11,7 +11,7 @@ use crate::seat::entry_text;
 use crate::ui::names::term_class;
 use crate::ui::shared::Shared;
 
-/// Renders the state that a server's player needs in order to handle `input`.
+/// Renders the parts of a server's state that its player needs in order to handle `input`.
 pub(super) fn server_state(
     shared: &Shared,
     game: Game,
@@ -71,7 +71,8 @@ fn log(shared: &Shared, node: &Node, commit_index: u64) -> Html {
     html! { <ol class="phone-log">{ for entries }</ol> }
 }
 
-/// Returns a candidate's votes, or a leader's progress with each follower.
+/// Returns the votes that a candidate has received, or a leader's replication progress for each
+/// follower.
 fn role_details(
     shared: &Shared,
     cluster: &Cluster,
@@ -114,7 +115,8 @@ fn partition(shared: &Shared, cluster: &Cluster, server: ServerId) -> Option<Htm
     )
 }
 
-/// Renders a collapsed explanation of the variables in a server's state and in its messages.
+/// Renders a glossary of the variables in a server's state and in its messages. It is collapsed
+/// until the player opens it.
 pub(super) fn variables(shared: &Shared) -> Html {
     const VARIABLES: [(&str, Key); 6] = [
         ("currentTerm, votedFor", key!("game-term-persistent")),
@@ -133,7 +135,7 @@ pub(super) fn variables(shared: &Shared) -> Html {
     }
 }
 
-/// Renders the messages that the server has sent and that are still unhandled.
+/// Renders the server's outgoing messages that their receivers have not handled yet.
 pub(super) fn outbox(shared: &Shared, group: &Group, server: ServerId) -> Option<Html> {
     let mut kinds: Vec<(&str, ServerSet)> = Vec::new();
     for envelope in group.outbox(server) {

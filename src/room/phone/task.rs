@@ -1,5 +1,6 @@
-//! A player's turn in a role-play game. It shows their server's next input, the questions about
-//! that input, and the correction after a wrong answer. An input with its questions is a *task*.
+//! The view of a player's turn in a role-play game. It shows the next input to the player's server,
+//! the questions about that input, and the correction after a wrong answer. An input and its
+//! questions together form a *task*.
 
 use std::rc::Rc;
 
@@ -78,8 +79,8 @@ pub(super) struct TaskFormProps {
     pub(super) children: Html,
 }
 
-/// Renders a task's questions one at a time, and submits the answers. Key this component by the
-/// task, so that its state resets for each new task.
+/// Renders a task's questions one at a time, and submits the answers. Use the task's ID as this
+/// component's `key`, so that its state resets for each new task.
 #[component]
 pub(super) fn TaskForm(props: &TaskFormProps) -> Html {
     let shared = use_shared();
@@ -171,8 +172,8 @@ fn explanation(shared: &Shared, feedback: &Feedback, server: ServerId) -> Vec<Ht
     server_lines.map(|line| html! { <p>{ line.text }</p> }).collect()
 }
 
-/// Renders the result of the player's latest task, unless they made a mistake, which [`correction`]
-/// shows instead.
+/// Renders the result of the player's latest task. Renders nothing if the player made a mistake,
+/// because [`correction`] handles that case.
 pub(super) fn last_turn(shared: &Shared, feedback: &Feedback, server: ServerId) -> Html {
     let (lines, was_graded) =
         (explanation(shared, feedback, server), !feedback.decisions.is_empty());
