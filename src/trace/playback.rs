@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::ui::keyboard::latin_key;
 
-/// How long a line is shown while the trace plays, in milliseconds.
+/// How long each line is shown during playback, in milliseconds.
 const LINE_MS: u32 = 1_100;
 
 /// The current line and the callbacks that change it.
@@ -19,7 +19,8 @@ pub(crate) struct Playback {
     pub(crate) last: usize,
     /// Whether playback is running.
     pub(crate) is_playing: bool,
-    /// The positions of the lines with violations. Empty while an exercise hides its answer.
+    /// The positions of the lines with violations. The list is empty during an unsolved exercise,
+    /// so that it does not give away the answer.
     pub(crate) violations: Vec<usize>,
     /// Jumps to a position and pauses.
     pub(crate) go: Callback<usize>,
@@ -84,8 +85,8 @@ impl Playback {
     }
 }
 
-/// Tracks the position in a trace of `lines` lines. The position is `first` until the user moves to
-/// another line.
+/// Tracks the current position in a trace. `lines` is the length of the trace, and `first` is the
+/// position to show until the user moves to another line.
 #[hook]
 pub(crate) fn use_playback(lines: usize, first: usize, violations: Vec<usize>) -> Playback {
     let chosen = use_state_eq(|| None::<usize>);

@@ -26,10 +26,11 @@ use crate::ui::browser::prevent_focus_on_click;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 
-/// The viewer's styles, in addition to the page's shared ones.
+/// The viewer's own styles. They apply in addition to the page's shared styles.
 pub(super) const STYLE: &str = include_str!("../../static/style/trace.css");
 
-/// The maximum number of violations marked on the timeline. Later ones often follow from the first.
+/// The maximum number of violations marked on the timeline. Later violations are often just
+/// consequences of the first one.
 const MAX_MARKED: usize = 200;
 
 /// Properties of [`TraceView`]: the trace and the callbacks of its controls.
@@ -40,15 +41,17 @@ pub struct TraceViewProps {
     /// The file name.
     pub name: AttrValue,
     pub onclose: Callback<()>,
-    /// Runs a script in the simulator. `None` hides the button, as in the exercises.
+    /// Runs a script in the simulator. The exercises pass `None`, which hides the button for this.
     #[prop_or_default]
     pub onplay: Option<Callback<String>>,
     /// Opens a dropped file.
     pub onopen: Callback<Vec<File>>,
-    /// Opens the editor for the parser expression of a vector clock log.
+    /// Opens the pattern editor, so that the user can change how a log with vector clocks is
+    /// parsed.
     #[prop_or_default]
     pub ondescribe: Callback<()>,
-    /// Checks the trace again with other options. `None` hides the options, as in the exercises.
+    /// Checks the trace again with different options. The exercises pass `None`, which hides the
+    /// options.
     #[prop_or_default]
     pub onoptions: Option<Callback<TraceOptions>>,
     /// The exercise, if any. Results stay hidden until it is solved.
@@ -56,7 +59,8 @@ pub struct TraceViewProps {
     pub exercise: Option<TraceExercise>,
 }
 
-/// Shows the servers after the current line, the line's event, and the violations.
+/// Shows the event on the current line, the state of the servers after that event, and the
+/// violations.
 #[component]
 pub fn TraceView(props: &TraceViewProps) -> Html {
     let texts = &props.texts;
@@ -123,8 +127,8 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     }
 }
 
-/// Returns the servers to show. If the trace has several runs (tests or Raft groups), returns only
-/// the servers in the current line's run.
+/// Returns the names of the servers to show. A trace can have several *runs*, one for each test or
+/// Raft group. In that case, we show only the servers of the run that contains the current line.
 fn names_at(run: &ObservedRun, moment: &ObservedMoment) -> Rc<Vec<String>> {
     Rc::new(if run.report().runs.len() > 1 { moment.names() } else { run.names().to_vec() })
 }
@@ -141,7 +145,7 @@ fn current_violations<'a>(
         .map(|(_, violation)| violation)
 }
 
-/// Renders the current line, its violations and the button that continues from it in the simulator.
+/// Renders the current line, its violations and the "Continue in the simulator" button.
 fn current_line(props: &TraceViewProps, moment: &Rc<ObservedMoment>, playback: &Playback) -> Html {
     let (texts, run) = (&props.texts, props.run.borrow());
     let names = names_at(&run, moment);
@@ -157,7 +161,8 @@ fn current_line(props: &TraceViewProps, moment: &Rc<ObservedMoment>, playback: &
     }
 }
 
-/// Renders the verdict, the warnings, the coverage and the explanations of recent steps.
+/// Renders the verdict, the warnings, a summary of what was checked, and explanations of recent
+/// events.
 fn results(props: &TraceViewProps, status: ReadStatus, playback: &Playback) -> Html {
     let (texts, run) = (&props.texts, props.run.borrow());
     let is_raft = !run.progress().summary.has_clocks && !run.is_empty();
@@ -172,7 +177,8 @@ fn results(props: &TraceViewProps, status: ReadStatus, playback: &Playback) -> H
     }
 }
 
-/// Renders the line count and memory use and, while reading, a progress bar and a cancel button.
+/// Renders the line count and the memory usage. While the trace is being read, also renders a
+/// progress bar and a cancel button.
 fn size_and_progress(
     texts: &Texts,
     shared: &SharedRun,
@@ -263,7 +269,8 @@ fn main_view(
     }
 }
 
-/// Renders the button that continues from the current line in the simulator.
+/// Renders the "Continue in the simulator" button. It starts a simulation in which each server has
+/// the term, vote and log that it has after the current line.
 fn continue_button(texts: &Texts, script: Option<String>, onplay: &Callback<String>) -> Html {
     let reason = script.is_none().then(|| texts.get(key!("trace-onward-not")));
     let onclick = onplay.reform(move |_| script.clone().unwrap_or_default());

@@ -16,7 +16,7 @@ pub enum TraceSource {
     /// The files of one trace.
     Files {
         files: Vec<File>,
-        /// The decoded start of one file, which is used to detect the format.
+        /// The beginning of one of the files, decoded as text. It is used to detect the format.
         prefix: AttrValue,
     },
     /// The debugging exercises.

@@ -3,7 +3,7 @@
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Storage;
 
-/// The storage key of the theme, which `index.html` reads before the first paint.
+/// The local storage key for the theme. `index.html` reads the theme before the first paint.
 const THEME_KEY: &str = "raft-workshop-theme";
 
 /// The locale suffixes of the regions that use US Letter paper.
@@ -12,7 +12,7 @@ const LETTER_REGIONS: [&str; 4] = ["-US", "-CA", "-MX", "-PH"];
 /// Returns the page's URL without its query and fragment.
 #[must_use]
 pub fn address() -> String {
-    // Avoid `origin`, which some browsers report as `null` for a file.
+    // Avoid `origin`, because some browsers report it as `null` for `file:` URLs.
     let href = web_sys::window().and_then(|window| window.location().href().ok());
     let href = href.unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
@@ -94,12 +94,13 @@ pub fn set_query_param(name: &str, value: Option<String>) {
         }
         Ok::<(), JsValue>(())
     };
-    // On failure a reload uses the old value.
+    // If this fails, the URL keeps the old value, and a reload will use that.
     let _ = rewrite();
 }
 
-/// Returns the URL of the presenter's window that controls the window named `stage`. The URL
-/// inherits this page's language and theme.
+/// Returns the URL for a presenter's window. `stage` is the name of the window that it will
+/// control, which is the one that the audience sees. The URL inherits this page's language and
+/// theme.
 #[must_use]
 pub fn presenter_address(stage: &str) -> String {
     let is_plain =
@@ -110,7 +111,8 @@ pub fn presenter_address(stage: &str) -> String {
     format!("{}?presenter={stage}{inherited_params}", address())
 }
 
-/// Opens a window, or focuses the one with this name. Returns `None` if the browser blocks it.
+/// Opens a pop-up window, or reuses the window with this name if there is one. Returns `None` if
+/// the browser blocks the pop-up.
 #[must_use]
 pub fn open_window(address: &str, name: &str) -> Option<web_sys::Window> {
     let size = "popup,width=1280,height=720";
@@ -188,8 +190,8 @@ pub fn focused() -> Option<web_sys::HtmlElement> {
     focused.dyn_into().ok().filter(|focused: &web_sys::HtmlElement| focused.tag_name() != "BODY")
 }
 
-/// Prevents a click on a button from moving the focus, so that a presenter's Space key still plays
-/// and pauses. Keyboard navigation is unaffected.
+/// Prevents a button from taking the focus when it is clicked, so that a presenter can still use
+/// Space to start and pause playback. Keyboard navigation is unaffected.
 pub fn prevent_focus_on_click(event: web_sys::MouseEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
     let button = target.and_then(|target| target.closest("button, [role=slider]").ok().flatten());
@@ -198,7 +200,8 @@ pub fn prevent_focus_on_click(event: web_sys::MouseEvent) {
     }
 }
 
-/// Returns whether the primary pointer is a finger, using the same media query as the stylesheets.
+/// Returns whether the primary input device is a touch screen. The stylesheets use the same media
+/// query.
 #[must_use]
 pub fn has_touch_screen() -> bool {
     matches_media("(pointer: coarse)")

@@ -14,7 +14,7 @@ pub struct ButtonProps {
     /// The keyboard shortcut. It appears in the tooltip, and in menus also next to the label.
     #[prop_or_default]
     pub key_name: Option<AttrValue>,
-    /// The name by which lessons and tests find the button, rendered as `data-action`.
+    /// The name that lessons and tests use to find the button. It is rendered as `data-action`.
     #[prop_or_default]
     pub action: Option<AttrValue>,
     /// The icon before the label.
@@ -32,7 +32,8 @@ pub struct ButtonProps {
     /// Additional CSS classes.
     #[prop_or_default]
     pub class: Classes,
-    /// Whether to show only the icon, leaving the label to the tooltip and screen readers.
+    /// Whether to show only the icon. The label is then available only in the tooltip and to screen
+    /// readers.
     #[prop_or_default]
     pub compact: bool,
 }

@@ -9,8 +9,9 @@ use yew::prelude::*;
 
 use super::browser;
 
-/// Copies text and sets `status` to a confirmation, or to `failure` if the browser rejects it. Call
-/// it from a click handler, because browsers allow copying only after a user gesture.
+/// Copies text to the clipboard. Sets `status` to a confirmation message, or to `failure` if the
+/// browser does not allow the copy. Call this from a click handler, because browsers allow copying
+/// only after a user gesture.
 pub(crate) fn copy(status: UseStateSetter<Option<Key>>, text: String, failure: Key) {
     let report = move |is_copied| {
         status.set(Some(if is_copied { key!("share-copied") } else { failure }));

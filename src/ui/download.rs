@@ -1,10 +1,10 @@
-//! Offers files for download.
+//! Saves files through the browser's download feature.
 
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
-/// The time for which a download's data stays in memory, in milliseconds.
+/// How long a download's data stays in memory, in milliseconds.
 const RETAIN_MS: u32 = 60_000;
 
 /// Downloads a text file with the MIME type `kind`.

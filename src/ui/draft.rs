@@ -1,12 +1,13 @@
-//! Holds the text that the user is typing outside the app state, so that a key press re-renders
-//! only the input field.
+//! Holds the text that the user is typing. We keep it outside the app state, so that a key press
+//! re-renders only the input field.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-/// Text that is being typed. It is committed to the state just before the next action.
+/// Text that is being typed. It is copied into the app state just before the next action is
+/// dispatched.
 #[derive(Clone, Default)]
 pub struct Draft(Rc<RefCell<Typing>>);
 

@@ -1,20 +1,21 @@
-//! The site's other binaries, each with its own `.wasm` file. Keeping them separate lets rarely
-//! used features load on demand, and keeps the page's code out of the web workers.
+//! The binaries that the site uses in addition to the main page. Each has its own `.wasm` file.
+//! Keeping them separate lets rarely used features load on demand, and keeps the page's code out of
+//! the web workers.
 //!
-//! Trunk builds them from `src/bin/` as listed in `index.html`, which also defines the loader
-//! function `program`.
+//! Their sources are in `src/bin/`, and `index.html` lists them for Trunk to build. `index.html`
+//! also defines `program`, the JavaScript function that loads them.
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-/// The parser for lessons from files.
+/// The binary that parses lesson files.
 pub(crate) const LESSON_READER: &str = "lesson-reader";
 
-/// The viewer for traces of other implementations.
+/// The binary that displays traces from other Raft implementations.
 pub(crate) const TRACE_VIEWER: &str = "trace-viewer";
 
-/// The script that starts the trace viewer's binary in a worker, where it parses a trace.
+/// The script that starts the trace viewer's binary in a web worker to parse a trace.
 pub(crate) const TRACE_WORKER: &str = "trace-viewer_loader.js";
 
 /// The script that starts the search worker.

@@ -4,7 +4,7 @@ use wasm_bindgen::JsValue;
 use web_sys::{DragEvent, FileList};
 use yew::prelude::*;
 
-/// The handlers for dropping a file, and whether one is being dragged over the page.
+/// The event handlers and the state for dragging files onto the page.
 pub struct DropHandlers {
     /// Whether a file is being dragged over the page.
     pub is_dragging_over: bool,

@@ -1,4 +1,4 @@
-//! Finds elements by selector, to focus, press or close them.
+//! Finds elements by CSS selector in order to focus, click or close them.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -7,17 +7,17 @@ fn find(selector: &str) -> Option<HtmlElement> {
     web_sys::window()?.document()?.query_selector(selector).ok()??.dyn_into().ok()
 }
 
-/// Focuses the first element that matches, if it can take the focus.
+/// Focuses the first element that matches `selector`, if it can take the focus.
 pub(crate) fn first(selector: &str) {
     let _ = find(selector).map(|element| element.focus());
 }
 
-/// Clicks the first element that matches, and returns whether there is one.
+/// Clicks the first element that matches `selector`. Returns `false` if there is no match.
 pub(crate) fn press(selector: &str) -> bool {
     find(selector).inspect(HtmlElement::click).is_some()
 }
 
-/// Closes the open popover, and returns whether there was one.
+/// Closes the open popover. Returns `false` if no popover was open.
 pub(crate) fn close_popover() -> bool {
     find(":popover-open").is_some_and(|popover| popover.hide_popover().is_ok())
 }

@@ -27,7 +27,7 @@ pub enum Icon {
     Request,
     /// Deliver a message.
     Deliver,
-    /// Drop or close.
+    /// Drop a message, or close something.
     Cross,
     /// Duplicate.
     Copy,
@@ -73,7 +73,7 @@ pub enum Icon {
     Transfer,
     /// The settings.
     Switches,
-    /// The languages.
+    /// The language selector.
     Language,
     /// Print.
     Printer,

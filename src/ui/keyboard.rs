@@ -7,8 +7,8 @@ use web_sys::{Element, KeyboardEvent};
 const SLIDER_KEYS: [&str; 8] =
     ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End"];
 
-/// Returns the pressed key. With a Russian or Chinese layout, letters are mapped by their position
-/// on a US keyboard.
+/// Returns the key that was pressed. On a non-Latin layout, such as Russian or Chinese, returns the
+/// letter that is in the same position on a US keyboard.
 pub(crate) fn latin_key(event: &KeyboardEvent) -> String {
     let (key, code) = (event.key(), event.code());
     if key.is_ascii() && key != "Process" {
@@ -21,15 +21,15 @@ pub(crate) fn latin_key(event: &KeyboardEvent) -> String {
     }
 }
 
-/// Returns whether the focused element handles the key itself: text in a field, an arrow on a
-/// slider, or Space on a button.
+/// Returns whether the focused element handles the key itself. For example, a text field handles
+/// typing, a slider handles the arrow keys, and a button handles Space.
 pub(crate) fn belongs_to_target(event: &KeyboardEvent, key: &str) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let element = target.as_ref();
     let kind = element.and_then(|element| element.get_attribute("type"));
     let is_arrow = SLIDER_KEYS.contains(&key);
-    // Treat these keys as shortcuts only if the focus is on the body or on a message. On any other
-    // element, they activate a control or scroll a panel.
+    // Treat these keys as shortcuts only if the focus is on the document body or on a Raft message.
+    // On any other element, they activate a control or scroll a panel.
     if matches!(key, "Enter" | "ArrowUp" | "ArrowDown") {
         let allows_shortcut = |it: &Element| it.matches("body, .message").unwrap_or(false);
         return !element.is_none_or(allows_shortcut);

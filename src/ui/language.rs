@@ -1,8 +1,9 @@
 //! Loads the *texts*, which are the page's localized strings, and switches the page's language.
 //!
-//! `index.html` chooses the language before the first paint and preloads its texts alongside the
-//! WebAssembly module, which does not embed any texts. Each language's texts are a table generated
-//! from its Fluent files at build time.
+//! The WebAssembly module does not embed any texts. `index.html` chooses the language before the
+//! first paint, and preloads that language's texts alongside the module. The texts are generated
+//! from the Fluent files at build time. Each language has two tables: one that the first paint
+//! needs, and one with the remaining texts.
 
 use std::rc::Rc;
 
@@ -21,11 +22,11 @@ use crate::ui::browser;
 use crate::ui::loading_screen::{self, FetchError};
 use crate::ui::shared::Shared;
 
-/// The storage key of the chosen language, which `index.html` reads.
+/// The local storage key for the chosen language. `index.html` reads it too.
 const STORAGE_KEY: &str = "raft-workshop-language";
 
-/// The time to wait for the chosen language before the first render, in milliseconds. After that
-/// the page starts in English and switches when the texts arrive.
+/// How long the first render waits for the texts in the chosen language, in milliseconds. If they
+/// take longer, the page starts in English and switches when they arrive.
 const INITIAL_TIMEOUT_MS: u32 = 4_000;
 
 /// The timeout for fetching a file, in milliseconds.
@@ -41,8 +42,8 @@ pub struct InitialTexts {
     pub pending_language: Option<Language>,
 }
 
-/// Loads the texts for the first paint. If even English fails, shows the error on the loading
-/// screen and returns `None`.
+/// Loads the texts for the first paint. If even the English fallback fails to load, shows the error
+/// on the loading screen and returns `None`.
 pub async fn load_initial_texts() -> Option<InitialTexts> {
     let root = web_sys::window().and_then(|window| window.document()?.document_element());
     let tag = root.and_then(|root| root.get_attribute("lang")).unwrap_or_default();
@@ -64,8 +65,9 @@ pub async fn load_initial_texts() -> Option<InitialTexts> {
     }
 }
 
-/// Loads both the initial and the remaining texts, for a binary that is downloaded in one piece.
-/// Handles failure like [`load_initial_texts`].
+/// Loads the texts for the first paint and then all the remaining ones. The presenter's window and
+/// the trace viewer use this, because they do not load in stages. Failures are handled as in
+/// [`load_initial_texts`].
 pub async fn load_all_texts() -> Option<InitialTexts> {
     let initial = load_initial_texts().await?;
     if let Err(failure) = complete(&initial.texts).await {
@@ -75,7 +77,7 @@ pub async fn load_all_texts() -> Option<InitialTexts> {
     Some(initial)
 }
 
-/// Loads all texts of a language.
+/// Loads all the texts for a language.
 pub(crate) async fn texts(language: Language) -> Result<Texts, FetchError> {
     let deferred = deferred_file(language);
     let (texts, deferred) = join(texts_within(language, TIMEOUT_MS), fetch(&deferred)).await;
@@ -155,7 +157,7 @@ pub fn use_language_switch(
             *wanted.borrow_mut() = Some(language);
             spawn_local(async move {
                 let texts = texts(language).await;
-                // The user has chosen yet another language in the meantime.
+                // Discard the result if the user has chosen another language in the meantime.
                 if *wanted.borrow() != Some(language) {
                     return;
                 }

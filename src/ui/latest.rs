@@ -1,5 +1,5 @@
-//! Hooks that remember the value from the last render. They serve callbacks that run between
-//! renders, and values that should temporarily stop updating.
+//! Hooks that remember a value from the last render. They are useful for callbacks that run between
+//! renders, and for values that should temporarily stop updating.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,8 +21,8 @@ where
     value.get_or_insert_with(make).clone()
 }
 
-/// Returns a cell with the most recently rendered value, for animation frames and window listeners
-/// that outlive a render.
+/// Returns a cell that holds `value` as of the latest render. Use it in callbacks that outlive a
+/// render, such as animation frame callbacks and window listeners.
 #[hook]
 pub fn use_latest<T: Clone + 'static>(value: &T) -> Rc<RefCell<T>> {
     let latest = use_mut_ref(|| value.clone());

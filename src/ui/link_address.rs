@@ -37,8 +37,8 @@ pub(crate) fn use_link_address() -> String {
     (*address).clone()
 }
 
-/// Asks the server for its public address. The request uses `HEAD`, which bypasses the service
-/// worker, because a cached address may belong to another network.
+/// Asks the server for its public address. We use a `HEAD` request because it bypasses the service
+/// worker's cache. A cached address could be left over from another network.
 async fn public_address(page_url: &str) -> Option<String> {
     let request = RequestInit::new();
     request.set_method("HEAD");

@@ -1,5 +1,5 @@
-//! Reports startup failures on the loading screen that `index.html` draws. The messages are in
-//! `index.html`, so they work even if the texts failed to load.
+//! Reports startup failures on the loading screen that `index.html` draws. The error messages are
+//! in `index.html` itself, so they can be shown even if the localized strings failed to load.
 
 use js_sys::{Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -28,7 +28,7 @@ impl FetchError {
     }
 }
 
-/// Shows an error and its remedy on the loading screen.
+/// Shows an error on the loading screen, with advice on how to fix it.
 pub(crate) fn show_error(error: FetchError, file: &str) {
     let show = || {
         let screen = Reflect::get(&web_sys::window()?.into(), &"opening".into()).ok()?;

@@ -1,4 +1,4 @@
-//! Class names and symbols that several views share.
+//! CSS class names and symbols that several views share.
 
 use raft::{RoleKind, Term};
 

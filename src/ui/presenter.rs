@@ -1,5 +1,5 @@
-//! The state of presenter mode, which other components read, and the button that opens the
-//! presenter's window. The *projector view* is the simplified page that the audience sees.
+//! The state of presenter mode, and the button that opens the presenter's window. In presenter
+//! mode, the audience sees a simplified page called the *projector view*.
 
 use text::key;
 use yew::prelude::*;
@@ -8,7 +8,7 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
-/// The context that describes the page's presenter.
+/// The state of presenter mode. Components read it from a Yew context.
 #[derive(Clone, PartialEq, Default)]
 pub struct PresenterState {
     /// Whether the page shows the projector view.
@@ -18,7 +18,8 @@ pub struct PresenterState {
     pub has_window: bool,
     /// Whether the screen is blanked.
     pub is_blank: bool,
-    /// Whether the current page's speaker notes are revealed.
+    /// Whether the presenter has revealed the explanation and the speaker notes for the current
+    /// page of the lesson.
     pub is_revealed: bool,
     /// The callback that opens the presenter's window.
     pub open: Callback<MouseEvent>,
@@ -36,7 +37,8 @@ pub struct PresenterButtonProps {
     pub compact: bool,
 }
 
-/// Renders the button, unless the page is embedded or already has a presenter.
+/// Renders the button that opens the presenter's window, unless that window is already open or the
+/// page is embedded.
 #[component]
 pub fn PresenterButton(props: &PresenterButtonProps) -> Html {
     let shared = use_shared();

@@ -52,8 +52,8 @@ pub struct Shared {
 }
 
 impl Shared {
-    /// Creates the context. `clock` holds the virtual time on screen, and `draft` the text being
-    /// typed.
+    /// Creates the context. `clock` holds the virtual time that the screen currently shows. `draft`
+    /// holds the text that the user is typing.
     #[must_use]
     pub fn new(
         texts: Rc<Texts>,
@@ -64,8 +64,8 @@ impl Shared {
         Self { texts, dispatcher, clock, draft }
     }
 
-    /// Dispatches an action. The app state lags behind the screen between actions, so this first
-    /// dispatches the current virtual time and any text that is being typed.
+    /// Dispatches an action. Between actions, the app state lags behind the screen, so we first
+    /// update it with the current virtual time and any text that the user is typing.
     pub fn dispatch(&self, action: impl Into<Action>) {
         self.dispatcher.dispatch(Action::Clock(ClockAction::Tick(self.clock.get() as Micros)));
         if let Some(text) = self.draft.take() {
@@ -74,19 +74,19 @@ impl Shared {
         self.dispatcher.dispatch(action.into());
     }
 
-    /// Returns the text being typed for the next request.
+    /// Returns the text that the user is typing for the next client request.
     #[must_use]
     pub fn draft(&self) -> &Draft {
         &self.draft
     }
 
-    /// Returns the virtual time on screen.
+    /// Returns the virtual time that the screen currently shows.
     #[must_use]
     pub fn now(&self) -> Micros {
         self.clock.get() as Micros
     }
 
-    /// Advances the clock to a time at which an event is due.
+    /// Advances the simulation's clock to `now`. Call this when an event is due.
     pub fn tick(&self, now: Micros) {
         self.dispatcher.dispatch(Action::Clock(ClockAction::Tick(now)));
     }
@@ -103,13 +103,14 @@ impl Shared {
         Callback::from(move |_| shared.dispatch(action.clone()))
     }
 
-    /// Returns the localized string for a key without arguments.
+    /// Returns the localized string for `key`. The string must not take any arguments.
     #[must_use]
     pub fn text(&self, key: Key) -> AttrValue {
         self.texts.get(key).into()
     }
 
-    /// Returns the label of a command's button, which is empty if it has none.
+    /// Returns the label for a command's button, or an empty string if the command has no button
+    /// label.
     #[must_use]
     pub fn command_label(&self, command: &Command) -> AttrValue {
         let label = script::commands::button_words(command);
@@ -117,7 +118,7 @@ impl Shared {
     }
 }
 
-/// Returns the [`Shared`] context, from within a component.
+/// Returns the [`Shared`] context. Call this from within a component.
 #[hook]
 pub fn use_shared() -> Shared {
     #[cfg(all(test, target_arch = "wasm32"))]

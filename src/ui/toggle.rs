@@ -10,7 +10,7 @@ use crate::ui::shared::use_shared;
 pub struct ToggleProps {
     /// The label, which is also the accessible name.
     pub name: AttrValue,
-    /// Whether it is on.
+    /// Whether the switch is on.
     pub on: bool,
     /// The click handler.
     pub onclick: Callback<MouseEvent>,

@@ -16,7 +16,7 @@ pub struct ViewsProps {
     pub view: View,
 }
 
-/// The id of the list of views.
+/// The element ID of the menu that lists the views.
 const VIEWS: &str = "views";
 
 /// Renders a menu with one button per view.

@@ -110,7 +110,8 @@ fn select(names: &[String]) -> Result<Vec<&'static Benchmark>> {
     Ok(BENCHMARKS.iter().filter(is_selected).collect())
 }
 
-/// The prefix of the baseline's results in the core benchmark. The baseline is TiKV's `raft` crate.
+/// The prefix that marks the baseline's results in the output of the `core` benchmark. The baseline
+/// is TiKV's `raft` crate.
 const BASELINE: &str = "TiKV raft";
 
 /// The workloads on which we compare against the baseline, each with its unit.
@@ -123,8 +124,8 @@ const WORKLOADS: [(&str, &str); 3] = [
 /// The name and value of one result.
 type Measurement = (String, f64);
 
-/// Measures the simulator's throughput in three builds: native, WebAssembly, and WebAssembly that
-/// is optimized for size, as the page is. Also compares the native build with the baseline.
+/// Measures the simulator's throughput in three builds: native, WebAssembly, and WebAssembly with
+/// the size optimizations that the page uses. Also compares the native build with the baseline.
 fn core(toolbox: &Toolbox) -> Result<()> {
     say!("native:");
     let native = run_and_collect(&mut native_bench(toolbox, ORACLES, "core"))?;
@@ -146,7 +147,8 @@ fn core(toolbox: &Toolbox) -> Result<()> {
     Ok(())
 }
 
-/// Formats our native throughput as multiples of the baseline's, with the safety checks off and on.
+/// Formats the ratio of our native throughput to the baseline's for each workload, once with the
+/// safety checks off and once with them on.
 fn ratios(native: &[Measurement]) -> Result<Vec<String>> {
     let mut lines = Vec::new();
     for (workload, unit) in WORKLOADS {
@@ -164,18 +166,18 @@ fn snapshot(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLUSTER, "snapshot"))
 }
 
-/// Measures how long it takes to seek within a recorded simulation, and the recording's size.
+/// Measures the size of a recorded simulation and how long it takes to seek within it.
 fn history(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLUSTER, "history"))
 }
 
-/// Measures the model checker's speed against stateright.
+/// Compares the speed of our model checker with that of the `stateright` crate.
 fn search(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, ORACLES, "search"))
 }
 
-/// Measures how quickly an action reaches everyone in a room (a session that several browsers
-/// share), compared with an echo server.
+/// Measures how quickly an action reaches everyone in a room, and compares that with an echo
+/// server. A room is a session that several browsers share.
 fn room(toolbox: &Toolbox) -> Result<()> {
     shell::run(&mut native_bench(toolbox, CLI, "room"))
 }

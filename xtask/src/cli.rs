@@ -1,6 +1,6 @@
 //! Builds and runs the `raft-workshop` binary. `cargo xtask play` and `cargo xtask search` forward
-//! their arguments to it. `cargo xtask serve` starts it as the room host, the server for sessions
-//! that several browsers share.
+//! their arguments to it. `cargo xtask serve` starts it as the *room host*. That is the server for
+//! rooms, which are sessions that several browsers share.
 //!
 //! We run the binary as a subprocess instead of linking its code. Otherwise every xtask command
 //! would have to wait for that code to compile.

@@ -1,5 +1,6 @@
-//! The trace viewer's panel that describes the current line and its violations. The line is passed
-//! as a *moment*, which also holds the state of every server after that line.
+//! The trace viewer's panel that describes the current line of the trace and any violations on that
+//! line. The functions here take a *moment*, which is a line together with the state of every
+//! server after it.
 
 use observed::{ObservedMoment, ObservedState, StateChange, TraceBreach};
 use text::{Key, Texts, key};
@@ -30,7 +31,7 @@ pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> H
     }
 }
 
-/// Renders a line's violations, and the server's state before and after it.
+/// Renders a line's violations, and the state of the line's server before and after the event.
 pub(crate) fn violation_details<'a>(
     texts: &Texts,
     moment: &ObservedMoment,

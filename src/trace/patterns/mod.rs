@@ -1,5 +1,5 @@
 //! The trace viewer's pattern editor. A pattern is a regular expression that extracts a Raft event
-//! from a line of a plain-text log. Patterns have the same syntax as the file that
+//! from a line of a plain-text log. The editor uses the same syntax as the pattern files that
 //! `raft-workshop check --patterns` reads.
 
 mod preview;
@@ -28,8 +28,10 @@ use crate::ui::download::save_text;
 use crate::ui::icon::Icon;
 use crate::ui::link_address::{use_link_address, warning_key};
 
-/// The local storage key and the query parameter that hold the patterns.
+/// The key under which the patterns are saved in local storage.
 const STORAGE_KEY: &str = "raft-workshop-words";
+
+/// The query parameter that holds the patterns in a shared link.
 const PATTERNS_PARAM: &str = "words";
 
 /// The default name of a saved pattern file.
@@ -38,7 +40,7 @@ const FILE_NAME: &str = "patterns.txt";
 /// The maximum total size of the patterns in a link, in bytes.
 const MAX_LINK_BYTES: usize = 2_000;
 
-/// The most common placeholders of a pattern, listed in the help text.
+/// The most common placeholders in patterns. The help text lists them.
 const FIELDS: &str = "{server}, {term}, {votedFor}, {log}, {commit}, {from}";
 
 /// The notice shown when the browser does not let the page write to the clipboard.
@@ -61,8 +63,11 @@ const EVENTS: [&str; 13] = [
     SHIVIZ,
 ];
 
-/// The keyword that precedes a `ShiViz` parser expression, and the default expression.
+/// The keyword that precedes a parser expression for `ShiViz`, a visualizer for logs with vector
+/// clocks.
 const SHIVIZ: &str = "shiviz";
+
+/// The default `ShiViz` parser expression.
 const DEFAULT_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// One line of a pattern file.
@@ -91,7 +96,7 @@ impl PatternRow {
     }
 }
 
-/// Parses a pattern file into rows. An empty file gives one empty row.
+/// Parses a pattern file into rows. For an empty file, returns one empty row.
 fn rows_of(text: &str) -> Vec<PatternRow> {
     let lines = text.lines().map(str::trim);
     let pattern_lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
@@ -104,7 +109,7 @@ fn text_of(rows: &[PatternRow]) -> String {
     rows.map(|row| format!("{} {}\n", row.event, row.pattern.trim())).collect()
 }
 
-/// Returns a link that includes the patterns, if they are short enough.
+/// Returns a link that includes the patterns, or `None` if they are too long for a link.
 fn link_to(address: &str, text: &str) -> Option<String> {
     let address = Url::new(address).ok()?;
     address.search_params().set(PARAM, "");
@@ -117,7 +122,7 @@ fn link_to(address: &str, text: &str) -> Option<String> {
 pub struct TracePatternsProps {
     pub texts: Rc<Texts>,
     pub files: Vec<File>,
-    /// The decoded start of one file.
+    /// The beginning of one of the files, decoded as text.
     pub log: AttrValue,
     pub onclose: Callback<()>,
     /// Runs a script in the simulator.
@@ -126,8 +131,8 @@ pub struct TracePatternsProps {
     pub onopen: Callback<Vec<File>>,
 }
 
-/// Shows the pattern editor and then the parsed trace. Closing the trace returns to the editor. A
-/// file in a known format skips the editor.
+/// Shows the pattern editor and then the parsed trace. Closing the trace takes the user back to the
+/// editor. If the file is in a known format, the editor is skipped.
 #[component]
 pub fn TracePatterns(props: &TracePatternsProps) -> Html {
     let TracePatternsProps { texts, files, log, onclose, onplay, onopen } = props.clone();
@@ -254,7 +259,8 @@ fn PatternFields(props: &PatternFieldsProps) -> Html {
     }
 }
 
-/// Returns a drop handler that loads a pattern file, or else opens the file as another log.
+/// Returns the handler for dropped files. It loads a pattern file into the editor, and opens any
+/// other file as a new log.
 fn on_drop(
     rows: &UseStateHandle<Vec<PatternRow>>,
     onopen: &Callback<Vec<File>>,
@@ -337,11 +343,11 @@ fn fields(
 #[derive(Clone, PartialEq, Properties)]
 struct PatternSharingProps {
     texts: Rc<Texts>,
-    /// The patterns in file syntax.
+    /// The patterns, as they would be written in a pattern file.
     text: String,
 }
 
-/// Offers the patterns as a file and as a link.
+/// Renders the buttons that save the patterns to a file and copy a link that contains them.
 #[component]
 fn PatternSharing(props: &PatternSharingProps) -> Html {
     let PatternSharingProps { texts, text } = props;
@@ -362,7 +368,7 @@ fn PatternSharing(props: &PatternSharingProps) -> Html {
             None => notice.set(Some(key!("trace-editor-long"))),
         }
     };
-    // If copying fails, show the link for manual copying.
+    // If copying fails, show the link so that the user can copy it by hand.
     let link = (*notice == Some(NOT_COPIED)).then(|| link_to(&address, text)).flatten();
     let has_link = notice.is_some_and(|notice| notice != key!("trace-editor-long"));
     html! {

@@ -8,11 +8,13 @@ use observed::{RecognizedFields, TraceDescription, TraceReason};
 use text::{Texts, key};
 use yew::prelude::*;
 
-/// The limits of the preview, in lines and in bytes.
+/// The maximum number of lines in the preview.
 const SHOWN_LINES: usize = 200;
+
+/// The maximum number of bytes of the log that the preview uses.
 const SHOWN_BYTES: usize = 1 << 16;
 
-/// The number of characters shown per line.
+/// The maximum number of characters shown per line.
 const SHOWN_CHARS: usize = 300;
 
 /// The time budget for matching, in milliseconds. Untrusted patterns can be slow.
@@ -26,7 +28,7 @@ pub struct LogPreviewProps {
     pub log: AttrValue,
     /// The patterns, or `None` if they are invalid.
     pub description: Rc<Option<TraceDescription>>,
-    /// Adds a pattern that matches this line.
+    /// Adds a pattern that matches the given line.
     pub onadd: Callback<String>,
 }
 

@@ -1,5 +1,6 @@
 //! Reads a trace in a web worker and collects the results, which arrive in batches called *pieces*.
-//! Pieces omit the text of the lines, so a line is fetched from the file when it is displayed.
+//! A piece normally omits the raw text of its lines, so we read a line from the file again when we
+//! need to display it.
 
 pub(crate) mod worker;
 
@@ -36,7 +37,7 @@ pub struct SharedRun {
 }
 
 impl SharedRun {
-    /// Creates an empty run for these files. [`use_reading`] fills it.
+    /// Creates an empty trace for these files. [`use_reading`] fills it.
     pub(crate) fn of_files(files: &[File], patterns: Option<Rc<str>>) -> Self {
         Self {
             run: Rc::default(),
@@ -57,7 +58,8 @@ impl SharedRun {
         }
     }
 
-    /// Returns an empty run for the same files, to be read again with these options.
+    /// Returns an empty trace for the same files, so that they can be read again with these
+    /// options.
     pub(crate) fn with_options(&self, options: TraceOptions) -> Self {
         Self { run: Rc::default(), options: Some(options), ..self.clone() }
     }
@@ -67,7 +69,7 @@ impl SharedRun {
         self.options.unwrap_or(self.borrow().progress().summary.options)
     }
 
-    /// Borrows the part that has been read.
+    /// Borrows the part of the trace that has been read so far.
     pub(crate) fn borrow(&self) -> Ref<'_, ObservedRun> {
         self.run.borrow()
     }
@@ -83,8 +85,9 @@ impl SharedRun {
         Some(self.files.get(file).filter(|_| self.files.len() > 1)?.dyn_ref::<File>()?.name())
     }
 
-    /// Returns a label with a line's number. If the trace has several files or several runs (tests
-    /// or Raft groups), the label also names the line's file or run.
+    /// Returns a label with a line's number. A trace can have several files. It can also have
+    /// several *runs*, one for each test or Raft group. In those cases, the label also says which
+    /// file or run the line belongs to.
     pub(crate) fn line_label(
         &self,
         texts: &Texts,
@@ -121,8 +124,8 @@ pub(crate) async fn text_in(file: &Blob, bytes: Range<u64>) -> Option<String> {
     JsFuture::from(part.text()).await.ok()?.as_string()
 }
 
-/// Returns the decoded start of the first file whose format is recognized. If no format is
-/// recognized, returns the start of the first file.
+/// Returns the beginning of the first file that is in a known format, decoded as text. If there is
+/// no such file, returns the beginning of the first file.
 pub(crate) async fn read_prefix(files: &[File]) -> Option<String> {
     let mut first = None;
     for file in files {
@@ -137,11 +140,11 @@ pub(crate) async fn read_prefix(files: &[File]) -> Option<String> {
     first
 }
 
-/// The status of reading a trace.
+/// The status of the worker that reads a trace.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ReadStatus {
     Running,
-    /// Reading reached the end of the file or an invalid line.
+    /// The worker reached the end of the file or stopped at an invalid line.
     Over,
     Canceled,
     /// The worker could not be started, or it crashed.
@@ -154,7 +157,8 @@ pub(crate) enum ReadStatus {
 pub(crate) fn use_reading(run: &SharedRun) -> (ReadStatus, Callback<MouseEvent>) {
     let stored = use_state(|| (run.clone(), status_of(&run.borrow())));
     let (stored_run, stored_status) = &*stored;
-    // Changing the options creates a new run, to which the stored status does not apply.
+    // Changing the options creates a new `SharedRun`. The stored status may still describe the old
+    // one.
     let status = if stored_run == run { *stored_status } else { status_of(&run.borrow()) };
     let on_status = {
         let (run, stored) = (run.clone(), stored.setter());
@@ -218,8 +222,8 @@ impl Drop for TraceWorker {
     }
 }
 
-/// The source of a line's text: a byte range in its file, or a stored copy if the line cannot be
-/// read back directly, for example because the file is compressed.
+/// The source of a line's text. This is usually a byte range in the line's file. If the line cannot
+/// be read back directly, for example because the file is compressed, we store a copy instead.
 #[derive(Clone, PartialEq)]
 pub(crate) enum LineSource {
     File(usize, Range<u64>),

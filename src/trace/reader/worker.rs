@@ -13,12 +13,14 @@ use web_sys::{Blob, DedicatedWorkerGlobalScope, DomException, File, FileReaderSy
 /// The total size of the read buffers for all files, in bytes.
 const SLICE_BYTES: usize = 4 << 20;
 
-/// The delay before the first piece and between later pieces, in milliseconds.
+/// The delay before the first piece is sent, in milliseconds.
 const FIRST_PIECE_MS: f64 = 20.0;
+
+/// The interval between later pieces, in milliseconds.
 const PIECE_MS: f64 = 250.0;
 
-/// Waits for the files and a [`ReadRequest`]. Posts `null` when ready, then serialized pieces, or
-/// `false` on failure.
+/// Runs the worker. It posts `null` to signal that it is ready, and waits for the page to send the
+/// files and a [`ReadRequest`]. It then posts the serialized pieces, or `false` if it fails.
 pub(crate) fn run(scope: &DedicatedWorkerGlobalScope) {
     let page = scope.clone();
     let listener = EventListener::new(scope, "message", move |event| {

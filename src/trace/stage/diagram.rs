@@ -22,7 +22,8 @@ use crate::ui::space::use_space;
 /// The maximum number of lanes.
 const MAX_LANES: usize = 50;
 
-/// The minimum width of a lane in rem. A wider diagram scrolls horizontally.
+/// The minimum width of a lane, in rem. If the lanes do not all fit, the diagram scrolls
+/// horizontally.
 const LANE_REM: usize = 3;
 
 /// The number of rows above a strip that are also needed to draw it. A message that is never
@@ -58,7 +59,7 @@ pub struct TraceDiagramProps {
     pub playback: Playback,
 }
 
-/// Renders the diagram. It follows the current line until the user scrolls.
+/// Renders the diagram. It keeps the current line in view until the user scrolls.
 #[component]
 pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
     let TraceDiagramProps { texts, names, moment, playback, .. } = props;
@@ -179,10 +180,11 @@ struct TraceStripProps {
     texts: Rc<Texts>,
     run: SharedRun,
     names: Rc<Vec<String>>,
-    /// The positions of its lines, as a half-open range.
+    /// The positions of the strip's trace lines, as a half-open range.
     range: (u64, u64),
-    /// The position just past the last line needed to draw the strip. Lines below the strip are
-    /// needed because their arrows may start inside it. This never exceeds the lines read so far.
+    /// The position just past the last trace line needed to draw the strip. We need some lines
+    /// below the strip, because a message received there may have an arrow that starts inside the
+    /// strip. The value never exceeds the number of lines read so far.
     lookahead_end: u64,
     geometry: Geometry,
     top: f64,
@@ -241,7 +243,7 @@ fn row_id(position: u64) -> String {
     format!("line-{position}")
 }
 
-/// Describes a line for screen readers.
+/// Describes a trace line for screen readers.
 fn row_label(texts: &Texts, moment: &ObservedMoment) -> String {
     let line = texts.with(key!("trace-line"), &[("line", moment.number.into())]);
     format!("{line}: {}", moment.sentence(texts))

@@ -28,8 +28,8 @@ pub(crate) struct TraceLogsProps {
     pub(crate) entry: Option<u64>,
 }
 
-/// Shows as many log indexes as fit. By default they are centered on `entry`. Without an `entry`,
-/// the table shows the end of the longest log.
+/// Shows the logs, with as many index columns as will fit. By default, the table is centered on
+/// `entry`. If `entry` is `None`, it shows the end of the longest log.
 #[component]
 pub(crate) fn TraceLogs(props: &TraceLogsProps) -> Html {
     let TraceLogsProps { texts, names, moment, entry } = props;
@@ -64,7 +64,7 @@ pub(crate) fn TraceLogs(props: &TraceLogsProps) -> Html {
     }
 }
 
-/// Renders the terms of a server's entries.
+/// Renders one server's row, which shows the term of each entry and the commit index.
 fn row(props: &TraceLogsProps, name: &str, label: &str, indexes: &[u64]) -> Html {
     let TraceLogsProps { moment, entry, .. } = props;
     let unknown = ObservedState::default();

@@ -1,4 +1,5 @@
-//! The trace viewer's card for the message that the current line sends, receives or drops.
+//! The trace viewer's card for the message that is sent, received or dropped on the current line of
+//! the trace.
 
 use observed::{ObservedEvent, ObservedMoment, ObservedRpc};
 use text::{Texts, key};
@@ -29,7 +30,8 @@ pub(crate) fn message_card(texts: &Texts, moment: &ObservedMoment, style: Option
     }
 }
 
-/// Returns the CSS class and text of the message's outcome, if the line shows it.
+/// Returns the CSS class and the text for the message's outcome, such as a granted vote. Returns
+/// `None` if the trace line does not reveal the outcome.
 pub(crate) fn answer(texts: &Texts, moment: &ObservedMoment) -> Option<(&'static str, String)> {
     if matches!(moment.event, ObservedEvent::Lost(_)) {
         return Some(("trace-no", format!("✕ {}", texts.get(key!("diagram-sign-lost")))));

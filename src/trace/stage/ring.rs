@@ -17,7 +17,8 @@ use crate::stage::network::{arrow, links};
 use crate::ui::names::term_class;
 use crate::ui::space::use_space;
 
-/// Properties of [`TraceStage`]: the servers, and the current line with their states after it.
+/// Properties of [`TraceStage`]. `moment` holds the current line of the trace and the state of
+/// every server after that line.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct TraceStageProps {
     pub(crate) texts: Rc<Texts>,
@@ -26,8 +27,8 @@ pub(crate) struct TraceStageProps {
     pub(crate) moment: Rc<ObservedMoment>,
 }
 
-/// Renders the stage. A cluster larger than the simulator's limit is laid out in rows, without an
-/// arrow.
+/// Renders the stage. If the cluster has more servers than the simulator supports, they are laid
+/// out in rows and no arrow is drawn.
 #[component]
 pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
     let TraceStageProps { texts, names, moment } = props;

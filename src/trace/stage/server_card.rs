@@ -47,7 +47,8 @@ impl ServerCard<'_> {
         }
     }
 
-    /// Renders the card with the end of its log and its `commitIndex`, marking what has changed.
+    /// Renders the card together with the server's last few log entries and its `commitIndex`, and
+    /// highlights the values that have changed.
     pub(crate) fn render_compared(&self, texts: &Texts, change: &StateChange) -> Html {
         let marks = [
             change.role.then_some("role-changed"),

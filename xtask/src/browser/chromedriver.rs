@@ -1,4 +1,4 @@
-//! Starts and stops ChromeDriver, through which tests and benchmarks control Chromium.
+//! Starts and stops ChromeDriver, which tests and benchmarks use to control Chromium.
 
 use std::{
     fs,
@@ -44,7 +44,7 @@ const FLAGS: &[&str] = &[
 pub fn chromium_flags() -> Vec<&'static str> {
     let mut flags = FLAGS.to_vec();
     if shell::is_root() {
-        // Chromium refuses to run as root otherwise.
+        // Chromium refuses to run as root without this flag.
         flags.push("--no-sandbox");
     }
     flags
@@ -59,7 +59,8 @@ pub fn set_environment(command: &mut Command, server: &StaticServer, driver: &Dr
         .env("RAFT_WORKSHOP_CHROMIUM_FLAGS", chromium_flags().join(" "));
 }
 
-/// Writes the flags to a capabilities file for `wasm-bindgen-test-runner` and returns its path.
+/// Writes Chromium's flags to a capabilities file for `wasm-bindgen-test-runner`, and returns the
+/// file's path.
 ///
 /// # Errors
 /// Fails if the file cannot be written.

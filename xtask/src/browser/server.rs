@@ -2,7 +2,7 @@
 //!
 //! [`static_site`] produces the responses, as it does for `raft-workshop serve`, so the tests run
 //! with the production headers and Content Security Policy. This module only adds the HTTP
-//! listener. It serves the page below a base path rather than at `/`, so that a test fails if the
+//! listener. It serves the page under a base path rather than at `/`, so that a test fails if the
 //! page requests a file by an absolute path.
 
 use std::{
@@ -19,7 +19,8 @@ use tiny_http::{Method, Request, Server};
 /// The URL path under which the page is served.
 const BASE_PATH: &str = "/raft-workshop";
 
-/// The number of threads that serve requests. With several, a slow client blocks no one else.
+/// The number of threads that serve requests. We use several so that one slow client does not block
+/// the others.
 const WORKERS: usize = 8;
 
 /// A running server. Dropping it stops the server.
