@@ -1,4 +1,4 @@
-//! Requests animation frames one at a time, so that an idle page requests none.
+//! Requests animation frames one at a time, and only when needed. An idle page requests no frames.
 
 use std::cell::Cell;
 use std::rc::Rc;

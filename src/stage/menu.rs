@@ -18,7 +18,7 @@ use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::{browser, focus};
 
-/// The distance between the menu and the card or the edge of the window, in CSS pixels.
+/// The gap that the menu keeps from the card and from the edges of the window, in CSS pixels.
 const MARGIN_PX: f64 = 6.0;
 
 /// An action on one server.
@@ -35,7 +35,7 @@ pub(super) enum ServerAction {
 }
 
 impl ServerAction {
-    /// All actions, in the order of the menu.
+    /// All actions, in the order in which the menu lists them.
     pub(super) const ALL: [Self; 8] = [
         Self::Crash,
         Self::Restart,
@@ -47,8 +47,8 @@ impl ServerAction {
         Self::More,
     ];
 
-    /// Returns the cluster command for this action. Returns `None` for `Request`, whose value
-    /// depends on the page's state, and for `More`, which only opens a panel.
+    /// Returns the cluster command for this action. Returns `None` for `Request`, because the value
+    /// to send depends on the app state, and for `More`, which only opens a panel.
     fn command(self, server: ServerId) -> Option<Command> {
         Some(match self {
             Self::Crash => Command::Crash(server),
@@ -127,7 +127,7 @@ pub struct ServerMenuProps {
     pub cluster: Rc<Cluster>,
     /// The server.
     pub server: ServerId,
-    /// Whether the user is playing this server, making its decisions by hand.
+    /// Whether the user has taken over this server and makes its decisions by hand.
     pub is_taken: bool,
 }
 
@@ -177,7 +177,8 @@ fn details(texts: &Texts, cluster: &Cluster, node: &Node) -> Html {
     rows.into_iter().map(|(name, value)| row(name, value)).chain(machine).collect()
 }
 
-/// Positions the menu next to a card, gives it the focus, and closes it on a click elsewhere.
+/// Positions the menu next to a card, and closes the menu when the user clicks elsewhere. A menu
+/// that was opened by keyboard also gets the focus.
 #[hook]
 fn use_anchor(shared: &Shared, server: ServerId, card: Option<Rect>) -> NodeRef {
     let element = use_node_ref();
@@ -206,8 +207,8 @@ fn use_anchor(shared: &Shared, server: ServerId, card: Option<Rect>) -> NodeRef 
     element
 }
 
-/// Places the menu below the card, or above it if there is more room there. The menu is kept inside
-/// the window.
+/// Places the menu above the card if the card is in the lower half of the stage and the menu fits
+/// there. Otherwise, the menu goes below the card. The menu is kept inside the window.
 fn position_menu(menu: &HtmlElement, card: Rect) -> Option<()> {
     let stage = menu.parent_element()?.get_bounding_client_rect();
     let page = menu.owner_document()?.document_element()?.get_bounding_client_rect();

@@ -15,7 +15,7 @@ use crate::ui::button::Button;
 use crate::ui::names::term_class;
 use crate::ui::shared::use_shared;
 
-/// The maximum number of entries on a card.
+/// The maximum number of log entries shown on a message's card.
 const MAX_ENTRIES: usize = 3;
 
 /// The symbol for a heartbeat. The variation selector prevents emoji rendering.
@@ -67,7 +67,7 @@ pub fn outcome_class(outcome: Option<bool>) -> Option<&'static str> {
 }
 
 /// Renders the inside of a card: the RPC's name and, below it, the log entries that the message
-/// carries. If there are none, `detail` is shown instead.
+/// carries. If the message has no entries, `detail` is shown instead.
 pub fn card_content(
     title: &str,
     detail: &str,
@@ -94,28 +94,29 @@ pub fn card_content(
 pub struct MessageViewProps {
     /// The message.
     pub message: Rc<LabeledMessage>,
-    /// Its shape, or `None` if it moves too fast for any text to be readable.
+    /// The message's shape, or `None` if the message moves too fast for any text to be readable.
     pub form: Option<Form>,
     /// Whether the Step button will deliver this message next.
     #[prop_or_default]
     pub is_next: bool,
-    /// Whether it is selected.
+    /// Whether the message is selected.
     #[prop_or_default]
     pub is_selected: bool,
     /// Whether the Tab key stops at this message. Only one message is a tab stop, and the others
     /// are reached with the arrow keys.
     #[prop_or_default]
     pub is_tab_stop: bool,
-    /// Whether it cannot be delivered yet.
+    /// Whether the message has to wait before it can be delivered.
     #[prop_or_default]
     pub waits: bool,
-    /// Whether it has the Deliver, Drop and Duplicate buttons.
+    /// Whether to show the Deliver, Drop and Duplicate buttons.
     #[prop_or_default]
     pub has_actions: bool,
-    /// The reason why it cannot be delivered.
+    /// The reason why the message cannot be delivered, if there is one.
     #[prop_or_default]
     pub deliver_rejection: Option<AttrValue>,
-    /// The CSS classes that shift its buttons away from a nearby edge, so that they stay visible.
+    /// The CSS classes that shift the message's buttons away from a nearby edge of the stage, so
+    /// that they stay visible.
     #[prop_or_default]
     pub edge_classes: Classes,
 }

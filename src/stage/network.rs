@@ -11,7 +11,8 @@ use yew::prelude::*;
 
 use crate::ui::shared::use_shared;
 
-/// Idle links are drawn only for clusters of up to this many servers. With more, they are clutter.
+/// The faint lines between servers are drawn only in clusters of up to this many servers. In a
+/// larger cluster, they would clutter the drawing.
 const MAX_LINKED: usize = 5;
 
 /// The number of voters on one side of a partition.
@@ -52,7 +53,7 @@ impl NetworkProps {
     }
 }
 
-/// Renders the links, the cuts and the sides of a partition.
+/// Renders the links between servers, the cut links, and each side of a partition.
 #[component]
 pub fn Network(props: &NetworkProps) -> Html {
     let shared = use_shared();
@@ -85,7 +86,7 @@ pub fn Network(props: &NetworkProps) -> Html {
     }
 }
 
-/// Renders a faint line between every two servers that are not separated by a partition.
+/// Renders a faint line between each pair of servers that are not separated by a partition.
 pub fn links(layout: &Layout) -> Html {
     let count = if layout.cards.len() <= MAX_LINKED { layout.cards.len() } else { 0 };
     let servers = || (1..=count).filter_map(ServerId::new);
@@ -98,7 +99,7 @@ pub fn links(layout: &Layout) -> Html {
     html! { <path class="link" d={lines.collect::<String>()} /> }
 }
 
-/// Renders a cut link. If only one direction is cut, it is an arrow that ends halfway.
+/// Renders a cut link. If only one direction is cut, the link gets an arrow that stops halfway.
 fn cut(layout: &Layout, CutLink { from, to, both_ways }: CutLink) -> Html {
     let lane = if both_ways { layout.link(from, to) } else { layout.lane(from, to) };
     html! {

@@ -21,7 +21,7 @@ pub struct OverlayProps {
     cluster: Rc<Cluster>,
     /// The server whose menu is open.
     open: Option<ServerId>,
-    /// The servers that the user plays, making their decisions by hand.
+    /// The servers that the user has taken over. The user makes their decisions by hand.
     seats: ServerSet,
     /// The lesson that the user is following.
     reading: Option<Rc<Reading>>,
@@ -65,9 +65,9 @@ pub fn Overlay(props: &OverlayProps) -> Html {
     }
 }
 
-/// Returns the page elements that the lesson points at, either in its current task or in its text.
-/// Once all steps of the lesson page have run, the elements from the text are left out, because a
-/// shortcut for them would only repeat a completed action.
+/// Returns the UI elements that the lesson refers to, either in the current task or in the text of
+/// the current lesson page. Once all of that page's steps have run, we leave out the elements that
+/// its text refers to. Their shortcut buttons would only repeat actions that are already done.
 fn targets(reading: &Reading) -> Vec<Target> {
     let mut targets = reading.requested_action().map(Target::of_command).unwrap_or_default();
     let (done, steps) = reading.steps();
@@ -79,7 +79,7 @@ fn targets(reading: &Reading) -> Vec<Target> {
 }
 
 /// Returns the actions that appear directly on a server's card, outside its menu: Restart or
-/// Resume, and any action that the lesson points at.
+/// Resume, and any action that the lesson refers to.
 fn shortcuts(node: &Node, targets: &[Target]) -> Vec<ServerAction> {
     let is_target = |action: ServerAction| {
         targets.iter().any(|target| match target {
@@ -115,7 +115,7 @@ struct ShortcutsProps {
     actions: Vec<ServerAction>,
 }
 
-/// Renders buttons over the last line of a card.
+/// Renders the shortcut buttons along the bottom edge of a server's card.
 #[component]
 fn Shortcuts(props: &ShortcutsProps) -> Html {
     let shared = use_shared();

@@ -21,7 +21,7 @@ use super::frames::Frames;
 pub struct FrameInput {
     /// The cluster.
     pub cluster: Rc<Cluster>,
-    /// The messages, in the order of their elements.
+    /// The messages, in the same order as their DOM elements.
     pub traffic: Rc<Traffic>,
     /// The virtual time between two updates of the election timers. All timers are updated in the
     /// same frame.
@@ -37,15 +37,16 @@ pub struct FrameInput {
 pub struct TimelineScale {
     /// The visible span of time.
     pub window: TimelineWindow,
-    /// Its width in CSS pixels.
+    /// The width of the timeline, in CSS pixels.
     pub width: f64,
     /// The cursor's position, or `None` if it follows the clock.
     pub cursor: Option<f64>,
-    /// The callback that runs when the clock passes the right edge of the window.
+    /// The callback that runs when the clock passes the end of the visible span.
     pub onleave: Callback<()>,
 }
 
-/// The virtual time on screen and, during a step, the message being delivered and its progress.
+/// The point in virtual time that a frame shows. While a step is being animated, `delivery` holds
+/// the ID of the message being delivered and the animation's progress, from 0 to 1.
 #[derive(Clone, Copy, PartialEq, Default)]
 pub(super) struct Instant {
     pub(super) time: f64,
@@ -67,12 +68,12 @@ impl PartialEq for Painter {
 struct Canvas {
     input: Option<FrameInput>,
     root: Option<Element>,
-    /// Each message's element with its last transform.
+    /// Each message's element, and the CSS transform that was last written to it.
     messages: Vec<(HtmlElement, String)>,
-    /// Each server's timer arc with the length last written to it, or `None` if the server has no
-    /// timer.
+    /// The arc that shows each server's election timer, and the length that was last written to it.
+    /// The entry is `None` if the server has no timer.
     timers: Vec<Option<(Element, Option<u64>)>>,
-    /// The time to which the timers were last moved.
+    /// The virtual time for which the timers were last drawn.
     timers_at: Option<Micros>,
     scale: Option<TimelineScale>,
     cursor: Option<HtmlElement>,
@@ -94,8 +95,8 @@ impl Painter {
     }
 
     /// Looks up the timeline's cursor after a render, and repaints before the browser displays the
-    /// result. `stopped_at` is the virtual time at which the clock is stopped, or `None` if it is
-    /// moving.
+    /// result. `stopped_at` is the virtual time at which the clock is stopped, or `None` if the
+    /// clock is advancing.
     pub(super) fn collect(&self, stopped_at: Option<Micros>) {
         self.update(|canvas| {
             if let Some(time) = stopped_at {
@@ -107,7 +108,7 @@ impl Painter {
         self.0.borrow_mut().paint();
     }
 
-    /// Paints one frame, and requests another if things keep moving.
+    /// Paints one frame, and requests another if `keeps_moving` is true.
     pub(super) fn paint(&self, instant: Instant, keeps_moving: bool) {
         let mut canvas = self.0.borrow_mut();
         canvas.instant = instant;

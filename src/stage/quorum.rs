@@ -29,7 +29,8 @@ pub(super) fn counts(texts: &Texts, quorums: &[Quorum]) -> Html {
     }
 }
 
-/// Returns a label for the configurations in which a server votes during a membership change.
+/// Returns the label that a server gets during a membership change. It says whether the server
+/// votes in the old configuration, the new one, or both.
 pub(super) fn tag(quorums: &[Quorum], server: ServerId) -> Option<AttrValue> {
     let is_in = |kind| quorums.iter().any(|it| it.kind == kind && it.members.contains(server));
     match (is_in(QuorumKind::Old), is_in(QuorumKind::New)) {

@@ -28,23 +28,28 @@ use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::space::use_space;
 
-/// While the clock runs, the cross for a lost message stays visible until this much virtual time or
-/// this many steps have passed, whichever comes first.
+/// The cross that marks a lost message disappears after this much virtual time.
 const LOST_US: Micros = 8_000;
+
+/// While the clock runs, the cross also disappears after this many steps, if that comes sooner.
 const LOST_STEPS: usize = 12;
 
-/// While the clock is stopped, idle links are hidden if more than this many messages are in flight.
+/// While the clock is stopped, the faint lines between servers are hidden if more than this many
+/// messages are in flight.
 const BUSY_THRESHOLD: usize = 4;
 
-/// The number of steps that are searched for the clients' latest request or reply.
+/// How many steps we look back to find the latest client request or reply.
 const CLIENT_STEPS: usize = 24;
 
-/// The real time between two updates of the election timers. The second value applies at high
-/// speed, where the timers reset so often that they barely move.
+/// The real time between two updates of the election timers.
 const TIMER_STEP_US: Micros = 40_000;
+
+/// The real time between two timer updates at high playback speeds. At those speeds, the timers are
+/// reset so often that they barely move.
 const FAST_TIMER_STEP_US: Micros = 200_000;
 
-/// The names of the participants who play each server in a shared room, starting with S1.
+/// The names of the participants who control each server in a shared room. There is one item per
+/// server, starting with S1.
 pub type Players = Rc<Vec<AttrValue>>;
 
 /// The properties of [`Stage`] that are not derived from the app state.
@@ -54,7 +59,7 @@ pub struct StageOptions {
     pub is_projected: bool,
     /// Whether the user may only watch.
     pub is_read_only: bool,
-    /// The players of each server.
+    /// The participants who control each server.
     pub players: Players,
 }
 
@@ -77,13 +82,13 @@ pub struct StageProps {
     open: Option<ServerId>,
     selected: Option<EnvelopeId>,
     next: Option<EnvelopeId>,
-    /// The servers that the user plays, making their decisions by hand.
+    /// The servers that the user has taken over. The user makes their decisions by hand.
     seats: ServerSet,
     /// The server that is waiting for the user to decide what it does.
     asked: Option<ServerId>,
     options: StageOptions,
     painter: Painter,
-    /// The content on top of the cards. It gets the layout as a context.
+    /// The content drawn on top of the cards. It can read the layout from a Yew context.
     overlay: Html,
 }
 
@@ -178,8 +183,8 @@ struct MessageCache {
 
 impl MessageCache {
     fn update(&mut self, props: &StageProps, texts: &Texts, layout: &Layout) {
-        // Draw no messages while the user drags quickly along the timeline, because each would be
-        // visible for only one frame.
+        // Draw no messages while the user drags quickly along the timeline, because each message
+        // would be visible for only one frame.
         if props.is_scrubbing && !props.is_readable {
             *self = Self::default();
             return;

@@ -29,8 +29,8 @@ pub fn Banner(props: &BannerProps) -> Html {
     }
     let names: Vec<String> =
         disabled.iter().map(|rule| explain::rule_name(&shared.texts, rule)).collect();
-    // The banner has room to explain the consequence of only one rule. The text omits it if several
-    // rules are disabled.
+    // The banner has room to explain the consequence of only one rule. If several rules are
+    // disabled, the banner only lists their names.
     let consequence =
         disabled.iter().next().map(|rule| explain::rule_sentences(&shared.texts, rule).1);
     let rules = [

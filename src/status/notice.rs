@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// The DOM id of the notice, which an invalid field refers to.
+/// The DOM id of the notice. An input field with an invalid value uses it in `aria-describedby`.
 pub(crate) const NOTICE: &str = "notice";
 
 /// Properties of [`NoticeLine`].

@@ -1,5 +1,5 @@
 //! The safety indicator: a small button (the chip) that shows whether Raft's safety properties
-//! hold, and opens a list of them.
+//! hold. Clicking it opens a list of the properties.
 
 use cluster::{Cluster, Property};
 use text::key;

@@ -6,7 +6,8 @@ use text::{Texts, key};
 
 use explain::{branch_name, sentence};
 
-/// Describes a change as a short phrase for the undo or redo notice, where it follows a colon.
+/// Describes a change as a short phrase for the undo or redo notice. The phrase follows a colon, as
+/// in "Undone: …".
 #[must_use]
 pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
     let with_name = |key, name: &str| texts.with(key, &[("name", name.to_owned().into())]);

@@ -1,4 +1,4 @@
-//! Autosave, which lets the state survive a reload or a crash of the tab.
+//! Autosave, which lets the state survive a reload or a tab crash.
 //!
 //! Each tab saves its own state in session storage. The most recent state from any tab is also
 //! saved in local storage, so that it can be restored on a later visit.
@@ -17,20 +17,20 @@ use yew::prelude::*;
 use crate::ui::browser::{local_storage, session_storage};
 use crate::ui::shared::Shared;
 
-/// The storage key of the current state.
+/// The storage key for the current state.
 const SESSION_KEY: &str = "raft-workshop-session";
 
-/// The storage key of the previous visit's state.
+/// The storage key for the previous visit's state.
 const PREVIOUS_KEY: &str = "raft-workshop-session-before";
 
-/// The storage key for a backup of a state that could not be restored exactly.
+/// The storage key under which we back up a saved state if it cannot be restored exactly.
 const BACKUP_KEY: &str = "raft-workshop-session-aside";
 
-/// The storage key of the flag that says the introductory tour (the story) has been offered.
+/// The storage key for a flag that is set once we have offered the introductory tour (the story).
 const STORY_OFFERED_KEY: &str = "raft-workshop-story-offered";
 
-/// The autosave interval while the clock is running, in milliseconds. User actions are saved at
-/// once.
+/// The autosave interval while the clock is running, in milliseconds. User actions are saved
+/// immediately.
 const INTERVAL_MS: f64 = 2_000.0;
 
 /// Returns whether this tab has a saved state.
@@ -84,8 +84,8 @@ fn restore(text: &str) -> Result<AppState, Notice> {
     Ok(state.after(UiAction::Notify(notice)))
 }
 
-/// Restores the previous visit's state. The state that it replaces becomes the new previous state,
-/// and Undo swaps the two back.
+/// Restores the previous visit's state, and keeps the current state as the new previous state. Undo
+/// swaps the two back.
 pub fn restore_previous(shared: &Shared) {
     if let Some(text) = read(local_storage(), PREVIOUS_KEY) {
         shared.dispatch(match restore(&text) {
@@ -120,7 +120,7 @@ impl Autosave {
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
         };
-        // Either storage is enough to restore from.
+        // We can restore from either storage, so only one of the writes has to succeed.
         let written = [write(session_storage()), write(local_storage())];
         if !written.contains(&true) {
             return Err(StorageError::NotSaved(Sentence::of(key!("store-no-room"))));
@@ -129,8 +129,9 @@ impl Autosave {
     }
 }
 
-/// Offers the introductory story once, on a first visit without URL parameters. Call this before
-/// [`use_autosave`], because once a state has been saved, the visit no longer looks like the first.
+/// Offers the introductory tour once, on the user's first visit, provided that the URL has no
+/// parameters. Call this before [`use_autosave`], because once a state has been saved, the visit no
+/// longer looks like the first.
 #[hook]
 pub fn use_story_offer(shared: &Shared, embedded: bool) {
     let shared = shared.clone();
@@ -152,14 +153,14 @@ fn is_first_visit() -> bool {
         && [SESSION_KEY, STORY_OFFERED_KEY].into_iter().all(is_unset)
 }
 
-/// Records that the story was offered, and returns whether that succeeded. If it cannot be
-/// recorded, the caller skips the offer rather than repeat it on every visit.
+/// Records that the tour was offered, and returns whether the write succeeded. If it fails, the
+/// caller does not offer the tour, because the offer would come back on every visit.
 fn record_offer() -> bool {
     local_storage().is_some_and(|storage| storage.set_item(STORY_OFFERED_KEY, "1").is_ok())
 }
 
-/// Saves the state as it changes. An embedded page saves nothing, so that slides never overwrite
-/// the user's own work.
+/// Saves the state as it changes. Nothing is saved when the app is embedded in another page, so
+/// that a demo in a slide deck never overwrites the user's own work.
 #[hook]
 pub fn use_autosave(state: &AppState, shared: &Shared, embedded: bool) {
     let autosave = use_memo((), |()| RefCell::new(Autosave::default()));

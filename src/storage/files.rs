@@ -15,7 +15,8 @@ use crate::lesson::reader;
 use crate::trace::open as trace;
 use crate::ui::shared::Shared;
 
-/// Opens a saved run, a script, a lesson or a trace. Several files are opened as one trace.
+/// Opens a saved run, a script, a lesson or a trace. If there are several files, they are opened
+/// together as one trace.
 pub fn open(shared: &Shared, files: &FileList) {
     let Some(file) = files.get(0) else { return };
     // Copy the list, because resetting a file input empties it.
@@ -34,7 +35,7 @@ pub fn open(shared: &Shared, files: &FileList) {
     });
 }
 
-/// Returns the action that opens a file, or an error with its location in the file.
+/// Returns the action that opens a file, or an error that says what is wrong and where in the file.
 async fn read(file: File) -> Result<Action, (String, Sentence)> {
     if file.size() > MAX_FILE_BYTES as f64 {
         let limit = (MAX_FILE_BYTES >> 20).into();

@@ -8,8 +8,8 @@ use yew::prelude::*;
 
 use crate::ui::shared::Shared;
 
-/// The prefix of the fragment that lets a page join a shared room as its presenter. Such a fragment
-/// contains no run.
+/// The prefix of the URL fragment that lets a browser tab join a shared room as the presenter. Such
+/// a fragment contains no run.
 pub(crate) const PRESENTER_FRAGMENT: &str = "#lead=";
 
 /// Returns whether the URL may contain a run.

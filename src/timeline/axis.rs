@@ -57,8 +57,8 @@ pub(super) fn TimelineAxis(props: &TimelineAxisProps) -> Html {
     }
 }
 
-/// Renders a term's band in two parts: the election, then the period with a leader. Labels must fit
-/// to the left of `end`, where the run ends.
+/// Renders a term's band in two parts: the election, then the period with a leader. Labels must not
+/// extend past `end`, the x coordinate at which the run ends.
 fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
     let part = |class: &'static str, from: f64, to: f64, labels: &[String]| {
         let label =
@@ -83,7 +83,7 @@ fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
     }
 }
 
-/// Returns the candidate labels for the two parts of a band, the election and the period with a
+/// Returns the possible labels for the two parts of a band, the election and the period with a
 /// leader. Each list is ordered from longest to shortest.
 fn band_labels(shared: &Shared, band: &Band) -> (Vec<String>, Vec<String>) {
     let (first, last) = (*band.terms.start(), *band.terms.end());
@@ -110,11 +110,13 @@ fn band_labels(shared: &Shared, band: &Band) -> (Vec<String>, Vec<String>) {
 pub(super) struct MarksProps {
     pub(super) shapes: Rc<TimelineLayout>,
     pub(super) strip: Strip,
-    /// The current position, or `None` if that is the end of the run. Later markers are dimmed.
+    /// The current position, or `None` if we are at the end of the run. Markers after this position
+    /// are dimmed.
     pub(super) past: Option<u64>,
 }
 
-/// Renders the markers as a toolbar with one tab stop. The arrow keys move between them.
+/// Renders the markers as a toolbar with one tab stop. The arrow keys move the focus from one
+/// marker to another.
 #[component]
 pub(super) fn Marks(props: &MarksProps) -> Html {
     let shared = use_shared();
@@ -189,7 +191,7 @@ fn focus(group: &NodeRef, nth: usize) {
     let buttons = group.and_then(|group| group.query_selector_all("button").ok());
     let button = buttons.and_then(|buttons| buttons.item(nth as u32));
     if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
-        // A failure to take the focus is harmless.
+        // It does no harm if the button cannot be focused.
         let _ = button.focus();
     }
 }

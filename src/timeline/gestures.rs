@@ -21,7 +21,7 @@ const DRAG_PX: f64 = 5.0;
 /// The zoom rate per pixel of wheel movement.
 const WHEEL_ZOOM: f64 = 0.002;
 
-/// The time without movement after which scrubbing ends, in milliseconds.
+/// Scrubbing ends when the pointer has been still for this many milliseconds.
 const IDLE_MS: u32 = 150;
 
 /// The line height in pixels, for wheel events that are measured in lines.
@@ -34,8 +34,9 @@ pub(super) struct VisibleSpan {
     pub(super) window: TimelineWindow,
     /// The width of the strip, in pixels.
     pub(super) width: f64,
-    /// The positions of the cursor and of the end of the run.
+    /// The cursor's position on the axis.
     pub(super) now: Micros,
+    /// The position on the axis where the run ends.
     pub(super) end: Micros,
 }
 
@@ -180,7 +181,7 @@ impl Gesture {
         }
     }
 
-    /// Pans and zooms so that the positions under both fingers stay under them.
+    /// Pans and zooms so that each finger stays over the same point in the run.
     fn pinch(&self, before: [f64; 2], after: [f64; 2]) {
         let VisibleSpan { window, width, now, end, .. } = self.visible.get();
         let distance = |[a, b]: [f64; 2]| (a - b).abs().max(1.0);
@@ -213,8 +214,8 @@ impl Gesture {
         self.store_window(end);
     }
 
-    /// Stores the new window and requests a redraw. The next pointer event may arrive before that
-    /// redraw, and must start from the new window.
+    /// Stores the new visible span and requests a redraw. The next pointer event may arrive before
+    /// the redraw, and its handler must already see the new span.
     fn store_window(&self, end: Micros) {
         let window = self.view.borrow().window(end);
         self.visible.set(VisibleSpan { window, end, ..self.visible.get() });

@@ -19,7 +19,7 @@ use crate::ui::shared::{Shared, use_shared};
 pub(super) struct JumpsProps {
     pub(super) branch: Rc<Branch>,
     pub(super) position: u64,
-    /// The server whose events can be jumped to.
+    /// The server whose events the user can jump to.
     pub(super) server: ServerId,
 }
 

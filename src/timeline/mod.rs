@@ -37,14 +37,17 @@ use crate::ui::space::use_space;
 /// How far Page Up and Page Down seek, in virtual time.
 const SECOND_US: Micros = 1_000_000;
 
-/// The span that the "Last second" button zooms to: one second, or a hundred events.
+/// The span that the "Last second" button zooms to. It is one second on a time axis, and a hundred
+/// events on an axis that counts events.
 const RECENT_SPAN_US: Micros = 100 * EVENT_US;
 
 /// The factor by which a zoom button scales the visible span.
 const ZOOM: f64 = 2.0;
 
-/// The width of a marker and the font size, in rem. `tape.css` uses the same values.
+/// The width of a marker, in rem. `tape.css` uses the same value.
 const MARKER_REM: f64 = 1.9;
+
+/// The font size, in rem. `tape.css` uses the same value.
 const FONT_REM: f64 = 0.85;
 
 /// The minimum font size in pixels.
@@ -69,12 +72,12 @@ pub struct TimelineProps {
     /// Whether the user is dragging along the timeline. The buttons are not re-rendered during a
     /// drag.
     pub scrubbing: bool,
-    /// Whether the axis counts events instead of time by default. No time passes while messages are
-    /// delivered by hand, so a time axis would put all events at the same position.
+    /// Whether the axis defaults to counting events instead of measuring time. No time passes while
+    /// messages are delivered by hand, so a time axis would put all events at the same position.
     pub by_events: bool,
-    /// The server whose events can be jumped to.
+    /// The server whose events the user can jump to.
     pub server: ServerId,
-    /// Whether the bookmarks are open.
+    /// Whether the bookmarks panel is open.
     pub bookmarks_open: bool,
     /// The painter that moves the cursor.
     pub painter: Painter,
@@ -100,7 +103,7 @@ impl TimelineProps {
         self.position == self.branch.len()
     }
 
-    /// Returns the position of the end of the run on the axis.
+    /// Returns the position on the axis where the run ends.
     fn end(&self, unit: TimelineUnit) -> Micros {
         unit.position(self.branch.len(), self.branch.tip().now().max(self.cluster.now()))
     }
@@ -301,7 +304,8 @@ fn highest_term(cluster: &Cluster) -> Term {
     cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
 }
 
-/// Returns the key handler that seeks by one event, ten events or a second, or to either end.
+/// Returns the slider's key handler. The arrow keys seek by one event, or by ten with Shift. Page
+/// Up and Page Down seek by one second. Home and End jump to the start and the end of the run.
 #[hook]
 fn use_slider_keys(props: &TimelineProps, shared: &Shared) -> Callback<KeyboardEvent> {
     let (position, len, now) = (props.position, props.branch.len(), props.cluster.now());
@@ -326,7 +330,8 @@ fn use_slider_keys(props: &TimelineProps, shared: &Shared) -> Callback<KeyboardE
     })
 }
 
-/// Returns the layout, which is recomputed only when the marks or the window change.
+/// Returns the timeline's layout. It is recomputed only when an input changes, such as the markers
+/// or the visible span.
 #[hook]
 fn use_shapes(
     texts: &Rc<Texts>,

@@ -26,9 +26,10 @@ const STORAGE_KEY: &str = "raft-workshop-traces";
 pub struct CourseTrace {
     name: String,
     text: String,
-    /// The catalog key of the first rule that the trace violates.
+    /// The text key for the description of the first rule that the trace violates.
     description: Key,
-    /// That rule's position in the paper, by which the exercises are sorted.
+    /// The violated rule's index in `RULES`, which follows the order of the Raft paper. The
+    /// exercises are sorted by this index.
     order: Option<usize>,
 }
 
@@ -47,7 +48,7 @@ impl CourseTrace {
 }
 
 /// Parses the bundle written by `cargo xtask lessons`, and sorts the traces by the rule that they
-/// violate, in the order of the paper.
+/// violate. The rules are ordered as in the Raft paper.
 #[must_use]
 pub fn unpack(packed: &str) -> Vec<CourseTrace> {
     let traces = packed.split_terminator("\n\n").filter_map(|trace| trace.split_once('\n'));
@@ -57,7 +58,7 @@ pub fn unpack(packed: &str) -> Vec<CourseTrace> {
     traces
 }
 
-/// Properties of [`Course`]: the traces and the callbacks for leaving it.
+/// Properties of [`Course`]: the traces and the callbacks for leaving the exercises.
 #[derive(Clone, PartialEq, Properties)]
 pub struct CourseProps {
     pub texts: Rc<Texts>,
@@ -65,7 +66,7 @@ pub struct CourseProps {
     /// The name of the trace to open first, if any.
     pub first: Option<String>,
     pub onclose: Callback<()>,
-    /// Opens a file instead of the exercises.
+    /// The callback that opens the user's own trace files in place of the exercises.
     pub onopen: Callback<Vec<File>>,
 }
 
@@ -177,13 +178,14 @@ fn CourseList(props: &CourseListProps) -> Html {
 /// An example trace line.
 const EXAMPLE: &str = r#"{"server":2,"event":"receive","from":1,"message":{"type":"RequestVote","term":4},"term":4,"votedFor":1,"log":[1,1,3],"commit":2}"#;
 
-/// Loads the exercises solved in this browser.
+/// Loads the names of the exercises that the user has solved in this browser.
 fn load_solved() -> ReadLessons {
     let text = local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
     ReadLessons::from_text(&text.unwrap_or_default())
 }
 
-/// Marks an exercise as solved. If storage is full, this lasts only for the current visit.
+/// Marks an exercise as solved and returns the updated set. If storage is full, the returned set
+/// still includes the exercise, but the change is not saved.
 fn mark_solved(name: &str) -> ReadLessons {
     let solved = load_solved().with(name);
     if let Some(storage) = local_storage() {

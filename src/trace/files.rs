@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use crate::ui::file_drop::{DropHandlers, use_drop_handlers};
 
-/// Returns the files in a `File`, a `FileList` or an array. Returns an empty list for any other
-/// value.
+/// Converts a `File`, a `FileList` or an array of files to a list. Returns an empty list for any
+/// other value.
 pub(crate) fn files_in(source: &JsValue) -> Vec<File> {
     match source.dyn_ref::<File>() {
         Some(file) => vec![file.clone()],

@@ -57,8 +57,9 @@ pub fn run() {
     open.forget();
 }
 
-/// Opens the viewer for a `File`, a list of files or the named exercise. An unknown name opens the
-/// list of exercises. `play` runs a script in the simulator.
+/// Opens the viewer. `request` is a `File`, a list of files or the name of an exercise. If no
+/// exercise has that name, the viewer shows the list of exercises. `play` is a callback that runs a
+/// script in the simulator.
 async fn show(request: JsValue, play: Function) -> Result<JsValue, JsValue> {
     let initial = language::load_all_texts().await.ok_or(JsValue::NULL)?;
     let files = files_in(&request);

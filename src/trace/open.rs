@@ -1,5 +1,5 @@
-//! Recognizes trace files and loads the trace viewer. This is the only part of the viewer in the
-//! page's own bundle.
+//! Recognizes trace files and loads the trace viewer. This module is the only part of the viewer
+//! that is compiled into the main WebAssembly bundle.
 
 use js_sys::{Function, Promise, Reflect, global};
 use lesson::is_lesson;
@@ -20,7 +20,7 @@ pub(super) const FUNCTION: &str = "openTrace";
 /// The query parameter that names an exercise.
 pub(crate) const PARAM: &str = "trace";
 
-/// The number of bytes inspected to recognize a file.
+/// How many bytes we read from the start of a file to decide whether it is a trace.
 const PREFIX_BYTES: i32 = 1 << 16;
 
 /// Returns whether a file looks like a trace or like a plain-text log.
@@ -42,8 +42,9 @@ pub(crate) async fn is_trace(file: &File) -> bool {
     })
 }
 
-/// Returns whether the first line with a JSON object has a field of one of the known formats. The
-/// object may follow a prefix such as a timestamp, or be escaped inside a log collector's JSON.
+/// Finds the first line that contains a JSON object, and returns whether it has a field from a
+/// known trace format. The object may follow a prefix such as a timestamp, or be escaped inside a
+/// log collector's JSON.
 fn looks_like_trace(text: &str) -> bool {
     let line = text.lines().find(|line| line.contains("{\"") && !line.starts_with('#'));
     let line = line.unwrap_or_default();
@@ -53,9 +54,9 @@ fn looks_like_trace(text: &str) -> bool {
         && !is_lesson(text)
 }
 
-/// Returns whether the text is several lines of JSON objects, or several lines of text that are not
-/// script commands. A log with vector clocks is accepted even if some of its lines look like
-/// commands.
+/// Returns whether the text looks like a log. A log has several lines, which are either JSON
+/// objects or plain text, and none of them is a script command. A log with vector clocks is
+/// accepted even if some of its lines look like commands.
 fn looks_like_log(text: &str) -> bool {
     // The slice may end in the middle of a character.
     let text = text.trim_end_matches(char::REPLACEMENT_CHARACTER);
@@ -81,7 +82,7 @@ pub(crate) async fn open(
     show(files, onplay).await.map_err(|sentence| (String::new(), sentence))
 }
 
-/// Opens the named exercise, or the list of exercises.
+/// Opens the exercise with this name. If there is no such exercise, opens the list of exercises.
 ///
 /// # Errors
 /// Fails if the viewer cannot be loaded.
@@ -89,8 +90,8 @@ pub(crate) async fn open_course(name: &str, onplay: Callback<String>) -> Result<
     show(&name.into(), onplay).await
 }
 
-/// Loads the viewer and opens `source`. If the user chooses to continue from a trace line in the
-/// simulator, `onplay` receives a script that recreates the state at that line.
+/// Loads the viewer and opens `source`. The user can pick a line of the trace and continue from
+/// there in the simulator. `onplay` then receives a script that recreates the state at that line.
 async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence> {
     let play = Closure::<dyn Fn(String)>::new(move |script| onplay.emit(script)).into_js_value();
     let opening = async {

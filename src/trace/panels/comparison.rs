@@ -20,12 +20,13 @@ use crate::ui::icon::Icon;
 pub struct TraceComparisonProps {
     pub texts: Rc<Texts>,
     pub run: SharedRun,
-    /// Whether reading has stopped.
+    /// Whether the viewer has stopped reading the open trace.
     pub is_read: bool,
     pub playback: Playback,
 }
 
-/// Shows a file input for the other trace, and then the differences.
+/// Shows a file input for the second trace. Once the user has chosen a file, shows the differences
+/// instead.
 #[component]
 pub fn TraceComparison(props: &TraceComparisonProps) -> Html {
     let texts = &props.texts;
@@ -65,7 +66,7 @@ struct ComparedTraceProps {
     onclose: Callback<()>,
 }
 
-/// Lists the differences, and jumps to the first one once both traces are read.
+/// Lists the differences, and jumps to the first one once both traces have been read.
 #[component]
 fn ComparedTrace(props: &ComparedTraceProps) -> Html {
     let ComparedTraceProps { trace, other, .. } = props;
@@ -107,7 +108,8 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
     }
 }
 
-/// Renders a server's step in each of the two traces, with its state afterwards.
+/// Renders one difference. For each of the two traces, it shows the step that the server took and
+/// the server's state after that step.
 fn render_difference(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
     let descriptions = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
     let state = |(moment, _): &(Option<ObservedMoment>, String)| {

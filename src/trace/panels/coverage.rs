@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::trace::playback::Playback;
 use crate::trace::reader::SharedRun;
 
-/// The maximum number of runs listed.
+/// The maximum number of runs to list.
 const LISTED_RUNS: usize = 40;
 
 /// Renders the warnings. A warning about a specific event links to that event's line.
@@ -39,7 +39,8 @@ pub(crate) fn warnings(texts: &Texts, run: &SharedRun, playback: &Playback) -> H
     }
 }
 
-/// Renders how much of the input was used, and a collapsed list that says which rules were checked.
+/// Renders a summary of how much of the input was used, and a collapsed list that shows which rules
+/// were checked.
 pub(crate) fn coverage(texts: &Texts, report: &TraceReport) -> Html {
     let run = |(index, run): (usize, &TraceRun)| {
         let name = run.name(texts).unwrap_or_else(|| (index + 1).to_string());

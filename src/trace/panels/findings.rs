@@ -1,4 +1,4 @@
-//! The results of checking a trace: the safety properties, the violations and explanations of
+//! The results of checking a trace: the safety properties, the violations, and explanations of
 //! recent steps.
 
 use observed::{ObservedMoment, ObservedRun, RULES, TraceBreach};
@@ -8,16 +8,16 @@ use yew::prelude::*;
 use crate::trace::playback::Playback;
 use crate::trace::reader::{ReadStatus, SharedRun};
 
-/// The maximum number of violations listed. Later ones often follow from the first.
+/// The maximum number of violations to list. Later violations are often consequences of the first.
 const MAX_LISTED: usize = 50;
 
 /// The maximum number of recent steps that are listed with an explanation.
 const MAX_EXPLAINED: usize = 4;
 
-/// The number of lines before the current one that are searched for steps to explain.
+/// How many lines we look back from the current line to find steps to explain.
 const EXPLAINED_WINDOW: usize = 100;
 
-/// The rule names and labels of the five safety properties (Figure 3).
+/// The five safety properties from Figure 3 of the Raft paper, each with its rule name and label.
 const PROPERTIES: [(&str, Key); 5] = [
     ("election-safety", key!("lamp-election-safety")),
     ("leader-append-only", key!("lamp-leader-append-only")),
@@ -26,7 +26,7 @@ const PROPERTIES: [(&str, Key); 5] = [
     ("state-machine-safety", key!("lamp-state-machine-safety")),
 ];
 
-/// Renders the verdict: the list of violations, and any limits of the check.
+/// Renders the verdict: the list of violations, and any caveats about the check.
 pub(crate) fn findings(
     texts: &Texts,
     shared: &SharedRun,
@@ -85,8 +85,8 @@ pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus
     html! { <p class="trace-mistake" role="alert">{ file }{ message }</p> }
 }
 
-/// Renders whether each safety property holds up to position `at`. A property that the trace lacks
-/// the data to check gets a question mark.
+/// Renders whether each safety property holds up to position `at`. If the trace has too little data
+/// to check a property, that property gets a question mark.
 pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> Html {
     let property = |(name, property): (&'static str, Key)| {
         let holds =

@@ -4,7 +4,8 @@ use observed::{TraceOption, TraceOptions};
 use text::{Texts, key};
 use yew::prelude::*;
 
-/// Renders the collapsed list of options. Changing one checks the trace again.
+/// Renders the collapsed list of options. When the user changes an option, the trace is checked
+/// again.
 pub(crate) fn option_list(
     texts: &Texts,
     options: TraceOptions,

@@ -14,7 +14,7 @@ use crate::ui::icon::Icon;
 /// The number of rules to choose from.
 const CHOICES: usize = 4;
 
-/// The number of wrong guesses after which the answer can be revealed.
+/// After this many wrong guesses, the user can ask to see the correct line.
 const GUESSES_BEFORE_REVEAL: u32 = 2;
 
 /// The data and callbacks that make a trace an exercise.
@@ -22,26 +22,27 @@ const GUESSES_BEFORE_REVEAL: u32 = 2;
 pub struct TraceExercise {
     /// The explanation of the bug, revealed at the end.
     pub explanation: Option<Key>,
-    /// Called when the line and the rule have been found.
+    /// The callback that runs when the user has found both the line and the rule.
     pub onsolved: Callback<()>,
-    /// Opens the next exercise.
+    /// The callback that opens the next exercise.
     pub onnext: Callback<()>,
 }
 
 /// The user's progress in an exercise.
 #[derive(Clone, PartialEq)]
 pub(crate) enum QuizStep {
-    /// Looking for the line. `wrong` counts the failed guesses. `last` holds the previous guess and
-    /// whether it came before or after the correct line.
+    /// The user is looking for the line that violates a rule. `wrong` counts the failed guesses.
+    /// `last` holds the previous guess and whether it came before or after the correct line.
     Line { wrong: u32, last: Option<(usize, Ordering)> },
-    /// Looking for the rule. `wrong` holds the failed guesses.
+    /// The user is choosing the rule that the line violates. `wrong` holds the failed guesses.
     Rule { wrong: Vec<&'static str> },
-    /// Finished, with all results visible.
+    /// The quiz is over, and all results are visible.
     Over,
 }
 
 impl QuizStep {
-    /// Returns the initial step. A trace that is not an exercise shows its results at once.
+    /// Returns the initial step. If the trace is not an exercise, there is no quiz and the results
+    /// are shown immediately.
     pub(crate) fn of(exercise: Option<&TraceExercise>) -> Self {
         if exercise.is_some() { Self::Line { wrong: 0, last: None } } else { Self::Over }
     }
