@@ -35,9 +35,6 @@ pub struct HistoryProps {
     pub past: Rc<VecDeque<Rc<Moment>>>,
     /// Whether playback is slow enough to explain every step.
     pub readable: bool,
-    /// A hint about what to do while the clock is stopped, or `None` if the clock is running.
-    #[prop_or_default]
-    pub idle_hint: Option<AttrValue>,
 }
 
 impl PartialEq for HistoryProps {
@@ -46,7 +43,6 @@ impl PartialEq for HistoryProps {
             && Rc::ptr_eq(&self.past, &other.past)
             && self.position == other.position
             && self.readable == other.readable
-            && self.idle_hint == other.idle_hint
     }
 }
 
@@ -85,9 +81,6 @@ pub fn History(props: &HistoryProps) -> Html {
     html! {
         <>
             { topics(&shared, &topic) }
-            if let Some(idle_hint) = &props.idle_hint {
-                <p class="why-still">{ idle_hint }</p>
-            }
             <div class="why-lines" role="log" aria-live="off" tabindex="0"
                 aria-label={shared.text(key!("why-title"))}>
                 <ol onkeydown={Callback::from(move_focus)}>{ for lines.iter().enumerate().map(|(nth, line)| match line {

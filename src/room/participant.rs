@@ -78,7 +78,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
                 <SharedPage />
                 { indicators(cluster) }
                 <HistorySection branch={state.history().branch().clone()} position={state.position()}
-                    past={state.past().clone()} readable={state.is_readable()} idle_hint={None::<AttrValue>} />
+                    past={state.past().clone()} readable={state.is_readable()} />
             </aside>
             if let Some(number) = exam {
                 <ParticipantExam key={number} {number} notice={notice(&shared, &room)} />

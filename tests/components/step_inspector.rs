@@ -17,15 +17,11 @@ use super::render::{self, Rendered, en, name, plain_text};
 use super::states::{apply, fresh, with_leader};
 
 fn render(state: &AppState) -> Rendered {
-    render_with_hint(state, None)
-}
-
-fn render_with_hint(state: &AppState, idle_hint: Option<AttrValue>) -> Rendered {
     let (branch, past) = (state.history().branch().clone(), state.past().clone());
     let (position, readable) = (state.position(), state.is_readable());
     render::fragment(
         state,
-        html! { <HistorySection {branch} {position} {past} {readable} {idle_hint} /> },
+        html! { <HistorySection {branch} {position} {past} {readable} /> },
     )
 }
 
@@ -118,9 +114,8 @@ fn an_undone_step_disappears() {
 }
 
 #[test]
-fn a_paused_clock_shows_a_hint() {
-    let rendered = render_with_hint(&fresh(3), Some(AttrValue::from("Paused.")));
-    assert_eq!(rendered.plain_text(".why-still"), "Paused.");
+fn the_history_has_a_heading() {
+    let rendered = render(&fresh(3));
     assert_eq!(name(rendered.one("h2")), en!("why-title"));
 }
 
