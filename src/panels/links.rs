@@ -42,14 +42,17 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
     let shared = use_shared();
     let both_directions = use_state_eq(|| false);
     // The cell that gets the focus when the user tabs into the grid.
-    let current = use_state_eq(|| first_link(props.servers));
+    let focused = use_state_eq(|| None::<(ServerId, ServerId)>);
+    // Undo can remove the servers of the cell that had the focus last.
+    let exists = |&(from, to): &_| props.servers.contains(from) && props.servers.contains(to);
+    let current = focused.filter(exists).or_else(|| first_link(props.servers));
     let node = use_node_ref();
     let toggle = {
         let both_directions = both_directions.clone();
         Callback::from(move |_: MouseEvent| both_directions.set(!*both_directions))
     };
     let onkeydown = {
-        let (node, servers, current) = (node.clone(), props.servers, *current);
+        let (node, servers) = (node.clone(), props.servers);
         Callback::from(move |event: KeyboardEvent| {
             if let Some((from, to)) = current.and_then(|at| next_link(servers, at, &event.key())) {
                 event.prevent_default();
@@ -61,14 +64,14 @@ pub(super) fn LinkGrid(props: &LinksProps) -> Html {
     let cell = |from: ServerId, to: ServerId| {
         let link = (from, to);
         let onfocus = {
-            let current = current.setter();
-            Callback::from(move |_: FocusEvent| current.set(Some(link)))
+            let focused = focused.setter();
+            Callback::from(move |_: FocusEvent| focused.set(Some(link)))
         };
         html! {
             <td>
                 if from != to {
                     <LinkButton {link} {directions} is_cut={props.cuts.contains(&link)}
-                        is_partitioned={props.is_partitioned(from, to)} is_current={*current == Some(link)} {onfocus} />
+                        is_partitioned={props.is_partitioned(from, to)} is_current={current == Some(link)} {onfocus} />
                 }
             </td>
         }
