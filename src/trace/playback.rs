@@ -96,7 +96,7 @@ pub(crate) fn use_playback(lines: usize, first: usize, violations: Vec<usize>) -
     {
         let (chosen, setter) = (chosen.setter(), is_playing.setter());
         // Pause at the end and at each violation.
-        let stops = at >= last || violations.contains(&(at + 1));
+        let stops = at + 1 >= last || violations.contains(&(at + 1));
         use_effect_with((at, *is_playing), move |&(at, is_playing)| {
             let advance = move || {
                 chosen.set(Some(at + 1));
