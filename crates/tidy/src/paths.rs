@@ -104,7 +104,7 @@ fn flatten_use_tree(prefix: &[String], tree: Vec<TokenTree>) -> Vec<(Segments, S
             TokenTree::Ident(ident) if ident == "as" => {
                 name = tokens.next().map(|token| token.to_string());
             }
-            TokenTree::Ident(ident) if ident == "self" && path.len() > prefix.len() => {}
+            TokenTree::Ident(ident) if ident == "self" && !path.is_empty() => {}
             TokenTree::Ident(ident) => path.push(ident.to_string()),
             TokenTree::Group(group) => {
                 let branches = group.stream().into_iter().collect::<Vec<_>>();
