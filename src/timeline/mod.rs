@@ -184,7 +184,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                 onpointerup={gestures.up.clone()} onpointercancel={gestures.up} onwheel={gestures.wheel}>
                 <div class="tape-axis" role="slider" tabindex="0"
                     aria-label={shared.text(key!("tape-time"))} aria-orientation="horizontal"
-                    aria-valuemin="0" aria-valuemax={(end / 1_000).to_string()}
+                    aria-valuemin="0" aria-valuemax={(props.end(TimelineUnit::Time) / 1_000).to_string()}
                     aria-valuenow={(props.cluster.now() / 1_000).to_string()}
                     aria-valuetext={value_text(props, &shared)} {onkeydown}>
                     <TimelineAxis shapes={shapes.clone()} {strip}
