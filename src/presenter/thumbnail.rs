@@ -1,8 +1,8 @@
 //! A live thumbnail of the audience's screen, for a presenter who faces away from it.
 //!
-//! The thumbnail is a scaled-down iframe with a copy of the DOM of the audience's window (the
-//! *stage*). Every view therefore looks the same as on the stage, and no second simulator has to be
-//! kept in sync.
+//! The thumbnail is a scaled-down iframe. We copy into it the DOM of the window that the audience
+//! sees (the *stage*). Every view therefore looks the same as on the stage, and no second simulator
+//! has to be kept in sync.
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::{JsCast, JsValue};
@@ -21,8 +21,8 @@ pub(super) struct ThumbnailProps {
     pub(super) name: AttrValue,
 }
 
-/// Renders the thumbnail. It is hidden if the browser denies access to the window that opened this
-/// one.
+/// Renders the thumbnail. The audience's window is the one that opened this window. If the browser
+/// denies access to it, the thumbnail is hidden.
 #[component]
 pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
     let node = use_node_ref();
@@ -47,8 +47,8 @@ fn mirror(frame: &HtmlIFrameElement) -> Option<()> {
     // Objects from another window fail `instanceof` checks, so the cast must be unchecked.
     let stage: Window =
         web_sys::window()?.opener().ok().filter(JsValue::is_object)?.unchecked_into();
-    // Read the size first: for a cross-origin window this returns an error, whereas `document()`
-    // throws.
+    // Read the size first. If the window is cross-origin, reading its size returns an error,
+    // whereas calling `document()` would throw.
     let size = stage.inner_width().ok()?.as_f64().zip(stage.inner_height().ok()?.as_f64())?;
     copy(&stage.document()?, &frame.content_document()?)?;
     fit(frame, size)
@@ -85,7 +85,7 @@ fn copy_scroll_positions(from: &Document, to: &Document) -> Option<()> {
     Some(())
 }
 
-/// Gives the frame this size in pixels and scales it down to fit its container.
+/// Resizes the frame to `width` by `height` pixels, then scales it down to fit its container.
 fn fit(frame: &HtmlIFrameElement, (width, height): (f64, f64)) -> Option<()> {
     let container = frame.parent_element()?.get_bounding_client_rect();
     let per_mille = ((container.width() / width).min(container.height() / height) * 1000.0) as u32;

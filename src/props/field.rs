@@ -1,10 +1,11 @@
-//! The blank fields on the printed role-play materials, which players fill in by hand: boxes,
-//! circles and rows of cells.
+//! The blank boxes, circles and rows of cells on the printed role-play materials. Players fill them
+//! in by hand.
 
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-/// Renders a box with its label above and its variable name from the paper's Figure 2 below.
+/// Renders a box with a label above it and `name` below it. `name` is the variable's name in Figure
+/// 2 of the Raft paper.
 pub(super) fn field(texts: &Texts, label: Key, name: &str) -> Html {
     html! {
         <div class="props-field">
@@ -15,7 +16,8 @@ pub(super) fn field(texts: &Texts, label: Key, name: &str) -> Html {
     }
 }
 
-/// Renders a blank for a server's number, with the field's name from Figure 2 if it has one.
+/// Renders a blank in which the player writes a server's number. `name` is the field's name in
+/// Figure 2, if the field appears there.
 pub(super) fn server(texts: &Texts, label: Key, name: Option<&str>) -> Html {
     html! {
         <span class="props-server">
@@ -28,7 +30,7 @@ pub(super) fn server(texts: &Texts, label: Key, name: Option<&str>) -> Html {
     }
 }
 
-/// Renders yes and no checkboxes.
+/// Renders a "yes" checkbox and a "no" checkbox.
 pub(super) fn yes_no(texts: &Texts, label: Key, name: &str) -> Html {
     let checkbox = |key: Key| html! { <span class="props-tick"><i></i>{ texts.get(key) }</span> };
     html! {

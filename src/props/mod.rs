@@ -1,5 +1,5 @@
-//! The print view for the *props*: the rules, signs, state sheets and message forms with which a
-//! group acts out Raft using pen and paper.
+//! The print view for the *props*: the rules, signs, state sheets and message forms that a group
+//! uses to act out Raft with pen and paper.
 //!
 //! The view covers the whole page, and the simulation is paused while it is open. [`layout::props`]
 //! decides what goes where on the paper.
@@ -26,7 +26,8 @@ use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::select::use_select_value;
 
-/// The number of pages rendered per batch after the first page, roughly one screenful.
+/// The number of pages in a batch, roughly one screenful. The preview renders the first page on its
+/// own, and the remaining pages in batches.
 const PAGES_AT_ONCE: usize = 3;
 
 /// Properties of [`PrintView`].
@@ -182,7 +183,8 @@ fn choice(texts: &Texts, job: &UseStateHandle<PrintJob>, kind: PropKind) -> Html
     let onchange = click_handler(job, move |job| job.toggled(kind));
     let (pages, pieces) = (job.pages_of(kind), job.pieces_of(kind));
     let count = texts.with(key!("props-sheets-of-paper"), &[("pages", pages.into())]);
-    // Each game's rules fill a page, so the number of pieces would only repeat the page count.
+    // The rules of each game fill exactly one page, so we don't show how many pieces there are to
+    // cut out. It would be the same as the page count.
     let pieces = (kind != PropKind::Rules)
         .then(|| texts.with(key!("props-pieces"), &[("pieces", pieces.into())]));
     let args = [("what", texts.get(kind_key(kind)).into())];

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::field::{boxes, field, server, yes_no};
 
-/// The number of entries that fit on a note.
+/// The number of log entries that fit on an AppendEntries note.
 const ENTRIES: usize = 4;
 
 pub(super) fn request_vote(texts: &Texts) -> Html {
@@ -78,8 +78,8 @@ pub(super) fn append_entries_reply(texts: &Texts) -> Html {
     note(texts, kind, RoleKind::Leader, key!("props-append-entries-reply-says"), fields)
 }
 
-/// Renders the note for a request or its reply. `role` is the role of the server that sends the
-/// request, and determines the note's style.
+/// Renders the note for a request or a reply. `role` determines the note's style. It is the role of
+/// the server that sends the request, even if the note is the reply.
 fn note(texts: &Texts, kind: MessageKind, role: RoleKind, description: Key, fields: Html) -> Html {
     let reply = kind.is_reply().then_some("reply");
     let sender = match kind {

@@ -14,7 +14,8 @@ pub(super) struct PaperPageProps {
     pub(super) texts: Rc<Texts>,
     pub(super) page: PrintedPage,
     pub(super) players: usize,
-    /// Whether to leave the page empty for now.
+    /// Whether to leave the page empty because the preview has not reached it yet. The preview
+    /// renders its pages in batches.
     pub(super) blank: bool,
     /// The page's label for screen readers.
     pub(super) label: AttrValue,

@@ -10,7 +10,8 @@ use yew::prelude::*;
 
 use super::sign::role_shape;
 
-/// The catalog keys of a game's texts. A text that is shown as a list has one item per line.
+/// The message catalog keys for one game's rules. If a message is shown as a list, each of its
+/// lines is one item.
 struct GameKeys {
     title: Key,
     goal: Key,
@@ -178,7 +179,6 @@ fn draw_picture(picture: &Picture) -> Html {
     }
 }
 
-/// Renders an arrow.
 fn draw_arrow(PictureArrow { from, to }: &PictureArrow) -> Html {
     const HEAD: f64 = 2.4;
     let angle = (to.y - from.y).atan2(to.x - from.x);

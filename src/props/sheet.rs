@@ -13,7 +13,7 @@ const TERMS: usize = 10;
 /// The number of log entries that fit on the sheet.
 const ENTRIES: usize = 12;
 
-/// The number of boxes for the commit index.
+/// The number of boxes in which the player can record successive values of the commit index.
 const COMMITS: usize = 10;
 
 pub(super) fn state_sheet(texts: &Texts, cast: Cast) -> Html {

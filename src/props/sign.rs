@@ -1,11 +1,12 @@
-//! The printed signs that stand in front of each role-play participant, and show their server's
-//! name and current role.
+//! The printed signs that each role-play participant puts in front of them. The signs show the name
+//! and current role of the participant's server.
 
 use raft::{RoleKind, ServerId};
 use text::{Texts, key};
 use yew::prelude::*;
 
-/// Returns a role's SVG path in a 24 by 24 box. Roles differ in shape as well as in color.
+/// Returns the SVG path of a role's shape, sized for a 24-by-24 box. Roles differ in shape as well
+/// as in color.
 fn shape(role: RoleKind) -> &'static str {
     match role {
         RoleKind::Leader => "M12 2.5l2.9 6.2 6.8.8-5 4.6 1.3 6.7-6-3.3-6 3.3 1.3-6.7-5-4.6 6.8-.8z",
@@ -25,8 +26,8 @@ pub(super) fn role_shape(role: RoleKind) -> Html {
     }
 }
 
-/// Renders a server ID card, or *lot*. Players draw these cards at random to get their servers. The
-/// card folds into a name tent with the ID on both sides.
+/// Renders a card with a server's ID, called a *lot*. Each player draws one at random to find out
+/// which server they play. The card folds into a name tent with the ID on both sides.
 pub(super) fn lot(texts: &Texts, server: ServerId) -> Html {
     let side = html! {
         <div class="props-side">

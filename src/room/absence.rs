@@ -10,7 +10,7 @@ use room::{Client, ParticipantId};
 /// player to reload their page.
 const MAX_ABSENCE_MS: u64 = 30_000;
 
-/// The disconnected players, each with the time at which their absence was first noticed.
+/// A map from each disconnected player to the time when we first noticed that they were gone.
 #[derive(Default)]
 pub(super) struct Absences(BTreeMap<ParticipantId, u64>);
 

@@ -1,5 +1,5 @@
-//! A small badge on the presenter's page. It shows the room's code for latecomers, and the players
-//! whose answers are still pending.
+//! A small badge on the presenter's screen. It shows the room's code, so that latecomers can join,
+//! and lists the players who have yet to answer.
 
 use app_state::{AppState, Panel, UiAction};
 use room::Client;
@@ -23,8 +23,8 @@ pub struct RoomBadgeProps {
     pub state: AppState,
 }
 
-/// Renders the badge if this page is presenting a room. Otherwise offers to resume the room that a
-/// closed tab was presenting, if there is one.
+/// Renders the badge if this browser tab is presenting a room. Otherwise, if the user has closed a
+/// tab that was presenting a room, renders an offer to resume that room.
 #[component]
 pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
     let shared = use_shared();
@@ -49,9 +49,9 @@ pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
     }
 }
 
-/// Returns the badge's status lines. They describe the role-play group that the presenter is
-/// watching or, if there is none, the lesson groups that are waiting for an answer. A last line
-/// counts the disconnected participants.
+/// Returns the badge's status lines. If the presenter is watching a group's role-play game, they
+/// describe that group. Otherwise they describe the groups that are waiting for an answer in a
+/// lesson. If any participants are disconnected, an extra line says how many.
 fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
     let line = |nth: usize, status: String| format!("{} · {status}", group_name(shared, nth));
     let mut lines: Vec<String> = match room.watched() {
@@ -71,7 +71,8 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
     lines
 }
 
-/// Renders the offer to resume the room that a closed tab was presenting, if there is one.
+/// Renders an offer to resume a room, if the user has closed the browser tab that was presenting
+/// it.
 #[component]
 pub(super) fn Resume() -> Html {
     let shared = use_shared();

@@ -13,12 +13,12 @@ pub(super) struct ConfirmProps {
     pub(super) question: AttrValue,
     /// The label of the button that confirms.
     pub(super) action: AttrValue,
-    /// The callback that receives whether the user confirmed.
+    /// The callback that receives `true` if the user confirms and `false` if they cancel.
     pub(super) onanswer: Callback<bool>,
 }
 
-/// Renders a question with buttons to confirm and cancel. It takes the focus, which also scrolls it
-/// into view.
+/// Renders a question with buttons to confirm and cancel. The dialog takes the keyboard focus,
+/// which also scrolls it into view.
 #[component]
 pub(super) fn Confirm(props: &ConfirmProps) -> Html {
     let shared = use_shared();

@@ -38,7 +38,7 @@ pub(super) struct Connection {
     ticks: Option<Interval>,
     retry: Option<Timeout>,
     watchdog: Rc<RefCell<Watchdog>>,
-    /// The store failure that the host reported when it last closed the connection.
+    /// The storage failure, if any, that the host reported when it last closed the connection.
     outage: Rc<Cell<Option<Outage>>>,
 }
 
@@ -86,7 +86,8 @@ impl Connection {
         self.watchdog.borrow().is_reconnecting()
     }
 
-    /// Returns the text that explains why the host is rejecting connections, if it gave a reason.
+    /// Returns the key of the message that explains why the host is rejecting connections, if the
+    /// host gave a reason.
     pub(super) fn outage(&self) -> Option<Key> {
         self.outage.get().map(|outage| match outage {
             Outage::StorageFull => key!("room-storage-full"),
@@ -103,14 +104,16 @@ impl Connection {
         self.socket.as_ref().is_some_and(|socket| socket.send_with_str(&text).is_ok())
     }
 
-    /// Records that the host has admitted the page.
+    /// Records that the host has let this browser tab into the room, which means the connection
+    /// works.
     pub(super) fn mark_recovered(&mut self) {
         self.watchdog.borrow_mut().recovered();
         self.outage.set(None);
     }
 
     /// Closes the connection and schedules [`ConnectionEvent::Reconnect`], with exponential
-    /// backoff. The event is emitted early if the page becomes visible.
+    /// backoff. If the browser tab becomes visible in the meantime, the event is emitted
+    /// immediately.
     pub(super) fn retry_later(&mut self, on_event: &Callback<ConnectionEvent>) {
         self.close();
         let delay_ms = self.watchdog.borrow_mut().failed(js_sys::Math::random());
@@ -130,7 +133,8 @@ impl Connection {
     }
 }
 
-/// Emits whatever `convert` returns for each DOM event with this name.
+/// Listens for DOM events called `name`. Passes each one to `convert`, and emits the result unless
+/// it is `None`.
 fn listen(
     target: &web_sys::EventTarget,
     name: &'static str,
@@ -145,7 +149,8 @@ fn listen(
     })
 }
 
-/// Emits whatever `event` returns each time the page becomes visible.
+/// Calls `event` each time the browser tab becomes visible, and emits the result unless it is
+/// `None`.
 fn when_visible(
     on_event: &Callback<ConnectionEvent>,
     event: impl Fn() -> Option<ConnectionEvent> + 'static,

@@ -1,9 +1,10 @@
-//! Connects this page to a room, a session that a presenter shares with an audience, and keeps the
-//! room and the app state synchronized.
+//! Connects this browser tab to a room, and keeps the room and the app state synchronized. A *room*
+//! is a session that a presenter shares with an audience.
 //!
-//! The *conductor* is the one presenter page that runs the simulation, and all other pages mirror
-//! it. Participants can be split into *groups*, each with its own cluster. The *stage* is the main
-//! cluster view, which shows one group at a time.
+//! A presenter can have the room open in several tabs. Only one of them, the *conductor*, runs the
+//! simulation, and every other tab in the room mirrors it. Participants can be split into *groups*,
+//! each with its own cluster. The *stage* is the main cluster view, which shows one group at a
+//! time.
 
 // Cycle of 4 files: `presenting` and `following` both operate on `RoomController`, which holds
 // their state, and `labels` uses its error type.
@@ -38,15 +39,16 @@ use crate::ui::browser::{query_param, set_query_param};
 use crate::ui::latest::use_latest;
 use crate::ui::shared::Shared;
 
-/// The polling interval for synchronizing page and room, in milliseconds. Polling is needed because
-/// clocks and answer time limits advance without triggering any event.
+/// How often to synchronize the app state with the room, in milliseconds. We have to poll because
+/// simulation clocks advance and time limits for answers expire without triggering any event.
 const CLOCK_MS: u32 = 200;
 
-/// How long to show the warning that an action was rejected because another presenter page had
-/// taken over, in milliseconds. It is short because the audience may see it too.
+/// How long to show the warning that an action came too late, in milliseconds. The host rejects an
+/// action as too late if another of the presenter's tabs has become the conductor. The warning is
+/// brief because the audience may see it too.
 const TOO_LATE_MS: u32 = 8_000;
 
-/// The context that gives access to the page's room.
+/// The Yew context that gives components access to the room that this tab is in.
 #[derive(Clone, PartialEq, Default)]
 pub struct RoomState {
     controller: ControllerHandle,
@@ -89,7 +91,7 @@ impl RoomRole {
 /// The mutable state behind [`RoomState`].
 #[derive(Default)]
 pub(super) struct RoomController {
-    /// The protocol client, or `None` unless the page is in a room or joining one.
+    /// The protocol client. It is set only while this tab is in a room or joining one.
     pub(super) client: Option<Client>,
     connection: Connection,
     pub(super) presenting: Presenting,
@@ -98,43 +100,44 @@ pub(super) struct RoomController {
     play: RolePlay,
     watch: Option<Watch>,
     absences: Absences,
-    /// The code of a room that a closed tab was presenting.
+    /// The code of a room that the user can resume, because they closed the tab that was presenting
+    /// it.
     resumable: Option<String>,
     /// The reason why the last action was rejected.
     rejection: Option<RoomRefusal>,
     /// The timer that clears `rejection`, if the rejection is shown as a warning on the stage.
     rejection_timer: Option<Timeout>,
     error: Option<RoomError>,
-    /// The code of the room that the URL or the user asked to join.
+    /// The code of the room to join. It comes from the URL, or the user typed it in.
     invited: Option<String>,
     version: u64,
     changed: Option<UseStateSetter<u64>>,
 }
 
-/// The reason why the page is not in a room.
+/// The reason why this tab is not in a room.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RoomError {
-    /// The page's server does not host rooms.
+    /// The web server that served the app does not host rooms.
     NoHost,
     /// The host reported an error.
     Host(HostTrouble),
 }
 
 impl RoomState {
-    /// Returns the protocol client while the page is in a room or joining one.
+    /// Returns the protocol client if this tab is in a room or joining one.
     #[must_use]
     pub fn client(&self) -> Option<Ref<'_, Client>> {
         Ref::filter_map(self.controller.0.borrow(), |controller| controller.client.as_ref()).ok()
     }
 
-    /// Returns the room's code, once the page is a member.
+    /// Returns the room's code, or `None` if this tab has not joined a room.
     #[must_use]
     pub fn code(&self) -> Option<String> {
         let client = self.client()?;
         client.is_member().then(|| client.code().to_owned())
     }
 
-    /// Returns this page's role, once it is a member.
+    /// Returns this tab's role, or `None` if it has not joined a room.
     #[must_use]
     pub fn role(&self) -> Option<RoomRole> {
         let client = self.client()?;
@@ -145,7 +148,7 @@ impl RoomState {
         })
     }
 
-    /// Returns whether this page has joined someone else's room or is invited to one.
+    /// Returns whether this tab has joined someone else's room or is invited to one.
     #[must_use]
     pub fn is_guest(&self) -> bool {
         match self.role() {
@@ -154,8 +157,8 @@ impl RoomState {
         }
     }
 
-    /// Returns the player names to show on the displayed group's servers, starting with S1. This
-    /// page's own user is omitted.
+    /// Returns the player names to show on the servers on the stage, starting with S1. The user's
+    /// own name is omitted.
     #[must_use]
     pub fn players(&self, shared: &Shared) -> Vec<AttrValue> {
         if let (Some(client), Some((round, nth))) = (self.client(), self.watched()) {
@@ -171,8 +174,8 @@ impl RoomState {
         self.players_at(group, shared)
     }
 
-    /// Returns the player names to show on a group's servers, starting with S1. A shared server
-    /// gets a label such as "Anna +2". This page's own user is omitted.
+    /// Returns the player names to show on a group's servers, starting with S1. A server with
+    /// several players gets a label such as "Anna +2". The user's own name is omitted.
     pub(super) fn players_at(&self, group: usize, shared: &Shared) -> Vec<AttrValue> {
         let Some(client) = self.client() else {
             return Vec::new();
@@ -211,7 +214,7 @@ impl RoomState {
         notify_change(&self.controller.0);
     }
 
-    /// Returns whether this is one of the presenter's pages in an open room.
+    /// Returns whether this is one of the presenter's tabs and the room has not ended.
     #[must_use]
     pub fn is_presented(&self) -> bool {
         self.role() == Some(RoomRole::Presenter) && !self.is_over()
@@ -227,15 +230,15 @@ impl RoomState {
         self.controller.0.borrow().play.clone()
     }
 
-    /// Returns the round and the index of the group whose game is on the stage.
+    /// Returns the role-play game that is on the stage, if any, as a round and a group index.
     pub(super) fn watched(&self) -> Option<(Rc<Round>, usize)> {
         let controller = self.controller.0.borrow();
         let watch = controller.watch.as_ref()?;
         Some((controller.play.rounds().get(watch.round)?.clone(), watch.group))
     }
 
-    /// Puts a group's game on the stage. Also removes participants from the servers that they play
-    /// in lessons, because the stage would otherwise pause for their answers.
+    /// Puts a group's game on the stage. Also unassigns participants from the servers that they
+    /// play in lessons, because the stage would otherwise pause to wait for their answers.
     pub(super) fn watch(&self, shared: &Shared, round: &Round, group: usize) {
         let seated = |client: Ref<'_, Client>| -> Vec<_> {
             let seated = client.room().participants.iter().filter(|(_, it)| it.seat.is_some());
@@ -257,12 +260,13 @@ impl RoomState {
         Callback::from(move |_| room.ask(action.clone()))
     }
 
-    /// Returns the code of a room that a closed tab was presenting, if this page is in no room.
+    /// Returns the code of a room that the user can resume, because they closed the tab that was
+    /// presenting it. Returns `None` if this tab is already in a room.
     pub(super) fn resumable(&self) -> Option<String> {
         self.controller.0.borrow().resumable.clone()
     }
 
-    /// Returns to the [resumable](Self::resumable) room as its presenter.
+    /// Rejoins the [resumable](Self::resumable) room as its presenter.
     pub(super) fn resume(&self) {
         match self.resumable().and_then(|code| take_offered_membership(&code)) {
             Some(client) => enter(&self.controller.0, client),
@@ -286,14 +290,14 @@ impl RoomState {
         self.client().is_some_and(has_lesson)
     }
 
-    /// Returns the code of the room that this page is invited to.
+    /// Returns the code of the room that this tab is invited to.
     #[must_use]
     pub fn invited(&self) -> Option<String> {
         self.controller.0.borrow().invited.clone()
     }
 
-    /// Returns a warning if this page is out of sync with the room. Every view must show it to the
-    /// presenter.
+    /// Returns a warning if this tab is out of sync with the room. Every view must show the warning
+    /// to the presenter.
     #[must_use]
     pub fn warning(&self) -> Option<Key> {
         let is_disconnected =
@@ -308,7 +312,7 @@ impl RoomState {
         }
     }
 
-    /// Returns whether the page is disconnected from the host and retrying.
+    /// Returns whether this tab is disconnected from the host and is trying to reconnect.
     #[must_use]
     pub fn is_disconnected(&self) -> bool {
         let controller = self.controller.0.borrow();
@@ -322,13 +326,14 @@ impl RoomState {
         self.is_guest() && self.client().is_some_and(|it| is_trying(it.room(), state))
     }
 
-    /// Returns the reason why the presenter's simulation cannot be replayed on this page.
+    /// Returns the reason why this tab cannot replay the presenter's simulation.
     #[must_use]
     pub fn replay_error(&self) -> Option<Sentence> {
         self.controller.0.borrow().following.error.as_ref().map(MirrorError::sentence)
     }
 
-    /// Returns the status of the last checksum mismatch with the presenter.
+    /// Returns the outcome of the last mismatch between this tab's checksum and the presenter's, if
+    /// there was one.
     pub(super) fn divergence(&self) -> Option<Divergence> {
         self.controller.0.borrow().following.divergence()
     }
@@ -339,19 +344,19 @@ impl RoomState {
         self.controller.0.borrow().rejection
     }
 
-    /// Returns the reason why the page is not in a room.
+    /// Returns the reason why this tab is not in a room.
     #[must_use]
     pub fn error(&self) -> Option<RoomError> {
         self.controller.0.borrow().error
     }
 
-    /// Opens a room with this page as its presenter.
+    /// Opens a room with this tab as its presenter.
     pub fn open(&self) {
         enter(&self.controller.0, Client::presenter(fresh_token()));
         self.controller.0.borrow_mut().presenting = Presenting::conducting(0);
     }
 
-    /// Joins a room under a name.
+    /// Joins the room with this code. `name` is the participant's display name.
     pub fn join(&self, code: &str, name: &str) {
         let code: String = code.chars().filter(|c| c.is_alphanumeric()).collect();
         let code = code.to_uppercase();
@@ -368,13 +373,14 @@ impl RoomState {
         notify_change(controller);
     }
 
-    /// Submits an action that needs the conductor, and makes this page the conductor.
+    /// Submits an action that only the conductor may take. If this tab is not the conductor, it
+    /// first asks to take over.
     pub fn conduct(&self, action: RoomAct) {
         self.controller.0.borrow_mut().conduct(action);
         notify_change(&self.controller.0);
     }
 
-    /// Returns to following the presenter.
+    /// Resumes following the presenter.
     pub fn go_live(&self) {
         self.controller.0.borrow_mut().following.go_live();
         notify_change(&self.controller.0);
@@ -393,13 +399,14 @@ impl RoomController {
     /// Queues an action and sends it as soon as the connection allows.
     pub(super) fn ask(&mut self, action: RoomAct) {
         if let Some(client) = &mut self.client {
-            // After a long disconnection the queue is full and further actions are dropped.
+            // During a long disconnection, the queue can fill up. Further actions are then dropped.
             let _ = client.ask(action);
         }
         self.send();
     }
 
-    /// Submits an action that needs the conductor, and makes this page the conductor.
+    /// Submits an action that only the conductor may take. If this tab is not the conductor, it
+    /// first asks to take over.
     pub(super) fn conduct(&mut self, action: RoomAct) {
         if self.client.as_ref().is_some_and(|client| !client.conducts()) {
             self.ask(RoomAct::Conduct);
@@ -438,7 +445,7 @@ impl RoomController {
         }
     }
 
-    /// Returns this page's participant id.
+    /// Returns this tab's participant ID.
     pub(super) fn you(&self) -> Option<ParticipantId> {
         self.client.as_ref()?.you()
     }
@@ -538,8 +545,8 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
             if matches!(action, RoomAct::Answer { .. }) && action.as_post().is_none() {
                 inner.following.discard_answer();
             }
-            // The next update resends the cluster's state, so a rejected update needs reporting
-            // only if it contained new commands that are now lost.
+            // The next update will resend the cluster's state anyway. So we report a rejected
+            // update only if it contained new commands, which are now lost.
             if let RoomAct::Show(shown) = action {
                 let is_lost = reason == RoomRefusal::NotConducting
                     && shown.edit.is_some_and(|edit| !edit.acts.is_empty());
@@ -553,7 +560,8 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
             connection.retry_later(&on_event);
         }
         Reception::Trouble(error) => {
-            // A user whose presenter link is invalid can still join as a participant.
+            // If the user followed a link for joining as a presenter and the link is invalid, they
+            // can still join as a participant.
             let is_rejected_presenter = client.is_presenter() && !client.is_member();
             let code = client.code().to_owned();
             inner.invited = inner
@@ -570,7 +578,7 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
 }
 
 /// Saves the results of a room that has ended. The presenter stays connected so that the host keeps
-/// the room, and phones that wake up later can still fetch the results.
+/// the room. That way, phones that wake up later can still fetch the results.
 fn finish(client: &Client, connection: &mut Connection) {
     save_membership(None);
     save_ended_room(Some(client));
@@ -608,15 +616,17 @@ fn clear_rejection_later(controller: &Rc<RefCell<RoomController>>) -> Timeout {
     })
 }
 
-/// Returns a random token, by which the host recognizes a returning or invited page.
+/// Returns a random token. The host uses tokens to recognize a tab that reconnects or that follows
+/// an invitation link.
 pub(super) fn fresh_token() -> RoomToken {
     let mut random = [0; 16];
-    // A browser without a random source cannot run the page at all.
+    // We can ignore the error, because a browser without a source of randomness cannot run the app
+    // at all.
     let _ = getrandom::fill(&mut random);
     RoomToken::new(random)
 }
 
-/// Connects the page to its room. An embedded page never joins one.
+/// Connects this tab to its room. If the app is embedded in another page, it never joins a room.
 #[hook]
 pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState {
     let version = use_state(|| 0);
@@ -641,7 +651,7 @@ pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState 
                 Some([on_close, on_change])
             });
             let online_listener = web_sys::window().map(|window| {
-                // Retry at once when the network comes back.
+                // Retry immediately when the network comes back.
                 EventListener::new(&window, "online", move |_| {
                     on_event.emit(ConnectionEvent::Reconnect)
                 })
@@ -694,8 +704,9 @@ fn sync(controller: &Rc<RefCell<RoomController>>, shared: &Shared, state: &AppSt
             true => !controller.presenting.conducts() && !state.room().is_standby(),
             false => controller.following.is_new() && state.playback().prompt().is_some(),
         };
-        // If the user acted while this page was on standby, the action waits for the page to become
-        // the conductor. Drop such actions once the user has been told that the connection is lost.
+        // While another tab is the conductor, the user's actions in this tab are queued until this
+        // tab takes over. Drop the queued actions once the user has been told that the connection
+        // is lost.
         if state.room().wants_to_conduct() && controller.connection.is_reconnecting() {
             shared.dispatch(RunAction::Mirror(state.clone().without_queued_actions().into()));
         } else if is_new {

@@ -13,7 +13,7 @@ use crate::ui::icon::Icon;
 use crate::ui::qr::qr_code;
 use crate::ui::shared::use_shared;
 
-/// Renders the other devices and the button that adds one.
+/// Renders the list of the presenter's other devices, and the button that adds one.
 #[component]
 pub(super) fn Devices() -> Html {
     let shared = use_shared();
@@ -67,8 +67,9 @@ struct PresenterLinkProps {
     onclose: Callback<()>,
 }
 
-/// Renders the link that admits another device. The audience might see the link on the projector,
-/// so it is shown small, works only once, and expires when it is hidden.
+/// Renders the link that lets another device join as a presenter. The audience might see the link
+/// on the projector, so we keep it small. It also works only once, and expires as soon as the
+/// presenter hides it.
 #[component]
 fn PresenterLink(props: &PresenterLinkProps) -> Html {
     let shared = use_shared();

@@ -1,8 +1,8 @@
-//! The exam as a live quiz for a room. Participants answer on their phones, and the presenter's
-//! pages show the number of answers and then the solution.
+//! The exam as a live quiz for a room. Participants answer on their phones. The presenter's screen
+//! shows how many have answered, and later shows the solution.
 //!
-//! The room's log holds only the question number, from which every page derives the question and
-//! its answer.
+//! The room's log holds only the question number. Each browser derives the question and its answer
+//! from that number.
 
 use std::rc::Rc;
 
@@ -17,8 +17,8 @@ use crate::exam::{Answers, ExamPage, NextButtons, SoloExam, Verdict, name, quest
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// Renders the room's shared exam if this page is presenting a room, and the single-user exam
-/// otherwise.
+/// Renders the room's shared exam if this browser tab is presenting a room, and the single-user
+/// exam otherwise.
 #[component]
 pub fn ExamSheet() -> Html {
     let room = use_context::<RoomState>().unwrap_or_default();
@@ -39,7 +39,8 @@ struct PresentedExamProps {
     onnext: Callback<u64>,
 }
 
-/// Renders the exam on a presenter's page. Opening it sends the question to the room.
+/// Renders the exam for the presenter. Opening the exam sends the next question to the room, unless
+/// an exam question is already open there.
 #[component]
 fn PresentedExam(props: &PresentedExamProps) -> Html {
     let shared = use_shared();
@@ -64,8 +65,8 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
         });
     }
     {
-        // Once a question's answer is revealed, record the following question as the next one to
-        // ask.
+        // Remember which question to ask next. It is the current question until its answer is
+        // revealed, and then the one after it.
         let onnext = props.onnext.clone();
         let next = asked.map(|number| number + u64::from(revealed));
         use_effect_with(next, move |next| next.iter().for_each(|next| onnext.emit(*next)));
@@ -115,7 +116,7 @@ pub(super) struct ParticipantExamProps {
     pub(super) notice: Option<String>,
 }
 
-/// Renders the exam on a participant's page.
+/// Renders the exam for a participant.
 #[component]
 pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
     let shared = use_shared();

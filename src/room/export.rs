@@ -12,7 +12,8 @@ use super::labels::name_in;
 use crate::lesson::Library;
 use crate::ui::shared::Shared;
 
-/// Returns the lesson or exam that a poll belongs to, and the poll's page or question number in it.
+/// Returns two labels that identify a poll. For a lesson, they are its title and the page number.
+/// For the exam, they are its name and the question number.
 pub(super) fn poll_name(
     shared: &Shared,
     library: &Library,
@@ -33,7 +34,8 @@ pub(super) fn poll_name(
     }
 }
 
-/// Formats a set of poll choices as the numbers that they had on screen, such as `#1 #3`.
+/// Formats a set of poll choices, such as `#1 #3`. The choices are numbered in the order in which
+/// they appeared on screen.
 fn numbered(library: &Library, question: Option<&RoomQuestion>, choices: &BTreeSet<u8>) -> String {
     let order = match (question, &library.catalog) {
         (Some(RoomQuestion::Page { lesson, page }), Some(catalog)) => {
@@ -46,7 +48,7 @@ fn numbered(library: &Library, question: Option<&RoomQuestion>, choices: &BTreeS
     numbers.collect::<Vec<_>>().join(" ")
 }
 
-/// Returns the CSV file for the participants who are still in the room.
+/// Returns the results as CSV. Participants who have left the room are omitted.
 pub(super) fn results_csv(
     shared: &Shared,
     library: &Library,

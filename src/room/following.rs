@@ -1,8 +1,9 @@
-//! Keeps a participant's page in sync with the room. It mirrors the presenter's simulation, and
-//! submits the answers that the participant gives for the server that they play (their *seat*).
+//! Keeps a participant's browser tab in sync with the room. The tab mirrors the presenter's
+//! simulation. If the participant plays a server (their *seat*), the tab also submits their answers
+//! for that server.
 //!
 //! A *challenge* is a lesson page with a goal that each participant tries to reach on their own.
-//! Mirroring is suspended while they try.
+//! Mirroring is suspended during the attempt.
 
 use std::rc::Rc;
 
@@ -19,9 +20,10 @@ use crate::ui::shared::Shared;
 #[derive(Default)]
 pub(super) struct Following {
     follower: RunFollower,
-    /// The number of the last mirrored update, and the participant's seat at that time.
+    /// The sequence number of the last update that was mirrored, and the participant's seat at that
+    /// time.
     mirrored: Option<(u64, Option<RoomSeat>)>,
-    /// The most recent graded answers that were sent to the room.
+    /// The participant's graded answers that were most recently sent to the room.
     sent: Option<Rc<Verdict>>,
     /// Whether the participant is attempting the room's challenge.
     is_trying: bool,
@@ -35,12 +37,13 @@ impl Following {
         self.mirrored.is_none()
     }
 
-    /// Returns the status of the last checksum mismatch with the presenter.
+    /// Returns the outcome of the last mismatch between this tab's checksum and the presenter's, if
+    /// there was one.
     pub(super) fn divergence(&self) -> Option<Divergence> {
         self.follower.divergence()
     }
 
-    /// Returns to following the presenter.
+    /// Resumes following the presenter.
     pub(super) fn go_live(&mut self) {
         self.mirrored = None;
     }
@@ -105,15 +108,16 @@ impl Following {
     }
 }
 
-/// Returns whether the participant is attempting the room's challenge: its lesson page is open, and
-/// the presenter has not revealed the solution.
+/// Returns whether the participant is attempting the room's challenge. That is the case if they
+/// have the challenge's lesson page open and the presenter has not revealed the solution.
 pub(super) fn is_trying(room: &Room, state: &AppState) -> bool {
     let asked = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
     let open_question = state.lessons().open_reading().map(question_id);
     asked.is_some_and(|poll| Some(&poll.question) == open_question.as_ref())
 }
 
-/// Returns the vote that reports a solved challenge, unless it has already been cast.
+/// Returns the vote that tells the room that the participant solved the challenge without help.
+/// Returns `None` if they have not solved it that way, or if they have already voted.
 fn solved_vote(room: &Room, you: ParticipantId, state: &AppState) -> Option<RoomAct> {
     let question = room.poll.as_ref()?.question.clone();
     let is_solved = state.lessons().reading().is_some_and(Reading::is_solved_unaided);
@@ -121,7 +125,8 @@ fn solved_vote(room: &Room, you: ParticipantId, state: &AppState) -> Option<Room
     is_new.then(|| RoomAct::Vote { question, chosen: [0].into() })
 }
 
-/// Serializes the answers. The result is empty if the user asked for the solution instead.
+/// Serializes the answers. The result is empty if the user asked to see the solution instead of
+/// answering.
 fn serialize_answers(verdict: &Verdict) -> String {
     let answers = verdict.answers.iter().flatten().zip(verdict.turn.questions());
     let texts = answers.map(|((answer, _), question)| question.write_answer(answer));

@@ -32,7 +32,7 @@ pub(super) fn goal(shared: &Shared, game: Game) -> String {
     shared.texts.get(name_and_goal(game).1)
 }
 
-/// Returns the question about a topic, and the rule that answers it.
+/// Returns the message keys for the question about a topic, and for the Raft rule that answers it.
 pub(super) fn question_and_rule(topic: Topic) -> (Key, Key) {
     match topic {
         Topic::GrantVote => (key!("game-ask-grant-vote"), key!("game-rule-grant-vote")),
@@ -76,7 +76,8 @@ pub(super) fn choice_text(shared: &Shared, topic: Topic, choice: &Choice) -> Str
     }
 }
 
-/// Describes a configuration of the membership game, in which the cluster grows to its full size.
+/// Describes a configuration in the membership game. The game grows the cluster to its full size,
+/// so a configuration with fewer servers than that is the old one.
 pub(super) fn members(shared: &Shared, configuration: Configuration) -> String {
     let old = configuration.old();
     match configuration.new_members() {

@@ -38,7 +38,8 @@ fn switch_game(room: &RoomState, game: Option<Game>) {
 pub(super) fn Games() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    // The `switch_game` argument that the presenter has yet to confirm, if any.
+    // While we wait for the presenter to confirm a switch, this holds the argument for
+    // `switch_game`.
     let pending = use_state_eq(|| None::<Option<Game>>);
     let (Some(client), play) = (room.client(), room.play()) else {
         return html! {};
@@ -148,7 +149,8 @@ fn card(shared: &Shared, room: &RoomState, client: &Client, round: &Round, nth: 
     }
 }
 
-/// Describes a cluster's leader and its progress, or the violation that stopped it.
+/// Describes a cluster's progress: its leader, term and commit index. If a safety violation stopped
+/// the cluster, describes the violation instead.
 fn progress(shared: &Shared, cluster: &Cluster) -> String {
     if let Some(violation) = cluster.violation() {
         return explain::violation(&shared.texts, violation);
@@ -162,7 +164,8 @@ fn progress(shared: &Shared, cluster: &Cluster) -> String {
     shared.texts.with(key!("game-progress"), &args)
 }
 
-/// Renders a server with its players, its log and the presenter's buttons for it.
+/// Renders a table row with a server's players and log, and the buttons that let the presenter
+/// control that server.
 fn row(
     shared: &Shared,
     room: &RoomState,

@@ -1,5 +1,5 @@
-//! An overview of the groups into which a room is split for a lesson. Each group has its own
-//! cluster, and its card shows the players and their progress.
+//! An overview of a room's groups during a lesson. Each group of participants has its own cluster,
+//! and a card that shows the players and their progress.
 
 use std::rc::Rc;
 
@@ -62,7 +62,7 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
     html! { <ul class="room-tables">{ for clusters.iter().enumerate().map(card) }</ul> }
 }
 
-/// Returns a group's score as `correct/total`, or `None` before the first answer.
+/// Returns a group's score as `correct/total`, or `None` if nobody in the group has answered yet.
 fn score(room: &Room, group: usize) -> Option<String> {
     let is_in_group = |it: &&Participant| it.seat.is_some_and(|at| usize::from(at.table) == group);
     let people = room.participants.values().filter(is_in_group);
@@ -71,7 +71,7 @@ fn score(room: &Room, group: usize) -> Option<String> {
     (answered > 0).then(|| format!("{right}/{answered}"))
 }
 
-/// Renders a server with its players, role and log.
+/// Renders a table row with a server's players, role and log.
 fn row(
     shared: &Shared,
     room: &RoomState,

@@ -1,4 +1,4 @@
-//! The localized text for participants' names, waiting notices and room errors.
+//! The localized text for participants' names, "Waiting for" notices and room errors.
 
 use room::{Client, HostTrouble, Participant, ParticipantId, Room, RoomRefusal, RoomSeat};
 use text::{Key, key};
@@ -19,7 +19,8 @@ pub(super) fn name_in(shared: &Shared, room: &Room, id: ParticipantId) -> String
     name_of(shared, id, room.participants.get(&id).unwrap_or(&Participant::default()))
 }
 
-/// Returns a participant's name, marked if the presenter's page knows that they are disconnected.
+/// Returns a participant's name. In the presenter's browser tabs, the name is marked as offline if
+/// the participant is disconnected.
 pub(super) fn name_with_presence(shared: &Shared, client: &Client, id: ParticipantId) -> String {
     let name = name_in(shared, client.room(), id);
     if client.is_presenter() && !client.here().contains(&id) {
@@ -45,7 +46,8 @@ pub(super) fn waiting_for(shared: &Shared, names: &[String]) -> String {
     shared.texts.with(key!("room-waiting-for"), &[("names", names.into())])
 }
 
-/// Returns the "Waiting for" text of a lesson's group, if it is waiting for an answer.
+/// Returns the "Waiting for" text for a group in a lesson, or `None` if the group is not waiting
+/// for anyone's answer.
 pub(super) fn waiting_at(shared: &Shared, client: &Client, group: u8) -> Option<String> {
     let room = client.room();
     let (server, _) = room.tables.get(usize::from(group))?.shown.waits.split_once(' ')?;
@@ -63,7 +65,7 @@ pub(super) fn retention_notice(shared: &Shared, client: &Client) -> String {
     shared.texts.with(key!("room-kept"), &[("hours", u64::from(client.kept_hours()).into())])
 }
 
-/// Returns the text that explains why an action was rejected.
+/// Returns the key of the message that explains why an action was rejected.
 pub(super) fn rejection_text(reason: RoomRefusal) -> Key {
     match reason {
         RoomRefusal::OnlyPresenter => key!("room-only-presenter"),
@@ -87,7 +89,7 @@ pub(super) fn rejection_text(reason: RoomRefusal) -> Key {
     }
 }
 
-/// Returns the text that explains why the page is not in a room.
+/// Returns the key of the message that explains why this browser tab is not in a room.
 pub(super) fn error_text(error: RoomError) -> Key {
     let RoomError::Host(error) = error else {
         return key!("room-no-host");

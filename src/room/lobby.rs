@@ -1,5 +1,6 @@
 //! The presenter's panel for managing a room. It shows the room's code in large type, the role-play
-//! games, the participants, and the server that each of them plays in lessons (their *seat*).
+//! games and the participants. It also shows each participant's *seat*, which is the server that
+//! they play in lessons.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -46,8 +47,8 @@ pub struct LobbyProps {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Screen {
     Room,
-    /// The confirmation for ending the room or, if it has already ended, for discarding its
-    /// results.
+    /// The prompt to confirm ending the room. If the room has already ended, the prompt is to
+    /// confirm discarding its results.
     Confirming,
     Results,
 }
@@ -84,8 +85,8 @@ pub fn Lobby(props: &LobbyProps) -> Html {
     }
 }
 
-/// Renders the results with a button that returns to the room's controls or, if the room has ended,
-/// leaves the room.
+/// Renders the results and a button. While the room is open, the button goes back to the room's
+/// controls. Once the room has ended, the button leaves the room.
 fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
     let (name, next) = match room.is_over() {
         true => (shared.text(key!("room-results-close")), Screen::Confirming),
@@ -158,7 +159,8 @@ fn CodeField() -> Html {
     }
 }
 
-/// Renders the invitation next to the games, the participants and the room's controls.
+/// Renders an open room's lobby. The invitation to join is on one side, and the games, the
+/// participants and the room's controls are on the other.
 fn open_room(
     shared: &Shared,
     state: &RoomState,
@@ -203,7 +205,8 @@ fn open_room(
     }
 }
 
-/// Renders the settings for the whole room, and the buttons that show its results and end it.
+/// Renders the room-wide settings, a button that shows the results, and a button that ends the
+/// room.
 fn room_controls(
     shared: &Shared,
     state: &RoomState,
@@ -268,8 +271,8 @@ fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
     }
 }
 
-/// Renders the button that assigns seats at random. The number of groups is chosen to get closest
-/// to one person per server.
+/// Renders the button that assigns seats at random. We choose the number of groups that comes
+/// closest to one person per server.
 fn assign_seats_button(
     shared: &Shared,
     state: &RoomState,
@@ -312,7 +315,8 @@ fn person(
     }
 }
 
-/// Assigns everyone a random seat. Extra people share a server, and the groups are filled evenly.
+/// Assigns everyone a random seat, filling the groups evenly. If there are more people than seats,
+/// some of them share a server.
 fn random_seats(
     people: &[ParticipantId],
     servers: ServerSet,
@@ -334,7 +338,7 @@ struct InvitationProps {
     address: String,
 }
 
-/// Renders the QR code and the room's code for joining.
+/// Renders the QR code and the room's code. Participants can use either one to join.
 #[component]
 fn Invitation(props: &InvitationProps) -> Html {
     let shared = use_shared();

@@ -1,8 +1,8 @@
-//! Stores a tab's membership in a room, and reads invitations from the URL.
+//! Stores a browser tab's room membership, and reads invitations from the URL.
 //!
-//! A *membership* is the identity with which a tab rejoins its room after a reload. A tab that is
-//! closing *offers* its membership by copying it to local storage, so that the next tab to open the
-//! room can take it over.
+//! A *membership* is the identity that a tab uses to rejoin its room after a reload. When a tab
+//! closes, it *offers* its membership by copying it to local storage. The next tab that opens the
+//! room can then take over that membership.
 
 use room::{Client, ParticipantId, RoomToken};
 
@@ -12,26 +12,28 @@ use crate::ui::browser::{
     set_query_param,
 };
 
-/// The session storage key of the tab's membership.
+/// The session storage key for the tab's membership.
 const TAB_KEY: &str = "raft-workshop-room";
 
-/// The local storage key of the membership that a closed tab has offered.
+/// The local storage key for the membership that a closed tab has offered.
 const CLOSED_TAB_KEY: &str = "raft-workshop-room-left";
 
-/// The session storage key of a room that has ended, so that its results survive a reload.
+/// The session storage key for the final state of a room that has ended. We save that state so that
+/// the results survive a reload.
 const ENDED_KEY: &str = "raft-workshop-room-ended";
 
 /// The query parameter that holds a room's code: `?room=KFRM4T`.
 pub(super) const ROOM_PARAM: &str = "room";
 
-/// The other query parameters that are copied into the link for the presenter's other device.
+/// The query parameters, besides [`ROOM_PARAM`], that [`presenter_link`] copies from this tab's
+/// URL.
 const COPIED_PARAMS: [&str; 2] = ["lang", "plan"];
 
-/// A stored membership: the room's code, the page's token, its participant id, whether it is a
-/// presenter page, and the index of the displayed group.
+/// A stored membership: the room's code, the tab's token, its participant ID, whether it belongs to
+/// the presenter, and the index of the displayed group.
 ///
-/// The index is set only if this page was the conductor, the one presenter page that runs the
-/// simulation. In that case, the runs saved in this tab are the room's authoritative runs.
+/// The index is set only if this tab was the conductor. Of the presenter's tabs, the conductor is
+/// the one that runs the simulation, so the runs that it has saved are the authoritative ones.
 type Membership = (String, RoomToken, Option<ParticipantId>, bool, Option<usize>);
 
 /// Saves the membership so that it survives a reload, or clears it.
@@ -45,7 +47,7 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
             (code, client.token(), client.you(), client.is_presenter(), group);
         serde_json::to_string(&membership).ok()
     });
-    // Without storage, a reload leaves the room.
+    // If storage is unavailable, the user drops out of the room when they reload the page.
     let _ = match text {
         Some(text) => storage.set_item(TAB_KEY, &text),
         None => storage.remove_item(TAB_KEY),
@@ -62,7 +64,7 @@ pub(super) fn offer_membership(is_closed: bool) {
     if let (Some(storage), Some(text)) = (local_storage(), saved)
         && (is_closed || has_touch_screen())
     {
-        // Without storage, the user rejoins as a new participant.
+        // If storage is unavailable, the user rejoins as a new participant.
         let _ = storage.set_item(CLOSED_TAB_KEY, &text);
     }
 }
@@ -82,7 +84,7 @@ pub(super) fn clear_offer() {
     }
 }
 
-/// Returns the code of the room that a closed tab was presenting, if any.
+/// Returns the room's code if a closed tab has offered a presenter's membership.
 pub(super) fn resumable() -> Option<String> {
     let offered = local_storage()?.get_item(CLOSED_TAB_KEY).ok()??;
     let (code, _, _, is_presenter, _): Membership = serde_json::from_str(&offered).ok()?;
@@ -100,14 +102,15 @@ pub(super) fn save_ended_room(client: Option<&Client>) {
             (code, client.token(), client.you(), client.is_presenter(), None);
         serde_json::to_string(&(membership, client.snapshot())).ok()
     });
-    // Without storage, the results last until the page is reloaded.
+    // If storage is unavailable, the results are lost when the page is reloaded.
     let _ = match text {
         Some(text) => storage.set_item(ENDED_KEY, &text),
         None => storage.remove_item(ENDED_KEY),
     };
 }
 
-/// Returns the ended room whose results this tab showed before a reload.
+/// Returns a client for a room that has ended, if this tab was showing the room's results before a
+/// reload.
 pub(super) fn ended_room() -> Option<Client> {
     let text = session_storage()?.get_item(ENDED_KEY).ok()??;
     let ((code, token, you, is_presenter, _), snapshot): (Membership, String) =
@@ -131,7 +134,7 @@ pub(super) fn take_offered_membership(code: &str) -> Option<Client> {
     })
 }
 
-/// Returns a client for the membership that was saved before a reload. If this page was the
+/// Returns a client for the membership that was saved before a reload. If this tab was the
 /// conductor, also returns the index of the group that it displayed.
 pub(super) fn saved_membership() -> Option<(Client, Option<usize>)> {
     let requested = query_param(ROOM_PARAM);
@@ -143,8 +146,8 @@ pub(super) fn saved_membership() -> Option<(Client, Option<usize>)> {
     is_same_room.then(|| (Client::returning(token, &code, you, is_presenter), group))
 }
 
-/// Returns the link that admits another of the presenter's pages. The secret is in the fragment,
-/// which browsers do not send to servers.
+/// Returns the link that lets another device join as a presenter. The secret is in the URL
+/// fragment, which browsers do not send to servers.
 pub(super) fn presenter_link(client: &Client, secret: RoomToken) -> String {
     let page_address = address();
     let address = if client.address().is_empty() { &page_address } else { client.address() };

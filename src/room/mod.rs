@@ -1,15 +1,18 @@
 //! Rooms: live sessions that a presenter opens and an audience joins from their phones.
 //!
-//! In lessons and free play, the presenter's page runs the simulation and the participants' pages
-//! mirror it. `presenting` and `following` synchronize the app state with the room. The role-play
-//! games do not use the app state. Every page computes them from the moves in the room's journal,
-//! and `watch` copies one group's game to the presenter's cluster view.
+//! In lessons and free play, the presenter's browser runs the simulation and the participants'
+//! browsers mirror it. `presenting` and `following` synchronize the app state with the room. The
+//! role-play games do not use the app state. Instead, each browser computes the state of the games
+//! from the moves recorded in the room's journal. `watch` copies one group's game to the
+//! presenter's cluster view.
 //!
-//! The room protocol calls a group of participants a *table*. The *conductor* is the one presenter
-//! page that runs the simulation; the presenter's other pages are on standby and mirror it.
+//! The room protocol calls a group of participants a *table*. A presenter can have the room open in
+//! several browser tabs. Only one of them, the *conductor*, runs the simulation. The others are on
+//! standby and mirror it.
 //!
-//! `controller` holds the membership and the connection. `phone` is the participant's full-screen
-//! view, and `lobby`, `games`, `results` and `badge` are the presenter's views.
+//! `controller` holds the connection and this tab's identity in the room. `phone` is the
+//! participant's full-screen view, and `lobby`, `games`, `results` and `badge` are the presenter's
+//! views.
 
 mod absence;
 mod badge;

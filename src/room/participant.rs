@@ -1,5 +1,6 @@
-//! A participant's view of a room. It shows the presenter's cluster, the questions for the server
-//! that the participant plays (their *seat*), and the messages that they can deliver.
+//! A participant's view of a room. It shows the presenter's cluster. If the participant plays a
+//! server (their *seat*), it also shows the questions for that server and the messages that the
+//! participant can deliver.
 
 use std::rc::Rc;
 
@@ -36,8 +37,8 @@ pub struct ParticipantViewProps {
     pub onlanguage: Callback<Language>,
 }
 
-/// Renders a full-screen phone view if one applies, such as a game or a poll. Otherwise renders the
-/// header, side panel and timeline that surround the mirrored cluster.
+/// Renders a full-screen phone view when one is needed, for example during a game or a poll.
+/// Otherwise, renders the header, side panel and timeline that surround the mirrored cluster.
 #[component]
 pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let shared = use_shared();
@@ -88,7 +89,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     }
 }
 
-/// Returns the text that says whose turn it is in a lesson's group.
+/// Returns the text that tells a participant whose turn it is in their group during a lesson.
 fn turn(shared: &Shared, room: &RoomState, seat: RoomSeat, is_asked: bool) -> String {
     if is_asked {
         return shared.texts.get(key!("room-answer-now"));
@@ -97,8 +98,8 @@ fn turn(shared: &Shared, room: &RoomState, seat: RoomSeat, is_asked: bool) -> St
     waiting.unwrap_or_else(|| shared.texts.get(key!("room-waiting-for-presenter")))
 }
 
-/// Renders the group's servers that have no player, so that a participant who joined late or shares
-/// a seat can take one.
+/// Renders the group's servers that have no player. A participant can take one of them if they
+/// joined late or currently share a seat.
 fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<Html> {
     let client = state.client()?;
     let room = client.room();
@@ -125,7 +126,7 @@ fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<H
     })
 }
 
-/// Renders the button that returns to following the presenter.
+/// Renders the button that resumes following the presenter.
 #[component]
 fn FollowButton() -> Html {
     let shared = use_shared();

@@ -1,4 +1,5 @@
-//! Vibration and the screen wake lock. Both do nothing in a browser that lacks or denies them.
+//! Vibration and the screen wake lock. If the browser does not support or allow one of these
+//! features, the corresponding hook does nothing.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -22,7 +23,7 @@ fn call(object: &JsValue, method: &str, argument: &JsValue) -> Option<JsValue> {
 
 fn vibrate() -> Option<JsValue> {
     let navigator = web_sys::window()?.navigator();
-    // Browsers log an error if a page vibrates before the user has tapped it.
+    // Browsers log an error if a page requests vibration before the user has tapped the page.
     get(&get(&navigator, "userActivation")?, "hasBeenActive").filter(JsValue::is_truthy)?;
     call(&navigator, "vibrate", &VIBRATION_MS.into())
 }
@@ -40,7 +41,9 @@ async fn request_lock() -> Option<JsValue> {
     JsFuture::from(request).await.ok()
 }
 
-/// The wake lock that the page holds, and whether it is no longer wanted.
+/// The screen wake lock that the page holds, if any. Requests for the lock are asynchronous, so one
+/// can succeed after we no longer want the lock. `is_cancelled` tells us to release it in that
+/// case.
 #[derive(Default)]
 struct WakeLock {
     held: RefCell<Option<JsValue>>,
