@@ -19,10 +19,7 @@ use super::states::{apply, fresh, with_leader};
 fn render(state: &AppState) -> Rendered {
     let (branch, past) = (state.history().branch().clone(), state.past().clone());
     let (position, readable) = (state.position(), state.is_readable());
-    render::fragment(
-        state,
-        html! { <HistorySection {branch} {position} {past} {readable} /> },
-    )
+    render::fragment(state, html! { <HistorySection {branch} {position} {past} {readable} /> })
 }
 
 #[test]
