@@ -541,7 +541,6 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
             }
         }
         Reception::Refused(action, reason) => {
-            inner.rejection = Some(reason);
             if matches!(action, RoomAct::Answer { .. }) && action.as_post().is_none() {
                 inner.following.discard_answer();
             }
@@ -550,10 +549,12 @@ fn receive(controller: &Rc<RefCell<RoomController>>, event: ConnectionEvent) {
             if let RoomAct::Show(shown) = action {
                 let is_lost = reason == RoomRefusal::NotConducting
                     && shown.edit.is_some_and(|edit| !edit.acts.is_empty());
-                inner.rejection = is_lost.then_some(reason);
-                inner.rejection_timer = is_lost.then(|| clear_rejection_later(controller));
-                return inner.send();
+                if !is_lost {
+                    return inner.send();
+                }
+                inner.rejection_timer = Some(clear_rejection_later(controller));
             }
+            inner.rejection = Some(reason);
         }
         Reception::Gap => {
             client.mark_disconnected();
