@@ -157,7 +157,8 @@ fn each_test_in_a_file_is_a_run() {
 #[test]
 fn a_pattern_next_to_a_shiviz_expression_is_reported_as_unused() {
     let patterns = "leader S{server} leads\n(?<host>\\S*) (?<clock>{.*}) (?<event>.*)";
-    let reader = TraceReader::described(TraceDescription::of(patterns).unwrap());
+    let reader =
+        TraceReader::described(TraceDescription::of(patterns).expect("the patterns are valid"));
     expect![[r#"
         unused-pattern: the pattern on line 1 of the pattern file matches nothing
     "#]]

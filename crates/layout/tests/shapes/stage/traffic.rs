@@ -176,11 +176,11 @@ fn cards_stay_clear_of_the_servers_during_a_split_vote() {
         let mut checked = 0;
         for (servers, seed) in (3..=5).flat_map(|count| (1..=8).map(move |seed| (count, seed))) {
             let settings = Settings { servers, seed, ..Settings::default() };
-            let mut cluster = Cluster::new(settings).unwrap();
+            let mut cluster = Cluster::new(settings).expect("the settings are valid");
             let mut stage = Stage::new(space, true);
             for command in [Command::SplitVote].into_iter().chain(vec![Command::Step; 25]) {
                 let before = cluster.clone();
-                cluster.apply(&command, &mut Vec::new()).unwrap();
+                cluster.apply(&command, &mut Vec::new()).expect("the command is valid");
                 let envelopes = cluster.network().envelopes().iter();
                 stage.marked[0] = envelopes.min_by_key(|it| it.arrives_at).map(|it| it.id);
                 stage.show(Some(&before), &cluster);
