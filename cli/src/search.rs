@@ -53,7 +53,8 @@ pub struct SearchArguments {
     /// Clock drift of every server except S1, in percent, -50 to 100 (needs --lease)
     #[arg(long, value_name = "N", requires = "lease", value_parser = drift())]
     drift: Option<i8>,
-    /// Explore individual events instead of grouping related events into actions
+    /// Explore one event at a time. By default, related events such as a whole election are grouped
+    /// into one step, which lets the search go deeper
     #[arg(long)]
     single_events: bool,
     /// Give up after this many distinct states [default: 4000000]
@@ -76,7 +77,7 @@ pub struct SearchArguments {
 /// The limits on each kind of event in one schedule.
 #[derive(Debug, clap::Args)]
 #[command(
-    next_help_heading = "Bounds per schedule (at most 26 each; the defaults depend on the rules and the goal)"
+    next_help_heading = "Bounds per schedule (each value is at most 26; the defaults depend on the rules and the goal)"
 )]
 struct BoundArguments {
     /// Maximum term
@@ -88,7 +89,7 @@ struct BoundArguments {
     /// Crashes, each of which may be followed by a restart
     #[arg(long, value_name = "N", value_parser = bound())]
     crashes: Option<u8>,
-    /// Delayed messages. The search can delay AppendEntries requests that carry entries. With
+    /// Delayed messages. The search can delay AppendEntries requests, except heartbeats. With
     /// --reads, it can also delay ReadIndex requests and replies
     #[arg(long, alias = "late", value_name = "N", value_parser = bound())]
     late_messages: Option<u8>,
@@ -104,10 +105,10 @@ struct BoundArguments {
     /// Duplicated messages (only with --single-events)
     #[arg(long, value_name = "N", value_parser = bound())]
     duplicates: Option<u8>,
-    /// Elections that the candidate loses (unlimited with --single-events)
+    /// Elections that the candidate loses (--single-events allows any number of them)
     #[arg(long, value_name = "N", value_parser = bound())]
     lost_elections: Option<u8>,
-    /// Lost replies to heartbeats (unlimited with --single-events)
+    /// Lost replies to heartbeats (--single-events allows any number of them)
     #[arg(long, alias = "unanswered", value_name = "N", value_parser = bound())]
     lost_replies: Option<u8>,
     /// Restarts with an empty disk

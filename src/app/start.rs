@@ -33,8 +33,8 @@ fn state_of(opened: &share::Opened) -> Result<AppState, Notice> {
 }
 
 /// Returns the state for the requested run, or else for a new cluster configured by the URL.
-/// `failed_language` is the language whose translations failed to load, if any. The user sees a
-/// notice about that failure, unless there is a notice about the requested run.
+/// `failed_language` is the language whose translations failed to load, if any. That failure is
+/// reported in a notice, but a notice about the requested run takes priority.
 #[must_use]
 pub fn initial_state(
     requested: Option<Result<AppState, Notice>>,

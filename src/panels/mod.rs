@@ -40,7 +40,7 @@ use crate::ui::shared::{Shared, use_shared};
 /// The contents of a panel, with the properties that it needs. Passing only these properties keeps
 /// unrelated state changes from re-rendering the panel.
 #[derive(Clone, PartialEq)]
-enum PanelForm {
+enum PanelContent {
     Split(SplitProps),
     NewCluster(NewClusterProps),
     Bookmarks(BookmarksProps),
@@ -53,7 +53,7 @@ enum PanelForm {
     Server(ServerFormProps),
 }
 
-impl PanelForm {
+impl PanelContent {
     /// Returns the contents of the open side panel, if there is one.
     fn of(state: &AppState) -> Option<Self> {
         let cluster = state.cluster();
@@ -148,12 +148,12 @@ struct PanelProps {
     /// The open panel. This is also set for panels that cover the stage, although `form` is `None`
     /// for them.
     open: Option<OpenPanel>,
-    form: Option<PanelForm>,
+    form: Option<PanelContent>,
 }
 
 /// Renders the open panel, if there is one.
 pub fn panel(state: &AppState) -> Html {
-    html! { <Panel open={state.ui().panel()} form={PanelForm::of(state)} /> }
+    html! { <Panel open={state.ui().panel()} form={PanelContent::of(state)} /> }
 }
 
 #[component]

@@ -65,7 +65,7 @@ pub struct Conductor {
 
 /// The actions that a [`Conductor`] asks its caller to perform next.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct TableStep {
+pub struct ConductorStep {
     /// The actions to apply to the table's state.
     pub actions: Vec<Action>,
     /// The action to send to the room.
@@ -95,7 +95,7 @@ impl Conductor {
         room: &Room,
         connected: &[ParticipantId],
         (now, now_ms): (Micros, u64),
-    ) -> Option<TableStep> {
+    ) -> Option<ConductorStep> {
         let empty = RoomTable::default();
         let table = room.tables.get(usize::from(self.table)).unwrap_or(&empty);
         self.last_handled = self.last_handled.max(table.shown.dealt_with);
@@ -106,7 +106,7 @@ impl Conductor {
             }
             self.has_caught_up = true;
             if let Some(page) = caught_up_with(state, &table.shown) {
-                return Some(TableStep {
+                return Some(ConductorStep {
                     actions: vec![RunAction::Mirror(page.into()).into()],
                     room_action: None,
                 });
@@ -120,7 +120,7 @@ impl Conductor {
         let has_lost_seats =
             !seats.is_empty() && (state.timeline.is_holding() || !state.lessons.is_open());
         if state.seats.taken() != seats && (have_seats_changed || has_lost_seats) {
-            return Some(TableStep {
+            return Some(ConductorStep {
                 actions: vec![SeatAction::TakeOnly(seats).into()],
                 room_action: None,
             });
@@ -158,7 +158,7 @@ impl Conductor {
     /// Returns the step that delivers the next message that a participant has requested.
     /// Participants can only request the delivery of messages from their own server. A message is
     /// postponed if delivering it would make the run diverge from the lesson.
-    fn deliver_requested(&mut self, state: &AppState, table: &RoomTable) -> Option<TableStep> {
+    fn deliver_requested(&mut self, state: &AppState, table: &RoomTable) -> Option<ConductorStep> {
         if state.playback.animation().is_some() {
             return None;
         }
@@ -181,7 +181,10 @@ impl Conductor {
         self.last_handled = self.last_handled.max(settled);
         let (_, message) =
             pending.into_iter().find(|(_, message)| !derails_lesson(state, *message))?;
-        Some(TableStep { actions: vec![ClusterAction::Deliver(message).into()], room_action: None })
+        Some(ConductorStep {
+            actions: vec![ClusterAction::Deliver(message).into()],
+            room_action: None,
+        })
     }
 
     /// Returns the step that answers the prompt, once enough participants have answered or
@@ -194,7 +197,7 @@ impl Conductor {
         (room, table): (&Room, &RoomTable),
         connected: &[ParticipantId],
         is_late: bool,
-    ) -> Option<TableStep> {
+    ) -> Option<ConductorStep> {
         let server = prompt.turn.server().number();
         let is_at_seat =
             |seat: RoomSeat| (seat.table, usize::from(seat.server)) == (self.table, server);
@@ -227,14 +230,17 @@ impl Conductor {
             .collect();
         let chosen = most_common(submitted.iter().map(|(_, text)| *text)).and_then(parse);
         let Some(answers) = chosen else {
-            return Some(TableStep { actions: vec![SeatAction::Reveal.into()], room_action: None });
+            return Some(ConductorStep {
+                actions: vec![SeatAction::Reveal.into()],
+                room_action: None,
+            });
         };
         let answer =
             if room.answering.happens { SeatAction::AnswerUncorrected } else { SeatAction::Answer };
         let choose = |(nth, answer)| SeatAction::Choose(nth, answer).into();
         let mut actions: Vec<Action> = answers.into_iter().enumerate().map(choose).collect();
         actions.push(answer.into());
-        Some(TableStep { actions, room_action: Some(RoomAct::Score(points)) })
+        Some(ConductorStep { actions, room_action: Some(RoomAct::Score(points)) })
     }
 
     fn publish(
@@ -243,7 +249,7 @@ impl Conductor {
         table: &RoomTable,
         now: Micros,
         now_ms: u64,
-    ) -> Option<TableStep> {
+    ) -> Option<ConductorStep> {
         if state.is_playing() && now_ms.saturating_sub(self.sent_at) < MIN_UPDATE_INTERVAL_MS {
             return None;
         }
@@ -251,7 +257,7 @@ impl Conductor {
         self.publish_error = written.as_ref().err().copied();
         let published = written.ok()??;
         self.sent_at = now_ms;
-        Some(TableStep { actions: Vec::new(), room_action: Some(RoomAct::Show(published)) })
+        Some(ConductorStep { actions: Vec::new(), room_action: Some(RoomAct::Show(published)) })
     }
 }
 

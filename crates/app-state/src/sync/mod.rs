@@ -11,7 +11,7 @@ mod side_tables;
 mod standby;
 mod writer;
 
-pub use self::conductor::{Conductor, TableStep};
+pub use self::conductor::{Conductor, ConductorStep};
 pub use self::follower::{Divergence, MirrorError, RunFollower};
 pub use self::ranking::most_advanced;
 pub use self::side_tables::next_side_table_action;

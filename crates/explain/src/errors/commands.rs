@@ -189,7 +189,7 @@ pub fn rule_sentences(texts: &Texts, rule: BreakableRule) -> (String, String) {
     (texts.get(requirement), texts.get(instead))
 }
 
-/// Returns the keys of three texts about a rule: its name, what it requires, and what servers do
+/// Returns the catalog keys for a rule's name, for what it requires, and for what servers do
 /// while it is disabled.
 fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
     match rule {

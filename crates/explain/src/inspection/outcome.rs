@@ -33,8 +33,8 @@ fn new_role(effects: &Effects<'_>) -> Option<RoleKind> {
         .or(effects.stepped_down.map(|_| RoleKind::Follower))
 }
 
-/// Describes the server's reply if it answered a request. Otherwise, names the kind of the first
-/// message that the server sent, and lists the servers that were sent a message of that kind.
+/// Describes the server's reply if it answered a request. Otherwise, describes the first kind of
+/// message that it sent, as in "Sends `RequestVote` to S2 and S3".
 fn sent(texts: &Texts, reaction: &Reaction<'_>) -> Option<String> {
     let sent = &reaction.effects.sent;
     if let Cause::Envelope(request) = reaction.cause

@@ -1,5 +1,5 @@
 //! Full-text search over the glossary and the lessons. For each lesson, the search covers the
-//! title, keywords, text and explanations. It also covers the learner questions that the lesson
+//! title, keywords, text and explanations. It also covers the common questions that the lesson
 //! answers, and the names of the Raft rules that it disables.
 
 use std::rc::Rc;
@@ -87,10 +87,10 @@ impl LessonIndex {
         }
     }
 
-    /// Returns the lessons that contain all words of the query, with the best match first. Each
+    /// Returns the lessons that contain every word in the query, with the best match first. Each
     /// result includes the page that matches best. If no lesson contains all the words, we fall
-    /// back to approximate matching, and return the lessons that have most of the words in a single
-    /// passage.
+    /// back to approximate matching, and return the lessons in which a single passage has more than
+    /// half of the words.
     #[must_use]
     pub fn lessons(&self, query: &str) -> Vec<FoundPage> {
         let query = Query::parse(query);
@@ -115,7 +115,7 @@ impl LessonIndex {
         found.into_iter().map(|(_, found)| found).collect()
     }
 
-    /// Returns the learner questions that contain all words of the query, in course order.
+    /// Returns the common questions that contain every word in the query, in course order.
     pub fn answers(&self, query: &str) -> impl Iterator<Item = &AnswerPlace> {
         let query = Query::parse(query);
         self.questions
@@ -124,7 +124,7 @@ impl LessonIndex {
             .map(|(_, answer)| answer)
     }
 
-    /// Returns the glossary entries whose term or synonym contains all words of the query. Exact
+    /// Returns the glossary entries whose term or synonym contains every word in the query. Exact
     /// matches come first.
     #[must_use]
     pub fn terms(&self, query: &str) -> Vec<&GlossaryEntry> {

@@ -22,7 +22,7 @@ pub(crate) struct Records<R> {
     /// The number of the line on which the current record starts.
     pub(crate) number: usize,
     pub(crate) bytes: Range<u64>,
-    /// Whether the file ends before the current record's closing line break or brace.
+    /// Whether the file ends in the middle of the current record.
     pub(crate) is_unterminated: bool,
     line_breaks: usize,
 }
@@ -102,8 +102,9 @@ struct ObjectScanner {
 impl ObjectScanner {
     fn ends_at(&mut self, byte: u8) -> bool {
         match byte {
-            // A line break outside an object ends the record. So does one inside a string: JSON
-            // does not allow that, so the record is damaged.
+            // A line break outside an object ends the record. JSON strings cannot contain line
+            // breaks, so a line break inside a string means that the record is malformed, and we
+            // end it there too.
             b'\n' if self.depth == 0 || self.in_string => return true,
             _ if self.is_escaped => self.is_escaped = false,
             b'\\' if self.in_string => self.is_escaped = true,

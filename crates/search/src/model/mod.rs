@@ -50,8 +50,8 @@ pub(crate) const CLIENT_RETRY_US: Micros = 1_000;
 /// while the search waits for a retry.
 pub(crate) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
 
-/// The write latency in models with disk stalls. A schedule's script does not wait for this latency
-/// to elapse. It completes each write explicitly instead.
+/// The write latency in models with disk stalls. Any nonzero latency turns on disk simulation. The
+/// exact value does not matter, because the search completes each write with an explicit command.
 const WRITE_US: Micros = 10_000;
 
 /// The granularity of a search step.
@@ -231,8 +231,8 @@ impl std::error::Error for ModelError {}
 
 impl Model {
     /// Returns a small model that shows the effect of disabling these rules. For the effect to
-    /// show, `servers` must be at least the number that [`servers_for`] returns. If no rule is
-    /// disabled, searching the model must find no violation.
+    /// show, `servers` must be at least the number that [`servers_for`] returns. With no rules
+    /// disabled, we expect a search of this model to find no violation.
     #[must_use]
     pub fn for_rules(broken: BrokenRules, servers: usize) -> Self {
         let bounds = broken.iter().map(|rule| bounds_for(rule, servers)).reduce(Bounds::max);
@@ -287,8 +287,9 @@ impl Model {
         self
     }
 
-    /// Returns this model with lease reads enabled and with these clock drifts. With leases, the
-    /// search never forces an election, so it has to wait for the old leader's lease to expire. The
+    /// Returns this model with lease reads enabled and with these clock drifts. Normally the search
+    /// starts elections with the `forced` flag, which makes voters ignore a live leader. That would
+    /// be unsafe with leases, so the search has to wait for the old leader's lease to expire. The
     /// model allows one such wait for each term after the first.
     #[must_use]
     pub fn with_leases(mut self, clocks: LeaseClocks) -> Self {
@@ -335,8 +336,8 @@ impl Model {
         self.grain == Grain::Acts && self.bounds.reads > 0 && self.bounds.late > 0
     }
 
-    /// Returns whether all rules are enabled and the only actions are requests, exchanges, crashes
-    /// and successful elections.
+    /// Returns whether all rules are enabled and the only actions are client requests, crashes,
+    /// successful elections and exchanges (`AppendEntries` round trips with one follower).
     pub(crate) fn is_plain(&self) -> bool {
         let Bounds { terms, requests, crashes, .. } = self.bounds;
         let plain = Bounds { terms, requests, crashes, ..Bounds::default() };
@@ -347,7 +348,8 @@ impl Model {
             && !self.extras.has(Extra::NoOp)
     }
 
-    /// Returns whether the model has actions that need a complete simulated cluster in each state.
+    /// Returns whether each search state must hold a complete simulated cluster. Otherwise, a state
+    /// holds only the servers and the messages in flight, which is faster.
     pub(crate) fn needs_simulation(&self) -> bool {
         self.bounds.reads > 0 || self.bounds.stalls > 0 || self.extras.has(Extra::Learners)
     }
@@ -374,9 +376,8 @@ impl Model {
         self.bounds.repeats > 0
     }
 
-    /// Returns whether it matters which server a follower believes to be the leader. A follower
-    /// uses that knowledge to redirect clients, ignore removed servers, answer pre-votes and serve
-    /// reads.
+    /// Returns whether search states must record each follower's known leader. A follower uses its
+    /// known leader to redirect clients, ignore removed servers, answer pre-votes and serve reads.
     pub(crate) fn depends_on_known_leaders(&self) -> bool {
         self.has_sessions()
             || self.bounds.changes > 0
