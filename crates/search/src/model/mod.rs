@@ -50,8 +50,8 @@ pub(crate) const CLIENT_RETRY_US: Micros = 1_000;
 /// while the search waits for a retry.
 pub(crate) const LATENCY_WITH_CLIENTS_US: Micros = 1_000_000;
 
-/// The write latency in models with disk stalls. Any nonzero latency turns on disk simulation. The
-/// exact value does not matter, because the search completes each write with an explicit command.
+/// The write latency in models with disk stalls. Setting a latency turns on disk simulation. The
+/// search never waits for it to elapse, but completes each write with an explicit command.
 const WRITE_US: Micros = 10_000;
 
 /// The granularity of a search step.
