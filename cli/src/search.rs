@@ -36,8 +36,8 @@ const REQUESTS_FOR_DELAYED_READS: u8 = 3;
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, args_override_self = true, allow_negative_numbers = true)]
 pub struct SearchArguments {
-    /// Search for these conditions instead of a safety violation. Write them as you would for
-    /// `expect`, and put `then` between conditions that must hold one after another. You can also
+    /// Search for these conditions instead of a safety violation. Use the syntax of the script
+    /// command `expect`, and put `then` between conditions that must hold one after another. You can also
     /// name a preset: split-vote, two-leaders, overwritten-entry, rollback, lost-entry
     #[arg(long, value_name = "CONDITIONS")]
     until: Option<String>,
@@ -77,7 +77,7 @@ pub struct SearchArguments {
 /// The limits on each kind of event in one schedule.
 #[derive(Debug, clap::Args)]
 #[command(
-    next_help_heading = "Bounds per schedule (each value is at most 26; the defaults depend on the rules and the goal)"
+    next_help_heading = "Bounds per schedule (N can be up to 26; the defaults depend on the rules and the goal)"
 )]
 struct BoundArguments {
     /// Maximum term

@@ -76,9 +76,9 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     }
 }
 
-/// Releases the focus, so that Ctrl+Z undoes the bookmark rather than the typing.
+/// Removes focus from the field, so that Ctrl+Z undoes the bookmark rather than the typing.
 fn blur(field: &HtmlInputElement) {
-    // On failure the field just keeps the focus.
+    // On failure the field just keeps focus.
     let _ = field.blur();
 }
 

@@ -1,5 +1,5 @@
-//! An overview of a room's groups during a lesson. Each group of participants has its own cluster,
-//! and a card that shows the players and their progress.
+//! An overview of a room's groups during a lesson. Each group of participants has its own cluster.
+//! One card per group shows its players and their progress.
 
 use std::rc::Rc;
 

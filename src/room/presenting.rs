@@ -23,7 +23,7 @@ use super::controller::RoomController;
 use crate::ui::shared::Shared;
 
 /// The interval between automatic message deliveries in a hidden group, in milliseconds. A message
-/// is delivered automatically only if its sender has no player.
+/// is delivered automatically only if no participant is playing the server that sent it.
 const PACE_MS: u64 = 1_500;
 
 /// The state of all groups.
@@ -67,8 +67,8 @@ enum ExamStep {
     Withdraw,
 }
 
-/// The sequence number of a group's update, and whether the lessons had loaded when this tab saw
-/// that update.
+/// The sequence number of the last update that this tab saw for a group, and whether the lessons
+/// had loaded by then. If either changes, the group's state must be recomputed.
 type SeenUpdate = (u64, bool);
 
 impl Presenting {
@@ -124,8 +124,8 @@ impl Presenting {
     }
 
     /// Returns the step that keeps the exam panel in sync across the presenter's tabs. `is_asked`
-    /// is `true` if the room has an exam question. A presenter who opens the lobby during the exam
-    /// returns to the exam when the lobby closes.
+    /// is `true` if the room has an exam question. A presenter who opens the Room panel during the
+    /// exam returns to the exam when that panel closes.
     fn exam_step(&mut self, panel: Option<Panel>, is_asked: bool) -> Option<ExamStep> {
         let (panel_before, was_asked) = std::mem::replace(&mut self.exam_before, (panel, is_asked));
         match (panel_before, panel) {

@@ -51,8 +51,8 @@ Examples:
   raft-workshop check run.log --patterns patterns.txt
   raft-workshop check run.jsonl --compare earlier.jsonl
 
-Exit codes: 0 if no violation or difference was found, and 1 if any was. Warnings do not affect the
-exit code. 2 means a usage error, an unreadable trace, or that no rule could be checked.";
+Exit codes: 0 if no violation or difference was found; 1 if any was found; 2 if the arguments are
+invalid, the trace cannot be read or no rule could be checked. Warnings do not affect the exit code.";
 
 impl CheckArguments {
     /// Returns a reader with the requested patterns and options.

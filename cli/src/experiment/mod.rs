@@ -76,7 +76,7 @@ Examples:
   raft-workshop experiment --election-timeout 300ms..600ms --latency 30ms..40ms --format csv
   raft-workshop experiment --preset figure-16 --trial 17 > trial.raft
 
-Exit codes: 0 if the experiment ran, even with unfinished trials, 2 for a usage or I/O error.";
+Exit codes: 0 if the experiment ran, even with unfinished trials; 2 for a usage or I/O error.";
 
 impl ExperimentArguments {
     fn setup(&self) -> Result<Setup> {

@@ -1,8 +1,8 @@
 //! Executes one line of a script or lesson. A lesson line is first executed in full, and then
 //! rewound and replayed so that the user can watch it.
 //!
-//! When a command reaches a *seat* (a server that the user plays), the line is suspended while a
-//! *prompt* asks the user what that server does.
+//! A *seat* is a server that the user plays. If a command would give such a server an input, such
+//! as a message, the line is suspended while a *prompt* asks the user how the server should react.
 
 use std::rc::Rc;
 use std::slice;
@@ -130,8 +130,8 @@ pub(super) fn rewind(state: &mut AppState, mut line: LineReplay) {
     return_to(state, line.start());
 }
 
-/// Replaces the user's seats with `seats`. If a prompt is open at a seat that the user gives up,
-/// the prompt closes and its line resumes.
+/// Replaces the user's seats with `seats`. If the open prompt is about a server that is no longer
+/// in `seats`, the prompt closes and the suspended script line resumes.
 pub(crate) fn set_seats(state: &mut AppState, seats: ServerSet) {
     let seats = seats.intersection(state.cluster().servers());
     state.seats.set_taken(seats);

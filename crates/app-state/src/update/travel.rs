@@ -62,7 +62,7 @@ pub(super) fn seek_time(state: &mut AppState, time: Micros) {
     }
 }
 
-/// Goes to `position`, toggles the rule, and executes the command that was recorded there.
+/// Replays the step at `position` with `rule` toggled, to show what the rule changes.
 pub(super) fn what_if(state: &mut AppState, position: u64, rule: BreakableRule) -> Outcome {
     let cursor = state.timeline.cursor();
     seek(state, position);

@@ -300,17 +300,17 @@ impl Stepper<'_> {
     }
 
     /// Adds the states reachable through steps that the trace may have omitted since the server's
-    /// previous line. Any step in Figure 2 is possible, with one exception. If `keeps_log` is true,
-    /// the trace reports every `AppendEntries`. In that case, when the current line is a message or
-    /// a timeout, we assume that no omitted step has changed the log.
+    /// previous line. In general, any step in Figure 2 is possible. But if the trace reports every
+    /// `AppendEntries` and the current line is a message or a timeout, we assume that no omitted
+    /// step has changed the log.
     pub(crate) fn take_unreported_steps(
         &mut self,
         received: Option<&ObservedMessage>,
-        keeps_log: bool,
+        reports_all_appends: bool,
     ) {
         let event = &self.line.event;
         self.allow_any_step(
-            keeps_log && (event.message().is_some() || *event == ObservedEvent::TimedOut),
+            reports_all_appends && (event.message().is_some() || *event == ObservedEvent::TimedOut),
         );
         if let Some(message) = received {
             self.receive(message);

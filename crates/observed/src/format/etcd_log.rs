@@ -101,8 +101,8 @@ impl EtcdLogFormat {
     }
 }
 
-/// Parses `ID [logterm: 5, index: 9, vote: 0] cast MsgVote for ID [logterm: 5, index: 9] at term 6`
-/// into the voter's previous state and the request.
+/// Parses a line about a vote into the request and the voter's state before it voted. For example:
+/// `ID [logterm: 5, index: 9, vote: 0] cast MsgVote for ID [logterm: 5, index: 9] at term 6`.
 fn vote(line: &str) -> Option<Vec<Observation>> {
     let (server, rest) = id_before(line, " [logterm")?;
     let (voter, request) = rest.split_once(']')?;

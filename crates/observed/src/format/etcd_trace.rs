@@ -170,7 +170,7 @@ impl EtcdMessage {
             },
             _ => ObservedRpc::Other,
         };
-        // Pre-votes and local messages carry no term that the receiver must adopt.
+        // The receiver does not have to adopt the term of a pre-vote or a local message.
         let must_adopt_term = self.term > 0 && !self.kind.starts_with("MsgPreVote");
         let term = Some(self.term).filter(|_| must_adopt_term);
         ObservedMessage { id: None, from: self.from, to: self.to, term, rpc }

@@ -62,9 +62,9 @@ pub enum Input<'a> {
     },
     /// A timer expires.
     Timer(Timer),
-    /// An operator triggers an election. Voters respond even if they have recently heard from a
-    /// leader (§6). However, if lease reads and leader stickiness are both on, this input acts as
-    /// an ordinary election timeout, so that it cannot break a lease.
+    /// An operator triggers an election. It overrides leader stickiness (§6), so voters respond
+    /// even if they have recently heard from a leader. The override would break a lease, so if
+    /// lease reads and stickiness are both on, this input acts as an ordinary election timeout.
     ForceElection,
     /// A client submits a command.
     Request(Value),
@@ -253,8 +253,9 @@ impl Server {
         }
     }
 
-    /// Sets the durable term and index. Unlike [`Input::Written`], this never triggers a commit or
-    /// an election win, so use it only when the server's entire state is durable.
+    /// Sets the durable term and index. Use this only when no write is pending. A completed write
+    /// must be reported with [`Input::Written`], which can also trigger a commit or an election
+    /// win.
     pub fn set_written(&mut self, written: Written) {
         self.written = written;
     }

@@ -280,7 +280,7 @@ fn subsets(set: ServerSet) -> impl Iterator<Item = ServerSet> {
 /// In either case, the candidate advances its own term by at least one.
 ///
 /// If the bounds allow another lost election, the voters need not form a quorum. If the goal
-/// depends only on the logs, only minimal quorums are tried.
+/// depends only on the logs and [`Model::is_plain`] holds, only minimal quorums are tried.
 fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     let may_be_lost = state.used.lost_elections < model.bounds.lost_elections;

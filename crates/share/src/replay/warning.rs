@@ -47,7 +47,8 @@ pub enum Fidelity {
     /// Every command runs as recorded, but the checksum or a recorded time does not match.
     Differs,
     /// The commands no longer fit at the simulation steps where they were recorded, so they were
-    /// issued at their recorded times instead.
+    /// issued at their recorded times instead (or, in hold mode, after their recorded number of
+    /// steps).
     Retimed,
 }
 
