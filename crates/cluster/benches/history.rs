@@ -37,11 +37,11 @@ mod history {
             let mut seeks = seeks(&history);
             seeks.sort_by(f64::total_cmp);
             let (median, p99) = (seeks[SEEKS / 2], seeks[SEEKS * 99 / 100]);
-            let whole = whole_run_us(&run);
+            let replay_us = full_replay_us(&run);
             println!("{events} events, seek us, median: {median:.0}");
             println!("{events} events, seek us, 99th percentile: {p99:.0}");
-            println!("{events} events, whole run us: {whole:.0}");
-            println!("{events} events, whole run / median seek: {:.0}", whole / median);
+            println!("{events} events, whole run us: {replay_us:.0}");
+            println!("{events} events, whole run / median seek: {:.0}", replay_us / median);
             let per_thousand = bytes as f64 / events as f64;
             println!("{events} events, KB for 1,000 events: {per_thousand:.0}");
         }
@@ -82,7 +82,7 @@ mod history {
         (0..SEEKS).map(|_| seek()).collect()
     }
 
-    fn whole_run_us(run: &Run) -> f64 {
+    fn full_replay_us(run: &Run) -> f64 {
         let start = Instant::now();
         black_box(run.play(|_, _| ()).expect("the run replays"));
         start.elapsed().as_secs_f64() * 1e6

@@ -37,27 +37,27 @@ pub(crate) struct PendingRequest {
     /// The server that the client last sent the request to, not counting redirects. A retry goes to
     /// the next server after this one. If redirects updated this field, servers with stale
     /// information could trap the client in a loop.
-    pub(crate) asked: ServerId,
+    pub(crate) sent_to: ServerId,
     /// The servers that accepted the request, each with the entry it appended, if any.
     pub(crate) accepted_by: Vec<(ServerId, Option<EntryId>)>,
     /// The time at which the client tries another server.
     pub(crate) retry_at: Option<Micros>,
     /// The response with the highest log index that any client had received when this request
     /// started.
-    pub(crate) known: Option<ClientAnswer>,
+    pub(crate) prior_answer: Option<ClientAnswer>,
 }
 
 /// The state of all clients.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Clients {
-    pub(crate) open: Vec<PendingRequest>,
+    pub(crate) pending: Vec<PendingRequest>,
     pub(crate) requests: u64,
     /// Each client's latest serial number. The first element belongs to client `C1`.
     pub(crate) serials: Vec<u32>,
     /// The result of the last read.
     pub(crate) last_read: Option<String>,
     /// The response with the highest log index that any client has received.
-    pub(crate) furthest: Option<ClientAnswer>,
+    pub(crate) furthest_answer: Option<ClientAnswer>,
 }
 
 /// The context needed to check a response for linearizability.
@@ -72,15 +72,15 @@ impl Clients {
     /// Returns the number of pending requests.
     #[must_use]
     pub fn waiting(&self) -> usize {
-        self.open.len()
+        self.pending.len()
     }
 
     /// Returns the pending requests, oldest first. Each item is a pair: the server that is handling
     /// the request, and the value to write (`None` for a read).
     pub fn pending(&self) -> impl Iterator<Item = (ServerId, Option<Value>)> {
-        self.open.iter().map(|open| {
-            let server = open.accepted_by.last().map_or(open.asked, |(server, _)| *server);
-            match open.operation {
+        self.pending.iter().map(|request| {
+            let server = request.accepted_by.last().map_or(request.sent_to, |(server, _)| *server);
+            match request.operation {
                 Operation::Write(_, value) => (server, Some(value)),
                 Operation::Read | Operation::ReadHere => (server, None),
             }
@@ -95,46 +95,46 @@ impl Clients {
 
     /// Returns the time of the next retry and the request to retry.
     pub(crate) fn next_retry(&self) -> Option<(Micros, RequestId)> {
-        self.open.iter().filter_map(|open| Some((open.retry_at?, open.id))).min()
+        self.pending.iter().filter_map(|request| Some((request.retry_at?, request.id))).min()
     }
 
     /// Assigns a new command to the first idle client, and returns that client's ID and next serial
     /// number. A client has at most one command outstanding, because its commands must be applied
     /// in order (§8).
     pub(crate) fn new_session(&mut self) -> ClientSession {
-        let busy = |client: &usize| {
-            self.open.iter().any(|open| match open.operation {
+        let is_busy = |client: &usize| {
+            self.pending.iter().any(|request| match request.operation {
                 Operation::Write(Some(session), _) => usize::from(session.client.0) == *client,
                 _ => false,
             })
         };
-        let client = (1..).find(|client| !busy(client)).unwrap_or(1);
+        let client = (1..).find(|client| !is_busy(client)).unwrap_or(1);
         self.serials.resize(self.serials.len().max(client), 0);
         self.serials[client - 1] += 1;
         ClientSession { client: ClientId(client as u16), serial: self.serials[client - 1] }
     }
 
-    pub(crate) fn open(&mut self, operation: Operation, asked: ServerId) -> RequestId {
+    pub(crate) fn register(&mut self, operation: Operation, sent_to: ServerId) -> RequestId {
         self.requests += 1;
         let id = RequestId(self.requests);
-        let known = self.furthest;
-        self.open.push(PendingRequest {
+        let prior_answer = self.furthest_answer;
+        self.pending.push(PendingRequest {
             id,
             operation,
-            asked,
+            sent_to,
             accepted_by: Vec::new(),
             retry_at: None,
-            known,
+            prior_answer,
         });
         id
     }
 
-    pub(crate) fn request(&mut self, id: RequestId) -> Option<&mut PendingRequest> {
-        self.open.iter_mut().find(|open| open.id == id)
+    pub(crate) fn request_mut(&mut self, id: RequestId) -> Option<&mut PendingRequest> {
+        self.pending.iter_mut().find(|request| request.id == id)
     }
 
-    pub(crate) fn close(&mut self, id: RequestId) {
-        self.open.retain(|open| open.id != id);
+    pub(crate) fn remove(&mut self, id: RequestId) {
+        self.pending.retain(|request| request.id != id);
     }
 
     /// Completes the requests that a server answered or abandoned during one step. Returns the
@@ -163,7 +163,7 @@ impl Clients {
                 Effect::SteppedDown { .. } => client_events.extend(self.abandon_all(server.id())),
                 Effect::ReadGivenUp { id } => {
                     client_events
-                        .extend(self.abandon(server.id(), |open| open.id == RequestId(id)));
+                        .extend(self.abandon(server.id(), |request| request.id == RequestId(id)));
                 }
                 _ => {}
             }
@@ -177,13 +177,14 @@ impl Clients {
         entry: EntryId,
         context: CheckContext<'_>,
     ) -> Option<EventKind> {
-        let is_match = |open: &&PendingRequest| open.accepted_by.contains(&(server, Some(entry)));
+        let is_match =
+            |request: &&PendingRequest| request.accepted_by.contains(&(server, Some(entry)));
         let &PendingRequest { id, operation: Operation::Write(session, value), .. } =
-            self.open.iter().find(is_match)?
+            self.pending.iter().find(is_match)?
         else {
             return None;
         };
-        self.close(id);
+        self.remove(id);
         self.record_write(server, session, Some(entry.index), context);
         Some(EventKind::Client(ClientEvent::Answered(server, value)))
     }
@@ -204,8 +205,8 @@ impl Clients {
     }
 
     fn record_answer(&mut self, answer: ClientAnswer) {
-        if self.furthest.is_none_or(|furthest| furthest.index < answer.index) {
-            self.furthest = Some(answer);
+        if self.furthest_answer.is_none_or(|furthest| furthest.index < answer.index) {
+            self.furthest_answer = Some(answer);
         }
     }
 
@@ -216,14 +217,14 @@ impl Clients {
         read: u64,
         CheckContext { now, safety }: CheckContext<'_>,
     ) -> Option<(EventKind, Result<(), Violation>)> {
-        let known = self.request(RequestId(read))?.known;
-        self.close(RequestId(read));
+        let prior_answer = self.request_mut(RequestId(read))?.prior_answer;
+        self.remove(RequestId(read));
         let contents = server.volatile().state_machine.text();
         self.last_read = Some(contents.clone());
         let (server, index) = (server.id(), server.volatile().last_applied);
         let answer = ClientAnswer { server, at: now, to_read: true, index };
         self.record_answer(answer);
-        let verdict = safety.map_or(Ok(()), |safety| safety.check_read(answer, known));
+        let verdict = safety.map_or(Ok(()), |safety| safety.check_read(answer, prior_answer));
         let outcome = if verdict.is_ok() { ReadNews::Answered } else { ReadNews::Stale };
         Some((EventKind::Client(ClientEvent::Read(read, server, outcome(contents))), verdict))
     }
@@ -241,20 +242,21 @@ impl Clients {
         matches: impl Fn(&PendingRequest) -> bool,
     ) -> Vec<EventKind> {
         let mut client_events = Vec::new();
-        for open in self.open.iter_mut().filter(|open| matches(open)) {
-            let before = open.accepted_by.len();
-            open.accepted_by.retain(|(acceptor, _)| *acceptor != server);
-            if open.accepted_by.len() < before && open.retry_at.is_none() {
-                client_events.push(open.unanswered(server));
+        for request in self.pending.iter_mut().filter(|request| matches(request)) {
+            let before = request.accepted_by.len();
+            request.accepted_by.retain(|(acceptor, _)| *acceptor != server);
+            if request.accepted_by.len() < before && request.retry_at.is_none() {
+                client_events.push(request.unanswered_event(server));
             }
         }
-        self.open.retain(|open| !open.accepted_by.is_empty() || open.retry_at.is_some());
+        self.pending
+            .retain(|request| !request.accepted_by.is_empty() || request.retry_at.is_some());
         client_events
     }
 }
 
 impl PendingRequest {
-    pub(crate) fn unanswered(&self, server: ServerId) -> EventKind {
+    pub(crate) fn unanswered_event(&self, server: ServerId) -> EventKind {
         match self.operation {
             Operation::Write(_, value) => EventKind::Client(ClientEvent::Unanswered(server, value)),
             Operation::Read | Operation::ReadHere => {
@@ -274,7 +276,7 @@ impl PendingRequest {
         }
     }
 
-    pub(crate) fn no_leader_known(&self, server: ServerId) -> EventKind {
+    pub(crate) fn no_leader_event(&self, server: ServerId) -> EventKind {
         match self.operation {
             Operation::Write(_, value) => {
                 EventKind::Client(ClientEvent::NoLeaderKnown(server, value))

@@ -35,7 +35,7 @@ pub(crate) struct Disk {
     /// The write in progress and its completion time.
     pub(crate) write: Option<(Persistent, Micros)>,
     /// The messages that are waiting for a write, oldest first.
-    pub(crate) waiting: Vec<PendingMessage>,
+    pub(crate) queued: Vec<PendingMessage>,
     /// Whether the next write fails.
     pub(crate) will_fail: bool,
 }
@@ -88,7 +88,7 @@ impl Unwritten {
 }
 
 /// Returns the term and index that are durable once `persistent` is on disk.
-pub(crate) fn written_from(persistent: &Persistent) -> Written {
+pub(crate) fn durable_position(persistent: &Persistent) -> Written {
     Written { term: persistent.current_term, index: persistent.log.last_index() }
 }
 

@@ -112,7 +112,7 @@ impl Network {
     }
 
     /// Restores a network from the state of another run.
-    pub(crate) fn resumed(
+    pub(crate) fn restore(
         random: Pcg32,
         (envelopes, next_id): (Vec<Rc<Envelope>>, u64),
         (sides, cuts): (Vec<ServerSet>, [ServerSet; MAX_SERVERS]),
@@ -156,8 +156,8 @@ impl Network {
     /// Returns whether a partition or a cut link blocks messages from `from` to `to`.
     #[must_use]
     pub fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
-        let split = self.sides.iter().any(|side| side.contains(from) != side.contains(to));
-        split || self.is_link_cut(from, to)
+        let is_partitioned = self.sides.iter().any(|side| side.contains(from) != side.contains(to));
+        is_partitioned || self.is_link_cut(from, to)
     }
 
     /// Returns whether this one-way link is cut, regardless of any partition.
@@ -199,8 +199,9 @@ impl Network {
         let mut envelopes = std::mem::take(&mut self.envelopes);
         for envelope in envelopes.iter_mut().filter(|envelope| envelope.fate != Fate::LostByChance)
         {
-            let stopped = self.is_cut(envelope.from, envelope.to) && now <= envelope.halfway_at();
-            let fate = if stopped { Fate::LostAtWall } else { Fate::Arrives };
+            let is_blocked =
+                self.is_cut(envelope.from, envelope.to) && now <= envelope.halfway_at();
+            let fate = if is_blocked { Fate::LostAtWall } else { Fate::Arrives };
             if envelope.fate != fate {
                 Rc::make_mut(envelope).fate = fate;
             }

@@ -36,7 +36,7 @@ pub struct List<T> {
     /// The chunks before the last one, each with exactly [`CHUNK_LEN`] items, or `None` if there
     /// are none. Equal lists are always split into chunks in the same way, so an equality check can
     /// compare them chunk by chunk and skip any chunk that they share.
-    full: Option<Arc<Vec<Chunk<T>>>>,
+    full_chunks: Option<Arc<Vec<Chunk<T>>>>,
     /// The last chunk. It is empty only if the whole list is empty.
     last: Chunk<T>,
 }
@@ -61,7 +61,7 @@ impl<T> List<T> {
     pub fn get(&self, index: usize) -> Option<&T> {
         match index.checked_sub(self.full_len) {
             Some(index) => self.last.get(index),
-            None => self.full()[index / CHUNK_LEN].get(index % CHUNK_LEN),
+            None => self.full_chunks()[index / CHUNK_LEN].get(index % CHUNK_LEN),
         }
     }
 
@@ -87,14 +87,14 @@ impl<T> List<T> {
     /// Returns the index of the first item for which `predicate` is false, like
     /// [`slice::partition_point`]. All items for which it is true must come first.
     pub fn partition_point(&self, predicate: impl Fn(&T) -> bool) -> usize {
-        let full = self.full();
-        let skipped = full.partition_point(|chunk| chunk.last().is_some_and(&predicate));
-        let chunk = full.get(skipped).unwrap_or(&self.last);
+        let full_chunks = self.full_chunks();
+        let skipped = full_chunks.partition_point(|chunk| chunk.last().is_some_and(&predicate));
+        let chunk = full_chunks.get(skipped).unwrap_or(&self.last);
         skipped * CHUNK_LEN + chunk.partition_point(predicate)
     }
 
-    fn full(&self) -> &[Chunk<T>] {
-        self.full.as_ref().map_or(&[], |full| full)
+    fn full_chunks(&self) -> &[Chunk<T>] {
+        self.full_chunks.as_ref().map_or(&[], |chunks| chunks)
     }
 }
 
@@ -114,7 +114,7 @@ impl<T: Clone> List<T> {
 
     fn begin_chunk(&mut self) {
         let chunk = mem::replace(&mut self.last, Arc::new(Vec::with_capacity(CHUNK_LEN)));
-        Arc::make_mut(self.full.get_or_insert_default()).push(chunk);
+        Arc::make_mut(self.full_chunks.get_or_insert_default()).push(chunk);
         self.full_len += CHUNK_LEN;
     }
 
@@ -124,8 +124,9 @@ impl<T: Clone> List<T> {
             return;
         }
         let chunks = len.saturating_sub(1) / CHUNK_LEN;
-        if let Some(chunk) = self.full().get(chunks).cloned() {
-            self.full = (chunks > 0).then(|| Arc::new(self.full()[..chunks].to_vec()));
+        if let Some(chunk) = self.full_chunks().get(chunks).cloned() {
+            self.full_chunks =
+                (chunks > 0).then(|| Arc::new(self.full_chunks()[..chunks].to_vec()));
             self.full_len = chunks * CHUNK_LEN;
             self.last = chunk;
         }
@@ -147,7 +148,7 @@ fn make_unique<T: Clone>(chunk: &mut Chunk<T>, len: usize) -> &mut Vec<T> {
 
 impl<T> Default for List<T> {
     fn default() -> Self {
-        Self { full_len: 0, full: None, last: Arc::default() }
+        Self { full_len: 0, full_chunks: None, last: Arc::default() }
     }
 }
 

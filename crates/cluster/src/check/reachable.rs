@@ -50,8 +50,8 @@ pub(crate) fn reason_unreachable(nodes: &[Node], broken: BrokenRules) -> Option<
         return None;
     }
     let entries = states.iter().flat_map(|persistent| persistent.log.entries());
-    let newest = entries.map(|entry| entry.term).max().unwrap_or(0);
-    let states = PersistentStates { states, members: ServerSet::first(nodes.len()), newest };
+    let max_log_term = entries.map(|entry| entry.term).max().unwrap_or(0);
+    let states = PersistentStates { states, members: ServerSet::first(nodes.len()), max_log_term };
     let terms = states.terms_with_entries();
     let invalid_term = terms.into_iter().find_map(|term| states.check_term(term));
     invalid_term.or_else(|| states.vote_for_non_candidate())
@@ -62,7 +62,7 @@ struct PersistentStates<'a> {
     states: Vec<&'a Persistent>,
     members: ServerSet,
     /// The highest term that appears in any log.
-    newest: Term,
+    max_log_term: Term,
 }
 
 impl PersistentStates<'_> {
@@ -97,12 +97,12 @@ impl PersistentStates<'_> {
             let may_vote = |voter: &ServerId| self.may_have_voted(*voter, *candidate, term);
             may_vote(candidate) && self.is_majority(self.members.iter().filter(may_vote))
         };
-        let elected: Vec<ServerId> = self.members.iter().filter(may_have_won).collect();
-        if elected.is_empty() {
+        let possible_winners: Vec<ServerId> = self.members.iter().filter(may_have_won).collect();
+        if possible_winners.is_empty() {
             return Some(Unreachable::VotesElsewhere(term));
         }
         let keeps_entries = |leader: &ServerId| self.may_have_created_entries(*leader, term);
-        let leaders: Vec<ServerId> = elected.into_iter().filter(keeps_entries).collect();
+        let leaders: Vec<ServerId> = possible_winners.into_iter().filter(keeps_entries).collect();
         if leaders.is_empty() {
             return Some(Unreachable::LeaderLostEntries(term));
         }
@@ -126,9 +126,9 @@ impl PersistentStates<'_> {
     /// Returns whether `leader` may have created this term's entries. If it did, it still has all
     /// of them, unless a later leader overwrote its log (Figure 3).
     fn may_have_created_entries(&self, leader: ServerId, term: Term) -> bool {
-        let last_of = |log: &Log| last_of_term(log, term);
+        let last_of = |log: &Log| last_index_of_term(log, term);
         let last = self.states.iter().filter_map(|persistent| last_of(&persistent.log)).max();
-        last_of(&self.of(leader).log) == last || self.may_have_followed_later(leader, term)
+        last_of(&self.of(leader).log) == last || self.may_have_followed_later_leader(leader, term)
     }
 
     /// Returns whether the election restriction (§5.4.1) could have allowed `voter` to vote in this
@@ -137,29 +137,34 @@ impl PersistentStates<'_> {
     /// afterward, from this term's leader or a later one.
     fn may_have_been_behind(&self, voter: ServerId, base: EntryId, term: Term) -> bool {
         let last = self.of(voter).log.last();
-        last.term >= term || is_up_to_date(base, last) || self.may_have_followed_later(voter, term)
+        last.term >= term
+            || is_up_to_date(base, last)
+            || self.may_have_followed_later_leader(voter, term)
     }
 
     /// Returns whether the server may have received its log from the leader of a later term. That
     /// is possible in two cases. In the first, some later term has no surviving entries, so we know
     /// nothing about the log of that term's leader. In the second, some log contains this server's
     /// entire log as well as an entry from a later term.
-    fn may_have_followed_later(&self, server: ServerId, term: Term) -> bool {
-        let latest_of = |server: ServerId| self.of(server).current_term.max(self.newest);
-        let is_in_later_term = |server: &ServerId| latest_of(*server) > term;
+    fn may_have_followed_later_leader(&self, server: ServerId, term: Term) -> bool {
+        let highest_term_of =
+            |server: ServerId| self.of(server).current_term.max(self.max_log_term);
+        let is_in_later_term = |server: &ServerId| highest_term_of(*server) > term;
         if !is_in_later_term(&server)
             || !self.is_majority(self.members.iter().filter(is_in_later_term))
         {
             return false;
         }
-        let later = term + 1..=latest_of(server);
-        let known = self.terms_with_entries().into_iter().filter(|term| later.contains(term));
+        let later_terms = term + 1..=highest_term_of(server);
+        let surviving_terms =
+            self.terms_with_entries().into_iter().filter(|term| later_terms.contains(term));
         let last = self.of(server).log.last();
         let contains_log = |persistent: &&Persistent| {
-            let has_later_entry = persistent.log.entries().any(|entry| later.contains(&entry.term));
+            let has_later_entry =
+                persistent.log.entries().any(|entry| later_terms.contains(&entry.term));
             has_later_entry && persistent.log.term_at(last.index) == Some(last.term)
         };
-        (known.count() as Term) < latest_of(server) - term
+        (surviving_terms.count() as Term) < highest_term_of(server) - term
             || (last.index > 0 && self.states.iter().any(contains_log))
     }
 
@@ -181,6 +186,6 @@ fn entry_before_term(log: &Log, term: Term) -> Option<EntryId> {
 }
 
 /// Returns the index of the last entry of this term.
-fn last_of_term(log: &Log, term: Term) -> Option<u64> {
+fn last_index_of_term(log: &Log, term: Term) -> Option<u64> {
     log.iter().rev().find(|(id, _)| id.term == term).map(|(id, _)| id.index)
 }

@@ -213,17 +213,17 @@ impl fmt::Display for Violation {
                 "the read that {} answered at {} did not see \"{missing}\", which {} had {} at {}, \
                  before it began",
                 answer.server,
-                in_ms(answer.at),
+                format_ms(answer.at),
                 known.server,
                 if known.to_read { "read out" } else { "acknowledged" },
-                in_ms(known.at),
+                format_ms(known.at),
             ),
         }
     }
 }
 
 /// Formats a time in milliseconds, the way it appears in transcripts.
-fn in_ms(at: Micros) -> String {
+fn format_ms(at: Micros) -> String {
     format!("{}.{:03}ms", at / 1_000, at % 1_000)
 }
 
@@ -274,7 +274,7 @@ pub struct Safety {
     pub(super) elected: Arc<BTreeMap<Term, Elected>>,
     /// The leaders elected before this run began. Empty unless the run continues from the state of
     /// another run.
-    pub(super) elected_before: Arc<BTreeMap<Term, ServerId>>,
+    pub(super) earlier_leaders: Arc<BTreeMap<Term, ServerId>>,
     pub(super) committed: List<Committed>,
     pub(super) applied: List<(ServerId, DigestedEntry)>,
     /// For each client, the serial number of each applied command and the index at which it was
@@ -286,7 +286,7 @@ impl Safety {
     /// Returns the leader elected in this term, if any.
     #[must_use]
     pub fn leader_of(&self, term: Term) -> Option<ServerId> {
-        let before = || self.elected_before.get(&term).copied();
+        let before = || self.earlier_leaders.get(&term).copied();
         self.elected.get(&term).map(|elected| elected.leader).or_else(before)
     }
 
@@ -367,7 +367,7 @@ impl Safety {
 
     /// Replaces the checker's copy of a server's log after the server has been given an initial
     /// state.
-    pub(crate) fn adopt(&mut self, server: &Server) -> Result<(), Violation> {
+    pub(crate) fn reset_log(&mut self, server: &Server) -> Result<(), Violation> {
         self.chains[server.id().slot()] = Chain::default();
         let log = &server.persistent().log;
         log.iter().try_for_each(|(id, entry)| self.record_entry(server.id(), id, entry.payload))
@@ -384,9 +384,9 @@ impl Safety {
             let link = chain.get(id.index as usize - 1);
             link.is_some_and(|link| (link.term, link.payload) == (entry.term, entry.payload))
         };
-        let known = log.iter().take_while(is_known).count();
-        chain.truncate(log.start().index as usize + known);
-        let mut new_entries = log.iter().skip(known);
+        let common_len = log.iter().take_while(is_known).count();
+        chain.truncate(log.start().index as usize + common_len);
+        let mut new_entries = log.iter().skip(common_len);
         new_entries.try_for_each(|(id, entry)| self.record_entry(server, id, entry.payload))
     }
 
@@ -478,13 +478,13 @@ impl Safety {
 
     /// Records a commit and checks Leader Completeness for leaders already elected in later terms.
     fn check_commit(&mut self, server: &Server, to: Index) -> Result<(), Violation> {
-        let known = self.committed.len();
+        let previous_len = self.committed.len();
         let chain = &self.chains[server.id().slot()];
         let committed_in = server.current_term();
-        let new = chain.iter_from(known).take((to as usize).saturating_sub(known));
+        let new = chain.iter_from(previous_len).take((to as usize).saturating_sub(previous_len));
         self.committed.extend(new.map(|&link| Committed { link, committed_in }));
         for (&term, elected) in self.elected.range(committed_in + 1..) {
-            let missing = first_missing(&elected.chain, &self.committed, known, term);
+            let missing = first_missing(&elected.chain, &self.committed, previous_len, term);
             if let Some((id, committed_in)) = missing {
                 let leader = elected.leader;
                 return Err(Violation::LeaderLacks { leader, term, id, committed_in });
@@ -544,13 +544,13 @@ impl Safety {
     /// Returns the index at which a command was first applied.
     pub(crate) fn applied_index(&self, session: ClientSession) -> Option<Index> {
         let indexes = self.sessions.get(&session.client)?;
-        let &(serial, index) = indexes.get(rank(indexes, session.serial))?;
+        let &(serial, index) = indexes.get(count_lower_serials(indexes, session.serial))?;
         (serial == session.serial).then_some(index)
     }
 
     pub(super) fn record_applied_index(&mut self, session: ClientSession, index: Index) {
         let indexes = Arc::make_mut(&mut self.sessions).entry(session.client).or_default();
-        let at = rank(indexes, session.serial);
+        let at = count_lower_serials(indexes, session.serial);
         // Insert in sorted order. `later` is empty unless a disabled rule caused a client's
         // commands to be applied out of order.
         let later: Vec<(u32, Index)> = indexes.iter_from(at).copied().collect();
@@ -582,7 +582,7 @@ impl Safety {
 }
 
 /// Returns how many of a client's commands have a serial number lower than `serial`.
-fn rank(indexes: &List<(u32, Index)>, serial: u32) -> usize {
+fn count_lower_serials(indexes: &List<(u32, Index)>, serial: u32) -> usize {
     indexes.partition_point(|&(other, _)| other < serial)
 }
 

@@ -94,7 +94,7 @@ impl Safety {
     pub(crate) fn summarize(&self, nodes: &[Node]) -> SafetyAccount {
         let lowest = nodes.iter().map(|node| node.persistent().current_term).min().unwrap_or(0);
         let elected = self.elected.iter().map(|(&term, elected)| (term, elected.leader));
-        let before = self.elected_before.iter().map(|(&term, &leader)| (term, leader));
+        let before = self.earlier_leaders.iter().map(|(&term, &leader)| (term, leader));
         let all: BTreeMap<Term, ServerId> =
             before.chain(elected).filter(|(term, _)| *term >= lowest).collect();
         let excess = all.len().saturating_sub(MAX_ELECTED);
@@ -137,7 +137,7 @@ impl Safety {
     ///
     /// # Errors
     /// Fails if the summary is inconsistent with the logs or a property is violated.
-    pub(crate) fn resumed(
+    pub(crate) fn restore(
         nodes: &[Node],
         envelopes: &[Envelope],
         summary: &SafetyAccount,
@@ -230,7 +230,7 @@ impl Safety {
             self.add_elected(term, id);
         }
         before.retain(|term, _| !self.elected.contains_key(term));
-        self.elected_before = Arc::new(before);
+        self.earlier_leaders = Arc::new(before);
         Ok(())
     }
 

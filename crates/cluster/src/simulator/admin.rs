@@ -47,7 +47,7 @@ impl Cluster {
         self.network.messages_mut().for_each(|(from, message)| unforce(from, message));
         let disks = self.disks.iter_mut().flat_map(|disks| &mut disks.disks);
         for (node, disk) in self.nodes.iter().zip(disks) {
-            disk.waiting.iter_mut().for_each(|it| unforce(node.id(), &mut it.content.0));
+            disk.queued.iter_mut().for_each(|it| unforce(node.id(), &mut it.content.0));
         }
         for server in self.nodes.iter().filter_map(Node::server) {
             if server.role().as_campaigning().is_some_and(|candidate| candidate.forced) {
@@ -74,7 +74,7 @@ impl Cluster {
         let config = self.settings.config_of(id);
         let server = Server::start(id, first_members, config, persistent, random, self.now);
         if let Some(safety) = &mut self.safety {
-            self.violation = safety.adopt(&server).err();
+            self.violation = safety.reset_log(&server).err();
         }
         self.nodes[id.slot()] = Node::Up(server);
         self.init_disk(id);

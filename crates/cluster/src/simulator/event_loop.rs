@@ -53,7 +53,7 @@ impl Cluster {
         self.now = at;
         self.steps += 1;
         match next {
-            Next::Envelope(envelope) => self.arrive(envelope, events),
+            Next::Envelope(envelope) => self.deliver_or_lose(envelope, events),
             Next::Timer(server, timer) => self.fire(server, timer, events),
             Next::Client(request) => self.retry_request(request, events),
             Next::Write(server) => self.finish_write(server, events),
@@ -64,7 +64,7 @@ impl Cluster {
     }
 
     /// Removes a message from the network and either delivers it or reports it lost.
-    fn arrive(&mut self, envelope: EnvelopeId, events: &mut Vec<Event>) {
+    fn deliver_or_lose(&mut self, envelope: EnvelopeId, events: &mut Vec<Event>) {
         let Some(envelope) = self.network.take(envelope) else {
             return;
         };
@@ -140,7 +140,7 @@ impl Cluster {
         let mut step_events = std::mem::take(&mut self.step_events);
         let has_clients = self.clients.waiting() > 0;
         let answers =
-            if has_clients { self.answers_to_clients(server, &step_events) } else { Vec::new() };
+            if has_clients { self.client_responses(server, &step_events) } else { Vec::new() };
         let has_disks = self.disks.is_some();
         if has_disks {
             self.write_if_instant(server);
@@ -170,7 +170,7 @@ impl Cluster {
     }
 
     /// Returns the responses to clients that a step produced, and checks them for linearizability.
-    fn answers_to_clients(
+    fn client_responses(
         &mut self,
         server: ServerId,
         step_events: &[raft::StepEvent],

@@ -241,7 +241,7 @@ fn random(settings: &Settings, stream: usize) -> Pcg32 {
 /// Returns the configuration of the leader with the newest term. If there is no leader, returns the
 /// configuration in the most up-to-date log (§6).
 fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Configuration {
-    let leader = leaders_of(nodes.clone()).min_by_key(newest_first);
+    let leader = running_leaders(nodes.clone()).min_by_key(newest_first);
     let by_log = || {
         nodes.max_by_key(|node| {
             let last = node.persistent().log.last();
@@ -273,7 +273,7 @@ pub fn is_forced_election_heeded<'a>(
     candidate.is_some_and(|candidate| candidate.configuration().has_quorum(voters, broken))
 }
 
-fn leaders_of<'a>(nodes: impl Iterator<Item = &'a Node>) -> impl Iterator<Item = &'a Server> {
+fn running_leaders<'a>(nodes: impl Iterator<Item = &'a Node>) -> impl Iterator<Item = &'a Server> {
     nodes.filter_map(Node::up).filter(|server| server.is_leader())
 }
 
@@ -412,7 +412,7 @@ impl Cluster {
     /// Iterates over the running leaders, newest term first. A leader of an older term has been
     /// deposed but does not know it yet.
     pub fn leaders(&self) -> impl Iterator<Item = &Server> {
-        let mut leaders: Vec<&Server> = leaders_of(self.nodes.iter()).collect();
+        let mut leaders: Vec<&Server> = running_leaders(self.nodes.iter()).collect();
         leaders.sort_unstable_by_key(newest_first);
         leaders.into_iter()
     }
@@ -439,9 +439,10 @@ impl Cluster {
     /// Returns whether a server is known to have won this term. If the safety checks are off, there
     /// is no record of past leaders, so only current leaders count.
     fn was_elected_in(&self, term: Term) -> bool {
-        let leads = |node: &Node| node.is_leader() && node.persistent().current_term == term;
+        let is_leader_in_term =
+            |node: &Node| node.is_leader() && node.persistent().current_term == term;
         self.safety.as_ref().is_some_and(|safety| safety.leader_of(term).is_some())
-            || self.nodes.iter().any(leads)
+            || self.nodes.iter().any(is_leader_in_term)
     }
 
     /// Returns whether a message is blocked, either because its receiver is paused or because it is

@@ -31,7 +31,7 @@ impl Cluster {
         events: &mut Vec<Event>,
     ) -> Result<(), Refusal> {
         let first = self.first_server(id)?;
-        if let Some(server) = self.full_log() {
+        if let Some(server) = self.server_with_full_log() {
             return Err(Refusal::LogFull(server));
         }
         let session = self.settings.client_retry_us.map(|_| self.clients.new_session());
@@ -57,11 +57,11 @@ impl Cluster {
         if self.clients.waiting() >= MAX_CLIENTS {
             return Err(Refusal::TooManyClients);
         }
-        let retries = self.settings.client_retry_us.is_some();
+        let has_retries = self.settings.client_retry_us.is_some();
         let any_server = || self.nodes.iter().find(|node| node.is_up()).map(Node::id);
         let id = id.or_else(|| self.leader());
-        let id = id.or_else(|| any_server().filter(|_| retries)).ok_or(Refusal::NoLeader)?;
-        if retries {
+        let id = id.or_else(|| any_server().filter(|_| has_retries)).ok_or(Refusal::NoLeader)?;
+        if has_retries {
             self.existing_node(id)?;
         } else {
             self.running_server(id)?;
@@ -69,14 +69,14 @@ impl Cluster {
         Ok(id)
     }
 
-    fn full_log(&self) -> Option<ServerId> {
+    fn server_with_full_log(&self) -> Option<ServerId> {
         let is_full = |node: &&Node| node.persistent().log.entries().len() >= MAX_LOG_ENTRIES;
         self.nodes.iter().find(is_full).map(Node::id)
     }
 
     fn begin_request(&mut self, operation: Operation, first: ServerId, events: &mut Vec<Event>) {
         self.steps += 1;
-        let id = self.clients.open(operation, first);
+        let id = self.clients.register(operation, first);
         self.submit(id, first, PendingRequest::request_event, events);
     }
 
@@ -84,10 +84,10 @@ impl Cluster {
     /// (§8).
     pub(crate) fn retry_request(&mut self, id: RequestId, events: &mut Vec<Event>) {
         let count = self.nodes.len();
-        let Some(open) = self.clients.request(id) else {
+        let Some(request) = self.clients.request_mut(id) else {
             return;
         };
-        let next = ServerId::new(open.asked.number() % count + 1).unwrap_or(open.asked);
+        let next = ServerId::new(request.sent_to.number() % count + 1).unwrap_or(request.sent_to);
         self.submit(id, next, PendingRequest::retry_event, events);
     }
 
@@ -102,28 +102,28 @@ impl Cluster {
         events: &mut Vec<Event>,
     ) {
         let retry_at = self.settings.client_retry_us.map(|retry| self.now + retry);
-        let mut asked = ServerSet::default();
+        let mut contacted = ServerSet::default();
         let mut next = Some(first);
         let mut next_event = first_event;
-        if let Some(open) = self.clients.request(id) {
-            open.asked = first;
+        if let Some(request) = self.clients.request_mut(id) {
+            request.sent_to = first;
         }
         while let Some(server) = next.take() {
-            asked.insert(server);
-            let Some(open) = self.clients.request(id) else {
+            contacted.insert(server);
+            let Some(request) = self.clients.request_mut(id) else {
                 return;
             };
-            open.retry_at = retry_at;
-            let (open, input) = (open.clone(), open.input());
+            request.retry_at = retry_at;
+            let (request, input) = (request.clone(), request.input());
             self.log(
                 events,
-                std::mem::replace(&mut next_event, PendingRequest::request_event)(&open, server),
+                std::mem::replace(&mut next_event, PendingRequest::request_event)(&request, server),
             );
             match self.respond(id, server, input, events) {
                 Response::Accepted(_) => return,
                 Response::AlreadyApplied(value) => {
-                    self.clients.close(id);
-                    if let Operation::Write(session, _) = open.operation {
+                    self.clients.remove(id);
+                    if let Operation::Write(session, _) = request.operation {
                         let context = CheckContext { now: self.now, safety: self.safety.as_ref() };
                         self.clients.record_write(server, session, None, context);
                     }
@@ -131,22 +131,22 @@ impl Cluster {
                         .log(events, EventKind::Client(ClientEvent::Answered(server, value)));
                 }
                 Response::Unavailable if retry_at.is_none() => {
-                    self.log(events, open.unanswered(server));
+                    self.log(events, request.unanswered_event(server));
                 }
                 Response::Unavailable => {}
-                Response::Redirected(None) => self.log(events, open.no_leader_known(server)),
+                Response::Redirected(None) => self.log(events, request.no_leader_event(server)),
                 Response::Redirected(Some(leader)) => {
-                    self.log(events, open.redirect_event(server, leader));
+                    self.log(events, request.redirect_event(server, leader));
                     if self.nodes[leader.slot()].is_up() {
-                        next = (!asked.contains(leader)).then_some(leader);
+                        next = (!contacted.contains(leader)).then_some(leader);
                     } else if retry_at.is_none() {
-                        self.log(events, open.unanswered(leader));
+                        self.log(events, request.unanswered_event(leader));
                     }
                 }
             }
         }
         if retry_at.is_none() {
-            self.clients.close(id);
+            self.clients.remove(id);
         }
     }
 
@@ -159,15 +159,18 @@ impl Cluster {
         events: &mut Vec<Event>,
     ) -> Response {
         // Reads do not append to the log, so a full log does not block them.
-        let is_full =
-            !matches!(input, Input::Read(_) | Input::ReadHere(_)) && self.full_log().is_some();
+        let is_full = !matches!(input, Input::Read(_) | Input::ReadHere(_))
+            && self.server_with_full_log().is_some();
         if !self.nodes[server.slot()].is_up() || is_full {
             return Response::Unavailable;
         }
         self.take_step(server, input);
-        let response = self.step_events.iter().find_map(response).unwrap_or(Response::Unavailable);
-        if let (Response::Accepted(entry), Some(open)) = (&response, self.clients.request(id)) {
-            open.accepted_by.push((server, *entry));
+        let response =
+            self.step_events.iter().find_map(to_response).unwrap_or(Response::Unavailable);
+        if let (Response::Accepted(entry), Some(request)) =
+            (&response, self.clients.request_mut(id))
+        {
+            request.accepted_by.push((server, *entry));
         }
         self.finish_step(server, events);
         response
@@ -176,7 +179,7 @@ impl Cluster {
 
 /// Converts a server's event to a [`Response`], or returns `None` if the event is not a response to
 /// a client.
-fn response(event: &raft::StepEvent) -> Option<Response> {
+fn to_response(event: &raft::StepEvent) -> Option<Response> {
     Some(match event.effect {
         Effect::Appended { id, .. } => Response::Accepted(Some(id)),
         Effect::ReadTaken { .. } | Effect::IndexAsked { .. } => Response::Accepted(None),

@@ -193,7 +193,7 @@ impl Cluster {
             now,
             nodes,
             network,
-            clients: Clients { requests, serials, open: _, last_read: _, furthest: _ },
+            clients: Clients { requests, serials, pending: _, last_read: _, furthest_answer: _ },
             split_vote,
             deviations: Deviations { past: deviators, next: _ },
             safety,
@@ -233,9 +233,9 @@ impl Cluster {
         state.check(&settings)?;
         let servers = ServerSet::first(settings.servers);
         let nodes = servers.iter().zip(&state.nodes);
-        let nodes = nodes.map(|(id, node)| node.resumed(id, &settings));
+        let nodes = nodes.map(|(id, node)| node.restore(id, &settings));
         let nodes = nodes.collect::<Result<Vec<Node>, StartError>>()?;
-        let safety = Safety::resumed(&nodes, &state.envelopes, &state.account).map_err(
+        let safety = Safety::restore(&nodes, &state.envelopes, &state.account).map_err(
             |error| match error {
                 RestoreError::InconsistentSummary => StartError::Account,
                 RestoreError::Violation(violation) => StartError::Violates(violation.property()),
@@ -245,7 +245,7 @@ impl Cluster {
         let envelopes = state.envelopes.iter().cloned().map(Rc::new).collect();
         let in_flight = (envelopes, state.next_envelope);
         let connectivity = (state.sides.clone(), state.cuts);
-        let furthest = safety.furthest_answer(state.now);
+        let furthest_answer = safety.furthest_answer(state.now);
         let mut cluster = Self {
             settings,
             mode: state.mode,
@@ -253,8 +253,13 @@ impl Cluster {
             steps: 0,
             deliveries: 0,
             nodes,
-            network: Network::resumed(random(&settings, 0), in_flight, connectivity),
-            clients: Clients { requests, serials: serials.clone(), furthest, ..Clients::default() },
+            network: Network::restore(random(&settings, 0), in_flight, connectivity),
+            clients: Clients {
+                requests,
+                serials: serials.clone(),
+                furthest_answer,
+                ..Clients::default()
+            },
             split_vote: state.split_vote.clone(),
             disks: None,
             disk_latencies: Vec::new(),
@@ -291,7 +296,7 @@ impl StartingNode {
         Self { first_members: node.first_members(), persistent, head: process_state }
     }
 
-    fn resumed(&self, id: ServerId, settings: &Settings) -> Result<Node, StartError> {
+    fn restore(&self, id: ServerId, settings: &Settings) -> Result<Node, StartError> {
         let (servers, random) = (ServerSet::first(settings.servers), random(settings, id.number()));
         let to_error = |error| StartError::Unsound(id, error);
         let (first_members, persistent) = (self.first_members, self.persistent.clone());
@@ -348,8 +353,8 @@ fn visit_role_times(role: &mut Role, visit: &mut impl FnMut(&mut Micros)) {
         Role::Leader(leader) => {
             leader.progress.iter_mut().flat_map(|it| &mut it.retry_at).for_each(&mut *visit);
             visit(&mut leader.heartbeat_at);
-            if let Lease::Since(began_at) = &mut leader.lease {
-                visit(began_at);
+            if let Lease::Since(started_at) = &mut leader.lease {
+                visit(started_at);
             }
             leader.transfer.iter_mut().for_each(|transfer| visit(&mut transfer.ends_at));
             if let Some(watch) = &mut leader.quorum_watch {

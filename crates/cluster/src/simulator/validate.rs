@@ -41,13 +41,13 @@ impl Cluster {
 pub(crate) fn check_persistent(persistent: &Persistent, servers: ServerSet) -> Result<(), Refusal> {
     let entries = persistent.log.entries();
     let terms = || entries.clone().map(|entry| entry.term);
-    let plausible = terms().is_sorted()
+    let is_plausible = terms().is_sorted()
         && terms().all(|term| (1..=persistent.current_term).contains(&term))
         && persistent.voted_for.is_none_or(|voted_for| servers.contains(voted_for));
     if persistent.current_term > MAX_TERM {
         return Err(Refusal::TermTooHigh);
     }
-    if !plausible || entries.len() > MAX_LOG_ENTRIES {
+    if !is_plausible || entries.len() > MAX_LOG_ENTRIES {
         return Err(Refusal::ImpossibleState);
     }
     check_entries(entries, servers)

@@ -10,7 +10,7 @@ use rand_pcg::rand_core::Rng;
 use super::{Cluster, Next, random};
 use crate::command::Command;
 use crate::disk::{
-    Disk, Disks, PendingMessage, Unwritten, common_index, covers_message, written_from,
+    Disk, Disks, PendingMessage, Unwritten, common_index, covers_message, durable_position,
 };
 use crate::event::{DiskNews, Event, EventKind, OperatorEvent, ServerEvent};
 use crate::network::Origin;
@@ -119,7 +119,7 @@ impl Cluster {
     fn sync_durable_state(&mut self, id: ServerId) {
         let is_slow = self.is_slow(id);
         if let Some(server) = self.nodes[id.slot()].server_mut() {
-            let written = written_from(server.persistent());
+            let written = durable_position(server.persistent());
             server.set_written(if is_slow { written } else { Written::EVERYTHING });
         }
     }
@@ -170,8 +170,8 @@ impl Cluster {
         let is_being_written =
             write.is_some_and(|(persistent, _)| covers_message(persistent, current, &content.0));
         // Skip a message that is already queued, such as a second reply to a retried request.
-        if !disk.waiting.iter().any(|it| it.to == to && it.content.0 == content.0) {
-            disk.waiting.push(PendingMessage { to, content, rule, is_being_written });
+        if !disk.queued.iter().any(|it| it.to == to && it.content.0 == content.0) {
+            disk.queued.push(PendingMessage { to, content, rule, is_being_written });
         }
     }
 
@@ -195,8 +195,8 @@ impl Cluster {
         }
         let done_at = self.now + min + disks.random.next_u64() % (max - min + 1);
         disk.write = Some((current.clone(), done_at));
-        disk.waiting.iter_mut().for_each(|waiting| waiting.is_being_written = true);
-        let has_waiting_messages = !disk.waiting.is_empty();
+        disk.queued.iter_mut().for_each(|message| message.is_being_written = true);
+        let has_waiting_messages = !disk.queued.is_empty();
         self.log_disk(events, id, DiskNews::Writes { what: change, answers: has_waiting_messages });
     }
 
@@ -210,11 +210,11 @@ impl Cluster {
         let change = Unwritten::between(&persistent, &disk.written).unwrap_or(Unwritten::Removal);
         disk.written = persistent;
         let is_current = !is_slow || disk.written == *self.nodes[id.slot()].persistent();
-        let written = if is_slow { written_from(&disk.written) } else { Written::EVERYTHING };
-        let (ready, waiting) = std::mem::take(&mut disk.waiting)
+        let written = if is_slow { durable_position(&disk.written) } else { Written::EVERYTHING };
+        let (ready, queued) = std::mem::take(&mut disk.queued)
             .into_iter()
-            .partition(|waiting: &PendingMessage| waiting.is_being_written || is_current);
-        disk.waiting = waiting;
+            .partition(|message: &PendingMessage| message.is_being_written || is_current);
+        disk.queued = queued;
         self.log_disk(events, id, DiskNews::Wrote(change));
         for PendingMessage { to, content, rule, .. } in ready {
             self.send((id, to), content, Origin::Sent(rule), events);
@@ -224,7 +224,7 @@ impl Cluster {
     }
 
     /// Rolls a crashed server's persistent state back to what was durable.
-    pub(crate) fn lose_unwritten(
+    pub(crate) fn discard_unpersisted(
         &mut self,
         id: ServerId,
         before: &Persistent,
@@ -347,7 +347,7 @@ impl Cluster {
         if !was_crashed {
             self.crash_node(id, events);
         }
-        self.change_node(id, Node::wiped);
+        self.update_node(id, Node::wiped);
         self.init_disk(id);
         self.report_log_loss(id, events);
         self.log(events, EventKind::Operator(OperatorEvent::Wiped(id)));

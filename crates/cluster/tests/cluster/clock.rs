@@ -101,13 +101,14 @@ fn messages_precede_timers_that_are_due_at_the_same_time() {
     sim.apply(Command::Timeout(s(1)));
     sim.apply(Command::SetTimer(s(2), 5_000));
     sim.run(4_999);
-    let firsts: Vec<EventKind> = (0..5).map(|_| sim.apply(Command::Step).swap_remove(0)).collect();
+    let first_events: Vec<EventKind> =
+        (0..5).map(|_| sim.apply(Command::Step).swap_remove(0)).collect();
     assert!(
-        firsts.iter().all(|kind| !matches!(
+        first_events.iter().all(|kind| !matches!(
             kind,
             EventKind::Server(ServerEvent::TimedOut(_, Timer::Election))
         )),
-        "{firsts:?}"
+        "{first_events:?}"
     );
 }
 

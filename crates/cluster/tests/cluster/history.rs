@@ -137,14 +137,14 @@ fn eviction_spares_named_and_bookmarked_branches() {
     let named = history.branch().id();
     history.rename(named, Some("kept".into()));
     history.start_over(Settings::default(), &[]).expect("the default settings are valid");
-    let marked = history.branch().id();
+    let bookmarked = history.branch().id();
     let bookmark = Bookmark { place: 0, at: 0, name: "here".into() };
-    assert!(history.bookmark(marked, 0, Some(bookmark)).is_some());
+    assert!(history.bookmark(bookmarked, 0, Some(bookmark)).is_some());
     for _ in 0..2 * MAX_BRANCHES {
         history.start_over(Settings::default(), &[]).expect("the default settings are valid");
     }
     assert_eq!(history.branches().len(), MAX_BRANCHES);
-    assert!([named, marked].iter().all(|&id| history.get(id).is_some()));
+    assert!([named, bookmarked].iter().all(|&id| history.get(id).is_some()));
 }
 
 #[test]

@@ -191,12 +191,12 @@ fn healing_one_link_leaves_the_others_cut() {
 #[test]
 fn a_leader_that_can_receive_but_not_send_is_replaced() {
     let mut sim = TestCluster::new(3);
-    let mute = sim.elect();
-    for other in sim.members().without(mute).iter() {
-        sim.apply(Command::Cut(mute, other));
+    let old_leader = sim.elect();
+    for other in sim.members().without(old_leader).iter() {
+        sim.apply(Command::Cut(old_leader, other));
     }
     sim.until("a leader in a newer term", |sim| {
-        sim.cluster.leader().is_some_and(|new| new != mute)
+        sim.cluster.leader().is_some_and(|new| new != old_leader)
     });
     sim.apply(Command::Heal);
     assert!(sim.cluster.network().is_whole());
@@ -291,8 +291,8 @@ fn a_partition_has_any_number_of_groups_and_unlisted_servers_form_one() {
     assert_eq!(network.sides(), sides);
     for from in sim.members().iter() {
         for to in sim.members().iter() {
-            let together = sides.iter().any(|side| side.contains(from) && side.contains(to));
-            assert_eq!(network.is_cut(from, to), !together, "{from} to {to}");
+            let same_side = sides.iter().any(|side| side.contains(from) && side.contains(to));
+            assert_eq!(network.is_cut(from, to), !same_side, "{from} to {to}");
         }
     }
     // No group of three has a majority of nine.

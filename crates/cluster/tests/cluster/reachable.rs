@@ -181,10 +181,10 @@ fn the_check_accepts_every_reachable_state_and_rejects_most_others() {
                 if known.contains(&state) || state.iter().any(|(term, _)| *term < newest) {
                     continue;
                 }
-                let voteless: Vec<_> =
+                let without_votes: Vec<_> =
                     state.iter().map(|(term, log)| (*term, 0, log.clone())).collect();
                 impossible += 1;
-                let cluster = booted(&to_persistent_states(&voteless));
+                let cluster = booted(&to_persistent_states(&without_votes));
                 if cluster.violation().is_none() && cluster.reason_unreachable().is_none() {
                     missed.push(state);
                 }

@@ -22,10 +22,10 @@ fn state() -> (Settings, StartingState) {
 }
 
 fn leader(state: &StartingState) -> usize {
-    let leads = |node: &cluster::StartingNode| {
+    let is_leader = |node: &cluster::StartingNode| {
         node.head.volatile().is_some_and(|volatile| volatile.role.as_leader().is_some())
     };
-    state.nodes.iter().position(leads).expect("there is a leader")
+    state.nodes.iter().position(is_leader).expect("there is a leader")
 }
 
 fn volatile(state: &mut StartingState, at: usize) -> &mut Volatile {

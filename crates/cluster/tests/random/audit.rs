@@ -22,7 +22,7 @@ pub struct Audit {
     /// The leader of each term.
     leaders: BTreeMap<Term, ServerId>,
     /// Each leader's state when it was last seen as leader.
-    leading: BTreeMap<ServerId, LeaderState>,
+    leader_states: BTreeMap<ServerId, LeaderState>,
     /// The vote of each server in each term.
     votes: BTreeMap<(Term, ServerId), ServerId>,
     /// The current terms.
@@ -159,9 +159,9 @@ impl Audit {
         let log = &node.persistent().log;
         let start = log.start().index as usize;
         let full_log = &mut self.logs[node.id().slot()];
-        let holds =
+        let has_entry =
             |offset: usize| full_log.get(offset).is_some_and(|it| it.term == log.start().term);
-        if start > 0 && !holds(start - 1) {
+        if start > 0 && !has_entry(start - 1) {
             let committed = self.committed.iter().map(|(entry, _)| *entry);
             *full_log = committed.take(start).collect();
             assert_eq!(full_log.len(), start, "{}'s snapshot is not committed", node.id());
@@ -202,8 +202,9 @@ impl Audit {
     fn configuration_of(&self, cluster: &Cluster, node: &Node) -> Configuration {
         let in_log = self.log(node.id()).iter().rev().find_map(|entry| entry.payload.members());
         let first = ServerSet::first(cluster.settings().servers);
-        let knows_initial = first.contains(node.id()) || node.persistent().log.start().index > 0;
-        let fallback = if knows_initial { first } else { ServerSet::default() };
+        let knows_initial_voters =
+            first.contains(node.id()) || node.persistent().log.start().index > 0;
+        let fallback = if knows_initial_voters { first } else { ServerSet::default() };
         in_log.unwrap_or(Configuration::simple(fallback))
     }
 
@@ -266,7 +267,7 @@ impl Audit {
             match_indexes: match_indexes(server),
             configuration: server.configuration(),
         };
-        if let Some(before) = self.leading.get(&id).filter(|before| before.term == term) {
+        if let Some(before) = self.leader_states.get(&id).filter(|before| before.term == term) {
             assert!(now.log.starts_with(&before.log), "{id}, leader of {term}, changed its log");
             let mut pairs = before.match_indexes.iter().zip(&now.match_indexes);
             let is_monotonic = |(before, now): (&Index, &Index)| before <= now || *now == 0;
@@ -274,10 +275,10 @@ impl Audit {
         }
         // Leader Completeness.
         for (offset, (entry, committed_in)) in self.committed.iter().enumerate() {
-            let holds = now.log.get(offset) == Some(entry);
-            assert!(holds || *committed_in >= term, "{id}, leader of {term}, lacks {entry}");
+            let has_entry = now.log.get(offset) == Some(entry);
+            assert!(has_entry || *committed_in >= term, "{id}, leader of {term}, lacks {entry}");
         }
-        self.leading.insert(id, now);
+        self.leader_states.insert(id, now);
         self.check_progress(cluster, server);
     }
 
@@ -287,7 +288,7 @@ impl Audit {
     fn check_commit(&mut self, cluster: &Cluster, server: &Server) {
         let (id, term) = (server.id(), server.current_term());
         let commit = server.volatile().commit_index as usize;
-        let before = self.leading.get(&id).filter(|before| before.term == term);
+        let before = self.leader_states.get(&id).filter(|before| before.term == term);
         let has_left = before.is_some() && !server.configuration().contains(id);
         if commit <= self.committed.len() || !(server.is_leader() || has_left) {
             return;
@@ -298,11 +299,11 @@ impl Audit {
             [Some(server.configuration()), before.map(|before| before.configuration)];
         for offset in self.committed.len()..commit {
             let entry = self.log(id)[offset];
-            let holds = |node: &&Node| {
+            let has_entry = |node: &&Node| {
                 let is_written = cluster.written_index(node.id()) > Some(offset as Index);
                 is_written && self.log(node.id()).get(offset) == Some(&entry)
             };
-            let holders = cluster.nodes().iter().filter(holds).map(Node::id).collect();
+            let holders = cluster.nodes().iter().filter(has_entry).map(Node::id).collect();
             let mut candidates = configurations.iter().flatten();
             assert!(
                 candidates
@@ -470,10 +471,10 @@ fn members(cluster: &Cluster) -> impl Iterator<Item = &Server> {
 pub fn has_one_leader(cluster: &Cluster) -> bool {
     let leaders: Vec<&Server> = cluster.leaders().collect();
     let [leader] = leaders[..] else { return false };
-    let follows = |server: &Server| {
+    let follows_leader = |server: &Server| {
         server.known_leader() == Some(leader.id()) && server.current_term() == leader.current_term()
     };
-    members(cluster).count() == cluster.members().len() && members(cluster).all(follows)
+    members(cluster).count() == cluster.members().len() && members(cluster).all(follows_leader)
 }
 
 /// Like `has_one_leader`, but also requires that the configuration is not joint and that all logs

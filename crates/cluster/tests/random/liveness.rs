@@ -65,8 +65,8 @@ fn describe(cluster: &Cluster) -> String {
         let (persistent, role) =
             (node.persistent(), node.server().map(|server| server.role().kind().name()));
         let (term, last) = (persistent.current_term, persistent.log.last());
-        let ours = node.configuration();
-        format!("\n{} {role:?} term {term} up to {last}, members {ours}", node.id())
+        let configuration = node.configuration();
+        format!("\n{} {role:?} term {term} up to {last}, members {configuration}", node.id())
     });
     format!("members {members}, {}", nodes.collect::<String>())
 }
@@ -74,12 +74,12 @@ fn describe(cluster: &Cluster) -> String {
 /// Steps until the condition holds or the time limit is reached.
 fn run_until(
     cluster: &mut Cluster,
-    within: Micros,
-    holds: impl Fn(&Cluster) -> bool,
+    time_limit: Micros,
+    condition: impl Fn(&Cluster) -> bool,
 ) -> Vec<EventKind> {
-    let deadline = cluster.now() + within;
+    let deadline = cluster.now() + time_limit;
     let mut events = Vec::new();
-    while !holds(cluster) && cluster.next().is_some_and(|(at, _)| at <= deadline) {
+    while !condition(cluster) && cluster.next().is_some_and(|(at, _)| at <= deadline) {
         cluster.apply(&Command::Step, &mut events).expect("a step is always possible");
     }
     events.into_iter().map(|event| event.kind).collect()

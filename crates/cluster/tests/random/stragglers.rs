@@ -44,13 +44,13 @@ struct Driver {
 
 impl Driver {
     fn play(seed: u64) -> Self {
-        let on = |bit: u32| seed >> bit & 1 == 1;
+        let is_bit_set = |bit: u32| seed >> bit & 1 == 1;
         let raft = Config {
             no_op: true,
-            check_quorum: on(0),
-            pipeline: if on(1) { 3 } else { 1 },
-            back_up_by_terms: on(2),
-            snapshot_at: on(3).then_some(2),
+            check_quorum: is_bit_set(0),
+            pipeline: if is_bit_set(1) { 3 } else { 1 },
+            back_up_by_terms: is_bit_set(2),
+            snapshot_at: is_bit_set(3).then_some(2),
             snapshot_chunk: 1,
             ..Config::default()
         };
@@ -66,7 +66,7 @@ impl Driver {
         };
         driver.apply(&Command::Hold);
         for _ in 0..OPERATIONS {
-            driver.operate();
+            driver.run_operation();
             driver.settle();
         }
         driver
@@ -87,7 +87,7 @@ impl Driver {
         self.cluster.nodes().iter().map(|node| node.persistent().current_term).max().unwrap_or(0)
     }
 
-    fn operate(&mut self) {
+    fn run_operation(&mut self) {
         let server = s(1 + self.below(SERVERS));
         let request = value(&format!("v{}", self.cluster.steps()));
         // The oldest leader is the one that may have been deposed without knowing it.

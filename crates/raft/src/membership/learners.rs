@@ -28,7 +28,7 @@ impl Server {
             LearnerChange::Demote if !is_voter => Some(ChangeRefusal::HasNoVote(server)),
             _ => None,
         };
-        invalid.or_else(|| self.any_change_rejection(self.members_after(change, server).0))
+        invalid.or_else(|| self.common_change_rejection(self.members_after(change, server).0))
     }
 
     /// Returns the voters and the learners after the change.

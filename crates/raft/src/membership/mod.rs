@@ -92,7 +92,7 @@ impl Server {
     #[must_use]
     pub fn reason_to_refuse_change(&self, target: ServerSet) -> Option<ChangeRefusal> {
         let is_current = self.configuration.old() == target;
-        match self.any_change_rejection(target) {
+        match self.common_change_rejection(target) {
             Some(ChangeRefusal::CatchingUp(_)) if is_current => None,
             Some(ChangeRefusal::HandingOver(_) | ChangeRefusal::NothingCommitted(_)) | None
                 if is_current =>
@@ -105,7 +105,7 @@ impl Server {
 
     /// Runs the checks shared by voter and learner changes, and returns the reason to reject the
     /// change, if any. `target` is the set of voters after the change.
-    pub(crate) fn any_change_rejection(&self, target: ServerSet) -> Option<ChangeRefusal> {
+    pub(crate) fn common_change_rejection(&self, target: ServerSet) -> Option<ChangeRefusal> {
         let Some(leader) = self.volatile.role.as_leader() else {
             return Some(ChangeRefusal::NotLeader);
         };
@@ -276,7 +276,7 @@ impl Server {
     }
 
     /// Returns the other servers that leave the cluster once the latest configuration commits.
-    pub(crate) fn leaving(&self) -> ServerSet {
+    pub(crate) fn leaving_servers(&self) -> ServerSet {
         if self.is_configuration_committed() {
             return ServerSet::default();
         }

@@ -15,20 +15,20 @@ impl Server {
     /// Returns when the leader's lease expires, or `None` if it holds no valid lease.
     #[must_use]
     pub fn lease_ends_at(&self, now: Micros) -> Option<Micros> {
-        let Lease::Since(began_at) = self.volatile.role.as_leader()?.lease else {
+        let Lease::Since(started_at) = self.volatile.role.as_leader()?.lease else {
             return None;
         };
-        let ends_at = began_at + self.config.election_timeout_min_us;
+        let ends_at = started_at + self.config.election_timeout_min_us;
         (self.config.lease && now < ends_at).then_some(ends_at)
     }
 
     /// Extends the lease after a majority has replied to a round of `ReadIndex` requests that
     /// started at `began_at`.
-    pub(crate) fn extend_lease(&mut self, began_at: Micros) {
+    pub(crate) fn extend_lease(&mut self, started_at: Micros) {
         if let Some(leader) = self.volatile.role.as_leader_mut()
             && leader.lease != Lease::GivenUp
         {
-            leader.lease = leader.lease.max(Lease::Since(began_at));
+            leader.lease = leader.lease.max(Lease::Since(started_at));
         }
     }
 

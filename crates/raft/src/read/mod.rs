@@ -187,14 +187,14 @@ impl Server {
         if !leader.reads.iter().any(is_ready) {
             return;
         }
-        let (ready, waiting) = leader.reads.drain(..).partition(is_ready);
-        leader.reads = waiting;
+        let (ready, pending) = leader.reads.drain(..).partition(is_ready);
+        leader.reads = pending;
         let ready: Vec<PendingRead> = ready;
         // A confirmed round also extends the lease for future reads.
         let confirmed =
-            ready.iter().filter(|read| read.round > self.outdated_round && is_confirmed(read));
-        if let Some(began_at) = confirmed.map(|read| read.asked_at).max() {
-            self.extend_lease(began_at);
+            ready.iter().filter(|read| read.round > self.last_outdated_round && is_confirmed(read));
+        if let Some(started_at) = confirmed.map(|read| read.asked_at).max() {
+            self.extend_lease(started_at);
         }
         for read in ready {
             let PendingRead { id, follower, index, .. } = read;

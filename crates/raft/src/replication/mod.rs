@@ -184,11 +184,11 @@ impl Server {
 
     /// Recognizes `leader` as the leader of the current term and resets the election timer (§5.2).
     pub(crate) fn recognize_leader(&mut self, step: &mut Step<'_>, leader: ServerId) {
-        let known = matches!(
+        let is_known = matches!(
             self.volatile.role,
             Role::Follower { leader: Some(known), .. } if known == leader
         );
-        if !known {
+        if !is_known {
             self.become_follower(step, Rule::RecognizeLeader, Some(leader));
             step.emit(Rule::RecognizeLeader, Effect::FoundLeader { leader });
         }
@@ -409,7 +409,7 @@ impl Server {
         if id.term != term && !self.is_broken(BreakableRule::CurrentTermCommit) {
             return step.emit(Rule::CurrentTermOnly, Effect::CommitHeldBack { id, term });
         }
-        let leaving = self.leaving();
+        let leaving = self.leaving_servers();
         self.commit_up_to(step, Rule::AdvanceCommitIndex, replicated);
         self.continue_change(step, leaving);
         self.release_reads(step);

@@ -105,7 +105,7 @@ impl Server {
             volatile,
             written: Written::EVERYTHING,
             pinned: PinnedSnapshots::default(),
-            outdated_round: 0,
+            last_outdated_round: 0,
             next_timer: None,
         };
         server.find_configuration();

@@ -44,7 +44,7 @@ pub struct Server {
     pub(crate) pinned: PinnedSnapshots,
     /// The last `ReadIndex` round that began before the lease settings changed. Only later rounds
     /// can give the leader a lease.
-    pub(crate) outdated_round: u64,
+    pub(crate) last_outdated_round: u64,
     /// The cached result of `find_next_timer`. The next timer is looked up far more often than it
     /// changes.
     pub(crate) next_timer: Option<(Micros, Timer)>,
@@ -165,7 +165,7 @@ impl Server {
             },
             written: Written::EVERYTHING,
             pinned: PinnedSnapshots::default(),
-            outdated_round: 0,
+            last_outdated_round: 0,
             next_timer: None,
         };
         server.find_configuration();
@@ -324,7 +324,7 @@ impl Server {
             step.emit(rule, Effect::SteppedDown { term: self.persistent.current_term });
             self.abort_catch_up(step);
             self.pinned = PinnedSnapshots::default();
-            self.outdated_round = 0;
+            self.last_outdated_round = 0;
         }
         self.volatile.role = Role::Follower { leader, election_timer };
         if running.is_none() {
@@ -535,7 +535,7 @@ impl Server {
         if let Some(leader) = self.volatile.role.as_leader()
             && config.lease_duration() != self.config.lease_duration()
         {
-            self.outdated_round = leader.read_round;
+            self.last_outdated_round = leader.read_round;
         }
         self.config = config;
         if config.pipeline == 1 {

@@ -243,22 +243,22 @@ fn a_deposed_leader_waits_for_an_election_timeout_again() {
 /// Election timeouts are chosen at random from a fixed interval. §5.2
 #[test]
 fn election_timeouts_are_drawn_from_the_whole_interval() {
-    let mut tenths = BTreeSet::new();
+    let mut deciles = BTreeSet::new();
     for seed in 0..500 {
         let server = TestServer::seeded(seed, 3, Config::default(), persistent_state(0, None, &[]));
         let timeout = server.ends_at(Timer::Election).expect("a follower has an election timer");
         assert!((150_000..=300_000).contains(&timeout));
-        tenths.insert((timeout - 150_000) / 15_001);
+        deciles.insert((timeout - 150_000) / 15_001);
     }
-    assert_eq!(tenths.len(), 10, "all parts of the interval are drawn");
+    assert_eq!(deciles.len(), 10, "all parts of the interval are drawn");
 }
 
 /// A new timeout is chosen at the start of each election and on each message from the leader. §5.2
 #[test]
 fn each_timer_reset_draws_a_new_timeout() {
     let distinct_timeouts = |mut next: Box<dyn FnMut() -> Option<Micros>>| {
-        let drawn: BTreeSet<_> = (0..50).map(|_| next()).collect();
-        drawn.len()
+        let timeouts: BTreeSet<_> = (0..50).map(|_| next()).collect();
+        timeouts.len()
     };
     let mut candidate = TestServer::new(3);
     let elections = distinct_timeouts(Box::new(move || {

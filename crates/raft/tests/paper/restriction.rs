@@ -62,8 +62,9 @@ fn a_denied_vote_can_go_to_another_candidate() {
 #[test]
 fn a_candidate_that_lacks_a_committed_entry_is_not_elected() {
     let with_entry = persistent_state(2, None, &[1, 2]);
-    let lacking = persistent_state(2, None, &[1]);
-    let states = [lacking.clone(), with_entry.clone(), with_entry.clone(), with_entry, lacking];
+    let without_entry = persistent_state(2, None, &[1]);
+    let states =
+        [without_entry.clone(), with_entry.clone(), with_entry.clone(), with_entry, without_entry];
     let mut sim = TestCluster::booted(&states);
     for _ in 0..3 {
         sim.apply(Command::Timeout(s(1)));

@@ -97,10 +97,10 @@ fn the_leader_rejects_commands_during_a_transfer() {
 #[test]
 fn a_transfer_that_times_out_is_aborted() {
     let mut leader = TestServer::leader(3, 2, &[1]);
-    let began_at = leader.now;
+    let started_at = leader.now;
     transfer(&mut leader, 2);
     leader.fire(Timer::Transfer);
-    assert_eq!(leader.now, began_at + 300_000);
+    assert_eq!(leader.now, started_at + 300_000);
     assert!(
         leader.step_events.iter().any(|event| matches!(event.effect, Effect::TransferEnded { .. }))
     );
@@ -171,10 +171,10 @@ fn a_transfer_takes_less_time_than_an_election_timeout() {
     sim.apply(request("a"));
     sim.run(100_000);
     let target = sim.members().without(leader).iter().next().expect("there are followers");
-    let began_at = sim.cluster.now();
+    let started_at = sim.cluster.now();
     sim.apply(Command::Transfer(leader, target));
     sim.until("the target leads", |sim| sim.cluster.leader() == Some(target));
-    assert!(sim.cluster.now() - began_at < 100_000);
+    assert!(sim.cluster.now() - started_at < 100_000);
     sim.apply(Command::Request(None, value("b")));
     let events = sim.run(200_000);
     assert!(events.iter().any(|kind| matches!(kind, EventKind::Client(ClientEvent::Answered(..)))));

@@ -79,7 +79,7 @@ impl Cluster {
         sides: &[ServerSet],
         events: &mut Vec<Event>,
     ) -> Result<(), Refusal> {
-        let sides = complete_sides(sides, self.servers())?;
+        let sides = normalize_partition(sides, self.servers())?;
         self.network.split(self.now, sides.clone());
         self.log_step(events, EventKind::Operator(OperatorEvent::Split(sides)));
         Ok(())
@@ -128,7 +128,7 @@ impl Cluster {
 }
 
 /// Validates the groups of a partition, and puts any unlisted servers in an extra group.
-fn complete_sides(sides: &[ServerSet], servers: ServerSet) -> Result<Vec<ServerSet>, Refusal> {
+fn normalize_partition(sides: &[ServerSet], servers: ServerSet) -> Result<Vec<ServerSet>, Refusal> {
     let mut unlisted = servers;
     for server in sides.iter().flat_map(|side| side.iter()) {
         if !servers.contains(server) {

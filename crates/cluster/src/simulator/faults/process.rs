@@ -21,9 +21,9 @@ impl Cluster {
     /// Crashes a server, leaving only its durable state.
     pub(crate) fn crash_node(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let before = self.nodes[id.slot()].persistent().clone();
-        self.change_node(id, Node::crashed);
+        self.update_node(id, Node::crashed);
         self.log(events, EventKind::Operator(OperatorEvent::Crashed(id)));
-        self.lose_unwritten(id, &before, events);
+        self.discard_unpersisted(id, &before, events);
         for unanswered in self.clients.abandon_all(id) {
             self.log(events, unanswered);
         }
@@ -40,7 +40,7 @@ impl Cluster {
 
     pub(crate) fn restart_node(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let (config, now) = (self.settings.config_of(id), self.now);
-        self.change_node(id, |node| node.restarted(config, now));
+        self.update_node(id, |node| node.restarted(config, now));
         self.init_disk(id);
         self.log(events, EventKind::Operator(OperatorEvent::Restarted(id)));
     }
@@ -51,7 +51,7 @@ impl Cluster {
             Node::Paused(_) => return Err(Refusal::IsPaused(id)),
             Node::Up(_) => {}
         }
-        self.change_node(id, Node::paused);
+        self.update_node(id, Node::paused);
         self.log_step(events, EventKind::Operator(OperatorEvent::Paused(id)));
         Ok(())
     }
@@ -60,12 +60,12 @@ impl Cluster {
         if !self.existing_node(id)?.is_paused() {
             return Err(Refusal::IsNotPaused(id));
         }
-        self.change_node(id, Node::resumed);
+        self.update_node(id, Node::resumed);
         self.log_step(events, EventKind::Operator(OperatorEvent::Resumed(id)));
         Ok(())
     }
 
-    pub(crate) fn change_node(&mut self, id: ServerId, change: impl FnOnce(Node) -> Node) {
+    pub(crate) fn update_node(&mut self, id: ServerId, change: impl FnOnce(Node) -> Node) {
         let node = &mut self.nodes[id.slot()];
         *node = change(node.clone());
     }

@@ -45,7 +45,7 @@ impl Cluster {
         }
         let seed = self.settings().seed ^ tick.wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let mut rng = FaultRng(Pcg32::new(seed, STREAM));
-        (rng.below(100) < usize::from(percent)).then(|| self.fault(&mut rng)).flatten()
+        (rng.below(100) < usize::from(percent)).then(|| self.choose_fault(&mut rng)).flatten()
     }
 
     /// Returns the length of the recovery phase, in ticks. We allow one tick to heal the network,
@@ -70,7 +70,7 @@ impl Cluster {
 
     /// Picks a random fault or repair that the cluster would accept. Repairs are listed twice to
     /// make them more likely.
-    fn fault(&self, rng: &mut FaultRng) -> Option<Command> {
+    fn choose_fault(&self, rng: &mut FaultRng) -> Option<Command> {
         let (up, down): (Vec<&Node>, Vec<&Node>) = self.nodes().iter().partition(|it| it.is_up());
         let mut faults = Vec::new();
         if let Some(node) = rng.choose(&up) {

@@ -45,7 +45,7 @@ impl SplitVote {
         // In a joint configuration, `members` is C-old. A candidate that lacks a majority of C-old
         // cannot win, so C-new can be ignored.
         let majority = members.majority();
-        let voters = largest_connected(nodes, network, members);
+        let voters = largest_connected_group(nodes, network, members);
         if voters.len() < majority {
             return Err(Refusal::SplitVoteNoMajority);
         }
@@ -54,9 +54,10 @@ impl SplitVote {
             return Err(Refusal::SplitVotePreVote);
         }
         let term_of = |server: ServerId| nodes[server.slot()].persistent().current_term;
-        let latest = voters.iter().map(term_of).max().unwrap_or(0);
-        let candidates = choose_candidates(nodes, voters, latest, majority)?;
-        let mut split = Self { term: latest + 1, candidates, first_caller: Default::default() };
+        let highest_term = voters.iter().map(term_of).max().unwrap_or(0);
+        let candidates = choose_candidates(nodes, voters, highest_term, majority)?;
+        let mut split =
+            Self { term: highest_term + 1, candidates, first_caller: Default::default() };
         split.assign_voters(nodes, voters, majority - 1);
         Ok(split)
     }
@@ -110,7 +111,7 @@ impl SplitVote {
 
 /// Returns the largest group of running voters that can all reach each other. The search is greedy,
 /// so it may miss a larger group.
-fn largest_connected(nodes: &[Node], network: &Network, members: ServerSet) -> ServerSet {
+fn largest_connected_group(nodes: &[Node], network: &Network, members: ServerSet) -> ServerSet {
     let up: ServerSet = nodes.iter().filter(|node| node.is_up()).map(Node::id).collect();
     let up = up.intersection(members);
     let connected = |a, b| !network.is_cut(a, b) && !network.is_cut(b, a);
@@ -130,7 +131,7 @@ fn largest_connected(nodes: &[Node], network: &Network, members: ServerSet) -> S
 fn choose_candidates(
     nodes: &[Node],
     voters: ServerSet,
-    latest: Term,
+    highest_term: Term,
     majority: usize,
 ) -> Result<ServerSet, Refusal> {
     let needed = (2..=voters.len()).find(|count| voters.len().div_ceil(*count) < majority);
@@ -138,7 +139,7 @@ fn choose_candidates(
         .iter()
         .map(|voter| &nodes[voter.slot()])
         .filter(|node| !node.is_leader() && node.up().is_some_and(Server::may_campaign))
-        .filter(|node| latest - node.persistent().current_term < MAX_TIMEOUTS)
+        .filter(|node| highest_term - node.persistent().current_term < MAX_TIMEOUTS)
         .collect();
     eligible.sort_unstable_by_key(|node| {
         let last = node.persistent().log.last();
