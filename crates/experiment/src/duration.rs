@@ -38,8 +38,8 @@ impl Interval {
     /// without a unit is in milliseconds.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let ends = ["..", "-", "–"].into_iter().find_map(|separator| text.split_once(separator));
-        let (min, max) = ends.unwrap_or((text, text));
+        let bounds = ["..", "-", "–"].into_iter().find_map(|separator| text.split_once(separator));
+        let (min, max) = bounds.unwrap_or((text, text));
         Some(Self { min_us: parse_duration(min)?, max_us: parse_duration(max)? })
     }
 

@@ -48,7 +48,7 @@ impl Setup {
     /// # Errors
     /// Fails if the setup is invalid or overloads the simulated network.
     pub fn trial(&self, number: u32) -> Result<Trial, Error> {
-        Simulation::play(self, number).map(|(_, trial)| trial)
+        Simulation::run(self, number).map(|(_, trial)| trial)
     }
 
     /// Runs the trial with this number and returns its recording.
@@ -56,7 +56,7 @@ impl Setup {
     /// # Errors
     /// See [`Setup::trial`].
     pub fn replay(&self, number: u32) -> Result<Replay, Error> {
-        let (Simulation { cluster, actions, moments, .. }, trial) = Simulation::play(self, number)?;
+        let (Simulation { cluster, actions, moments, .. }, trial) = Simulation::run(self, number)?;
         let crash_position = actions.last().map_or(0, |crash| crash.after + 1);
         let run = Run { settings: *cluster.settings(), start: None, acts: actions, moments };
         Ok(Replay { run, crash_position, trial })
@@ -67,7 +67,7 @@ impl Setup {
     /// # Errors
     /// See [`Setup::trial`].
     pub fn script(&self, number: u32) -> Result<String, Error> {
-        let (Simulation { cluster, actions, .. }, trial) = Simulation::play(self, number)?;
+        let (Simulation { cluster, actions, .. }, trial) = Simulation::run(self, number)?;
         let settings = cluster.settings();
         let text = |lines: Vec<Instruction>| lines.iter().map(|it| format!("{it}\n")).collect();
         let mut script = format!("# Trial {number} of the election experiment with {self}\n");
@@ -102,9 +102,9 @@ struct Simulation {
 }
 
 impl Simulation {
-    fn play(setup: &Setup, number: u32) -> Result<(Self, Trial), Error> {
+    fn run(setup: &Setup, number: u32) -> Result<(Self, Trial), Error> {
         setup.validate()?;
-        let random = mix(mix(setup.seed) ^ u64::from(number));
+        let random = splitmix64(splitmix64(setup.seed) ^ u64::from(number));
         // Use only 48 bits, so that JSON parsers and spreadsheets do not round the seed.
         let settings = setup.settings(random >> 16);
         let cluster = Cluster::new(settings).expect("a valid setup has valid settings");
@@ -114,7 +114,7 @@ impl Simulation {
             simulation.boot_unequal_logs(leader);
         }
         simulation.elect(leader);
-        let crash_us = mix(random) % settings.raft.heartbeat_us;
+        let crash_us = splitmix64(random) % settings.raft.heartbeat_us;
         simulation.apply(&Command::Run(crash_us));
         simulation.record(Command::Crash(leader));
 
@@ -261,7 +261,7 @@ impl Elections {
 }
 
 /// Returns the SplitMix64 hash of a number, so that consecutive trials get unrelated seeds.
-fn mix(number: u64) -> u64 {
+fn splitmix64(number: u64) -> u64 {
     let z = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
     let z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);

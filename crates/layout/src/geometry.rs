@@ -22,7 +22,7 @@ impl Point {
         ((other.x - self.x) / distance, (other.y - self.y) / distance)
     }
 
-    pub(super) fn moved(self, x: f64, y: f64) -> Self {
+    pub(super) fn offset(self, x: f64, y: f64) -> Self {
         Self { x: self.x + x, y: self.y + y }
     }
 
@@ -46,8 +46,8 @@ pub struct Rect {
 }
 
 impl Rect {
-    pub(super) fn from_corner(corner: Point, (width, height): (f64, f64)) -> Self {
-        Self { center: corner.moved(width / 2.0, height / 2.0), width, height }
+    pub(super) fn from_top_left(top_left: Point, (width, height): (f64, f64)) -> Self {
+        Self { center: top_left.offset(width / 2.0, height / 2.0), width, height }
     }
 
     /// Returns whether two rectangles overlap. Touching edges do not count.
@@ -75,11 +75,11 @@ impl Rect {
 
     /// Returns the top left corner.
     #[must_use]
-    pub fn corner(&self) -> Point {
-        self.center.moved(-self.width / 2.0, -self.height / 2.0)
+    pub fn top_left(&self) -> Point {
+        self.center.offset(-self.width / 2.0, -self.height / 2.0)
     }
 
-    pub(super) fn grown(&self, width: f64, height: f64) -> Self {
+    pub(super) fn expanded(&self, width: f64, height: f64) -> Self {
         Self { width: self.width + width, height: self.height + height, ..*self }
     }
 }
@@ -101,7 +101,7 @@ impl Space {
     /// Returns whether a rectangle is entirely inside the space.
     #[must_use]
     pub fn contains(&self, rect: &Rect) -> bool {
-        let Point { x, y } = rect.corner();
+        let Point { x, y } = rect.top_left();
         x >= 0.0 && y >= 0.0 && x + rect.width <= self.width && y + rect.height <= self.height
     }
 }

@@ -6,7 +6,7 @@ use qrcodegen::{QrCode, QrCodeEcc};
 
 /// The width of the quiet zone, which is the blank border that scanners need. It is measured in
 /// modules (the code's small squares).
-const QUIET: i32 = 4;
+const QUIET_ZONE: i32 = 4;
 
 /// The maximum number of characters in a QR code.
 pub const MAX_QR_CHARS: usize = 2_953;
@@ -32,9 +32,9 @@ impl Code {
         for y in 0..code.size() {
             for x in (0..code.size()).filter(|&x| code.get_module(x, y)) {
                 // Writing to a string cannot fail.
-                let _ = write!(path, "M{},{}h1v1h-1z", x + QUIET, y + QUIET);
+                let _ = write!(path, "M{},{}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE);
             }
         }
-        Some(Self { size: code.size() + 2 * QUIET, path })
+        Some(Self { size: code.size() + 2 * QUIET_ZONE, path })
     }
 }

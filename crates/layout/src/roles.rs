@@ -9,14 +9,14 @@ use super::geometry::{Point, Rect};
 /// The width of the diagram. All lengths in the diagram are percentages of this width.
 pub const ROLES_WIDTH: f64 = 100.0;
 
-const NODE: (f64, f64) = (42.0, 11.0);
+const NODE_SIZE: (f64, f64) = (42.0, 11.0);
 /// The vertical gap between two roles.
 const GAP: f64 = 25.0;
 /// The space above the first role, for the startup arrow.
 const TOP: f64 = 11.0;
 const MIDDLE: f64 = 51.0;
 /// The part of the gap between two roles that is reserved for the label of a self-loop.
-const LOOP: f64 = 5.0;
+const LOOP_LABEL_SPACE: f64 = 5.0;
 /// The distance of the downward and upward arrows from the center line.
 const ARROW_OFFSET: f64 = 4.0;
 /// The x coordinates of the arrows that bypass other roles.
@@ -77,8 +77,8 @@ impl Roles {
         let is_shown = |role: &RoleKind| pre_vote || *role != RoleKind::PreCandidate;
         let roles = RoleKind::ALL.into_iter().filter(is_shown);
         let node = |nth: usize| {
-            let y = TOP + NODE.1 / 2.0 + nth as f64 * (NODE.1 + GAP);
-            Rect { center: Point { x: MIDDLE, y }, width: NODE.0, height: NODE.1 }
+            let y = TOP + NODE_SIZE.1 / 2.0 + nth as f64 * (NODE_SIZE.1 + GAP);
+            Rect { center: Point { x: MIDDLE, y }, width: NODE_SIZE.0, height: NODE_SIZE.1 }
         };
         let nodes: Vec<_> = roles.enumerate().map(|(nth, role)| (role, node(nth))).collect();
         let mut arrows = vec![start(&nodes[0])];
@@ -95,7 +95,7 @@ impl Roles {
                 arrows.push(self_loop(&pair[1]));
             }
         }
-        let height = TOP + nodes.len() as f64 * (NODE.1 + GAP) - GAP + 1.0;
+        let height = TOP + nodes.len() as f64 * (NODE_SIZE.1 + GAP) - GAP + 1.0;
         Self { height, nodes, arrows }
     }
 }
@@ -132,7 +132,7 @@ fn down(above: &RoleBox, below: &RoleBox) -> RoleArrow {
         from: Some(above.0),
         to: below.0,
         line: vec![Point { x, y: bottom(above) }, Point { x, y: top(below) }],
-        label: label(x + 2.0, ROLES_WIDTH, y, GAP - LOOP),
+        label: label(x + 2.0, ROLES_WIDTH, y, GAP - LOOP_LABEL_SPACE),
         is_left: false,
     }
 }
@@ -144,14 +144,14 @@ fn up(below: &RoleBox, above: &RoleBox) -> RoleArrow {
         from: Some(below.0),
         to: above.0,
         line: vec![Point { x, y: top(below) }, Point { x, y: bottom(above) }],
-        label: label(BYPASS_X[1] + 2.0, x - 2.0, y, GAP - LOOP),
+        label: label(BYPASS_X[1] + 2.0, x - 2.0, y, GAP - LOOP_LABEL_SPACE),
         is_left: true,
     }
 }
 
 /// Returns an arrow that leads back to the first role, going around the roles in between.
 fn bypass(below: &RoleBox, first: &RoleBox, bypass_x: f64) -> RoleArrow {
-    let side = MIDDLE - NODE.0 / 2.0;
+    let side = MIDDLE - NODE_SIZE.0 / 2.0;
     // Each bypass arrow enters the box at a different height, so that they do not overlap.
     let entry_y = first.1.center.y + bypass_x - f64::midpoint(BYPASS_X[0], BYPASS_X[1]);
     let y = below.1.center.y;
@@ -160,21 +160,21 @@ fn bypass(below: &RoleBox, first: &RoleBox, bypass_x: f64) -> RoleArrow {
         from: Some(below.0),
         to: first.0,
         line: corners.map(|(x, y)| Point { x, y }).to_vec(),
-        label: label(BYPASS_X[1] + 2.0, MIDDLE, top(below) - GAP / 2.0, GAP - LOOP),
+        label: label(BYPASS_X[1] + 2.0, MIDDLE, top(below) - GAP / 2.0, GAP - LOOP_LABEL_SPACE),
         is_left: false,
     }
 }
 
 /// Returns the arrow from a role back to itself.
 fn self_loop(node: &RoleBox) -> RoleArrow {
-    let side = MIDDLE + NODE.0 / 2.0;
+    let side = MIDDLE + NODE_SIZE.0 / 2.0;
     let (y, out) = (node.1.center.y, side + 4.0);
     let corners = [(side, y + 3.0), (out, y + 3.0), (out, y - 3.0), (side, y - 3.0)];
     RoleArrow {
         from: Some(node.0),
         to: node.0,
         line: corners.map(|(x, y)| Point { x, y }).to_vec(),
-        label: label(out + 1.5, ROLES_WIDTH, y, NODE.1 + LOOP),
+        label: label(out + 1.5, ROLES_WIDTH, y, NODE_SIZE.1 + LOOP_LABEL_SPACE),
         is_left: false,
     }
 }

@@ -22,7 +22,7 @@ pub const MIN_SPAN_US: Micros = 10_000;
 
 /// The shortest time span that is shown when the user views the whole run. It matters only when a
 /// run has just begun.
-const MIN_WHOLE_SPAN_US: Micros = 200_000;
+const MIN_FULL_SPAN_US: Micros = 200_000;
 
 /// Adjacent bands are merged if they are narrower than this many pixels.
 const MIN_BAND_PX: f64 = 2.0;
@@ -116,8 +116,8 @@ impl TimelineWindow {
     /// little further, so that it does not have to change every time `end` grows.
     #[must_use]
     pub fn whole(end: Micros) -> Self {
-        let step = end.max(MIN_WHOLE_SPAN_US).next_power_of_two() / 8;
-        Self { from: 0, to: (end.max(MIN_WHOLE_SPAN_US) / step + 1) * step }
+        let step = end.max(MIN_FULL_SPAN_US).next_power_of_two() / 8;
+        Self { from: 0, to: (end.max(MIN_FULL_SPAN_US) / step + 1) * step }
     }
 
     /// Returns a window of length `span` with `now` near its right edge.
@@ -216,9 +216,9 @@ impl TimelineView {
     /// cursor comes back into view, or when the user moves the cursor while playback is paused.
     #[must_use]
     pub fn following(self, now: Micros, playing: bool) -> Self {
-        let stays_put = self.panned_away_at.is_some_and(|at| playing || at == now);
+        let is_pinned = self.panned_away_at.is_some_and(|at| playing || at == now);
         match self.window {
-            Some(window) if !stays_put || window.contains(now) => {
+            Some(window) if !is_pinned || window.contains(now) => {
                 Self { window: Some(window.showing(now)), panned_away_at: None, ..self }
             }
             _ => self,
@@ -538,11 +538,11 @@ fn bands(spans: &[TermSpan], window: TimelineWindow, strip: Strip) -> Vec<Band> 
     let mut bands: Vec<Band> = Vec::new();
     for span in spans {
         let (from, to) = (x(span.from), span.to.map_or(strip.width, x));
-        let narrow = |from: f64, to: f64| to - from < MIN_BAND_PX;
+        let is_narrow = |from: f64, to: f64| to - from < MIN_BAND_PX;
         // Merge a short term into the previous band if that band also consists of short terms.
         if let Some(last) = bands.last_mut()
-            && narrow(from, to)
-            && (last.is_merged() || narrow(last.from, last.to))
+            && is_narrow(from, to)
+            && (last.is_merged() || is_narrow(last.from, last.to))
         {
             let terms = *last.terms.start()..=span.term;
             let leaders = ServerSet::default();
@@ -565,7 +565,7 @@ fn bands(spans: &[TermSpan], window: TimelineWindow, strip: Strip) -> Vec<Band> 
 }
 
 /// Returns a mark's priority within a group, or 0 if it has no icon.
-fn importance(kind: MarkKind) -> u8 {
+fn priority(kind: MarkKind) -> u8 {
     match kind {
         MarkKind::Violated(_) => 9,
         MarkKind::Crashed(_) => 8,
@@ -586,7 +586,7 @@ fn importance(kind: MarkKind) -> u8 {
 }
 
 fn has_marker(mark: &&Mark) -> bool {
-    importance(mark.kind) > 0
+    priority(mark.kind) > 0
 }
 
 fn markers(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<MarkGroup> {
@@ -597,7 +597,7 @@ fn markers(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<M
             Some(marker) => {
                 marker.count += 1;
                 marker.until = mark.at;
-                if importance(mark.kind) > importance(marker.mark.kind) {
+                if priority(mark.kind) > priority(marker.mark.kind) {
                     marker.mark = *mark;
                 }
             }
@@ -674,8 +674,8 @@ fn ticks(
     };
     let widest = strip.text_width(&longest);
     let available = |step: Micros| (step * unit_us) as f64 * strip.width / window.span() as f64;
-    let fitting = steps.iter().copied().find(|&step| available(step) >= 1.2 * widest);
-    let step = fitting.unwrap_or(steps[steps.len() - 1]) * unit_us;
+    let fitting_step = steps.iter().copied().find(|&step| available(step) >= 1.2 * widest);
+    let step = fitting_step.unwrap_or(steps[steps.len() - 1]) * unit_us;
     let label = |position: Micros| match unit {
         TimelineUnit::Time => tick_text(texts, position, step),
         TimelineUnit::Events => event_text(texts, position / EVENT_US),
@@ -689,8 +689,8 @@ fn ticks(
         .map(|at| {
             let (x, text) = (window.x(at, strip.width), label(at));
             let end = x + strip.text_width(&text) + strip.font / 2.0;
-            let free = |flag: &Flag| end < flag.x || x > flag_end(flag);
-            let has_room = end <= strip.width && flags.iter().all(free);
+            let is_clear_of = |flag: &Flag| end < flag.x || x > flag_end(flag);
+            let has_room = end <= strip.width && flags.iter().all(is_clear_of);
             Tick { x, text: has_room.then_some(text) }
         })
         .collect()

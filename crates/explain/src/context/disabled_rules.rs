@@ -21,7 +21,7 @@ use crate::explanation::Explanation;
 pub(crate) struct RuleViolation {
     pub(crate) rule: BreakableRule,
     /// The reason why Raft forbids the reaction. It is worded as a clause that follows "because".
-    why: String,
+    reason: String,
 }
 
 impl Narrator<'_> {
@@ -35,14 +35,15 @@ impl Narrator<'_> {
         violations: Vec<RuleViolation>,
     ) -> Explanation {
         let violated_rules = violations.iter().map(|violation| violation.rule).collect();
-        let both = |first: String, second: String| {
+        let join_reasons = |first: String, second: String| {
             self.texts.with(key!("tell-and"), &[("first", first.into()), ("second", second.into())])
         };
-        let why = violations.into_iter().map(|it| it.why).reduce(both).unwrap_or_default();
+        let reason =
+            violations.into_iter().map(|it| it.reason).reduce(join_reasons).unwrap_or_default();
         let behavior = self.texts.with(behavior, args);
         let text = self
             .texts
-            .with(key!("tell-though"), &[("behavior", behavior.into()), ("why", why.into())]);
+            .with(key!("tell-though"), &[("behavior", behavior.into()), ("why", reason.into())]);
         Explanation { violated_rules, ..Explanation::for_rule(rule, text).notable() }
     }
 
@@ -127,8 +128,8 @@ impl Narrator<'_> {
         }
     }
 
-    fn violation(&self, rule: BreakableRule, why: Key, args: &[(&str, Arg)]) -> RuleViolation {
-        RuleViolation { rule, why: self.texts.with(why, args) }
+    fn violation(&self, rule: BreakableRule, reason: Key, args: &[(&str, Arg)]) -> RuleViolation {
+        RuleViolation { rule, reason: self.texts.with(reason, args) }
     }
 
     /// Returns the rules that `voter` violates by granting the requested vote or pre-vote.
@@ -224,20 +225,20 @@ impl Narrator<'_> {
         &self,
         server: ServerId,
         agreed: ServerSet,
-        why: Key,
+        reason: Key,
     ) -> Option<RuleViolation> {
-        self.majority_violation_in(self.node(server)?.configuration(), agreed, why)
+        self.majority_violation_in(self.node(server)?.configuration(), agreed, reason)
     }
 
     fn majority_violation_in(
         &self,
         members: Configuration,
         agreed: ServerSet,
-        why: Key,
+        reason: Key,
     ) -> Option<RuleViolation> {
         let is_majority = members.has_quorum(agreed, BrokenRules::default());
         (self.is_disabled(BreakableRule::Majority) && !is_majority)
-            .then(|| self.violation(BreakableRule::Majority, why, &[]))
+            .then(|| self.violation(BreakableRule::Majority, reason, &[]))
     }
 
     /// Returns a violation if the server just won an election without a majority.
@@ -323,8 +324,8 @@ impl Narrator<'_> {
         claimed.or_else(|| {
             let rule = self.disabled_log_check()?;
             let nodes = self.before?.nodes().iter();
-            let stores = |node: &&Node| node.id() == reaction.server || has_entry(node, id);
-            let replicas: ServerSet = nodes.filter(stores).map(Node::id).collect();
+            let stores_entry = |node: &&Node| node.id() == reaction.server || has_entry(node, id);
+            let replicas: ServerSet = nodes.filter(stores_entry).map(Node::id).collect();
             let is_majority = members.has_quorum(replicas, BrokenRules::default());
             (!is_majority).then(|| self.violation(rule, too_few, &[]))
         })
@@ -342,11 +343,11 @@ impl Narrator<'_> {
     pub(crate) fn acknowledged(&self, reaction: &Reaction<'_>, index: Index) -> ServerSet {
         let leader =
             self.node(reaction.server).and_then(Node::server).and_then(|it| it.role().as_leader());
-        let known = |server: &ServerId| {
+        let has_acknowledged = |server: &ServerId| {
             leader.is_some_and(|leader| leader.progress[server.slot()].match_index >= index)
         };
         let servers = self.before.map(|before| before.servers()).unwrap_or_default();
-        let mut acknowledged: ServerSet = servers.iter().filter(known).collect();
+        let mut acknowledged: ServerSet = servers.iter().filter(has_acknowledged).collect();
         acknowledged.insert(reaction.server);
         if let (Cause::Envelope(envelope), Some(progress)) =
             (reaction.cause, reaction.effects.progress)
@@ -365,9 +366,9 @@ impl Narrator<'_> {
     ) -> Option<RuleViolation> {
         let rule = self.disabled_log_check()?;
         let node = self.node(leader)?;
-        let differs = reaction.effects.applied.iter().any(|(id, _)| !has_entry(node, *id));
+        let has_diverged = reaction.effects.applied.iter().any(|(id, _)| !has_entry(node, *id));
         let args = [("leader", leader.into())];
-        differs.then(|| self.violation(rule, key!("why-other-entry"), &args))
+        has_diverged.then(|| self.violation(rule, key!("why-other-entry"), &args))
     }
 
     /// Returns a violation if the leader wrongly believes that `follower`'s log matches its own up
@@ -380,9 +381,9 @@ impl Narrator<'_> {
     ) -> Option<RuleViolation> {
         let rule = self.disabled_log_check()?;
         let term = self.node(reaction.server)?.persistent().log.term_at(index)?;
-        let lacks = !has_entry(self.node(follower)?, EntryId { index, term });
+        let lacks_entry = !has_entry(self.node(follower)?, EntryId { index, term });
         let args = [("follower", follower.into())];
-        lacks.then(|| self.violation(rule, key!("why-lacks-it"), &args))
+        lacks_entry.then(|| self.violation(rule, key!("why-lacks-it"), &args))
     }
 
     /// Returns a violation if `follower` accepted entries even though its log does not contain
@@ -454,12 +455,12 @@ impl Narrator<'_> {
         let rule = BreakableRule::ReadConfirmation;
         let (only_itself, node) =
             (ServerSet::from_iter([reaction.server]), self.node(reaction.server)?);
-        let is_alone = node.is_leader()
+        let is_sole_voter = node.is_leader()
             && node.configuration().has_quorum(only_itself, BrokenRules::default());
-        let why =
+        let reason =
             if node.is_leader() { key!("why-asked-nobody") } else { key!("why-asked-no-leader") };
-        (self.is_disabled(rule) && reaction.effects.read_ready && !is_alone)
-            .then(|| self.violation(rule, why, &[]))
+        (self.is_disabled(rule) && reaction.effects.read_ready && !is_sole_voter)
+            .then(|| self.violation(rule, reason, &[]))
     }
 
     /// Returns a violation if a leader serves a read before it has committed an entry from its own
@@ -484,8 +485,9 @@ impl Narrator<'_> {
         let rule = BreakableRule::CommitBeforeChange;
         let is_single_server = self.before?.settings().raft.single_server_changes;
         let recorded = reaction.effects.latest_config().map(|members| members.rule);
-        let begins = reaction.effects.catch_up.is_some() || recorded == Some(Rule::ChangeOneServer);
-        if !(self.is_disabled(rule) && is_single_server && begins) {
+        let starts_change =
+            reaction.effects.catch_up.is_some() || recorded == Some(Rule::ChangeOneServer);
+        if !(self.is_disabled(rule) && is_single_server && starts_change) {
             return None;
         }
         let node = self.node(reaction.server)?;

@@ -59,7 +59,7 @@ pub(crate) struct Effects<'a> {
     pub(crate) stepped_down: Option<Rule>,
     pub(crate) found_leader: Option<ServerId>,
     pub(crate) voted_for: Option<ServerId>,
-    pub(crate) counted: Option<VoteCount>,
+    pub(crate) vote_count: Option<VoteCount>,
     pub(crate) counted_denial: bool,
     pub(crate) appended: Vec<(EntryId, Payload)>,
     pub(crate) truncated: Option<(EntryId, EntryId)>,
@@ -137,8 +137,8 @@ pub(crate) struct ConfigChange {
 impl ConfigChange {
     /// Returns whether a leader changes only the learners and keeps the same voters.
     pub(crate) fn keeps_voters(&self) -> bool {
-        let begins = matches!(self.rule, Rule::ChangeMembers | Rule::ChangeOneServer);
-        begins && !self.to.is_joint() && self.from.old() == self.to.old()
+        let starts_change = matches!(self.rule, Rule::ChangeMembers | Rule::ChangeOneServer);
+        starts_change && !self.to.is_joint() && self.from.old() == self.to.old()
     }
 
     /// Returns whether a leader changes the voters without going through joint consensus.
@@ -293,7 +293,7 @@ impl<'a> Effects<'a> {
                 self.voted_for = Some(candidate).filter(|&candidate| candidate != server);
             }
             Effect::VoteCounted { voter, ref tallies, .. } => {
-                self.counted = Some(VoteCount { voter, tallies: tallies.clone() });
+                self.vote_count = Some(VoteCount { voter, tallies: tallies.clone() });
             }
             Effect::RefusalCounted { .. } => self.counted_denial = true,
             // No explanation is based on this event.

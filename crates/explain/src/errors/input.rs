@@ -17,9 +17,9 @@ pub fn sentence(texts: &Texts, error: &Sentence) -> String {
                 .collect();
             texts.with(*key, &args)
         }
-        Sentence::Refusal(why) => as_clause(&rejection(texts, why)),
+        Sentence::Refusal(reason) => as_clause(&rejection(texts, reason)),
         Sentence::Violation(what) => as_clause(&violation(texts, what)),
-        Sentence::Value(why) => as_clause(&value_error(texts, *why)),
+        Sentence::Value(reason) => as_clause(&value_error(texts, *reason)),
         Sentence::Rule(rule) => rule_name(texts, *rule),
     }
 }

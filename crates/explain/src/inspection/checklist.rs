@@ -24,12 +24,12 @@ pub(super) struct Checklist<'a> {
 
 /// Formats two numbers with the comparison operator between them, such as `1 < 2`.
 pub(super) fn comparison(left: u64, right: u64) -> String {
-    let sign = match left.cmp(&right) {
+    let operator = match left.cmp(&right) {
         Ordering::Less => '<',
         Ordering::Equal => '=',
         Ordering::Greater => '>',
     };
-    format!("{left} {sign} {right}")
+    format!("{left} {operator} {right}")
 }
 
 impl<'a> Checklist<'a> {
@@ -120,15 +120,15 @@ impl<'a> Checklist<'a> {
     /// then refers to the entry at `pending_index` and is marked as unmet.
     pub(super) fn add_commit(&mut self, pending_index: Option<Index>) {
         let committed = self.effects.commit_steps.first().copied();
-        let held_back = self.effects.deferred_commit.map(|(id, _)| id.index);
-        let Some(index) = committed.or(held_back).or(pending_index) else { return };
-        let mut stored = self.narrator.acknowledged(self.reaction, index);
-        if committed.or(held_back).is_none() && !self.is_durable(index) {
-            stored.remove(self.reaction.server);
+        let deferred = self.effects.deferred_commit.map(|(id, _)| id.index);
+        let Some(index) = committed.or(deferred).or(pending_index) else { return };
+        let mut replicas = self.narrator.acknowledged(self.reaction, index);
+        if committed.or(deferred).is_none() && !self.is_durable(index) {
+            replicas.remove(self.reaction.server);
         }
-        let args = [("index", index.into()), ("tally", self.tally(stored).into())];
+        let args = [("index", index.into()), ("tally", self.tally(replicas).into())];
         let values = self.text(key!("step-value-replicas"), &args);
-        if committed.or(held_back).is_none() {
+        if committed.or(deferred).is_none() {
             return self.add(Condition::Replicated, Verdict::Unmet, values);
         }
         let ours = self.effects.newer_term.unwrap_or(self.server.current_term());

@@ -31,7 +31,7 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
     let mut captions = std::collections::BTreeMap::new();
     let mut narrator = Narrator { texts, before: Some(before), acted: ServerSet::default() };
     for part in reaction::parts(events) {
-        let captioned = match &part {
+        let server_caption = match &part {
             StepPart::Reaction(reaction) => Some((
                 reaction.server,
                 override_caption(&narrator, reaction)
@@ -40,7 +40,7 @@ pub fn caption(texts: &Texts, before: &Cluster, events: &[Event]) -> Vec<(Server
             StepPart::External(event) => external_event_caption(texts, event),
         };
         let violates_rule = !narrator.all_rules_enabled() && breaks_rule(&narrator, &part);
-        captions.extend(captioned.map(|(server, caption)| {
+        captions.extend(server_caption.map(|(server, caption)| {
             let caption = if violates_rule { caption.with_rule_disabled(texts) } else { caption };
             (server, caption.fit())
         }));
@@ -153,14 +153,14 @@ fn side_effect_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption
     if effects.stepped_down == Some(Rule::LeaveCluster) {
         return Some(Caption::for_rule(Rule::LeaveCluster, texts.get(key!("cap-leaves-cluster"))));
     }
-    if let Some(members) = effects.latest_config() {
-        let key = match (members.rule, members.to.is_joint()) {
+    if let Some(change) = effects.latest_config() {
+        let key = match (change.rule, change.to.is_joint()) {
             (Rule::RollBackMembers, _) => key!("cap-members-back"),
             (_, true) => key!("cap-joint"),
             (_, false) => key!("cap-members"),
         };
-        let count = ("count", members.to.voters().len().into());
-        let rule = match members.rule {
+        let count = ("count", change.to.voters().len().into());
+        let rule = match change.rule {
             Rule::ChangeOneServer => Rule::ChangeOneServer,
             _ => Rule::ChangeMembers,
         };
@@ -360,7 +360,7 @@ fn pre_vote_reply_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Env
         let text = texts.with(key!("cap-stands-promised"), &[("term", term.into())]);
         return Caption::for_rule(Rule::CountPreVotes, text);
     }
-    let text = match &reaction.effects.counted {
+    let text = match &reaction.effects.vote_count {
         Some(count) => vote_count_text(
             texts,
             &count.tallies,
@@ -393,7 +393,7 @@ fn vote_reply_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelop
     {
         return caption;
     }
-    let text = match &reaction.effects.counted {
+    let text = match &reaction.effects.vote_count {
         Some(count) => {
             vote_count_text(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
         }
@@ -448,9 +448,9 @@ fn replication_reply_caption(
     reaction: &Reaction<'_>,
     envelope: &Envelope,
 ) -> Caption {
-    let special = newer_term_caption(texts, reaction)
+    let priority_caption = newer_term_caption(texts, reaction)
         .or_else(|| commit_caption(texts, reaction, Rule::AdvanceCommitIndex));
-    if let Some(caption) = special {
+    if let Some(caption) = priority_caption {
         return caption;
     }
     if let Some((id, _)) = reaction.effects.deferred_commit {
@@ -485,23 +485,23 @@ fn external_event_caption(texts: &Texts, event: &Event) -> Option<(ServerId, Cap
         return disk::caption(texts, disk_event).map(|text| (server, Caption::new(text)));
     }
     let EventKind::Operator(event) = &event.kind else { return None };
-    let simple = |server: &ServerId, key| Some((*server, Caption::new(texts.get(key))));
+    let plain_caption = |server: &ServerId, key| Some((*server, Caption::new(texts.get(key))));
     match event {
-        OperatorEvent::Crashed(server) => simple(server, key!("cap-crashed")),
+        OperatorEvent::Crashed(server) => plain_caption(server, key!("cap-crashed")),
         OperatorEvent::Restarted(server) => {
             Some((*server, Caption::for_rule(Rule::Start, texts.get(key!("cap-restarted")))))
         }
-        OperatorEvent::Paused(server) => simple(server, key!("cap-paused")),
-        OperatorEvent::Resumed(server) => simple(server, key!("cap-resumed")),
-        OperatorEvent::Joined(server) => simple(server, key!("cap-joined")),
-        OperatorEvent::Booted(server) => simple(server, key!("cap-booted")),
+        OperatorEvent::Paused(server) => plain_caption(server, key!("cap-paused")),
+        OperatorEvent::Resumed(server) => plain_caption(server, key!("cap-resumed")),
+        OperatorEvent::Joined(server) => plain_caption(server, key!("cap-joined")),
+        OperatorEvent::Booted(server) => plain_caption(server, key!("cap-booted")),
         OperatorEvent::TimerSet(server, in_us) => {
             let args = [("ms", crate::format::ms(texts, *in_us))];
             Some((*server, Caption::new(texts.with(key!("cap-timer-set"), &args))))
         }
-        OperatorEvent::Deviates(server, _) => simple(server, key!("cap-deviates")),
-        OperatorEvent::Wiped(server) => simple(server, key!("cap-wiped")),
-        OperatorEvent::WriteWillFail(server) => simple(server, key!("cap-write-will-fail")),
+        OperatorEvent::Deviates(server, _) => plain_caption(server, key!("cap-deviates")),
+        OperatorEvent::Wiped(server) => plain_caption(server, key!("cap-wiped")),
+        OperatorEvent::WriteWillFail(server) => plain_caption(server, key!("cap-write-will-fail")),
         OperatorEvent::Set(_)
         | OperatorEvent::DiskSet(..)
         | OperatorEvent::Split(_)

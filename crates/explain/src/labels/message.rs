@@ -8,9 +8,9 @@ use crate::format::payloads;
 use crate::protocol::rejection;
 
 /// The maximum length of a list of entry values in a message's short summary, in characters.
-const GIST_CHARS: usize = 10;
+const MAX_GIST_CHARS: usize = 10;
 /// The maximum length of a list of entry values in [`MessageLabel::detail`], in characters.
-const DETAIL_CHARS: usize = 40;
+const MAX_DETAIL_CHARS: usize = 40;
 
 /// The labels shown on a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -95,7 +95,7 @@ fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
 fn main_value(texts: &Texts, message: &Message) -> Option<String> {
     let up_to = |index: u64| texts.with(key!("note-up-to"), &[("index", index.into())]);
     match message {
-        Message::AppendEntries(it) if !it.entries.is_empty() => Some(values(it, GIST_CHARS)),
+        Message::AppendEntries(it) if !it.entries.is_empty() => Some(values(it, MAX_GIST_CHARS)),
         Message::AppendEntries(it) if it.commit > 0 => {
             Some(texts.with(key!("note-commit"), &[("commit", it.commit.into())]))
         }
@@ -118,7 +118,7 @@ fn fields(message: &Message) -> Vec<String> {
         Message::RequestVote(it) => entry("lastLog", it.last),
         Message::PreVote(it) => entry("lastLog", it.last),
         Message::AppendEntries(it) => {
-            let entries = format!("entries [{}]", values(it, DETAIL_CHARS));
+            let entries = format!("entries [{}]", values(it, MAX_DETAIL_CHARS));
             [entry("prevLog", it.prev), vec![entries, format!("leaderCommit {}", it.commit)]]
                 .concat()
         }
@@ -164,7 +164,7 @@ pub fn short_name(kind: MessageKind, is_positive: Option<bool>) -> &'static str 
 #[must_use]
 pub fn gist(envelope: &Envelope) -> String {
     match &envelope.message {
-        Message::AppendEntries(it) => values(it, GIST_CHARS),
+        Message::AppendEntries(it) => values(it, MAX_GIST_CHARS),
         Message::AppendEntriesReply(it) if it.accepted && it.match_index > 0 => {
             it.match_index.to_string()
         }

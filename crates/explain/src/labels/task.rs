@@ -70,10 +70,11 @@ fn disk_task(texts: &Texts, setting: Setting) -> Option<String> {
 /// the setting.
 fn switch_task(texts: &Texts, setting: Setting) -> Option<String> {
     let defaults = Settings::default();
-    let with = |switch: Switch, value| setting.applied_to(switch.set(&defaults, value));
+    let settings_with = |switch: Switch, value| setting.applied_to(switch.set(&defaults, value));
     // Find the switch that this setting controls. We try each switch with two different starting
     // values and apply the setting. If the results are equal, the setting overwrote that switch.
-    let is_overwritten = |it: &Switch| with(*it, None) == with(*it, Some(it.range().0));
+    let is_overwritten =
+        |it: &Switch| settings_with(*it, None) == settings_with(*it, Some(it.range().0));
     let switch = Switch::ALL.into_iter().find(is_overwritten)?;
     let value = switch.value(&setting.applied_to(defaults));
     let key = match (value, switch.unit()) {

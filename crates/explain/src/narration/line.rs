@@ -35,22 +35,21 @@ impl Narration {
 #[must_use]
 pub fn narrate_step(texts: &Texts, moment: &Moment, after: &Cluster) -> Narration {
     let milestone = Milestone::of(moment, after);
-    let text = match milestone {
-        Some(Milestone::Violation) => return narrate_state(texts, after),
-        Some(Milestone::LeaderDown) => moment
-            .before
-            .leader()
-            .map(|leader| texts.with(key!("narration-leader-down"), &[("server", leader.into())])),
-        Some(Milestone::SplitVote) => {
-            split_vote(after).map(|split| split_text(texts, after, &split, last_voter(moment)))
-        }
-        _ => None,
-    };
+    let text =
+        match milestone {
+            Some(Milestone::Violation) => return narrate_state(texts, after),
+            Some(Milestone::LeaderDown) => moment.before.leader().map(|leader| {
+                texts.with(key!("narration-leader-down"), &[("server", leader.into())])
+            }),
+            Some(Milestone::SplitVote) => split_vote(after)
+                .map(|split| split_vote_text(texts, after, &split, last_voter(moment))),
+            _ => None,
+        };
     if let Some(text) = text {
         return Narration::new(&Explanation::new(text), milestone);
     }
     let lines = explain_step_with_state(texts, &moment.before, &moment.events);
-    match main_line(&lines, milestone) {
+    match main_explanation(&lines, milestone) {
         Some(line)
             if milestone.is_none()
                 && let Some(split) = split_vote(after) =>
@@ -70,7 +69,7 @@ fn during_split_vote(
     step: &Explanation,
 ) -> Narration {
     let (headline, outlook) =
-        Explanation::new(split_text(texts, after, split, None)).headline_and_reason();
+        Explanation::new(split_vote_text(texts, after, split, None)).headline_and_reason();
     let step = step.headline_and_reason().0;
     let step =
         match step.strip_suffix(':').zip(Some('.')).or(step.strip_suffix('：').zip(Some('。'))) {
@@ -86,7 +85,7 @@ fn during_split_vote(
 
 /// Chooses the explanation that reports the step's milestone. If there is none, chooses the most
 /// important explanation.
-fn main_line(lines: &[Explanation], milestone: Option<Milestone>) -> Option<&Explanation> {
+fn main_explanation(lines: &[Explanation], milestone: Option<Milestone>) -> Option<&Explanation> {
     let rules: &[Rule] = match milestone {
         Some(Milestone::Elected) => &[Rule::CountVotes],
         Some(Milestone::Committed) => &[Rule::AdvanceCommitIndex],
@@ -124,14 +123,14 @@ pub fn narrate_state(texts: &Texts, cluster: &Cluster) -> Narration {
         let args = [("violation", violation(texts, found).into())];
         (texts.with(key!("tell-violated"), &args), Some(Milestone::Violation))
     } else if let Some(split) = split_vote(cluster) {
-        (split_text(texts, cluster, &split, None), Some(Milestone::SplitVote))
+        (split_vote_text(texts, cluster, &split, None), Some(Milestone::SplitVote))
     } else {
         (leadership_text(texts, cluster), None)
     };
     Narration::new(&Explanation::new(text), milestone)
 }
 
-fn split_text(
+fn split_vote_text(
     texts: &Texts,
     cluster: &Cluster,
     split: &SplitVote,

@@ -68,7 +68,7 @@ impl NarratedStep {
 
     /// Returns the earliest wall-clock time at which `next` may replace this step. If `next` is
     /// `None`, a summary of the cluster replaces the step.
-    fn ends_ms(&self, next: Option<&Self>) -> u64 {
+    fn replaceable_at_ms(&self, next: Option<&Self>) -> u64 {
         self.since_ms
             + match (self.milestone, next.map(|next| next.milestone)) {
                 // A milestone immediately replaces a step that is not a milestone.
@@ -119,8 +119,8 @@ impl Pacer {
         self.last_seen = past.back().cloned();
         self.current.take_if(|step| !step.is_still_true(cluster));
         self.queued.take_if(|step| {
-            let is_old = step.milestone.is_none() && now_ms > step.since_ms + Self::MIN_MS;
-            is_old || !step.is_still_true(cluster)
+            let has_expired = step.milestone.is_none() && now_ms > step.since_ms + Self::MIN_MS;
+            has_expired || !step.is_still_true(cluster)
         });
         for nth in (first_unseen..past.len()).filter(|&nth| !is_routine(&past[nth].events)) {
             let moment = past[nth].clone();
@@ -141,7 +141,7 @@ impl Pacer {
     /// occur.
     #[must_use]
     pub fn next_change_ms(&self) -> Option<u64> {
-        Some(self.current.as_ref()?.ends_ms(self.queued.as_ref()))
+        Some(self.current.as_ref()?.replaceable_at_ms(self.queued.as_ref()))
     }
 
     /// Returns the index in `past` of the first new step. After a jump to another position or run,

@@ -20,27 +20,27 @@ pub(super) fn split_vote(cluster: &Cluster) -> Option<SplitVote> {
     let (nodes, disabled_rules) = (cluster.nodes(), cluster.settings().raft.broken);
     let term = nodes.iter().map(|node| node.persistent().current_term).max()?;
     let in_term = |node: &&Node| node.persistent().current_term == term;
-    let is_open = nodes.iter().filter(in_term).any(Node::is_candidate)
+    let is_in_progress = nodes.iter().filter(in_term).any(Node::is_candidate)
         && !nodes.iter().filter(in_term).any(Node::is_leader)
         && cluster.safety().is_none_or(|safety| safety.leader_of(term).is_none());
-    if !is_open || disabled_rules.contains(BreakableRule::VoteOnce) {
+    if !is_in_progress || disabled_rules.contains(BreakableRule::VoteOnce) {
         return None;
     }
     let vote_of = |node: &Node| node.persistent().voted_for.filter(|_| in_term(&node));
     let (mut votes, mut electorate) = (Vec::new(), ServerSet::default());
     for candidate in nodes.iter().filter(|node| vote_of(node) == Some(node.id())) {
         let id = candidate.id();
-        let counted = candidate.server().and_then(|server| server.role().as_candidate());
-        let cast = servers_where(cluster, |node| vote_of(node) == Some(id))
-            .union(counted.map(|it| it.votes).unwrap_or_default());
+        let candidate_state = candidate.server().and_then(|server| server.role().as_candidate());
+        let supporters = servers_where(cluster, |node| vote_of(node) == Some(id))
+            .union(candidate_state.map(|it| it.votes).unwrap_or_default());
         let undecided = servers_where(cluster, |node| {
             vote_of(node).is_none() && !node.is_crashed() && is_connected(cluster, id, node.id())
         });
-        if candidate.configuration().has_quorum(cast.union(undecided), disabled_rules) {
+        if candidate.configuration().has_quorum(supporters.union(undecided), disabled_rules) {
             return None;
         }
-        electorate = electorate.union(cast).union(undecided);
-        votes.push(cast.len());
+        electorate = electorate.union(supporters).union(undecided);
+        votes.push(supporters.len());
     }
     votes.sort_unstable_by(|a, b| b.cmp(a));
     let is_split =

@@ -228,15 +228,19 @@ impl EvidenceBuilder<'_> {
         let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
         // Joint consensus has two vote counts. The explanation already gives both, so we show no
         // condition in that case.
-        let condition = match self.reaction.effects.counted.as_ref().map(|count| &count.tallies[..])
-        {
-            Some([tally]) => {
-                let enough = tally.have >= tally.needed;
-                let key = if enough { key!("figure-votes") } else { key!("figure-votes-few") };
-                self.format(key, &[("have", tally.have.into()), ("needed", tally.needed.into())])
-            }
-            _ => None,
-        };
+        let condition =
+            match self.reaction.effects.vote_count.as_ref().map(|count| &count.tallies[..]) {
+                Some([tally]) => {
+                    let has_majority = tally.have >= tally.needed;
+                    let key =
+                        if has_majority { key!("figure-votes") } else { key!("figure-votes-few") };
+                    self.format(
+                        key,
+                        &[("have", tally.have.into()), ("needed", tally.needed.into())],
+                    )
+                }
+                _ => None,
+            };
         Some(Evidence { deciding, condition })
     }
 
@@ -295,11 +299,11 @@ impl EvidenceBuilder<'_> {
         }
         let replicas = self.narrator.acknowledged(self.reaction, to);
         let deciding = replicas.iter().filter_map(|server| entry_target(server, to)).collect();
-        let members = self.before()?.configuration().voters();
+        let voters = self.before()?.configuration().voters();
         let args = [
             ("index", to.into()),
-            ("have", replicas.intersection(members).len().into()),
-            ("all", members.len().into()),
+            ("have", replicas.intersection(voters).len().into()),
+            ("all", voters.len().into()),
             ("theirs", term.into()),
         ];
         let condition = self.format(key!("figure-commit"), &args).filter(|_| !is_disabled);

@@ -19,7 +19,7 @@ use crate::explanation::Explanation;
 use crate::protocol::step::explain_step_with_state;
 
 /// The maximum number of recent explanations shown.
-const MAX_LATEST: usize = 40;
+const MAX_RECENT: usize = 40;
 
 /// The number of explanations kept for each topic, however old they are.
 const MIN_PER_TOPIC: usize = 6;
@@ -29,7 +29,7 @@ const MAX_MARKS: usize = 20_000;
 
 /// The number of moments after the current position that we explain when the user has jumped back
 /// in time.
-const LATER_MOMENTS: u64 = 60;
+const LOOKAHEAD_MOMENTS: u64 = 60;
 
 /// The topic of an explanation, used to filter the list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -162,7 +162,7 @@ impl HistoryCache {
     pub fn lines(&mut self, texts: &Texts, query: &HistoryQuery<'_>) -> Vec<HistoryItem> {
         let run = Some((query.branch.id(), query.branch.fork()));
         let start = query.branch.start();
-        if self.run != run || !self.start.as_ref().is_some_and(|known| Rc::ptr_eq(known, start)) {
+        if self.run != run || !self.start.as_ref().is_some_and(|cached| Rc::ptr_eq(cached, start)) {
             *self = Self { run, start: Some(start.clone()), ..Self::default() };
         }
         let mut selection = Selection::new(query);
@@ -177,7 +177,7 @@ impl HistoryCache {
                 .or_insert_with(|| explain_moment(texts, &moment));
             selection.add(moment.place, tense, lines);
         }
-        for position in selection.marks_before(query, first_explained(query)) {
+        for position in selection.marks_before(query, nearby_start(query)) {
             let lines = self.explanations_at(texts, query.branch, position);
             selection.add(position, Tense::Earlier, &lines);
         }
@@ -185,7 +185,7 @@ impl HistoryCache {
         if !query.readable {
             mark_latest(&mut entries);
         }
-        self.evict_unused(&entries, first_explained(query));
+        self.evict_unused(&entries, nearby_start(query));
         if query.topic.is_some() {
             return entries.into_iter().map(|it| HistoryItem::Entry(Box::new(it))).collect();
         }
@@ -208,10 +208,10 @@ impl HistoryCache {
     }
 
     /// Drops the cache entries that are no longer shown.
-    fn evict_unused(&mut self, entries: &[HistoryEntry], first_explained: u64) {
+    fn evict_unused(&mut self, entries: &[HistoryEntry], nearby_start: u64) {
         let listed_positions: BTreeSet<u64> = entries.iter().map(|entry| entry.position).collect();
         self.explained.retain(|&position, _| {
-            position >= first_explained || listed_positions.contains(&(position + 1))
+            position >= nearby_start || listed_positions.contains(&(position + 1))
         });
         self.heartbeats.retain(|&position, _| {
             listed_positions.contains(&position) || listed_positions.contains(&(position + 1))
@@ -277,7 +277,7 @@ fn explain_moment(texts: &Texts, moment: &Moment) -> Rc<[Explanation]> {
 /// whether or not they have a mark.
 fn nearby_moments(query: &HistoryQuery<'_>) -> Vec<(Rc<Moment>, Tense)> {
     let later = if query.with_later {
-        query.branch.moments(query.position..query.position + LATER_MOMENTS)
+        query.branch.moments(query.position..query.position + LOOKAHEAD_MOMENTS)
     } else {
         Vec::new()
     };
@@ -292,7 +292,7 @@ fn later_marked_positions(query: &HistoryQuery<'_>) -> Vec<u64> {
     if !query.with_later {
         return Vec::new();
     }
-    let marks = query.branch.marks_after(query.position + LATER_MOMENTS).take(MAX_MARKS);
+    let marks = query.branch.marks_after(query.position + LOOKAHEAD_MOMENTS).take(MAX_MARKS);
     let topic = |mark: &&Mark| match (query.topic, HistoryTopic::from_mark(mark)) {
         (wanted, Some(topic)) => wanted.is_none_or(|wanted| wanted == topic),
         (_, None) => false,
@@ -305,7 +305,7 @@ fn later_marked_positions(query: &HistoryQuery<'_>) -> Vec<u64> {
 }
 
 /// Returns the position at which the range covered by [`nearby_moments`] starts.
-fn first_explained(query: &HistoryQuery<'_>) -> u64 {
+fn nearby_start(query: &HistoryQuery<'_>) -> u64 {
     query.past.front().map_or(query.position, |moment| moment.place)
 }
 
@@ -322,7 +322,7 @@ fn committed_between(branch: &Branch, from: u64, to: u64) -> u64 {
 
 /// Returns how many explanations to keep per topic, given the topic filter.
 fn topic_quota(wanted: Option<HistoryTopic>) -> usize {
-    if wanted.is_some() { MAX_LATEST } else { MIN_PER_TOPIC }
+    if wanted.is_some() { MAX_RECENT } else { MIN_PER_TOPIC }
 }
 
 /// The explanations selected for display, newest first.
@@ -359,7 +359,7 @@ impl Selection {
             }
             let count = topic.map(|topic| &mut self.counts[topic as usize]);
             let quota = topic_quota(self.topic);
-            if self.entries.len() >= MAX_LATEST
+            if self.entries.len() >= MAX_RECENT
                 && count.as_ref().is_none_or(|count| **count >= quota)
             {
                 self.omitted.push(position);

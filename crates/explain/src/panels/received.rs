@@ -58,8 +58,9 @@ pub fn received(
             0 => explain_step_with_state(texts, before, events),
             _ => explain_step(texts, events),
         };
-        let own = |line: &&Explanation| line.server == Some(server);
-        let text: Vec<&str> = lines.iter().filter(own).map(|line| line.text.as_str()).collect();
+        let is_about_server = |line: &&Explanation| line.server == Some(server);
+        let text: Vec<&str> =
+            lines.iter().filter(is_about_server).map(|line| line.text.as_str()).collect();
         let label = message_label(texts, delivered);
         Some(Received {
             at,

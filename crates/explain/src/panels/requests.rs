@@ -9,7 +9,7 @@ use cluster::{ClientEvent, EventKind, ReadNews, ServerEvent};
 use raft::{ClientSession, Effect, Index, Micros, Payload, ServerId, Value};
 use text::{Texts, key};
 
-use crate::protocol::client::shortened;
+use crate::protocol::client::truncate_read_result;
 
 /// The number of finished requests that are kept.
 const MAX_FINISHED: usize = 30;
@@ -81,7 +81,7 @@ impl Request {
         let args = [
             ("index", self.index.unwrap_or_default().into()),
             ("holds", if text.is_empty() { "nothing" } else { "something" }.into()),
-            ("text", shortened(text).into()),
+            ("text", truncate_read_result(text).into()),
         ];
         texts.with(key, &args)
     }
@@ -105,9 +105,9 @@ pub struct RequestLog {
 impl RequestLog {
     /// Returns the pending requests and then the finished ones, each newest first.
     pub fn requests(&self) -> impl Iterator<Item = &Request> {
-        let with =
+        let filter_by_pending =
             |is_pending| self.requests.iter().rev().filter(move |it| it.is_pending() == is_pending);
-        with(true).chain(with(false))
+        filter_by_pending(true).chain(filter_by_pending(false))
     }
 
     /// Brings the list up to date. `past` holds the recent moments of `branch`, ending with the
@@ -183,13 +183,13 @@ impl RequestLog {
             ClientEvent::Read(id, server, ReadNews::Asked) => (server, None, Some(id), None),
             _ => return None,
         };
-        let known = current.or_else(|| match session {
+        let existing = current.or_else(|| match session {
             Some(_) => (self.find_pending(|it| it.session == session))
                 .or_else(|| self.find_pending(|it| it.value == value && it.session.is_none())),
             None => self.find_pending(|it| read_id.is_some() && it.read_id == read_id),
         });
         let state = RequestState::Pending;
-        let Some(nth) = known else {
+        let Some(nth) = existing else {
             self.requests.push(Request { at, server, value, state, index: None, read_id, session });
             return Some(self.requests.len() - 1);
         };

@@ -64,8 +64,8 @@ pub fn changes(texts: &Texts, before: Option<&Node>, after: &Node) -> Vec<Variab
     let find = |variables: &[StateVariable], id| {
         variables.iter().find(|variable| variable.id == id).map(|variable| variable.value.clone())
     };
-    let gone = before.iter().filter(|variable| find(&after, variable.id).is_none());
-    let all = after.iter().chain(gone);
+    let removed = before.iter().filter(|variable| find(&after, variable.id).is_none());
+    let all = after.iter().chain(removed);
     let changes = all.map(|variable| VariableChange {
         name: variable.name.clone(),
         before: find(&before, variable.id),
@@ -263,11 +263,12 @@ fn log(texts: &Texts, log: &Log) -> String {
     if last < first {
         return texts.get(key!("fact-empty"));
     }
-    let listed_from = first.max((last + 1).saturating_sub(MAX_LISTED_ENTRIES));
-    let entries = (listed_from..=last).filter_map(|index| log.get(index));
+    let first_listed = first.max((last + 1).saturating_sub(MAX_LISTED_ENTRIES));
+    let entries = (first_listed..=last).filter_map(|index| log.get(index));
     let listed: Vec<String> = entries.map(entry).collect();
-    let more = if listed_from > first { "… " } else { "" };
-    let args = [("last", last.into()), ("entries", format!("{more}{}", listed.join(" ")).into())];
+    let ellipsis = if first_listed > first { "… " } else { "" };
+    let args =
+        [("last", last.into()), ("entries", format!("{ellipsis}{}", listed.join(" ")).into())];
     texts.with(key!("fact-entries"), &args)
 }
 

@@ -199,11 +199,11 @@ pub(crate) fn reads(
         ));
     }
     if let Some(text) = answered.last() {
-        let holds = if text.is_empty() { "nothing" } else { "something" };
+        let contents = if text.is_empty() { "nothing" } else { "something" };
         let args = [
             ("server", reaction.server.into()),
-            ("holds", holds.into()),
-            ("text", shortened(text).into()),
+            ("holds", contents.into()),
+            ("text", truncate_read_result(text).into()),
             ("count", answered.len().into()),
         ];
         lines.push(match unconfirmed {
@@ -214,10 +214,11 @@ pub(crate) fn reads(
                 vec![violation],
             ),
             None if let Some(until) = reaction.effects.lease_ends_at => {
-                let [server, holds, text, _] = args;
+                let [server, contents, text, _] = args;
                 let until = ("until", (until / 1_000).into());
-                let text =
-                    narrator.texts.with(key!("tell-read-by-lease"), &[server, holds, text, until]);
+                let text = narrator
+                    .texts
+                    .with(key!("tell-read-by-lease"), &[server, contents, text, until]);
                 Explanation::for_rule(Rule::ReadIndex, text).notable()
             }
             None if is_answered_by_follower(reaction) => {
@@ -243,7 +244,7 @@ pub(crate) fn read_unanswered(narrator: &Narrator<'_>, server: raft::ServerId) -
 }
 
 /// Keeps only the end of a long read result, since the latest writes are the interesting ones.
-pub(crate) fn shortened(text: &str) -> String {
+pub(crate) fn truncate_read_result(text: &str) -> String {
     const MAX_CHARS: usize = 24;
     let count = text.chars().count();
     if count <= MAX_CHARS {

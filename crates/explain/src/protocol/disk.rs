@@ -53,17 +53,17 @@ pub(crate) fn explain_event(
 /// Explains a disk event without considering disabled rules.
 fn explain_write(texts: &Texts, server: ServerId, disk_event: DiskNews) -> Explanation {
     let server = ("server", server.into());
-    let with = |key, it| texts.with(key, &[server.clone(), ("what", describe(texts, it).into())]);
+    let format = |key, it| texts.with(key, &[server.clone(), ("what", describe(texts, it).into())]);
     let (text, is_notable) = match disk_event {
         DiskNews::Writes { what: data, answers: true } => {
-            (with(key!("tell-disk-writes-first"), data), true)
+            (format(key!("tell-disk-writes-first"), data), true)
         }
         DiskNews::Writes { what: data, answers: false } => {
-            (with(key!("tell-disk-writes"), data), false)
+            (format(key!("tell-disk-writes"), data), false)
         }
-        DiskNews::Wrote(data) => (with(key!("tell-disk-wrote"), data), false),
+        DiskNews::Wrote(data) => (format(key!("tell-disk-wrote"), data), false),
         DiskNews::Failed => (texts.with(key!("tell-disk-failed"), &[server]), true),
-        DiskNews::Lost(data) => (with(key!("tell-disk-lost"), data), true),
+        DiskNews::Lost(data) => (format(key!("tell-disk-lost"), data), true),
     };
     Explanation { is_notable, ..Explanation::new(text) }
 }
@@ -74,7 +74,7 @@ pub(crate) fn write_completed(
     reaction: &Reaction<'_>,
     data: Unwritten,
 ) -> Vec<Explanation> {
-    let wrote = explain_write(narrator.texts, reaction.server, DiskNews::Wrote(data));
+    let write_line = explain_write(narrator.texts, reaction.server, DiskNews::Wrote(data));
     let won = reaction
         .effects
         .won
@@ -82,17 +82,17 @@ pub(crate) fn write_completed(
         .map(|(term, _)| election::won_alone(narrator, reaction, *term));
     let consequences = won
         .unwrap_or_else(|| commit::leader_commit(narrator, reaction, None).into_iter().collect());
-    [wrote].into_iter().chain(consequences).collect()
+    [write_line].into_iter().chain(consequences).collect()
 }
 
 /// Returns the caption for a disk event.
 pub(crate) fn caption(texts: &Texts, disk_event: DiskNews) -> Option<String> {
-    let with = |key, it| texts.with(key, &[("what", describe(texts, it).into())]);
+    let format = |key, it| texts.with(key, &[("what", describe(texts, it).into())]);
     Some(match disk_event {
-        DiskNews::Writes { what: data, answers: true } => with(key!("cap-writes-first"), data),
+        DiskNews::Writes { what: data, answers: true } => format(key!("cap-writes-first"), data),
         DiskNews::Writes { answers: false, .. } => return None,
-        DiskNews::Wrote(data) => with(key!("cap-wrote"), data),
+        DiskNews::Wrote(data) => format(key!("cap-wrote"), data),
         DiskNews::Failed => texts.get(key!("cap-write-failed")),
-        DiskNews::Lost(data) => with(key!("cap-lost-unwritten"), data),
+        DiskNews::Lost(data) => format(key!("cap-lost-unwritten"), data),
     })
 }

@@ -147,7 +147,7 @@ fn pre_vote_counted(
         return rejection::sentence(narrator, reaction.server, envelope, reason);
     }
     let args = [("server", reaction.server.into()), ("voter", envelope.from.into())];
-    let Some(count) = &reaction.effects.counted else {
+    let Some(count) = &reaction.effects.vote_count else {
         let text = narrator.texts.with(key!("tell-promise-refused"), &args);
         return Explanation::for_rule(Rule::CountPreVotes, text);
     };
@@ -253,9 +253,9 @@ pub(crate) fn request_vote_reply(
         lines.push(rejection::sentence(narrator, reaction.server, envelope, reason));
         return lines;
     }
-    match (&reaction.effects.counted, reaction.effects.won) {
+    match (&reaction.effects.vote_count, reaction.effects.won) {
         (Some(count), Some((term, _))) => lines.extend(won(narrator, reaction, count, term)),
-        (Some(count), None) => lines.push(counted(narrator, reaction, count)),
+        (Some(count), None) => lines.push(vote_counted(narrator, reaction, count)),
         (None, _) => {
             let args = [
                 ("server", reaction.server.into()),
@@ -269,7 +269,11 @@ pub(crate) fn request_vote_reply(
     lines
 }
 
-fn counted(narrator: &Narrator<'_>, reaction: &Reaction<'_>, count: &VoteCount) -> Explanation {
+fn vote_counted(
+    narrator: &Narrator<'_>,
+    reaction: &Reaction<'_>,
+    count: &VoteCount,
+) -> Explanation {
     let key = match narrator.had_counted_vote(reaction.server, count.voter) {
         true => key!("tell-counts-again"),
         false if count.tallies.len() > 1 => key!("tell-counts-joint"),

@@ -48,15 +48,15 @@ fn network(narrator: &Narrator<'_>, event: &NetworkEvent) -> Option<Explanation>
 
 fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> Option<Explanation> {
     let texts = narrator.texts;
-    let about = |key: Key, server: ServerId| {
+    let about_server = |key: Key, server: ServerId| {
         Explanation::new(texts.with(key, &[("server", server.into())])).about(server).notable()
     };
     match event {
         OperatorEvent::Crashed(server) => Some(crashed(narrator, *server, step)),
         OperatorEvent::Restarted(server) => Some(restarted(narrator, *server)),
-        OperatorEvent::Paused(server) => Some(about(key!("tell-paused"), *server)),
-        OperatorEvent::Resumed(server) => Some(about(key!("tell-resumed"), *server)),
-        OperatorEvent::Booted(server) => Some(about(key!("tell-booted"), *server)),
+        OperatorEvent::Paused(server) => Some(about_server(key!("tell-paused"), *server)),
+        OperatorEvent::Resumed(server) => Some(about_server(key!("tell-resumed"), *server)),
+        OperatorEvent::Booted(server) => Some(about_server(key!("tell-booted"), *server)),
         OperatorEvent::Set(settings) => Some(settings_changed(narrator, settings)),
         OperatorEvent::TimerSet(server, in_us) => Some(timer_set(narrator, *server, *in_us)),
         OperatorEvent::Split(sides) => Some(partitioned(narrator, sides)),
@@ -69,15 +69,15 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
             let args = [("from", (*from).into()), ("to", (*to).into())];
             Some(Explanation::new(texts.with(key!("tell-link-healed"), &args)).notable())
         }
-        OperatorEvent::Joined(server) => Some(about(key!("tell-joined"), *server)),
+        OperatorEvent::Joined(server) => Some(about_server(key!("tell-joined"), *server)),
         OperatorEvent::Broken(rule) => Some(rule_toggled(narrator, *rule, key!("tell-broken"))),
         OperatorEvent::Mended(rule) => Some(rule_toggled(narrator, *rule, key!("tell-mended"))),
         OperatorEvent::SplittingVote(term, candidates) => {
             Some(forced_split_vote(narrator, *term, *candidates))
         }
-        OperatorEvent::VoteSplit(term) => Some(vote_split(narrator, *term)),
-        OperatorEvent::Deviates(server, _) => Some(about(key!("tell-deviates"), *server)),
-        OperatorEvent::Wiped(server) => Some(about(key!("tell-wiped"), *server)),
+        OperatorEvent::VoteSplit(term) => Some(split_vote_ended(narrator, *term)),
+        OperatorEvent::Deviates(server, _) => Some(about_server(key!("tell-deviates"), *server)),
+        OperatorEvent::Wiped(server) => Some(about_server(key!("tell-wiped"), *server)),
         OperatorEvent::DiskSet(server, Some((min, max))) => {
             let args =
                 [("server", (*server).into()), ("min", ms(texts, *min)), ("max", ms(texts, *max))];
@@ -85,8 +85,12 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
                 Explanation::new(texts.with(key!("tell-disk-set"), &args)).about(*server).notable(),
             )
         }
-        OperatorEvent::DiskSet(server, None) => Some(about(key!("tell-disk-reset"), *server)),
-        OperatorEvent::WriteWillFail(server) => Some(about(key!("tell-write-will-fail"), *server)),
+        OperatorEvent::DiskSet(server, None) => {
+            Some(about_server(key!("tell-disk-reset"), *server))
+        }
+        OperatorEvent::WriteWillFail(server) => {
+            Some(about_server(key!("tell-write-will-fail"), *server))
+        }
         OperatorEvent::MembersAsked(..)
         | OperatorEvent::LearnerAsked(..)
         | OperatorEvent::TransferAsked(..)
@@ -234,7 +238,7 @@ fn timer_set(narrator: &Narrator<'_>, server: ServerId, in_us: Micros) -> Explan
 
 /// Explains that a term ended without a leader. If randomized timeouts are disabled, the text warns
 /// that the next election may also end in a split vote.
-fn vote_split(narrator: &Narrator<'_>, term: Term) -> Explanation {
+fn split_vote_ended(narrator: &Narrator<'_>, term: Term) -> Explanation {
     let rule = BreakableRule::RandomTimeouts;
     let is_disabled = narrator.is_disabled(rule);
     let key = if is_disabled { key!("tell-vote-split-again") } else { key!("tell-vote-split") };
@@ -258,9 +262,9 @@ fn partitioned(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
         };
     }
     let is_up = |server: &ServerId| narrator.node(*server).is_none_or(|it| it.server().is_some());
-    let can_decide = |side: &ServerSet| side.iter().filter(is_up).count() >= members.majority();
+    let has_quorum = |side: &ServerSet| side.iter().filter(is_up).count() >= members.majority();
     let key = match majority {
-        Some(side) if !can_decide(side) => key!("tell-split-crashed"),
+        Some(side) if !has_quorum(side) => key!("tell-split-crashed"),
         _ => key!("tell-split"),
     };
     let majority = majority.map_or_else(|| "none".into(), |side| servers(narrator.texts, *side));

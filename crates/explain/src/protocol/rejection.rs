@@ -67,8 +67,8 @@ pub(crate) fn sentence(
         ("kind", kind(&envelope.message).into()),
         narrator.role_arg(server),
     ];
-    let format = |key: Key, more: &[(&str, Arg)]| {
-        let args: Vec<(&str, Arg)> = common_args.iter().chain(more).cloned().collect();
+    let format = |key: Key, extra_args: &[(&str, Arg)]| {
+        let args: Vec<(&str, Arg)> = common_args.iter().chain(extra_args).cloned().collect();
         texts.with(key, &args)
     };
     let text = match reason {
@@ -139,12 +139,12 @@ fn leader_alive(
     leader: ServerId,
 ) -> Explanation {
     let is_pre_vote = matches!(envelope.message, Message::PreVote(_));
-    let leads = if leader == server { "yes" } else { "no" };
+    let is_leader = if leader == server { "yes" } else { "no" };
     let args = [
         ("server", Arg::from(server)),
         ("from", envelope.from.into()),
         ("leader", leader.into()),
-        ("leads", leads.into()),
+        ("leads", is_leader.into()),
         ("kind", kind(&envelope.message).into()),
     ];
     let (rule, key) = if is_pre_vote {

@@ -228,7 +228,9 @@ pub(crate) fn append_entries_reply(
         reaction.effects.progress,
     ) {
         (Some(line), _) => lines.push(line),
-        (None, Some(progress)) => lines.push(progressed(narrator, reaction, envelope, progress)),
+        (None, Some(progress)) => {
+            lines.push(updated_progress(narrator, reaction, envelope, progress))
+        }
         (None, None) if accepted => {
             lines.push(unchanged_progress(narrator, reaction, envelope.from))
         }
@@ -236,12 +238,12 @@ pub(crate) fn append_entries_reply(
     }
     if let Some((id, term)) = reaction.effects.deferred_commit {
         let too_few = narrator.too_few_replicas(reaction, id);
-        let held = if too_few.is_some() { "few" } else { "most" };
+        let replicas = if too_few.is_some() { "few" } else { "most" };
         let args = [
             ("server", reaction.server.into()),
             ("id", narrator.entry(id)),
             ("term", term.into()),
-            ("held", held.into()),
+            ("held", replicas.into()),
         ];
         let text = narrator.texts.with(key!("tell-holds-back"), &args);
         let violated_rules = too_few.iter().map(|violation| violation.rule).collect();
@@ -293,14 +295,14 @@ fn backed_up_by_term(
         ("next", progress.next_index.into()),
     ];
     let text = narrator.texts.with(key!("tell-backs-up-far"), &args);
-    let rounds =
+    let round_trips =
         narrator.node(leader).zip(narrator.node(follower)).and_then(|(leader, follower)| {
             let before = leader.server()?.role().as_leader()?.progress[follower.id().slot()];
             let logs = (&leader.persistent().log, &follower.persistent().log);
             Some(raft::refusals_until_logs_meet(logs.0, logs.1, before.next_index))
         });
-    let saved = rounds.filter(|(by_terms, by_entries)| by_terms < by_entries);
-    let text = match saved {
+    let savings = round_trips.filter(|(by_terms, by_entries)| by_terms < by_entries);
+    let text = match savings {
         Some((by_terms, by_entries)) => {
             let args = [("terms", by_terms.into()), ("entries", by_entries.into())];
             join_sentences(
@@ -314,7 +316,7 @@ fn backed_up_by_term(
     Explanation::for_rule(Rule::BackUp, text).notable()
 }
 
-fn progressed(
+fn updated_progress(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     envelope: &Envelope,

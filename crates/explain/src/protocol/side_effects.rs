@@ -49,9 +49,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
             vec![violation],
         ));
     }
-    lines.extend(
-        effects.latest_config().map(|members| config_changed(narrator, reaction, *members)),
-    );
+    lines.extend(effects.latest_config().map(|change| config_changed(narrator, reaction, *change)));
     if effects.stepped_down == Some(Rule::LeaveCluster) {
         lines.push(
             about_server(narrator, reaction, Rule::LeaveCluster, key!("tell-leaves-cluster"))
@@ -119,10 +117,10 @@ fn about_server(
 fn config_changed(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    members: ConfigChange,
+    change: ConfigChange,
 ) -> Explanation {
-    let ConfigChange { rule, to, .. } = members;
-    if members.skips_joint_consensus() {
+    let ConfigChange { rule, to, .. } = change;
+    if change.skips_joint_consensus() {
         let args =
             [("server", reaction.server.into()), ("old", servers(narrator.texts, to.old()).into())];
         return narrator.explain_violations(
@@ -142,7 +140,7 @@ fn config_changed(
             vec![violation],
         );
     }
-    if members.keeps_voters() {
+    if change.keeps_voters() {
         let learners = match to.learners() {
             none if none.is_empty() => "none".to_owned(),
             learners => servers(narrator.texts, learners),
@@ -218,8 +216,8 @@ pub(crate) fn learner_request(
     let args =
         [("server", reaction.server.into()), ("target", target.into()), learner_change(change)];
     let text = narrator.texts.with(key!("tell-asked-for-learner"), &args);
-    let asked = Explanation::for_rule(Rule::ChangeMembers, text).notable();
-    [asked].into_iter().chain(violating_commit(narrator, reaction)).collect()
+    let request_line = Explanation::for_rule(Rule::ChangeMembers, text).notable();
+    [request_line].into_iter().chain(violating_commit(narrator, reaction)).collect()
 }
 
 /// Explains a request to change the cluster's membership.

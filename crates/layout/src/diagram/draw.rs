@@ -17,7 +17,7 @@ use crate::Point;
 use crate::stage::client::{ClientRpc, client_message};
 
 /// If at least this much virtual time passes between two rows, a dashed line separates them.
-const JUMP_US: Micros = 20_000;
+const MIN_TIME_GAP_US: Micros = 20_000;
 
 /// The input for drawing a range of the diagram's rows.
 #[derive(Clone, Debug)]
@@ -87,11 +87,11 @@ impl Drawing<'_> {
                 let at = Point { x: x - font * 0.4, y };
                 labels.push(self.grid().label(at, Side::Left, time(row.at()), Color::Muted));
             }
-            if before.is_some_and(|before| row.at() - before >= JUMP_US) {
+            if before.is_some_and(|before| row.at() - before >= MIN_TIME_GAP_US) {
                 let y = y - height / 2.0;
-                let across = vec![Point { x: font, y }, Point { x: self.geometry.right(), y }];
+                let points = vec![Point { x: font, y }, Point { x: self.geometry.right(), y }];
                 let stroke = Stroke::new(Color::Grid, font * 0.08).dashed(font * 0.5, font * 0.4);
-                shapes.push(Shape::Line(across, stroke));
+                shapes.push(Shape::Line(points, stroke));
             }
         }
     }
@@ -135,13 +135,13 @@ impl Drawing<'_> {
         }
     }
 
-    fn edges(&self, arrow: &Arrow) -> (f64, f64) {
-        self.grid().edges(arrow.envelope.from.slot(), arrow.envelope.to.slot())
+    fn endpoint_xs(&self, arrow: &Arrow) -> (f64, f64) {
+        self.grid().endpoint_xs(arrow.envelope.from.slot(), arrow.envelope.to.slot())
     }
 
     /// Returns the endpoints of the visible part of an arrow.
     fn endpoints(&self, arrow: &Arrow) -> (Point, Point) {
-        let (from, to) = self.edges(arrow);
+        let (from, to) = self.endpoint_xs(arrow);
         let along_path = |fraction: f64| from + (to - from) * fraction;
         let start = arrow.start.map(|start| Point { x: from, y: self.grid().y(start) });
         let end = match arrow.end {
@@ -199,7 +199,7 @@ impl Drawing<'_> {
         arrow.end.row().filter(|row| self.range.contains(row))?;
         let Geometry { font, pitch, .. } = *self.geometry;
         let (_, end) = self.endpoints(arrow);
-        let (from, to) = self.edges(arrow);
+        let (from, to) = self.endpoint_xs(arrow);
         let text = explain::message_label(self.texts, &arrow.envelope);
         let (title, gist) = (&text.title, explain::gist(&arrow.envelope));
         let short = explain::short_name(arrow.envelope.message.kind(), text.is_positive);
@@ -363,9 +363,9 @@ impl Drawing<'_> {
         let y = self.grid().y(row.position());
         let is_violation = events.iter().any(|event| matches!(event.kind, EventKind::Violated(_)));
         let color = if is_violation { Color::Error } else { Color::Muted };
-        let across = vec![Point { x: gutter, y }, Point { x: self.geometry.right(), y }];
+        let points = vec![Point { x: gutter, y }, Point { x: self.geometry.right(), y }];
         shapes.push(Shape::Line(
-            across,
+            points,
             Stroke::new(color, font * if is_violation { 0.2 } else { 0.1 }),
         ));
         let lines = explain::explain_step_with_state(self.texts, &row.moment.before, events);

@@ -82,7 +82,7 @@ impl Grid<'_> {
 
     /// Returns the x coordinates at which an arrow leaves lane `from` and reaches lane `to`. If a
     /// server sends a message to itself, the arrow starts a little to the left of its lane.
-    pub(super) fn edges(&self, from: usize, to: usize) -> (f64, f64) {
+    pub(super) fn endpoint_xs(&self, from: usize, to: usize) -> (f64, f64) {
         let (from_x, to_x) = (self.geometry.slot(from), self.geometry.slot(to));
         let side = if from <= to { 1.0 } else { -1.0 };
         let gap = self.geometry.band() * side;

@@ -60,7 +60,7 @@ impl Pen {
             LaneStyle::Crashed => {
                 Stroke::new(Color::Muted, font * 0.1).dashed(row * 0.04, row * 0.21)
             }
-            LaneStyle::Paused => term_stroke(0.2).dashed(row * 0.15, row * 0.35).faint(0.7),
+            LaneStyle::Paused => term_stroke(0.2).dashed(row * 0.15, row * 0.35).with_opacity(0.7),
             LaneStyle::Follower => term_stroke(0.2),
             LaneStyle::PreCandidate => term_stroke(0.5).dashed(row * 0.07, row * 0.18),
             LaneStyle::Candidate => term_stroke(0.6).dashed(row * 0.3, row * 0.2),
@@ -71,7 +71,7 @@ impl Pen {
     /// Draws a network partition as a band with a brick pattern.
     pub(super) fn partition(&self, x: f64, from: f64, to: f64) -> [Shape; 2] {
         let points = vec![Point { x, y: from }, Point { x, y: to }];
-        let band = Stroke::new(Color::Error, self.font * 0.9).faint(0.14);
+        let band = Stroke::new(Color::Error, self.font * 0.9).with_opacity(0.14);
         let brick = self.row / 8.0;
         let bricks = Stroke::new(Color::Error, self.font * 0.5).dashed(brick * 0.4, brick * 0.6);
         [Shape::Line(points.clone(), band), Shape::Line(points, bricks)]

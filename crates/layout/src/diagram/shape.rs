@@ -106,7 +106,7 @@ impl Stroke {
         Self { dash: Some((dash, gap)), ..self }
     }
 
-    pub(super) fn faint(self, opacity: f64) -> Self {
+    pub(super) fn with_opacity(self, opacity: f64) -> Self {
         Self { opacity, ..self }
     }
 }

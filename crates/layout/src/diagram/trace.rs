@@ -50,7 +50,7 @@ pub fn trace_strip(drawing: &TraceDrawing<'_>) -> String {
 pub fn draw_trace(drawing: &TraceDrawing<'_>) -> Vec<Shape> {
     let (mut shapes, mut labels) = (Vec::new(), Vec::new());
     for moment in drawing.moments_in_range() {
-        drawing.draw_number(moment, &mut shapes, &mut labels);
+        drawing.draw_line_number(moment, &mut shapes, &mut labels);
     }
     drawing.draw_lanes(&mut shapes);
     shapes.extend(drawing.moments.iter().filter_map(|moment| drawing.arrow(moment)));
@@ -87,7 +87,7 @@ impl TraceDrawing<'_> {
 
     /// Draws the line number of a trace line, and highlights the whole row if that line violates a
     /// rule.
-    fn draw_number(
+    fn draw_line_number(
         &self,
         moment: &ObservedMoment,
         shapes: &mut Vec<Shape>,
@@ -97,14 +97,14 @@ impl TraceDrawing<'_> {
         let y = self.y(moment);
         let is_violation = self.violating_lines.contains(&moment.place);
         if is_violation {
-            let across = vec![Point { x: 0.0, y }, Point { x: width, y }];
-            shapes.push(Shape::Line(across, Stroke::new(Color::Error, row).faint(0.2)));
+            let points = vec![Point { x: 0.0, y }, Point { x: width, y }];
+            shapes.push(Shape::Line(points, Stroke::new(Color::Error, row).with_opacity(0.2)));
         }
-        let number = moment.number.to_string();
+        let line_number = moment.number.to_string();
         labels.push(Shape::Label {
             at: Point { x: gutter - font * 0.8, y },
             side: Side::Left,
-            text: if is_violation { format!("✗ {number}") } else { number },
+            text: if is_violation { format!("✗ {line_number}") } else { line_number },
             size: font,
             color: if is_violation { Color::Error } else { Color::Muted },
             bold: is_violation,
@@ -120,7 +120,7 @@ impl TraceDrawing<'_> {
                 let lane = [0.0, height].map(|y| Point { x: self.geometry.slot(slot), y });
                 shapes.push(Shape::Line(
                     lane.into(),
-                    Stroke::new(Color::Term(lane_color_term(slot)), 2.0).faint(0.4),
+                    Stroke::new(Color::Term(lane_color_term(slot)), 2.0).with_opacity(0.4),
                 ));
                 continue;
             }
@@ -137,9 +137,9 @@ impl TraceDrawing<'_> {
 
     /// Returns the x coordinates at which a message's arrow starts and ends. If the sender has no
     /// lane, the arrow starts beside the receiver's lane.
-    fn edges(&self, message: &ObservedMessage) -> Option<(f64, f64)> {
+    fn endpoint_xs(&self, message: &ObservedMessage) -> Option<(f64, f64)> {
         let (from, to) = (self.slot(&message.from), self.slot(&message.to));
-        Some(self.grid().edges(from.or(to)?, to.or(from)?))
+        Some(self.grid().endpoint_xs(from.or(to)?, to.or(from)?))
     }
 
     /// Returns the row at the other end of this moment's arrow. Returns `None` if that row is
@@ -161,7 +161,7 @@ impl TraceDrawing<'_> {
             return None;
         }
         let (grid, Geometry { row, font, .. }) = (self.grid(), *self.geometry);
-        let (from, to) = self.edges(message)?;
+        let (from, to) = self.endpoint_xs(message)?;
         let to = if is_lost(moment) { self.loss_x(from, to) } else { to };
         let (sent, received) =
             (Point { x: from, y: self.y(moment) }, Point { x: to, y: self.y(moment) });
@@ -204,7 +204,7 @@ impl TraceDrawing<'_> {
         let (grid, font) = (self.grid(), self.geometry.font);
         let arrow = |(sender, sent): &(String, usize)| {
             let slot = self.slot(sender)?;
-            let (from, to) = grid.edges(slot, self.slot(&moment.server)?);
+            let (from, to) = grid.endpoint_xs(slot, self.slot(&moment.server)?);
             let is_near = moment.place.abs_diff(*sent) as u64 <= REACH;
             let row = if is_near { *sent } else { moment.place - 1 } as u64;
             let (start, end) =
@@ -253,21 +253,21 @@ impl TraceDrawing<'_> {
             format!("{short} {gist}").trim_end().to_owned(),
             short.to_owned(),
         ];
-        let edges = self.edges(message)?;
+        let endpoint_xs = self.endpoint_xs(message)?;
         let anchor = (slot, self.y(moment));
         if is_lost(moment) {
             // Treat the cross as an arrowhead and place the label beside it.
-            let edges = (edges.0, self.loss_x(edges.0, edges.1));
+            let endpoint_xs = (endpoint_xs.0, self.loss_x(endpoint_xs.0, endpoint_xs.1));
             let anchor = (self.slot(&message.to)?, anchor.1);
             return self.grid().arrowhead_label(
-                edges,
+                endpoint_xs,
                 anchor,
                 variants.into_iter().skip(2),
                 Color::Muted,
             );
         }
         if !is_received(moment) {
-            let side = if edges.0 < edges.1 { Side::Left } else { Side::Right };
+            let side = if endpoint_xs.0 < endpoint_xs.1 { Side::Left } else { Side::Right };
             return match Self::other_end(moment) {
                 Some(_) => None,
                 None => self.grid().lane_label(anchor, side, variants, false),
@@ -278,7 +278,7 @@ impl TraceDrawing<'_> {
             Some(false) => Color::Error,
             None => Color::Term(message.term.unwrap_or_default()),
         };
-        self.grid().arrowhead_label(edges, anchor, variants, color)
+        self.grid().arrowhead_label(endpoint_xs, anchor, variants, color)
     }
 
     /// Draws the symbols on a server's lane that show how its state changed.
@@ -338,8 +338,8 @@ impl TraceDrawing<'_> {
         };
         let last = changes.last().cloned().unwrap_or_default();
         let variants = if role.is_empty() { [changes.join(" · "), last] } else { [role, last] };
-        let edges = moment.message().and_then(|message| self.edges(message));
-        let from_right = edges.is_some_and(|(from, to)| (from > to) == is_received(moment));
+        let endpoint_xs = moment.message().and_then(|message| self.endpoint_xs(message));
+        let from_right = endpoint_xs.is_some_and(|(from, to)| (from > to) == is_received(moment));
         let side = if from_right { Side::Left } else { Side::Right };
         let is_important = symbol.is_some_and(|symbol| symbol <= LaneSymbol::Resumed);
         // Leave a margin at the right edge so that the last lane's label is not cut off. Bold and

@@ -30,16 +30,16 @@ pub const MAX_PAGES: usize = 40;
 pub const GAMES: usize = 6;
 
 /// The width and height of the area that is cut into pieces.
-const CUT: (Tenths, Tenths) = (1800, 2400);
+const CUT_AREA_SIZE: (Tenths, Tenths) = (1800, 2400);
 
 /// The length of a cut mark outside the cut area.
-const MARK: Tenths = 40;
+const MARK_LENGTH: Tenths = 40;
 
 /// The gap between the cut area and the marks outside it.
 const MARK_GAP: Tenths = 10;
 
 /// The arm length of the cross that marks where four pieces meet.
-const CROSS: Tenths = 15;
+const CROSS_ARM_LENGTH: Tenths = 15;
 
 /// A paper size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -81,7 +81,7 @@ impl Paper {
 
     /// Returns the centered area that is cut into pieces.
     fn cut(self) -> Area {
-        let ((width, height), (cut_width, cut_height)) = (self.size(), CUT);
+        let ((width, height), (cut_width, cut_height)) = (self.size(), CUT_AREA_SIZE);
         Area {
             left: (width - cut_width) / 2,
             top: (height - cut_height) / 2,
@@ -235,24 +235,25 @@ impl PropKind {
         let (columns, rows) = self.grid_as_u32();
         let cut = paper.cut();
         let (right, bottom) = (cut.left + cut.width, cut.top + cut.height);
-        let down = |x, from, to| CutMark { from: (x, from), to: (x, to) };
-        let across = |y, from, to| CutMark { from: (from, y), to: (to, y) };
-        let before = |edge: Tenths| (edge - MARK_GAP - MARK, edge - MARK_GAP);
-        let after = |edge: Tenths| (edge + MARK_GAP, edge + MARK_GAP + MARK);
+        let vertical = |x, from, to| CutMark { from: (x, from), to: (x, to) };
+        let horizontal = |y, from, to| CutMark { from: (from, y), to: (to, y) };
+        let before = |edge: Tenths| (edge - MARK_GAP - MARK_LENGTH, edge - MARK_GAP);
+        let after = |edge: Tenths| (edge + MARK_GAP, edge + MARK_GAP + MARK_LENGTH);
         let xs = (0..=columns).map(|column| cut.left + column * (cut.width / columns));
         let ys = (0..=rows).map(|row| cut.top + row * (cut.height / rows));
-        let inner = |at: Tenths, edges: [Tenths; 2]| !edges.contains(&at);
+        let is_interior = |at: Tenths, edges: [Tenths; 2]| !edges.contains(&at);
         let mut marks = Vec::new();
         for x in xs.clone() {
-            marks.extend([before(cut.top), after(bottom)].map(|(from, to)| down(x, from, to)));
+            marks.extend([before(cut.top), after(bottom)].map(|(from, to)| vertical(x, from, to)));
         }
         for y in ys.clone() {
-            marks.extend([before(cut.left), after(right)].map(|(from, to)| across(y, from, to)));
+            marks
+                .extend([before(cut.left), after(right)].map(|(from, to)| horizontal(y, from, to)));
         }
-        for x in xs.filter(|&x| inner(x, [cut.left, right])) {
-            for y in ys.clone().filter(|&y| inner(y, [cut.top, bottom])) {
-                marks.push(down(x, y - CROSS, y + CROSS));
-                marks.push(across(y, x - CROSS, x + CROSS));
+        for x in xs.filter(|&x| is_interior(x, [cut.left, right])) {
+            for y in ys.clone().filter(|&y| is_interior(y, [cut.top, bottom])) {
+                marks.push(vertical(x, y - CROSS_ARM_LENGTH, y + CROSS_ARM_LENGTH));
+                marks.push(horizontal(y, x - CROSS_ARM_LENGTH, x + CROSS_ARM_LENGTH));
             }
         }
         marks

@@ -89,16 +89,16 @@ pub fn picture(game: usize, cast: Cast) -> Picture {
     };
     let only = |server: ServerId| ServerSet::from_iter([server]);
     match game {
-        1 => in_a_circle(all).with_role(only(first), RoleKind::Leader).with_messages(first, all),
-        2 => {
-            in_a_circle(all).with_role(only(second), RoleKind::Candidate).with_messages(second, all)
-        }
+        1 => circle_layout(all).with_role(only(first), RoleKind::Leader).with_messages(first, all),
+        2 => circle_layout(all)
+            .with_role(only(second), RoleKind::Candidate)
+            .with_messages(second, all),
         3 => split_vote(cast),
         4 => partitioned(cast, first)
             .with_role(only(first).union(only(second)), RoleKind::Leader)
             .with_messages(second, all.without(first)),
         5 => membership_change(cast).with_role(only(first), RoleKind::Leader),
-        _ => in_a_circle(all),
+        _ => circle_layout(all),
     }
 }
 
@@ -118,7 +118,7 @@ fn ellipse(
     })
 }
 
-fn in_a_circle(all: ServerSet) -> Picture {
+fn circle_layout(all: ServerSet) -> Picture {
     let positions = ellipse(Point { x: 50.0, y: 30.0 }, (40.0, 23.0), all.len());
     let seats =
         all.iter().zip(positions).map(|(server, position)| seat(server, position)).collect();
@@ -128,7 +128,7 @@ fn in_a_circle(all: ServerSet) -> Picture {
 /// Illustrates the split vote, in which different candidates reach different voters first.
 fn split_vote(cast: Cast) -> Picture {
     let candidates = cast.candidates();
-    let picture = in_a_circle(cast.all()).with_role(candidates, RoleKind::Candidate);
+    let picture = circle_layout(cast.all()).with_role(candidates, RoleKind::Candidate);
     let voters = cast.all().difference(candidates);
     let requests = voters.iter().zip(candidates.iter().cycle());
     requests.fold(picture, |picture, (voter, candidate)| {

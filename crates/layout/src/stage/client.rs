@@ -5,7 +5,7 @@ use cluster::{ClientEvent, Event, EventKind, ReadNews};
 use raft::{ClientSession, Micros, ServerId};
 
 /// How long a request or reply counts as new, in virtual time.
-const NEW_US: Micros = 60_000;
+const MAX_NEW_AGE_US: Micros = 60_000;
 
 /// A client's request, or the reply to it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -81,7 +81,7 @@ pub fn client_activity<'a>(
     for event in events {
         let Some((server, message)) = client_message(&event.kind) else { continue };
         let index_in_step = activity.iter().filter(|other| other.key.0 == event.step).count();
-        let is_new = now.saturating_sub(event.at) < NEW_US;
+        let is_new = now.saturating_sub(event.at) < MAX_NEW_AGE_US;
         activity.push(ClientActivity { key: (event.step, index_in_step), server, message, is_new });
     }
     activity.reverse();

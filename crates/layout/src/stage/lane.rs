@@ -34,14 +34,14 @@ impl Lane {
     #[must_use]
     pub fn arrowhead(&self, length: f64) -> [Point; 3] {
         let (x, y) = self.start.direction(self.end);
-        let base = self.end.moved(-x * length, -y * length);
+        let base = self.end.offset(-x * length, -y * length);
         let half = length * 0.5;
-        [self.end, base.moved(-y * half, x * half), base.moved(y * half, -x * half)]
+        [self.end, base.offset(-y * half, x * half), base.offset(y * half, -x * half)]
     }
 
     /// Returns the point where the lane leaves `rect`, as a fraction of its length. The lane must
     /// start inside `rect`.
-    fn exit(&self, rect: &Rect) -> f64 {
+    fn exit_fraction(&self, rect: &Rect) -> f64 {
         let along = |start: f64, end: f64, center: f64, size: f64| {
             let distance = end - start;
             let edge = center + (size / 2.0).copysign(distance);
@@ -74,16 +74,19 @@ impl Layout {
         let card = |id: ServerId| self.cards.get(id.slot()).copied().unwrap_or_default();
         let (from, to) = (card(from), card(to));
         let (x, y) = from.center.direction(to.center);
-        let shifted = |card: &Rect| card.center.moved(-y * offset, x * offset);
-        let whole = Lane { start: shifted(&from), end: shifted(&to) };
+        let shifted = |card: &Rect| card.center.offset(-y * offset, x * offset);
+        let full_lane = Lane { start: shifted(&from), end: shifted(&to) };
         let ends = |gap: f64| {
-            (whole.exit(&from.grown(gap, gap)), 1.0 - whole.reversed().exit(&to.grown(gap, gap)))
+            (
+                full_lane.exit_fraction(&from.expanded(gap, gap)),
+                1.0 - full_lane.reversed().exit_fraction(&to.expanded(gap, gap)),
+            )
         };
         // We normally leave a gap at each end of the lane. If the cards almost touch, the gaps
         // would overlap and the lane would point backward, so we leave them out.
         let padded = ends(2.0 * GAP_EM * self.em);
         let (start, end) = if padded.0 < padded.1 { padded } else { ends(0.0) };
-        Lane { start: whole.at(start), end: whole.at(end) }
+        Lane { start: full_lane.at(start), end: full_lane.at(end) }
     }
 
     /// Returns the part of a lane that a blocked message travels. It ends at the partition, or
@@ -92,7 +95,7 @@ impl Layout {
     pub fn blocked_lane(&self, from: ServerId, to: ServerId) -> Lane {
         let lane = self.lane(from, to);
         let border = self.border_of(from).filter(|border| Some(*border) != self.border_of(to));
-        Lane { end: lane.at(border.map_or(0.5, |border| lane.exit(&border))), ..lane }
+        Lane { end: lane.at(border.map_or(0.5, |border| lane.exit_fraction(&border))), ..lane }
     }
 
     /// Returns the path that a message takes.

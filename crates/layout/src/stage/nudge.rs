@@ -10,14 +10,14 @@ use crate::geometry::Rect;
 const TAG_EM: (f64, f64) = (3.0, 1.1);
 
 /// The number of offsets to try in each direction.
-const STEPS: i32 = 4;
+const OFFSETS_PER_DIRECTION: i32 = 4;
 
 /// Returns how far to move `card` so that the card and its tag overlap the servers as little as
 /// possible. Shorter moves are preferred. The card stays on the stage and still covers its original
 /// spot on the lane.
 pub(super) fn nudge(card: Rect, layout: &Layout) -> (f64, f64) {
     let cost = |(x, y): (f64, f64)| {
-        let card = Rect { center: card.center.moved(x, y), ..card };
+        let card = Rect { center: card.center.offset(x, y), ..card };
         if !layout.space.contains(&card) {
             return f64::INFINITY;
         }
@@ -27,7 +27,8 @@ pub(super) fn nudge(card: Rect, layout: &Layout) -> (f64, f64) {
     };
     let offsets = |size: f64| {
         let max = (size - layout.em * 0.3) / 2.0;
-        (-STEPS..=STEPS).map(move |step| max * f64::from(step) / f64::from(STEPS))
+        (-OFFSETS_PER_DIRECTION..=OFFSETS_PER_DIRECTION)
+            .map(move |step| max * f64::from(step) / f64::from(OFFSETS_PER_DIRECTION))
     };
     let mut best = ((0.0, 0.0), cost((0.0, 0.0)));
     if best.1 > 0.0 {
@@ -44,6 +45,6 @@ pub(super) fn nudge(card: Rect, layout: &Layout) -> (f64, f64) {
 fn tag_of(card: Rect, em: f64) -> Rect {
     let (width, height) = (TAG_EM.0 * em, TAG_EM.1 * em);
     // The tag sticks out to the right of the card, as in `stage.css`.
-    let corner = card.corner().moved(card.width + 0.5 * em - width, -height);
-    Rect::from_corner(corner, (width, height))
+    let corner = card.top_left().offset(card.width + 0.5 * em - width, -height);
+    Rect::from_top_left(corner, (width, height))
 }

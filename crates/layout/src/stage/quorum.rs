@@ -52,15 +52,15 @@ pub struct Quorum {
 /// change is in progress.
 #[must_use]
 pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
-    if let Some([old, new]) = rival_configurations(cluster) {
+    if let Some([old, new]) = rivals_with_different_configs(cluster) {
         return vec![
             quorum_of(cluster, old, QuorumKind::Old),
             quorum_of(cluster, new, QuorumKind::New),
         ];
     }
     let configuration = cluster.configuration();
-    let all_vote = cluster.servers() == configuration.old();
-    if configuration.voters().is_empty() || (all_vote && !configuration.is_joint()) {
+    let all_are_voters = cluster.servers() == configuration.old();
+    if configuration.voters().is_empty() || (all_are_voters && !configuration.is_joint()) {
         return Vec::new();
     }
     let tallies = configuration.tallies(supporters(cluster), cluster.settings().raft.broken);
@@ -88,7 +88,7 @@ fn leaders_and_candidates(cluster: &Cluster) -> impl Iterator<Item = &Server> {
 
 /// Finds two leaders or candidates that are both in the newest term but use different
 /// configurations. The server with the older configuration comes first.
-fn rival_configurations(cluster: &Cluster) -> Option<[&Server; 2]> {
+fn rivals_with_different_configs(cluster: &Cluster) -> Option<[&Server; 2]> {
     let term = leaders_and_candidates(cluster).map(Server::current_term).max()?;
     let mut newest = leaders_and_candidates(cluster)
         .filter(|server| server.current_term() == term && !server.configuration().is_joint());

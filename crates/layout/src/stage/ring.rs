@@ -118,7 +118,7 @@ impl Layout {
         let margin = em * if compact { 0.4 } else { 0.9 };
         let area = |top: f64| {
             let size = (space.width - 2.0 * margin, space.height - top - BOTTOM_EM * em);
-            Rect::from_corner(Point { x: margin, y: top }, size)
+            Rect::from_top_left(Point { x: margin, y: top }, size)
         };
         let (cards, groups) = (vec![card; servers], Vec::new());
         let mut layout = Self { space, em, is_compact: compact, has_strip: false, cards, groups };
@@ -126,7 +126,7 @@ impl Layout {
         if sides.is_empty() {
             layout.place(all_servers, area(TOP_EM * em));
             let corner = (space.width * CORNER_FRACTION, STRIP_EM * em);
-            let corner = Rect::from_corner(Point::default(), corner);
+            let corner = Rect::from_top_left(Point::default(), corner);
             layout.has_strip = layout.cards.iter().any(|card| card.overlaps(&corner));
             if layout.has_strip {
                 layout.place(all_servers, area(STRIP_EM * em));
@@ -135,8 +135,8 @@ impl Layout {
         }
         layout.has_strip = true;
         for group in groups_in(area(STRIP_EM * em), sides, em) {
-            let inner = group.area.grown(-margin * 1.4, -LABEL_EM * em - margin);
-            let center = inner.center.moved(0.0, (LABEL_EM * em - margin * 0.4) / 2.0);
+            let inner = group.area.expanded(-margin * 1.4, -LABEL_EM * em - margin);
+            let center = inner.center.offset(0.0, (LABEL_EM * em - margin * 0.4) / 2.0);
             layout.place(group.servers, Rect { center, ..inner });
             layout.groups.push(group);
         }
@@ -168,7 +168,7 @@ impl Layout {
             let widest = if count <= 4 { (height * 1.6).max(card.width * 2.4) } else { f64::MAX };
             let width = (area.width - card.width).clamp(0.0, widest);
             let Point { x, y } = unit(nth);
-            card.center = area.center.moved(scale(x, xs) * width, scale(y, ys) * height);
+            card.center = area.center.offset(scale(x, xs) * width, scale(y, ys) * height);
         }
     }
 
@@ -181,7 +181,9 @@ impl Layout {
     fn has_gaps(&self, gap_em: f64) -> bool {
         let gap = gap_em * self.em;
         let is_apart = |(nth, card): (usize, &Rect)| {
-            !self.cards[..nth].iter().any(|other| other.overlaps(&card.grown(gap * 2.0, gap * 2.0)))
+            !self.cards[..nth]
+                .iter()
+                .any(|other| other.overlaps(&card.expanded(gap * 2.0, gap * 2.0)))
         };
         let fits = |group: &Group| {
             let mut cards = group.servers.iter().filter_map(|server| self.cards.get(server.slot()));
@@ -193,7 +195,7 @@ impl Layout {
     /// Returns the border between a server's group and the neighboring groups.
     pub(super) fn border_of(&self, server: ServerId) -> Option<Rect> {
         let group = self.groups.iter().find(|group| group.servers.contains(server))?;
-        Some(group.area.grown(GROUP_GAP_EM * self.em, GROUP_GAP_EM * self.em))
+        Some(group.area.expanded(GROUP_GAP_EM * self.em, GROUP_GAP_EM * self.em))
     }
 
     /// Returns the zigzag lines that separate neighboring groups in the same row.
@@ -201,11 +203,11 @@ impl Layout {
     pub fn partition_lines(&self) -> Vec<Vec<Point>> {
         let zigzag = |pair: &[Group]| {
             let (left, right) = (pair[0].area, pair[1].area);
-            let top = right.corner().moved(-GROUP_GAP_EM * self.em / 2.0, 0.0);
+            let top = right.top_left().offset(-GROUP_GAP_EM * self.em / 2.0, 0.0);
             let teeth = (right.height / (self.em * 1.6)).ceil().max(2.0);
             let tooth = |nth: u32| {
                 let side = if nth.is_multiple_of(2) { -0.3 } else { 0.3 };
-                top.moved(side * self.em, right.height * f64::from(nth) / teeth)
+                top.offset(side * self.em, right.height * f64::from(nth) / teeth)
             };
             (left.center.x < right.center.x).then(|| (0..=teeth as u32).map(tooth).collect())
         };
@@ -227,11 +229,12 @@ fn groups_in(area: Rect, sides: &[ServerSet], em: f64) -> Vec<Group> {
     for (row, sides) in sides.chunks(sides.len().div_ceil(rows)).enumerate() {
         let total: f64 = sides.iter().map(weight).sum();
         let free = (area.width - gap * (sides.len() - 1) as f64).max(0.0);
-        let mut corner = area.corner().moved(0.0, (height + gap) * row as f64);
+        let mut corner = area.top_left().offset(0.0, (height + gap) * row as f64);
         for side in sides {
             let width = free * weight(side) / total;
-            groups.push(Group { servers: *side, area: Rect::from_corner(corner, (width, height)) });
-            corner = corner.moved(width + gap, 0.0);
+            groups
+                .push(Group { servers: *side, area: Rect::from_top_left(corner, (width, height)) });
+            corner = corner.offset(width + gap, 0.0);
         }
     }
     groups

@@ -20,8 +20,8 @@ use super::ring::Layout;
 use crate::geometry::{Point, Rect};
 
 /// The number of important messages that can rest on the stage before it counts as crowded. On a
-/// crowded stage, only the newest messages and those in [`Scene::marked`] are drawn as cards.
-const MAX_UNCROWDED: usize = 6;
+/// crowded stage, only the newest messages and those in [`Scene::highlighted`] are drawn as cards.
+const CROWDING_THRESHOLD: usize = 6;
 
 /// The maximum number of message cards when the server cards are full-size.
 const MAX_CARDS: usize = 8;
@@ -68,7 +68,7 @@ pub struct Flight {
     pub waits: bool,
     /// The time at which it last started moving, and the fraction of its path that it had already
     /// covered at that time.
-    from: (Micros, f64),
+    origin: (Micros, f64),
     is_resting: bool,
     /// The size of its card in CSS pixels.
     size: (f64, f64),
@@ -80,7 +80,7 @@ impl Flight {
     /// Returns the fraction of the path that the message has covered at this time.
     #[must_use]
     pub fn progress(&self, now: Micros) -> f64 {
-        let (since, fraction) = self.from;
+        let (since, fraction) = self.origin;
         if self.is_resting {
             return fraction;
         }
@@ -101,7 +101,7 @@ impl Flight {
     /// path. A message grows as it leaves its sender and shrinks as it reaches its receiver.
     #[must_use]
     pub fn scale(&self, fraction: f64) -> f64 {
-        if self.is_resting && fraction <= self.from.1 {
+        if self.is_resting && fraction <= self.origin.1 {
             return 1.0;
         }
         (0.3 + 0.7 * fraction.min(1.0 - fraction) / DEPARTURE.1).min(1.0)
@@ -127,15 +127,15 @@ impl Flight {
     fn center(&self, fraction: f64, form: Form) -> Point {
         // A nudged card returns to its lane as it approaches the receiver.
         let weight = match form {
-            Form::Card => ((1.0 - fraction) / (1.0 - self.from.1)).min(1.0),
+            Form::Card => ((1.0 - fraction) / (1.0 - self.origin.1)).min(1.0),
             Form::Dot => 0.0,
         };
-        self.lane.at(fraction).moved(self.nudge.0 * weight, self.nudge.1 * weight)
+        self.lane.at(fraction).offset(self.nudge.0 * weight, self.nudge.1 * weight)
     }
 
     /// Returns the area that is reserved for a resting message.
     fn reserved_area(&self, layout: &Layout) -> Rect {
-        self.rect(self.from.1, if self.is_minor { Form::Dot } else { Form::Card }, layout)
+        self.rect(self.origin.1, if self.is_minor { Form::Dot } else { Form::Card }, layout)
     }
 }
 
@@ -165,7 +165,7 @@ pub struct Scene<'a> {
     pub is_resting: bool,
     /// The message that will be delivered next and the message that the user selected. Both are
     /// drawn as cards even if there is little room.
-    pub marked: [Option<EnvelopeId>; 2],
+    pub highlighted: [Option<EnvelopeId>; 2],
     /// A function that returns the size of a message's card, in em.
     pub measure: &'a dyn Fn(&Envelope) -> (f64, f64),
 }
@@ -227,8 +227,8 @@ impl Traffic {
             let is_clear = |it: &f64| !hides_server(flight.rect(*it, Form::Dot, layout), layout);
             let spot = spot.flatten().or_else(|| spots_near(preferred).find(is_clear));
             let flight = &mut self.flights[nth];
-            flight.from = (scene.cluster.now(), spot.unwrap_or(preferred));
-            flight.nudge = nudge(flight.rect(flight.from.1, Form::Card, layout), layout);
+            flight.origin = (scene.cluster.now(), spot.unwrap_or(preferred));
+            flight.nudge = nudge(flight.rect(flight.origin.1, Form::Card, layout), layout);
             flight.is_resting = true;
         }
     }
@@ -237,7 +237,7 @@ impl Traffic {
     fn free_spot(&self, flight: &Flight, preferred: f64, layout: &Layout) -> Option<f64> {
         let others = || self.flights.iter().take(MAX_SEARCHED).filter(|it| it.is_resting);
         let reserved: Vec<Rect> = others().map(|it| it.reserved_area(layout)).collect();
-        let dots: Vec<Rect> = others().map(|it| it.rect(it.from.1, Form::Dot, layout)).collect();
+        let dots: Vec<Rect> = others().map(|it| it.rect(it.origin.1, Form::Dot, layout)).collect();
         let search = |form, taken: &[Rect]| {
             spots_near(preferred).find(|fraction| {
                 let rect = flight.rect(*fraction, form, layout);
@@ -248,38 +248,38 @@ impl Traffic {
         as_card.or_else(|| search(Form::Dot, &reserved)).or_else(|| search(Form::Dot, &dots))
     }
 
-    /// Chooses the form of each resting message. The messages in [`Scene::marked`] have priority as
-    /// cards. Other important messages become cards if there is room.
+    /// Chooses the form of each resting message. The messages in [`Scene::highlighted`] have
+    /// priority as cards. Other important messages become cards if there is room.
     fn choose_resting_forms(&mut self, scene: &Scene<'_>) {
         let layout = scene.layout;
         let is_important = |it: &Flight| !it.is_minor && !it.waits;
-        let is_uncrowded =
-            self.flights.iter().filter(|it| is_important(it)).count() <= MAX_UNCROWDED;
-        let card = |it: &Flight| it.rect(it.from.1, Form::Card, layout);
+        let is_sparse =
+            self.flights.iter().filter(|it| is_important(it)).count() <= CROWDING_THRESHOLD;
+        let card = |it: &Flight| it.rect(it.origin.1, Form::Card, layout);
         // The selected message may cover a server, because the user can deselect it. The message
         // that will be delivered next becomes a card only if the user can still tap every server.
-        let [next, selected] = scene.marked;
-        let is_marked = |it: &Flight| {
+        let [next, selected] = scene.highlighted;
+        let is_highlighted = |it: &Flight| {
             let id = Some(it.envelope.id);
             id == selected || (id == next && !hides_server(card(it), layout))
         };
-        let is_newest = |it: &Flight| {
+        let is_new = |it: &Flight| {
             scene.before.is_some_and(|before| before.network().envelope(it.envelope.id).is_none())
         };
         let mut cards: Vec<Rect> =
-            self.flights.iter().filter(|it| is_marked(it)).map(card).collect();
+            self.flights.iter().filter(|it| is_highlighted(it)).map(card).collect();
         for flight in self.flights.iter_mut().rev() {
-            let is_wanted = is_important(flight) && (is_uncrowded || is_newest(flight));
+            let deserves_card = is_important(flight) && (is_sparse || is_new(flight));
             // A card may touch a server, but not hide its text.
-            let core = card(flight).grown(-layout.em, -layout.em * 0.6);
+            let core = card(flight).expanded(-layout.em, -layout.em * 0.6);
             let has_room = || {
                 cards.len() < max_cards(layout)
                     && !cards.iter().any(|other| other.overlaps(&card(flight)))
                     && !layout.cards.iter().any(|server| server.overlaps(&core))
             };
-            let is_added = !is_marked(flight) && is_wanted && has_room();
-            cards.extend(is_added.then(|| card(flight)));
-            flight.form = if is_added || is_marked(flight) { Form::Card } else { Form::Dot };
+            let gets_card = !is_highlighted(flight) && deserves_card && has_room();
+            cards.extend(gets_card.then(|| card(flight)));
+            flight.form = if gets_card || is_highlighted(flight) { Form::Card } else { Form::Dot };
         }
     }
 
@@ -296,8 +296,8 @@ impl Traffic {
                 batch.iter_mut().filter(|it| !it.is_minor).for_each(|it| it.form = Form::Card);
             }
         }
-        let is_marked = |it: &&mut Flight| scene.marked.contains(&Some(it.envelope.id));
-        self.flights.iter_mut().filter(is_marked).for_each(|it| it.form = Form::Card);
+        let is_highlighted = |it: &&mut Flight| scene.highlighted.contains(&Some(it.envelope.id));
+        self.flights.iter_mut().filter(is_highlighted).for_each(|it| it.form = Form::Card);
     }
 }
 
@@ -311,14 +311,14 @@ fn spots_near(preferred: f64) -> impl Iterator<Item = f64> {
 /// Returns whether a message drawn in `area` would cover the center of a server. The tag above the
 /// message counts as part of it.
 fn hides_server(area: Rect, layout: &Layout) -> bool {
-    let area = area.grown(2.0 * layout.em, 2.0 * layout.em);
+    let area = area.expanded(2.0 * layout.em, 2.0 * layout.em);
     layout.cards.iter().any(|server| area.overlaps(&Rect { width: 1.0, height: 1.0, ..*server }))
 }
 
 fn is_minor(cluster: &Cluster, envelope: &Envelope) -> bool {
-    let cannot_arrive = envelope.fate == Fate::LostAtWall
+    let is_undeliverable = envelope.fate == Fate::LostAtWall
         || cluster.node(envelope.to).is_none_or(|node| node.is_crashed());
-    cannot_arrive || cluster.is_routine(envelope)
+    is_undeliverable || cluster.is_routine(envelope)
 }
 
 fn max_cards(layout: &Layout) -> usize {
@@ -342,19 +342,19 @@ fn continue_flight(
         is_minor: previous
             .map_or_else(|| is_minor(cluster, envelope), |previous| previous.is_minor),
         waits: cluster.waits(envelope),
-        from: (envelope.sent_at, 0.0),
+        origin: (envelope.sent_at, 0.0),
         is_resting: false,
         size: (width * layout.em, height * layout.em),
         nudge: (0.0, 0.0),
     };
     match previous {
         Some(previous) if previous.is_resting => {
-            (flight.from, flight.nudge) = ((cluster.now(), previous.from.1), previous.nudge);
+            (flight.origin, flight.nudge) = ((cluster.now(), previous.origin.1), previous.nudge);
             // If the servers have moved, the old spot may no longer be free.
             flight.is_resting = scene.is_resting && previous.lane == lane;
         }
-        Some(previous) if previous.from.0 <= cluster.now() => {
-            (flight.from, flight.nudge) = (previous.from, previous.nudge);
+        Some(previous) if previous.origin.0 <= cluster.now() => {
+            (flight.origin, flight.nudge) = (previous.origin, previous.nudge);
         }
         _ => {}
     }

@@ -5,8 +5,8 @@ use std::collections::HashMap;
 const PAGE: &str = include_str!("../../../../static/style/page.css");
 
 /// The minimum contrast ratios for ordinary text and for large text (WCAG 1.4.3).
-const TEXT: f64 = 4.5;
-const LARGE: f64 = 3.0;
+const MIN_TEXT_CONTRAST: f64 = 4.5;
+const MIN_LARGE_TEXT_CONTRAST: f64 = 3.0;
 
 type Color = [f64; 3];
 
@@ -70,24 +70,29 @@ fn all_text_has_enough_contrast_in_both_themes() {
         };
         for text in ["ink", "soft", "ok", "no"] {
             for surface in ["table", "felt", "paper", "bar", "head", "note"] {
-                check(text, surface, theme.color(surface), TEXT);
+                check(text, surface, theme.color(surface), MIN_TEXT_CONTRAST);
             }
         }
-        check("bar", "ink", theme.color("ink"), TEXT);
-        check("on-down", "down", theme.color("down"), TEXT);
+        check("bar", "ink", theme.color("ink"), MIN_TEXT_CONTRAST);
+        check("on-down", "down", theme.color("down"), MIN_TEXT_CONTRAST);
         for term in (0..=6).map(|term| format!("term-{term}")) {
-            check("on-term", &term, theme.color(&term), TEXT);
-            check(&term, "paper", theme.color("paper"), TEXT);
+            check("on-term", &term, theme.color(&term), MIN_TEXT_CONTRAST);
+            check(&term, "paper", theme.color("paper"), MIN_TEXT_CONTRAST);
             // The tinted backgrounds: a card's header, its stripes, a log cell and a message.
-            check(&term, "a card header", theme.mix(&term, 0.15, "paper"), TEXT);
-            check(&term, "a candidate's header", theme.mix(&term, 0.28, "paper"), LARGE);
-            check("ink", "a cell", theme.mix(&term, 0.15, "paper"), TEXT);
-            check(&term, "a cell", theme.mix(&term, 0.15, "paper"), TEXT);
-            check("soft", "a message", theme.mix(&term, 0.1, "note"), TEXT);
+            check(&term, "a card header", theme.mix(&term, 0.15, "paper"), MIN_TEXT_CONTRAST);
+            check(
+                &term,
+                "a candidate's header",
+                theme.mix(&term, 0.28, "paper"),
+                MIN_LARGE_TEXT_CONTRAST,
+            );
+            check("ink", "a cell", theme.mix(&term, 0.15, "paper"), MIN_TEXT_CONTRAST);
+            check(&term, "a cell", theme.mix(&term, 0.15, "paper"), MIN_TEXT_CONTRAST);
+            check("soft", "a message", theme.mix(&term, 0.1, "note"), MIN_TEXT_CONTRAST);
         }
         for kind in ["ok", "no"] {
-            check(kind, "a reply", theme.mix(kind, 0.1, "note"), TEXT);
-            check("soft", "a reply", theme.mix(kind, 0.1, "note"), TEXT);
+            check(kind, "a reply", theme.mix(kind, 0.1, "note"), MIN_TEXT_CONTRAST);
+            check("soft", "a reply", theme.mix(kind, 0.1, "note"), MIN_TEXT_CONTRAST);
         }
     }
     assert!(failures.is_empty(), "{failures:#?}");

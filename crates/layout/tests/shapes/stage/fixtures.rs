@@ -25,9 +25,10 @@ pub const PHONE: Space = Space { width: 393.0, height: 320.0, rem: 16.1, is_touc
 pub const PHONE_WITH_PANEL: Space = Space { height: 204.0, ..PHONE };
 
 /// The stage on an 844×390 phone in landscape orientation.
-pub const SIDEWAYS: Space = Space { width: 490.0, height: 250.0, rem: 14.0, is_touch: true };
+pub const PHONE_LANDSCAPE: Space = Space { width: 490.0, height: 250.0, rem: 14.0, is_touch: true };
 
-pub const STAGES: [Space; 6] = [PROJECTOR, LAPTOP, TABLET, PHONE, PHONE_WITH_PANEL, SIDEWAYS];
+pub const STAGES: [Space; 6] =
+    [PROJECTOR, LAPTOP, TABLET, PHONE, PHONE_WITH_PANEL, PHONE_LANDSCAPE];
 
 /// Returns every way to partition `count` servers into groups of consecutive IDs. The first item is
 /// empty, which means no partition.

@@ -42,7 +42,10 @@ fn cards_stay_inside_their_group_and_below_its_label() {
         for group in &layout.groups {
             for card in group.servers.iter().map(|server| layout.cards[server.slot()]) {
                 assert!(contains(&group.area, &card), "{layout:?}");
-                assert!(card.corner().y - group.area.corner().y >= 1.5 * layout.em, "{layout:?}");
+                assert!(
+                    card.top_left().y - group.area.top_left().y >= 1.5 * layout.em,
+                    "{layout:?}"
+                );
             }
         }
     }
@@ -85,7 +88,7 @@ fn a_zero_sized_stage_still_has_finite_geometry() {
             let areas = layout.groups.iter().map(|group| &group.area);
             for rect in layout.cards.iter().chain(areas) {
                 assert!(
-                    is_finite(&rect.corner()) && rect.width >= 0.0 && rect.height >= 0.0,
+                    is_finite(&rect.top_left()) && rect.width >= 0.0 && rect.height >= 0.0,
                     "{layout:?}"
                 );
             }
@@ -107,7 +110,7 @@ fn a_partition_line_runs_between_neighboring_groups() {
     let [line] = &layout.partition_lines()[..] else {
         panic!("expected one line between the two sides")
     };
-    let gap = left.corner().x + left.width..right.corner().x;
+    let gap = left.top_left().x + left.width..right.top_left().x;
     assert!(line.iter().all(|point| gap.contains(&point.x)), "{line:?}");
     assert!(Layout::new(LAPTOP, 5, &[], false).partition_lines().is_empty());
 }

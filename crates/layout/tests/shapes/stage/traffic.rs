@@ -16,13 +16,13 @@ struct Stage {
     traffic: Traffic,
     now: Micros,
     is_resting: bool,
-    marked: [Option<EnvelopeId>; 2],
+    highlighted: [Option<EnvelopeId>; 2],
 }
 
 impl Stage {
     fn new(space: Space, is_resting: bool) -> Self {
         let layout = Layout::new(space, 1, &[], false);
-        Self { layout, traffic: Traffic::default(), now: 0, is_resting, marked: [None; 2] }
+        Self { layout, traffic: Traffic::default(), now: 0, is_resting, highlighted: [None; 2] }
     }
 
     fn show(&mut self, before: Option<&Cluster>, cluster: &Cluster) {
@@ -33,7 +33,7 @@ impl Stage {
             before,
             layout: &self.layout,
             is_resting: self.is_resting,
-            marked: self.marked,
+            highlighted: self.highlighted,
             measure: &|_| (7.8, 2.6),
         });
     }
@@ -54,8 +54,8 @@ impl Stage {
         flight.rect(flight.progress(self.now), form, &self.layout)
     }
 
-    fn is_marked(&self, flight: &Flight) -> bool {
-        self.marked.contains(&Some(flight.envelope.id))
+    fn is_highlighted(&self, flight: &Flight) -> bool {
+        self.highlighted.contains(&Some(flight.envelope.id))
     }
 
     /// Pairs the earlier and the current [`Flight`] of each message that is on both stages.
@@ -78,7 +78,8 @@ fn for_random_steps(is_resting: bool, mut check: impl FnMut(&Stage, &Stage, &Clu
         random_run(settings, is_resting && seed > 6, |before, cluster| {
             let (earlier, envelopes) = (stage.clone(), cluster.network().envelopes());
             if is_resting {
-                stage.marked = [envelopes.first(), envelopes.last()].map(|it| it.map(|it| it.id));
+                stage.highlighted =
+                    [envelopes.first(), envelopes.last()].map(|it| it.map(|it| it.id));
             }
             stage.show(Some(before), cluster);
             assert!(stage.flights().iter().map(|flight| &flight.envelope).eq(envelopes));
@@ -135,13 +136,13 @@ fn a_resting_message_stays_in_place_when_others_come_and_go() {
 }
 
 #[test]
-fn the_selected_message_is_a_card_and_unmarked_routine_ones_are_dots() {
+fn the_selected_message_is_a_card_and_unhighlighted_routine_ones_are_dots() {
     for is_resting in [false, true] {
         for_random_steps(is_resting, |_, stage, _| {
             for flight in stage.flights() {
-                if stage.marked[1] == Some(flight.envelope.id) {
+                if stage.highlighted[1] == Some(flight.envelope.id) {
                     assert_eq!(flight.form, Form::Card, "{flight:?}");
-                } else if flight.is_minor && !stage.is_marked(flight) {
+                } else if flight.is_minor && !stage.is_highlighted(flight) {
                     assert_eq!(flight.form, Form::Dot, "{flight:?}");
                 }
             }
@@ -156,7 +157,7 @@ fn the_next_message_is_a_card_unless_that_would_cover_the_middle_of_a_server() {
         (1..=servers).for_each(|server| drop(sim.apply(Command::Timeout(s(server)))));
         let mut forms = Vec::new();
         for (nth, next) in sim.cluster.network().envelopes().iter().enumerate() {
-            let mut stage = Stage { marked: [Some(next.id), None], ..Stage::new(space, true) };
+            let mut stage = Stage { highlighted: [Some(next.id), None], ..Stage::new(space, true) };
             stage.show(None, &sim.cluster);
             let flight = &stage.flights()[nth];
             let area = flight.rect(flight.progress(stage.now), flight.form, &stage.layout);
@@ -182,7 +183,7 @@ fn cards_stay_clear_of_the_servers_during_a_split_vote() {
                 let before = cluster.clone();
                 cluster.apply(&command, &mut Vec::new()).expect("the command is valid");
                 let envelopes = cluster.network().envelopes().iter();
-                stage.marked[0] = envelopes.min_by_key(|it| it.arrives_at).map(|it| it.id);
+                stage.highlighted[0] = envelopes.min_by_key(|it| it.arrives_at).map(|it| it.id);
                 stage.show(Some(&before), &cluster);
                 for flight in stage.flights().iter().filter(|it| it.form == Form::Card) {
                     let card = stage.area(flight, Form::Card);
@@ -199,13 +200,13 @@ fn cards_stay_clear_of_the_servers_during_a_split_vote() {
 }
 
 #[test]
-fn an_unmarked_resting_card_overlaps_no_other_card() {
+fn an_unhighlighted_resting_card_overlaps_no_other_card() {
     let mut checked = 0;
     for_random_steps(true, |_, stage, _| {
         let rect =
             |it: &Flight| -> Rect { it.rect(it.progress(stage.now), it.form, &stage.layout) };
         let cards = || stage.flights().iter().filter(|it| it.form == Form::Card);
-        for card in cards().filter(|it| !stage.is_marked(it)) {
+        for card in cards().filter(|it| !stage.is_highlighted(it)) {
             let overlapping = cards().filter(|other| rect(other).overlaps(&rect(card)));
             assert_eq!(overlapping.count(), 1, "{card:?}");
             checked += 1;
