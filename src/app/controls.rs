@@ -74,7 +74,7 @@ struct ClockProps {
     /// The reason why the Step button is disabled, or `None` if there is a next step.
     step_rejection: Option<Refusal>,
     /// The reason why the run has stopped, or `None` if no safety property has been violated.
-    stopped: Option<Refusal>,
+    stop_reason: Option<Refusal>,
     /// The factor by which playback is slowed down, or `None` if the speed is set to Auto.
     slowdown: Option<u32>,
     /// Two flags: whether the slowest speed is selected, and whether the fastest is.
@@ -88,7 +88,7 @@ impl ClockProps {
             holding: state.timeline().is_holding(),
             can_go_back: state.can_go_back(),
             step_rejection: state.timeline().check_step().err(),
-            stopped: violation_rejection(state.cluster()),
+            stop_reason: violation_rejection(state.cluster()),
             slowdown: (!state.playback().is_auto()).then(|| state.playback().slowdown()),
             at_speed_limit: state.playback().at_speed_limits(),
         }
@@ -133,7 +133,7 @@ fn ClockButtons(props: &ClockProps) -> Html {
             <Button name={shared.text(key!("button-back"))} key_name="←" action="back" icon={Icon::Back}
                 reason={props.back_rejection(&shared)} onclick={shared.callback(TravelAction::Back)} />
             <Button class={classes!((!props.holding).then_some("main"))} key_name="Space" action="play" {name} {icon}
-                reason={rejection_text(&shared, props.stopped)}
+                reason={rejection_text(&shared, props.stop_reason)}
                 onclick={shared.callback(ClockAction::PlayPause)} />
             <Button class={classes!(props.holding.then_some("main"))} name={shared.text(key!("button-step"))} key_name="→" action="step" icon={Icon::Step}
                 reason={rejection_text(&shared, props.step_rejection)}

@@ -31,23 +31,23 @@ const STYLE: &str = concat!(
 );
 
 /// How long we wait at a time while polling the render count. This is a few frames.
-const PERIOD_MS: u32 = 100;
+const POLL_INTERVAL_MS: u32 = 100;
 
 /// How many times we poll the render count before giving up. A paused page must have stopped
 /// re-rendering by then, even on a slow machine.
-const MAX_PERIODS: u32 = 100;
+const MAX_POLLS: u32 = 100;
 
 async fn wait() {
     let frames = Promise::new(&mut |resolve, _| {
         let resolved = move || drop(resolve.call0(&JsValue::NULL));
-        Timeout::new(PERIOD_MS, resolved).forget();
+        Timeout::new(POLL_INTERVAL_MS, resolved).forget();
     });
     JsFuture::from(frames).await.expect("the timeout fires");
 }
 
 /// Waits until rendering has settled. The page measures itself and renders more than once.
 async fn wait_until_settled() {
-    for _ in 0..MAX_PERIODS {
+    for _ in 0..MAX_POLLS {
         let before = renders::total();
         wait().await;
         wait().await;

@@ -78,11 +78,11 @@ pub fn App(props: &AppProps) -> Html {
         BackgroundProps { state: AppState::clone(&state), embedded: props.embedded, onprovide };
     let Provided { library, planning, presenter, room, open_file } = Provided::clone(&provided);
     let (room_code, room_role) = (room.code(), room.role());
-    let is_guest = room.is_guest() && !room.is_trying_challenge(&state);
+    let is_guest = room.is_guest() && !room.is_attempting_challenge(&state);
     let (players, warning) = (Rc::new(room.players(&shared)), room.warning());
     let drop_handlers = file_drop::use_drop_handlers(&open_file);
     let painter = use_painter(&state, &shared, &clock);
-    let settled = use_frozen_unless(!state.timeline().is_scrubbing(), || AppState::clone(&state));
+    let frozen = use_frozen_unless(!state.timeline().is_scrubbing(), || AppState::clone(&state));
     let options =
         StageOptions { is_projected: presenter.is_projected, is_read_only: is_guest, players };
     html! {
@@ -117,7 +117,7 @@ pub fn App(props: &AppProps) -> Html {
                 }
                 { part(Part::Background(background)) }
                 if !props.embedded && !is_guest { { top_section(&state, presenter.is_projected, onlanguage.clone()) } }
-                { main_section(&state, &settled, options, &painter) }
+                { main_section(&state, &frozen, options, &painter) }
                 if props.embedded {
                     { embedded(&state) }
                 } else if is_guest {
@@ -127,8 +127,8 @@ pub fn App(props: &AppProps) -> Html {
                         onlanguage,
                     }))) }
                 } else {
-                    { side_and_timeline(&state, &settled, &painter) }
-                    if !presenter.has_window { { action_bar(&settled) } }
+                    { side_and_timeline(&state, &frozen, &painter) }
+                    if !presenter.has_window { { action_bar(&frozen) } }
                 }
             </div>
             if printing {
@@ -195,9 +195,9 @@ fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Langua
     }
 }
 
-/// Renders the side column and the timeline. `settled` is a copy of the state that is frozen while
+/// Renders the side column and the timeline. `frozen` is a copy of the state that is frozen while
 /// the user drags along the timeline, so the inspector does not re-render during the drag.
-fn side_and_timeline(state: &AppState, settled: &AppState, painter: &Painter) -> Html {
+fn side_and_timeline(state: &AppState, frozen: &AppState, painter: &Painter) -> Html {
     html! {
         <>
             <aside class="side">
@@ -206,7 +206,7 @@ fn side_and_timeline(state: &AppState, settled: &AppState, painter: &Painter) ->
                 { part(Part::SeatBar(state.clone())) }
                 { part(Part::SeatPanel(state.clone())) }
                 { part(Part::Panel(state.clone())) }
-                { part(Part::Inspector(settled.clone())) }
+                { part(Part::Inspector(frozen.clone())) }
             </aside>
             if let Some(program) = state.timeline().program() {
                 { part(Part::ScriptBar(Box::new(ScriptBarProps { program: program.clone() }))) }
@@ -220,7 +220,7 @@ fn side_and_timeline(state: &AppState, settled: &AppState, painter: &Painter) ->
 /// renders the panel too.
 fn main_section(
     state: &AppState,
-    settled: &AppState,
+    frozen: &AppState,
     options: StageOptions,
     painter: &Painter,
 ) -> Html {
@@ -240,7 +240,7 @@ fn main_section(
                 View::Logs => part(Part::Logs(LogsProps::of(state, true))),
             } }
             <div class="narration-strip">
-                if !settled.is_at_lesson_setup() { { part(Part::Narration(settled.clone())) } }
+                if !frozen.is_at_lesson_setup() { { part(Part::Narration(frozen.clone())) } }
                 <RevealToggle label={key!("button-inspector")} name="show-inspector" />
             </div>
             if view != View::Logs { { part(Part::Logs(LogsProps::of(state, false))) } }

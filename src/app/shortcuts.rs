@@ -9,7 +9,7 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use crate::ui::browser;
-use crate::ui::focus::{self, press};
+use crate::ui::focus::{self, click};
 use crate::ui::keyboard::{belongs_to_target, latin_key};
 use crate::ui::shared::Shared;
 
@@ -24,7 +24,7 @@ enum Shortcut {
     /// Focuses the language selector.
     FocusLanguage,
     /// Clicks the button that matches this selector.
-    Press(&'static str),
+    Click(&'static str),
 }
 
 fn shortcut(key: &str) -> Option<Shortcut> {
@@ -62,13 +62,13 @@ fn shortcut(key: &str) -> Option<Shortcut> {
         "?" => Action::Ui(UiAction::TogglePanel(Panel::Keys)),
         "Escape" => Action::Ui(UiAction::Close),
         "b" | "B" => Action::Ui(UiAction::TogglePanel(Panel::Bookmarks)),
-        "Enter" => return Some(Shortcut::Press("[data-action=deliver]")),
-        "Delete" | "Backspace" => return Some(Shortcut::Press("[data-action=drop]")),
-        "z" | "Z" => return Some(Shortcut::Press("[data-action=duplicate]")),
-        "[" => return Some(Shortcut::Press(".jump-previous")),
-        "]" => return Some(Shortcut::Press(".jump-next")),
-        "i" | "I" => return Some(Shortcut::Press(".seat-toggle, .seat-take")),
-        "a" | "A" => return Some(Shortcut::Press(".seat-main")),
+        "Enter" => return Some(Shortcut::Click("[data-action=deliver]")),
+        "Delete" | "Backspace" => return Some(Shortcut::Click("[data-action=drop]")),
+        "z" | "Z" => return Some(Shortcut::Click("[data-action=duplicate]")),
+        "[" => return Some(Shortcut::Click(".jump-previous")),
+        "]" => return Some(Shortcut::Click(".jump-next")),
+        "i" | "I" => return Some(Shortcut::Click(".seat-toggle, .seat-take")),
+        "a" | "A" => return Some(Shortcut::Click(".seat-main")),
         "t" | "T" => return Some(Shortcut::ToggleTheme),
         "y" | "Y" => return Some(Shortcut::FocusLanguage),
         _ => {
@@ -80,7 +80,7 @@ fn shortcut(key: &str) -> Option<Shortcut> {
 }
 
 /// Returns the effect of a key pressed with Control, or with Command on a Mac.
-fn shortcut_with_control(key: &str, shift: bool) -> Option<Shortcut> {
+fn control_shortcut(key: &str, shift: bool) -> Option<Shortcut> {
     match (key, shift) {
         ("z", false) => Some(Shortcut::Dispatch(Action::Travel(TravelAction::Undo))),
         ("z" | "Z", true) | ("y", false) => {
@@ -127,7 +127,7 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
     }
     let shortcut = match (event.ctrl_key() || event.meta_key(), event.alt_key()) {
         (false, false) => shortcut(&key),
-        (true, false) => shortcut_with_control(&key, event.shift_key()),
+        (true, false) => control_shortcut(&key, event.shift_key()),
         (_, true) => None,
     };
     // An embedded page has no room for panels.
@@ -146,7 +146,7 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
         Shortcut::Dispatch(Action::Lesson(LessonAction::Forward))
             if covered_by == Some(Panel::Exam) =>
         {
-            press(".exam .main");
+            click(".exam .main");
         }
         Shortcut::Dispatch(action) => {
             if matches!(action, Action::Ui(_)) {
@@ -157,19 +157,19 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
         Shortcut::ToggleTheme => browser::toggle_theme(),
         Shortcut::Digit(digit) => {
             let answer = format!(".choice[aria-keyshortcuts=\"{digit}\"]:not([aria-disabled])");
-            if !press(&answer) {
+            if !click(&answer) {
                 let card = format!("[data-server=S{digit}] .card-open");
                 focus::first(&card);
-                press(&card);
+                click(&card);
             }
         }
         Shortcut::FocusLanguage => {
             // The language selector is inside the menu.
-            press(".header:not(:has(#menu:popover-open)) .header-buttons > [popovertarget]");
+            click(".header:not(:has(#menu:popover-open)) .header-buttons > [popovertarget]");
             focus::first(".language select");
         }
-        Shortcut::Press(button) => {
-            press(button);
+        Shortcut::Click(button) => {
+            click(button);
         }
     }
 }
@@ -181,9 +181,10 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
 /// that navigate a lesson, and the exam accepts Page Down. The lesson list leaves Page Up and Page
 /// Down to the browser, for scrolling.
 fn applies_while_covered(covered_by: Panel, shortcut: &Shortcut) -> bool {
-    let closes = [Action::Ui(UiAction::Close), Action::Ui(UiAction::TogglePanel(Panel::Props))];
+    let close_actions =
+        [Action::Ui(UiAction::Close), Action::Ui(UiAction::TogglePanel(Panel::Props))];
     match shortcut {
-        Shortcut::Dispatch(action) if covered_by == Panel::Props => closes.contains(action),
+        Shortcut::Dispatch(action) if covered_by == Panel::Props => close_actions.contains(action),
         Shortcut::Dispatch(Action::Ui(UiAction::CycleMessage(_))) => false,
         Shortcut::Dispatch(Action::Ui(_)) | Shortcut::ToggleTheme | Shortcut::FocusLanguage => true,
         Shortcut::Dispatch(Action::Lesson(LessonAction::Forward)) if covered_by == Panel::Exam => {
@@ -194,6 +195,6 @@ fn applies_while_covered(covered_by: Panel, shortcut: &Shortcut) -> bool {
             | Action::Clock(ClockAction::Step | ClockAction::PlayPause)
             | Action::Travel(TravelAction::Back),
         ) => covered_by == Panel::Plan,
-        Shortcut::Dispatch(_) | Shortcut::Digit(_) | Shortcut::Press(_) => false,
+        Shortcut::Dispatch(_) | Shortcut::Digit(_) | Shortcut::Click(_) => false,
     }
 }

@@ -46,9 +46,9 @@ pub fn initial_state(
     }
     let (options, errors) = parse_url_options(query_param);
     let (state, notice) = match requested {
-        None => (fresh_state(&options), None),
+        None => (state_from_options(&options), None),
         Some(Ok(state)) => (state, None),
-        Some(Err(notice)) => (fresh_state(&options), Some(notice)),
+        Some(Err(notice)) => (state_from_options(&options), Some(notice)),
     };
     let state = match options.slowdown {
         Some(slowdown) => state.with_slowdown(slowdown),
@@ -68,7 +68,7 @@ pub fn initial_state(
 }
 
 /// Creates a cluster from the URL's options.
-fn fresh_state(options: &UrlOptions) -> AppState {
+fn state_from_options(options: &UrlOptions) -> AppState {
     let servers = options.servers.unwrap_or(Settings::default().servers);
     let settings = Settings { servers, ..Settings::default() };
     let seed = options.seed.unwrap_or_else(|| initial_seed(settings));

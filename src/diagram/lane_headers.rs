@@ -24,7 +24,7 @@ pub struct LaneHeadersProps {
     /// The current position in the run, as a number of simulation steps.
     pub position: u64,
     /// Whether to show the branch's name.
-    pub named: bool,
+    pub shows_name: bool,
     /// The cluster at this position. If this is `None`, we compute the cluster by replaying the
     /// run.
     pub cluster: Option<Rc<Cluster>>,
@@ -47,7 +47,7 @@ pub fn LaneHeaders(props: &LaneHeadersProps) -> Html {
     html! {
         <div class="diagram-run" {style}>
             <small class="diagram-time">{ shared.text(key!("diagram-time")) }</small>
-            if props.named {
+            if props.shows_name {
                 <b class="diagram-name">{ explain::branch_name(&shared.texts, &props.run.0) }</b>
             }
             if let Some(cluster) = cluster {

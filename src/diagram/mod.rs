@@ -82,7 +82,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
             <div class="diagram-heads">
                 { for runs.shown.iter().enumerate().map(|(nth, run)| html! {
                     <LaneHeaders run={run.clone()} {geometry} left={geometry.width * nth as f64}
-                        position={props.position} named={runs.other.is_some()}
+                        position={props.position} shows_name={runs.other.is_some()}
                         cluster={(run.0.id() == runs.current.0.id()).then(|| {
                             props.cluster.clone()
                         })} />

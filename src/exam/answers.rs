@@ -20,7 +20,7 @@ pub(crate) struct AnswersProps {
     /// The reason why the question can no longer be answered. When this is set, the correct choices
     /// are highlighted.
     #[prop_or_default]
-    pub(crate) settled: Option<AttrValue>,
+    pub(crate) locked_reason: Option<AttrValue>,
     /// The callback that receives the user's selection, as indexes into [`Task::choices`].
     pub(crate) onanswer: Callback<BTreeSet<u8>>,
 }
@@ -30,36 +30,36 @@ pub(crate) struct AnswersProps {
 #[component]
 pub(crate) fn Answers(props: &AnswersProps) -> Html {
     let shared = use_shared();
-    let selected = use_state_eq(|| None::<BTreeSet<u8>>);
-    let AnswersProps { task, chosen, settled, onanswer } = props;
-    let allows_several = task.takes_several();
-    let marked = selected.as_ref().filter(|_| settled.is_none()).or(chosen.as_ref());
-    let marked = marked.cloned().unwrap_or_default();
-    let correct = settled.as_ref().map(|_| task.right_choices()).unwrap_or_default();
+    let draft = use_state_eq(|| None::<BTreeSet<u8>>);
+    let AnswersProps { task, chosen, locked_reason, onanswer } = props;
+    let is_multi_select = task.takes_several();
+    let selected = draft.as_ref().filter(|_| locked_reason.is_none()).or(chosen.as_ref());
+    let selected = selected.cloned().unwrap_or_default();
+    let correct = locked_reason.as_ref().map(|_| task.right_choices()).unwrap_or_default();
     let choice = |(nth, answer): (u8, ExamAnswer)| {
-        let is_marked = marked.contains(&nth);
-        let onclick = if allows_several {
-            let next = marked.iter().copied().filter(|it| *it != nth);
-            let next: BTreeSet<u8> = next.chain((!is_marked).then_some(nth)).collect();
-            let setter = selected.setter();
+        let is_selected = selected.contains(&nth);
+        let onclick = if is_multi_select {
+            let next = selected.iter().copied().filter(|it| *it != nth);
+            let next: BTreeSet<u8> = next.chain((!is_selected).then_some(nth)).collect();
+            let setter = draft.setter();
             Callback::from(move |_: MouseEvent| setter.set(Some(next.clone())))
         } else {
             onanswer.reform(move |_| [nth].into())
         };
         html! {
             <Button key={nth} name={name(&shared, answer)} class={classes!(correct.contains(&nth).then_some("right"))}
-                pressed={(allows_several || chosen.is_some()).then_some(is_marked)} reason={settled.clone()} {onclick} />
+                pressed={(is_multi_select || chosen.is_some()).then_some(is_selected)} reason={locked_reason.clone()} {onclick} />
         }
     };
     let onclick = onanswer.reform({
-        let marked = marked.clone();
-        move |_| marked.clone()
+        let selected = selected.clone();
+        move |_| selected.clone()
     });
-    let reason = marked.is_empty().then(|| shared.text(key!("exam-select-one")));
+    let reason = selected.is_empty().then(|| shared.text(key!("exam-select-one")));
     html! {
         <div class="exam-answers" role="group" aria-label={shared.text(key!("exam-answers"))}>
             { for (0..).zip(task.choices()).map(choice) }
-            if allows_several && settled.is_none() && chosen.as_ref() != Some(&marked) {
+            if is_multi_select && locked_reason.is_none() && chosen.as_ref() != Some(&selected) {
                 <Button class="main" name={shared.text(key!("exam-answer"))} {reason} {onclick} />
             }
         </div>

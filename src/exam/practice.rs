@@ -35,8 +35,8 @@ pub fn Practice(props: &PracticeProps) -> Html {
     };
     let onnext = onscore.reform(move |_: MouseEvent| score.at(exam::next_number(score.number)));
     let onanswer = onscore.reform({
-        let right = task.right_choices();
-        move |chosen: BTreeSet<u8>| score.after(chosen == right)
+        let correct = task.right_choices();
+        move |chosen: BTreeSet<u8>| score.after(chosen == correct)
     });
     let args = [
         ("number", score.number.saturating_add(1).into()),
@@ -49,8 +49,8 @@ pub fn Practice(props: &PracticeProps) -> Html {
                 <Answers key={score.number} task={task.clone()} {onanswer} />
             }
             <div role="status">
-                if let Some(is_right) = score.verdict {
-                    <Verdict task={task.clone()} {is_right} />
+                if let Some(is_correct) = score.verdict {
+                    <Verdict task={task.clone()} {is_correct} />
                 }
             </div>
             if score.verdict.is_some() {

@@ -88,13 +88,13 @@ pub(super) fn question_text(shared: &Shared, task: &Task) -> String {
                 ("stored", copies.stored.into()),
                 ("heard", copies.confirmed.into()),
             ];
-            let again = key!("exam-is-answered-again");
-            let key = if copies.led_again { again } else { key!("exam-is-answered") };
+            let reelected_key = key!("exam-is-answered-again");
+            let key = if copies.led_again { reelected_key } else { key!("exam-is-answered") };
             shared.texts.with(key, &args)
         }
     };
-    let several = task.takes_several().then(|| shared.texts.get(key!("exam-several")));
-    [Some(question), several].into_iter().flatten().collect::<Vec<_>>().join(" ")
+    let multi_select_hint = task.takes_several().then(|| shared.texts.get(key!("exam-several")));
+    [Some(question), multi_select_hint].into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -149,25 +149,25 @@ pub fn replay_actions(task: &Task, animates: bool) -> Vec<Action> {
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct VerdictProps {
     pub(crate) task: Rc<Task>,
-    pub(crate) is_right: bool,
+    pub(crate) is_correct: bool,
 }
 
 /// Renders a message that says whether the answer was correct, followed by the explanation.
 #[component]
 pub(crate) fn Verdict(props: &VerdictProps) -> Html {
     let shared = use_shared();
-    let class = if props.is_right { "exam-right" } else { "exam-wrong" };
+    let class = if props.is_correct { "exam-right" } else { "exam-wrong" };
     html! {
         <>
-            <p class={classes!("exam-verdict", class)}>{ verdict(&shared, &props.task, props.is_right) }</p>
+            <p class={classes!("exam-verdict", class)}>{ verdict(&shared, &props.task, props.is_correct) }</p>
             { explanation(&shared, &props.task) }
         </>
     }
 }
 
 /// Returns a sentence that says whether the learner was right and gives the correct answer.
-pub(super) fn verdict(shared: &Shared, task: &Task, is_right: bool) -> String {
-    let key = if is_right { key!("exam-right") } else { key!("exam-wrong") };
+pub(super) fn verdict(shared: &Shared, task: &Task, is_correct: bool) -> String {
+    let key = if is_correct { key!("exam-right") } else { key!("exam-wrong") };
     shared.texts.with(key, &[("answer", name(shared, task.answer).into())])
 }
 

@@ -67,8 +67,8 @@ pub(super) fn Review(props: &ReviewProps) -> Html {
 
 impl ReviewProps {
     fn score(&self, shared: &Shared) -> String {
-        let right = self.attempt.score(self.tasks.iter().map(Rc::as_ref));
-        let args = [("right", right.into()), ("total", self.tasks.len().into())];
+        let correct = self.attempt.score(self.tasks.iter().map(Rc::as_ref));
+        let args = [("right", correct.into()), ("total", self.tasks.len().into())];
         shared.texts.with(key!("exam-result"), &args)
     }
 
@@ -85,12 +85,12 @@ impl ReviewProps {
 
     fn item(&self, shared: &Shared, position: usize) -> Html {
         let task = &self.tasks[position];
-        let (answer, is_right) = self.answer(shared, position);
+        let (answer, is_correct) = self.answer(shared, position);
         let below = html! {
             <>
                 <div>
-                    if !is_right { <p>{ answer }</p> }
-                    <Verdict task={task.clone()} {is_right} />
+                    if !is_correct { <p>{ answer }</p> }
+                    <Verdict task={task.clone()} {is_correct} />
                 </div>
                 <div>{ replay_button(shared, task) }</div>
             </>
@@ -106,14 +106,14 @@ impl ReviewProps {
             self.score(shared),
         ];
         for (position, task) in self.tasks.iter().enumerate() {
-            let (answer, is_right) = self.answer(shared, position);
+            let (answer, is_correct) = self.answer(shared, position);
             lines.extend([String::new(), title(shared, position), question_text(shared, task)]);
             lines.push(shared.texts.get(key!("exam-logs")));
             for (server, log) in ServerSet::first(task.logs.len()).iter().zip(&task.logs) {
                 let terms: Vec<String> = log.iter().map(Term::to_string).collect();
                 lines.push(format!("  {server}: {}", terms.join(" ")));
             }
-            lines.extend([answer, verdict(shared, task, is_right)]);
+            lines.extend([answer, verdict(shared, task, is_correct)]);
             lines.extend(reasons(shared, task));
         }
         lines.join("\n") + "\n"

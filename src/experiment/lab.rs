@@ -101,11 +101,11 @@ impl Lab {
 
     /// Runs the experiment with the settings in the form.
     pub(super) fn run_form(&mut self) {
-        let read = |setup: Setup, parameter| {
+        let parse_field = |setup: Setup, parameter| {
             // Accept a decimal comma, which many languages use.
             setup.with(parameter, &self.field(parameter).replace(',', "."))
         };
-        self.run(Parameter::ALL.into_iter().try_fold(Setup::FIGURE_16, read));
+        self.run(Parameter::ALL.into_iter().try_fold(Setup::FIGURE_16, parse_field));
     }
 
     /// Runs the experiment with the settings in a link's query string.

@@ -88,9 +88,10 @@ fn experiment_only_parameters() -> impl Iterator<Item = &'static str> {
 
 /// Returns the experiment settings in the page's URL as a query string, if there are any.
 fn query_in_url() -> Option<String> {
-    let has = |name| browser::query_param(name).is_some();
+    let has_param = |name| browser::query_param(name).is_some();
     let pair = |it: Parameter| Some(format!("{}={}&", it.name(), browser::query_param(it.name())?));
-    let is_requested = has(export::URL_PARAMETER) && experiment_only_parameters().any(has);
+    let is_requested =
+        has_param(export::URL_PARAMETER) && experiment_only_parameters().any(has_param);
     is_requested.then(|| Parameter::ALL.into_iter().filter_map(pair).collect())
 }
 

@@ -18,12 +18,12 @@ pub struct ClientsProps {
     /// The most recent simulation steps, oldest first.
     pub past: Rc<VecDeque<Rc<Moment>>>,
     /// The number of requests that are pending.
-    pub waiting: usize,
+    pub pending_count: usize,
 }
 
 impl PartialEq for ClientsProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.past, &other.past) && self.waiting == other.waiting
+        Rc::ptr_eq(&self.past, &other.past) && self.pending_count == other.pending_count
     }
 }
 
@@ -35,7 +35,7 @@ pub fn Clients(props: &ClientsProps) -> Html {
     let mut log = log.borrow_mut();
     log.update(&props.branch, &props.past);
     let listed = log.requests().filter(|request| request.is_pending()).count();
-    let earlier = props.waiting.saturating_sub(listed);
+    let earlier = props.pending_count.saturating_sub(listed);
     html! {
         <>
             if earlier > 0 {

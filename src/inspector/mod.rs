@@ -52,7 +52,7 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
             }
         });
     }
-    let waiting = state.cluster().clients().waiting();
+    let pending_count = state.cluster().clients().waiting();
     // Users normally switch tabs with the arrow keys, but in this app those keys step through the
     // simulation. So we make every tab reachable with the Tab key instead.
     let tab = |(nth, (tab, name, label)): (usize, (Tab, &str, Key))| {
@@ -62,8 +62,8 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
                 aria-selected={is_open.to_string()} aria-controls="step-panel"
                 onclick={move |_| open.set(nth)}>
                 { shared.text(label) }
-                if tab == Tab::Clients && waiting > 0 {
-                    <span class="step-count" aria-hidden="true">{ waiting }</span>
+                if tab == Tab::Clients && pending_count > 0 {
+                    <span class="step-count" aria-hidden="true">{ pending_count }</span>
                 }
             </button>
         }
@@ -82,7 +82,7 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
                     Tab::History => html! {
                         <History {branch} {past} position={state.position()} readable={state.is_readable()} />
                     },
-                    Tab::Clients => html! { <Clients {branch} {past} {waiting} /> },
+                    Tab::Clients => html! { <Clients {branch} {past} {pending_count} /> },
                 } }
             </div>
         </section>

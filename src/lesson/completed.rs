@@ -15,7 +15,7 @@ const STORAGE_KEY: &str = "raft-workshop-done";
 /// Returns the completed lessons, and records the current lesson when the user finishes it. Opening
 /// a lesson directly at its end does not count as finishing it.
 #[hook]
-pub fn use_read_lessons(state: &AppState) -> Rc<ReadLessons> {
+pub fn use_completed_lessons(state: &AppState) -> Rc<ReadLessons> {
     let done = use_state_eq(Rc::<ReadLessons>::default);
     let previous_status = use_memo((), |()| RefCell::new(None));
     let setter = done.setter();

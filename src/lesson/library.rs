@@ -10,7 +10,7 @@ use text::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::completed::use_read_lessons;
+use super::completed::use_completed_lessons;
 use crate::ui::browser::{query_param, session_storage};
 use crate::ui::language;
 use crate::ui::shared::Shared;
@@ -86,7 +86,7 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
     }
     let requested = requested.setter();
     let open = use_callback((), move |(slug, page), ()| requested.set(Some((slug, Ok(page)))));
-    let stored = use_read_lessons(state);
+    let stored = use_completed_lessons(state);
     let done = use_memo((stored, catalog.clone()), |(done, catalog)| {
         catalog.as_ref().map_or_else(|| ReadLessons::clone(done), |it| done.redirected(it))
     });

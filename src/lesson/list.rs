@@ -26,9 +26,9 @@ use crate::ui::presenter::PresenterButton;
 use crate::ui::shared::{Shared, use_shared};
 
 /// The maximum number of glossary definitions in the search results.
-const MAX_FOUND_TERMS: usize = 3;
+const MAX_TERM_RESULTS: usize = 3;
 /// The maximum number of "Common questions" entries in the search results.
-const MAX_FOUND_QUESTIONS: usize = 6;
+const MAX_QUESTION_RESULTS: usize = 6;
 
 /// Properties of [`LessonList`].
 #[derive(Clone, PartialEq, Properties)]
@@ -98,13 +98,13 @@ fn search_results(
         <>
             if !terms.is_empty() {
                 <h3>{ shared.text(key!("glossary-title")) }</h3>
-                { glossary(terms.into_iter().take(MAX_FOUND_TERMS)) }
+                { glossary(terms.into_iter().take(MAX_TERM_RESULTS)) }
             }
             if !answers.is_empty() {
                 <h3>{ shared.text(key!("lessons-questions")) }</h3>
-                { questions(answers.into_iter().take(MAX_FOUND_QUESTIONS)) }
+                { questions(answers.into_iter().take(MAX_QUESTION_RESULTS)) }
             }
-            if !found.is_empty() { <FoundLessons {found} current={current.cloned()} /> }
+            if !found.is_empty() { <LessonResults {found} current={current.cloned()} /> }
         </>
     }
 }
@@ -285,23 +285,23 @@ fn NextLesson(props: &CourseProps) -> Html {
         (None, None) => return html! {},
     };
     let name = shared.texts.with(key!("lessons-go-on"), &[("title", title.clone().into())]);
-    let name = if page > 0 { format!("{name}, {}", page_name(&shared, page)) } else { name };
+    let name = if page > 0 { format!("{name}, {}", page_label(&shared, page)) } else { name };
     html! { <Button class="main lessons-next" {name} onclick={lesson_callback(&shared, action)} /> }
 }
 
-fn page_name(shared: &Shared, page: usize) -> String {
+fn page_label(shared: &Shared, page: usize) -> String {
     shared.texts.with(key!("lessons-page"), &[("page", (page + 1).into())])
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct FoundLessonsProps {
+struct LessonResultsProps {
     found: Vec<FoundPage>,
     current: Option<Rc<Reading>>,
 }
 
 /// Renders the lessons that match the query.
 #[component]
-fn FoundLessons(props: &FoundLessonsProps) -> Html {
+fn LessonResults(props: &LessonResultsProps) -> Html {
     let shared = use_shared();
     let lessons: Vec<_> = props.found.iter().map(|found| found.lesson.clone()).collect();
     html! {
@@ -394,7 +394,7 @@ fn Entry(props: &EntryProps) -> Html {
             <b>{ &lesson.title }</b>
             <small>
                 if is_done { <span class="lesson-done">{ "✓ " }{ shared.text(key!("plan-done")) }</span>{ " · " } }
-                if page > 0 { { page_name(&shared, page) }{ " · " } }
+                if page > 0 { { page_label(&shared, page) }{ " · " } }
                 { shared.texts.with(key!("lessons-minutes"), &minutes) }
                 if !lesson.paper.is_empty() { { " · " }{ &lesson.paper } }
             </small>

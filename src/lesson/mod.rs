@@ -41,7 +41,7 @@ use self::highlights::Highlights;
 pub use self::library::Library;
 pub use self::list::{LessonList, LessonListProps};
 use self::navigation::Navigation;
-pub(crate) use self::navigation::forward_name;
+pub(crate) use self::navigation::forward_label;
 use self::page_text::PageText;
 pub(crate) use self::plan_overview::plan_overview;
 pub use self::planning::Planning;
@@ -78,7 +78,7 @@ pub struct LessonProps {
     /// The action that the forward button performs.
     pub forward: Option<Forward>,
     /// Whether the back button is enabled.
-    pub has_backward: bool,
+    pub can_go_back: bool,
     /// Whether there is an audience. If so, answers are not revealed until the audience has had a
     /// chance to discuss them.
     pub has_audience: bool,
@@ -97,7 +97,7 @@ pub struct LessonProps {
     pub next_planned: Option<Rc<lesson::Lesson>>,
     /// The number of commands of each kind that the user has run while trying to reach the page's
     /// goal.
-    pub done: ActCounts,
+    pub commands_used: ActCounts,
     /// The results of an audience poll.
     #[prop_or_default]
     pub poll: PollSlots,
@@ -112,10 +112,10 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
             progress.and_then(|_| state.lessons().curriculum().after(&reading.lesson().slug));
         html! {
             <Lesson reading={reading.clone()} forward={state.forward()}
-                has_backward={state.has_backward()} has_audience={state.lessons().has_audience()}
+                can_go_back={state.has_backward()} has_audience={state.lessons().has_audience()}
                 {progress} next_planned={next.cloned()} continues={state.continues_page()}
                 autoplays={state.lessons().story_autoplays()} delay_ms={state.story_delay_ms()}
-                done={reading.commands_used(state.timeline())} {poll} />
+                commands_used={reading.commands_used(state.timeline())} {poll} />
         }
     })
 }
@@ -124,7 +124,7 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
 #[component]
 pub fn Lesson(props: &LessonProps) -> Html {
     let shared = use_shared();
-    let LessonProps { reading, forward, has_backward, autoplays, delay_ms, .. } = props.clone();
+    let LessonProps { reading, forward, can_go_back, autoplays, delay_ms, .. } = props.clone();
     use_continue(props.continues, task_key(&reading));
     let detour_hint = detour_hint(forward.as_ref(), reading.goal().is_some());
     // Keep showing the task after the user has departed from the lesson's script, because they can
@@ -147,7 +147,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             { status_line(&shared.texts, &reading, detour_hint) }
             if let Some(limits) = reading.limits() {
                 <p class="lesson-limits" role="status">
-                    { explain::task::limits(&shared.texts, limits, &props.done) }
+                    { explain::task::limits(&shared.texts, limits, &props.commands_used) }
                 </p>
             }
             if has_goal { { props.poll.goal.clone() } }
@@ -156,7 +156,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 <StoryTimer {delay_ms} step={task_key(&reading)}
                     introduced={introduced_targets(&reading)} />
             }
-            <Navigation {forward} {has_backward} steps={reading.steps()} {autoplays} />
+            <Navigation {forward} {can_go_back} steps={reading.steps()} {autoplays} />
         </section>
     }
 }
@@ -248,10 +248,10 @@ fn status(texts: &Texts, reading: &Reading) -> Option<String> {
         let steps = [("taken", taken.into()), ("enough", needed.min(taken).into())];
         return Some(texts.with(key!("lesson-goal-reached"), &steps));
     }
-    let (right, count) = reading.first_tries();
-    let tries = [("right", right.into()), ("count", count.into())];
+    let (correct, count) = reading.first_tries();
+    let score_args = [("right", correct.into()), ("count", count.into())];
     let shows_score = count > 0 && reading.is_over() && !reading.is_replaying();
-    shows_score.then(|| texts.with(key!("lesson-first-tries"), &tries))
+    shows_score.then(|| texts.with(key!("lesson-first-tries"), &score_args))
 }
 
 /// Returns all UI elements that the lesson has highlighted, up to and including the current page.

@@ -10,7 +10,7 @@ use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
 /// Returns the label of the forward button, or `None` at the end of the course.
-pub(crate) fn forward_name(forward: &Forward) -> Option<Key> {
+pub(crate) fn forward_label(forward: &Forward) -> Option<Key> {
     Some(match forward {
         Forward::StartPlan(_) => key!("plan-start"),
         Forward::Answer => key!("seat-answer"),
@@ -50,7 +50,7 @@ pub(super) fn ForwardButton(props: &ForwardProps) -> Html {
         Some(Forward::Skip | Forward::Step | Forward::Turn) if props.is_story => {
             Some(key!("story-next"))
         }
-        forward => forward.as_ref().and_then(forward_name),
+        forward => forward.as_ref().and_then(forward_label),
     };
     match name {
         Some(name) => html! {
@@ -68,7 +68,7 @@ pub(super) struct NavigationProps {
     /// The action that the forward button performs.
     pub(super) forward: Option<Forward>,
     /// Whether the back button is enabled.
-    pub(super) has_backward: bool,
+    pub(super) can_go_back: bool,
     /// The number of completed steps and the total number of steps on the page.
     pub(super) steps: (usize, usize),
     /// `Some(true)` if the lesson is a story that is advancing automatically, and `Some(false)` if
@@ -80,7 +80,7 @@ pub(super) struct NavigationProps {
 #[component]
 pub(super) fn Navigation(props: &NavigationProps) -> Html {
     let shared = use_shared();
-    let NavigationProps { forward, has_backward, steps: (done, count), autoplays } = props.clone();
+    let NavigationProps { forward, can_go_back, steps: (done, count), autoplays } = props.clone();
     if let Some(Forward::Undo | Forward::Return) = forward {
         return html! {
             <div class="lesson-way">
@@ -102,7 +102,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
     html! {
         <div class="lesson-way">
             <Button name={shared.text(key!("lesson-back"))} icon={Icon::Back} compact=true
-                reason={(!has_backward).then_some(at_start_reason)}
+                reason={(!can_go_back).then_some(at_start_reason)}
                 onclick={shared.callback(LessonAction::Backward)} />
             if let Some(autoplays) = autoplays {
                 <PauseButton {autoplays} />

@@ -32,7 +32,7 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
     let shared = use_shared();
     let status = use_state_eq(|| None::<Key>);
     let address = use_link_address();
-    let Planning { plan, left_out, change, follow, .. } = &props.planning;
+    let Planning { plan, omitted, change, follow, .. } = &props.planning;
     let open_lesson = |lesson: &Rc<Lesson>| {
         let (shared, follow, lesson) = (shared.clone(), follow.clone(), lesson.clone());
         Callback::from(move |_: MouseEvent| {
@@ -86,7 +86,7 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
             }
             if status.is_some() { { link_address::warning(&shared, &address) } }
             <p role="status">
-                { left_out_text(&shared.texts, left_out) }{ status.map(|key| shared.text(key)) }
+                { omitted_text(&shared.texts, omitted) }{ status.map(|key| shared.text(key)) }
             </p>
             <ol>{ for props.lessons.iter().enumerate().map(entry) }</ol>
         </section>
@@ -95,15 +95,15 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
 
 /// Explains why some of the lessons listed in a shared link were left out of the plan. Either their
 /// IDs are unknown, or the link lists more lessons than a plan can hold.
-pub(super) fn left_out_text(texts: &Texts, left_out: &LeftOut) -> String {
+pub(super) fn omitted_text(texts: &Texts, omitted: &LeftOut) -> String {
     let mut sentences = Vec::new();
-    if !left_out.unknown.is_empty() {
-        let names = left_out.unknown.iter().map(|name| shortened(name, MAX_NAME_CHARS));
+    if !omitted.unknown.is_empty() {
+        let names = omitted.unknown.iter().map(|name| shortened(name, MAX_NAME_CHARS));
         let names = names.collect::<Vec<_>>().join(", ");
         sentences.push(texts.with(key!("plan-unknown"), &[("names", names.into())]));
     }
-    if left_out.too_many > 0 {
-        let args = [("most", MAX_PLAN.into()), ("count", left_out.too_many.into())];
+    if omitted.too_many > 0 {
+        let args = [("most", MAX_PLAN.into()), ("count", omitted.too_many.into())];
         sentences.push(texts.with(key!("plan-too-many"), &args));
     }
     sentences.join(" ")

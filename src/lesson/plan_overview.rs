@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::duration::{duration_summary, progress_text};
 use super::handout::HandoutButton;
 use super::navigation::ForwardButton;
-use super::plan_form::left_out_text;
+use super::plan_form::omitted_text;
 use super::planning::Planning;
 use super::track_text::{objectives, track_name};
 use crate::ui::button::Button;
@@ -78,7 +78,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
             if let Some(track) = track {
                 { objectives(&shared.texts, track) }
             } else {
-                <p role="status">{ left_out_text(&shared.texts, &planning.left_out) }</p>
+                <p role="status">{ omitted_text(&shared.texts, &planning.omitted) }</p>
             }
             <ol>{ for lessons.iter().enumerate().map(entry) }</ol>
             <div class="plan-way">

@@ -33,9 +33,9 @@ pub struct Planning {
     pub plan: Rc<Plan>,
     /// The lessons that were left out when the plan was parsed, because they are unknown or did not
     /// fit.
-    pub left_out: Rc<LeftOut>,
+    pub omitted: Rc<LeftOut>,
     /// Whether the plan is active.
-    pub is_followed: bool,
+    pub is_active: bool,
     /// The active track.
     pub track: Option<Track>,
     /// The callback that replaces the plan.
@@ -105,21 +105,21 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
             setter.set(order);
         })
     };
-    let follow = use_callback(set_order.clone(), |is_followed: bool, set_order| {
-        set_order.emit(if is_followed { Order::Plan } else { Order::Course });
+    let follow = use_callback(set_order.clone(), |is_active: bool, set_order| {
+        set_order.emit(if is_active { Order::Plan } else { Order::Course });
     });
     let follow_track =
         use_callback(set_order, |track, set_order| set_order.emit(Order::Track(track)));
     let parsed = use_memo(((*text).clone(), library.catalog.clone()), |(text, catalog)| {
         let parsed = catalog.as_ref().map(|catalog| Plan::read(text, catalog));
-        let (plan, left_out) = parsed.unwrap_or_default();
-        (Rc::new(plan), Rc::new(left_out))
+        let (plan, omitted) = parsed.unwrap_or_default();
+        (Rc::new(plan), Rc::new(omitted))
     });
-    let (plan, left_out) = (*parsed).clone();
+    let (plan, omitted) = (*parsed).clone();
     let active = if *order == Order::Plan { Plan::clone(&plan) } else { Plan::default() };
     use_curriculum(shared, library.catalog.clone(), active, order.track());
-    let (is_followed, track) = (*order == Order::Plan, order.track());
-    Planning { plan, left_out, is_followed, track, change, follow, follow_track }
+    let (is_active, track) = (*order == Order::Plan, order.track());
+    Planning { plan, omitted, is_active, track, change, follow, follow_track }
 }
 
 /// Sends the lessons and their order to the app state whenever either one changes.

@@ -45,19 +45,19 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
             true => (key!("lesson-choice-right"), "right"),
             false => (key!("lesson-choice-wrong"), "wrong"),
         };
-        let is_marked = answer.marked == Some(nth);
+        let is_selected = answer.marked == Some(nth);
         html! {
             <li class={is_revealed.then_some(class)}>
                 // Use `aria-disabled`, because a disabled button would lose the focus.
                 <button type="button" class="choice" aria-keyshortcuts={number.to_string()}
                     aria-disabled={(is_settled || is_revealed).then_some("true")}
-                    aria-pressed={has_audience.then(|| is_marked.to_string())}
+                    aria-pressed={has_audience.then(|| is_selected.to_string())}
                     onclick={shared.callback(LessonAction::Choose(nth))}>
                     <b aria-hidden="true">{ number }</b>
                     <span>{ markdown::line(&choice.answer) }</span>
                 </button>
                 if is_revealed {
-                    <ChoiceVerdict verdict={shared.text(verdict)} why={choice.why.clone()} />
+                    <ChoiceVerdict verdict={shared.text(verdict)} feedback={choice.why.clone()} />
                 }
             </li>
         }
@@ -75,7 +75,7 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct ChoiceVerdictProps {
     verdict: AttrValue,
-    why: Vec<Inline>,
+    feedback: Vec<Inline>,
 }
 
 /// Renders the verdict on a choice with its feedback, and scrolls it into view.
@@ -87,6 +87,6 @@ fn ChoiceVerdict(props: &ChoiceVerdictProps) -> Html {
         use_effect_with((), move |()| node.cast::<Element>().iter().for_each(scroll_into_view));
     }
     markdown::with_definitions(
-        html! { <p ref={node}><b>{ &props.verdict }</b>{ " " }{ markdown::line(&props.why) }</p> },
+        html! { <p ref={node}><b>{ &props.verdict }</b>{ " " }{ markdown::line(&props.feedback) }</p> },
     )
 }

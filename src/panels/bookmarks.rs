@@ -33,7 +33,7 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     let suggested =
         existing.map_or_else(|| next_number(bookmarks), |existing| existing.name.to_string());
     let is_full = existing.is_none() && bookmarks.len() >= MAX_BOOKMARKS;
-    let full = is_full
+    let limit_message = is_full
         .then(|| shared.texts.with(key!("notice-bookmarks"), &[("most", MAX_BOOKMARKS.into())]));
     let onsubmit = {
         let (shared, field, suggested) = (shared.clone(), field.clone(), suggested.clone());
@@ -56,13 +56,13 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
                     autofocus=true maxlength={MAX_NAME_CHARS.to_string()}
                     aria-label={shared.text(key!("bookmark-name"))} placeholder={suggested} />
                 <button type="submit" class="button main" disabled={is_full}
-                    aria-description={full.clone()} title={full.clone()}>
+                    aria-description={limit_message.clone()} title={limit_message.clone()}>
                     { shared.text(key!("bookmark-add")) }
                 </button>
                 <span>{ explain::time(&shared.texts, props.now) }</span>
             </form>
-            if let Some(full) = full {
-                <p class="panel-reason">{ full }</p>
+            if let Some(limit_message) = limit_message {
+                <p class="panel-reason">{ limit_message }</p>
             }
             if bookmarks.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("bookmark-none")) }</p>

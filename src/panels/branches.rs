@@ -97,7 +97,7 @@ fn row(
     let is_current = history.branch().id() == id;
     let name = AttrValue::from(explain::branch_name(&shared.texts, branch));
     let with_name = |key: Key| shared.texts.with(key, &[("name", name.to_string().into())]);
-    let cannot_delete = is_current.then(|| shared.text(key!("futures-here")));
+    let delete_disabled_reason = is_current.then(|| shared.text(key!("futures-here")));
     let onrename = {
         let renaming = renaming.clone();
         Callback::from(move |_| renaming.set(Some(id)))
@@ -113,7 +113,7 @@ fn row(
                 <Button name={with_name(key!("futures-rename"))} icon={Icon::Pencil} compact=true
                     onclick={onrename} />
                 <Button name={with_name(key!("futures-delete"))} icon={Icon::Cross} compact=true
-                    reason={cannot_delete} onclick={shared.callback(BranchAction::Delete(id))} />
+                    reason={delete_disabled_reason} onclick={shared.callback(BranchAction::Delete(id))} />
             }
             <p>{ describe(shared, history, branch) }</p>
         </div>

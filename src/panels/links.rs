@@ -122,11 +122,11 @@ fn LinkButton(props: &LinkButtonProps) -> Html {
     let LinkButtonProps {
         link: (from, to), directions, is_cut, is_partitioned, is_current, ..
     } = *props;
-    let named = |key: Key| shared.texts.with(key, &[("from", from.into()), ("to", to.into())]);
-    let partition = is_partitioned.then(|| AttrValue::from(named(key!("split-cut-walled"))));
+    let link_text = |key: Key| shared.texts.with(key, &[("from", from.into()), ("to", to.into())]);
+    let partition = is_partitioned.then(|| AttrValue::from(link_text(key!("split-cut-walled"))));
     html! {
         <button type="button" class={classes!("button", "link-choice", is_partitioned.then_some("partitioned"))}
-            data-way={format!("{from}-{to}")} aria-label={named(key!("split-cut-way"))}
+            data-way={format!("{from}-{to}")} aria-label={link_text(key!("split-cut-way"))}
             aria-pressed={is_cut.to_string()} aria-description={partition.clone()} title={partition}
             tabindex={if is_current { "0" } else { "-1" }} onfocus={props.onfocus.clone()}
             onclick={shared.callback(ClusterAction::ToggleLink(from, to, directions))}>

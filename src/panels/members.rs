@@ -28,8 +28,8 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
     let MembersProps { cluster, target } = props;
     let next = ServerId::new(cluster.nodes().len() + 1);
     let add = next.map(|next| {
-        let grown = cluster.members().union(ServerSet::from_iter([next]));
-        let command = Command::ChangeMembers(grown);
+        let new_members = cluster.members().union(ServerSet::from_iter([next]));
+        let command = Command::ChangeMembers(new_members);
         let reason = check_command(&shared, cluster, &command);
         let name = shared.texts.with(key!("members-add"), &[("server", next.into())]);
         html! { <Button {name} {reason} onclick={shared.callback(ClusterAction::Execute(command))} /> }

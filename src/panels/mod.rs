@@ -104,7 +104,7 @@ impl PanelContent {
                 cluster: cluster.clone(),
                 past: state.past().clone(),
                 server,
-                taken: state.seats().taken().contains(server),
+                is_user_controlled: state.seats().taken().contains(server),
             }),
         })
     }
@@ -145,32 +145,32 @@ impl PanelContent {
 
 #[derive(Clone, PartialEq, Properties)]
 struct PanelProps {
-    /// The open panel. This is also set for panels that cover the stage, although `form` is `None`
-    /// for them.
+    /// The open panel. This is also set for panels that cover the stage, although `content` is
+    /// `None` for them.
     open: Option<OpenPanel>,
-    form: Option<PanelContent>,
+    content: Option<PanelContent>,
 }
 
 /// Renders the open panel, if there is one.
 pub fn panel(state: &AppState) -> Html {
-    html! { <Panel open={state.ui().panel()} form={PanelContent::of(state)} /> }
+    html! { <Panel open={state.ui().panel()} content={PanelContent::of(state)} /> }
 }
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
     let shared = use_shared();
     let node = use_focus_within(props.open);
-    let Some(form) = &props.form else {
+    let Some(content) = &props.content else {
         return html! {};
     };
     html! {
         <section class="panel" aria-labelledby="panel-title" tabindex="-1" ref={node}>
             <div class="panel-top">
-                <h2 id="panel-title">{ form.title(&shared) }</h2>
+                <h2 id="panel-title">{ content.title(&shared) }</h2>
                 <Button name={shared.text(key!("button-close"))} icon={Icon::Cross} compact=true
                     onclick={shared.callback(UiAction::Close)} />
             </div>
-            { form.render() }
+            { content.render() }
         </section>
     }
 }

@@ -166,14 +166,14 @@ fn copy_script_callback(
 fn save_callback(shared: &Shared, saved: &Saved) -> Callback<MouseEvent> {
     let (shared, saved) = (shared.clone(), saved.clone());
     Callback::from(move |_| {
-        let written = to_json(&saved).and_then(|json| {
+        let result = to_json(&saved).and_then(|json| {
             let name = format!("raft-run-{}.json", saved.run.moments);
             download::save_text(&json, "application/json", &name).map_err(|_| {
                 let sentence = Sentence::of(key!("share-not-saved"));
                 FileError { place: name, sentence }
             })
         });
-        if let Err(error) = written {
+        if let Err(error) = result {
             shared.dispatch(UiAction::Notify(Notice::File(error)));
         }
     })

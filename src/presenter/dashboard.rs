@@ -145,10 +145,10 @@ fn timer(props: &DashboardProps) -> Html {
         return html! {};
     };
     let timer = report.timer;
-    let spent = format_duration(timer.elapsed_ms(props.now_ms));
-    let args = [("spent", spent.into()), ("minutes", u64::from(lesson.minutes).into())];
-    let over = timer.overrun_ms(props.now_ms, lesson.minutes);
-    let overtime_text = over.map(|ms| {
+    let elapsed = format_duration(timer.elapsed_ms(props.now_ms));
+    let args = [("spent", elapsed.into()), ("minutes", u64::from(lesson.minutes).into())];
+    let overrun_ms = timer.overrun_ms(props.now_ms, lesson.minutes);
+    let overtime_text = overrun_ms.map(|ms| {
         props.texts.with(key!("presenter-timer-over"), &[("over", format_duration(ms).into())])
     });
     let (key, icon) = match timer.since_ms {
@@ -156,7 +156,7 @@ fn timer(props: &DashboardProps) -> Html {
         None => (key!("presenter-timer-start"), Icon::Play),
     };
     html! {
-        <div class={classes!("presenter-timer", over.map(|_| "over"))} role="group"
+        <div class={classes!("presenter-timer", overrun_ms.map(|_| "over"))} role="group"
             aria-label={props.text(key!("presenter-timer"))}>
             <span role="timer">{ props.texts.with(key!("presenter-timer-of"), &args) }</span>
             <b role="status">{ overtime_text }</b>

@@ -20,7 +20,7 @@ use web_sys::{KeyboardEvent, Window};
 use yew::prelude::*;
 
 use super::channel::Channel;
-use crate::lesson::forward_name;
+use crate::lesson::forward_label;
 use crate::lesson::library::{FROM_A_FILE, Library, packed_file};
 use crate::stage::card::{status, symbol};
 use crate::status::notice;
@@ -52,7 +52,7 @@ struct Latest {
     open: Callback<(String, usize)>,
     report: StageReport,
     /// Whether a panel is open or something is selected, in which case Escape dismisses that first.
-    is_something_open: bool,
+    has_dismissible: bool,
     /// Whether the list of lessons covers the stage.
     is_list_open: bool,
     /// Whether the lesson page's question or a prompt is waiting for an answer.
@@ -121,7 +121,7 @@ pub fn use_stage(
             shared: shared.clone(),
             open: library.open.clone(),
             report: report.clone(),
-            is_something_open: state.ui().panel().is_some()
+            has_dismissible: state.ui().panel().is_some()
                 || state.ui().open_server().is_some()
                 || state.ui().selected_message().is_some(),
             is_list_open: state.ui().panel() == Some(Panel::Lessons),
@@ -208,7 +208,7 @@ fn report(state: &AppState, shared: &Shared) -> StageReport {
         position: state.lessons().reading().map(lesson_position),
         task: state.lessons().reading().and_then(task_text),
         forward: match state.forward() {
-            Some(forward) => forward_name(&forward).map(|name| texts.get(name)),
+            Some(forward) => forward_label(&forward).map(|name| texts.get(name)),
             None => Some(texts.get(key!("button-step"))),
         },
         has_diverged,
@@ -284,43 +284,44 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
 /// Executes a presenter's command. If the command is not addressed to a specific stage, we do not
 /// execute it and only send a report.
 fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &PresenterCommand) {
-    let mut it = link.borrow_mut();
-    if stage.is_some_and(|stage| stage != it.name) {
+    let mut stage_link = link.borrow_mut();
+    if stage.is_some_and(|stage| stage != stage_link.name) {
         return;
     }
     match (stage, command) {
-        (None, _) => it.last_sent = None,
+        (None, _) => stage_link.last_sent = None,
         (_, PresenterCommand::Hello) => {
-            it.last_sent = None;
-            let audience = it.audience.after_hello();
-            it.set_audience(audience);
+            stage_link.last_sent = None;
+            let audience = stage_link.audience.after_hello();
+            stage_link.set_audience(audience);
         }
         (_, PresenterCommand::Heartbeat) => {
-            let audience = it.audience.after_heartbeat();
-            it.set_audience(audience);
+            let audience = stage_link.audience.after_heartbeat();
+            stage_link.set_audience(audience);
         }
-        (_, PresenterCommand::Bye) => return it.set_audience(Audience::Alone),
+        (_, PresenterCommand::Bye) => return stage_link.set_audience(Audience::Alone),
         (_, PresenterCommand::Blank) => {
-            let screen = it.screen.clone().with_blank_toggled();
-            it.set_screen(screen);
+            let screen = stage_link.screen.clone().with_blank_toggled();
+            stage_link.set_screen(screen);
         }
         (_, PresenterCommand::Reveal)
-            if !it.latest.as_ref().is_some_and(|latest| latest.awaits_answer) =>
+            if !stage_link.latest.as_ref().is_some_and(|latest| latest.awaits_answer) =>
         {
-            let position = it.latest.as_ref().and_then(|latest| latest.report.position.clone());
+            let position =
+                stage_link.latest.as_ref().and_then(|latest| latest.report.position.clone());
             if let Some(position) = position {
-                let screen = it.screen.clone().with_notes_toggled(&position);
-                it.set_screen(screen);
+                let screen = stage_link.screen.clone().with_notes_toggled(&position);
+                stage_link.set_screen(screen);
             }
         }
-        (_, PresenterCommand::PauseTimer) => it.timers.pause_or_resume(now_ms()),
-        (_, PresenterCommand::ResetTimer) => it.timers.reset(now_ms()),
+        (_, PresenterCommand::PauseTimer) => stage_link.timers.pause_or_resume(now_ms()),
+        (_, PresenterCommand::ResetTimer) => stage_link.timers.reset(now_ms()),
         (_, command) => {
-            let latest = it.latest.as_ref();
+            let latest = stage_link.latest.as_ref();
             let latest = latest.map(|it| (it.shared.clone(), it.open.clone(), it.is_list_open));
             // Release the borrow first: dispatching can re-render synchronously, and rendering
             // borrows the link again.
-            drop(it);
+            drop(stage_link);
             if let Some((shared, open, is_list_open)) = latest {
                 // Close the lesson list, so that the audience sees the effect of the command.
                 if is_list_open {
@@ -331,10 +332,10 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
             return;
         }
     }
-    if stage.is_some() && it.audience != Audience::Alone {
-        it.presenter_timeout = Some(watch_presenter(link.clone(), PRESENTER_TIMEOUT_MS));
+    if stage.is_some() && stage_link.audience != Audience::Alone {
+        stage_link.presenter_timeout = Some(watch_presenter(link.clone(), PRESENTER_TIMEOUT_MS));
     }
-    it.send_report();
+    stage_link.send_report();
 }
 
 /// Waits up to `remaining_ms` before treating the presenter as disconnected. Meanwhile, checks
@@ -343,12 +344,13 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
 fn watch_presenter(link: Rc<RefCell<StageLink>>, remaining_ms: u32) -> Timeout {
     Timeout::new(POLL_MS.min(remaining_ms), move || {
         let remaining_ms = remaining_ms.saturating_sub(POLL_MS);
-        let mut it = link.borrow_mut();
-        let is_closed = it.window.as_ref().is_some_and(|window| window.closed() != Ok(false));
+        let mut stage_link = link.borrow_mut();
+        let is_closed =
+            stage_link.window.as_ref().is_some_and(|window| window.closed() != Ok(false));
         if is_closed || remaining_ms == 0 {
-            return it.set_audience(Audience::Alone);
+            return stage_link.set_audience(Audience::Alone);
         }
-        it.presenter_timeout = Some(watch_presenter(link.clone(), remaining_ms));
+        stage_link.presenter_timeout = Some(watch_presenter(link.clone(), remaining_ms));
     })
 }
 
@@ -385,7 +387,7 @@ impl StageLink {
     }
 
     fn escape(&mut self) {
-        if self.latest.as_ref().is_some_and(|latest| !latest.is_something_open)
+        if self.latest.as_ref().is_some_and(|latest| !latest.has_dismissible)
             && !focus::has_open_popover()
         {
             self.show_controls();

@@ -28,7 +28,7 @@ use crate::ui::select::use_select_value;
 
 /// The number of pages in a batch, roughly one screenful. The preview renders the first page on its
 /// own, and the remaining pages in batches.
-const PAGES_AT_ONCE: usize = 3;
+const PAGES_PER_BATCH: usize = 3;
 
 /// Properties of [`PrintView`].
 #[derive(Clone, PartialEq, Properties)]
@@ -124,7 +124,7 @@ fn use_rendered_pages(pages: usize, all_at_once: bool) -> UseStateHandle<usize> 
     {
         let next = rendered.clone();
         use_effect_with((*rendered, pages), move |&(count, pages)| {
-            let more = move || next.set(count + PAGES_AT_ONCE);
+            let more = move || next.set(count + PAGES_PER_BATCH);
             let timeout = (count < pages).then(|| Timeout::new(0, more));
             move || drop(timeout)
         });
@@ -196,8 +196,8 @@ fn choice(texts: &Texts, job: &UseStateHandle<PrintJob>, kind: PropKind) -> Html
         }
     };
     let fewer_pages = pages.saturating_sub(1);
-    let fewest = (pages == 1).then(|| texts.get(key!("props-fewest")));
-    let most =
+    let at_min_reason = (pages == 1).then(|| texts.get(key!("props-fewest")));
+    let at_max_reason =
         (pages == MAX_PAGES).then(|| texts.with(key!("props-most"), &[("most", MAX_PAGES.into())]));
     html! {
         <div class="props-kind">
@@ -207,8 +207,8 @@ fn choice(texts: &Texts, job: &UseStateHandle<PrintJob>, kind: PropKind) -> Html
             </label>
             if job.has(kind) {
                 if kind.allows_spares() {
-                    { count_button(key!("props-fewer"), Icon::Minus, fewer_pages, fewest) }
-                    { count_button(key!("props-more"), Icon::Plus, pages + 1, most) }
+                    { count_button(key!("props-fewer"), Icon::Minus, fewer_pages, at_min_reason) }
+                    { count_button(key!("props-more"), Icon::Plus, pages + 1, at_max_reason) }
                 }
                 <span class="props-count">{ count }<small>{ pieces }</small></span>
             }

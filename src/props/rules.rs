@@ -78,8 +78,8 @@ pub(super) fn rules(texts: &Texts, number: usize, cast: Cast) -> Html {
     let args = args(texts, cast);
     let text = |key: Key| texts.with(key, &args);
     let lists = [game.materials, game.steps, game.end, game.discussion].map(text).concat();
-    let left_out = (number + 1 == GAMES).then(|| text(key!("props-game-5-left-out")));
-    let font_size = rules_font_size(&(lists + left_out.as_deref().unwrap_or_default()));
+    let omissions = (number + 1 == GAMES).then(|| text(key!("props-game-5-left-out")));
+    let font_size = rules_font_size(&(lists + omissions.as_deref().unwrap_or_default()));
     let list = |title: Key, key: Key| titled_list(texts, title, &text(key));
     html! {
         <div class="props-rules" style={format!("font-size: {font_size:.1}pt")}>
@@ -101,9 +101,9 @@ pub(super) fn rules(texts: &Texts, number: usize, cast: Cast) -> Html {
                 <p>{ text(game.end) }</p>
             </div>
             <div class="props-talk">{ list(key!("props-rules-talk"), game.discussion) }</div>
-            if let Some(left_out) = left_out {
+            if let Some(omissions) = omissions {
                 <div class="props-talk">
-                    { titled_list(texts, key!("props-rules-left-out"), &left_out) }
+                    { titled_list(texts, key!("props-rules-left-out"), &omissions) }
                 </div>
             }
         </div>

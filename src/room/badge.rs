@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
 use super::game_labels::group_status;
-use super::labels::{group_name, waiting_at};
+use super::labels::{group_name, group_waiting_text};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
@@ -59,7 +59,7 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
             vec![line(nth, group_status(shared, client, &round, &round.groups[nth]))]
         }
         None => (0..client.room().tables.len())
-            .filter_map(|nth| Some(line(nth, waiting_at(shared, client, nth as u8)?)))
+            .filter_map(|nth| Some(line(nth, group_waiting_text(shared, client, nth as u8)?)))
             .take(MAX_LINES)
             .collect(),
     };

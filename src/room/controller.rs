@@ -27,8 +27,8 @@ use yew::prelude::*;
 
 use super::absence::Absences;
 use super::connection::{Connection, ConnectionEvent};
-use super::following::{Following, is_trying};
-use super::labels::{name_in, name_of};
+use super::following::{Following, is_attempting_challenge};
+use super::labels::{name_by_id, name_of};
 use super::membership::{
     ROOM_PARAM, clear_offer, client_from_presenter_link, ended_room, offer_membership, resumable,
     save_ended_room, save_membership, saved_membership, take_offered_membership, withdraw_offer,
@@ -41,12 +41,12 @@ use crate::ui::shared::Shared;
 
 /// How often to synchronize the app state with the room, in milliseconds. We have to poll because
 /// simulation clocks advance and time limits for answers expire without triggering any event.
-const CLOCK_MS: u32 = 200;
+const SYNC_INTERVAL_MS: u32 = 200;
 
 /// How long to show the warning that an action came too late, in milliseconds. The host rejects an
 /// action as too late if another of the presenter's tabs has become the conductor. The warning is
 /// brief because the audience may see it too.
-const TOO_LATE_MS: u32 = 8_000;
+const LATE_WARNING_MS: u32 = 8_000;
 
 /// The Yew context that gives components access to the room that this tab is in.
 #[derive(Clone, PartialEq, Default)]
@@ -163,7 +163,7 @@ impl RoomState {
     pub fn players(&self, shared: &Shared) -> Vec<AttrValue> {
         if let (Some(client), Some((round, nth))) = (self.client(), self.watched()) {
             let players = round.groups[nth].seats().iter().map(|seat| seat.player());
-            let name = |id: Option<_>| id.map(|id| name_in(shared, client.room(), id));
+            let name = |id: Option<_>| id.map(|id| name_by_id(shared, client.room(), id));
             return players.map(|id| name(id).unwrap_or_default().into()).collect();
         }
         let group = match self.role() {
@@ -171,12 +171,12 @@ impl RoomState {
             Some(RoomRole::Follower) => self.client().map_or(0, |it| it.room().stage.into()),
             _ => self.shown_group(),
         };
-        self.players_at(group, shared)
+        self.players_in_group(group, shared)
     }
 
     /// Returns the player names to show on a group's servers, starting with S1. A server with
     /// several players gets a label such as "Anna +2". The user's own name is omitted.
-    pub(super) fn players_at(&self, group: usize, shared: &Shared) -> Vec<AttrValue> {
+    pub(super) fn players_in_group(&self, group: usize, shared: &Shared) -> Vec<AttrValue> {
         let Some(client) = self.client() else {
             return Vec::new();
         };
@@ -302,13 +302,15 @@ impl RoomState {
     pub fn warning(&self) -> Option<Key> {
         let is_disconnected =
             self.is_disconnected() && self.client().is_some_and(|client| client.is_presenter());
-        let cannot_be_followed = || self.controller.0.borrow().presenting.cannot_be_followed();
+        let has_sync_error = || self.controller.0.borrow().presenting.has_sync_error();
         let was_superseded = || self.rejection() == Some(RoomRefusal::NotConducting);
         match is_disconnected {
             true => self.controller.0.borrow().connection.outage().or(Some(key!("room-lost"))),
             false if was_superseded() => Some(key!("room-not-conducting")),
-            false if self.controller.0.borrow().presenting.differs() => Some(key!("room-differs")),
-            false => cannot_be_followed().then(|| key!("room-untold")),
+            false if self.controller.0.borrow().presenting.has_diverged() => {
+                Some(key!("room-differs"))
+            }
+            false => has_sync_error().then(|| key!("room-untold")),
         }
     }
 
@@ -322,8 +324,8 @@ impl RoomState {
 
     /// Returns whether a participant is attempting the room's challenge on their own.
     #[must_use]
-    pub fn is_trying_challenge(&self, state: &AppState) -> bool {
-        self.is_guest() && self.client().is_some_and(|it| is_trying(it.room(), state))
+    pub fn is_attempting_challenge(&self, state: &AppState) -> bool {
+        self.is_guest() && self.client().is_some_and(|it| is_attempting_challenge(it.room(), state))
     }
 
     /// Returns the reason why this tab cannot replay the presenter's simulation.
@@ -352,7 +354,7 @@ impl RoomState {
 
     /// Opens a room with this tab as its presenter.
     pub fn open(&self) {
-        enter(&self.controller.0, Client::presenter(fresh_token()));
+        enter(&self.controller.0, Client::presenter(random_token()));
         self.controller.0.borrow_mut().presenting = Presenting::conducting(0);
     }
 
@@ -360,7 +362,7 @@ impl RoomState {
     pub fn join(&self, code: &str, name: &str) {
         let code: String = code.chars().filter(|c| c.is_alphanumeric()).collect();
         let code = code.to_uppercase();
-        let newcomer = || Client::newcomer(fresh_token(), &code, name.trim());
+        let newcomer = || Client::newcomer(random_token(), &code, name.trim());
         enter(&self.controller.0, take_offered_membership(&code).unwrap_or_else(newcomer));
         self.controller.0.borrow_mut().invited = Some(code);
     }
@@ -590,7 +592,7 @@ fn finish(client: &Client, connection: &mut Connection) {
 
 /// Rejoins the room that is named in the URL or saved in the tab's storage, if any.
 fn restore(controller: &Rc<RefCell<RoomController>>) {
-    if let Some(client) = client_from_presenter_link(fresh_token()) {
+    if let Some(client) = client_from_presenter_link(random_token()) {
         enter(controller, client);
     } else if let Some(client) = ended_room() {
         let mut controller = controller.borrow_mut();
@@ -609,7 +611,7 @@ fn restore(controller: &Rc<RefCell<RoomController>>) {
 /// Returns a timer that clears the rejection.
 fn clear_rejection_later(controller: &Rc<RefCell<RoomController>>) -> Timeout {
     let controller = Rc::downgrade(controller);
-    Timeout::new(TOO_LATE_MS, move || {
+    Timeout::new(LATE_WARNING_MS, move || {
         if let Some(controller) = controller.upgrade() {
             controller.borrow_mut().rejection = None;
             notify_change(&controller);
@@ -619,7 +621,7 @@ fn clear_rejection_later(controller: &Rc<RefCell<RoomController>>) -> Timeout {
 
 /// Returns a random token. The host uses tokens to recognize a tab that reconnects or that follows
 /// an invitation link.
-pub(super) fn fresh_token() -> RoomToken {
+pub(super) fn random_token() -> RoomToken {
     let mut random = [0; 16];
     // We can ignore the error, because a browser without a source of randomness cannot run the app
     // at all.
@@ -675,7 +677,7 @@ pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState 
                 let state = latest.borrow().clone();
                 sync(&controller.0, &shared, &state);
             };
-            let interval = is_in_room.then(|| Interval::new(CLOCK_MS, tick));
+            let interval = is_in_room.then(|| Interval::new(SYNC_INTERVAL_MS, tick));
             move || drop(interval)
         });
     }

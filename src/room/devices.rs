@@ -5,7 +5,7 @@ use room::{ParticipantId, RoomAct, RoomToken};
 use text::{Key, key};
 use yew::prelude::*;
 
-use super::controller::{RoomState, fresh_token};
+use super::controller::{RoomState, random_token};
 use super::membership::presenter_link;
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all};
@@ -39,7 +39,7 @@ pub(super) fn Devices() -> Html {
     let toggle = {
         let secret = secret.clone();
         Callback::from(move |_: MouseEvent| {
-            secret.set(if secret.is_some() { None } else { Some(fresh_token()) });
+            secret.set(if secret.is_some() { None } else { Some(random_token()) });
         })
     };
     let close = {

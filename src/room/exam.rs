@@ -89,7 +89,7 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
         <ExamPage {progress} task={task.clone()}>
             <RoomAnswers {names} />
             if revealed {
-                <div role="status"><Verdict task={task.clone()} is_right=true /></div>
+                <div role="status"><Verdict task={task.clone()} is_correct=true /></div>
                 <NextButtons task={task.clone()} {onnext} />
             } else {
                 <div class="exam-answers">
@@ -132,15 +132,15 @@ pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
             state.ask(RoomAct::Vote { question: question.clone(), chosen });
         })
     };
-    let is_right = chosen.as_ref().is_none_or(|chosen| *chosen == task.right_choices());
+    let is_correct = chosen.as_ref().is_none_or(|chosen| *chosen == task.right_choices());
     let has_voted = chosen.is_some() && !revealed;
-    let settled = revealed.then(|| shared.text(key!("room-revealed")));
+    let locked_reason = revealed.then(|| shared.text(key!("room-revealed")));
     let below = html! {
         <>
-            <Answers task={task.clone()} {chosen} {settled} {onanswer} />
+            <Answers task={task.clone()} {chosen} {locked_reason} {onanswer} />
             <div role="status">
                 if has_voted { <p>{ shared.text(key!("room-voted")) }</p> }
-                if revealed { <Verdict task={task.clone()} {is_right} /> }
+                if revealed { <Verdict task={task.clone()} {is_correct} /> }
                 <p>{ props.notice.clone() }</p>
             </div>
         </>

@@ -8,7 +8,7 @@ use room::{Client, ParticipantId, RoomQuestion};
 use text::{Language, key};
 
 use super::game_labels::{choice_text, question_and_rule, title};
-use super::labels::name_in;
+use super::labels::name_by_id;
 use crate::lesson::Library;
 use crate::ui::shared::Shared;
 
@@ -80,19 +80,19 @@ pub(super) fn results_csv(
         };
         let names =
             scored.question.as_ref().map_or_else(at_seat, |it| poll_name(shared, library, it));
-        for (player, chosen, is_right) in &scored.answers {
+        for (player, chosen, is_correct) in &scored.answers {
             let [activity, question] = names.clone();
-            let [given, right] =
+            let [given, correct] =
                 [chosen, &scored.right].map(|it| numbered(library, scored.question.as_ref(), it));
-            let cells = [activity, String::new(), String::new(), question, given, right];
-            answers.push((*player, cells, *is_right));
+            let cells = [activity, String::new(), String::new(), question, given, correct];
+            answers.push((*player, cells, *is_correct));
         }
     }
     answers.retain(|(player, ..)| client.room().participants.contains_key(player));
     answers.sort_by_key(|(player, ..)| *player);
-    let row = |(player, cells, is_right): (ParticipantId, [String; 6], bool)| -> Vec<String> {
-        let person = [player.0.to_string(), name_in(shared, client.room(), player)];
-        person.into_iter().chain(cells).chain([u8::from(is_right).to_string()]).collect()
+    let row = |(player, cells, is_correct): (ParticipantId, [String; 6], bool)| -> Vec<String> {
+        let person = [player.0.to_string(), name_by_id(shared, client.room(), player)];
+        person.into_iter().chain(cells).chain([u8::from(is_correct).to_string()]).collect()
     };
     let rows: Vec<_> = [header(shared)].into_iter().chain(answers.into_iter().map(row)).collect();
     // Excel expects semicolons in locales that use a decimal comma.

@@ -26,7 +26,7 @@ pub(super) struct Following {
     /// The participant's graded answers that were most recently sent to the room.
     sent: Option<Rc<Verdict>>,
     /// Whether the participant is attempting the room's challenge.
-    is_trying: bool,
+    is_attempting_challenge: bool,
     /// The reason why the presenter's simulation cannot be replayed.
     pub(super) error: Option<MirrorError>,
 }
@@ -62,12 +62,14 @@ impl Following {
         };
         let room = client.room();
         let following = &mut controller.following;
-        let is_trying = is_trying(room, state);
-        if std::mem::replace(&mut following.is_trying, is_trying) && !is_trying {
+        let is_attempting = is_attempting_challenge(room, state);
+        if std::mem::replace(&mut following.is_attempting_challenge, is_attempting)
+            && !is_attempting
+        {
             following.go_live();
             return shared.dispatch(LessonAction::Leave);
         }
-        if is_trying {
+        if is_attempting {
             let action = solved_vote(room, you, state).filter(|_| client.is_idle());
             return action.into_iter().for_each(|action| controller.ask(action));
         }
@@ -78,8 +80,8 @@ impl Following {
         };
         // A participant who has stopped following the presenter is exploring on their own, and
         // their answers are not sent to the room.
-        let is_asked = seat.is_some() && state.room().presenter_time().is_some();
-        if let Some(verdict) = state.seats().verdict().filter(|_| is_asked)
+        let is_prompted = seat.is_some() && state.room().presenter_time().is_some();
+        if let Some(verdict) = state.seats().verdict().filter(|_| is_prompted)
             && !following.sent.as_ref().is_some_and(|sent| Rc::ptr_eq(sent, verdict))
         {
             following.sent = Some(verdict.clone());
@@ -94,15 +96,15 @@ impl Following {
         }
         following.mirrored = update;
         let server = seat.and_then(|seat| ServerId::new(seat.server.into()));
-        let had_differed = following.divergence().is_some();
+        let had_diverged = following.divergence().is_some();
         match following.follower.follow(state, group, server) {
-            Ok(page) => {
+            Ok(mirrored) => {
                 following.error = None;
-                shared.dispatch(RunAction::Mirror(page.into()));
+                shared.dispatch(RunAction::Mirror(mirrored.into()));
             }
             Err(error) => following.error = Some(error),
         }
-        if following.divergence().is_some() && !had_differed {
+        if following.divergence().is_some() && !had_diverged {
             controller.ask(RoomAct::Differ);
         }
     }
@@ -110,7 +112,7 @@ impl Following {
 
 /// Returns whether the participant is attempting the room's challenge. That is the case if they
 /// have the challenge's lesson page open and the presenter has not revealed the solution.
-pub(super) fn is_trying(room: &Room, state: &AppState) -> bool {
+pub(super) fn is_attempting_challenge(room: &Room, state: &AppState) -> bool {
     let asked = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
     let open_question = state.lessons().open_reading().map(question_id);
     asked.is_some_and(|poll| Some(&poll.question) == open_question.as_ref())

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::confirm::Confirm;
 use super::controller::RoomState;
 use super::game_labels::{goal, group_status, outcome_name, title};
-use super::labels::{group_name, name_in};
+use super::labels::{group_name, name_by_id};
 use crate::seat::entry_text;
 use crate::ui::browser::fresh_seed;
 use crate::ui::button::Button;
@@ -177,7 +177,7 @@ fn row(
     let is_crashed = node.is_some_and(Node::is_crashed);
     let role = node.and_then(Node::up).map(|server| server.role().kind());
     let present = seat.players.iter().filter(|id| !seat.away.contains(id));
-    let names: Vec<String> = present.map(|id| name_in(shared, client.room(), *id)).collect();
+    let names: Vec<String> = present.map(|id| name_by_id(shared, client.room(), *id)).collect();
     let log: Vec<String> =
         node.iter().flat_map(|it| it.persistent().log.entries()).map(entry_text).collect();
     let (name, icon, fault) = match is_crashed {
@@ -187,7 +187,7 @@ fn row(
     let name = shared.texts.with(name, &[("server", seat.server.into())]);
     let is_awaited = seat.task.as_ref().is_some_and(|task| task.input != Input::Timeout);
     let stand_in = seat.task.as_ref().map(|task| {
-        let player = [("name", name_in(shared, client.room(), task.player).into())];
+        let player = [("name", name_by_id(shared, client.room(), task.player).into())];
         html! {
             <Button name={shared.texts.with(key!("game-stand-in"), &player)} icon={Icon::Step}
                 compact=true onclick={room.submit(Move::Away(task.player))} />

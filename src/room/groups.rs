@@ -36,7 +36,8 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
     };
     let clusters = room.clusters();
     let is_only_group = clusters.len() < 2;
-    let ahead = most_advanced(clusters.iter().map(|it| &**it.as_ref().unwrap_or(&props.cluster)));
+    let leading_group =
+        most_advanced(clusters.iter().map(|it| &**it.as_ref().unwrap_or(&props.cluster)));
     let card = |(number, cluster): (usize, &Option<Rc<Cluster>>)| {
         let cluster = cluster.as_ref().unwrap_or(&props.cluster);
         let title = shared.texts.with(key!("room-table"), &[("number", (number + 1).into())]);
@@ -47,7 +48,7 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
                 if !is_only_group {
                     <h4>
                         <Button name={title} pressed={is_shown} {onclick} />
-                        if ahead == Some(number) {
+                        if leading_group == Some(number) {
                             <span class="room-ahead">{ Icon::Flag.draw() }{ shared.text(key!("room-ahead")) }</span>
                         }
                         if props.scores { <small>{ score(client.room(), number) }</small> }
@@ -66,9 +67,9 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
 fn score(room: &Room, group: usize) -> Option<String> {
     let is_in_group = |it: &&Participant| it.seat.is_some_and(|at| usize::from(at.table) == group);
     let people = room.participants.values().filter(is_in_group);
-    let (right, answered) =
-        people.fold((0, 0), |(right, all), it| (right + it.right, all + it.answered));
-    (answered > 0).then(|| format!("{right}/{answered}"))
+    let (correct, answered) =
+        people.fold((0, 0), |(correct, all), it| (correct + it.right, all + it.answered));
+    (answered > 0).then(|| format!("{correct}/{answered}"))
 }
 
 /// Renders a table row with a server's players, role and log.
@@ -82,12 +83,12 @@ fn row(
 ) -> Html {
     let server = ServerView::new(cluster, node);
     let asked = client.room().tables.get(group).map(|it| it.shown.waits.as_str());
-    let is_asked =
+    let is_prompted =
         asked.and_then(|it| it.split(' ').next()).is_some_and(|it| it == server.id.to_string());
     let log: Vec<String> = node.persistent().log.entries().map(entry_text).collect();
-    let players = room.players_at(group, shared);
+    let players = room.players_in_group(group, shared);
     html! {
-        <tr class={is_asked.then_some("asked")}>
+        <tr class={is_prompted.then_some("asked")}>
             <th scope="row">{ server.id.to_string() }</th>
             <td title={status(&shared.texts, &server)}>{ symbol(&server) }{ server.term }</td>
             <td>{ players.get(server.id.slot()).cloned().unwrap_or_default() }</td>

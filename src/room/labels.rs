@@ -15,14 +15,14 @@ pub(super) fn name_of(shared: &Shared, id: ParticipantId, participant: &Particip
 }
 
 /// Returns the name of a participant, who may have left the room.
-pub(super) fn name_in(shared: &Shared, room: &Room, id: ParticipantId) -> String {
+pub(super) fn name_by_id(shared: &Shared, room: &Room, id: ParticipantId) -> String {
     name_of(shared, id, room.participants.get(&id).unwrap_or(&Participant::default()))
 }
 
 /// Returns a participant's name. In the presenter's browser tabs, the name is marked as offline if
 /// the participant is disconnected.
 pub(super) fn name_with_presence(shared: &Shared, client: &Client, id: ParticipantId) -> String {
-    let name = name_in(shared, client.room(), id);
+    let name = name_by_id(shared, client.room(), id);
     if client.is_presenter() && !client.here().contains(&id) {
         return format!("{name} ({})", shared.texts.get(key!("room-offline")));
     }
@@ -48,11 +48,11 @@ pub(super) fn waiting_for(shared: &Shared, names: &[String]) -> String {
 
 /// Returns the "Waiting for" text for a group in a lesson, or `None` if the group is not waiting
 /// for anyone's answer.
-pub(super) fn waiting_at(shared: &Shared, client: &Client, group: u8) -> Option<String> {
+pub(super) fn group_waiting_text(shared: &Shared, client: &Client, group: u8) -> Option<String> {
     let room = client.room();
     let (server, _) = room.tables.get(usize::from(group))?.shown.waits.split_once(' ')?;
-    let is_asked = |seat: RoomSeat| seat.table == group && format!("S{}", seat.server) == server;
-    let players = room.participants.iter().filter(|(_, it)| it.seat.is_some_and(is_asked));
+    let is_prompted = |seat: RoomSeat| seat.table == group && format!("S{}", seat.server) == server;
+    let players = room.participants.iter().filter(|(_, it)| it.seat.is_some_and(is_prompted));
     let name = |(id, _): (&ParticipantId, _)| {
         format!("{server} {}", name_with_presence(shared, client, *id))
     };

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
 use super::exam::ParticipantExam;
-use super::labels::{retention_notice, waiting_at};
+use super::labels::{group_waiting_text, retention_notice};
 use super::phone::{Identity, full_screen, lesson_seat, notice, use_vibration, use_wake_lock};
 use super::question::SharedPage;
 use crate::inspector::history::HistorySection;
@@ -46,9 +46,10 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let ParticipantViewProps { state, painter, onlanguage } = props;
     let role = room.role();
     use_wake_lock(role.is_some() && !room.is_over());
-    let is_asked = matches!(role, Some(RoomRole::Seat(_))) && state.playback().prompt().is_some();
-    use_vibration(is_asked.then(|| state.position()));
-    if let Some(screen) = full_screen(&room, is_asked, onlanguage) {
+    let is_prompted =
+        matches!(role, Some(RoomRole::Seat(_))) && state.playback().prompt().is_some();
+    use_vibration(is_prompted.then(|| state.position()));
+    if let Some(screen) = full_screen(&room, is_prompted, onlanguage) {
         return screen;
     }
     let cluster = state.cluster();
@@ -64,7 +65,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
             <aside class="side">
                 <p class="room-said" role="status">{ notice(&shared, &room) }</p>
                 if let Some(RoomRole::Seat(seat)) = role {
-                    <p class="room-turn" role="status">{ turn(&shared, &room, seat, is_asked) }</p>
+                    <p class="room-turn" role="status">{ turn(&shared, &room, seat, is_prompted) }</p>
                 }
                 if let Some(client) = room.client().filter(|_| role == Some(RoomRole::Follower)) {
                     if !room.has_active_lesson() { <p class="room-turn">{ shared.text(key!("room-watch-help")) }</p> }
@@ -90,11 +91,11 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
 }
 
 /// Returns the text that tells a participant whose turn it is in their group during a lesson.
-fn turn(shared: &Shared, room: &RoomState, seat: RoomSeat, is_asked: bool) -> String {
-    if is_asked {
+fn turn(shared: &Shared, room: &RoomState, seat: RoomSeat, is_prompted: bool) -> String {
+    if is_prompted {
         return shared.texts.get(key!("room-answer-now"));
     }
-    let waiting = room.client().and_then(|client| waiting_at(shared, &client, seat.table));
+    let waiting = room.client().and_then(|client| group_waiting_text(shared, &client, seat.table));
     waiting.unwrap_or_else(|| shared.texts.get(key!("room-waiting-for-presenter")))
 }
 

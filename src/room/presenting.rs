@@ -24,7 +24,7 @@ use crate::ui::shared::Shared;
 
 /// The interval between automatic message deliveries in a hidden group, in milliseconds. A message
 /// is delivered automatically only if no participant is playing the server that sent it.
-const PACE_MS: u64 = 1_500;
+const DELIVERY_INTERVAL_MS: u64 = 1_500;
 
 /// The state of all groups.
 #[derive(Default)]
@@ -39,7 +39,7 @@ pub(super) struct Presenting {
     requested: Option<usize>,
     /// The arguments of the previous call to `exam_step`: the open panel, and whether the room had
     /// an exam question.
-    exam_before: (Option<Panel>, bool),
+    previous_exam_state: (Option<Panel>, bool),
 }
 
 /// The state that this tab keeps for one group.
@@ -50,11 +50,11 @@ struct PresentedGroup {
     /// tab's main `AppState` instead.
     hidden: Option<AppState>,
     /// The wall-clock time of the group's last tick, in milliseconds.
-    at_ms: u64,
+    last_tick_ms: u64,
     /// The conductor's most recent update that this tab has tried to mirror.
-    seen: Option<SeenUpdate>,
+    last_seen: Option<SeenUpdate>,
     /// Whether that update could not be replayed.
-    is_unreadable: bool,
+    replay_failed: bool,
 }
 
 /// A step that makes this tab's exam panel consistent with the room's exam question.
@@ -100,8 +100,8 @@ impl Presenting {
             return;
         };
         if client.is_idle() {
-            let is_asked = client.room().exam_number().is_some();
-            match controller.presenting.exam_step(state.ui().panel(), is_asked) {
+            let has_question = client.room().exam_number().is_some();
+            match controller.presenting.exam_step(state.ui().panel(), has_question) {
                 Some(ExamStep::Open) => shared.dispatch(UiAction::Open(Panel::Exam)),
                 Some(ExamStep::Close) => shared.dispatch(UiAction::Close),
                 Some(ExamStep::Withdraw) => return controller.conduct(RoomAct::PutAway),
@@ -123,16 +123,17 @@ impl Presenting {
         }
     }
 
-    /// Returns the step that keeps the exam panel in sync across the presenter's tabs. `is_asked`
-    /// is `true` if the room has an exam question. A presenter who opens the Room panel during the
-    /// exam returns to the exam when that panel closes.
-    fn exam_step(&mut self, panel: Option<Panel>, is_asked: bool) -> Option<ExamStep> {
-        let (panel_before, was_asked) = std::mem::replace(&mut self.exam_before, (panel, is_asked));
-        match (panel_before, panel) {
-            (_, Some(Panel::Exam)) => (was_asked && !is_asked).then_some(ExamStep::Close),
-            _ if !is_asked => None,
+    /// Returns the step that keeps the exam panel in sync across the presenter's tabs.
+    /// `has_question` is `true` if the room has an exam question. A presenter who opens the Room
+    /// panel during the exam returns to the exam when that panel closes.
+    fn exam_step(&mut self, panel: Option<Panel>, has_question: bool) -> Option<ExamStep> {
+        let (previous_panel, had_question) =
+            std::mem::replace(&mut self.previous_exam_state, (panel, has_question));
+        match (previous_panel, panel) {
+            (_, Some(Panel::Exam)) => (had_question && !has_question).then_some(ExamStep::Close),
+            _ if !has_question => None,
             (Some(Panel::Room), None) => Some(ExamStep::Open),
-            _ if !was_asked => Some(ExamStep::Open),
+            _ if !had_question => Some(ExamStep::Open),
             (Some(_), None) => Some(ExamStep::Withdraw),
             _ => None,
         }
@@ -160,15 +161,16 @@ impl Presenting {
                 None => group.conductor.next(state, room, connected, (shared.now(), now_ms)),
                 Some(hidden) => {
                     // Pace the deliveries, so that spectators can follow them one by one.
-                    let is_delivery_due = now_ms / PACE_MS != group.at_ms / PACE_MS;
+                    let is_delivery_due =
+                        now_ms / DELIVERY_INTERVAL_MS != group.last_tick_ms / DELIVERY_INTERVAL_MS;
                     let catch_up = next_side_table_action(hidden, state, is_delivery_due);
                     *hidden = catch_up.into_iter().fold(hidden.clone(), AppState::after);
-                    advance_hidden(hidden, state, now_ms.saturating_sub(group.at_ms));
+                    advance_hidden(hidden, state, now_ms.saturating_sub(group.last_tick_ms));
                     let now = (hidden.cluster().now(), now_ms);
                     group.conductor.next(hidden, room, connected, now)
                 }
             };
-            group.at_ms = now_ms;
+            group.last_tick_ms = now_ms;
             let Some(step) = step else {
                 continue;
             };
@@ -198,24 +200,28 @@ impl Presenting {
         for (number, group) in (0..).zip(&mut self.groups) {
             let last = room.tables.get(usize::from(number)).map_or(0, |group| group.number);
             let update = Some((last, has_lessons));
-            if !takes_over && std::mem::replace(&mut group.seen, update) == update {
+            if !takes_over && std::mem::replace(&mut group.last_seen, update) == update {
                 continue;
             }
             let hidden = group.hidden.take().map(|hidden| hidden.with_ui_of(state));
-            let page = hidden.as_ref().unwrap_or(state);
+            let group_state = hidden.as_ref().unwrap_or(state);
             let next = match takes_over {
-                true => group.follower.take_over(page, room, number),
-                false => group.follower.stand_by(page, room, number),
+                true => group.follower.take_over(group_state, room, number),
+                false => group.follower.stand_by(group_state, room, number),
             };
-            group.is_unreadable = next.is_err();
+            group.replay_failed = next.is_err();
             self.conducts &= next.is_ok();
-            (group.conductor, group.at_ms) = (Conductor::new(number), js_sys::Date::now() as u64);
+            (group.conductor, group.last_tick_ms) =
+                (Conductor::new(number), js_sys::Date::now() as u64);
             match (hidden, next) {
-                (None, Ok(page)) => shared.dispatch(RunAction::Mirror(page.into())),
+                (None, Ok(mirrored)) => shared.dispatch(RunAction::Mirror(mirrored.into())),
                 (None, Err(_)) => {}
-                (Some(_), Ok(page)) => {
-                    let now = page.room().presenter_time().unwrap_or_else(|| page.cluster().now());
-                    group.hidden = Some(page.after(ClockAction::Tick(now)));
+                (Some(_), Ok(mirrored)) => {
+                    let now = mirrored
+                        .room()
+                        .presenter_time()
+                        .unwrap_or_else(|| mirrored.cluster().now());
+                    group.hidden = Some(mirrored.after(ClockAction::Tick(now)));
                 }
                 (hidden, Err(_)) => group.hidden = hidden,
             }
@@ -238,18 +244,18 @@ impl Presenting {
             let number = self.groups.len();
             let nth = u8::try_from(number).unwrap_or(u8::MAX);
             let hidden = (number != self.shown).then(|| {
-                let page =
+                let copy =
                     state.clone().without_queued_actions().after(ClockAction::Animate(false));
-                let known = RunFollower::default().take_over(&page, room, nth);
-                known.unwrap_or_else(|_| page.into_conductor())
+                let published = RunFollower::default().take_over(&copy, room, nth);
+                published.unwrap_or_else(|_| copy.into_conductor())
             });
             self.groups.push(PresentedGroup {
                 conductor: Conductor::new(nth),
                 follower: RunFollower::default(),
                 hidden,
-                at_ms: js_sys::Date::now() as u64,
-                seen: None,
-                is_unreadable: false,
+                last_tick_ms: js_sys::Date::now() as u64,
+                last_seen: None,
+                replay_failed: false,
             });
         }
     }
@@ -267,8 +273,8 @@ impl Presenting {
                 .playback()
                 .animation()
                 .map(|animation| ClockAction::FinishStep(animation.number));
-            let page = state.clone().without_queued_actions();
-            let settled = step.into_iter().fold(page, AppState::after);
+            let copy = state.clone().without_queued_actions();
+            let settled = step.into_iter().fold(copy, AppState::after);
             group.hidden = Some(settled.after(ClockAction::Animate(false)));
         }
         self.shown = number;
@@ -277,20 +283,20 @@ impl Presenting {
     }
 
     /// Returns whether some group's run cannot be published or replayed.
-    pub(super) fn cannot_be_followed(&self) -> bool {
-        self.groups.iter().any(|it| it.is_unreadable || it.conductor.publish_error().is_some())
+    pub(super) fn has_sync_error(&self) -> bool {
+        self.groups.iter().any(|it| it.replay_failed || it.conductor.publish_error().is_some())
     }
 
     /// Returns whether this tab is on standby and its replay keeps diverging from the conductor's
     /// run.
-    pub(super) fn differs(&self) -> bool {
+    pub(super) fn has_diverged(&self) -> bool {
         !self.conducts && self.has_mismatch()
     }
 
     fn has_mismatch(&self) -> bool {
-        let differs =
+        let has_diverged =
             |it: &PresentedGroup| it.follower.divergence() == Some(Divergence::Persistent);
-        self.groups.iter().any(differs)
+        self.groups.iter().any(has_diverged)
     }
 
     /// Returns the index of the group on the stage.

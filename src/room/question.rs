@@ -197,18 +197,18 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
             let key = if is_challenge { key!("room-reached") } else { key!("room-answered") };
             shared.texts.with(key, &parts)
         }
-        Some(right) => {
-            let parts = [("right", right.into()), ("answered", answered.into())];
+        Some(correct) => {
+            let parts = [("right", correct.into()), ("answered", answered.into())];
             shared.texts.with(key!("room-right"), &parts)
         }
     };
     let bar = |(number, nth): (usize, u8)| {
         let chosen = room.votes.values().filter(|chosen| chosen.contains(&nth)).count();
         let share = 100 * chosen / answered.max(1);
-        let is_right = room.right.as_ref().is_some_and(|right| right.contains(&nth));
+        let is_correct = room.right.as_ref().is_some_and(|correct| correct.contains(&nth));
         let name = props.names.get(usize::from(nth)).cloned();
         html! {
-            <li class={is_right.then_some("right")}>
+            <li class={is_correct.then_some("right")}>
                 <b>{ name.unwrap_or_else(|| number.to_string().into()) }</b>
                 <span class="room-bar" style={format!("--share: {share}%")}></span>
                 <span>{ chosen }</span>

@@ -9,7 +9,7 @@ use super::controller::RoomState;
 use super::export::{poll_name, results_csv};
 use super::game_labels::{question_and_rule, tally_text, title};
 use super::games::watch;
-use super::labels::{group_name, name_in};
+use super::labels::{group_name, name_by_id};
 use crate::lesson::Library;
 use crate::ui::button::Button;
 use crate::ui::download::save_text;
@@ -56,7 +56,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
         html! {
             <tr>
                 <th scope="row">{ it.rank }</th>
-                <td><bdi>{ name_in(&shared, client.room(), it.player) }</bdi></td>
+                <td><bdi>{ name_by_id(&shared, client.room(), it.player) }</bdi></td>
                 <td><b>{ format!("{}%", it.tally.percent()) }</b></td>
                 <td>{ tally_text(&shared, it.tally) }</td>
             </tr>

@@ -75,10 +75,10 @@ fn insert_drops(script: &str, start: Option<&Cluster>, replay: &Replay) -> Optio
     let (mut cleaned, mut events) = (String::new(), Vec::new());
     for (number, text) in (1..).zip(script.lines()) {
         if let Some(line) = lines.next_if(|line| line.number == number) {
-            let is_step =
+            let is_action =
                 !line.command.sets_the_stage() && !matches!(line.command, Instruction::Expect(_));
             let min_batch = if number == replay.last_line { 1 } else { MIN_BATCH };
-            while is_step && let Some(batch) = largest_batch(&runner, &replay.unused, min_batch) {
+            while is_action && let Some(batch) = largest_batch(&runner, &replay.unused, min_batch) {
                 let drop = Instruction::Notes(NoteAct::Drop, batch);
                 runner.run(&drop, &mut events).ok()?;
                 cleaned += &(drop.to_string() + "\n");

@@ -17,8 +17,13 @@ pub(super) fn result(shared: &Shared, verdict: &Verdict) -> String {
     let Some(answers) = &verdict.answers else {
         return shared.texts.with(key!("seat-shown"), &[("server", server.into())]);
     };
-    let right = answers.iter().filter(|(_, right)| *right).count();
-    score_text(shared, key!("seat-result"), Some(server), Points { right, asked: answers.len() })
+    let correct = answers.iter().filter(|(_, is_correct)| *is_correct).count();
+    score_text(
+        shared,
+        key!("seat-result"),
+        Some(server),
+        Points { right: correct, asked: answers.len() },
+    )
 }
 
 /// Renders each question with the user's answer and the correct answer. An explanation follows the
@@ -66,9 +71,10 @@ fn comparison_item(
         None => ("shown", "·", None),
     };
     let section = question.rule.map(|rule| format!(" · {}", rule.section()));
-    let wrong = answer.filter(|(_, right)| !right);
+    let wrong = answer.filter(|(_, is_correct)| !is_correct);
     // A question can have two correct answers. Show the one that the user gave.
-    let correct = answer.filter(|(_, right)| *right).map_or(&question.right, |(given, _)| given);
+    let correct =
+        answer.filter(|(_, is_correct)| *is_correct).map_or(&question.right, |(given, _)| given);
     html! {
         <li class={class}>
             <span class="seat-sign" aria-hidden="true">{ symbol }</span>

@@ -77,14 +77,14 @@ pub struct ServerCardProps {
     pub tags: Vec<AttrValue>,
     /// Whether the user plays this server.
     #[prop_or_default]
-    pub is_taken: bool,
+    pub is_user_controlled: bool,
     /// Whether the card is highlighted, because the server acted in the latest step or is waiting
     /// for the user's decision.
     #[prop_or_default]
     pub is_focused: bool,
     /// Whether the run is waiting for the user to decide what this server does.
     #[prop_or_default]
-    pub is_asked: bool,
+    pub awaits_user: bool,
     /// Whether the server's menu is open, or `None` if the user is not allowed to control this
     /// server.
     #[prop_or_default]
@@ -112,14 +112,14 @@ pub fn ServerCard(props: &ServerCardProps) -> Html {
     };
     html! {
         <section class={classes!("card", term_class(server.term), server.violated.map(|_| "violated"),
-                props.is_focused.then_some("focused"), props.is_asked.then_some("asked"))}
+                props.is_focused.then_some("focused"), props.awaits_user.then_some("asked"))}
             style={position(&props.rect)}
             data-server={name.clone()} data-role={server.role.name()} data-alive={server.state.name()}
             data-term={server.term.to_string()}
             data-voted-for={server.voted_for.map_or_else(String::new, |id| id.to_string())}
             data-commit={server.commit.unwrap_or(0).to_string()}
             data-log={server.log_text()} data-member={member}
-            data-seat={props.is_taken.then_some("taken")}
+            data-seat={props.is_user_controlled.then_some("taken")}
             data-snapshot={server.snapshot.map(|last| last.to_string())}
             data-deviates={server.deviates.then_some("true")}
             data-unwritten={server.unwritten.log_from.map(|first| first.to_string())}

@@ -23,7 +23,7 @@ pub struct ClientProps {
     /// The value is `None` for a read.
     pub pending: Vec<(ServerId, Option<Value>)>,
     /// The total number of pending requests.
-    pub waiting: usize,
+    pub pending_count: usize,
     /// The arrangement of the servers.
     pub layout: Rc<Layout>,
 }
@@ -41,12 +41,12 @@ pub fn Client(props: &ClientProps) -> Html {
         let args = [("server", (*server).into()), ("value", value.into())];
         html! { <li class="client-pending">{ texts.with(key, &args) }</li> }
     };
-    let more = props.waiting - props.pending.len();
+    let more = props.pending_count - props.pending.len();
     let reply = props.latest.as_ref().filter(|event| event.message.is_reply());
     html! {
         <>
             <section class="client" aria-label={shared.text(key!("client-label"))}
-                data-client="" data-waiting={props.waiting.to_string()}>
+                data-client="" data-waiting={props.pending_count.to_string()}>
                 <ul>
                     <li class="client-name">{ Icon::Person.draw() }<b>{ shared.text(key!("client-name")) }</b></li>
                     { for props.pending.iter().map(pending) }

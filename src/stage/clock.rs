@@ -74,13 +74,13 @@ struct FrameClock {
 
 impl FrameClock {
     fn frame(&mut self, state: &AppState, at: f64) {
-        let gap = self.last.map_or(0.0, |last| (at - last).clamp(0.0, MAX_GAP_MS));
+        let elapsed_ms = self.last.map_or(0.0, |last| (at - last).clamp(0.0, MAX_GAP_MS));
         self.last = is_moving(state).then_some(at);
         let now = state.cluster().now() as f64;
         let instant = match state.playback().animation() {
             Some(animation) => self.animate(state, animation, at),
             None if state.is_playing() => {
-                let time = self.play(state, gap);
+                let time = self.play(state, elapsed_ms);
                 // In reduced-motion mode, the drawing changes only when an event happens.
                 let time = if state.playback().animates() { time } else { now };
                 Instant { time, delivery: None }
@@ -93,9 +93,9 @@ impl FrameClock {
         self.painter.paint(instant, is_moving(state));
     }
 
-    /// Advances the virtual clock to account for `gap` milliseconds of real time, and runs the
-    /// events that are due.
-    fn play(&self, state: &AppState, gap: f64) -> f64 {
+    /// Advances the virtual clock to account for `elapsed_ms` of real time, and runs the events
+    /// that are due.
+    fn play(&self, state: &AppState, elapsed_ms: f64) -> f64 {
         let now = state.cluster().now() as f64;
         let due = state.timeline().due().map_or(f64::MAX, |at| at as f64);
         let clock = self.clock.get().max(now);
@@ -104,7 +104,7 @@ impl FrameClock {
         // the simulation.
         let start = if due <= clock { now } else { clock };
         let pace = state.pace();
-        let mut time = start + gap * 1000.0 / f64::from(pace.slowdown);
+        let mut time = start + elapsed_ms * 1000.0 / f64::from(pace.slowdown);
         if pace.is_fast_forward {
             // Do not fast-forward past the next event, which may be worth watching.
             time = time.min(due.max(start));
@@ -134,13 +134,13 @@ impl FrameClock {
             _ => None,
         });
         let span = animation.until as f64 - now;
-        let length = match message {
+        let duration_ms = match message {
             Some(_) => DELIVERY_MS,
             None => {
                 (span / 1000.0 * f64::from(state.playback().slowdown())).clamp(STEP_MS.0, STEP_MS.1)
             }
         };
-        let progress = ((at - started_at) / length).min(1.0);
+        let progress = ((at - started_at) / duration_ms).min(1.0);
         if progress >= 1.0 {
             self.shared.finish_step(animation.number);
         }

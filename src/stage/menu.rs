@@ -128,14 +128,14 @@ pub struct ServerMenuProps {
     /// The server.
     pub server: ServerId,
     /// Whether the user has taken over this server and makes its decisions by hand.
-    pub is_taken: bool,
+    pub is_user_controlled: bool,
 }
 
 /// Renders the menu next to the server's card.
 #[component]
 pub fn ServerMenu(props: &ServerMenuProps) -> Html {
     let shared = use_shared();
-    let ServerMenuProps { ref cluster, server, is_taken } = *props;
+    let ServerMenuProps { ref cluster, server, is_user_controlled } = *props;
     let layout = use_context::<Rc<Layout>>();
     let card = layout.and_then(|layout| layout.cards.get(server.slot()).copied());
     let element = use_anchor(&shared, server, card);
@@ -143,14 +143,15 @@ pub fn ServerMenu(props: &ServerMenuProps) -> Html {
         return html! {};
     };
     let actions = ServerAction::ALL.into_iter().filter(|action| action.applies_to(node));
-    let seat = if is_taken { SeatAction::Leave(server) } else { SeatAction::Take(server) };
+    let seat =
+        if is_user_controlled { SeatAction::Leave(server) } else { SeatAction::Take(server) };
     html! {
         <div class="server-menu" role="dialog" ref={element}
             aria-label={label(&shared.texts, &ServerView::new(cluster, node))}>
             <dl>{ details(&shared.texts, cluster, node) }</dl>
             <div class="server-actions">
                 { for actions.map(|action| action.button(&shared, cluster, server)) }
-                <Button key="seat" class="seat-toggle" pressed={is_taken} key_name="I"
+                <Button key="seat" class="seat-toggle" pressed={is_user_controlled} key_name="I"
                     name={shared.texts.with(key!("seat-take"), &[("server", server.into())])}
                     onclick={close_and_dispatch(&shared, server, seat.into())} />
             </div>
@@ -172,9 +173,9 @@ fn details(texts: &Texts, cluster: &Cluster, node: &Node) -> Html {
         rows.push(("nextIndex", next_index.to_string()));
     }
     let row = |name: &str, value: String| html! { <div><dt>{ name.to_owned() }</dt><dd>{ value }</dd></div> };
-    let machine = node.server().map(Logs::machine).filter(|text| !text.is_empty());
-    let machine = machine.map(|text| row(&texts.get(key!("logs-machine")), text));
-    rows.into_iter().map(|(name, value)| row(name, value)).chain(machine).collect()
+    let state_machine = node.server().map(Logs::machine).filter(|text| !text.is_empty());
+    let state_machine = state_machine.map(|text| row(&texts.get(key!("logs-machine")), text));
+    rows.into_iter().map(|(name, value)| row(name, value)).chain(state_machine).collect()
 }
 
 /// Positions the menu next to a card, and closes the menu when the user clicks elsewhere. A menu

@@ -108,7 +108,7 @@ pub struct MessageViewProps {
     pub is_tab_stop: bool,
     /// Whether the message has to wait before it can be delivered.
     #[prop_or_default]
-    pub waits: bool,
+    pub is_waiting: bool,
     /// Whether to show the Deliver, Drop and Duplicate buttons.
     #[prop_or_default]
     pub has_actions: bool,
@@ -142,7 +142,7 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
     let tag = match () {
         () if props.is_next => Some(key!("message-next")),
         () if props.form != Some(Form::Card) => None,
-        () if props.waits => Some(key!("message-waiting")),
+        () if props.is_waiting => Some(key!("message-waiting")),
         () => matches!(origin, Origin::CopyOf(_)).then_some(key!("message-copy")),
     };
     let is_forced = matches!(message, Message::RequestVote(request) if request.forced);

@@ -13,7 +13,7 @@ use crate::ui::shared::use_shared;
 
 /// The faint lines between servers are drawn only in clusters of up to this many servers. In a
 /// larger cluster, they would clutter the drawing.
-const MAX_LINKED: usize = 5;
+const MAX_SERVERS_WITH_LINKS: usize = 5;
 
 /// The number of voters on one side of a partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -88,7 +88,7 @@ pub fn Network(props: &NetworkProps) -> Html {
 
 /// Renders a faint line between each pair of servers that are not separated by a partition.
 pub fn links(layout: &Layout) -> Html {
-    let count = if layout.cards.len() <= MAX_LINKED { layout.cards.len() } else { 0 };
+    let count = if layout.cards.len() <= MAX_SERVERS_WITH_LINKS { layout.cards.len() } else { 0 };
     let servers = || (1..=count).filter_map(ServerId::new);
     let is_linked = |&(from, to): &(ServerId, ServerId)| {
         let is_together = |it: &Group| it.servers.contains(from) == it.servers.contains(to);

@@ -58,7 +58,7 @@ pub fn Overlay(props: &OverlayProps) -> Html {
         <>
             <div class="card-shortcuts">{ for cluster.nodes().iter().filter_map(shortcut) }</div>
             if let Some(server) = open {
-                <ServerMenu cluster={cluster.clone()} {server} is_taken={seats.contains(server)} />
+                <ServerMenu cluster={cluster.clone()} {server} is_user_controlled={seats.contains(server)} />
             }
             <Legend />
         </>

@@ -78,7 +78,7 @@ struct Canvas {
     scale: Option<TimelineScale>,
     cursor: Option<HtmlElement>,
     /// The last window for which `onleave` was called.
-    left_window: Option<TimelineWindow>,
+    last_exited_window: Option<TimelineWindow>,
     instant: Instant,
     /// The instant that was painted last, or `None` if a repaint is due.
     painted: Option<Instant>,
@@ -138,8 +138,9 @@ impl Canvas {
             let arc = card.query_selector(".timer-left").ok()??;
             // If the element is unchanged, remember its length so that the same value is not
             // written again. Even a redundant write makes the browser repaint the card.
-            let same = previous.get(slot).and_then(Option::as_ref).filter(|(old, _)| *old == arc);
-            Some((arc, same.and_then(|(_, length)| *length)))
+            let unchanged =
+                previous.get(slot).and_then(Option::as_ref).filter(|(old, _)| *old == arc);
+            Some((arc, unchanged.and_then(|(_, length)| *length)))
         };
         self.timers =
             query_all(&root, ".stage > .cards > *").into_iter().enumerate().map(timer).collect();
@@ -186,7 +187,7 @@ impl Canvas {
         let x = scale.cursor.unwrap_or_else(|| scale.window.x(now, scale.width));
         write_style(cursor, "transform", &format!("translateX({x:.1}px)"));
         let has_left = scale.cursor.is_none() && now >= scale.window.to;
-        if has_left && self.left_window.replace(scale.window) != Some(scale.window) {
+        if has_left && self.last_exited_window.replace(scale.window) != Some(scale.window) {
             scale.onleave.emit(());
         }
     }

@@ -29,10 +29,10 @@ use crate::ui::shared::{Shared, use_shared};
 use crate::ui::space::use_space;
 
 /// The cross that marks a lost message disappears after this much virtual time.
-const LOST_US: Micros = 8_000;
+const LOSS_MARKER_US: Micros = 8_000;
 
 /// While the clock runs, the cross also disappears after this many steps, if that comes sooner.
-const LOST_STEPS: usize = 12;
+const LOSS_MARKER_STEPS: usize = 12;
 
 /// While the clock is stopped, the faint lines between servers are hidden if more than this many
 /// messages are in flight.
@@ -74,7 +74,7 @@ pub struct StageProps {
     animates: bool,
     is_scrubbing: bool,
     /// Whether to highlight the effects of the latest step.
-    marks_latest: bool,
+    highlights_latest: bool,
     /// Whether there is time to read a message before it arrives.
     is_readable: bool,
     pace: Pace,
@@ -85,7 +85,7 @@ pub struct StageProps {
     /// The servers that the user has taken over. The user makes their decisions by hand.
     seats: ServerSet,
     /// The server that is waiting for the user to decide what it does.
-    asked: Option<ServerId>,
+    prompted_server: Option<ServerId>,
     options: StageOptions,
     painter: Painter,
     /// The content drawn on top of the cards. It can read the layout from a Yew context.
@@ -101,14 +101,14 @@ pub fn stage(state: &AppState, options: StageOptions, painter: &Painter, overlay
         is_playing: state.is_playing(),
         animates: state.playback().animates(),
         is_scrubbing,
-        marks_latest: !is_scrubbing && !state.is_at_lesson_setup(),
+        highlights_latest: !is_scrubbing && !state.is_at_lesson_setup(),
         is_readable: state.is_readable(),
         pace: state.pace(),
         open: state.ui().open_server(),
         selected: state.ui().selected_message(),
         next: (!is_scrubbing && !options.is_read_only).then(|| state.next_message()).flatten(),
         seats: state.seats().taken(),
-        asked: state.playback().prompt().map(|prompt| prompt.turn.server()),
+        prompted_server: state.playback().prompt().map(|prompt| prompt.turn.server()),
         options,
         painter: painter.clone(),
         overlay,
@@ -146,7 +146,7 @@ pub fn Stage(props: &StageProps) -> Html {
             if props.is_readable {
                 <svg class="stage-layer arrows" aria-hidden="true">
                     { props.arrows(&layout, messages().collect()) }
-                    { props.marks_latest.then(|| props.losses(&layout)) }
+                    { props.highlights_latest.then(|| props.losses(&layout)) }
                 </svg>
             }
             <div class="cards">{ for cluster.nodes().iter().map(card) }</div>
@@ -222,22 +222,23 @@ impl StageProps {
 
     fn card(&self, texts: &Texts, layout: &Layout, quorums: &[Quorum], node: &Node) -> Html {
         let (id, server) = (node.id(), ServerView::new(&self.cluster, node));
-        let is_taken = self.seats.contains(id);
+        let is_user_controlled = self.seats.contains(id);
         let player = self.options.players.get(id.slot()).filter(|name| !name.is_empty()).cloned();
         // A server that has not learned of its removal may still be a candidate or the leader.
         let is_removed =
             server.membership == Membership::NonMember && server.role != RoleKind::Follower;
         let keys = [
-            (is_taken && player.is_none()).then_some(key!("card-you")),
+            (is_user_controlled && player.is_none()).then_some(key!("card-you")),
             is_removed.then_some(key!("state-outsider")),
             server.deviates.then_some(key!("state-deviates")),
         ];
         let keys = keys.into_iter().flatten().map(|key| texts.get(key).into());
         let tags: Vec<_> = player.into_iter().chain(keys).chain(quorum::tag(quorums, id)).collect();
-        let is_focused = self.asked.map_or_else(|| self.has_just_acted(id), |asked| asked == id);
+        let is_focused =
+            self.prompted_server.map_or_else(|| self.has_just_acted(id), |server| server == id);
         html! {
             <ServerCard key={id.number()} server={Rc::new(server)} rect={layout.cards[id.slot()]}
-                {tags} {is_taken} {is_focused} is_asked={self.asked == Some(id)}
+                {tags} {is_user_controlled} {is_focused} awaits_user={self.prompted_server == Some(id)}
                 is_open={(!self.options.is_read_only).then_some(self.open == Some(id))} />
         }
     }
@@ -251,7 +252,7 @@ impl StageProps {
             }
             _ => false,
         };
-        let latest = self.past.back().filter(|_| !self.is_playing && self.marks_latest);
+        let latest = self.past.back().filter(|_| !self.is_playing && self.highlights_latest);
         latest.is_some_and(|moment| moment.events.iter().any(involves_server))
     }
 
@@ -279,7 +280,7 @@ impl StageProps {
         html! {
             <MessageView key={id.0} message={message.clone()} {is_selected} {is_next} {has_actions}
                 form={self.is_readable.then_some(flight.form)}
-                waits={flight.waits} {deliver_rejection}
+                is_waiting={flight.waits} {deliver_rejection}
                 is_tab_stop={self.selected.or(self.next).map_or(nth == 0, |marked| marked == id)}
                 edge_classes={edge_classes.unwrap_or_default()} />
         }
@@ -289,8 +290,8 @@ impl StageProps {
     /// a lane, the most prominent message determines the arrow's style.
     fn arrows(&self, layout: &Layout, messages: Vec<(&Flight, &Rc<LabeledMessage>)>) -> Html {
         let rank = |flight: &Flight| {
-            let is_marked = [self.next, self.selected].contains(&Some(flight.envelope.id));
-            usize::from(is_marked) + usize::from(flight.form == Form::Card)
+            let is_highlighted = [self.next, self.selected].contains(&Some(flight.envelope.id));
+            usize::from(is_highlighted) + usize::from(flight.form == Form::Card)
         };
         let mut lanes: Vec<(&Flight, &Rc<LabeledMessage>)> = Vec::new();
         for message in messages {
@@ -313,7 +314,8 @@ impl StageProps {
 
     /// Renders a cross for each message that has just been lost.
     fn losses(&self, layout: &Layout) -> Html {
-        let recent = self.past.iter().rev().take(if self.is_playing { LOST_STEPS } else { 1 });
+        let recent =
+            self.past.iter().rev().take(if self.is_playing { LOSS_MARKER_STEPS } else { 1 });
         let events = recent.flat_map(|moment| moment.events.iter());
         let cross = |event: &Event| match &event.kind {
             EventKind::Network(NetworkEvent::Lost(envelope, loss)) => {
@@ -323,7 +325,8 @@ impl StageProps {
             }
             _ => None,
         };
-        let is_recent = |event: &&Event| self.cluster.now().saturating_sub(event.at) < LOST_US;
+        let is_recent =
+            |event: &&Event| self.cluster.now().saturating_sub(event.at) < LOSS_MARKER_US;
         events.filter(is_recent).filter_map(cross).collect()
     }
 
@@ -335,7 +338,7 @@ impl StageProps {
         ClientProps {
             latest: event.filter(|event| event.is_new),
             pending: clients.pending().take(client::MAX_LISTED).collect(),
-            waiting: clients.waiting(),
+            pending_count: clients.waiting(),
             layout: layout.clone(),
         }
     }

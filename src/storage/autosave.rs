@@ -66,12 +66,13 @@ pub fn has_previous() -> bool {
 fn restore(text: &str) -> Result<AppState, Notice> {
     // The next autosave overwrites the text, so keep a copy if it could not be replayed exactly.
     let back_up = || local_storage().map(|storage| storage.set_item(BACKUP_KEY, text));
-    let unreadable = |sentence: Sentence| {
+    let on_restore_error = |sentence: Sentence| {
         back_up();
         Notice::Storage(StorageError::Unreadable(sentence))
     };
-    let opened = share::store::open(text).map_err(|error| unreadable(error.sentence()))?;
-    let restored = AppState::restored(&opened.stored).map_err(|error| unreadable(error.into()))?;
+    let opened = share::store::open(text).map_err(|error| on_restore_error(error.sentence()))?;
+    let restored =
+        AppState::restored(&opened.stored).map_err(|error| on_restore_error(error.into()))?;
     let (state, left_out) = restored;
     let notice = match opened.notice() {
         Some(warning) => {
@@ -114,8 +115,8 @@ impl Autosave {
         self.is_dirty = false;
         self.saved_at_ms = now_ms();
         let stored = state.stored();
-        let not_saved = |error: StoreError| StorageError::NotSaved(error.sentence());
-        let checked = stored.to_checked_text(state.history()).map_err(not_saved)?;
+        let to_save_error = |error: StoreError| StorageError::NotSaved(error.sentence());
+        let checked = stored.to_checked_text(state.history()).map_err(to_save_error)?;
         let (text, error) = (&checked.text, checked.trouble(stored.here));
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())

@@ -64,11 +64,11 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
 /// Returns the action that opens a lesson, provided that its script runs from start to finish.
 async fn open_lesson(text: &str) -> Action {
     let checked = reader::read(FROM_A_FILE, text).await.and_then(|lesson| {
-        let failed = |error: script::Error| LessonError {
+        let to_lesson_error = |error: script::Error| LessonError {
             line: error.line,
             mistake: Mistake::Script(error.sentence),
         };
-        lesson.check().map_err(failed).map(|()| lesson)
+        lesson.check().map_err(to_lesson_error).map(|()| lesson)
     });
     match checked {
         Ok(lesson) => open_file_lesson(lesson),

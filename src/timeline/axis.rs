@@ -25,7 +25,7 @@ const BAND_PADDING_EM: f64 = 0.8;
 /// Properties of [`TimelineAxis`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct TimelineAxisProps {
-    pub(super) shapes: Rc<TimelineLayout>,
+    pub(super) layout: Rc<TimelineLayout>,
     pub(super) strip: Strip,
     /// The x coordinate at which the run ends.
     pub(super) end: i32,
@@ -35,9 +35,9 @@ pub(super) struct TimelineAxisProps {
 #[component]
 pub(super) fn TimelineAxis(props: &TimelineAxisProps) -> Html {
     let shared = use_shared();
-    let shapes = &props.shapes;
+    let layout = &props.layout;
     let end = f64::from(props.end).clamp(0.0, props.strip.width);
-    let strokes = shapes.strokes.iter().fold(String::new(), |mut path, x| {
+    let strokes = layout.strokes.iter().fold(String::new(), |mut path, x| {
         let _ = write!(path, "M{x:.1} 0v8");
         path
     });
@@ -46,10 +46,10 @@ pub(super) fn TimelineAxis(props: &TimelineAxisProps) -> Html {
     };
     html! {
         <div class="tape-face" aria-hidden="true">
-            { for shapes.bands.iter().map(|each| band(&shared, each, props.strip, end)) }
+            { for layout.bands.iter().map(|each| band(&shared, each, props.strip, end)) }
             <svg class="tape-strokes"><path d={strokes} /></svg>
-            { for shapes.ticks.iter().map(|each| tick((each.x, &each.text))) }
-            if let Some((x, at)) = shapes.fork {
+            { for layout.ticks.iter().map(|each| tick((each.x, &each.text))) }
+            if let Some((x, at)) = layout.fork {
                 <span class="tape-fork" style={format!("left: {x:.1}px")}
                     title={shared.texts.with(key!("tape-fork"), &[("time", explain::time(&shared.texts, at).into())])}></span>
             }
@@ -108,7 +108,7 @@ fn band_labels(shared: &Shared, band: &Band) -> (Vec<String>, Vec<String>) {
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct MarksProps {
-    pub(super) shapes: Rc<TimelineLayout>,
+    pub(super) layout: Rc<TimelineLayout>,
     pub(super) strip: Strip,
     /// The current position, or `None` if we are at the end of the run. Markers after this position
     /// are dimmed.
@@ -122,8 +122,8 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
     let shared = use_shared();
     let group = use_node_ref();
     let focus_index = use_state(|| 0_usize);
-    let shapes = &props.shapes;
-    let count = shapes.markers.len() + shapes.flags.len();
+    let layout = &props.layout;
+    let count = layout.markers.len() + layout.flags.len();
     let focused = (*focus_index).min(count.saturating_sub(1));
     let onkeydown = {
         let (group, focus_index) = (group.clone(), focus_index.clone());
@@ -161,7 +161,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
         }
     };
     let flag = |(nth, flag): (usize, &Flag)| {
-        let nth = nth + shapes.markers.len();
+        let nth = nth + layout.markers.len();
         let label = flag_label(&shared, flag);
         let (icon, action) = match flag.branch {
             Some(branch) => (Icon::Fork, Action::Branch(BranchAction::SwitchTo(branch))),
@@ -179,8 +179,8 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
     html! {
         <div class="tape-marks" role="toolbar" ref={group} aria-label={shared.text(key!("tape-marks"))}
             {onkeydown}>
-            { for shapes.markers.iter().enumerate().map(marker) }
-            { for shapes.flags.iter().enumerate().map(flag) }
+            { for layout.markers.iter().enumerate().map(marker) }
+            { for layout.flags.iter().enumerate().map(flag) }
         </div>
     }
 }

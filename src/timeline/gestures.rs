@@ -142,10 +142,10 @@ impl Gesture {
         }
         let x = self.x(event.client_x());
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let on_mark =
+        let is_on_marker =
             target.is_some_and(|target| target.closest("button").is_ok_and(|it| it.is_some()));
         let is_only_pointer = pointers.is_empty();
-        let is_scrubbing = is_only_pointer && !on_mark;
+        let is_scrubbing = is_only_pointer && !is_on_marker;
         pointers.push(Pointer { id: event.pointer_id(), x, start_x: x, is_scrubbing });
         if is_scrubbing {
             self.capture(event.pointer_id());

@@ -29,7 +29,7 @@ pub(super) fn Jumps(props: &JumpsProps) -> Html {
     let shared = use_shared();
     let chosen = use_state(|| 1_usize);
     let goals = [Goal::EventOf(props.server), Goal::Election, Goal::Commit, Goal::Violation];
-    let wanted = goals[*chosen];
+    let goal = goals[*chosen];
     let onchange = {
         let chosen = chosen.clone();
         Callback::from(move |event: Event| {
@@ -52,13 +52,13 @@ pub(super) fn Jumps(props: &JumpsProps) -> Html {
                 "jump-previous",
             )
         };
-        let args = || [("what", name(&shared, wanted).into())];
-        let reason = (!may_have_target(props, wanted, forward))
+        let args = || [("what", name(&shared, goal).into())];
+        let reason = (!may_have_target(props, goal, forward))
             .then(|| AttrValue::from(shared.texts.with(nothing, &args())));
         html! {
             <Button {class} compact=true {icon} {key_name} {reason}
                 name={shared.texts.with(key, &args())}
-                onclick={shared.callback(TravelAction::Jump(wanted, forward))} />
+                onclick={shared.callback(TravelAction::Jump(goal, forward))} />
         }
     };
     html! {
@@ -75,11 +75,11 @@ pub(super) fn Jumps(props: &JumpsProps) -> Html {
 /// Returns whether there may be an event to jump to. Finding a particular server's events would
 /// require a replay, so in that case this only checks whether the run continues in the given
 /// direction.
-fn may_have_target(props: &JumpsProps, wanted: Goal, forward: bool) -> bool {
-    match wanted {
+fn may_have_target(props: &JumpsProps, goal: Goal, forward: bool) -> bool {
+    match goal {
         Goal::EventOf(_) if forward => props.position < props.branch.len(),
         Goal::EventOf(_) => props.position > 0,
-        _ => goal_from(&props.branch, props.position, wanted, forward).is_some(),
+        _ => goal_from(&props.branch, props.position, goal, forward).is_some(),
     }
 }
 

@@ -142,7 +142,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let end = props.end(unit).max(now);
     let zoom = use_zoom(unit, now, end, props.playing);
     let (window, width) = (zoom.window, strip.width);
-    let shapes = use_shapes(&shared.texts, props, (unit, window), strip);
+    let layout = use_layout(&shared.texts, props, (unit, window), strip);
     let cursor = by_events.then(|| window.x(now, width));
     let scale = TimelineScale { window, width, cursor, onleave: zoom.redraw.clone() };
     use_timeline_scale(&props.painter, scale);
@@ -187,7 +187,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                     aria-valuemin="0" aria-valuemax={(props.end(TimelineUnit::Time) / 1_000).to_string()}
                     aria-valuenow={(props.cluster.now() / 1_000).to_string()}
                     aria-valuetext={value_text(props, &shared)} {onkeydown}>
-                    <TimelineAxis shapes={shapes.clone()} {strip}
+                    <TimelineAxis layout={layout.clone()} {strip}
                         end={window.x(end, strip.width) as i32} />
                     <div class={classes!("tape-cursor", is_live.then_some("live"))}>
                         <span class="tape-ahead"></span>
@@ -196,7 +196,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
                         <span class="tape-unwritten" style={format!("left: {recorded_until:.0}px")}></span>
                     }
                 </div>
-                <Marks {shapes} {strip} past={(!is_live).then_some(props.position)} />
+                <Marks {layout} {strip} past={(!is_live).then_some(props.position)} />
             </div>
             { buttons }
         </section>
@@ -249,13 +249,14 @@ fn use_zoom(unit: TimelineUnit, now: Micros, end: Micros, playing: bool) -> Zoom
 
 impl Zoom {
     fn buttons(&self, shared: &Shared) -> Html {
-        let is_whole = self.window == TimelineWindow::whole(self.end);
+        let is_fully_zoomed_out = self.window == TimelineWindow::whole(self.end);
         let is_fully_zoomed_in = self.window.span() <= MIN_SPAN_US;
         let last = match self.unit {
             TimelineUnit::Time => key!("tape-last-second"),
             TimelineUnit::Events => key!("tape-last-events"),
         };
-        let zoom_out_disabled_reason = is_whole.then(|| shared.text(key!("tape-widest")));
+        let zoom_out_disabled_reason =
+            is_fully_zoomed_out.then(|| shared.text(key!("tape-widest")));
         html! {
             <span class="tape-zoom">
                 <Button name={shared.text(key!("tape-zoom-out"))} icon={Icon::Minus} compact=true
@@ -333,7 +334,7 @@ fn use_slider_keys(props: &TimelineProps, shared: &Shared) -> Callback<KeyboardE
 /// Returns the timeline's layout. It is recomputed only when an input changes, such as the markers
 /// or the visible span.
 #[hook]
-fn use_shapes(
+fn use_layout(
     texts: &Rc<Texts>,
     props: &TimelineProps,
     visible: (TimelineUnit, TimelineWindow),

@@ -23,7 +23,7 @@ pub(crate) struct Playback {
     /// so that it does not give away the answer.
     pub(crate) violations: Vec<usize>,
     /// Jumps to a position and pauses.
-    pub(crate) go: Callback<usize>,
+    pub(crate) seek: Callback<usize>,
     /// Toggles playback.
     pub(crate) play: Callback<()>,
 }
@@ -63,10 +63,10 @@ impl Playback {
                 }
                 " " if !activates_control => playback.play.emit(()),
                 "Enter" if !activates_control => onenter.emit(()),
-                "ArrowLeft" => playback.go.emit(playback.at.saturating_sub(1)),
-                "ArrowRight" | "." => playback.go.emit(playback.at + 1),
-                "Home" => playback.go.emit(0),
-                "End" => playback.go.emit(playback.last),
+                "ArrowLeft" => playback.seek.emit(playback.at.saturating_sub(1)),
+                "ArrowRight" | "." => playback.seek.emit(playback.at + 1),
+                "Home" => playback.seek.emit(0),
+                "End" => playback.seek.emit(playback.last),
                 "d" | "D" => onview.emit(View::Diagram),
                 "l" | "L" => onview.emit(View::Logs),
                 "n" | "N" => playback.go_to(playback.next_violation()),
@@ -80,7 +80,7 @@ impl Playback {
 
     fn go_to(&self, position: Option<usize>) {
         if let Some(position) = position {
-            self.go.emit(position);
+            self.seek.emit(position);
         }
     }
 }
@@ -106,7 +106,7 @@ pub(crate) fn use_playback(lines: usize, first: usize, violations: Vec<usize>) -
             move || drop(next)
         });
     }
-    let go = {
+    let seek = {
         let (chosen, is_playing) = (chosen.setter(), is_playing.setter());
         Callback::from(move |to: usize| {
             is_playing.set(false);
@@ -122,5 +122,5 @@ pub(crate) fn use_playback(lines: usize, first: usize, violations: Vec<usize>) -
             is_playing.set(!*is_playing);
         })
     };
-    Playback { at, last, is_playing: *is_playing, violations, go, play }
+    Playback { at, last, is_playing: *is_playing, violations, seek, play }
 }

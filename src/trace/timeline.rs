@@ -10,13 +10,13 @@ use crate::ui::icon::Icon;
 
 /// Renders the slider and buttons that move through the trace.
 pub(super) fn timeline(texts: &Texts, playback: &Playback) -> Html {
-    let Playback { at, last, is_playing, violations, go, play } = playback;
+    let Playback { at, last, is_playing, violations, seek, play } = playback;
     let at = *at;
     let oninput = {
-        let go = go.clone();
+        let seek = seek.clone();
         Callback::from(move |event: InputEvent| {
             let slider: HtmlInputElement = event.target_unchecked_into();
-            go.emit(slider.value_as_number() as usize);
+            seek.emit(slider.value_as_number() as usize);
         })
     };
     let mark = |position: &usize| {
@@ -31,10 +31,10 @@ pub(super) fn timeline(texts: &Texts, playback: &Playback) -> Html {
     html! {
         <footer class="trace-tape">
             <Button name={texts.get(key!("button-back"))} icon={Icon::Back} key_name="←"
-                onclick={go.reform(move |_| at.saturating_sub(1))} />
+                onclick={seek.reform(move |_| at.saturating_sub(1))} />
             <Button name={texts.get(key)} {icon} key_name="␣" onclick={play.reform(|_| ())} />
             <Button name={texts.get(key!("button-step"))} icon={Icon::Step} key_name="→"
-                onclick={go.reform(move |_| at + 1)} />
+                onclick={seek.reform(move |_| at + 1)} />
             <div class="trace-slider">
                 <input type="range" min="0" max={last.to_string()} value={at.to_string()} {oninput}
                     aria-label={texts.get(key!("trace-tape"))} />
@@ -44,7 +44,7 @@ pub(super) fn timeline(texts: &Texts, playback: &Playback) -> Html {
             </div>
             if let Some(next) = playback.next_violation() {
                 <Button class="trace-next" name={texts.get(key!("trace-next"))} icon={Icon::Alarm} key_name="N"
-                    onclick={go.reform(move |_| next)} />
+                    onclick={seek.reform(move |_| next)} />
             }
         </footer>
     }

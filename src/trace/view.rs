@@ -31,7 +31,7 @@ pub(super) const STYLE: &str = include_str!("../../static/style/trace.css");
 
 /// The maximum number of violations marked on the timeline. Later violations are often just
 /// consequences of the first one.
-const MAX_MARKED: usize = 200;
+const MAX_MARKERS: usize = 200;
 
 /// Properties of [`TraceView`]: the trace and the callbacks of its controls.
 #[derive(Clone, PartialEq, Properties)]
@@ -67,7 +67,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let (status, oncancel) = use_reading(&props.run);
     let dialog = use_dialog_focus();
     let quiz_step = use_state_eq(|| QuizStep::of(props.exercise.as_ref()));
-    let is_revealed = *quiz_step == QuizStep::Over;
+    let is_revealed = *quiz_step == QuizStep::Finished;
     let drop_handlers = use_file_drop(&props.onopen);
     let run = props.run.borrow();
     let has_clocks = run.progress().summary.has_clocks;
@@ -75,12 +75,12 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let view = if has_clocks { View::Diagram } else { *chosen };
     let toggle_view =
         Callback::from(move |to| chosen.set(if to == view { View::Table } else { to }));
-    let mut marked: Vec<usize> = run.breaches().iter().map(|(position, _)| *position).collect();
-    marked.dedup();
-    marked.truncate(if is_revealed { MAX_MARKED } else { 0 });
+    let mut violations: Vec<usize> = run.breaches().iter().map(|(position, _)| *position).collect();
+    violations.dedup();
+    violations.truncate(if is_revealed { MAX_MARKERS } else { 0 });
     let stall = run.report().warnings.iter().find_map(|warning| warning.run.and(warning.place));
-    let first = marked.first().copied().or(stall).filter(|_| props.exercise.is_none());
-    let playback = use_playback(run.len(), first.unwrap_or_default(), marked);
+    let first = violations.first().copied().or(stall).filter(|_| props.exercise.is_none());
+    let playback = use_playback(run.len(), first.unwrap_or_default(), violations);
     let at = playback.at;
     let quiz = props.exercise.as_ref();
     let quiz = quiz.map(|exercise| Quiz {
@@ -117,7 +117,7 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
                 { moment.as_ref().map(|moment| current_line(props, moment, &playback)) }
                 if props.exercise.is_none() {
                     <TraceComparison texts={texts.clone()} run={props.run.clone()}
-                        is_read={status != ReadStatus::Running} playback={playback.clone()} />
+                        is_done_reading={status != ReadStatus::Running} playback={playback.clone()} />
                 }
                 if !has_clocks && !run.is_empty() && view == View::Diagram { { legend(texts) } }
                 if is_revealed { { results(props, status, &playback) } }

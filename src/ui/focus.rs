@@ -13,7 +13,7 @@ pub(crate) fn first(selector: &str) {
 }
 
 /// Clicks the first element that matches `selector`. Returns `false` if there is no match.
-pub(crate) fn press(selector: &str) -> bool {
+pub(crate) fn click(selector: &str) -> bool {
     find(selector).inspect(HtmlElement::click).is_some()
 }
 

@@ -36,8 +36,8 @@ impl Reducible for Store {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        let after = self.0.clone().after(action);
-        if after == self.0 { self } else { Rc::new(Self(after)) }
+        let next = self.0.clone().after(action);
+        if next == self.0 { self } else { Rc::new(Self(next)) }
     }
 }
 

@@ -37,14 +37,14 @@ pub(super) struct ServerFormProps {
     /// The server to inspect.
     pub(super) server: ServerId,
     /// Whether the user is acting as this server, predicting how it responds to each event.
-    pub(super) taken: bool,
+    pub(super) is_user_controlled: bool,
 }
 
 /// Renders the inspector.
 #[component]
 pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     let shared = use_shared();
-    let ServerFormProps { ref cluster, ref past, server: id, taken } = *props;
+    let ServerFormProps { ref cluster, ref past, server: id, is_user_controlled } = *props;
     let Some(node) = cluster.node(id) else {
         return html! {};
     };
@@ -64,7 +64,7 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
         (key!("server-add"), members.union(ServerSet::from_iter([id])))
     };
     let change = Command::ChangeMembers(new_members);
-    let seat_action = if taken {
+    let seat_action = if is_user_controlled {
         Action::Seat(SeatAction::Leave(id))
     } else {
         Action::Seat(SeatAction::Take(id))
@@ -73,7 +73,7 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
         <>
             <div class="panel-row">
                 <Button class="seat-take" name={shared.texts.with(key!("seat-take"), &[("server", id.into())])}
-                    key_name="I" pressed={taken} onclick={shared.callback(seat_action)} />
+                    key_name="I" pressed={is_user_controlled} onclick={shared.callback(seat_action)} />
             </div>
             <p class="panel-reason">{ shared.texts.with(key!("seat-help"), &[("server", id.into())]) }</p>
             <div class="panel-row">

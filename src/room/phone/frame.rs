@@ -9,7 +9,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::room::controller::{RoomRole, RoomState};
-use crate::room::labels::{error_text, group_name, name_in, rejection_text};
+use crate::room::labels::{error_text, group_name, name_by_id, rejection_text};
 use crate::ui::language_picker::Languages;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -95,7 +95,7 @@ pub fn Identity(props: &IdentityProps) -> Html {
     let Some((you, client)) = room.client().and_then(|client| Some((client.you()?, client))) else {
         return html! { <p class="room-identity"><b>{ shared.text(key!("app-title")) }</b></p> };
     };
-    let name = name_in(&shared, client.room(), you);
+    let name = name_by_id(&shared, client.room(), you);
     if *is_editing {
         let onsubmit = {
             let (room, field, is_editing) = (room.clone(), field.clone(), is_editing.setter());

@@ -18,7 +18,7 @@ use super::server::{outbox, server_state, variables};
 use super::task::{TaskForm, correction, instruction, is_joint, last_turn};
 use crate::room::controller::RoomState;
 use crate::room::game_labels::{goal, group_status, tally_text, title};
-use crate::room::labels::{group_name, name_in};
+use crate::room::labels::{group_name, name_by_id};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -29,7 +29,7 @@ struct Player<'a> {
     round: &'a Round,
     you: ParticipantId,
     /// The group's index.
-    nth: usize,
+    group_index: usize,
     group: &'a Group,
     seat: &'a Seat,
 }
@@ -61,8 +61,16 @@ pub(super) fn GameScreen() -> Html {
     let (client, play) = (room.client(), room.play());
     let player = client.as_deref().zip(play.current()).and_then(|(client, round)| {
         let you = client.you()?;
-        let (nth, seat) = round.find_seat(you)?;
-        Some(Player { shared: &shared, client, round, you, nth, group: &round.groups[nth], seat })
+        let (group_index, seat) = round.find_seat(you)?;
+        Some(Player {
+            shared: &shared,
+            client,
+            round,
+            you,
+            group_index,
+            group: &round.groups[group_index],
+            seat,
+        })
     });
     let feedback = player.as_ref().and_then(|it| it.group.feedback(it.you));
     let correction_due = feedback
@@ -113,7 +121,7 @@ fn spectator(shared: &Shared, room: &RoomState, round: &Round) -> Html {
 impl Player<'_> {
     fn frame(&self, screen: &'static str, status: String, content: Html) -> Html {
         let is_turn = matches!(screen, "turn" | "lots");
-        html! { <Frame {screen} seat={(self.nth, self.seat.server)} {status} {is_turn}>{ content }</Frame> }
+        html! { <Frame {screen} seat={(self.group_index, self.seat.server)} {status} {is_turn}>{ content }</Frame> }
     }
 
     fn state(&self) -> Html {
@@ -166,14 +174,14 @@ impl Player<'_> {
         let Self { shared, round, seat, .. } = self;
         let partners = seat.players.iter().filter(|id| **id != self.you);
         let partners: Vec<String> =
-            partners.map(|id| name_in(shared, self.client.room(), *id)).collect();
+            partners.map(|id| name_by_id(shared, self.client.room(), *id)).collect();
         self.frame("lots", shared.texts.get(key!("game-lots-status")), html! {
             <>
                 <div class="phone-center">
                     <div class="phone-lot">
                         <p>{ shared.text(key!("game-lots")) }</p>
                         <p class="phone-big">{ seat.server.to_string() }</p>
-                        <p>{ group_name(shared, self.nth) }</p>
+                        <p>{ group_name(shared, self.group_index) }</p>
                     </div>
                     if !partners.is_empty() {
                         <p>{ shared.texts.with(key!("game-shared"), &[("names", partners.join(", ").into())]) }</p>

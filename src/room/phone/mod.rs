@@ -23,11 +23,11 @@ use super::question::{SharedPage, own_vote};
 use crate::ui::button::Button;
 use crate::ui::shared::use_shared;
 
-/// Returns the full-screen view that replaces the cluster view, if one applies. `is_asked` is
+/// Returns the full-screen view that replaces the cluster view, if one applies. `is_prompted` is
 /// `true` if a lesson is waiting for this participant to answer for their server.
 pub(super) fn full_screen(
     room: &RoomState,
-    is_asked: bool,
+    is_prompted: bool,
     onlanguage: &Callback<Language>,
 ) -> Option<Html> {
     let is_vote =
@@ -41,7 +41,7 @@ pub(super) fn full_screen(
             // see the solution.
             let is_shown = client.room().poll.as_ref().is_some_and(is_vote)
                 && (!client.room().revealed || own_vote(&client).is_some());
-            (is_shown && !is_asked).then(|| html! { <VoteScreen /> })?
+            (is_shown && !is_prompted).then(|| html! { <VoteScreen /> })?
         }
     };
     Some(html! {
@@ -88,11 +88,11 @@ fn VoteScreen() -> Html {
     let room = use_context::<RoomState>().unwrap_or_default();
     let is_turn = room.client().is_some_and(|client| own_vote(&client).is_none());
     use_vibration(is_turn.then_some(0));
-    let is_right = room
+    let is_correct = room
         .client()
         .filter(|client| client.room().revealed)
         .and_then(|client| Some(own_vote(&client)? == client.room().right.as_ref()?));
-    let status = match is_right {
+    let status = match is_correct {
         Some(true) => key!("seat-right"),
         Some(false) => key!("game-mistake"),
         None if is_turn => key!("room-vote-now"),

@@ -21,7 +21,7 @@ pub struct TraceComparisonProps {
     pub texts: Rc<Texts>,
     pub run: SharedRun,
     /// Whether the viewer has stopped reading the open trace.
-    pub is_read: bool,
+    pub is_done_reading: bool,
     pub playback: Playback,
 }
 
@@ -70,21 +70,22 @@ struct ComparedTraceProps {
 #[component]
 fn ComparedTrace(props: &ComparedTraceProps) -> Html {
     let ComparedTraceProps { trace, other, .. } = props;
-    let TraceComparisonProps { texts, run, is_read, playback } = trace;
+    let TraceComparisonProps { texts, run, is_done_reading, playback } = trace;
     let (read_status, _) = use_reading(other);
-    let is_over = *is_read && read_status != ReadStatus::Running;
-    let differences = use_memo((run.clone(), other.clone(), is_over), |(run, other, is_over)| {
-        if *is_over { run.borrow().differences_from(&other.borrow()) } else { Vec::new() }
-    });
+    let are_both_read = *is_done_reading && read_status != ReadStatus::Running;
+    let differences =
+        use_memo((run.clone(), other.clone(), are_both_read), |(run, other, are_both_read)| {
+            if *are_both_read { run.borrow().differences_from(&other.borrow()) } else { Vec::new() }
+        });
     {
-        let (go, first) = (playback.go.clone(), differences.first().map(|first| first.place));
-        use_effect_with(first, move |first| first.iter().for_each(|first| go.emit(*first)));
+        let (seek, first) = (playback.seek.clone(), differences.first().map(|first| first.place));
+        use_effect_with(first, move |first| first.iter().for_each(|first| seek.emit(*first)));
     }
     let next = differences.iter().find(|difference| difference.place > playback.at);
     let next = next.or(differences.first()).map(|difference| difference.place);
     let current = differences.iter().filter(|difference| difference.place == playback.at);
     let status = match differences.len() {
-        _ if !is_over => {
+        _ if !are_both_read => {
             texts.with(key!("trace-reading"), &[("lines", other.borrow().len().into())])
         }
         0 => texts.get(key!("trace-same")),
@@ -102,7 +103,7 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
             { for current.map(|difference| render_difference(texts, [run, other], difference)) }
             if let Some(next) = next {
                 <Button name={texts.get(key!("trace-next-difference"))} icon={Icon::Next}
-                    onclick={playback.go.reform(move |_| next)} />
+                    onclick={playback.seek.reform(move |_| next)} />
             }
         </section>
     }

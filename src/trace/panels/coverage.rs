@@ -20,7 +20,7 @@ pub(crate) fn warnings(texts: &Texts, run: &SharedRun, playback: &Playback) -> H
         html! {
             <li data-warning={warning.kind.clone()}>
                 if let Some(position) = warning.place {
-                    <button type="button" class="trace-go" onclick={playback.go.reform(move |_| position)}>{ content }</button>
+                    <button type="button" class="trace-go" onclick={playback.seek.reform(move |_| position)}>{ content }</button>
                 } else {
                     <p class="trace-go">{ content }</p>
                 }

@@ -80,7 +80,7 @@ pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus
         }
         (ReadStatus::Canceled, _) => texts.get(key!("trace-canceled")),
         (ReadStatus::Failed, _) => texts.get(key!("trace-failed")),
-        (ReadStatus::Running | ReadStatus::Over, _) => return html! {},
+        (ReadStatus::Running | ReadStatus::Finished, _) => return html! {},
     };
     html! { <p class="trace-mistake" role="alert">{ file }{ message }</p> }
 }
@@ -131,7 +131,7 @@ fn line_link(playback: &Playback, (position, label): (usize, String), content: H
     html! {
         <li>
             <button type="button" class="trace-go" aria-current={(position == playback.at).then_some("true")}
-                onclick={playback.go.reform(move |_| position)}>
+                onclick={playback.seek.reform(move |_| position)}>
                 <small>{ label }</small>
                 <span>{ content }</span>
             </button>

@@ -37,14 +37,14 @@ pub(crate) enum QuizStep {
     /// The user is choosing the rule that the line violates. `wrong` holds the failed guesses.
     Rule { wrong: Vec<&'static str> },
     /// The quiz is over, and all results are visible.
-    Over,
+    Finished,
 }
 
 impl QuizStep {
     /// Returns the initial step. If the trace is not an exercise, there is no quiz and the results
     /// are shown immediately.
     pub(crate) fn of(exercise: Option<&TraceExercise>) -> Self {
-        if exercise.is_some() { Self::Line { wrong: 0, last: None } } else { Self::Over }
+        if exercise.is_some() { Self::Line { wrong: 0, last: None } } else { Self::Finished }
     }
 }
 
@@ -82,7 +82,7 @@ impl Quiz<'_> {
         let content = match &**self.step {
             QuizStep::Line { wrong, last } => self.ask_line(*wrong, *last),
             QuizStep::Rule { wrong } => self.ask_rule(wrong),
-            QuizStep::Over => html! {
+            QuizStep::Finished => html! {
                 <>
                     <p>
                         { self.exercise.explanation.map(|explanation| self.texts.get(explanation)) }
@@ -108,9 +108,9 @@ impl Quiz<'_> {
         });
         let reveal =
             self.correct_position().filter(|_| wrong >= GUESSES_BEFORE_REVEAL).map(|correct| {
-                let (go, step) = (self.playback.go.clone(), self.step.setter());
+                let (seek, step) = (self.playback.seek.clone(), self.step.setter());
                 Callback::from(move |_: MouseEvent| {
-                    go.emit(correct);
+                    seek.emit(correct);
                     step.set(QuizStep::Rule { wrong: Vec::new() });
                 })
             });
@@ -129,12 +129,12 @@ impl Quiz<'_> {
         let correct = self.run.breaches().first().map(|(_, violation)| violation.rule.name);
         let choice = |rule: &'static RaftRule| {
             let (step, onsolved) = (self.step.setter(), self.exercise.onsolved.clone());
-            let (is_right, is_wrong) = (Some(rule.name) == correct, wrong.contains(&rule.name));
+            let (is_correct, is_wrong) = (Some(rule.name) == correct, wrong.contains(&rule.name));
             let wrong = [wrong, &[rule.name]].concat();
             let onclick = Callback::from(move |_: MouseEvent| {
-                if is_right {
+                if is_correct {
                     onsolved.emit(());
-                    step.set(QuizStep::Over);
+                    step.set(QuizStep::Finished);
                 } else {
                     step.set(QuizStep::Rule { wrong: wrong.clone() });
                 }

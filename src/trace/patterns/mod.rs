@@ -19,7 +19,7 @@ use yew::prelude::*;
 use self::preview::LogPreview;
 use crate::trace::files::use_file_drop;
 use crate::trace::open::PARAM;
-use crate::trace::reader::{SharedRun, text_in};
+use crate::trace::reader::{SharedRun, read_text};
 use crate::trace::view::{STYLE, TraceView, use_dialog_focus};
 use crate::ui::browser::{local_storage, query_param, set_query_param};
 use crate::ui::button::Button;
@@ -271,7 +271,8 @@ fn on_drop(
         spawn_local(async move {
             let [file] = &files[..] else { return onopen.emit(files) };
             // Read one extra byte, so that an oversized file is rejected.
-            let text = text_in(file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
+            let text =
+                read_text(file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
             let loaded = rows_of(&text);
             if TraceDescription::of(&text).is_ok() && !text_of(&loaded).is_empty() {
                 rows.set(loaded);

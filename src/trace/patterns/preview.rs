@@ -46,23 +46,23 @@ pub fn LogPreview(props: &LogPreviewProps) -> Html {
     let LogPreviewProps { texts, log, description, onadd } = props;
     let lines = use_memo(log.clone(), |log| {
         let prefix = &log[..log.floor_char_boundary(SHOWN_BYTES)];
-        let short = |line: &str| line.chars().take(SHOWN_CHARS).collect::<String>();
-        prefix.lines().take(SHOWN_LINES).map(short).collect::<Vec<_>>()
+        let truncate = |line: &str| line.chars().take(SHOWN_CHARS).collect::<String>();
+        prefix.lines().take(SHOWN_LINES).map(truncate).collect::<Vec<_>>()
     });
     let end = Date::now() + BUDGET_MS;
     let recognize = |line: &String| match &**description {
         Some(description) if Date::now() < end => description.recognize(line),
         _ => Ok(None),
     };
-    let read: Vec<Result<Option<RecognizedFields>, TraceReason>> =
+    let parsed: Vec<Result<Option<RecognizedFields>, TraceReason>> =
         lines.iter().map(recognize).collect();
-    let count = read.iter().filter(|read| matches!(read, Ok(Some(_)))).count();
-    let line = |(line, read): (&String, &Result<Option<RecognizedFields>, TraceReason>)| {
+    let count = parsed.iter().filter(|parsed| matches!(parsed, Ok(Some(_)))).count();
+    let line = |(line, parsed): (&String, &Result<Option<RecognizedFields>, TraceReason>)| {
         let add = {
             let line = line.clone();
             onadd.reform(move |_: MouseEvent| line.clone())
         };
-        match read {
+        match parsed {
             Ok(Some(fields)) => html! { <li class="recognized">{ highlighted(line, fields) }</li> },
             Ok(None) if line.trim().is_empty() => html! { <li></li> },
             Ok(None) => html! { <li><button type="button" onclick={add}>{ line }</button></li> },
@@ -78,7 +78,7 @@ pub fn LogPreview(props: &LogPreviewProps) -> Html {
             if !Option::as_ref(description).is_some_and(TraceDescription::is_of_clocks) {
                 <p role="status">{ texts.with(key!("trace-editor-count"), &args) }</p>
             }
-            <ol class="trace-log">{ for lines.iter().zip(&read).map(line) }</ol>
+            <ol class="trace-log">{ for lines.iter().zip(&parsed).map(line) }</ol>
         </>
     }
 }

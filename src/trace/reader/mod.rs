@@ -119,7 +119,7 @@ impl PartialEq for SharedRun {
 }
 
 /// Reads a byte range of a file as text.
-pub(crate) async fn text_in(file: &Blob, bytes: Range<u64>) -> Option<String> {
+pub(crate) async fn read_text(file: &Blob, bytes: Range<u64>) -> Option<String> {
     let part = file.slice_with_f64_and_f64(bytes.start as f64, bytes.end as f64).ok()?;
     JsFuture::from(part.text()).await.ok()?.as_string()
 }
@@ -145,7 +145,7 @@ pub(crate) async fn read_prefix(files: &[File]) -> Option<String> {
 pub(crate) enum ReadStatus {
     Running,
     /// The worker reached the end of the file or stopped at an invalid line.
-    Over,
+    Finished,
     Canceled,
     /// The worker could not be started, or it crashed.
     Failed,
@@ -176,7 +176,7 @@ pub(crate) fn use_reading(run: &SharedRun) -> (ReadStatus, Callback<MouseEvent>)
 }
 
 fn status_of(run: &ObservedRun) -> ReadStatus {
-    if run.progress().is_over { ReadStatus::Over } else { ReadStatus::Running }
+    if run.progress().is_over { ReadStatus::Finished } else { ReadStatus::Running }
 }
 
 /// A running worker. Dropping it terminates the worker and frees its memory.
@@ -264,7 +264,7 @@ pub(crate) fn RawLine(props: &RawLineProps) -> Html {
         let rest = if visible_bytes == *bytes { "" } else { "…" };
         spawn_local(async move {
             let Some(file) = file else { return };
-            let text = text_in(&file, visible_bytes).await;
+            let text = read_text(&file, visible_bytes).await;
             // The user may have moved to another line by now.
             if let Some(line) = weak_setter.upgrade() {
                 line.set(text.as_deref().map_or("?", str::trim).to_owned() + rest);

@@ -81,7 +81,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
         let follows = follows.setter();
         use_effect_with(playback.at, move |_| follows.set(true));
     }
-    let seek = playback.go.reform(|row: u64| row as usize);
+    let seek = playback.seek.reform(|row: u64| row as usize);
     let PointerCallbacks { onmousemove, onmouseleave, onclick } =
         selection.pointer_callbacks(&window, scroll_position.len, &seek);
     let KeyCallbacks { onfocus, onblur, onkeydown } =
