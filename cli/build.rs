@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs, io};
 
-use static_site::build::embed::{self, NO_PAGE, Source, UNOPTIMIZED};
+use static_site::build::embed::{self, NO_PAGE_VARIABLE, Source, UNOPTIMIZED_NOTICE};
 use static_site::build::stamp::{self, Stamp};
 
 fn main() -> ExitCode {
@@ -14,7 +14,7 @@ fn main() -> ExitCode {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: cannot embed the web page: {error}");
-            eprintln!("To build the command-line tools without it, set {NO_PAGE}=1.");
+            eprintln!("To build the command-line tools without it, set {NO_PAGE_VARIABLE}=1.");
             ExitCode::FAILURE
         }
     }
@@ -22,12 +22,13 @@ fn main() -> ExitCode {
 
 /// Writes `page.rs`, the list of embedded files.
 fn write_file_list() -> io::Result<()> {
-    println!("cargo::rerun-if-env-changed={NO_PAGE}");
+    println!("cargo::rerun-if-env-changed={NO_PAGE_VARIABLE}");
     let variable = |name| env::var_os(name).unwrap_or_default();
     let package = PathBuf::from(variable("CARGO_MANIFEST_DIR"));
     let (root, out) = (package.parent().unwrap_or(&package), PathBuf::from(variable("OUT_DIR")));
     let profile = variable("PROFILE");
-    let files = match Source::choose(root, &profile.to_string_lossy(), &variable(NO_PAGE)) {
+    let files = match Source::choose(root, &profile.to_string_lossy(), &variable(NO_PAGE_VARIABLE))
+    {
         Source::Nothing => String::new(),
         Source::Dist => include(root, &root.join("dist"), &out)?,
         Source::Build => include(root, &build(root, &out)?, &out)?,
@@ -55,7 +56,7 @@ fn include(root: &Path, page: &Path, out: &Path) -> io::Result<String> {
     }
     let stamp = Stamp::read(page).ok_or_else(|| io::Error::other("its build is incomplete"))?;
     if !stamp.is_optimized() {
-        println!("cargo::warning={UNOPTIMIZED}");
+        println!("cargo::warning={UNOPTIMIZED_NOTICE}");
         // The optimizer needs Node.js. Installing it usually changes PATH, so rebuild when that
         // happens.
         println!("cargo::rerun-if-env-changed=PATH");

@@ -22,7 +22,7 @@ use tokio_tungstenite::tungstenite::client::IntoClientRequest;
 use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, accept_async_with_config, connect_async};
 
-type Outcome<T> = Result<T, Box<dyn std::error::Error + Send + Sync>>;
+type BenchResult<T> = Result<T, Box<dyn std::error::Error + Send + Sync>>;
 type Socket = WebSocketStream<MaybeTlsStream<TcpStream>>;
 
 /// The number of actions measured, across all rooms.
@@ -40,7 +40,7 @@ const SIZES: [(usize, usize); 2] = [(1, 1_000), (50, 30)];
 /// The argument that makes this binary run the baseline relay.
 const RELAY: &str = "--relay";
 
-fn main() -> Outcome<()> {
+fn main() -> BenchResult<()> {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     if env::args().any(|argument| argument == RELAY) {
         return runtime.block_on(relay());
@@ -64,7 +64,7 @@ struct Server {
 }
 
 impl Server {
-    fn start(is_host: bool) -> Outcome<Self> {
+    fn start(is_host: bool) -> BenchResult<Self> {
         let store = env::temp_dir().join(format!("raft-workshop-bench-{}", process::id()));
         let _ = fs::remove_file(&store);
         let mut command = if is_host {
@@ -88,7 +88,7 @@ impl Server {
 
     /// Connects as a client of this room. Each room gets its own forwarded address, because opening
     /// rooms is rate-limited per address.
-    async fn connect(&self, room: usize) -> Outcome<Socket> {
+    async fn connect(&self, room: usize) -> BenchResult<Socket> {
         let mut request = format!("ws://{}/room", self.address).into_client_request()?;
         request.headers_mut().insert("x-forwarded-for", format!("127.0.1.{room}").parse()?);
         Ok(connect_async(request).await?.0)
@@ -153,7 +153,7 @@ async fn measure(
     is_host: bool,
     rooms: usize,
     followers: usize,
-) -> Outcome<Measurement> {
+) -> BenchResult<Measurement> {
     let (_, before_kb) = server.usage();
     let (arrivals, mut incoming) = mpsc::unbounded_channel();
     let mut presenters = Vec::new();
@@ -171,7 +171,7 @@ async fn measure(
                 ToHost::Enter { version: PROTOCOL, room, token, name, seen: 0, invitation: None };
             let hello = if is_host { serde_json::to_string(&enter)? } else { code.clone() };
             socket.send(Message::text(hello)).await?;
-            tokio::spawn(follow(socket, arrivals.clone()));
+            tokio::spawn(report_arrivals(socket, arrivals.clone()));
         }
         let (sender, receiver) = presenter.split();
         tokio::spawn(receiver.for_each(|_| async {}));
@@ -220,7 +220,7 @@ fn token(room: usize, person: usize) -> RoomToken {
 }
 
 /// Opens a room and returns its code.
-async fn open(socket: &mut Socket, room: usize) -> Outcome<String> {
+async fn open(socket: &mut Socket, room: usize) -> BenchResult<String> {
     let open = ToHost::Open { version: PROTOCOL, token: token(room, 0) };
     socket.send(Message::text(serde_json::to_string(&open)?)).await?;
     while let Some(message) = socket.next().await {
@@ -235,7 +235,7 @@ async fn open(socket: &mut Socket, room: usize) -> Outcome<String> {
 }
 
 /// Reports each incoming message with its arrival time.
-async fn follow(mut socket: Socket, arrivals: mpsc::UnboundedSender<(Message, Instant)>) {
+async fn report_arrivals(mut socket: Socket, arrivals: mpsc::UnboundedSender<(Message, Instant)>) {
     while let Some(Ok(message)) = socket.next().await {
         if message.is_text() && arrivals.send((message, Instant::now())).is_err() {
             break;
@@ -245,7 +245,7 @@ async fn follow(mut socket: Socket, arrivals: mpsc::UnboundedSender<(Message, In
 
 /// Runs the baseline relay. A connection's first message names its room, and every later one is
 /// broadcast to that room.
-async fn relay() -> Outcome<()> {
+async fn relay() -> BenchResult<()> {
     let _ = rlimit::increase_nofile_limit(1 << 16);
     let listener = TcpListener::bind("127.0.0.1:0").await?;
     writeln!(io::stdout(), "http://{}/", listener.local_addr()?)?;
@@ -260,7 +260,7 @@ async fn relay() -> Outcome<()> {
 /// The broadcast channel of each room.
 type RelayRooms = Arc<Mutex<HashMap<String, broadcast::Sender<Message>>>>;
 
-async fn relay_connection(stream: TcpStream, rooms: RelayRooms) -> Outcome<()> {
+async fn relay_connection(stream: TcpStream, rooms: RelayRooms) -> BenchResult<()> {
     // Use the host's buffer sizes. The defaults would triple the memory use.
     let buffers = WebSocketConfig::default().read_buffer_size(4 << 10).write_buffer_size(0);
     let mut socket = accept_async_with_config(stream, Some(buffers)).await?;

@@ -9,10 +9,10 @@ use std::process::ExitCode;
 
 use anyhow::{Context, Result, bail};
 
-use crate::diagnostic::{excerpt, whole_line};
+use crate::diagnostic::{excerpt, trimmed_span};
 use crate::input::{is_saved_run, read};
 use crate::output::{Format, IgnoreBrokenPipe, create, print_diagnostic, report_error, stdout};
-use crate::player::{Outputs, Stop, Tracing, Transcript, play, play_saved};
+use crate::player::{Outputs, StopReason, TraceWriter, TranscriptWriter, play, play_saved};
 
 /// Run a script, lesson or saved run and print its transcript
 ///
@@ -60,11 +60,11 @@ pub fn run(arguments: &PlayArguments) -> Result<ExitCode> {
     if let Some(path) = &arguments.trace {
         return source.trace_to_file(path, Some(format));
     }
-    let mut transcript = Transcript { format, out: &mut out };
+    let mut transcript = TranscriptWriter { format, out: &mut out };
     source.finish(if is_saved_run(&source.text) {
         play_saved(&source.text, &mut transcript)
     } else {
-        play(&source.text, Outputs { transcript: Some(transcript), tracing: None })
+        play(&source.text, Outputs { transcript: Some(transcript), trace_writer: None })
     })
 }
 
@@ -88,9 +88,9 @@ impl<'a> PlaySource<'a> {
         let mut trace = BufWriter::new(create(path)?);
         // Finish the trace even if the transcript is piped to a program that exits early.
         let mut out = IgnoreBrokenPipe(stdout());
-        let transcript = transcript.map(|format| Transcript { format, out: &mut out });
-        let tracing = Some(Tracing::to(&mut trace));
-        let result = play(&self.text, Outputs { transcript, tracing });
+        let transcript = transcript.map(|format| TranscriptWriter { format, out: &mut out });
+        let trace_writer = Some(TraceWriter::new(&mut trace));
+        let result = play(&self.text, Outputs { transcript, trace_writer });
         let failed = result.is_err();
         let exit_code = self.finish(result).unwrap_or_else(|error| report_error(&error));
         if failed {
@@ -133,19 +133,21 @@ impl<'a> PlaySource<'a> {
     ///
     /// # Errors
     /// Fails if the output could not be written.
-    pub fn finish(&self, result: Result<(), Stop>) -> Result<ExitCode> {
+    pub fn finish(&self, result: Result<(), StopReason>) -> Result<ExitCode> {
         match result {
             Ok(()) => Ok(ExitCode::SUCCESS),
-            Err(Stop::PipeClosed) => Ok(ExitCode::SUCCESS),
-            Err(Stop::WriteFailed(error)) => Err(error),
-            Err(Stop::InSavedRun(message)) => {
+            Err(StopReason::PipeClosed) => Ok(ExitCode::SUCCESS),
+            Err(StopReason::WriteFailed(error)) => Err(error),
+            Err(StopReason::SavedRunError(message)) => {
                 print_diagnostic(format_args!("{}: {message}", self.name.display()));
                 Ok(ExitCode::FAILURE)
             }
-            Err(Stop::AtLine(error)) => {
+            Err(StopReason::ScriptError(error)) => {
                 Ok(self.report(error.line, &error.sentence, |line| error.span(line)))
             }
-            Err(Stop::Untraceable(line, reason)) => Ok(self.report(line, &reason, whole_line)),
+            Err(StopReason::Untraceable(line, reason)) => {
+                Ok(self.report(line, &reason, trimmed_span))
+            }
         }
     }
 }

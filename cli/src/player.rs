@@ -23,11 +23,11 @@ const MAX_EVENTS: usize = 1_000_000_000;
 
 /// The reason why a run ended early.
 #[derive(Debug)]
-pub enum Stop {
+pub enum StopReason {
     /// An error in a saved run, with its location: `acts[0].do: S2 is not crashed`.
-    InSavedRun(String),
+    SavedRunError(String),
     /// An error in a script or lesson.
-    AtLine(script::Error),
+    ScriptError(script::Error),
     /// A line of the script does something that `raft.tla` does not model. The fields are the line
     /// number and the reason.
     Untraceable(usize, String),
@@ -37,7 +37,7 @@ pub enum Stop {
     WriteFailed(anyhow::Error),
 }
 
-impl Stop {
+impl StopReason {
     /// Converts an error that occurred while writing the transcript. A closed pipe, as with `|
     /// head`, ends the run but does not count as a failure.
     fn from_transcript_error(error: io::Error) -> Self {
@@ -55,66 +55,66 @@ impl Stop {
 }
 
 /// The destination and format of a transcript.
-pub struct Transcript<'a> {
+pub struct TranscriptWriter<'a> {
     pub format: Format,
     pub out: &'a mut dyn Write,
 }
 
-impl Transcript<'_> {
-    fn write(&mut self, events: &[Event]) -> Result<(), Stop> {
+impl TranscriptWriter<'_> {
+    fn write(&mut self, events: &[Event]) -> Result<(), StopReason> {
         events
             .iter()
             .try_for_each(|event| match self.format {
                 Format::Text => writeln!(self.out, "{}", transcript::line(event)),
                 Format::Json => writeln!(self.out, "{}", json::event(event)),
             })
-            .map_err(Stop::from_transcript_error)
+            .map_err(StopReason::from_transcript_error)
     }
 
-    fn flush(&mut self) -> Result<(), Stop> {
-        self.out.flush().map_err(Stop::from_transcript_error)
+    fn flush(&mut self) -> Result<(), StopReason> {
+        self.out.flush().map_err(StopReason::from_transcript_error)
     }
 }
 
 /// A tracer and the writer that receives its output. The trace is for validation against
 /// `raft.tla`.
-pub struct Tracing<'a> {
+pub struct TraceWriter<'a> {
     tracer: Tracer,
     out: &'a mut dyn Write,
 }
 
-impl<'a> Tracing<'a> {
+impl<'a> TraceWriter<'a> {
     /// Creates a trace that starts at the beginning of a script.
-    pub fn to(out: &'a mut dyn Write) -> Self {
+    pub fn new(out: &'a mut dyn Write) -> Self {
         let servers = Settings::default().servers;
         Self { tracer: Tracer::new(servers), out }
     }
 
-    fn write(&mut self, line: &Statement, events: &[Event]) -> Result<(), Stop> {
-        let mut written = Ok(());
+    fn write(&mut self, line: &Statement, events: &[Event]) -> Result<(), StopReason> {
+        let mut write_result = Ok(());
         let mut write = |record| {
-            if written.is_ok() {
-                written = writeln!(self.out, "{record}");
+            if write_result.is_ok() {
+                write_result = writeln!(self.out, "{record}");
             }
         };
         self.tracer.follow(events, &mut write).map_err(|reason| untraceable(line, &reason))?;
-        written.map_err(Stop::from_trace_error)
+        write_result.map_err(StopReason::from_trace_error)
     }
 
-    fn flush(&mut self) -> Result<(), Stop> {
-        self.out.flush().map_err(Stop::from_trace_error)
+    fn flush(&mut self) -> Result<(), StopReason> {
+        self.out.flush().map_err(StopReason::from_trace_error)
     }
 }
 
-fn untraceable(line: &Statement, reason: &trace::Untraceable) -> Stop {
-    Stop::Untraceable(line.number, reason.to_string())
+fn untraceable(line: &Statement, reason: &trace::Untraceable) -> StopReason {
+    StopReason::Untraceable(line.number, reason.to_string())
 }
 
 /// The outputs to write while a script runs.
 #[derive(Default)]
 pub struct Outputs<'a> {
-    pub transcript: Option<Transcript<'a>>,
-    pub tracing: Option<Tracing<'a>>,
+    pub transcript: Option<TranscriptWriter<'a>>,
+    pub trace_writer: Option<TraceWriter<'a>>,
 }
 
 /// Runs a script or a lesson. In a lesson, the steps that ask the user to act are performed
@@ -123,49 +123,52 @@ pub struct Outputs<'a> {
 /// # Errors
 /// Fails at the first line that cannot be parsed, executed or traced. Also fails if the output
 /// cannot be written. In both cases, the earlier output has already been written.
-pub fn play(script: &str, mut outputs: Outputs<'_>) -> Result<(), Stop> {
+pub fn play(script: &str, mut outputs: Outputs<'_>) -> Result<(), StopReason> {
     let mut runner = Runner::with_limit(MAX_EVENTS);
     let mut last_line = 1;
     let mut lease_warning = LeaseWarning::default();
     for line in lines(script) {
-        let line = line.map_err(Stop::AtLine)?;
-        outputs.begin(&line)?;
-        let mut written = Ok(());
+        let line = line.map_err(StopReason::ScriptError)?;
+        outputs.begin_command(&line)?;
+        let mut write_result = Ok(());
         let result = runner.run_line_to(&line, &mut |_, events| {
-            written = outputs.write(&line, events);
-            if written.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+            write_result = outputs.write(&line, events);
+            if write_result.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         });
-        written?;
+        write_result?;
         // The `ControlFlow` can be ignored: the callback breaks only after a write error, and that
         // error was returned above.
-        let _ = result.map_err(Stop::AtLine)?;
-        outputs.end(&line, runner.cluster())?;
+        let _ = result.map_err(StopReason::ScriptError)?;
+        outputs.end_command(&line, runner.cluster())?;
         lease_warning.check(runner.cluster());
         last_line = line.number;
     }
     runner
         .check_reachable()
-        .map_err(|sentence| Stop::AtLine(script::Error { line: last_line, sentence }))?;
-    outputs.tracing.map_or(Ok(()), |mut tracing| tracing.flush())
+        .map_err(|sentence| StopReason::ScriptError(script::Error { line: last_line, sentence }))?;
+    outputs.trace_writer.map_or(Ok(()), |mut trace_writer| trace_writer.flush())
 }
 
 impl Outputs<'_> {
-    fn begin(&mut self, line: &Statement) -> Result<(), Stop> {
-        let Some(tracing) = &mut self.tracing else { return Ok(()) };
-        tracing.tracer.begin_command(&line.command).map_err(|reason| untraceable(line, &reason))
+    fn begin_command(&mut self, line: &Statement) -> Result<(), StopReason> {
+        let Some(trace_writer) = &mut self.trace_writer else { return Ok(()) };
+        trace_writer
+            .tracer
+            .begin_command(&line.command)
+            .map_err(|reason| untraceable(line, &reason))
     }
 
-    fn write(&mut self, line: &Statement, events: &[Event]) -> Result<(), Stop> {
+    fn write(&mut self, line: &Statement, events: &[Event]) -> Result<(), StopReason> {
         if let Some(transcript) = &mut self.transcript {
             transcript.write(events)?;
             transcript.flush()?;
         }
-        self.tracing.as_mut().map_or(Ok(()), |tracing| tracing.write(line, events))
+        self.trace_writer.as_mut().map_or(Ok(()), |trace_writer| trace_writer.write(line, events))
     }
 
-    fn end(&self, line: &Statement, cluster: &Cluster) -> Result<(), Stop> {
-        let Some(tracing) = &self.tracing else { return Ok(()) };
-        tracing.tracer.end_command(cluster).map_err(|reason| untraceable(line, &reason))
+    fn end_command(&self, line: &Statement, cluster: &Cluster) -> Result<(), StopReason> {
+        let Some(trace_writer) = &self.trace_writer else { return Ok(()) };
+        trace_writer.tracer.end_command(cluster).map_err(|reason| untraceable(line, &reason))
     }
 }
 
@@ -186,21 +189,21 @@ fn lines(text: &str) -> Box<dyn Iterator<Item = Result<Statement, script::Error>
 ///
 /// # Errors
 /// Fails without any output if the file is invalid. Also fails if the output cannot be written.
-pub fn play_saved(file: &str, transcript: &mut Transcript<'_>) -> Result<(), Stop> {
-    let invalid = |error: &dyn Error| Stop::InSavedRun(error.to_string());
+pub fn play_saved(file: &str, transcript: &mut TranscriptWriter<'_>) -> Result<(), StopReason> {
+    let invalid = |error: &dyn Error| StopReason::SavedRunError(error.to_string());
     let Opened { saved, warning } =
         share::file::open(file.as_bytes()).map_err(|error| invalid(&error))?;
     warning.iter().for_each(report_replay_warning);
     let run = saved.run;
     transcript.write(&run.stage().map_err(|error| invalid(&error))?)?;
-    let (mut written, mut lease_warning) = (Ok(()), LeaseWarning::default());
+    let (mut write_result, mut lease_warning) = (Ok(()), LeaseWarning::default());
     run.play_while(|cluster, events| {
         lease_warning.check(cluster);
-        written = transcript.write(events);
-        written.is_ok()
+        write_result = transcript.write(events);
+        write_result.is_ok()
     })
     .map_err(|error| invalid(&error))?;
-    written?;
+    write_result?;
     transcript.flush()
 }
 
@@ -217,13 +220,13 @@ fn report_replay_warning(warning: &ReplayWarning) {
 /// A warning that the settings allow stale lease reads. It is printed at most once per run.
 #[derive(Default)]
 struct LeaseWarning {
-    is_printed: bool,
+    was_printed: bool,
 }
 
 impl LeaseWarning {
     fn check(&mut self, cluster: &Cluster) {
-        if !self.is_printed && cluster.settings().raft.has_unsafe_leases() {
-            self.is_printed = true;
+        if !self.was_printed && cluster.settings().raft.has_unsafe_leases() {
+            self.was_printed = true;
             print_diagnostic(format_args!(
                 "warning: `lease on` with `leader-stickiness off` is unsafe: a new leader can be \
                  elected while the old one still serves reads"
@@ -238,18 +241,23 @@ mod tests {
 
     use super::*;
 
-    fn text_transcript(out: &mut dyn Write) -> Transcript<'_> {
-        Transcript { format: Format::Text, out }
+    fn text_transcript(out: &mut dyn Write) -> TranscriptWriter<'_> {
+        TranscriptWriter { format: Format::Text, out }
     }
 
     /// Returns the transcript, along with the error message if the input had an error.
-    fn output_and_error(transcript: Vec<u8>, result: Result<(), Stop>) -> (String, Option<String>) {
+    fn output_and_error(
+        transcript: Vec<u8>,
+        result: Result<(), StopReason>,
+    ) -> (String, Option<String>) {
         let transcript = String::from_utf8(transcript).expect("a transcript is text");
         match result {
             Ok(()) => (transcript, None),
-            Err(Stop::InSavedRun(error)) => (transcript, Some(error)),
-            Err(Stop::AtLine(error)) => (transcript, Some(error.to_string())),
-            Err(Stop::Untraceable(line, reason)) => (transcript, Some(format!("{line}: {reason}"))),
+            Err(StopReason::SavedRunError(error)) => (transcript, Some(error)),
+            Err(StopReason::ScriptError(error)) => (transcript, Some(error.to_string())),
+            Err(StopReason::Untraceable(line, reason)) => {
+                (transcript, Some(format!("{line}: {reason}")))
+            }
             Err(stop) => panic!("writing to memory does not fail: {stop:?}"),
         }
     }
@@ -257,7 +265,7 @@ mod tests {
     fn run_script(script: &str) -> (String, Option<String>) {
         let mut out = Vec::new();
         let transcript = Some(text_transcript(&mut out));
-        let result = play(script, Outputs { transcript, tracing: None });
+        let result = play(script, Outputs { transcript, trace_writer: None });
         output_and_error(out, result)
     }
 
@@ -330,8 +338,8 @@ mod tests {
 
     fn trace_script(script: &str) -> (String, Option<String>) {
         let mut out = Vec::new();
-        let tracing = Some(Tracing::to(&mut out));
-        let result = play(script, Outputs { transcript: None, tracing });
+        let trace_writer = Some(TraceWriter::new(&mut out));
+        let result = play(script, Outputs { transcript: None, trace_writer });
         output_and_error(out, result)
     }
 

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use crate::output::{Format, IgnoreBrokenPipe, create, print_diagnostic, stdout};
 
 /// The number of states that the search generates between progress reports.
-const STATES_PER_LINE: u64 = 250_000;
+const STATES_PER_REPORT: u64 = 250_000;
 
 /// The default number of requests when reads can be delayed. A leader serves reads only after it
 /// has committed an entry, so it takes three requests to produce a stale read. The old leader and
@@ -81,7 +81,7 @@ pub struct SearchArguments {
 )]
 struct BoundArguments {
     /// Maximum term
-    #[arg(long, value_name = "N", value_parser = bound_from(1))]
+    #[arg(long, value_name = "N", value_parser = bound_at_least(1))]
     terms: Option<u8>,
     /// Client requests
     #[arg(long, value_name = "N", value_parser = bound())]
@@ -172,10 +172,10 @@ impl TypedValueParser for RuleParser {
 }
 
 fn bound() -> RangedI64ValueParser<u8> {
-    bound_from(0)
+    bound_at_least(0)
 }
 
-fn bound_from(min: i64) -> RangedI64ValueParser<u8> {
+fn bound_at_least(min: i64) -> RangedI64ValueParser<u8> {
     value_parser!(u8).range(min..=i64::from(MAX_BOUND))
 }
 
@@ -201,28 +201,28 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
     let mut search = Search::until(goal.clone(), model)?;
     print_diagnostic(format_args!("Searching {model}."));
     let outcome = loop {
-        if let Some(outcome) = search.advance(STATES_PER_LINE) {
+        if let Some(outcome) = search.advance(STATES_PER_REPORT) {
             break outcome.clone();
         }
         let progress = search.progress();
         print_diagnostic(format_args!("{progress}, {} queued", progress.waiting));
     };
     print_diagnostic(format_args!("{}", outcome.describe(&model, &goal)));
-    let mut written = Ok(());
+    let mut write_result = Ok(());
     if let Outcome::Found(found) = &outcome {
         if model.grain == Grain::Acts {
             found.acts.iter().for_each(|action| print_diagnostic(format_args!("  {action}")));
         }
-        written = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
+        write_result = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
         // If the file cannot be written, print the script: it may have taken an hour to find.
-        if arguments.format == Format::Text && (arguments.out.is_none() || written.is_err()) {
+        if arguments.format == Format::Text && (arguments.out.is_none() || write_result.is_err()) {
             print(&found.script)?;
         }
     }
     if arguments.format == Format::Json {
         print(&format!("{}\n", to_json(&outcome, &model, &goal)))?;
     }
-    written?;
+    write_result?;
     Ok(match outcome {
         Outcome::Found(_) => ExitCode::SUCCESS,
         Outcome::Nothing(_) | Outcome::GaveUp(..) => ExitCode::FAILURE,
@@ -289,8 +289,8 @@ impl BoundArguments {
 }
 
 fn write(file: &Path, script: &str) -> Result<()> {
-    let written = create(file)?.write_all(script.as_bytes());
-    written.with_context(|| format!("cannot write {}", file.display()))
+    let write_result = create(file)?.write_all(script.as_bytes());
+    write_result.with_context(|| format!("cannot write {}", file.display()))
 }
 
 /// Prints the result. A closed pipe is not an error.

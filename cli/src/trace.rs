@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use crate::output::stdout;
 use crate::play::PlaySource;
-use crate::player::{Outputs, Tracing, play};
+use crate::player::{Outputs, TraceWriter, play};
 
 /// Run a script and write a trace that can be validated against raft.tla
 ///
@@ -44,6 +44,6 @@ pub fn run(arguments: &TraceArguments) -> Result<ExitCode> {
     }
     source.check_traceable()?;
     let mut out = stdout();
-    let tracing = Some(Tracing::to(&mut out));
-    source.finish(play(&source.text, Outputs { transcript: None, tracing }))
+    let trace_writer = Some(TraceWriter::new(&mut out));
+    source.finish(play(&source.text, Outputs { transcript: None, trace_writer }))
 }

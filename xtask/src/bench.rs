@@ -219,7 +219,7 @@ fn in_browser(toolbox: &Toolbox, name: &str) -> Result<()> {
     // The benchmark binary only drives the browser, so it need not be optimized. The `dev` profile
     // lets it reuse what the tests have already compiled.
     command.args(["--profile", "dev", "--bench", name]);
-    toolbox.equip(&mut command);
+    toolbox.add_to_path(&mut command);
     chromedriver::set_environment(&mut command, &server, &driver);
     shell::run(&mut command)
 }
@@ -239,8 +239,8 @@ fn native_bench(toolbox: &Toolbox, package: &str, name: &str) -> Command {
     command.args(["bench", "--package", package, "--bench", name]);
     // A release build of the CLI normally builds and embeds the page. No native benchmark needs the
     // page, so skip that step.
-    command.env(static_site::build::embed::NO_PAGE, "1");
-    toolbox.equip(&mut command);
+    command.env(static_site::build::embed::NO_PAGE_VARIABLE, "1");
+    toolbox.add_to_path(&mut command);
     command
 }
 
@@ -262,9 +262,9 @@ fn build_wasm(toolbox: &Toolbox, profile: &str) -> Result<PathBuf> {
     command.args(["build", "--package", ORACLES, "--bench", "core"]);
     command.args(["--target", tools::WASM_TARGET, "--profile", profile]);
     command.arg("--message-format=json-render-diagnostics");
-    toolbox.equip(&mut command);
+    toolbox.add_to_path(&mut command);
     let mut child = shell::spawn_piped(&mut command)?;
-    let lines = shell::lines_of(&mut child).map_while(Result::ok);
+    let lines = shell::stdout_lines(&mut child).map_while(Result::ok);
     let file = lines.filter_map(|line| executable(&line)).last();
     if !child.wait().context("cannot wait for cargo")?.success() {
         bail!("cannot build the benchmark");
@@ -283,7 +283,7 @@ fn executable(message: &str) -> Option<PathBuf> {
 /// Runs a benchmark, echoes its output and collects the results.
 fn run_and_collect(command: &mut Command) -> Result<Vec<Measurement>> {
     let mut measurements = Vec::new();
-    shell::run_reading(command, |line| measurements.extend(parse_measurement(line)))?;
+    shell::run_streaming(command, |line| measurements.extend(parse_measurement(line)))?;
     if measurements.is_empty() {
         bail!("the benchmark printed no results");
     }

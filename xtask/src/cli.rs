@@ -56,7 +56,7 @@ fn run(name: &str, mut arguments: Parser) -> Result<()> {
 /// Returns the `cargo run` command for a subcommand of the binary. It runs in the user's working
 /// directory, because the arguments may be relative paths.
 fn command(name: &str, arguments: impl Iterator<Item = std::ffi::OsString>) -> Command {
-    let mut command = shell::cargo_here();
+    let mut command = shell::cargo_in_current_dir();
     command.args(["run", "--quiet", "--package", PACKAGE, "--manifest-path"]);
     command.arg(project::root().join("Cargo.toml"));
     command.args(["--", name]).args(arguments);

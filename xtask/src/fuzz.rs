@@ -25,14 +25,14 @@ const TESTS: [&str; 5] = ["fuzz", "host", "random", "share", "trace"];
 /// Fails if an argument is invalid or a test fails. The error includes the failing seed.
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let minutes = minutes(arguments)?;
-    let end = Instant::now() + Duration::from_secs(60 * minutes);
-    let first = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |now| now.as_secs());
-    let mut tried = 0;
-    while tried == 0 || Instant::now() < end {
-        try_seed(first + tried)?;
-        tried += 1;
+    let deadline = Instant::now() + Duration::from_secs(60 * minutes);
+    let first_seed = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |now| now.as_secs());
+    let mut seeds_tried = 0;
+    while seeds_tried == 0 || Instant::now() < deadline {
+        try_seed(first_seed + seeds_tried)?;
+        seeds_tried += 1;
     }
-    say!("No failures in {tried} seeds, starting at {first}.");
+    say!("No failures in {seeds_tried} seeds, starting at {first_seed}.");
     Ok(())
 }
 

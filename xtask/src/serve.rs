@@ -42,23 +42,23 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let toolbox = Toolbox::with(needs)?;
 
     say!("Building the page. The first build takes a few minutes.");
-    let rooms_port = free_port()?;
-    let mut server = start(&toolbox, &options, rooms_port)?;
-    let mut rooms = None;
+    let room_host_port = free_port()?;
+    let mut server = start(&toolbox, &options, room_host_port)?;
+    let mut room_host = None;
     if wait_until_listening(&mut server, options.port) {
         // Print the page's URL before building the room host. The host takes minutes to compile,
         // and the page does not need it until someone opens a room.
         announce(&options);
         say!("Building the room host. Everything but rooms already works.");
-        rooms = cli::start_room_host(rooms_port)
+        room_host = cli::start_room_host(room_host_port)
             .inspect(|_| say!("Rooms are ready."))
             .inspect_err(|error| say!("Rooms are unavailable: {error:#}"))
             .ok();
     }
     let status = server.wait().context("cannot wait for Trunk")?;
-    if let Some(mut rooms) = rooms {
+    if let Some(mut room_host) = room_host {
         // Ignore the error: the Ctrl-C that stopped Trunk may have stopped the room host too.
-        let _ = rooms.kill();
+        let _ = room_host.kill();
     }
     if !status.success() {
         bail!("Trunk failed ({status}); see its output above");
@@ -105,9 +105,11 @@ fn check_port(port: u16) -> Result<()> {
 }
 
 fn free_port_above(port: u16) -> Option<u16> {
-    const TRIES: usize = 100;
+    const MAX_ATTEMPTS: usize = 100;
     let first = port.max(1024).checked_add(1)?;
-    (first..=u16::MAX).take(TRIES).find(|&p| TcpListener::bind((Ipv4Addr::LOCALHOST, p)).is_ok())
+    (first..=u16::MAX)
+        .take(MAX_ATTEMPTS)
+        .find(|&p| TcpListener::bind((Ipv4Addr::LOCALHOST, p)).is_ok())
 }
 
 /// Picks a free port for the room host. Trunk proxies `/room` to it.
@@ -123,11 +125,15 @@ fn serve_dir() -> PathBuf {
 }
 
 /// Starts Trunk, which builds and serves the page and rebuilds it when a source file changes.
-fn start(toolbox: &Toolbox, options: &Options, rooms_port: u16) -> Result<Child> {
+fn start(toolbox: &Toolbox, options: &Options, room_host_port: u16) -> Result<Child> {
     let mut command = trunk::command(toolbox, "serve");
     command.args(["--address", "127.0.0.1", "--port", &options.port.to_string(), "--dist"]);
     command.arg(serve_dir());
-    command.args(["--proxy-ws", "--proxy-backend", &format!("ws://127.0.0.1:{rooms_port}/room")]);
+    command.args([
+        "--proxy-ws",
+        "--proxy-backend",
+        &format!("ws://127.0.0.1:{room_host_port}/room"),
+    ]);
     command.arg(if options.release { "--release" } else { "--cargo-profile=preview" });
     command.spawn().context("cannot start Trunk")
 }

@@ -21,13 +21,13 @@ pub fn print_line(line: fmt::Arguments) {
 
 /// Returns a Cargo command that runs in the workspace root.
 pub fn cargo() -> Command {
-    let mut command = cargo_here();
+    let mut command = cargo_in_current_dir();
     command.current_dir(project::root());
     command
 }
 
 /// Returns a Cargo command that runs in the current directory.
-pub fn cargo_here() -> Command {
+pub fn cargo_in_current_dir() -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     // `cargo run` sets these variables for the xtask package, and some build scripts watch them. If
     // we passed them on, Cargo would rebuild `ring` and all its dependents every time you switched
@@ -46,24 +46,24 @@ pub fn cargo_here() -> Command {
 /// # Errors
 /// Fails if the command cannot be started or exits unsuccessfully.
 pub fn run(command: &mut Command) -> Result<()> {
-    let status = command.status().with_context(|| cannot_start(command))?;
-    check(command, status)
+    let status = command.status().with_context(|| spawn_error_message(command))?;
+    check_status(command, status)
 }
 
 /// Runs a command to completion, echoing each line of its stdout and passing it to `each_line`.
 ///
 /// # Errors
 /// Fails if the command cannot be started or exits unsuccessfully.
-pub fn run_reading(command: &mut Command, mut each_line: impl FnMut(&str)) -> Result<()> {
+pub fn run_streaming(command: &mut Command, mut each_line: impl FnMut(&str)) -> Result<()> {
     let mut child = spawn_piped(command)?;
-    for line in lines_of(&mut child) {
+    for line in stdout_lines(&mut child) {
         let line =
             line.with_context(|| format!("cannot read the output of `{}`", name(command)))?;
         say!("{line}");
         each_line(&line);
     }
     let status = child.wait().with_context(|| format!("cannot wait for `{}`", name(command)))?;
-    check(command, status)
+    check_status(command, status)
 }
 
 /// Starts a command with its stdout piped.
@@ -71,11 +71,11 @@ pub fn run_reading(command: &mut Command, mut each_line: impl FnMut(&str)) -> Re
 /// # Errors
 /// Fails if the command cannot be started.
 pub fn spawn_piped(command: &mut Command) -> Result<Child> {
-    command.stdout(Stdio::piped()).spawn().with_context(|| cannot_start(command))
+    command.stdout(Stdio::piped()).spawn().with_context(|| spawn_error_message(command))
 }
 
 /// Iterates over the stdout lines of a child started by [`spawn_piped`].
-pub fn lines_of(child: &mut Child) -> impl Iterator<Item = io::Result<String>> + use<> {
+pub fn stdout_lines(child: &mut Child) -> impl Iterator<Item = io::Result<String>> + use<> {
     child.stdout.take().into_iter().flat_map(|pipe| BufReader::new(pipe).lines())
 }
 
@@ -135,14 +135,14 @@ pub fn prefer_throughput() {
     succeeds(Command::new("chrt").args(["--batch", "--all-tasks", "--pid", "0", &pid]));
 }
 
-fn check(command: &Command, status: ExitStatus) -> Result<()> {
+fn check_status(command: &Command, status: ExitStatus) -> Result<()> {
     if !status.success() {
         bail!("`{}` failed ({status})", command_line(command));
     }
     Ok(())
 }
 
-fn cannot_start(command: &Command) -> String {
+fn spawn_error_message(command: &Command) -> String {
     format!("cannot start `{}`", name(command))
 }
 
@@ -189,7 +189,7 @@ mod tests {
     #[test]
     fn every_output_line_reaches_the_callback() {
         let mut lines = Vec::new();
-        run_reading(cargo().arg("--version"), |line| lines.push(line.to_owned()))
+        run_streaming(cargo().arg("--version"), |line| lines.push(line.to_owned()))
             .expect("cargo is installed");
         assert!(lines.iter().any(|line| line.starts_with("cargo ")), "{lines:?}");
     }

@@ -8,7 +8,7 @@ use text::{Texts, key};
 use super::arguments::CheckArguments;
 
 /// The maximum number of runs listed in text output.
-const LISTED_RUNS: usize = 40;
+const MAX_LISTED_RUNS: usize = 40;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Verdict {
@@ -51,15 +51,17 @@ impl Summary<'_> {
         }
         if report.runs.len() > 1 {
             lines.push(texts.with(key!("trace-runs"), &[("count", report.runs.len().into())]));
-            lines.extend(report.runs.iter().enumerate().take(LISTED_RUNS).map(|(index, run)| {
-                let name = run.name(texts).unwrap_or_else(|| format!("run {}", index + 1));
-                format!(
-                    "  {name}: {}, {}",
-                    pluralize(run.events, "event"),
-                    pluralize(run.violations, "violation")
-                )
-            }));
-            let more = report.runs.len().checked_sub(LISTED_RUNS).filter(|more| *more > 0);
+            lines.extend(report.runs.iter().enumerate().take(MAX_LISTED_RUNS).map(
+                |(index, run)| {
+                    let name = run.name(texts).unwrap_or_else(|| format!("run {}", index + 1));
+                    format!(
+                        "  {name}: {}, {}",
+                        pluralize(run.events, "event"),
+                        pluralize(run.violations, "violation")
+                    )
+                },
+            ));
+            let more = report.runs.len().checked_sub(MAX_LISTED_RUNS).filter(|more| *more > 0);
             lines.extend(more.map(|more| format!("  and {more} more")));
         }
         lines.extend(report.describe_input(texts));

@@ -207,12 +207,12 @@ impl HostThread {
     /// every page and reject new connections until the rooms have been reloaded. Pages then
     /// reconnect and retry their unacknowledged actions.
     async fn recover(&mut self, mut error: anyhow::Error) {
-        let mut logged = String::new();
+        let mut last_logged = String::new();
         self.host = loop {
             let message = describe(&error);
-            if message != logged {
+            if message != last_logged {
                 print_diagnostic(format_args!("rooms are unavailable, retrying: {message}"));
-                logged = message;
+                last_logged = message;
             }
             self.outage.send_replace(Some(store::classify(&error)));
             self.queues.0.clear();

@@ -91,14 +91,14 @@ fn is_runnable(line: &str) -> bool {
 fn expected_code(page: &str, line: &str) -> i32 {
     // These examples are meant to report a problem: the lab has a bug, and so have the two example
     // logs.
-    let finds_something = match page {
+    let expects_findings = match page {
         "lab.md" => line.starts_with("raft-workshop check "),
         "trace-format.md" => {
             ["--compare", "--patterns", "--words"].iter().any(|flag| line.contains(flag))
         }
         _ => false,
     };
-    (finds_something || line.ends_with("# exits with 1")).into()
+    (expects_findings || line.ends_with("# exits with 1")).into()
 }
 
 /// Starts a host, checks that it serves a page, and stops it.

@@ -8,7 +8,7 @@ use super::binary::{file, program, run_cli, run_cli_with_input, temp_dir};
 
 /// Runs each command, checks that it exits with 2 and prints nothing to standard output, and
 /// returns the commands with their errors. The temporary directory appears as `TMP`.
-fn errors_of(commands: &[&[&str]]) -> String {
+fn collect_errors(commands: &[&[&str]]) -> String {
     let report = |arguments: &&[&str]| {
         let output = run_cli(arguments);
         assert_eq!(
@@ -31,7 +31,7 @@ fn without_os_error(error: &str) -> &str {
 
 #[test]
 fn usage_errors_name_the_argument_and_the_valid_values() {
-    expect_file!["snapshots/usage_errors.txt"].assert_eq(&errors_of(&[
+    expect_file!["snapshots/usage_errors.txt"].assert_eq(&collect_errors(&[
         &["play", "a.raft", "--fast"],
         &["play", "a.raft", "--formt", "json"],
         &["play", "a.raft", "--format", "xml"],
@@ -54,7 +54,7 @@ fn usage_errors_name_the_argument_and_the_valid_values() {
 #[test]
 fn unreadable_files_are_reported() {
     let dir = temp_dir().into_os_string().into_string().expect("the path is UTF-8");
-    let errors = |command| errors_of(&[&[command, "missing.raft"], &[command, &dir]]);
+    let errors = |command| collect_errors(&[&[command, "missing.raft"], &[command, &dir]]);
     expect![[r#"
         $ play missing.raft
         error: cannot read missing.raft: no such file
@@ -76,8 +76,11 @@ fn unreadable_files_are_reported() {
 fn serve_reports_missing_and_invalid_files() {
     let with_tls = |file| ["serve", "--port", "0", "--cert", file, "--key", file];
     let invalid = file("invalid.pem", b"hello");
-    let errors =
-        errors_of(&[&["serve", "--dir", "missing"], &with_tls("missing.pem"), &with_tls(&invalid)]);
+    let errors = collect_errors(&[
+        &["serve", "--dir", "missing"],
+        &with_tls("missing.pem"),
+        &with_tls(&invalid),
+    ]);
     expect![[r#"
         $ serve --dir missing
         error: cannot serve missing: no such directory
@@ -160,7 +163,7 @@ fn script_and_lesson_errors_show_the_source_line() {
 fn empty_and_binary_files_are_rejected() {
     let empty = file("empty.raft", b" \n");
     let pdf = file("slides.pdf", b"%PDF-1.7\n%\xe2\xe3\xcf\xd3\n1 0 obj\n");
-    let errors = |command| errors_of(&[&[command, &empty], &[command, &pdf], &[command, "-"]]);
+    let errors = |command| collect_errors(&[&[command, &empty], &[command, &pdf], &[command, "-"]]);
     expect![[r#"
         $ play TMP/empty.raft
         error: TMP/empty.raft: the file is empty; expected a script, a lesson or a saved run
@@ -184,5 +187,5 @@ fn an_endless_file_is_rejected_at_the_size_limit() {
         $ play /dev/zero
         error: cannot read /dev/zero: the file exceeds the limit of 4 MB
     "#]]
-    .assert_eq(&errors_of(&[&["play", "/dev/zero"]]));
+    .assert_eq(&collect_errors(&[&["play", "/dev/zero"]]));
 }

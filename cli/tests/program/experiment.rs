@@ -21,7 +21,8 @@ fn summary(arguments: &str) -> Value {
         .expect("one JSON object")
 }
 
-const NARROW: &str = "--preset figure-16 --election-timeout 150ms..155ms --trials 200 --seed 3";
+const NARROW_TIMEOUT: &str =
+    "--preset figure-16 --election-timeout 150ms..155ms --trials 200 --seed 3";
 
 #[test]
 fn the_default_output_is_a_table_with_the_papers_values() {
@@ -51,7 +52,7 @@ fn parallel_and_sequential_trials_give_the_same_result() {
     let setup: Setup = "timeout=150-155&trials=200&seed=3".parse().expect("the setup is valid");
     let results: Results = (1..=200).filter_map(|number| setup.trial(number).ok()).collect();
     let expected = experiment::CSV_HEADER.to_owned() + &results.csv_rows(&setup);
-    assert_eq!(stdout_of(&format!("{NARROW} --format csv")), expected);
+    assert_eq!(stdout_of(&format!("{NARROW_TIMEOUT} --format csv")), expected);
     assert_ne!(
         summary("--trials 50 --seed 1")["max_ms"],
         summary("--trials 50 --seed 2")["max_ms"]
@@ -60,7 +61,7 @@ fn parallel_and_sequential_trials_give_the_same_result() {
 
 #[test]
 fn the_json_summarizes_the_csv() {
-    let csv = stdout_of(&format!("{NARROW} --format csv"));
+    let csv = stdout_of(&format!("{NARROW_TIMEOUT} --format csv"));
     let column = |nth: usize| -> Vec<f64> {
         let cells = csv.lines().skip(1).filter_map(|row| row.split(',').nth(nth));
         cells.map(|cell| cell.parse().expect("a number")).collect()
@@ -68,7 +69,7 @@ fn the_json_summarizes_the_csv() {
     let mut downtimes = column(1);
     downtimes.sort_by(f64::total_cmp);
     let split = column(4).into_iter().filter(|votes| *votes > 0.0).count();
-    let summary = summary(NARROW);
+    let summary = summary(NARROW_TIMEOUT);
     let fields = ["trials", "median_ms", "p95_ms", "max_ms", "split_vote_rate", "unfinished"];
     assert_eq!(
         json!(fields.map(|name| &summary[name])),
@@ -85,8 +86,8 @@ fn unfinished_trials_are_counted_and_have_no_downtime() {
 
 #[test]
 fn a_trial_prints_as_a_script_that_plays_with_the_same_downtime() {
-    let summary = summary(NARROW);
-    let script = stdout_of(&format!("{NARROW} --trial {}", summary["worst_trial"]));
+    let summary = summary(NARROW_TIMEOUT);
+    let script = stdout_of(&format!("{NARROW_TIMEOUT} --trial {}", summary["worst_trial"]));
     let downtime_us = summary["max_ms"].as_f64().expect("every trial finishes") * 1_000.0;
     assert!(script.contains(&format!("\nrun {downtime_us:.0}us\nexpect leader S")), "{script}");
     let played = run_cli_with_input(&["play", "-"], script.as_bytes());

@@ -295,6 +295,6 @@ pub fn ask(question: u64) -> RoomAct {
 }
 
 /// Enters a room with this token and returns the snapshot that the host sends.
-pub fn room_of(host: &Host, code: &str, number: u8) -> Room {
+pub fn fetch_room(host: &Host, code: &str, number: u8) -> Room {
     host.join(code, number).snapshot()
 }

@@ -5,28 +5,28 @@ use std::thread;
 use room::{Client, FromHost, RoomAct, RoomEntry};
 use test_support::programs::Nats;
 
-use super::host::{Host, Page, ask, enter, open, room_of, token};
+use super::host::{Host, Page, ask, enter, fetch_room, open, token};
 
 /// The number of actions submitted through each host.
 const ACTIONS: u64 = 40;
 
 /// A participant, and every entry that they have received.
-struct Follower {
+struct Participant {
     page: Page,
     client: Client,
     entries: Vec<RoomEntry>,
 }
 
-impl Follower {
+impl Participant {
     fn join(host: &Host, code: &str, number: u8) -> Self {
         let client = Client::newcomer(token(number), code, "");
-        let mut follower = Self { page: host.connect(), client, entries: Vec::new() };
-        follower.page.send(&follower.client.greeting());
-        follower
+        let mut participant = Self { page: host.connect(), client, entries: Vec::new() };
+        participant.page.send(&participant.client.greeting());
+        participant
     }
 
     /// Reads until the room reaches this entry, reconnecting to `host` if the connection breaks.
-    fn follow(&mut self, host: &Host, number: u64) {
+    fn read_until(&mut self, host: &Host, number: u64) {
         while self.client.room().number < number {
             let Some(message) = self.page.receive() else {
                 self.client.mark_disconnected();
@@ -58,10 +58,10 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     presenter.send(&open());
     let code = presenter.code();
     let (mut anna, mut boris) =
-        (Follower::join(&first, &code, 2), Follower::join(&second, &code, 3));
+        (Participant::join(&first, &code, 2), Participant::join(&second, &code, 3));
     // The second host must admit Boris even though the room has only just been opened on the first.
-    anna.follow(&first, 2);
-    boris.follow(&second, 2);
+    anna.read_until(&first, 2);
+    boris.read_until(&second, 2);
     let mut carl = second.connect();
     carl.send(&enter(&code, 4));
     carl.code();
@@ -70,7 +70,7 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     let carl = thread::spawn(move || rename(carl));
     for id in 1..=ACTIONS {
         if id == ACTIONS / 2 {
-            anna.follow(&first, id);
+            anna.read_until(&first, id);
             presenter.send(&room::ToHost::Do { id, act: ask(id) });
             first.kill();
             presenter = second.connect();
@@ -80,13 +80,13 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     }
     carl.join().expect("every action is accepted");
 
-    let room = room_of(&second, &code, 5);
+    let room = fetch_room(&second, &code, 5);
     assert_eq!(room.number, 4 + 2 * ACTIONS, "four joins plus the actions");
-    for follower in [&mut anna, &mut boris] {
-        follower.follow(&second, room.number);
-        assert_eq!(*follower.client.room(), room);
+    for participant in [&mut anna, &mut boris] {
+        participant.read_until(&second, room.number);
+        assert_eq!(*participant.client.room(), room);
         let questions =
-            follower.entries.iter().filter(|entry| matches!(entry.act, RoomAct::Ask(_)));
+            participant.entries.iter().filter(|entry| matches!(entry.act, RoomAct::Ask(_)));
         assert_eq!(questions.count() as u64, ACTIONS, "each action is applied once");
     }
 }
@@ -109,12 +109,12 @@ fn hosts_recover_after_nats_restarts() {
     let mut presenter = first.connect();
     presenter.send(&open());
     let code = presenter.code();
-    let mut anna = Follower::join(&second, &code, 2);
-    anna.follow(&second, 1);
+    let mut anna = Participant::join(&second, &code, 2);
+    anna.read_until(&second, 1);
     assert_eq!(presenter.submit(1, ask(1)), 2);
     nats.restart();
     let mut presenter = reconnect(&first, &code);
     assert_eq!(presenter.submit(1, ask(1)), 2, "the retry gets the stored outcome");
     assert_eq!(presenter.submit(2, ask(2)), 3);
-    anna.follow(&second, 3);
+    anna.read_until(&second, 3);
 }

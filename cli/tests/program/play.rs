@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::binary::{file, run_cli, run_cli_with_input};
 
 /// Runs a script and returns its JSON transcript.
-fn objects(script: &[u8]) -> Vec<Value> {
+fn json_transcript(script: &[u8]) -> Vec<Value> {
     let output = run_cli_with_input(&["play", "-", "--format", "json"], script);
     assert_eq!((output.code, output.err.as_str()), (Some(0), ""));
     let parse = |line| serde_json::from_str(line).expect("a line is JSON");
@@ -41,7 +41,7 @@ fn json_and_text_transcripts_agree() {
         until leader\nrequest \"x\"\nread\nrun 500ms\nadd S4\nrun 1s\ncrash S2\nsnapshot S1\n\
         restart S2\nsplit S1 S2 | S3 S4\nrun 1s\nheal\nforge S1->S2 TimeoutNow term 1\nrun 1s\n";
     let text = run_cli_with_input(&["play", "-"], script).out;
-    let objects = objects(script);
+    let objects = json_transcript(script);
     assert_eq!(objects.len(), text.lines().count());
     for (object, line) in objects.iter().zip(text.lines()) {
         let at = object["at_us"].as_u64().expect("`at_us` is a number");
@@ -57,7 +57,7 @@ fn json_and_text_transcripts_agree() {
 
 #[test]
 fn json_events_have_the_documented_fields() {
-    let objects = objects(b"cluster 3\nhold\ntimeout S1\ndeliver S1->S2\ndrop S1->S3\n");
+    let objects = json_transcript(b"cluster 3\nhold\ntimeout S1\ndeliver S1->S2\ndrop S1->S3\n");
     let find_event = |name: &str| {
         let found = objects.iter().find(|object| object["event"] == name);
         found.unwrap_or_else(|| panic!("no {name} event")).clone()

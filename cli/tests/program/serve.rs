@@ -12,14 +12,14 @@ use test_support::programs::{TempDir, start_host};
 use tungstenite::Message;
 
 use super::binary::program;
-use super::host::{Host, ask, enter, open, room_of, startup_error};
+use super::host::{Host, ask, enter, fetch_room, open, startup_error};
 
 #[test]
 fn acknowledged_actions_survive_a_crash() {
-    Host::start_with_each_store("killed").into_iter().for_each(survive_kills);
+    Host::start_with_each_store("killed").into_iter().for_each(check_survives_kills);
 }
 
-fn survive_kills(mut host: Host) {
+fn check_survives_kills(mut host: Host) {
     let mut presenter = host.connect();
     presenter.send(&open());
     let code = presenter.code();
@@ -33,7 +33,7 @@ fn survive_kills(mut host: Host) {
             assert_eq!(presenter.submit(id, ask(id)), id);
         }
     }
-    let room = room_of(&host, &code, 2);
+    let room = fetch_room(&host, &code, 2);
     assert_eq!(room.number, 13, "twelve questions and one join");
     assert_eq!(room.exam_number(), Some(12));
 }
@@ -44,7 +44,7 @@ fn malformed_input_gets_an_error_and_has_no_effect() {
     let mut presenter = host.connect();
     presenter.send(&open());
     let code = presenter.code();
-    let before = room_of(&host, &code, 2);
+    let before = fetch_room(&host, &code, 2);
     let deep = "[".repeat(10_000);
     let come = r#"{"do":{"id":1,"act":{"come":{"name":"a"}}}}"#;
     let texts =
@@ -69,7 +69,7 @@ fn malformed_input_gets_an_error_and_has_no_effect() {
     // The host may close the connection before it has read the whole message.
     let _ = sender.socket.send(Message::text("a".repeat(100 * MAX_MESSAGE_BYTES)));
     assert_eq!(sender.receive(), Some(FromHost::Trouble(too_long)));
-    assert_eq!(room_of(&host, &code, 2), before);
+    assert_eq!(fetch_room(&host, &code, 2), before);
     assert_eq!(presenter.submit(1, ask(1)), 2);
 }
 

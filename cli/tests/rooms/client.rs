@@ -52,7 +52,7 @@ impl Member {
     }
 
     /// Reads until the room reaches this entry.
-    pub fn follow(&mut self, number: u64) {
+    pub fn read_until(&mut self, number: u64) {
         while self.client.room().number < number {
             self.receive();
         }

@@ -44,12 +44,12 @@ fn concurrent_actions_are_neither_lost_nor_duplicated() {
     assert_eq!(acknowledged.len(), results.len(), "two actions were given the same entry number");
 
     let last = u64::from(WRITERS) * (1 + ACTIONS_EACH);
-    presenter.follow(last);
+    presenter.read_until(last);
     let room = presenter.client.room().clone();
     assert_eq!(room.number, last);
     assert!(room.participants.values().all(|it| it.acts == 1 + ACTIONS_EACH), "{room:?}");
     for writer in &mut writers {
-        writer.follow(last);
+        writer.read_until(last);
         assert_eq!(*writer.client.room(), room);
         for (number, entry) in writer.log.range(u64::from(WRITERS) + 1..) {
             assert_eq!(acknowledged.get(number), Some(&entry.act));
@@ -65,7 +65,7 @@ fn followers_keep_up_when_any_one_server_is_killed() {
     let hosts = two_hosts(&servers);
     let mut presenter = Member::presenter(&hosts[0]);
     let code = presenter.client.code().to_owned();
-    let mut follower = Member::participant(&hosts[1], &code, 2);
+    let mut participant = Member::participant(&hosts[1], &code, 2);
     drop(Member::participant(&hosts[1], &code, 3));
     let mut last = 2;
     // Start with the stream's leader, whose loss forces an election.
@@ -79,13 +79,13 @@ fn followers_keep_up_when_any_one_server_is_killed() {
             // a write conflict.
             let visitor = Member::participant(&hosts[1], &code, 3);
             assert_eq!(visitor.client.room().exam_number(), Some(last), "the room is stale");
-            follower.follow(last);
+            participant.read_until(last);
         }
         servers[index].restart();
         Admin::connect(&servers[index]).healthy_leader();
     }
-    presenter.follow(last);
-    assert_eq!(presenter.client.room(), follower.client.room());
+    presenter.read_until(last);
+    assert_eq!(presenter.client.room(), participant.client.room());
 }
 
 #[test]
@@ -93,10 +93,10 @@ fn a_host_disconnects_its_pages_when_the_cluster_loses_its_majority() {
     let mut servers = Server::cluster();
     let host = Host::on_nats(&servers[0].url());
     let presenter = Member::presenter(&host);
-    let mut follower = host.join(presenter.client.code(), 2);
+    let mut participant = host.join(presenter.client.code(), 2);
     servers[1..].iter_mut().for_each(|server| server.process.kill());
-    while follower.receive().is_some() {}
-    assert_eq!(follower.close_code, Some(4503));
+    while participant.receive().is_some() {}
+    assert_eq!(participant.close_code, Some(4503));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use redb::{Database, Key, ReadableDatabase, ReadableTable, TableDefinition, Valu
 use room::{FromHost, HostTrouble, Room, RoomAct, RoomToken, ToHost};
 use test_support::programs::TempDir;
 
-use crate::host::{Host, ask, enter, enter_as, eventually, room_of, startup_error, token};
+use crate::host::{Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token};
 
 /// A store written by a format 1 host. It has one room with five participants and 819 entries.
 const FORMAT_1: &[u8] = include_bytes!("fixtures/format-1.rooms");
@@ -135,7 +135,7 @@ fn names_are_erased_from_the_file_when_their_room_ends() {
     startup_error(&host.arguments);
     presenter.submit(2, ask(2));
     host.restart();
-    assert_eq!(room_of(&host, &code, 1).exam_number(), Some(2));
+    assert_eq!(fetch_room(&host, &code, 1).exam_number(), Some(2));
 }
 
 #[test]
@@ -175,5 +175,5 @@ fn the_host_reports_a_full_disk_and_recovers_without_a_restart() {
     assert_eq!(recovered.submit(2, ask(2)), 2);
     assert_eq!((presenter.close_code, late_reply, late.close_code), (Some(4507), None, Some(4507)));
     host.restart();
-    assert_eq!(room_of(&host, &code, 1).exam_number(), Some(2));
+    assert_eq!(fetch_room(&host, &code, 1).exam_number(), Some(2));
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::client::{Member, large_edit};
 use super::nats_servers::{Admin, Server};
-use crate::host::{Host, ask, enter, enter_as, eventually, room_of, startup_error, token};
+use crate::host::{Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token};
 
 /// The messages that a format 1 host wrote for a live room and an ended one, and the snapshot of
 /// the live room that it served afterwards.
@@ -55,7 +55,7 @@ fn a_format_1_stream_is_migrated() {
     let expected: Room = serde_json::from_value(fixture["room"].clone()).expect("the room parses");
 
     let mut host = Host::on_nats(&server.url());
-    assert_eq!(room_of(&host, &code, 1), expected);
+    assert_eq!(fetch_room(&host, &code, 1), expected);
     eventually("the room is rewritten in format 2", || {
         admin.payloads(&code).iter().all(|it| it.starts_with("raft-workshop/2 ")).then_some(())
     });
@@ -64,7 +64,7 @@ fn a_format_1_stream_is_migrated() {
     assert!(config.max_bytes > 0 && !config.max_age.is_zero(), "{config:?}");
 
     host.restart();
-    assert_eq!(room_of(&host, &code, 1), expected);
+    assert_eq!(fetch_room(&host, &code, 1), expected);
     let rename = RoomAct::Rename { name: "Ann".to_owned() };
     assert_eq!(host.join(&code, 2).submit(100, rename), expected.number + 1);
 }

@@ -26,9 +26,9 @@ impl Directory {
 
     /// Returns the response for a URL path, given the request's `Accept-Encoding` value. A path
     /// that ends in `/` refers to that directory's `index.html`.
-    pub fn get(&self, path: &str, accepted: &str) -> Option<SiteFile<'_, Vec<u8>>> {
+    pub fn get(&self, path: &str, accept_encoding: &str) -> Option<SiteFile<'_, Vec<u8>>> {
         let read = |name: &str| fs::read(self.root.join(name)).ok();
-        respond(&file_name(path)?, accepted, &self.headers, read)
+        respond(&file_name(path)?, accept_encoding, &self.headers, read)
     }
 }
 

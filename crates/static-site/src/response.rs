@@ -26,29 +26,28 @@ pub struct SiteFile<'a, Body = &'static [u8]> {
 /// accepts. `read` returns the content of a file if it exists.
 pub fn respond<'a, Body>(
     name: &str,
-    accepted: &str,
+    accept_encoding: &str,
     site_headers: &'a SiteHeaders,
     read: impl Fn(&str) -> Option<Body>,
 ) -> Option<SiteFile<'a, Body>> {
-    let plain = read(name)?;
+    let uncompressed = read(name)?;
     let mut headers = vec![("Content-Type", media_type(Path::new(name)))];
     headers.extend(site_headers.for_file(name));
     headers.push(("Vary", "Accept-Encoding"));
     let compressed = CODINGS
         .into_iter()
-        .filter(|(coding, _)| accepts(accepted, coding))
+        .filter(|(coding, _)| accepts(accept_encoding, coding))
         .find_map(|(coding, suffix)| Some((coding, read(&format!("{name}{suffix}"))?)));
     let Some((coding, body)) = compressed else {
-        return Some(SiteFile { headers, body: plain });
+        return Some(SiteFile { headers, body: uncompressed });
     };
     headers.push(("Content-Encoding", coding));
     Some(SiteFile { headers, body })
 }
 
-/// Returns whether the `Accept-Encoding` value `accepted` allows the given content encoding, such
-/// as `gzip`.
-pub fn accepts(accepted: &str, coding: &str) -> bool {
-    accepted.split(',').any(|item| {
+/// Returns whether an `Accept-Encoding` value allows the given content encoding, such as `gzip`.
+pub fn accepts(accept_encoding: &str, coding: &str) -> bool {
+    accept_encoding.split(',').any(|item| {
         let mut parts = item.split(';').map(str::trim);
         let is_zero_weight = |parameter: &str| {
             let (name, value) = parameter.split_once('=').unwrap_or_default();

@@ -58,10 +58,10 @@ impl Site {
 
     /// Returns the response for a URL path, given the request's `Accept-Encoding` value. The path
     /// `/` refers to `index.html`.
-    pub fn get(&self, path: &str, accepted: &str) -> Option<SiteFile<'_>> {
+    pub fn get(&self, path: &str, accept_encoding: &str) -> Option<SiteFile<'_>> {
         let name = path.strip_prefix('/')?;
         let name = if name.is_empty() { INDEX } else { name };
-        respond(name, accepted, &self.headers, |name| self.files.get(name).copied())
+        respond(name, accept_encoding, &self.headers, |name| self.files.get(name).copied())
     }
 }
 
@@ -84,7 +84,9 @@ mod tests {
     #[test]
     fn sends_the_best_copy_that_the_client_accepts() {
         let site = site();
-        let body = |accepted| site.get("/p-1234567890abcdef.wasm", accepted).map(|file| file.body);
+        let body = |accept_encoding| {
+            site.get("/p-1234567890abcdef.wasm", accept_encoding).map(|file| file.body)
+        };
         assert_eq!(body("gzip, deflate, br"), Some(&b"br"[..]));
         assert_eq!(body("gzip, deflate"), Some(&b"gz"[..]));
         assert_eq!(body("br;q=0, identity"), Some(&b"program"[..]));

@@ -63,17 +63,19 @@ pub fn blocks() -> Vec<CodeBlock> {
 fn parse_blocks(name: &str, page: &str) -> Vec<CodeBlock> {
     let mut blocks: Vec<CodeBlock> = Vec::new();
     let lines: Vec<&str> = page.lines().collect();
-    let mut at = 0;
-    while at < lines.len() {
-        let (language, first) = match lines[at].strip_prefix("```") {
-            Some(language) => (language, at + 1),
-            None if lines[at].starts_with("    ") && at > 0 && lines[at - 1].is_empty() => ("", at),
+    let mut row = 0;
+    while row < lines.len() {
+        let (language, first) = match lines[row].strip_prefix("```") {
+            Some(language) => (language, row + 1),
+            None if lines[row].starts_with("    ") && row > 0 && lines[row - 1].is_empty() => {
+                ("", row)
+            }
             None => {
-                at += 1;
+                row += 1;
                 continue;
             }
         };
-        let is_fenced = first > at;
+        let is_fenced = first > row;
         let ends_block = |line: &&&str| match is_fenced {
             true => **line == "```",
             false => !line.is_empty() && !line.starts_with("    "),
@@ -87,7 +89,7 @@ fn parse_blocks(name: &str, page: &str) -> Vec<CodeBlock> {
         let text = text.trim_end().to_owned() + "\n";
         let location = format!("{name}:{}", first + 1);
         blocks.push(CodeBlock { location, language: language.to_owned(), text });
-        at = first + count + usize::from(is_fenced);
+        row = first + count + usize::from(is_fenced);
     }
     blocks
 }
@@ -97,10 +99,10 @@ fn parse_blocks(name: &str, page: &str) -> Vec<CodeBlock> {
 pub fn invocations_of(program: &str) -> Vec<Invocation> {
     let mut invocations = Vec::new();
     for (name, page) in pages() {
-        for (number, line) in (1..).zip(page.lines()) {
+        for (line_number, line) in (1..).zip(page.lines()) {
             let in_block = line.strip_prefix("    ").into_iter();
             for code in in_block.chain(line.split('`').skip(1).step_by(2)) {
-                let location = format!("{name}:{number}");
+                let location = format!("{name}:{line_number}");
                 let found = invocations_in(program, code).into_iter();
                 invocations.extend(
                     found.map(|arguments| Invocation { location: location.clone(), arguments }),

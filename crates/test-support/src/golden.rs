@@ -9,7 +9,7 @@ use std::fs;
 use std::path::Path;
 
 /// The prefixes of the generated lines in a golden script.
-const GENERATED: [&str; 2] = [OUTPUT, ERROR];
+const GENERATED_PREFIXES: [&str; 2] = [OUTPUT, ERROR];
 
 /// The prefix of a line that holds output from the preceding command.
 pub const OUTPUT: &str = "#|";
@@ -32,9 +32,9 @@ pub fn check(golden: &Path, actual: &str) -> Result<(), String> {
         return Ok(());
     }
     let (mut actual_lines, mut expected_lines) = (actual.lines(), expected.lines());
-    let mut number = 0;
+    let mut line_number = 0;
     loop {
-        number += 1;
+        line_number += 1;
         let (actual, expected) = (actual_lines.next(), expected_lines.next());
         if actual.is_none() && expected.is_none() {
             return Ok(());
@@ -43,7 +43,7 @@ pub fn check(golden: &Path, actual: &str) -> Result<(), String> {
             let [actual, expected] = [actual, expected].map(|line| line.unwrap_or("<end of file>"));
             let golden = golden.display();
             return Err(format!(
-                "{golden}:{number}:\n  actual   {actual}\n  expected {expected}\n\
+                "{golden}:{line_number}:\n  actual   {actual}\n  expected {expected}\n\
                  (set UPDATE_EXPECT=1 to regenerate it)"
             ));
         }
@@ -55,11 +55,11 @@ pub fn check(golden: &Path, actual: &str) -> Result<(), String> {
 /// output lines to insert after that line.
 pub fn with_output(golden: &str, mut output_of: impl FnMut(usize, &str) -> Vec<String>) -> String {
     let mut output = String::new();
-    for (number, line) in (1..).zip(golden.lines()) {
-        if GENERATED.iter().any(|mark| line.starts_with(mark)) {
+    for (line_number, line) in (1..).zip(golden.lines()) {
+        if GENERATED_PREFIXES.iter().any(|prefix| line.starts_with(prefix)) {
             continue;
         }
-        for line in std::iter::once(line.to_owned()).chain(output_of(number, line)) {
+        for line in std::iter::once(line.to_owned()).chain(output_of(line_number, line)) {
             output += &line;
             output.push('\n');
         }
@@ -74,8 +74,8 @@ mod tests {
     #[test]
     fn new_output_replaces_old_output() {
         let golden = "# a point\nhold\ntimeout S1\n#| old\n#! error\n# a remark\n";
-        let output = with_output(golden, |number, line| match line {
-            "timeout S1" => vec![format!("{OUTPUT} new, of line {number}")],
+        let output = with_output(golden, |line_number, line| match line {
+            "timeout S1" => vec![format!("{OUTPUT} new, of line {line_number}")],
             _ => Vec::new(),
         });
         assert_eq!(output, "# a point\nhold\ntimeout S1\n#| new, of line 3\n# a remark\n");

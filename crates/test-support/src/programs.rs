@@ -73,19 +73,19 @@ pub fn serve(program: &str, port: &str, arguments: &[String]) -> (ChildProcess, 
 
 /// Spawns a room host and waits for it to print its address.
 pub fn start_host(mut command: Command) -> (ChildProcess, String) {
-    let mut program = command.stdout(Stdio::piped()).spawn().expect("the process starts");
-    let output = program.stdout.take().expect("the output is piped");
+    let mut child = command.stdout(Stdio::piped()).spawn().expect("the process starts");
+    let output = child.stdout.take().expect("the output is piped");
     let address = find_line(output, "://");
-    (ChildProcess(program), address.split('/').next().unwrap_or_default().to_owned())
+    (ChildProcess(child), address.split('/').next().unwrap_or_default().to_owned())
 }
 
 /// Spawns a command and waits until it prints `marker` to standard error. Returns the process and
 /// the text that follows `marker` on that line.
 pub fn start_until(command: &mut Command, marker: &str) -> (ChildProcess, String) {
-    let program = command.stderr(Stdio::piped()).spawn();
-    let mut program = program.unwrap_or_else(|error| panic!("{command:?}: {error}"));
-    let output = program.stderr.take().expect("the output is piped");
-    (ChildProcess(program), find_line(output, marker))
+    let child = command.stderr(Stdio::piped()).spawn();
+    let mut child = child.unwrap_or_else(|error| panic!("{command:?}: {error}"));
+    let output = child.stderr.take().expect("the output is piped");
+    (ChildProcess(child), find_line(output, marker))
 }
 
 /// Returns the text after `marker` on the first line that contains it. Keeps draining the output so
@@ -103,7 +103,7 @@ fn find_line(output: impl Read + Send + 'static, marker: &str) -> String {
 
 /// A NATS server with JetStream.
 pub struct Nats {
-    program: ChildProcess,
+    child: ChildProcess,
     pub url: String,
     dir: TempDir,
 }
@@ -112,15 +112,15 @@ impl Nats {
     pub fn start(name: &str) -> Self {
         let dir = TempDir::new(name);
         // Port -1 selects a free port.
-        let (program, url) = Self::spawn(&dir, "-1");
-        Self { program, url, dir }
+        let (child, url) = Self::spawn(&dir, "-1");
+        Self { child, url, dir }
     }
 
     /// Kills the server with SIGKILL and restarts it on the same port.
     pub fn restart(&mut self) {
-        self.program.kill();
+        self.child.kill();
         let port = self.url.rsplit(':').next().unwrap_or_default();
-        (self.program, self.url) = Self::spawn(&self.dir, port);
+        (self.child, self.url) = Self::spawn(&self.dir, port);
     }
 
     fn spawn(dir: &TempDir, port: &str) -> (ChildProcess, String) {
@@ -129,7 +129,7 @@ impl Nats {
         let mut command = Command::new("nats-server");
         command.args(["--addr", "127.0.0.1", "--port", port, "--jetstream", "--store_dir"]);
         command.arg(&dir.0).env("PATH", path);
-        let (program, address) = start_until(&mut command, "Listening for client connections on ");
-        (program, format!("nats://{address}"))
+        let (child, address) = start_until(&mut command, "Listening for client connections on ");
+        (child, format!("nats://{address}"))
     }
 }

@@ -161,8 +161,8 @@ pub fn concurrent_reads(actions: std::ops::Range<usize>) -> impl Strategy<Value 
 /// Generates schedules with slow and failing disk writes and frequent crashes.
 pub fn slow_disks(actions: std::ops::Range<usize>) -> impl Strategy<Value = Schedule> {
     let number = || 0..1_000_usize;
-    let times = prop_oneof![Just((0, 0)), Just((5_000, 10_000)), Just((0, 60_000))];
-    let disk = prop::option::weighted(0.8, times);
+    let latency_ranges = prop_oneof![Just((0, 0)), Just((5_000, 10_000)), Just((0, 60_000))];
+    let disk = prop::option::weighted(0.8, latency_ranges);
     let action = prop_oneof![
         30 => any_action(),
         4 => number().prop_map(RandomAction::Crash),
@@ -525,8 +525,8 @@ impl RandomAction {
                 {
                     commands.push(Command::Step);
                 }
-                let flowing = preview.mode() == Mode::Flow;
-                commands.extend(flowing.then(|| Command::Run(until.max(preview.now()))));
+                let is_clock_running = preview.mode() == Mode::Flow;
+                commands.extend(is_clock_running.then(|| Command::Run(until.max(preview.now()))));
                 commands
             }
             Self::DropAll => {

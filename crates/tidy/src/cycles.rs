@@ -54,9 +54,9 @@ fn cycles(graph: &Graph) -> BTreeSet<Vec<Segments>> {
     let mut cycles = BTreeSet::new();
     for (module, reached) in reachable.iter().filter(|(module, reached)| reached.contains(*module))
     {
-        let leads_back =
+        let reaches_module =
             |other: &&Segments| reachable.get(other).is_some_and(|it| it.contains(module));
-        cycles.insert(reached.iter().copied().filter(leads_back).cloned().collect());
+        cycles.insert(reached.iter().copied().filter(reaches_module).cloned().collect());
     }
     cycles
 }

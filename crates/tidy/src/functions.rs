@@ -46,27 +46,27 @@ pub fn functions_in(file: &Path, code: &str) -> io::Result<Vec<Function>> {
     let tree: syn::File = syn::parse_str(code)
         .map_err(|error| io::Error::other(format!("{}: {error}", file.display())))?;
     let lines = code.lines().map(str::trim_start).collect();
-    let mut finder = Finder { functions: Vec::new(), file, lines };
-    finder.visit_file(&tree);
-    Ok(finder.functions)
+    let mut collector = FunctionCollector { functions: Vec::new(), file, lines };
+    collector.visit_file(&tree);
+    Ok(collector.functions)
 }
 
 /// A syntax tree visitor that collects the functions of one file.
-struct Finder<'a> {
+struct FunctionCollector<'a> {
     functions: Vec<Function>,
     file: &'a Path,
     lines: Vec<&'a str>,
 }
 
-impl Finder<'_> {
+impl FunctionCollector<'_> {
     fn add(&mut self, name: &Ident, span: Span, attributes: &[Attribute], body: &Block) {
         // Take the lines strictly between the braces. A one-line body has none.
         let range = body.span().start().line..body.span().end().line - 1;
-        let inside = self.lines.get(range).unwrap_or_default();
-        let code = inside.iter().filter(|line| !line.is_empty() && !line.starts_with("//"));
-        let above = self.lines[..span.start().line - 1].iter().rev();
-        let above = above.take_while(|line| line.starts_with("//"));
-        let has_comment = above.chain(inside).any(|line| line.starts_with("// Long: "));
+        let body_text = self.lines.get(range).unwrap_or_default();
+        let code = body_text.iter().filter(|line| !line.is_empty() && !line.starts_with("//"));
+        let lines_above = self.lines[..span.start().line - 1].iter().rev();
+        let lines_above = lines_above.take_while(|line| line.starts_with("//"));
+        let has_comment = lines_above.chain(body_text).any(|line| line.starts_with("// Long: "));
         self.functions.push(Function {
             name: name.to_string(),
             file: self.file.to_owned(),
@@ -83,7 +83,7 @@ fn expects_too_many_lines(attribute: &Attribute) -> bool {
         && tokens.is_ok_and(|it| it.contains("too_many_lines") && it.contains("reason"))
 }
 
-impl<'ast> Visit<'ast> for Finder<'_> {
+impl<'ast> Visit<'ast> for FunctionCollector<'_> {
     fn visit_item_fn(&mut self, item: &'ast syn::ItemFn) {
         self.add(&item.sig.ident, item.span(), &item.attrs, &item.block);
         visit::visit_item_fn(self, item);

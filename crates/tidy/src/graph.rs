@@ -57,7 +57,7 @@ impl Files {
         file.mentions.used.extend(mentions.used);
         file.mentions.reexports.extend(mentions.reexports);
         file.mentions.identifiers.extend(mentions.identifiers);
-        file.mentions.inner.extend(mentions.inner);
+        file.mentions.inline_modules.extend(mentions.inline_modules);
         file.justified_cycle_size =
             file.justified_cycle_size.or(code.lines().find_map(parse_cycle_comment));
         Ok(())
@@ -98,7 +98,7 @@ impl Files {
             mentions.reexports.iter().filter(|(name, _)| mentions.identifiers.contains(*name));
         let used_reexports = used_reexports.filter_map(|(_, path)| self.absolute(current, path));
         used.extend(used_reexports.filter_map(|path| self.defining_file(&path, 0)));
-        for (name, inner) in &mentions.inner {
+        for (name, inner) in &mentions.inline_modules {
             self.collect(&[current, std::slice::from_ref(name)].concat(), inner, used);
         }
     }
@@ -107,16 +107,17 @@ impl Files {
     /// Returns `None` if the path refers to another crate.
     fn absolute(&self, current: &[String], path: &[String]) -> Option<Segments> {
         let first = path.first()?.as_str();
-        let supers = path.iter().take_while(|segment| *segment == "super").count();
+        let super_count = path.iter().take_while(|segment| *segment == "super").count();
         match first {
             "crate" => Some(path[1..].to_vec()),
             "self" => Some([current, &path[1..]].concat()),
-            "super" => {
-                Some([current.get(..current.len().checked_sub(supers)?)?, &path[supers..]].concat())
-            }
+            "super" => Some(
+                [current.get(..current.len().checked_sub(super_count)?)?, &path[super_count..]]
+                    .concat(),
+            ),
             _ => {
-                let inside = [current, path].concat();
-                self.0.contains_key(&inside[..=current.len()]).then_some(inside)
+                let child_path = [current, path].concat();
+                self.0.contains_key(&child_path[..=current.len()]).then_some(child_path)
             }
         }
     }

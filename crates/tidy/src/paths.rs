@@ -22,7 +22,7 @@ pub struct Mentions {
     /// All identifiers in its code, except those in `use` declarations.
     pub identifiers: BTreeSet<String>,
     /// Its inline modules, by name.
-    pub inner: BTreeMap<String, Mentions>,
+    pub inline_modules: BTreeMap<String, Mentions>,
 }
 
 type Tokens = Peekable<IntoIter<TokenTree>>;
@@ -50,7 +50,7 @@ impl Mentions {
                 }
                 TokenTree::Ident(ident) => {
                     self.identifiers.insert(ident.to_string());
-                    let path = path_from(ident.to_string(), &mut tokens);
+                    let path = read_path(ident.to_string(), &mut tokens);
                     if path.len() > 1 {
                         self.used.insert(path);
                     }
@@ -71,7 +71,7 @@ impl Mentions {
             tokens.next_if(|next| is_group(next, Delimiter::Brace))
             && name != "tests"
         {
-            self.inner.insert(name.to_string(), Self::in_tokens(body.stream()));
+            self.inline_modules.insert(name.to_string(), Self::in_tokens(body.stream()));
         }
     }
 
@@ -125,7 +125,7 @@ fn flatten_use_tree(prefix: &[String], tree: Vec<TokenTree>) -> Vec<(Segments, S
 }
 
 /// Reads the path that starts with this identifier.
-fn path_from(first: String, tokens: &mut Tokens) -> Segments {
+fn read_path(first: String, tokens: &mut Tokens) -> Segments {
     let mut path = vec![first];
     let is_colon =
         |token: &TokenTree| matches!(token, TokenTree::Punct(punct) if punct.as_char() == ':');

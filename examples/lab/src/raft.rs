@@ -61,7 +61,7 @@ struct State {
     // State that Figure 2 leaves implicit.
     role: Role,
     votes: usize,
-    election_at: u64,
+    election_deadline: u64,
     /// The new election timeout, if the timer has been reset since the lock was taken. It is used
     /// only for the trace.
     new_timeout: Option<u64>,
@@ -217,7 +217,7 @@ impl Raft {
 impl Raft {
     fn restart_election_timer(&self, state: &mut State) {
         let timeout = ELECTION_TIMEOUT + self.world.random(ELECTION_TIMEOUT);
-        state.election_at = self.world.now() + timeout;
+        state.election_deadline = self.world.now() + timeout;
         // If the enabled bug has nothing to do with the timer, leave the timeout out of the trace,
         // where it would only be a distraction.
         let reports_timeout = ["", "any-message-restarts-timer", "lock-held"].contains(&self.bug);
@@ -228,10 +228,10 @@ impl Raft {
     fn run_election_timer(self: &Arc<Self>) -> Option<()> {
         loop {
             let mut state = self.lock()?;
-            if state.election_at <= self.world.now() {
+            if state.election_deadline <= self.world.now() {
                 self.start_election(&mut state);
             }
-            let remaining = state.election_at - self.world.now();
+            let remaining = state.election_deadline - self.world.now();
             drop(state);
             self.world.sleep(remaining)?;
         }
@@ -250,15 +250,15 @@ impl Raft {
         let args = RequestVote { term, candidate_id, last_log_index, last_log_term };
         for peer in self.peers() {
             let (raft, args) = (self.clone(), args.clone());
-            self.world.spawn(move || raft.ask_for_vote(peer, &args));
+            self.world.spawn(move || raft.send_request_vote(peer, &args));
         }
     }
 
-    fn ask_for_vote(self: &Arc<Self>, peer: usize, args: &RequestVote) -> Option<()> {
+    fn send_request_vote(self: &Arc<Self>, peer: usize, args: &RequestVote) -> Option<()> {
         // Bug: holding the lock during the RPC blocks the server, and two candidates deadlock.
-        let held = self.has_bug("lock-held").then(|| self.lock());
+        let guard = self.has_bug("lock-held").then(|| self.lock());
         let reply = self.world.call(self.me, peer, |raft| raft.request_vote(args))?;
-        drop(held);
+        drop(guard);
         let mut state = self.lock()?;
         self.observe_term(&mut state, reply.term);
         self.persist(&mut state);
@@ -348,7 +348,7 @@ impl Raft {
         if state.role != Role::Leader || state.current_term != args.term {
             return None;
         }
-        let known = state.match_index[&peer];
+        let previous_match = state.match_index[&peer];
         if reply.success {
             let mut matched = args.last_index();
             if self.has_bug("match-index-guessed") {
@@ -356,11 +356,11 @@ impl Raft {
                 matched = state.log.len() - 1;
             }
             // A stale reply must not lower matchIndex.
-            state.match_index.insert(peer, matched.max(known));
-            state.next_index.insert(peer, matched.max(known) + 1);
+            state.match_index.insert(peer, matched.max(previous_match));
+            state.next_index.insert(peer, matched.max(previous_match) + 1);
         } else {
             // The logs differ at prevLogIndex, so retry from an earlier entry (§5.3).
-            state.next_index.insert(peer, args.prev_log_index.max(known + 1));
+            state.next_index.insert(peer, args.prev_log_index.max(previous_match + 1));
         }
         self.commit(&mut state);
         Some(())

@@ -21,7 +21,7 @@ struct Inner {
     /// One channel per sleeping thread, used to wake it. The channels are ordered by wake-up time,
     /// and ties are broken by the order in which the wake-ups were scheduled.
     sleepers: BTreeMap<(u64, u64), Sender<()>>,
-    sleeps: u64,
+    sleep_count: u64,
     /// The server that is partitioned from the others.
     cut_off: Option<usize>,
     trace: Vec<String>,
@@ -45,27 +45,27 @@ impl<Server: Send + Sync + 'static> World<Server> {
         self.inner().now
     }
 
-    /// Returns a random number less than `below`. The generator is SplitMix64.
-    pub fn random(&self, below: u64) -> u64 {
+    /// Returns a random number less than `bound`. The generator is SplitMix64.
+    pub fn random(&self, bound: u64) -> u64 {
         let mut inner = self.inner();
         inner.random = inner.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (inner.random ^ inner.random >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ mixed >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (mixed ^ mixed >> 31) % below
+        (mixed ^ mixed >> 31) % bound
     }
 
     /// Sleeps for `ms` milliseconds of simulated time. Returns `None` if the run ends first.
     pub fn sleep(&self, ms: u64) -> Option<()> {
-        let woken = self.inner().schedule_wakeup(ms);
+        let wakeup = self.inner().schedule_wakeup(ms);
         self.inner().wake_next();
-        woken.recv().ok()
+        wakeup.recv().ok()
     }
 
     /// Runs `work` in a new thread.
     pub fn spawn(self: &Arc<Self>, work: impl FnOnce() -> Option<()> + Send + 'static) {
-        let (world, woken) = (self.clone(), self.inner().schedule_wakeup(0));
+        let (world, wakeup) = (self.clone(), self.inner().schedule_wakeup(0));
         thread::spawn(move || {
-            woken.recv().ok()?;
+            wakeup.recv().ok()?;
             let _next = WakeNext(world);
             work()
         });
@@ -133,10 +133,10 @@ impl<Server: Send + Sync + 'static> World<Server> {
 
 impl Inner {
     fn schedule_wakeup(&mut self, ms: u64) -> Receiver<()> {
-        let (wake, woken) = channel();
-        self.sleeps += 1;
-        self.sleepers.insert((self.now + ms, self.sleeps), wake);
-        woken
+        let (wake, wakeup) = channel();
+        self.sleep_count += 1;
+        self.sleepers.insert((self.now + ms, self.sleep_count), wake);
+        wakeup
     }
 
     fn wake_next(&mut self) {

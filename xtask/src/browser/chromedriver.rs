@@ -18,8 +18,8 @@ use crate::{project, shell};
 
 /// The ChromeDriver binary, looked up in `PATH`.
 pub const PROGRAM: &str = "chromedriver";
-const START_DEADLINE: Duration = Duration::from_secs(30);
-const STOP_DEADLINE: Duration = Duration::from_secs(5);
+const START_TIMEOUT: Duration = Duration::from_secs(30);
+const STOP_TIMEOUT: Duration = Duration::from_secs(5);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Flags that run Chromium without a window, background requests or first-run dialogs.
@@ -91,7 +91,7 @@ impl Driver {
     /// Fails if it cannot be started or does not report its port in time.
     pub fn start() -> Result<Driver> {
         let mut process = shell::spawn_piped(Command::new(PROGRAM).arg("--port=0"))?;
-        let lines = shell::lines_of(&mut process);
+        let lines = shell::stdout_lines(&mut process);
         let mut driver = Driver { process, port: 0 };
         let (sender, receiver) = mpsc::channel();
         // Keep reading until EOF so that ChromeDriver never blocks on a full pipe.
@@ -103,7 +103,7 @@ impl Driver {
                 }
             }
         });
-        match receiver.recv_timeout(START_DEADLINE) {
+        match receiver.recv_timeout(START_TIMEOUT) {
             Ok(port) => driver.port = port,
             Err(_) => bail!("ChromeDriver did not start; run `{PROGRAM}` by hand to see why"),
         }
@@ -118,10 +118,10 @@ impl Driver {
     /// Asks ChromeDriver to close its browsers and exit.
     fn shut_down(&mut self) -> std::io::Result<()> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
-        stream.set_read_timeout(Some(STOP_DEADLINE))?;
+        stream.set_read_timeout(Some(STOP_TIMEOUT))?;
         write!(stream, "GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n")?;
         stream.read_to_end(&mut Vec::new())?;
-        let deadline = Instant::now() + STOP_DEADLINE;
+        let deadline = Instant::now() + STOP_TIMEOUT;
         while self.process.try_wait()?.is_none() && Instant::now() < deadline {
             thread::sleep(POLL_INTERVAL);
         }

@@ -74,10 +74,10 @@ impl Drop for StaticServer {
 /// Without that header, browsers keep idle connections open for minutes. Each of them occupies a
 /// thread in `tiny_http`, so a new connection may have to wait until an old one closes.
 fn respond(request: Request, site: &Directory) -> io::Result<()> {
-    let accepted = request.headers().iter().find(|it| it.field.equiv("Accept-Encoding"));
-    let accepted = accepted.map_or("", |header| header.value.as_str());
+    let accept_encoding = request.headers().iter().find(|it| it.field.equiv("Accept-Encoding"));
+    let accept_encoding = accept_encoding.map_or("", |header| header.value.as_str());
     let path = request.url().split('?').next().and_then(|path| path.strip_prefix(BASE_PATH));
-    let (status, headers, body) = match path.and_then(|path| site.get(path, accepted)) {
+    let (status, headers, body) = match path.and_then(|path| site.get(path, accept_encoding)) {
         Some(file) => (200, file.headers, file.body),
         None => (404, Vec::new(), Vec::new()),
     };

@@ -12,7 +12,7 @@ use super::files::split_at_hash;
 use crate::project;
 
 /// The file that lists the limits, one per line.
-const LIMITS: &str = "xtask/budget.txt";
+const BUDGET_FILE: &str = "xtask/budget.txt";
 
 /// The name of the limit on the total size of the first load.
 const FIRST_LOAD: &str = "first-load";
@@ -35,8 +35,8 @@ struct SizeLimit {
 /// # Errors
 /// Fails with a list of all files that are over their limit, have no limit, or are missing.
 pub fn check(dist: &Path, files: &[String]) -> Result<()> {
-    let limits = fs::read_to_string(project::root().join(LIMITS)).context(LIMITS)?;
-    let limits = parse(&limits).context(LIMITS)?;
+    let limits = fs::read_to_string(project::root().join(BUDGET_FILE)).context(BUDGET_FILE)?;
+    let limits = parse(&limits).context(BUDGET_FILE)?;
     let mut sizes = BTreeMap::new();
     for file in files {
         // A file that Brotli cannot shrink has no `.br` copy and is sent uncompressed.
@@ -51,7 +51,7 @@ pub fn check(dist: &Path, files: &[String]) -> Result<()> {
     say!("{:>9}  {FIRST_LOAD}", first_load(&sizes, &limits));
     let violations = violations(&sizes, &limits);
     if !violations.is_empty() {
-        bail!("the page does not meet the budget in {LIMITS}:\n  {}", violations.join("\n  "));
+        bail!("the page does not meet the budget in {BUDGET_FILE}:\n  {}", violations.join("\n  "));
     }
     Ok(())
 }

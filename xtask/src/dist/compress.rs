@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use flate2::{Compression, write::GzEncoder};
 
 /// The extensions of formats that are already compressed.
-const COMPRESSED: [&str; 4] = ["woff2", "png", "br", "gz"];
+const COMPRESSED_EXTENSIONS: [&str; 4] = ["woff2", "png", "br", "gz"];
 
 /// Brotli's highest quality setting.
 const BROTLI_QUALITY: i32 = 11;
@@ -19,13 +19,12 @@ const BROTLI_WINDOW: i32 = 24;
 ///
 /// # Errors
 /// Fails if a file cannot be read or written.
-pub fn add_copies(dir: &Path, files: &[String]) -> Result<()> {
+pub fn add_compressed_copies(dir: &Path, files: &[String]) -> Result<()> {
     for name in files {
         let path = dir.join(name);
-        if path
-            .extension()
-            .is_some_and(|extension| COMPRESSED.iter().any(|compressed| extension == *compressed))
-        {
+        if path.extension().is_some_and(|extension| {
+            COMPRESSED_EXTENSIONS.iter().any(|compressed| extension == *compressed)
+        }) {
             continue;
         }
         let bytes = fs::read(&path).with_context(|| path.display().to_string())?;

@@ -5,7 +5,7 @@ use std::{fs, ops::RangeInclusive, path::Path};
 use anyhow::{Context, Result};
 
 /// The name of the single-file build: one HTML file that contains the whole page.
-pub const SINGLE: &str = "raft-workshop.html";
+pub const SINGLE_FILE: &str = "raft-workshop.html";
 
 /// The documentation page with example web server configurations.
 pub const HOSTING_DOC: &str = "docs/hosting.md";
@@ -34,7 +34,7 @@ pub fn files_in(dir: &Path) -> Result<Vec<String>> {
             } else if entry.file_type()?.is_dir() {
                 dirs.push((entry.path(), format!("{name}/")));
             } else if name != HEADERS
-                && name != SINGLE
+                && name != SINGLE_FILE
                 && !name.ends_with(".br")
                 && !name.ends_with(".gz")
             {

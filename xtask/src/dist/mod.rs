@@ -11,9 +11,9 @@ use std::{env, fs, path::Path};
 
 use anyhow::{Context, Result, ensure};
 use lexopt::Arg;
-use static_site::build::{embed::UNOPTIMIZED, stamp::Stamp};
+use static_site::build::{embed::UNOPTIMIZED_NOTICE, stamp::Stamp};
 
-pub use self::files::SINGLE;
+pub use self::files::SINGLE_FILE;
 use self::files::{HEADERS, HOSTING_DOC, files_in, split_at_hash};
 use crate::{
     project, shell,
@@ -40,8 +40,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let toolbox = Toolbox::with(trunk::NEEDS_UNOPTIMIZED)?;
     if is_single {
         build_page(&toolbox, &dist)?;
-        write_single(&dist)?;
-        say!("Built {}. It opens in a browser without a server.", dist.join(SINGLE).display());
+        write_single_file(&dist)?;
+        say!("Built {}. It opens in a browser without a server.", dist.join(SINGLE_FILE).display());
     } else {
         build_into(&toolbox, &dist)?;
         if out.is_none() {
@@ -51,7 +51,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
         say!("See {HOSTING_DOC} for the required HTTP headers.");
     }
     if !Optimizer::find().has_wasm_opt() {
-        say!("{UNOPTIMIZED}");
+        say!("{UNOPTIMIZED_NOTICE}");
     }
     Ok(())
 }
@@ -104,10 +104,10 @@ pub fn page_files(dist: &Path) -> Result<Vec<String>> {
 
 /// Adds the single-file build, offline support, compressed copies and headers to Trunk's output.
 fn add_deployment_files(dist: &Path) -> Result<()> {
-    write_single(dist)?;
+    write_single_file(dist)?;
     record_sizes(dist)?;
     offline::add(dist)?;
-    compress::add_copies(dist, &files_in(dist)?)?;
+    compress::add_compressed_copies(dist, &files_in(dist)?)?;
     fs::write(dist.join(HEADERS), headers(dist)?).context("cannot write dist/_headers")
 }
 
@@ -121,9 +121,9 @@ fn build_page(toolbox: &Toolbox, dist: &Path) -> Result<()> {
         .map(|_| ())
 }
 
-fn write_single(dist: &Path) -> Result<()> {
-    fs::write(dist.join(SINGLE), single::bundle(dist)?)
-        .with_context(|| format!("cannot write {SINGLE}"))
+fn write_single_file(dist: &Path) -> Result<()> {
+    fs::write(dist.join(SINGLE_FILE), single::bundle(dist)?)
+        .with_context(|| format!("cannot write {SINGLE_FILE}"))
 }
 
 /// Writes the uncompressed size of each preloaded WebAssembly module into `index.html`. The loading

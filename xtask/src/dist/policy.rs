@@ -16,7 +16,7 @@ pub fn for_pages_in(dir: &Path) -> Result<String> {
     for entry in fs::read_dir(dir).with_context(|| format!("cannot list {}", dir.display()))? {
         let path = entry?.path();
         let is_page = path.extension().is_some_and(|extension| extension == "html")
-            && path.file_name().is_some_and(|name| name != super::files::SINGLE);
+            && path.file_name().is_some_and(|name| name != super::files::SINGLE_FILE);
         if is_page {
             pages.push(fs::read_to_string(&path).with_context(|| path.display().to_string())?);
         }
@@ -37,7 +37,7 @@ fn policy(hashes: &str) -> String {
 }
 
 /// Returns the policy for the single-file build. This policy allows no network requests at all.
-pub fn for_single(html: &str) -> String {
+pub fn for_single_file(html: &str) -> String {
     let hashes = hashes([html].into_iter());
     format!(
         "default-src 'none'; script-src 'wasm-unsafe-eval' blob:{hashes}; \

@@ -54,7 +54,7 @@ pub fn bundle(dist: &Path) -> Result<String> {
         files.join(",\n")
     );
     let page = page.replacen("</body>", &embedded, 1);
-    let csp = policy::for_single(&page);
+    let csp = policy::for_single_file(&page);
     let meta = format!("<head>\n<meta http-equiv=\"Content-Security-Policy\" content=\"{csp}\">");
     Ok(page.replacen("<head>", &meta, 1))
 }

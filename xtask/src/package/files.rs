@@ -80,7 +80,7 @@ impl Release {
         archive::pack(&staging, &self.binary_name, &self.binary_archive())?;
         archive::pack(&staging, &self.site_name, &self.site_archive())?;
         fs::remove_dir_all(staging)?;
-        copy(&page.join(dist::SINGLE), &self.dir.join(dist::SINGLE))?;
+        copy(&page.join(dist::SINGLE_FILE), &self.dir.join(dist::SINGLE_FILE))?;
         fs::write(self.dir.join("SHA256SUMS"), checksums(&self.dir)?)?;
         Ok(())
     }

@@ -8,7 +8,7 @@ use std::{env::consts::EXE_SUFFIX, fs, path::PathBuf, process::Command};
 
 use anyhow::{Context, Result, ensure};
 use lexopt::{Arg, ValueExt};
-use static_site::build::embed::NO_PAGE;
+use static_site::build::embed::NO_PAGE_VARIABLE;
 
 use self::files::{PROGRAM, Release};
 use crate::{
@@ -30,7 +30,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     dist::build(&Toolbox::with(trunk::NEEDS_RELEASE)?)?;
     let mut build = shell::cargo();
     build.args(["build", "--release", "--locked", "--package", "raft-workshop-cli"]);
-    shell::run(build.env_remove(NO_PAGE))?;
+    shell::run(build.env_remove(NO_PAGE_VARIABLE))?;
     package("release", project::target_dir().join("release-files"))
 }
 

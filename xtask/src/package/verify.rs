@@ -61,7 +61,7 @@ fn check_in(dir: &Path, release: &Release, embeds_page: bool) -> Result<()> {
         serve.arg("--dir").arg(&site);
     }
     let mut server = shell::spawn_piped(&mut serve)?;
-    let banner = shell::lines_of(&mut server).next().and_then(Result::ok).unwrap_or_default();
+    let banner = shell::stdout_lines(&mut server).next().and_then(Result::ok).unwrap_or_default();
     let result = check_server(&banner, &site);
     let _ = server.kill().and_then(|()| server.wait());
     result

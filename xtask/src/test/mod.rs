@@ -21,7 +21,7 @@ use std::{
 
 use anyhow::{Context, Result, anyhow, bail};
 
-use self::{background::Background, skips::Optional, tally::TestTally};
+use self::{background::Background, skips::OptionalNeed, tally::TestTally};
 use crate::{
     browser::{
         chromedriver::{self, Driver},
@@ -41,7 +41,7 @@ struct TestStep {
     /// The prerequisites of the whole step. If one is missing, the step cannot run.
     needs: &'static [&'static [Need]],
     /// The prerequisites that only some of the step's tests need.
-    optional: &'static [Optional],
+    optional: &'static [OptionalNeed],
     run: fn(&mut Session) -> Result<()>,
 }
 
@@ -176,13 +176,13 @@ const UPDATE: &str = "--update";
 const SNAPSHOT_STEPS: [&str; 2] = [NATIVE, "browser"];
 
 /// The package whose determinism tests also run in WebAssembly.
-const WASM_TESTED: &str = "cluster";
+const WASM_TEST_PACKAGE: &str = "cluster";
 
 /// The page's package.
-const PACKAGE: &str = "raft-workshop";
+const PAGE_PACKAGE: &str = "raft-workshop";
 
 /// The name of the CLI binary. Browser tests start it as the server for rooms (shared sessions).
-const HOST: &str = "raft-workshop";
+const CLI_BINARY: &str = "raft-workshop";
 
 /// The path to Chromium's headless shell on Debian. Most browser tests use it if it is installed.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
@@ -201,7 +201,7 @@ const DRIVER_TIMEOUT_S: &str = "30";
 const WASM_TIMEOUT_S: &str = "300";
 
 /// The name prefix of the browser tests that run in Firefox and WebKit.
-const ENGINES: &str = "engines::";
+const ENGINE_TEST_PREFIX: &str = "engines::";
 
 /// The number of tests to show in the list of the slowest browser tests.
 const SLOWEST_COUNT: usize = 10;
@@ -224,13 +224,13 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let all_needs =
         |step: &&'static TestStep| step.required().chain(step.optional.iter().map(|it| it.need));
     let (toolbox, missing) =
-        Toolbox::provide(&steps.iter().flat_map(all_needs).collect::<Vec<_>>());
+        Toolbox::try_install(&steps.iter().flat_map(all_needs).collect::<Vec<_>>());
     let (advice, skipped) = (missing.describe(Platform::current()), skipped(&steps, &missing));
     let selected = steps.len();
     steps.retain(|step| step.blockers(&missing).is_empty());
     if !missing.is_empty() {
         let is_named_step_blocked = !names.is_empty() && steps.len() < selected;
-        if is_named_step_blocked || skips::is_strict(env::var("CI").ok().as_deref()) {
+        if is_named_step_blocked || skips::is_ci(env::var("CI").ok().as_deref()) {
             bail!(advice);
         }
         say!("warning: {advice}");
@@ -398,7 +398,7 @@ impl Session {
     fn cargo(&self, arguments: &[&str]) -> Command {
         let mut command = shell::cargo();
         command.args(arguments);
-        self.toolbox.equip(&mut command);
+        self.toolbox.add_to_path(&mut command);
         if self.update {
             // Both `expect-test` and the golden files honor this variable.
             command.env("UPDATE_EXPECT", "1");
@@ -408,7 +408,7 @@ impl Session {
 
     /// Returns the arguments for a test runner. The user's arguments come first, followed by a
     /// `--skip` for each group of tests whose prerequisite is missing.
-    fn filters(&self, optional: &[Optional]) -> Vec<OsString> {
+    fn filters(&self, optional: &[OptionalNeed]) -> Vec<OsString> {
         let tests = skips::unmet(optional, &self.missing).into_iter().flat_map(|it| it.tests);
         let skips = tests.flat_map(|test| ["--skip", test]).map(OsString::from);
         self.runner_arguments.iter().cloned().chain(skips).collect()
@@ -421,7 +421,7 @@ impl Session {
             command.arg("--").args(arguments);
         }
         let mut tally = TestTally::default();
-        let result = shell::run_reading(command, |line| {
+        let result = shell::run_streaming(command, |line| {
             tally += TestTally::from_line(line).unwrap_or_default();
         });
         self.tally += tally;
@@ -446,7 +446,8 @@ fn clippy(session: &mut Session) -> Result<()> {
 }
 
 fn clippy_wasm(session: &mut Session) -> Result<()> {
-    let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
+    let target =
+        ["--package", PAGE_PACKAGE, "--package", WASM_TEST_PACKAGE, "--target", tools::WASM_TARGET];
     lint(session, &[&target[..], &["--lib", "--bins", "--test", WASM_TESTS]].concat())
 }
 
@@ -480,7 +481,8 @@ fn set_threads_per_core(command: &mut Command, tests: usize) {
 }
 
 fn wasm(session: &mut Session) -> Result<()> {
-    let target = ["--package", PACKAGE, "--package", WASM_TESTED, "--target", tools::WASM_TARGET];
+    let target =
+        ["--package", PAGE_PACKAGE, "--package", WASM_TEST_PACKAGE, "--target", tools::WASM_TARGET];
     let tests = ["--no-fail-fast", "--lib", "--test", WASM_TESTS];
     // Build without optimization. The tests only take seconds, whereas optimizing every crate for
     // them would take a minute.
@@ -520,7 +522,7 @@ fn browser_tests(session: &Session) -> Result<Command> {
     // With `--workspace`, Cargo enables the same features as it does for the native tests, so it
     // can reuse that build.
     let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
-    let host = project::target_dir().join("debug").join(format!("{HOST}{EXE_SUFFIX}"));
+    let host = project::target_dir().join("debug").join(format!("{CLI_BINARY}{EXE_SUFFIX}"));
     command.env("RAFT_WORKSHOP_HOST", host).env("RAFT_WORKSHOP_DIST", project::dist_dir());
     command.env("RAFT_WORKSHOP_REVEAL", tools::REVEAL.package_dir()?);
     Ok(command)
@@ -542,7 +544,8 @@ fn engine_filters(name: &str, given: &[OsString]) -> Vec<OsString> {
     let count = given.iter().take_while(|it| !it.to_string_lossy().starts_with('-')).count();
     let (filters, options) = given.split_at(count);
     let filters = if filters.is_empty() { &[OsString::new()] } else { filters };
-    let filters = filters.iter().map(|it| format!("{ENGINES}{name}::{}", it.display()).into());
+    let filters =
+        filters.iter().map(|it| format!("{ENGINE_TEST_PREFIX}{name}::{}", it.display()).into());
     filters.chain(options.iter().cloned()).collect()
 }
 
@@ -566,7 +569,7 @@ fn browser(session: &mut Session) -> Result<()> {
     let _ = fs::remove_file(&times);
     command.env("RAFT_WORKSHOP_TIMES", &times);
     let mut filters = session.filters(skips::BROWSER);
-    filters.extend(["--skip", ENGINES].map(OsString::from));
+    filters.extend(["--skip", ENGINE_TEST_PREFIX].map(OsString::from));
     let result = session.count_tests(&mut command, filters);
     for (test, seconds) in slowest(&fs::read_to_string(&times).unwrap_or_default()) {
         say!("{seconds:>8.1} s  {test}");

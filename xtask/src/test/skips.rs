@@ -3,7 +3,7 @@
 use crate::tools::{self, Need, missing::Missing};
 
 /// A prerequisite that only some of a step's tests need.
-pub struct Optional {
+pub struct OptionalNeed {
     pub need: Need,
     /// The name filters that match those tests.
     pub tests: &'static [&'static str],
@@ -13,8 +13,8 @@ pub struct Optional {
 const DOC_EXAMPLES: &str = "every_shell_example_runs";
 
 /// The optional prerequisites of the native tests.
-pub const NATIVE: &[Optional] = &[
-    Optional {
+pub const NATIVE: &[OptionalNeed] = &[
+    OptionalNeed {
         need: Need::System(&tools::NATS),
         tests: &[
             "rooms::cluster::",
@@ -25,29 +25,29 @@ pub const NATIVE: &[Optional] = &[
             DOC_EXAMPLES,
         ],
     },
-    Optional { need: Need::System(&tools::CURL), tests: &[DOC_EXAMPLES] },
-    Optional { need: Need::System(&tools::OPENSSL), tests: &[DOC_EXAMPLES] },
-    Optional { need: Need::System(&tools::GO), tests: &["the_go_file_traces_a_lab"] },
+    OptionalNeed { need: Need::System(&tools::CURL), tests: &[DOC_EXAMPLES] },
+    OptionalNeed { need: Need::System(&tools::OPENSSL), tests: &[DOC_EXAMPLES] },
+    OptionalNeed { need: Need::System(&tools::GO), tests: &["the_go_file_traces_a_lab"] },
 ];
 
 /// The optional prerequisites of the Chromium tests.
-pub const BROWSER: &[Optional] = &[
-    Optional { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] },
-    Optional { need: Need::System(&tools::CURL), tests: &["hosting::"] },
-    Optional { need: Need::System(&tools::OPENSSL), tests: &["hosting::"] },
-    Optional { need: Need::Unpacked(&tools::NGINX), tests: &["hosting::nginx_"] },
-    Optional { need: Need::Unpacked(&tools::CADDY), tests: &["hosting::caddy_"] },
-    Optional { need: Need::Font(&tools::CHINESE_FONT), tests: &["languages::"] },
+pub const BROWSER: &[OptionalNeed] = &[
+    OptionalNeed { need: Need::System(&tools::NATS), tests: &["with_two_hosts"] },
+    OptionalNeed { need: Need::System(&tools::CURL), tests: &["hosting::"] },
+    OptionalNeed { need: Need::System(&tools::OPENSSL), tests: &["hosting::"] },
+    OptionalNeed { need: Need::Unpacked(&tools::NGINX), tests: &["hosting::nginx_"] },
+    OptionalNeed { need: Need::Unpacked(&tools::CADDY), tests: &["hosting::caddy_"] },
+    OptionalNeed { need: Need::Font(&tools::CHINESE_FONT), tests: &["languages::"] },
 ];
 
 /// Returns the optional prerequisites that are missing.
-pub fn unmet<'a>(optional: &'a [Optional], missing: &Missing) -> Vec<&'a Optional> {
+pub fn unmet<'a>(optional: &'a [OptionalNeed], missing: &Missing) -> Vec<&'a OptionalNeed> {
     optional.iter().filter(|it| missing.contains(it.need)).collect()
 }
 
 /// Returns whether we are running in CI. `ci` is the value of the `CI` environment variable. In CI,
 /// a missing prerequisite is an error rather than a reason to skip tests.
-pub fn is_strict(ci: Option<&str>) -> bool {
+pub fn is_ci(ci: Option<&str>) -> bool {
     ci.is_some_and(|value| !["", "0", "false"].contains(&value))
 }
 
@@ -79,7 +79,7 @@ mod tests {
 
     #[test]
     fn ci_skips_nothing() {
-        assert!(is_strict(Some("true")) && is_strict(Some("1")));
-        assert!(!is_strict(None) && !is_strict(Some("")) && !is_strict(Some("false")));
+        assert!(is_ci(Some("true")) && is_ci(Some("1")));
+        assert!(!is_ci(None) && !is_ci(Some("")) && !is_ci(Some("false")));
     }
 }

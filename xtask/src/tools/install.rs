@@ -14,7 +14,7 @@ use std::{
 
 use anyhow::{Context, Result, anyhow, bail};
 
-use super::{Component, Font, System, Tool, ToolSource, platform::Platform, tool_dir};
+use super::{Component, Font, SystemPackage, Tool, ToolSource, platform::Platform, tool_dir};
 use crate::shell;
 
 /// The hint that is shown when a download fails.
@@ -22,7 +22,7 @@ const NETWORK_HINT: &str = "see the output above; if you are offline, connect an
 
 /// Cargo settings that make a tool compile quickly. They turn optimization off, because most of a
 /// tool's code does not benefit from it.
-const QUICK_BUILD: [(&str, &str); 3] = [
+const FAST_BUILD_SETTINGS: [(&str, &str); 3] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
@@ -52,18 +52,20 @@ pub fn component(component: &Component) -> Result<()> {
     rustup(component.name, &["component", "add", component.name])
 }
 
-fn rustup(what: &str, arguments: &[&str]) -> Result<()> {
-    run_rustup(shell::find("rustup"), what, arguments)
+fn rustup(display_name: &str, arguments: &[&str]) -> Result<()> {
+    run_rustup(shell::find("rustup"), display_name, arguments)
 }
 
-fn run_rustup(rustup: Option<PathBuf>, what: &str, arguments: &[&str]) -> Result<()> {
+fn run_rustup(rustup: Option<PathBuf>, display_name: &str, arguments: &[&str]) -> Result<()> {
     let command = format!("rustup {}", arguments.join(" "));
     let Some(rustup) = rustup else {
-        bail!("{what} is missing; install Rust from https://rustup.rs, then run `{command}`");
+        bail!(
+            "{display_name} is missing; install Rust from https://rustup.rs, then run `{command}`"
+        );
     };
-    say!("Adding {what} with rustup (one time, a few seconds).");
+    say!("Adding {display_name} with rustup (one time, a few seconds).");
     shell::run(Command::new(rustup).args(arguments))
-        .map_err(|_| anyhow!("cannot add {what}; run `{command}` and try again"))
+        .map_err(|_| anyhow!("cannot add {display_name}; run `{command}` and try again"))
 }
 
 /// Ensures that a system package is installed.
@@ -71,7 +73,7 @@ fn run_rustup(rustup: Option<PathBuf>, what: &str, arguments: &[&str]) -> Result
 /// # Errors
 /// Fails if the package is missing and we cannot install it. We can only install packages when
 /// running as root on Debian or Ubuntu.
-pub fn system(system: &System) -> Result<()> {
+pub fn system(system: &SystemPackage) -> Result<()> {
     let platform = Platform::current();
     let packages = platform.packages(system);
     if system.find().is_none() && !packages.is_empty() && can_install(platform) {
@@ -90,19 +92,21 @@ pub fn system(system: &System) -> Result<()> {
 /// # Errors
 /// Fails if apt cannot download the package. On a system without apt, fails if the program is
 /// missing.
-pub fn unpacked(system: &System) -> Result<Vec<PathBuf>> {
+pub fn unpacked(system: &SystemPackage) -> Result<Vec<PathBuf>> {
     let platform = Platform::current();
     if !platform.uses_apt() {
         return require(system).map(|()| Vec::new());
     }
-    let (what, packages) = (system.what, platform.packages(system));
+    let (display_name, packages) = (system.display_name, platform.packages(system));
     let home = tool_dir()?.join(packages.join("+"));
     let scratch = Scratch::next_to(&home)?;
     let _lock = scratch.lock()?;
     if !home.is_dir() {
-        say!("Unpacking {what} into {} (one time, a few seconds).", home.display());
+        say!("Unpacking {display_name} into {} (one time, a few seconds).", home.display());
         unpack(packages, &scratch).with_context(|| {
-            format!("cannot download {what}; check the network and run `sudo apt-get update`")
+            format!(
+                "cannot download {display_name}; check the network and run `sudo apt-get update`"
+            )
         })?;
         scratch.move_to(&home)?;
     }
@@ -125,7 +129,7 @@ fn unpack(packages: &[&str], scratch: &Scratch) -> Result<()> {
     Ok(())
 }
 
-fn require(system: &System) -> Result<()> {
+fn require(system: &SystemPackage) -> Result<()> {
     let names = system.programs.join("` or `");
     system.find().map(drop).with_context(|| format!("no `{names}` in PATH"))
 }
@@ -251,7 +255,7 @@ fn cargo_install(
         command.arg("--locked");
     }
     command.arg("--root").arg(&scratch.staging).arg("--target-dir").arg(&scratch.build);
-    command.envs(QUICK_BUILD);
+    command.envs(FAST_BUILD_SETTINGS);
     // Suppresses Cargo's advice to add the scratch directory to PATH.
     shell::prepend_path(&mut command, &[scratch.staging.join("bin")]);
     command

@@ -33,10 +33,10 @@ pub enum Need {
     /// A specific version of a program or package, installed in the tool directory.
     Tool(&'static Tool),
     /// A system package.
-    System(&'static System),
+    System(&'static SystemPackage),
     /// A system package that we unpack into the tool directory instead of installing it. If we
     /// installed a package such as nginx, Debian would start it as a network service.
-    Unpacked(&'static System),
+    Unpacked(&'static SystemPackage),
     /// A font that Debian does not install by default.
     Font(&'static Font),
 }
@@ -49,8 +49,8 @@ impl Need {
             Need::Target(target) => target,
             Need::Component(component) => component.name,
             Need::Tool(tool) => tool.name,
-            Need::System(system) | Need::Unpacked(system) => system.what,
-            Need::Font(font) => font.what,
+            Need::System(system) | Need::Unpacked(system) => system.display_name,
+            Need::Font(font) => font.display_name,
         }
     }
 }
@@ -104,9 +104,9 @@ enum ToolSource {
 }
 
 /// A system package.
-pub struct System {
+pub struct SystemPackage {
     /// The name to use in messages.
-    what: &'static str,
+    display_name: &'static str,
     /// The possible names of the executable. One of them must be in `PATH`.
     programs: &'static [&'static str],
     debian: &'static [&'static str],
@@ -119,7 +119,7 @@ pub struct System {
 /// A system font.
 pub struct Font {
     /// The name to use in messages.
-    what: &'static str,
+    display_name: &'static str,
     /// The language that the font covers, as a fontconfig tag.
     language: &'static str,
     /// The packages on Debian and Ubuntu.
@@ -219,13 +219,13 @@ pub static GECKODRIVER: Tool = Tool {
 /// The font for testing the layout of the Chinese page. Without it, each character renders as an
 /// empty box about a third as wide as the real character.
 pub static CHINESE_FONT: Font = Font {
-    what: "a Chinese font",
+    display_name: "a Chinese font",
     language: "zh-cn",
     packages: &["fontconfig", "fonts-wqy-microhei"],
 };
 
-pub static BROWSER: System = System {
-    what: "Chromium with ChromeDriver",
+pub static BROWSER: SystemPackage = SystemPackage {
+    display_name: "Chromium with ChromeDriver",
     programs: &["chromedriver"],
     debian: &["chromium", "chromium-driver", "chromium-headless-shell", "fonts-dejavu"],
     ubuntu: Some(&["chromium-browser", "chromium-chromedriver", "fonts-dejavu"]),
@@ -233,8 +233,8 @@ pub static BROWSER: System = System {
     homebrew: &["google-chrome", "chromedriver"],
 };
 
-pub static FIREFOX: System = System {
-    what: "Firefox",
+pub static FIREFOX: SystemPackage = SystemPackage {
+    display_name: "Firefox",
     programs: &["firefox-esr", "firefox"],
     debian: &["firefox-esr"],
     ubuntu: Some(&["firefox"]),
@@ -242,8 +242,8 @@ pub static FIREFOX: System = System {
     homebrew: &["firefox"],
 };
 
-pub static WEBKIT: System = System {
-    what: "WebKitGTK with its WebDriver",
+pub static WEBKIT: SystemPackage = SystemPackage {
+    display_name: "WebKitGTK with its WebDriver",
     programs: &["WebKitWebDriver"],
     debian: &["webkit2gtk-driver"],
     ubuntu: None,
@@ -252,8 +252,8 @@ pub static WEBKIT: System = System {
 };
 
 /// A virtual display for WebKitGTK, which has no headless mode.
-pub static XVFB: System = System {
-    what: "Xvfb",
+pub static XVFB: SystemPackage = SystemPackage {
+    display_name: "Xvfb",
     programs: &["Xvfb"],
     debian: &["xvfb"],
     ubuntu: None,
@@ -261,8 +261,8 @@ pub static XVFB: System = System {
     homebrew: &[],
 };
 
-pub static NATS: System = System {
-    what: "the NATS server",
+pub static NATS: SystemPackage = SystemPackage {
+    display_name: "the NATS server",
     programs: &["nats-server"],
     debian: &["nats-server"],
     ubuntu: None,
@@ -270,8 +270,8 @@ pub static NATS: System = System {
     homebrew: &["nats-server"],
 };
 
-pub static NGINX: System = System {
-    what: "nginx",
+pub static NGINX: SystemPackage = SystemPackage {
+    display_name: "nginx",
     programs: &["nginx"],
     debian: &["nginx", "nginx-common", "libnginx-mod-http-brotli-static"],
     ubuntu: None,
@@ -279,8 +279,8 @@ pub static NGINX: System = System {
     homebrew: &["nginx"],
 };
 
-pub static CADDY: System = System {
-    what: "Caddy",
+pub static CADDY: SystemPackage = SystemPackage {
+    display_name: "Caddy",
     programs: &["caddy"],
     debian: &["caddy"],
     ubuntu: None,
@@ -288,8 +288,8 @@ pub static CADDY: System = System {
     homebrew: &["caddy"],
 };
 
-pub static CURL: System = System {
-    what: "curl",
+pub static CURL: SystemPackage = SystemPackage {
+    display_name: "curl",
     programs: &["curl"],
     debian: &["curl"],
     ubuntu: None,
@@ -299,8 +299,8 @@ pub static CURL: System = System {
 
 /// The Go toolchain. One test uses it to compile `examples/trace/trace.go`, the tracing helper for
 /// the MIT 6.5840 Raft lab.
-pub static GO: System = System {
-    what: "Go",
+pub static GO: SystemPackage = SystemPackage {
+    display_name: "Go",
     programs: &["go"],
     debian: &["golang-go"],
     ubuntu: None,
@@ -308,8 +308,8 @@ pub static GO: System = System {
     homebrew: &["go"],
 };
 
-pub static OPENSSL: System = System {
-    what: "OpenSSL",
+pub static OPENSSL: SystemPackage = SystemPackage {
+    display_name: "OpenSSL",
     programs: &["openssl"],
     debian: &["openssl"],
     ubuntu: None,
@@ -317,8 +317,8 @@ pub static OPENSSL: System = System {
     homebrew: &["openssl"],
 };
 
-pub static NODE: System = System {
-    what: "Node.js with npm",
+pub static NODE: SystemPackage = SystemPackage {
+    display_name: "Node.js with npm",
     programs: &["npm"],
     debian: &["nodejs", "npm"],
     ubuntu: None,
@@ -326,7 +326,7 @@ pub static NODE: System = System {
     homebrew: &["node"],
 };
 
-impl System {
+impl SystemPackage {
     /// Returns the path of the installed program.
     pub fn find(&self) -> Option<PathBuf> {
         // Also search /usr/sbin, as the tests do. Debian installs servers there, and the directory
@@ -377,12 +377,12 @@ impl Tool {
     /// into place atomically.
     pub fn is_installed_in(&self, home: &Path, version: &str) -> bool {
         let dir = self.bin_dir(home);
-        let present = match self.source {
+        let is_present = match self.source {
             ToolSource::Crate { .. } => dir.is_dir(),
             ToolSource::Npm => home.join("node_modules").join(self.name).is_dir(),
         };
-        let runs = |program| self.reports_version(shell::find_in(&dir, program), version);
-        present && self.programs.iter().copied().all(runs)
+        let has_version = |program| self.reports_version(shell::find_in(&dir, program), version);
+        is_present && self.programs.iter().copied().all(has_version)
     }
 
     /// Returns whether the required version is already in the tool directory or in `PATH`.
@@ -414,9 +414,10 @@ impl Tool {
 /// Returns the tool directory. This is `RAFT_WORKSHOP_TOOLS` if that variable is set, and otherwise
 /// `raft-workshop` in the user's cache directory.
 fn tool_dir() -> Result<PathBuf> {
-    let set = |name| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
-    let dir = set("RAFT_WORKSHOP_TOOLS").or_else(|| {
-        let cache = set("XDG_CACHE_HOME").or_else(|| env::home_dir().map(|h| h.join(".cache")))?;
+    let env_path = |name| env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+    let dir = env_path("RAFT_WORKSHOP_TOOLS").or_else(|| {
+        let cache =
+            env_path("XDG_CACHE_HOME").or_else(|| env::home_dir().map(|h| h.join(".cache")))?;
         Some(cache.join("raft-workshop"))
     });
     let Some(dir) = dir else {

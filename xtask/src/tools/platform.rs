@@ -2,7 +2,7 @@
 
 use std::{env, fs};
 
-use super::System;
+use super::SystemPackage;
 
 /// A family of operating systems that use the same package names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl Platform {
 
     /// Returns the packages that provide a program on this platform. The list is empty if we do not
     /// know them.
-    pub fn packages(self, system: &System) -> &'static [&'static str] {
+    pub fn packages(self, system: &SystemPackage) -> &'static [&'static str] {
         match self {
             Self::Debian => system.debian,
             Self::Ubuntu => system.ubuntu.unwrap_or(system.debian),

@@ -21,14 +21,14 @@ impl Toolbox {
     /// Fails if a prerequisite is missing and cannot be installed. The error lists every such
     /// prerequisite.
     pub fn with(needs: &[Need]) -> Result<Toolbox> {
-        let (toolbox, missing) = Self::provide(needs);
+        let (toolbox, missing) = Self::try_install(needs);
         ensure!(missing.is_empty(), missing.describe(Platform::current()));
         Ok(toolbox)
     }
 
     /// Installs as many of the prerequisites as possible. Returns the installed tools and the list
     /// of prerequisites that are still missing.
-    pub fn provide(needs: &[Need]) -> (Toolbox, Missing) {
+    pub fn try_install(needs: &[Need]) -> (Toolbox, Missing) {
         let (mut toolbox, mut missing) = (Toolbox::default(), Missing::default());
         let mut seen = Vec::new();
         for &need in needs {
@@ -72,12 +72,12 @@ impl Toolbox {
     pub fn command(&self, program: &str) -> Command {
         let installed = self.dirs.iter().find_map(|dir| shell::find_in(dir, program));
         let mut command = installed.map_or_else(|| shell::command(program), Command::new);
-        self.equip(&mut command);
+        self.add_to_path(&mut command);
         command
     }
 
     /// Adds the tools to a command's `PATH`.
-    pub fn equip(&self, command: &mut Command) {
+    pub fn add_to_path(&self, command: &mut Command) {
         shell::prepend_path(command, &self.dirs);
     }
 }
@@ -105,14 +105,21 @@ mod tests {
 
     #[test]
     fn a_missing_prerequisite_does_not_hide_the_next() {
-        use crate::tools::System;
+        use crate::tools::SystemPackage;
 
         // Without package names, nothing can be installed even as root.
-        const fn absent(what: &'static str) -> System {
+        const fn absent(display_name: &'static str) -> SystemPackage {
             let programs = &["no-such-program"];
-            System { what, programs, debian: &[], ubuntu: None, fedora: &[], homebrew: &[] }
+            SystemPackage {
+                display_name,
+                programs,
+                debian: &[],
+                ubuntu: None,
+                fedora: &[],
+                homebrew: &[],
+            }
         }
-        static ABSENT: [System; 2] = [absent("first"), absent("second")];
+        static ABSENT: [SystemPackage; 2] = [absent("first"), absent("second")];
         let needs = [0, 1, 0].map(|index| Need::System(&ABSENT[index]));
         let error = Toolbox::with(&needs).err().expect("both are missing").to_string();
         assert_eq!(error.matches("no-such-program").count(), 2, "{error}");

@@ -45,16 +45,16 @@ impl FromStr for PublicAddress {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let consists_of = |text: &str, punctuation: &str| {
+        let is_alphanumeric_or = |text: &str, punctuation: &str| {
             text.chars().all(|c| c.is_ascii_alphanumeric() || punctuation.contains(c))
         };
         let is_host = |text: &str| {
             let (name, port) = text.split_once(':').unwrap_or((text, "80"));
-            !name.is_empty() && consists_of(name, ".-_") && port.parse::<u16>().is_ok()
+            !name.is_empty() && is_alphanumeric_or(name, ".-_") && port.parse::<u16>().is_ok()
         };
         let after_scheme = text.strip_prefix("http://").or_else(|| text.strip_prefix("https://"));
         match after_scheme.map(|rest| rest.split_once('/').unwrap_or((rest, ""))) {
-            Some((host, path)) if is_host(host) && consists_of(path, "/.-_~%") => {
+            Some((host, path)) if is_host(host) && is_alphanumeric_or(path, "/.-_~%") => {
                 Ok(Self::Url(format!("{}/", text.trim_end_matches('/'))))
             }
             None if is_host(text) => Ok(Self::Host(text.to_owned())),

@@ -59,10 +59,11 @@ pub fn upgrade(mut request: Request<Incoming>, peer: IpAddr, host: &HostHandle) 
     if !is_same_origin(request.headers()) {
         return error_response(StatusCode::FORBIDDEN, "Cross-origin connections are not allowed.");
     }
-    let from = client_address(peer, host.is_shared(), request.headers());
+    let client_ip = client_address(peer, host.is_shared(), request.headers());
     let query = request.uri().query().unwrap_or_default();
-    let has = |wanted: &str| query.split('&').any(|parameter| parameter == wanted);
-    let (sends_heartbeats, wants_journal) = (has(HEARTBEAT_QUERY), has(JOURNAL_QUERY));
+    let has_parameter = |wanted: &str| query.split('&').any(|parameter| parameter == wanted);
+    let (sends_heartbeats, wants_journal) =
+        (has_parameter(HEARTBEAT_QUERY), has_parameter(JOURNAL_QUERY));
     let (upgraded, host) = (hyper::upgrade::on(&mut request), host.clone());
     tokio::spawn(async move {
         let Ok(stream) = upgraded.await else { return };
@@ -74,7 +75,7 @@ pub fn upgrade(mut request: Request<Incoming>, peer: IpAddr, host: &HostHandle) 
         let stream = TokioIo::new(stream);
         let socket = WebSocketStream::from_raw_socket(stream, Role::Server, Some(config)).await;
         let (page, outgoing) = host.connect(wants_journal).await;
-        Connection { socket, host, page, from, sends_heartbeats }.run(outgoing).await;
+        Connection { socket, host, page, client_ip, sends_heartbeats }.run(outgoing).await;
     });
     response
 }
@@ -102,7 +103,7 @@ struct Connection {
     socket: WebSocketStream<TokioIo<Upgraded>>,
     host: HostHandle,
     page: PageId,
-    from: IpAddr,
+    client_ip: IpAddr,
     sends_heartbeats: bool,
 }
 
@@ -143,7 +144,7 @@ impl Connection {
                     };
                     if let Some(message) = message {
                         has_greeted = true;
-                        self.host.receive(self.page, self.from, message).await;
+                        self.host.receive(self.page, self.client_ip, message).await;
                     }
                     if has_greeted {
                         deadline.as_mut().reset(Instant::now() + READ_TIMEOUT);

@@ -13,11 +13,11 @@ use super::stamp::Stamp;
 
 /// The name of an environment variable that turns embedding off. If it is set to a non-empty value,
 /// the release binary is built without the page.
-pub const NO_PAGE: &str = "RAFT_WORKSHOP_NO_PAGE";
+pub const NO_PAGE_VARIABLE: &str = "RAFT_WORKSHOP_NO_PAGE";
 
 /// The notice for a page that was built without `wasm-opt`.
-pub const UNOPTIMIZED: &str = "The page was built without wasm-opt. It works the same but is a \
-    larger download. For the smaller page, install Node.js with npm and build again.";
+pub const UNOPTIMIZED_NOTICE: &str = "The page was built without wasm-opt. It works the same but \
+    is a larger download. For the smaller page, install Node.js with npm and build again.";
 
 /// The prefixes of the environment variables that Cargo sets for the outer, native build. If the
 /// nested WebAssembly build inherited them, it would fail or wait for the outer build.
@@ -46,7 +46,7 @@ pub enum Source {
 }
 
 impl Source {
-    /// Chooses the source, given Cargo's `PROFILE` and the value of [`NO_PAGE`].
+    /// Chooses the source, given Cargo's `PROFILE` and the value of [`NO_PAGE_VARIABLE`].
     pub fn choose(root: &Path, profile: &str, no_page: &OsStr) -> Self {
         if profile != "release" || !no_page.is_empty() {
             Self::Nothing

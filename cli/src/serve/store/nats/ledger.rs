@@ -161,7 +161,7 @@ struct RoomHead {
     sequence: u64,
     is_live: bool,
     /// The time of the last snapshot or end marker.
-    since_ms: u64,
+    snapshot_or_end_ms: u64,
     /// The sequence number below which the room's messages are obsolete. It is reset to `None`
     /// once a purge of those messages has been scheduled.
     purge_below: Option<u64>,
@@ -196,7 +196,8 @@ impl Ledger {
         if change.kind != Kind::Entries {
             head.is_live = change.kind == Kind::Snapshot;
             // Treat a format 1 snapshot as expired, so that it is rewritten in the current format.
-            head.since_ms = if base.is_none() && head.is_live { 0 } else { message.at_ms };
+            head.snapshot_or_end_ms =
+                if base.is_none() && head.is_live { 0 } else { message.at_ms };
             head.purge_below = (last > 0).then_some(message.sequence);
         }
         Verdict::Won(change)
@@ -206,8 +207,8 @@ impl Ledger {
     pub fn take_snapshots_due(&mut self, now_ms: u64) -> Vec<String> {
         let mut codes = Vec::new();
         for (code, head) in &mut self.0 {
-            if head.is_live && now_ms >= head.since_ms + SNAPSHOT_LIFETIME_MS {
-                head.since_ms = now_ms;
+            if head.is_live && now_ms >= head.snapshot_or_end_ms + SNAPSHOT_LIFETIME_MS {
+                head.snapshot_or_end_ms = now_ms;
                 codes.push(code.clone());
             }
         }
@@ -225,7 +226,7 @@ impl Ledger {
         is_loaded: impl Fn(&str) -> bool,
     ) -> Vec<(String, u64)> {
         let expired = self.0.extract_if(|_, head| {
-            !head.is_live && now_ms >= head.since_ms + END_MARKER_LIFETIME_MS
+            !head.is_live && now_ms >= head.snapshot_or_end_ms + END_MARKER_LIFETIME_MS
         });
         let mut purges: Vec<_> = expired.map(|(code, _)| (code, position + 1)).collect();
         for (code, head) in

@@ -131,7 +131,7 @@ async fn get_or_create(jetstream: &Context) -> Result<Stream, CreateStreamError>
         if error.error_code() == ErrorCode::STREAM_REPLICAS_NOT_SUPPORTED && config.num_replicas > 1
         {
             config.num_replicas = 1;
-        } else if lacks_space(&error) && config.max_bytes > 0 {
+        } else if is_insufficient_storage(&error) && config.max_bytes > 0 {
             // Remove the stream's size limit, so that the server's smaller limit applies.
             config.max_bytes = -1;
         } else {
@@ -141,7 +141,7 @@ async fn get_or_create(jetstream: &Context) -> Result<Stream, CreateStreamError>
 }
 
 /// Returns whether the stream's size limit exceeds what the server or cluster can reserve.
-fn lacks_space(error: &async_nats::jetstream::Error) -> bool {
+fn is_insufficient_storage(error: &async_nats::jetstream::Error) -> bool {
     is_stream_full(error) || error.to_string().contains("insufficient storage")
 }
 
