@@ -40,7 +40,7 @@ pub struct Search {
     nodes: Vec<SearchNode>,
     /// The fingerprints of those states.
     seen: HashSet<u64, BuildHasherDefault<IdentityHasher>>,
-    queue: VecDeque<Queued>,
+    queue: VecDeque<QueuedState>,
     generated: u64,
     depth: u32,
     /// The memory used by the parents of the queued states, in bytes.
@@ -54,7 +54,7 @@ pub struct Search {
     partial_order_reduction: bool,
     /// The searches that run before the main search. Each explores a restricted version of the
     /// model. See [`Model::delays_reads`].
-    first_passes: VecDeque<Self>,
+    preliminary_passes: VecDeque<Self>,
 }
 
 /// The edge by which a state was reached. The initial state, number 0, is its own parent.
@@ -68,7 +68,7 @@ struct SearchNode {
 /// dequeued. Siblings share one copy of their parent, so this takes about a tenth of the memory
 /// that storing each state would.
 #[derive(Debug)]
-struct Queued {
+struct QueuedState {
     node: u32,
     depth: u32,
     /// The parent state and the action taken from it; `None` for the initial state.
@@ -187,9 +187,9 @@ impl Search {
         model.validate()?;
         let mut cache = StepCache::new(model, &goal);
         let start = SearchState::start(&mut cache);
-        let mut search = Self::begin(goal, cache, start, Simulation::new(&model));
+        let mut search = Self::from_parts(goal, cache, start, Simulation::new(&model));
         if search.goal.is_any_violation() && model.delays_reads() {
-            search.first_passes = (1..=model.bounds.terms)
+            search.preliminary_passes = (1..=model.bounds.terms)
                 .map(|terms| Self::for_delayed_reads(model, terms))
                 .collect();
         }
@@ -205,7 +205,7 @@ impl Search {
         model.bounds = Bounds { terms, stalls: 0, ..model.bounds };
         let mut cache = StepCache::for_delayed_reads(model);
         let start = SearchState::start(&mut cache);
-        Self::begin(SearchGoal::default(), cache, start, Simulation::new(&model))
+        Self::from_parts(SearchGoal::default(), cache, start, Simulation::new(&model))
     }
 
     /// Creates searches that start from this cluster's current state and look for any safety
@@ -220,7 +220,7 @@ impl Search {
             let simulation = Simulation::from_cluster(cluster, &model);
             let mut cache = StepCache::from_cluster(model, simulation.cluster());
             let start = SearchState::from_cluster(simulation.cluster(), &mut cache);
-            Self::begin(SearchGoal::default(), cache, start, simulation)
+            Self::from_parts(SearchGoal::default(), cache, start, simulation)
         };
         let [small, large] = Model::from_cluster(cluster);
         // A forced election would invalidate any lease, so lease reads get a separate search that
@@ -236,7 +236,7 @@ impl Search {
         Self::from_cluster(cluster)
     }
 
-    fn begin(
+    fn from_parts(
         goal: SearchGoal,
         cache: StepCache,
         start: SearchState,
@@ -258,13 +258,13 @@ impl Search {
             outcome: None,
             actions: Vec::new(),
             partial_order_reduction,
-            first_passes: VecDeque::new(),
+            preliminary_passes: VecDeque::new(),
         };
         search.seen.insert(search.start.fingerprint());
         search.nodes.push(SearchNode { parent: 0, action: Action::Members(ServerSet::default()) });
-        search.queue.push_back(Queued { node: 0, depth: 0, from: None });
+        search.queue.push_back(QueuedState { node: 0, depth: 0, from: None });
         let stages = search.goal.stages().len();
-        if stages > 0 && usize::from(search.start.used.reached) == stages {
+        if stages > 0 && usize::from(search.start.used.stages_reached) == stages {
             search.outcome = search.build_schedule(0, None).map(|it| Outcome::Found(Box::new(it)));
         }
         search
@@ -300,7 +300,7 @@ impl Search {
     /// [delays reads](Model::delays_reads).
     #[must_use]
     pub fn progress(&self) -> SearchProgress {
-        if let Some(pass) = self.first_passes.front() {
+        if let Some(pass) = self.preliminary_passes.front() {
             return pass.progress();
         }
         SearchProgress {
@@ -323,7 +323,7 @@ impl Search {
         // A hash set has one control byte per slot and is at most seven eighths full.
         self.nodes.capacity() * size_of::<SearchNode>()
             + self.seen.capacity() * (size_of::<u64>() + 1) * 8 / 7
-            + self.queue.capacity() * size_of::<Queued>()
+            + self.queue.capacity() * size_of::<QueuedState>()
             + self.parents_bytes
             + self.cache.bytes()
     }
@@ -331,13 +331,13 @@ impl Search {
     /// Generates about `budget` more states. Returns the outcome once the search has ended.
     pub fn advance(&mut self, budget: u64) -> Option<&Outcome> {
         while self.outcome.is_none()
-            && let Some(pass) = self.first_passes.front_mut()
+            && let Some(pass) = self.preliminary_passes.front_mut()
         {
             match pass.advance(budget)? {
                 found @ Outcome::Found(_) => self.outcome = Some(found.clone()),
-                Outcome::Nothing(_) => _ = self.first_passes.pop_front(),
+                Outcome::Nothing(_) => _ = self.preliminary_passes.pop_front(),
                 // The remaining passes are larger and would hit the same limit.
-                Outcome::GaveUp(..) => self.first_passes.clear(),
+                Outcome::GaveUp(..) => self.preliminary_passes.clear(),
             }
         }
         let target = self.generated.saturating_add(budget);
@@ -351,7 +351,7 @@ impl Search {
     }
 
     /// Generates the successors of a queued state.
-    fn expand(&mut self, next: Queued) {
+    fn expand(&mut self, next: QueuedState) {
         let current = self.recompute(&next);
         let mut actions = std::mem::take(&mut self.actions);
         actions.clear();
@@ -400,7 +400,7 @@ impl Search {
     }
 
     /// Rebuilds a queued state by executing its action on a copy of its parent.
-    fn recompute(&mut self, next: &Queued) -> SearchState {
+    fn recompute(&mut self, next: &QueuedState) -> SearchState {
         match &next.from {
             None => self.start.clone(),
             Some((before, action)) => {
@@ -415,7 +415,7 @@ impl Search {
         let node = self.nodes.len() as u32;
         self.nodes.push(SearchNode { parent, action });
         self.depth = depth;
-        self.queue.push_back(Queued { node, depth, from: Some((before.clone(), action)) });
+        self.queue.push_back(QueuedState { node, depth, from: Some((before.clone(), action)) });
     }
 
     fn check_limits(&mut self) {

@@ -18,8 +18,8 @@ const COMMENT_COLUMN: usize = 36;
 impl Simulation {
     /// Returns the recorded script, with comments that describe the effect of each line.
     pub(crate) fn script(&self, model: &Model, goal: &SearchGoal) -> String {
-        let what = self.violation().map_or_else(|| goal.to_string(), |it| it.to_string());
-        let found = [format!("# Found by the search: {model}."), format!("# {what}.")];
+        let summary = self.violation().map_or_else(|| goal.to_string(), |it| it.to_string());
+        let found = [format!("# Found by the search: {model}."), format!("# {summary}.")];
         let setup = self.setup().iter().map(Instruction::to_string);
         let lines = found.into_iter().chain(setup).chain(self.lines().iter().map(line));
         lines.map(|line| line + "\n").collect()

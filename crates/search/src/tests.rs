@@ -192,7 +192,7 @@ fn renamed_action(
         Action::Heartbeat(server) => Action::Heartbeat(name(server)),
         Action::Members(target) => Action::Members(renamed_set(target, to)),
         Action::Read(server) => Action::Read(name(server)),
-        Action::Late(nth) => Action::Late(envelope(nth)),
+        Action::DeliverLate(nth) => Action::DeliverLate(envelope(nth)),
         Action::Deliver(nth) => Action::Deliver(envelope(nth)),
         Action::Duplicate(nth) => Action::Duplicate(envelope(nth)),
         Action::Wipe(server) => Action::Wipe(name(server)),

@@ -19,7 +19,7 @@ use script::Sentence;
 use text::key;
 
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
-use crate::codec::run::{self as codec, Starts};
+use crate::codec::run::{self as codec, StartSupport};
 use crate::replay::{self, Opened, ReplayError, Stamp};
 use crate::saved::Saved;
 
@@ -30,10 +30,10 @@ const KIND: char = 'r';
 const VERSION: u64 = 3;
 
 /// The last format version that has no stamp.
-const UNSTAMPED: u64 = 2;
+const LAST_VERSION_WITHOUT_STAMP: u64 = 2;
 
 /// The last format version that cannot hold a starting state.
-const FRESH_ONLY: u64 = 1;
+const LAST_VERSION_WITHOUT_START: u64 = 1;
 
 /// The maximum length of a fragment.
 pub const MAX_LINK_CHARS: usize = 32_000;
@@ -142,16 +142,21 @@ pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
 /// requires. The resulting fragment has no stamp.
 pub(crate) fn to_unstamped_fragment(saved: &Saved) -> Result<String, LinkError> {
     validate(&saved.run)?;
-    encode(saved, if saved.run.start.is_some() { UNSTAMPED } else { FRESH_ONLY }, None)
+    let version = if saved.run.start.is_some() {
+        LAST_VERSION_WITHOUT_STAMP
+    } else {
+        LAST_VERSION_WITHOUT_START
+    };
+    encode(saved, version, None)
 }
 
 fn encode(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<String, LinkError> {
     let mut out = ByteWriter::default();
-    codec::write_run(&mut out, &saved.run, starts(version)).map_err(LinkError::Unsayable)?;
+    codec::write_run(&mut out, &saved.run, start_support(version)).map_err(LinkError::Unsayable)?;
     codec::write_display_state(&mut out, &saved.shown);
     codec::write_bookmarks(&mut out, &saved.bookmarks);
     codec::write_name(&mut out, saved.name.as_deref());
-    if version > UNSTAMPED {
+    if version > LAST_VERSION_WITHOUT_STAMP {
         Stamp::write(&mut out, end);
     }
     let fragment = format!("#{}", encode_frame(KIND, version, &out.into_bytes()));
@@ -184,19 +189,23 @@ pub fn from_fragment(fragment: &str) -> Result<Saved, LinkError> {
     open(fragment)?.into_complete().map_err(LinkError::Run)
 }
 
-fn starts(version: u64) -> Starts {
-    if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Optional }
+fn start_support(version: u64) -> StartSupport {
+    if version <= LAST_VERSION_WITHOUT_START {
+        StartSupport::FreshOnly
+    } else {
+        StartSupport::Optional
+    }
 }
 
 fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
-    let run = codec::read_run(bytes, starts(version))?;
+    let run = codec::read_run(bytes, start_support(version))?;
     let shown = codec::read_display_state(bytes, run.moments)?;
     let bookmarks = codec::read_bookmarks(bytes, run.moments)?;
     let name = codec::read_name(bytes)?.map(Into::into);
     let stamp = match version {
         // A link in format version 1 may have been recorded under rules version 1 or 2.
-        FRESH_ONLY => Stamp::UNKNOWN,
-        UNSTAMPED => Stamp::RULES_2,
+        LAST_VERSION_WITHOUT_START => Stamp::UNKNOWN,
+        LAST_VERSION_WITHOUT_STAMP => Stamp::RULES_2,
         _ => Stamp::read(bytes)?,
     };
     bytes.end()?;

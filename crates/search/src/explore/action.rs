@@ -38,7 +38,7 @@ pub(crate) enum Action {
     /// The leader is asked to change the membership to these servers.
     Members(ServerSet),
     /// The delayed message with this index is delivered. Its reply is not delivered in this action.
-    Late(u16),
+    DeliverLate(u16),
     /// The in-flight message with this index is delivered. With [`Grain::Acts`], the reply is
     /// delivered too.
     Deliver(u16),
@@ -89,7 +89,7 @@ pub(crate) enum Action {
 pub(crate) fn enabled_actions(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     if let Some(simulation) = &state.simulation {
-        let Some(span) = cache.time_to_goal(state) else { return };
+        let Some(span) = cache.time_to_next_stage(state) else { return };
         if span > 0 {
             actions.push(Action::PassTime);
             // If no other action takes time, we lose nothing by advancing the clock first.
@@ -98,53 +98,53 @@ pub(crate) fn enabled_actions(state: &SearchState, cache: &StepCache, actions: &
             }
         }
         actions.push(Action::Arrange);
-        partial_elections(state, cache, actions);
-        reads(state, model, actions);
-        operations(state, cache, actions);
-        disks(state, simulation, model, actions);
+        add_partial_elections(state, cache, actions);
+        add_reads(state, model, actions);
+        add_operator_actions(state, cache, actions);
+        add_disk_actions(state, simulation, model, actions);
     }
     match model.grain {
         Grain::Acts => {
-            faults(state, cache, actions);
-            elections(state, cache, actions);
-            clients(state, cache, actions);
-            exchanges(state, model, actions);
+            add_faults(state, cache, actions);
+            add_elections(state, cache, actions);
+            add_client_actions(state, cache, actions);
+            add_exchanges(state, model, actions);
             if cache.has_initial_messages {
-                actions.extend(envelopes(state).map(Action::Deliver));
+                actions.extend(deliverable_indexes(state).map(Action::Deliver));
             }
-            if cache.only_reads_are_late {
-                delayed_reads(state, model, actions);
+            if cache.delays_only_reads {
+                add_delayed_reads(state, model, actions);
             } else {
-                late_messages(state, model, actions);
+                add_late_deliveries(state, model, actions);
             }
         }
         Grain::SingleEvents => {
-            faults(state, cache, actions);
-            clients(state, cache, actions);
-            timers(state, cache, actions);
-            deliveries(state, model, actions);
+            add_faults(state, cache, actions);
+            add_client_actions(state, cache, actions);
+            add_timer_actions(state, cache, actions);
+            add_deliveries(state, model, actions);
         }
     }
     if model.leases.is_some() {
-        leases(state, model, actions);
+        add_lease_actions(state, model, actions);
     }
 }
 
 /// Returns the other members that are up.
-fn peers_up(server: &Server, state: &SearchState) -> ServerSet {
+fn live_peers(server: &Server, state: &SearchState) -> ServerSet {
     server.peers().iter().filter(|&peer| state.up(peer).is_some()).collect()
 }
 
 /// Adds the elections that stop halfway and leave their messages in flight.
-fn partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+fn add_partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     if model.grain != Grain::Acts || state.used.lost_elections == model.bounds.lost_elections {
         return;
     }
     let may_campaign =
-        |it: &&Server| may_time_out(it, state, model) && it.current_term() < cache.last_term;
+        |it: &&Server| may_time_out(it, state, model) && it.current_term() < cache.max_term;
     for server in state.all_up().filter(may_campaign) {
-        for asked in subsets(peers_up(server, state)) {
+        for asked in subsets(live_peers(server, state)) {
             let partial_election =
                 |answered| Action::PartialElection { candidate: server.id(), asked, answered };
             actions.push(partial_election(false));
@@ -154,28 +154,28 @@ fn partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<A
     }
 }
 
-fn reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+fn add_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     if state.used.reads == model.bounds.reads {
         return;
     }
     let followers_serve_reads = model.extras.has(Extra::FollowerReads)
         || model.broken.contains(BreakableRule::ReadConfirmation);
     for server in state.all_up().filter(|it| followers_serve_reads || it.is_leader()) {
-        let sets = subsets(peers_up(server, state));
+        let sets = subsets(live_peers(server, state));
         let sets = sets.filter(|asked| model.grain == Grain::Acts || asked.is_empty());
         actions.extend(sets.map(|asked| Action::ReadAmong { server: server.id(), asked }));
     }
 }
 
 /// Adds the actions that an operator can request.
-fn operations(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+fn add_operator_actions(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let Model { extras, bounds, .. } = cache.model;
     if extras.has(Extra::Snapshots) {
         let can_compact = state.all_up().filter(|server| server.last_to_compact().is_some());
         actions.extend(can_compact.map(Server::id).map(Action::Snapshot));
     }
     if extras.has(Extra::Transfers) {
-        for leader in state.leaders().filter(|it| it.current_term() < cache.last_term) {
+        for leader in state.leaders().filter(|it| it.current_term() < cache.max_term) {
             actions.extend(leader.peers().iter().map(|to| Action::Transfer(leader.id(), to)));
         }
     }
@@ -184,7 +184,12 @@ fn operations(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>)
     }
 }
 
-fn disks(state: &SearchState, simulation: &Simulation, model: &Model, actions: &mut Vec<Action>) {
+fn add_disk_actions(
+    state: &SearchState,
+    simulation: &Simulation,
+    model: &Model,
+    actions: &mut Vec<Action>,
+) {
     for server in state.all_up().map(Server::id) {
         if simulation.is_stalled(server) {
             actions.push(Action::Write(server));
@@ -198,10 +203,10 @@ fn disks(state: &SearchState, simulation: &Simulation, model: &Model, actions: &
 ///
 /// We only ever wait until a lease expires, because no new action becomes enabled between one
 /// expiry and the next.
-fn leases(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+fn add_lease_actions(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     for server in state.leaders().filter(|it| it.lease_ends_at(state.now).is_none()) {
         let leader = server.id();
-        let peers = peers_up(server, state);
+        let peers = live_peers(server, state);
         actions.extend(subsets(peers).map(|asked| Action::Confirm { leader, asked }));
     }
     if state.used.waits < model.bounds.waits {
@@ -210,7 +215,7 @@ fn leases(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     }
 }
 
-fn faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+fn add_faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let may_crash = |server: &Server| {
         // If the goal depends only on the logs, there is no point in crashing anyone but a leader.
         // The only way a crash can affect the logs is by letting a leader become a candidate again.
@@ -229,7 +234,7 @@ fn faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     }
 }
 
-fn clients(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+fn add_client_actions(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let (used, bounds) = (state.used, cache.model.bounds);
     for leader in state.leaders() {
         if used.requests < bounds.requests {
@@ -237,7 +242,8 @@ fn clients(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
                 None => actions.push(Action::Request(leader.id(), used.requests)),
                 Some(monitor) => {
                     let request = |nth| Action::Request(leader.id(), nth);
-                    actions.extend(monitor.values_in(leader.current_term()).map(request));
+                    actions
+                        .extend(monitor.value_indexes_for_term(leader.current_term()).map(request));
                 }
             }
         }
@@ -281,7 +287,7 @@ fn subsets(set: ServerSet) -> impl Iterator<Item = ServerSet> {
 ///
 /// If the bounds allow another lost election, the voters need not form a quorum. If the goal
 /// depends only on the logs and [`Model::is_plain`] holds, only minimal quorums are tried.
-fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+fn add_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
     let may_be_lost = state.used.lost_elections < model.bounds.lost_elections;
     for candidate in state.servers().iter() {
@@ -290,12 +296,12 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
             continue;
         };
         let term = server.current_term();
-        for asked in subsets(peers_up(server, state)) {
+        for asked in subsets(live_peers(server, state)) {
             let would_win = |asked: ServerSet| {
                 let voters = asked.union(ServerSet::from_iter([candidate]));
                 server.configuration().has_quorum(voters, model.broken)
             };
-            let could_ask_fewer = || {
+            let has_redundant_voter = || {
                 // Asking a leader for its vote is never redundant. The RequestVote makes that
                 // leader step down, which lets it become a candidate again.
                 let leads = |server: &ServerId| state.up(*server).is_some_and(Server::is_leader);
@@ -303,7 +309,8 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
                 let without = |one| others.iter().filter(|&it| it != one).collect();
                 others.iter().any(|one| would_win(without(one)))
             };
-            if (!may_be_lost && !would_win(asked)) || (cache.only_logs_matter && could_ask_fewer())
+            if (!may_be_lost && !would_win(asked))
+                || (cache.only_logs_matter && has_redundant_voter())
             {
                 continue;
             }
@@ -314,7 +321,7 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
             // existing term has therefore had a leader already, and the candidate can win only in a
             // new term.
             let low = if cache.only_logs_matter { high } else { (term + 1).max(latest) };
-            for election_term in low..=high.min(cache.last_term) {
+            for election_term in low..=high.min(cache.max_term) {
                 // Skip elections that would take more than 255 timeouts.
                 if let Ok(times) = u8::try_from(election_term - term) {
                     actions.push(Action::Elect { candidate, times, asked });
@@ -327,11 +334,11 @@ fn elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) 
 /// Returns whether the server can start an election. With leases, it cannot do so until the minimum
 /// election timeout has passed since it last heard from a leader.
 fn may_time_out(server: &Server, state: &SearchState, model: &Model) -> bool {
-    let is_too_soon = model.leases.is_some() && state.honors_lease_until(server.id()).is_some();
-    !server.is_leader() && server.may_campaign() && !is_too_soon
+    let honors_lease = model.leases.is_some() && state.honors_lease_until(server.id()).is_some();
+    !server.is_leader() && server.may_campaign() && !honors_lease
 }
 
-fn exchanges(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+fn add_exchanges(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     let may_be_unanswered = state.used.unanswered < model.bounds.unanswered;
     for leader in state.leaders() {
         for follower in leader.receivers().iter().filter(|&server| state.up(server).is_some()) {
@@ -344,33 +351,33 @@ fn exchanges(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     }
 }
 
-fn late_messages(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+fn add_late_deliveries(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     if state.used.late < model.bounds.late {
-        actions.extend(envelopes(state).map(Action::Late));
+        actions.extend(deliverable_indexes(state).map(Action::DeliverLate));
     }
 }
 
 /// Adds the actions that delay the messages of a ReadIndex round until a later term. We keep one
 /// read and one late delivery in reserve, because [`Action::ReadWithLateReplies`] needs them to
 /// check for a stale read.
-fn delayed_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+fn add_delayed_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
     if state.used.reads + 1 < model.bounds.reads {
         actions.extend(state.leaders().map(Server::id).map(Action::DelayedRead));
     }
-    for nth in envelopes(state) {
+    for nth in deliverable_indexes(state) {
         let envelope = &state.envelopes[usize::from(nth)];
         if envelope.message.kind().is_reply() {
             let leader = state.up(envelope.to).filter(|server| server.is_leader());
             actions.extend(leader.map(Server::id).map(Action::ReadWithLateReplies));
         } else if state.used.late + 1 < model.bounds.late {
-            actions.push(Action::Late(nth));
+            actions.push(Action::DeliverLate(nth));
         }
     }
 }
 
-fn timers(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
+fn add_timer_actions(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     for server in state.all_up() {
-        if may_time_out(server, state, &cache.model) && server.current_term() < cache.last_term {
+        if may_time_out(server, state, &cache.model) && server.current_term() < cache.max_term {
             actions.push(Action::Timeout(server.id()));
         }
         if server.is_leader() && state.used.heartbeats < cache.model.bounds.heartbeats {
@@ -379,16 +386,16 @@ fn timers(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     }
 }
 
-fn deliveries(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
-    actions.extend(envelopes(state).map(Action::Deliver));
+fn add_deliveries(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
+    actions.extend(deliverable_indexes(state).map(Action::Deliver));
     if state.used.duplicates < model.bounds.duplicates {
-        actions.extend(envelopes(state).map(Action::Duplicate));
+        actions.extend(deliverable_indexes(state).map(Action::Duplicate));
     }
 }
 
 /// Returns the indexes of the in-flight messages whose receiver is up. Identical messages count
 /// once.
-fn envelopes(state: &SearchState) -> impl Iterator<Item = u16> {
+fn deliverable_indexes(state: &SearchState) -> impl Iterator<Item = u16> {
     let is_first = |nth: usize, envelope: &DigestedEnvelope| {
         !state.envelopes[..nth].iter().any(|earlier| earlier.equals(envelope))
     };
@@ -419,7 +426,7 @@ impl Action {
             Self::Crash(server) => format!("crash {server}"),
             Self::Restart(server) => format!("restart {server}"),
             Self::Members(members) => format!("members {members}"),
-            Self::Late(nth) => format!("late {}", envelope(nth)),
+            Self::DeliverLate(nth) => format!("late {}", envelope(nth)),
             Self::Deliver(nth) => format!("deliver {}", envelope(nth)),
             Self::Duplicate(nth) => format!("duplicate {}", envelope(nth)),
             Self::Timeout(server) => format!("timeout {server}"),
@@ -473,7 +480,7 @@ impl Action {
             Self::Timeout(server) => only(server).union(servers_deciding_membership(state)),
             Self::Exchange { leader, follower }
             | Self::UnansweredHeartbeat { leader, follower } => only(leader).union(only(follower)),
-            Self::Late(nth) => only(state.envelopes[usize::from(nth)].to),
+            Self::DeliverLate(nth) => only(state.envelopes[usize::from(nth)].to),
             Self::Deliver(nth) => {
                 let envelope = &state.envelopes[usize::from(nth)];
                 let is_answered = grain == Grain::Acts && !envelope.message.kind().is_reply();

@@ -52,14 +52,14 @@ pub(crate) struct StepCache {
     /// The cluster settings.
     pub(crate) settings: Settings,
     /// The highest term in which an election may start.
-    pub(crate) last_term: Term,
+    pub(crate) max_term: Term,
     /// The value of the first client request, as an ASCII letter. Later requests use the letters
     /// that follow it.
     pub(crate) first_letter: u8,
     /// Whether the search can deliver messages that were already in flight when it started.
     pub(crate) has_initial_messages: bool,
     /// Whether ReadIndex messages and their replies are the only ones that can be delayed.
-    pub(crate) only_reads_are_late: bool,
+    pub(crate) delays_only_reads: bool,
     /// Whether each state holds a full simulation.
     has_simulations: bool,
     /// The optional parts of a server's state that the fingerprint includes.
@@ -92,10 +92,10 @@ impl StepCache {
             model,
             monitor: (!goal.is_any_violation()).then(|| GoalMonitor::new(goal, &model)),
             settings: model.broken_settings(),
-            last_term: Term::from(model.bounds.terms),
+            max_term: Term::from(model.bounds.terms),
             first_letter: b'a',
             has_initial_messages: false,
-            only_reads_are_late: false,
+            delays_only_reads: false,
             has_simulations: goal.needs_simulation() || model.needs_simulation(),
             tracked: TrackedFields {
                 known_leaders: model.depends_on_known_leaders() || goal.depends_on_known_leaders(),
@@ -105,7 +105,7 @@ impl StepCache {
                 clocks: model.leases.map(|_| model.settings().clocks),
                 first_members: false,
             },
-            only_logs_matter: goal.is_about_logs() && model.is_plain(),
+            only_logs_matter: goal.depends_only_on_logs() && model.is_plain(),
             required_logs: RequiredLogs::new(goal),
             sent: Vec::new(),
             step_events: Vec::new(),
@@ -123,7 +123,7 @@ impl StepCache {
     /// keeping a full simulation in each state.
     pub(crate) fn for_delayed_reads(model: Model) -> Self {
         Self {
-            only_reads_are_late: true,
+            delays_only_reads: true,
             has_simulations: false,
             ..Self::new(model, &SearchGoal::default())
         }
@@ -144,7 +144,7 @@ impl StepCache {
         });
         Self {
             settings: *cluster.settings(),
-            last_term: latest + Term::from(model.bounds.terms),
+            max_term: latest + Term::from(model.bounds.terms),
             first_letter: letters.max().unwrap_or(b'a'),
             has_initial_messages: true,
             tracked: TrackedFields {
@@ -169,8 +169,8 @@ impl StepCache {
 
     /// Returns how much time must pass before the next stage of the goal can hold, or `None` if it
     /// is already too late.
-    pub(crate) fn time_to_goal(&self, state: &SearchState) -> Option<Micros> {
-        self.monitor.as_ref().map_or(Some(0), |monitor| monitor.time_to_next(state))
+    pub(crate) fn time_to_next_stage(&self, state: &SearchState) -> Option<Micros> {
+        self.monitor.as_ref().map_or(Some(0), |monitor| monitor.time_to_next_stage(state))
     }
 
     fn new_id(&mut self) -> u32 {
@@ -192,7 +192,7 @@ impl StepCache {
 
     fn server_state(&mut self, node: &Node) -> Arc<ServerState> {
         let mut digests = fingerprint::of_node(node, self.tracked);
-        if self.only_reads_are_late {
+        if self.delays_only_reads {
             fingerprint::add_in_progress(&mut digests, node, None);
         }
         self.intern_server_state(node, digests)
@@ -203,7 +203,7 @@ impl StepCache {
         node: &Node,
         (mut local, mut about): (u64, ServerDigests),
     ) -> Arc<ServerState> {
-        let key = fingerprint::with_names(node.id(), local, &about);
+        let key = fingerprint::of_named_server(node.id(), local, &about);
         if let Some(server_state) = self.servers.get(&key) {
             return server_state.clone();
         }
@@ -214,7 +214,7 @@ impl StepCache {
             local = fingerprint::mix(local, monitor.symmetry_class(node.id()));
         }
         self.add_cached_bytes(size_of::<ServerState>() + MAP_ENTRY_BYTES);
-        let satisfied = self.monitor.as_ref().map_or(0, |monitor| monitor.bits(node));
+        let satisfied = self.monitor.as_ref().map_or(0, |monitor| monitor.satisfied_mask(node));
         let id = self.new_id();
         let server_state =
             Arc::new(ServerState { id, satisfied, node: node.clone(), local, about });
@@ -328,7 +328,7 @@ impl SearchState {
         state.update_from_simulation(cache, &[]);
         match (&cache.monitor, &state.simulation) {
             (Some(monitor), Some(simulation)) => {
-                state.used.reached = monitor.stages_satisfied_by(simulation.cluster())
+                state.used.stages_reached = monitor.stages_satisfied_by(simulation.cluster())
             }
             (Some(monitor), None) => _ = monitor.check(&mut state, None),
             (None, _) => {}

@@ -123,7 +123,7 @@ impl Execution<'_> {
             Action::Restart(server) => self.restart(server)?,
             Action::Wipe(server) => self.wipe(server)?,
             Action::Members(target) => return self.change_members(target),
-            Action::Late(nth) => {
+            Action::DeliverLate(nth) => {
                 self.state.used.late += 1;
                 self.deliver_at(nth)?;
             }
@@ -147,7 +147,7 @@ impl Execution<'_> {
                 return self.probe_read(leader, Some(self.late_replies_to(leader)));
             }
             Action::Confirm { leader, asked } => return self.confirm(leader, asked),
-            Action::Wait(server) => self.wait_for(server)?,
+            Action::Wait(server) => self.wait_for_lease_expiry(server)?,
             Action::PartialElection { candidate, asked, answered } => {
                 self.partial_election(candidate, asked, answered)?;
             }
@@ -163,7 +163,9 @@ impl Execution<'_> {
                 self.simulate(Happening::Stall(server))?;
             }
             Action::Write(server) => self.simulate(Happening::Write(server))?,
-            Action::PassTime => self.wait(self.cache.time_to_goal(self.state).unwrap_or(0))?,
+            Action::PassTime => {
+                self.wait(self.cache.time_to_next_stage(self.state).unwrap_or(0))?
+            }
             Action::Arrange => self.check_simulation(false)?,
         }
         Ok(ActionResult::Continues)
@@ -187,7 +189,7 @@ impl Execution<'_> {
         let mut step_events = Vec::new();
         let now = self.state.now;
         step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut step_events);
-        let delivers_new = late.is_none();
+        let delivers_new_messages = late.is_none();
         let mut queue = late.unwrap_or_default();
         loop {
             for (from, event) in step_events.drain(..) {
@@ -203,7 +205,7 @@ impl Execution<'_> {
                         self.check(self.state.history.safety.check_read(answer, known))?;
                         return Ok(ActionResult::Skipped);
                     }
-                    Effect::Sent { to, message, .. } if delivers_new => {
+                    Effect::Sent { to, message, .. } if delivers_new_messages => {
                         queue.push_back((from, to, message))
                     }
                     _ => {}
@@ -257,7 +259,7 @@ impl Execution<'_> {
     }
 
     /// Waits until every lease that this server has confirmed has expired.
-    fn wait_for(&mut self, server: ServerId) -> Result<(), ActionResult> {
+    fn wait_for_lease_expiry(&mut self, server: ServerId) -> Result<(), ActionResult> {
         let until = self.state.honors_lease_until(server).ok_or(ActionResult::Skipped)?;
         self.state.used.waits += 1;
         self.wait(until - self.state.now)
@@ -273,13 +275,17 @@ impl Execution<'_> {
     /// Waits until no server in `asked` has heard from a leader recently, since such a server would
     /// deny a pre-vote (dissertation §9.6). Does nothing in a model with leases, where waiting is a
     /// separate action.
-    fn wait_for_silence(&mut self, asked: ServerSet) -> Result<(), ActionResult> {
-        let silent_at = |id| {
+    fn wait_for_leader_contact_expiry(&mut self, asked: ServerSet) -> Result<(), ActionResult> {
+        let contact_expires_at = |id| {
             let server = self.state.up(id)?;
             Some(server.volatile().leader_contact_at? + server.config().election_timeout_min_us)
         };
-        let span =
-            asked.iter().filter_map(silent_at).max().unwrap_or(0).saturating_sub(self.state.now);
+        let span = asked
+            .iter()
+            .filter_map(contact_expires_at)
+            .max()
+            .unwrap_or(0)
+            .saturating_sub(self.state.now);
         if span > 0 && self.cache.model.leases.is_none() { self.wait(span) } else { Ok(()) }
     }
 
@@ -329,7 +335,7 @@ impl Execution<'_> {
         let election_term = term(self) + Term::from(times);
         let uses_pre_vote = self.cache.settings.raft.pre_vote;
         if uses_pre_vote {
-            self.wait_for_silence(asked)?;
+            self.wait_for_leader_contact_expiry(asked)?;
         }
         for _ in 0..times {
             self.cache.sent.clear();
@@ -401,7 +407,7 @@ impl Execution<'_> {
     fn request(&mut self, leader: ServerId, nth: u8) -> Result<(), ActionResult> {
         self.state.used.requests += 1;
         if self.cache.model.has_sessions() {
-            self.state.used.value = nth;
+            self.state.used.last_value_index = nth;
         }
         self.apply_event(Happening::Request(leader, value(nth, self.cache)), |it| {
             it.submit(leader, nth)
@@ -410,7 +416,9 @@ impl Execution<'_> {
 
     fn repeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
         self.state.used.repeats += 1;
-        self.apply_event(Happening::Repeat(leader), |it| it.submit(leader, it.state.used.value))
+        self.apply_event(Happening::Repeat(leader), |it| {
+            it.submit(leader, it.state.used.last_value_index)
+        })
     }
 
     /// Sends the `nth` value to this leader, on behalf of the client that made the most recent
@@ -549,7 +557,7 @@ impl Execution<'_> {
                 }
                 let servers = &state.servers;
                 state.envelopes.retain(|envelope| {
-                    if is_about_reads(envelope) {
+                    if is_read_index_message(envelope) {
                         // Keep a ReadIndex even if it is from an earlier term, because the reply
                         // that rejects it may be delivered late.
                         return cache.model.delays_reads();
@@ -557,7 +565,7 @@ impl Execution<'_> {
                     let receiver = servers[envelope.to.slot()].node.persistent();
                     // Drop requests from an earlier term. They would only be rejected, and no
                     // action delivers that rejection.
-                    !cache.only_reads_are_late
+                    !cache.delays_only_reads
                         && carries_entries(envelope)
                         && envelope.message.term() >= receiver.current_term
                 });
@@ -603,7 +611,12 @@ impl Execution<'_> {
         };
         let is_violated = simulation.violation().is_some();
         let is_reached = self.cache.monitor.as_ref().map_or(is_violated, |monitor| {
-            monitor.check_simulation(simulation, &mut used.reached, is_mid_action, self.recorded)
+            monitor.check_simulation(
+                simulation,
+                &mut used.stages_reached,
+                is_mid_action,
+                self.recorded,
+            )
         });
         match (is_reached, is_violated) {
             (true, _) => Err(ActionResult::Reached),
@@ -620,7 +633,7 @@ impl Execution<'_> {
     }
 
     fn message_class(&self, envelope: &Envelope) -> Option<u64> {
-        self.cache.monitor.as_ref()?.message_class(envelope, self.state.used.reached)
+        self.cache.monitor.as_ref()?.message_class(envelope, self.state.used.stages_reached)
     }
 
     /// Delivers a message, keeping a copy in flight if the goal may need it.
@@ -637,9 +650,9 @@ impl Execution<'_> {
     fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), ActionResult> {
         self.state.used.reads += 1;
         self.simulate(Happening::Read(server))?;
-        let among = asked.with(server);
+        let receivers = asked.with(server);
         while let Some(nth) =
-            self.cache.sent.iter().position(|envelope| among.contains(envelope.to))
+            self.cache.sent.iter().position(|envelope| receivers.contains(envelope.to))
         {
             let envelope = self.cache.sent.remove(nth);
             self.deliver(&envelope)?;
@@ -665,8 +678,8 @@ impl Execution<'_> {
                 lost.push(Happening::Drop(envelope.from, envelope.to, envelope.message.clone()));
             }
         }
-        for loss in lost {
-            self.perform(loss);
+        for drop_event in lost {
+            self.perform(drop_event);
         }
         message_classes.sort_unstable();
         self.state.update_from_simulation(self.cache, &message_classes);
@@ -687,7 +700,7 @@ fn step_node(
     step_events.extend(events.into_iter().map(|event| (id, event)));
 }
 
-fn is_about_reads(envelope: &DigestedEnvelope) -> bool {
+fn is_read_index_message(envelope: &DigestedEnvelope) -> bool {
     matches!(envelope.message, Message::ReadIndex(_) | Message::ReadIndexReply(_))
 }
 
@@ -704,12 +717,12 @@ fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool
     let role = receiver.server().map(Server::role);
     match envelope.message {
         Message::RequestVoteReply(RequestVoteReply { term, granted }) => {
-            let is_uncounted = |candidate: &Candidate| !candidate.votes.contains(envelope.from);
-            let counts = granted && role.and_then(Role::as_candidate).is_some_and(is_uncounted);
-            term < receiver_term || (term == receiver_term && !counts)
+            let is_new_vote = |candidate: &Candidate| !candidate.votes.contains(envelope.from);
+            let has_effect = granted && role.and_then(Role::as_candidate).is_some_and(is_new_vote);
+            term < receiver_term || (term == receiver_term && !has_effect)
         }
         Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, .. }) => {
-            let counts = match role {
+            let has_effect = match role {
                 // The receiver may become leader before the reply arrives.
                 Some(Role::Candidate(_) | Role::PreCandidate(_)) => true,
                 Some(Role::Leader(leader)) => {
@@ -729,7 +742,7 @@ fn is_inert(envelope: &DigestedEnvelope, receiver: &Node, model: &Model) -> bool
                 }
                 Some(Role::Follower { .. }) | None => false,
             };
-            term < receiver_term || (term == receiver_term && !counts)
+            term < receiver_term || (term == receiver_term && !has_effect)
         }
         _ => false,
     }

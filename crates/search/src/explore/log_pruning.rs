@@ -24,12 +24,14 @@ impl RequiredLogs {
     /// identical up to that entry (Figure 3). The leader that creates the next missing entry must
     /// therefore hold all the entries before it.
     pub(crate) fn are_reachable(&self, state: &SearchState, model: &Model) -> bool {
-        let remaining = self.0.iter().filter(|(nth, _)| *nth >= usize::from(state.used.reached));
+        let remaining =
+            self.0.iter().filter(|(nth, _)| *nth >= usize::from(state.used.stages_reached));
         let mut missing: Vec<(Index, Option<Term>)> = Vec::new();
         for (_, required) in remaining {
-            let longest = logs(state).map(|log| count_common(log, required)).max().unwrap_or(0);
+            let longest =
+                logs(state).map(|log| common_prefix_len(log, required)).max().unwrap_or(0);
             let (prefix, rest) = required.split_at(longest);
-            if !rest.first().is_none_or(|next| can_be_added(next, prefix, state)) {
+            if !rest.first().is_none_or(|next| can_be_appended(next, prefix, state)) {
                 return false;
             }
             missing.extend(rest.iter().map(|entry| (entry.index, entry.term)));
@@ -45,7 +47,7 @@ fn logs(state: &SearchState) -> impl Iterator<Item = &Log> {
 }
 
 /// Returns the length of the common prefix.
-fn count_common(log: &Log, required: &[RequiredEntry]) -> usize {
+fn common_prefix_len(log: &Log, required: &[RequiredEntry]) -> usize {
     required
         .iter()
         .zip(log.entries())
@@ -54,17 +56,17 @@ fn count_common(log: &Log, required: &[RequiredEntry]) -> usize {
 }
 
 /// Returns whether a current or future leader can append `next` directly after `prefix`.
-fn can_be_added(next: &RequiredEntry, prefix: &[RequiredEntry], state: &SearchState) -> bool {
+fn can_be_appended(next: &RequiredEntry, prefix: &[RequiredEntry], state: &SearchState) -> bool {
     let Some(term) = next.term else { return true };
-    let can_add = |log: &Log| {
-        log.entries().count() == prefix.len() && count_common(log, prefix) == prefix.len()
+    let can_append = |log: &Log| {
+        log.entries().count() == prefix.len() && common_prefix_len(log, prefix) == prefix.len()
     };
     let mut leaders = state.leaders().filter(|leader| leader.current_term() == term);
-    if leaders.any(|leader| can_add(&leader.persistent().log)) {
+    if leaders.any(|leader| can_append(&leader.persistent().log)) {
         return true;
     }
-    let may_vote = state.servers.iter().map(|it| it.node.persistent()).filter(|voter| {
+    let available_voters = state.servers.iter().map(|it| it.node.persistent()).filter(|voter| {
         voter.current_term < term || (voter.current_term == term && voter.voted_for.is_none())
     });
-    2 * may_vote.count() > state.servers.len()
+    2 * available_voters.count() > state.servers.len()
 }

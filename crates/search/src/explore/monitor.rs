@@ -47,7 +47,7 @@ pub(crate) struct GoalMonitor {
 #[derive(Debug)]
 struct Stage {
     /// For each server, a bitmask of the `server_conditions` that it must satisfy.
-    bits: [u32; MAX_SERVERS],
+    required_mask: [u32; MAX_SERVERS],
     /// The cluster-wide conditions.
     cluster_conditions: Conditions,
     /// All conditions of the stage, for evaluation on a full simulation.
@@ -72,22 +72,22 @@ impl GoalMonitor {
             monitor.representatives[server.slot()] = monitor.named.iter().find(is_interchangeable);
         }
         for conditions in goal.stages() {
-            let stage = monitor.stage(conditions);
+            let stage = monitor.compile_stage(conditions);
             monitor.stages.push(stage);
         }
         monitor
     }
 
-    fn stage(&mut self, conditions: &Conditions) -> Stage {
+    fn compile_stage(&mut self, conditions: &Conditions) -> Stage {
         let mut stage = Stage {
-            bits: [0; MAX_SERVERS],
+            required_mask: [0; MAX_SERVERS],
             cluster_conditions: Conditions(Vec::new()),
             all_conditions: conditions.clone(),
         };
         for condition in &conditions.0 {
-            match only_server(condition) {
+            match sole_server(condition) {
                 Some(server) if self.server_conditions.len() < u32::BITS as usize => {
-                    stage.bits[server.slot()] |= 1 << self.server_conditions.len();
+                    stage.required_mask[server.slot()] |= 1 << self.server_conditions.len();
                     self.server_conditions.push((server, condition.clone().into()));
                 }
                 _ => stage.cluster_conditions.0.push(condition.clone()),
@@ -102,7 +102,7 @@ impl GoalMonitor {
     }
 
     /// Returns a bitmask of the single-server conditions that this node satisfies.
-    pub(crate) fn bits(&self, node: &Node) -> u32 {
+    pub(crate) fn satisfied_mask(&self, node: &Node) -> u32 {
         if !self.named.contains(node.id()) {
             return 0;
         }
@@ -115,23 +115,26 @@ impl GoalMonitor {
         self.server_conditions
             .iter()
             .rev()
-            .fold(0, |bits, condition| bits << 1 | u32::from(satisfied(condition)))
+            .fold(0, |mask, condition| mask << 1 | u32::from(satisfied(condition)))
     }
 
     /// Advances past the stages that now hold. Returns whether the whole goal has been reached.
     pub(crate) fn check(&self, state: &mut SearchState, violation: Option<Violation>) -> bool {
-        while let Some(next) = self.stages.get(usize::from(state.used.reached)) {
+        while let Some(next) = self.stages.get(usize::from(state.used.stages_reached)) {
             if !self.holds(next, state, violation) {
                 return false;
             }
-            state.used.reached += 1;
+            state.used.stages_reached += 1;
         }
         true
     }
 
     fn holds(&self, stage: &Stage, state: &SearchState, violation: Option<Violation>) -> bool {
-        let servers_match =
-            state.servers.iter().zip(stage.bits).all(|(it, bits)| it.satisfied & bits == bits);
+        let servers_match = state
+            .servers
+            .iter()
+            .zip(stage.required_mask)
+            .all(|(it, mask)| it.satisfied & mask == mask);
         servers_match
             && (stage.cluster_conditions.0.is_empty()
                 || stage.cluster_conditions.hold(&self.cluster_view(state, violation)))
@@ -148,10 +151,11 @@ impl GoalMonitor {
 
     /// Returns the indexes of the values that clients may request in this term. Values that the
     /// goal cannot distinguish count as one.
-    pub(crate) fn values_in(&self, term: Term) -> impl Iterator<Item = u8> {
-        let fits = move |required: &Option<Term>| required.is_none_or(|required| required == term);
+    pub(crate) fn value_indexes_for_term(&self, term: Term) -> impl Iterator<Item = u8> {
+        let allows_term =
+            move |required: &Option<Term>| required.is_none_or(|required| required == term);
         let numbered = (0..=u8::MAX).zip(&self.values);
-        numbered.filter(move |(_, (_, required))| fits(required)).map(|(nth, _)| nth)
+        numbered.filter(move |(_, (_, required))| allows_term(required)).map(|(nth, _)| nth)
     }
 }
 
@@ -172,19 +176,21 @@ impl GoalMonitor {
     pub(crate) fn check_simulation(
         &self,
         simulation: &mut Rc<Simulation>,
-        reached: &mut u16,
+        stages_reached: &mut u16,
         is_mid_action: bool,
         recorded: &mut Vec<Happening>,
     ) -> bool {
-        while let Some(Stage { all_conditions, .. }) = self.stages.get(usize::from(*reached)) {
+        while let Some(Stage { all_conditions, .. }) = self.stages.get(usize::from(*stages_reached))
+        {
             let is_needed_later =
-                |envelope: &Envelope| self.message_class(envelope, *reached + 1).is_some();
+                |envelope: &Envelope| self.message_class(envelope, *stages_reached + 1).is_some();
             let Some(mut events) =
                 arrangement(all_conditions, simulation.cluster(), is_needed_later)
             else {
                 return false;
             };
-            let has_later_stage = is_mid_action && usize::from(*reached) + 1 < self.stages.len();
+            let has_later_stage =
+                is_mid_action && usize::from(*stages_reached) + 1 < self.stages.len();
             if has_later_stage && events.iter().any(|it| matches!(it, Happening::Drop(..))) {
                 return false;
             }
@@ -199,31 +205,32 @@ impl GoalMonitor {
                 all_conditions.0.iter().filter_map(server_to_pause).map(Happening::Resume);
             recorded.extend(events.into_iter().chain(resumed.filter(|it| arranged.perform(it))));
             *simulation = Rc::new(arranged);
-            *reached += 1;
+            *stages_reached += 1;
         }
         true
     }
 
     /// Returns how much time must pass before the next stage can hold, or `None` if it is too late.
-    pub(crate) fn time_to_next(&self, state: &SearchState) -> Option<Micros> {
+    pub(crate) fn time_to_next_stage(&self, state: &SearchState) -> Option<Micros> {
         time_until_satisfied(
-            &self.stages.get(usize::from(state.used.reached))?.all_conditions,
+            &self.stages.get(usize::from(state.used.stages_reached))?.all_conditions,
             state.now,
         )
     }
 
     /// Returns the message's equivalence class: two messages are in the same class if the remaining
     /// stages cannot distinguish them. Returns `None` if those stages do not need the message.
-    pub(crate) fn message_class(&self, envelope: &Envelope, reached: u16) -> Option<u64> {
-        let rest = self.stages.iter().skip(reached.into()).flat_map(|next| &next.all_conditions.0);
-        let counting = (0..).zip(rest).filter(|(_, condition)| counts_message(condition, envelope));
-        let is_needed = counting.clone().any(|(_, condition)| needs_messages(condition));
-        is_needed.then(|| counting.map(|(nth, _)| nth).fold(0, mix))
+    pub(crate) fn message_class(&self, envelope: &Envelope, stages_reached: u16) -> Option<u64> {
+        let rest =
+            self.stages.iter().skip(stages_reached.into()).flat_map(|next| &next.all_conditions.0);
+        let matching = (0..).zip(rest).filter(|(_, condition)| counts_message(condition, envelope));
+        let is_needed = matching.clone().any(|(_, condition)| needs_messages(condition));
+        is_needed.then(|| matching.map(|(nth, _)| nth).fold(0, mix))
     }
 }
 
 /// Returns the server that the condition depends on, if it depends on only one server.
-fn only_server(condition: &Condition) -> Option<ServerId> {
+fn sole_server(condition: &Condition) -> Option<ServerId> {
     match condition.fact {
         Fact::Leader(server) => server,
         Fact::Role(server, _)
@@ -249,16 +256,16 @@ fn values(goal: &SearchGoal, model: &Model) -> Vec<(Value, Option<Term>)> {
     let entries = goal.entries();
     let mut named: Vec<(Value, Option<Term>)> =
         entries.iter().filter_map(|entry| Some((entry.value?, entry.term))).collect();
-    let has_others = usize::from(model.bounds.requests) > named.len();
+    let needs_extra_value = usize::from(model.bounds.requests) > named.len();
     // If a value may be requested in any term, there is no need to list it for specific terms.
     let in_any_term: Vec<Value> = named.iter().filter(|it| it.1.is_none()).map(|it| it.0).collect();
     named.retain(|(value, term)| term.is_none() || !in_any_term.contains(value));
     named.sort_unstable();
     named.dedup();
-    if has_others {
+    if needs_extra_value {
         let letters = ('a'..='z').chain('A'..='Z').chain('0'..='9');
         let value = |letter: char| Value::new(letter.encode_utf8(&mut [0; 4])).ok();
-        let other = letters.filter_map(value).find(|&value| !goal.names(value));
+        let other = letters.filter_map(value).find(|&value| !goal.mentions_value(value));
         named.extend(other.map(|value| (value, None)));
     }
     named

@@ -36,18 +36,20 @@ impl Constraint {
 
 /// Returns the smallest number that is at least `from` and satisfies every constraint.
 fn smallest_satisfying(constraints: &[Constraint], from: u64) -> Option<u64> {
-    let edges =
+    let boundaries =
         constraints.iter().flat_map(|it| [it.number.value, it.number.value.saturating_add(1)]);
-    let fits = |&number: &u64| number >= from && constraints.iter().all(|it| it.is_met_by(number));
-    edges.chain([from]).filter(fits).min()
+    let is_solution =
+        |&number: &u64| number >= from && constraints.iter().all(|it| it.is_met_by(number));
+    boundaries.chain([from]).filter(is_solution).min()
 }
 
 fn constraints(
     conditions: &Conditions,
-    number_in: impl Fn(&Fact) -> Option<Number>,
+    extract_number: impl Fn(&Fact) -> Option<Number>,
 ) -> Vec<Constraint> {
-    let constraint =
-        |it: &Condition| Some(Constraint { number: number_in(&it.fact)?, negated: it.negated });
+    let constraint = |it: &Condition| {
+        Some(Constraint { number: extract_number(&it.fact)?, negated: it.negated })
+    };
     conditions.0.iter().filter_map(constraint).collect()
 }
 
@@ -89,11 +91,14 @@ pub(crate) fn arrangement(
         return None;
     }
     let counts_messages = unmet().any(|condition| Constraint::on_messages(condition).is_some());
-    let mut events =
-        if counts_messages { envelopes(conditions, cluster, is_needed_later)? } else { Vec::new() };
+    let mut events = if counts_messages {
+        arrange_messages(conditions, cluster, is_needed_later)?
+    } else {
+        Vec::new()
+    };
     for condition in unmet() {
         if let Fact::Timer(server, _) = condition.fact {
-            events.push(Happening::SetTimer(server, time_left(conditions, server)?));
+            events.push(Happening::SetTimer(server, required_timer_duration(conditions, server)?));
         }
     }
     events.extend(unmet().filter_map(server_to_pause).map(Happening::Pause));
@@ -109,26 +114,26 @@ pub(crate) fn server_to_pause(condition: &Condition) -> Option<ServerId> {
     }
 }
 
-fn time_left(conditions: &Conditions, server: ServerId) -> Option<Micros> {
-    let left = |fact: &Fact| match *fact {
+fn required_timer_duration(conditions: &Conditions, server: ServerId) -> Option<Micros> {
+    let timer_number = |fact: &Fact| match *fact {
         Fact::Timer(owner, number) if owner == server => Some(number),
         _ => None,
     };
-    smallest_satisfying(&constraints(conditions, left), 0)
+    smallest_satisfying(&constraints(conditions, timer_number), 0)
 }
 
 /// Returns the drops and duplications that leave the required number of each kind of message.
-fn envelopes(
+fn arrange_messages(
     conditions: &Conditions,
     cluster: &Cluster,
     is_needed_later: impl Fn(&Envelope) -> bool,
 ) -> Option<Vec<Happening>> {
     let mut events = Vec::new();
     let needed = copies_needed(conditions, cluster, is_needed_later)?;
-    for (envelope, times) in cluster.network().envelopes().iter().zip(needed) {
+    for (envelope, copies) in cluster.network().envelopes().iter().zip(needed) {
         let Envelope { from, to, ref message, .. } = **envelope;
-        events.extend((times == 0).then(|| Happening::Drop(from, to, message.clone())));
-        events.extend((1..times).map(|_| Happening::Duplicate(from, to, message.clone())));
+        events.extend((copies == 0).then(|| Happening::Drop(from, to, message.clone())));
+        events.extend((1..copies).map(|_| Happening::Duplicate(from, to, message.clone())));
     }
     Some(events)
 }
@@ -146,34 +151,39 @@ fn copies_needed(
     is_needed_later: impl Fn(&Envelope) -> bool,
 ) -> Option<Vec<usize>> {
     let envelopes = cluster.network().envelopes();
-    let mut times = vec![0; envelopes.len()];
+    let mut copies = vec![0; envelopes.len()];
     let tally = |condition| Some((condition, Constraint::on_messages(condition)?, 0));
     let mut tallies: Vec<_> = conditions.0.iter().filter_map(tally).collect();
     for _ in 0..=MAX_ARRANGED_MESSAGES {
         if tallies.iter().all(|&(_, constraint, count)| constraint.is_met_by(count)) {
-            for (envelope, times) in envelopes.iter().zip(&mut times) {
-                let mut counting = tallies.iter().filter(|it| counts_message(it.0, envelope));
-                let has_room =
-                    counting.all(|&(_, constraint, count)| constraint.is_met_by(count + 1));
-                if *times == 0 && has_room && is_needed_later(envelope) {
-                    *times = 1;
+            for (envelope, copies) in envelopes.iter().zip(&mut copies) {
+                let mut matching = tallies.iter().filter(|it| counts_message(it.0, envelope));
+                let is_within_limits =
+                    matching.all(|&(_, constraint, count)| constraint.is_met_by(count + 1));
+                if *copies == 0 && is_within_limits && is_needed_later(envelope) {
+                    *copies = 1;
                     add_to_tallies(&mut tallies, envelope);
                 }
             }
-            return Some(times);
+            return Some(copies);
         }
         let score = |nth: usize| {
-            let mut helped = 0;
+            let mut unmet_matches = 0;
             for &(_, constraint, count) in
                 tallies.iter().filter(|it| counts_message(it.0, &envelopes[nth]))
             {
                 smallest_satisfying(&[constraint], count + 1)?;
-                helped += usize::from(!constraint.is_met_by(count));
+                unmet_matches += usize::from(!constraint.is_met_by(count));
             }
-            (helped > 0).then_some((helped, times[nth] == 0, is_needed_later(&envelopes[nth]), nth))
+            (unmet_matches > 0).then_some((
+                unmet_matches,
+                copies[nth] == 0,
+                is_needed_later(&envelopes[nth]),
+                nth,
+            ))
         };
         let (.., best) = (0..envelopes.len()).filter_map(score).max()?;
-        times[best] += 1;
+        copies[best] += 1;
         add_to_tallies(&mut tallies, &envelopes[best]);
     }
     None

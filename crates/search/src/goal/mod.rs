@@ -100,7 +100,7 @@ impl SearchGoal {
     /// Returns the number of requests that the goal may need: one per required entry, plus one per
     /// negated condition on entries. For example, `not S1 log a@1` can be satisfied by appending
     /// another entry.
-    fn requests(&self) -> usize {
+    fn requests_needed(&self) -> usize {
         use Fact::{Applied, Committed, Log, LogText, Read, Terms};
         let mentions_entries = |fact: &Fact| {
             matches!(fact, Log(..) | LogText(..) | Terms(..) | Applied(..) | Committed(_) | Read(_))
@@ -156,7 +156,7 @@ impl SearchGoal {
     /// Returns whether the goal depends only on the logs. Such a goal may also have conditions on
     /// matchIndex, as well as conditions on the time and on paused servers, which are independent
     /// of the logs.
-    pub(crate) fn is_about_logs(&self) -> bool {
+    pub(crate) fn depends_only_on_logs(&self) -> bool {
         use Fact::{Log, LogText, Match, State, Terms, Time};
         let is_log_fact = |fact: &Fact| matches!(fact, Log(..) | LogText(..) | Terms(..));
         !self.is_any_violation()
@@ -168,7 +168,7 @@ impl SearchGoal {
     }
 
     /// Returns whether any condition, negated or not, mentions this value.
-    pub(crate) fn names(&self, value: Value) -> bool {
+    pub(crate) fn mentions_value(&self, value: Value) -> bool {
         let mut entries = self.conditions().flat_map(|condition| entries_of(&condition.fact));
         entries.any(|entry| entry.value == Some(value))
     }
@@ -247,16 +247,16 @@ fn entries_of(fact: &Fact) -> Vec<RequiredEntry> {
             required(text.chars().map(|letter| (None, value(letter))).collect())
         }
         Fact::Commit(_, number) | Fact::Match(_, _, number) | Fact::Written(_, number) => {
-            required(any_entries(number.value))
+            required(wildcard_entries(number.value))
         }
-        Fact::Next(_, _, number) => required(any_entries(number.value.saturating_sub(1))),
+        Fact::Next(_, _, number) => required(wildcard_entries(number.value.saturating_sub(1))),
         Fact::Note(_, fields) => {
             let before = fields.iter().find_map(|field| match field {
                 Field::Prev(prev) => Some(prev.index),
                 Field::Offset(offset) => Some(offset.value),
                 _ => None,
             });
-            let mut wanted = any_entries(before.unwrap_or(0));
+            let mut wanted = wildcard_entries(before.unwrap_or(0));
             wanted.extend(entries_in(fact).map(|it| (Some(it.term), it.payload.value().copied())));
             for field in fields {
                 if let Field::Values(values) = field {
@@ -264,14 +264,14 @@ fn entries_of(fact: &Fact) -> Vec<RequiredEntry> {
                 }
             }
             let last = fields.iter().map(|field| min_entry_id(field).index).max().unwrap_or(0);
-            wanted.extend(any_entries(last.saturating_sub(wanted.len() as Index)));
+            wanted.extend(wildcard_entries(last.saturating_sub(wanted.len() as Index)));
             required(wanted)
         }
         _ => Vec::new(),
     }
 }
 
-fn any_entries(count: Index) -> Vec<(Option<Term>, Option<Value>)> {
+fn wildcard_entries(count: Index) -> Vec<(Option<Term>, Option<Value>)> {
     vec![(None, None); count.min(MAX_BOUND.into()) as usize]
 }
 
@@ -375,7 +375,7 @@ impl Model {
 /// Returns the number of membership changes needed to reach this configuration. We count one if any
 /// server has been removed, one for each learner, and one if a change is in progress. The result is
 /// at least 1.
-fn changes_to(members: Configuration, servers: usize) -> usize {
+fn changes_to_reach(members: Configuration, servers: usize) -> usize {
     let removes = members.old().union(members.learners()).len() < servers;
     (usize::from(removes) + members.learners().len() + usize::from(members.is_joint())).max(1)
 }
@@ -389,13 +389,14 @@ fn to_bound(count: usize) -> u8 {
 fn raise_bounds_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
     use MessageKind::{AppendEntriesReply, PreVote, PreVoteReply, ReadIndex, ReadIndexReply};
     use MessageKind::{InstallSnapshotReply, RequestVote, RequestVoteReply};
-    let envelopes = |kinds: &[MessageKind]| {
+    let count_messages = |kinds: &[MessageKind]| {
         let wanted = goal.conditions().filter(|it| needs_messages(it));
         // If any kind of message will do, RequestVote is the quickest to produce.
         wanted.filter(|it| kinds.contains(&kind_in(&it.fact).unwrap_or(RequestVote))).count()
     };
     let capped = |number: u64| number.min(MAX_BOUND.into()) as usize;
-    let (mut reads, mut stalled) = (envelopes(&[ReadIndex, ReadIndexReply]), ServerSet::default());
+    let (mut reads, mut stalled) =
+        (count_messages(&[ReadIndex, ReadIndexReply]), ServerSet::default());
     for Condition { fact, .. } in goal.conditions() {
         reads += usize::from(matches!(fact, Fact::Read(_)));
         if let Fact::Written(server, _) = fact {
@@ -418,15 +419,15 @@ fn raise_bounds_for_simulation(bounds: Bounds, goal: &SearchGoal) -> Bounds {
         .any(|it| matches!(it.fact, Fact::Log(..) | Fact::LogText(..) | Fact::Terms(..)));
     bounds.max(Bounds {
         requests: to_bound(
-            goal.requests().max(involves_logs.into()) + compacted.max().unwrap_or(0),
+            goal.requests_needed().max(involves_logs.into()) + compacted.max().unwrap_or(0),
         ),
-        lost_elections: to_bound(envelopes(&[
+        lost_elections: to_bound(count_messages(&[
             RequestVote,
             RequestVoteReply,
             PreVote,
             PreVoteReply,
         ])),
-        unanswered: to_bound(envelopes(&[AppendEntriesReply, InstallSnapshotReply])),
+        unanswered: to_bound(count_messages(&[AppendEntriesReply, InstallSnapshotReply])),
         reads: to_bound(reads),
         stalls: to_bound(stalled.len()),
         ..bounds
@@ -467,7 +468,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
         Fact::Leaders(number) => number.value.checked_sub(1).filter(|&older| older > 2),
         _ => fields_in(&fact).iter().map(|field| min_entry_id(field).term).max(),
     });
-    let newest = entries.iter().filter_map(|entry| entry.term).chain(explicit_terms).max();
+    let max_term = entries.iter().filter_map(|entry| entry.term).chain(explicit_terms).max();
     // Collect the servers that may have to lose an election, counting each of them once.
     let candidates = goal.facts().filter_map(|fact| match fact {
         Fact::Role(server, RoleKind::Candidate | RoleKind::PreCandidate)
@@ -480,7 +481,7 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     let longest = entries.iter().map(|entry| entry.index).max().unwrap_or(0);
     // The goal may require an index such as commitIndex or matchIndex to lag behind the logs. For
     // that, a reply has to be lost.
-    let missed = goal.facts().filter(|fact| match fact {
+    let lagging = goal.facts().filter(|fact| match fact {
         Fact::Commit(_, number) | Fact::Match(_, _, number) => number.value < longest,
         Fact::Applied(_, text) | Fact::Committed(text) => (text.chars().count() as u64) < longest,
         Fact::Next(..) => true,
@@ -488,23 +489,23 @@ fn bounds_for(goal: &SearchGoal, servers: usize) -> Bounds {
     });
     let crashes = count(|fact| matches!(fact, Fact::State(_, NodeState::Crashed)));
     let changes_for = |conditions: &Conditions| {
-        let lists = conditions.0.iter().flat_map(|condition| members_in(&condition.fact));
-        lists.map(|members| changes_to(members, servers)).max()
+        let configurations = conditions.0.iter().flat_map(|condition| members_in(&condition.fact));
+        configurations.map(|members| changes_to_reach(members, servers)).max()
     };
     // Allow one extra term per stage. An entry may have to be replicated in a later term than the
     // one it was created in, and a stage may need a new leader to undo the previous stage.
-    let later = goal.stages.len() as Term;
-    let terms = newest.unwrap_or(0).saturating_add(later).clamp(3, MAX_BOUND.into()) as u8;
+    let extra_terms = goal.stages.len() as Term;
+    let terms = max_term.unwrap_or(0).saturating_add(extra_terms).clamp(3, MAX_BOUND.into()) as u8;
     // To become a candidate again, a leader has to crash, unless another server starts an election.
     let reelection_crashes =
-        if goal.is_about_logs() { terms.into() } else { usize::from(newest > Some(1)) };
+        if goal.depends_only_on_logs() { terms.into() } else { usize::from(max_term > Some(1)) };
     Bounds {
         terms,
-        requests: to_bound(goal.requests().max(1)),
+        requests: to_bound(goal.requests_needed().max(1)),
         crashes: to_bound(crashes.max(reelection_crashes).max(crashes_needed(goal))),
         changes: to_bound(goal.stages.iter().filter_map(changes_for).sum()),
         lost_elections: to_bound(candidates.min(servers)),
-        unanswered: to_bound(missed.count().min(2)),
+        unanswered: to_bound(lagging.count().min(2)),
         ..Bounds::default()
     }
 }

@@ -404,12 +404,13 @@ impl Model {
             disk_us: (self.bounds.stalls > 0).then_some((WRITE_US, WRITE_US)),
             ..Settings::default()
         };
-        let waits_long = lease || self.extras.has(Extra::Time) || self.extras.has(Extra::PreVote);
-        if !waits_long && !self.has_sessions() {
+        let has_long_waits =
+            lease || self.extras.has(Extra::Time) || self.extras.has(Extra::PreVote);
+        if !has_long_waits && !self.has_sessions() {
             return settings;
         }
         // Make the latency so long that no message arrives by itself while the search waits.
-        let latency = if waits_long { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
+        let latency = if has_long_waits { MAX_LATENCY_US } else { LATENCY_WITH_CLIENTS_US };
         Settings { latency_min_us: latency, latency_max_us: latency, ..settings }
     }
 

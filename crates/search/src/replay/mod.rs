@@ -57,7 +57,7 @@ pub(crate) struct Simulation {
     setup: Vec<script::Instruction>,
     lines: Vec<Line>,
     /// The number of goal stages reached.
-    reached: usize,
+    stages_reached: usize,
     /// Whether the model has lease reads. If it does, we never force an election, because a forced
     /// election would invalidate any lease.
     respects_leases: bool,
@@ -122,7 +122,7 @@ impl Simulation {
             cluster,
             setup: Vec::new(),
             lines: Vec::new(),
-            reached: 0,
+            stages_reached: 0,
             respects_leases: false,
             creates_cluster: false,
             has_waited_paused: false,
@@ -179,12 +179,12 @@ impl Simulation {
     /// Records an `expect` line for each newly reached stage of the goal. Stages must be reached in
     /// order.
     pub(crate) fn record_stages(&mut self, goal: &SearchGoal) {
-        while let Some(next) = goal.stages().get(self.reached)
+        while let Some(next) = goal.stages().get(self.stages_reached)
             && next.hold(&self.cluster)
         {
             let command = script::Instruction::Expect(next.clone());
             self.lines.push(Line { command, events: Vec::new() });
-            self.reached += 1;
+            self.stages_reached += 1;
         }
     }
 
@@ -193,7 +193,7 @@ impl Simulation {
         if goal.is_any_violation() {
             return self.violation().is_some();
         }
-        self.reached == goal.stages().len()
+        self.stages_reached == goal.stages().len()
     }
 
     /// Applies an event and returns whether it was possible. An impossible event changes nothing,
@@ -341,11 +341,11 @@ impl Simulation {
     /// Applies `command` and records it as `instruction`. Returns whether the cluster accepted it.
     fn try_command_as(&mut self, instruction: script::Instruction, command: &Command) -> bool {
         let mut events = Vec::new();
-        let done = self.cluster.apply(command, &mut events).is_ok();
-        if done {
+        let is_accepted = self.cluster.apply(command, &mut events).is_ok();
+        if is_accepted {
             self.lines.push(Line { command: instruction, events });
         }
-        done
+        is_accepted
     }
 
     /// Applies `action` to the oldest matching message.

@@ -10,7 +10,7 @@ use crate::replay::Simulation;
 
 /// The total number of events that may be replayed while shrinking one schedule. Without a limit,
 /// the cost would be cubic in the schedule's length.
-const MAX_TRIED_EVENTS: usize = 300_000;
+const MAX_REPLAYED_EVENTS: usize = 300_000;
 
 /// The result of replaying a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -70,7 +70,7 @@ pub(crate) fn perform(
     (simulation, applied)
 }
 
-/// A budget for trying out shorter schedules. It allows up to [`MAX_TRIED_EVENTS`] events to be
+/// A budget for trying out shorter schedules. It allows up to [`MAX_REPLAYED_EVENTS`] events to be
 /// replayed in total.
 struct ReplayBudget<'a> {
     start: &'a Simulation,
@@ -95,11 +95,11 @@ pub(crate) fn shrink(
 ) -> Option<(Vec<Happening>, bool)> {
     let played = play_from(start, goal, &schedule);
     let mut schedule = played.is_reached.then_some(played.happened)?;
-    let mut budget = ReplayBudget { start, goal, events_left: MAX_TRIED_EVENTS };
+    let mut budget = ReplayBudget { start, goal, events_left: MAX_REPLAYED_EVENTS };
     loop {
-        schedule = without_unnecessary(&mut budget, schedule);
+        schedule = remove_unnecessary_events(&mut budget, schedule);
         let needs_every_event = budget.events_left > 0;
-        match without_duplication(&mut budget, &schedule) {
+        match remove_duplication(&mut budget, &schedule) {
             Some(shorter) => schedule = shorter,
             None => return Some((schedule, needs_every_event)),
         }
@@ -108,13 +108,13 @@ pub(crate) fn shrink(
 
 /// Removes unnecessary events. As in delta debugging, we first try to remove large windows of
 /// consecutive events, then smaller and smaller ones.
-fn without_unnecessary(
+fn remove_unnecessary_events(
     budget: &mut ReplayBudget<'_>,
     mut schedule: Vec<Happening>,
 ) -> Vec<Happening> {
     let mut window = schedule.len() / 2;
     while window > 0 {
-        let shorter = without_windows(budget, &schedule, window);
+        let shorter = remove_windows(budget, &schedule, window);
         let has_shrunk = shorter.is_some();
         schedule = shorter.unwrap_or(schedule);
         // Repeat with single events until none can be removed.
@@ -128,7 +128,7 @@ fn without_unnecessary(
 /// Tries to remove a pair of events: one that duplicates a message, and a later one that delivers
 /// or drops a message. If the goal requires an exact number of messages, neither event can be
 /// removed by itself.
-fn without_duplication(
+fn remove_duplication(
     budget: &mut ReplayBudget<'_>,
     schedule: &[Happening],
 ) -> Option<Vec<Happening>> {
@@ -147,7 +147,7 @@ fn without_duplication(
 /// Splits the schedule into windows of consecutive events, and tries to remove each window in turn.
 /// A window stays out if the schedule still reaches the goal without it. Returns `None` if nothing
 /// was removed.
-fn without_windows(
+fn remove_windows(
     budget: &mut ReplayBudget<'_>,
     schedule: &[Happening],
     window: usize,

@@ -248,7 +248,7 @@ pub(crate) fn of_message(message: &Message) -> (u64, Option<ServerDigests>) {
 
 /// Returns a digest of a server's state, for use as a cache key. Unlike a fingerprint, this digest
 /// depends on server names.
-pub(crate) fn with_names(id: ServerId, local: u64, about: &ServerDigests) -> u64 {
+pub(crate) fn of_named_server(id: ServerId, local: u64, about: &ServerDigests) -> u64 {
     about.iter().fold(mix(local, id.number() as u64), |digest, &about| mix(digest, about))
 }
 

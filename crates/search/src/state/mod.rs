@@ -100,9 +100,9 @@ pub(crate) struct Usage {
     pub(crate) stalls: u8,
     /// The index of the value in the most recent client request. It is only tracked if the model
     /// allows clients to retry.
-    pub(crate) value: u8,
+    pub(crate) last_value_index: u8,
     /// The number of goal stages reached.
-    pub(crate) reached: u16,
+    pub(crate) stages_reached: u16,
 }
 
 /// One state in a schedule.

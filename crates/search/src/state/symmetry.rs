@@ -11,12 +11,12 @@ use crate::state::{SearchState, ServerState};
 
 /// The maximum number of orderings to try when several servers have the same color. If there are
 /// more orderings than this, we use just one, so symmetric states may be counted separately.
-const MAX_ORDERS: usize = 120;
+const MAX_ORDERINGS: usize = 120;
 
 impl SearchState {
     /// Returns the state's fingerprint. States that differ only in server names get the same
-    /// fingerprint, unless they have more than `MAX_ORDERS` orderings to try. Other states share a
-    /// fingerprint only if their hashes collide.
+    /// fingerprint, unless they have more than `MAX_ORDERINGS` orderings to try. Other states
+    /// share a fingerprint only if their hashes collide.
     pub(crate) fn fingerprint(&self) -> u64 {
         let count = self.servers.len();
         let colors = self.colors();
@@ -25,8 +25,8 @@ impl SearchState {
         order.sort_unstable_by_key(|&slot| colors[slot]);
         let common =
             mix(self.history.local, hash_of(&(self.used, self.now, self.simulation_digest)));
-        if orders(order, &colors) > MAX_ORDERS {
-            return self.digest_in(order, common);
+        if count_orderings(order, &colors) > MAX_ORDERINGS {
+            return self.digest_in_order(order, common);
         }
         self.smallest_digest(order, 0, &colors, common)
     }
@@ -40,7 +40,7 @@ impl SearchState {
         }
         // Two rounds of color refinement take neighbors and their neighbors into account.
         for _ in 0..2 {
-            colors = self.refined(&colors);
+            colors = self.refine_colors(&colors);
         }
         colors
     }
@@ -48,7 +48,7 @@ impl SearchState {
     /// Runs one round of color refinement. A server's new color combines its old color with the
     /// other servers' colors, what it records about them, what they record about it, and the
     /// messages in flight to and from it.
-    fn refined(&self, colors: &ServerDigests) -> ServerDigests {
+    fn refine_colors(&self, colors: &ServerDigests) -> ServerDigests {
         let mut refined = *colors;
         for (one, server_state) in self.servers.iter().enumerate() {
             for (other, _) in self.servers.iter().enumerate().filter(|&(other, _)| other != one) {
@@ -59,10 +59,10 @@ impl SearchState {
         }
         for envelope in &self.envelopes {
             let (from, to) = (envelope.from.slot(), envelope.to.slot());
-            let out = mix(mix(colors[to], envelope.content), 2);
-            let into = mix(mix(colors[from], envelope.content), 3);
-            refined[from] = refined[from].wrapping_add(out);
-            refined[to] = refined[to].wrapping_add(into);
+            let outgoing = mix(mix(colors[to], envelope.content), 2);
+            let incoming = mix(mix(colors[from], envelope.content), 3);
+            refined[from] = refined[from].wrapping_add(outgoing);
+            refined[to] = refined[to].wrapping_add(incoming);
         }
         refined
     }
@@ -77,7 +77,7 @@ impl SearchState {
         common: u64,
     ) -> u64 {
         if from == order.len() {
-            return self.digest_in(order, common);
+            return self.digest_in_order(order, common);
         }
         let mut smallest = u64::MAX;
         for other in from..order.len() {
@@ -92,7 +92,7 @@ impl SearchState {
     }
 
     /// Returns the digest of the whole state, with each server named by its position in `order`.
-    fn digest_in(&self, order: &[usize], common: u64) -> u64 {
+    fn digest_in_order(&self, order: &[usize], common: u64) -> u64 {
         let mut digest = common;
         let mut names = [0; MAX_SERVERS];
         for (name, &slot) in (1..).zip(order) {
@@ -117,7 +117,7 @@ impl SearchState {
 }
 
 /// Returns the number of ways to order the servers while keeping them sorted by color.
-fn orders(order: &[usize], colors: &ServerDigests) -> usize {
+fn count_orderings(order: &[usize], colors: &ServerDigests) -> usize {
     let factorial = |count: usize| (1..=count).product::<usize>();
     order
         .chunk_by(|&one, &other| colors[one] == colors[other])

@@ -63,9 +63,9 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     if cluster.nodes().iter().any(|node| node.persistent().current_term > 0) {
         // A `Search` for a goal can only start from a fresh cluster, so use brute force.
         let sample = page.steps_to_goal()?;
-        let fewer =
+        let shorter =
             (0..sample).find(|&steps| is_reachable_in(steps, cluster, page, ActCounts::default()));
-        return Some((sample, fewer.unwrap_or(sample)));
+        return Some((sample, shorter.unwrap_or(sample)));
     }
     let (servers, broken) = (cluster.nodes().len(), cluster.settings().raft.broken);
     let goal = SearchGoal::read(&goal.to_string(), servers).expect("the goal parses");

@@ -45,11 +45,11 @@ fn a_larger_model_in_actions_is_safe() {
 
 #[test]
 fn membership_changes_retries_and_late_messages_are_safe() {
-    let some = Bounds { terms: 2, requests: 1, ..Bounds::default() };
+    let base = Bounds { terms: 2, requests: 1, ..Bounds::default() };
     for bounds in [
-        Bounds { changes: 1, ..some },
-        Bounds { repeats: 2, ..some },
-        Bounds { late: 2, requests: 2, ..some },
+        Bounds { changes: 1, ..base },
+        Bounds { repeats: 2, ..base },
+        Bounds { late: 2, requests: 2, ..base },
     ] {
         exhaust(Model { bounds, ..correct_model() });
     }

@@ -110,8 +110,8 @@ const LEASED: &str = "cluster 3\nset lease on\nhold\ntimeout S1\nsettle\nrequest
 fn a_vote_during_a_lease_can_cause_a_stale_read() {
     let script = format!("{LEASED}deviate S2 granted\ndeliver S3->S2\n");
     assert_eq!(violated_after(&script), Property::Linearizability);
-    let honest = outcome(&cluster_after(None, &format!("{LEASED}deliver S3->S2\ndrop all\n")));
-    assert!(matches!(honest, Outcome::Nothing(it) if it.unplayable == 0), "{honest:?}");
+    let compliant = outcome(&cluster_after(None, &format!("{LEASED}deliver S3->S2\ndrop all\n")));
+    assert!(matches!(compliant, Outcome::Nothing(it) if it.unplayable == 0), "{compliant:?}");
 }
 
 #[test]

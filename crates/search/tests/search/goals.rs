@@ -28,9 +28,9 @@ pub fn found(text: &str, broken: BrokenRules, servers: usize) -> FoundSchedule {
     assert_plays(&found.script);
     assert!(play(&model, &goal, &found.events).is_reached);
     for nth in 0..found.events.len() {
-        let mut fewer = found.events.clone();
-        fewer.remove(nth);
-        assert!(!play(&model, &goal, &fewer).is_reached, "event {nth} of\n{}", found.script);
+        let mut shorter = found.events.clone();
+        shorter.remove(nth);
+        assert!(!play(&model, &goal, &shorter).is_reached, "event {nth} of\n{}", found.script);
     }
     (**found).clone()
 }

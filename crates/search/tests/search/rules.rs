@@ -170,9 +170,9 @@ fn every_rule_is_needed_with_four_and_five_servers() {
 
 #[test]
 fn every_rule_has_a_test() {
-    let tested = include_str!("rules.rs");
+    let source = include_str!("rules.rs");
     for rule in BreakableRule::ALL {
-        assert!(tested.contains(&format!("BreakableRule::{rule:?}")), "{rule:?}");
+        assert!(source.contains(&format!("BreakableRule::{rule:?}")), "{rule:?}");
     }
 }
 

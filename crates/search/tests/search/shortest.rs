@@ -17,10 +17,10 @@ fn every_event_is_needed() {
         assert_eq!(played.violation, found.violation);
         assert_eq!(played.happened, found.events);
         for nth in 0..found.events.len() {
-            let mut fewer = found.events.clone();
-            fewer.remove(nth);
+            let mut shorter = found.events.clone();
+            shorter.remove(nth);
             let property_of = |violation: Option<Violation>| violation.map(|it| it.property());
-            let played = play(&model, &SearchGoal::default(), &fewer);
+            let played = play(&model, &SearchGoal::default(), &shorter);
             assert_ne!(
                 property_of(played.violation),
                 property_of(found.violation),
@@ -44,8 +44,8 @@ fn nothing_is_found_at_a_smaller_depth() {
 #[test]
 fn the_outcome_does_not_depend_on_the_slice_size() {
     for model in [model_of(BreakableRule::LogMatchingCheck), small_correct_model()] {
-        let mut whole = Search::new(model).expect("the model is valid");
-        let outcome = whole.advance(u64::MAX).cloned();
+        let mut unsliced = Search::new(model).expect("the model is valid");
+        let outcome = unsliced.advance(u64::MAX).cloned();
         let mut sliced = Search::new(model).expect("the model is valid");
         let mut slices = 0;
         let in_slices = loop {
@@ -56,7 +56,7 @@ fn the_outcome_does_not_depend_on_the_slice_size() {
         };
         assert!(slices > 5);
         assert_eq!(outcome, Some(in_slices));
-        assert_eq!(whole.progress(), sliced.progress());
+        assert_eq!(unsliced.progress(), sliced.progress());
         // A finished search keeps returning its outcome.
         assert_eq!(sliced.advance(100), outcome.as_ref());
     }

@@ -44,24 +44,26 @@ command_kinds! {
 /// previous one.
 pub(crate) struct ActionCodec {
     /// The number of moments from the start of the simulation to the previous action.
-    after: u64,
+    previous_position: u64,
     /// The time of the previous action.
-    at: Micros,
+    previous_at: Micros,
     /// The id of the last message that a command referred to.
-    message: u64,
+    last_message_id: u64,
     settings: Settings,
 }
 
 impl ActionCodec {
     pub(crate) fn new(settings: Settings) -> Self {
-        Self { after: 0, at: 0, message: 0, settings }
+        Self { previous_position: 0, previous_at: 0, last_message_id: 0, settings }
     }
 
     /// Encodes the next action, or returns `None` if it has no encoding.
     pub(crate) fn write(&mut self, out: &mut ByteWriter, action: &Act) -> Option<()> {
-        let moments =
-            action.after.checked_sub(self.after).filter(|_| action.after <= MAX_MOMENTS)?;
-        let time = action.at.checked_sub(self.at)?;
+        let moments = action
+            .after
+            .checked_sub(self.previous_position)
+            .filter(|_| action.after <= MAX_MOMENTS)?;
+        let time = action.at.checked_sub(self.previous_at)?;
         // The low bit says whether any time has passed since the previous action. If not, we omit
         // the time. This is the usual case while the clock is paused.
         out.number(moments << 1 | u64::from(time > 0));
@@ -76,20 +78,20 @@ impl ActionCodec {
     pub(crate) fn read(&mut self, bytes: &mut ByteReader<'_>) -> Option<Act> {
         let moments = bytes.number()?;
         let time = if moments & 1 == 1 { bytes.number()? } else { 0 };
-        let after = self.after.checked_add(moments >> 1)?;
-        let at = self.at.checked_add(time).filter(|&at| at <= MAX_TIME_US)?;
+        let after = self.previous_position.checked_add(moments >> 1)?;
+        let at = self.previous_at.checked_add(time).filter(|&at| at <= MAX_TIME_US)?;
         let action = Act { after, at, command: self.read_command(bytes)? };
         self.advance(&action);
         Some(action)
     }
 
     fn advance(&mut self, action: &Act) {
-        (self.after, self.at) = (action.after, action.at);
+        (self.previous_position, self.previous_at) = (action.after, action.at);
         self.settings = settings_after(self.settings, &action.command);
         if let Command::Deliver(message) | Command::Drop(message) | Command::Duplicate(message) =
             action.command
         {
-            self.message = message.0;
+            self.last_message_id = message.0;
         }
     }
 
@@ -142,15 +144,15 @@ impl ActionCodec {
             }
             Command::Deliver(message) => {
                 tag(CommandKind::Deliver, None);
-                out.delta(self.message, message.0);
+                out.delta(self.last_message_id, message.0);
             }
             Command::Drop(message) => {
                 tag(CommandKind::Drop, None);
-                out.delta(self.message, message.0);
+                out.delta(self.last_message_id, message.0);
             }
             Command::Duplicate(message) => {
                 tag(CommandKind::Duplicate, None);
-                out.delta(self.message, message.0);
+                out.delta(self.last_message_id, message.0);
             }
             Command::Set(settings) => {
                 tag(CommandKind::Set, None);
@@ -193,9 +195,13 @@ impl ActionCodec {
             CommandKind::Heartbeat => Command::Heartbeat(server),
             CommandKind::RequestLeader => Command::Request(None, read_value(bytes)?),
             CommandKind::Request => Command::Request(Some(server), read_value(bytes)?),
-            CommandKind::Deliver => Command::Deliver(EnvelopeId(bytes.delta(self.message)?)),
-            CommandKind::Drop => Command::Drop(EnvelopeId(bytes.delta(self.message)?)),
-            CommandKind::Duplicate => Command::Duplicate(EnvelopeId(bytes.delta(self.message)?)),
+            CommandKind::Deliver => {
+                Command::Deliver(EnvelopeId(bytes.delta(self.last_message_id)?))
+            }
+            CommandKind::Drop => Command::Drop(EnvelopeId(bytes.delta(self.last_message_id)?)),
+            CommandKind::Duplicate => {
+                Command::Duplicate(EnvelopeId(bytes.delta(self.last_message_id)?))
+            }
             CommandKind::Crash => Command::Crash(server),
             CommandKind::Restart => Command::Restart(server),
             CommandKind::Pause => Command::Pause(server),

@@ -173,15 +173,15 @@ pub(crate) fn encode_frame(kind: char, version: u64, body: &[u8]) -> String {
     prefix + &to_base64(&framed)
 }
 
-/// Returns the version and body of a frame. Rejects versions above `newest`.
+/// Returns the version and body of a frame. Rejects versions above `max_version`.
 pub(crate) fn decode_frame(
     kind: char,
-    newest: u64,
+    max_version: u64,
     text: &str,
 ) -> Result<(u64, Vec<u8>), FrameError> {
     let (prefix, encoded) = text.split_at(text.find('.').map_or(0, |dot| dot + 1));
-    let version = version_of(kind, prefix).ok_or(FrameError::WrongKind)?;
-    if version > newest {
+    let version = parse_version(kind, prefix).ok_or(FrameError::WrongKind)?;
+    if version > max_version {
         return Err(FrameError::Version(version));
     }
     let framed = from_base64(encoded).ok_or(FrameError::Corrupt)?;
@@ -201,7 +201,7 @@ pub(crate) fn decode_frame(
     Ok((version, reader.0.to_vec()))
 }
 
-fn version_of(kind: char, prefix: &str) -> Option<u64> {
+fn parse_version(kind: char, prefix: &str) -> Option<u64> {
     let version = prefix.strip_prefix(kind)?.strip_suffix('.')?;
     let is_number = version.bytes().all(|byte| byte.is_ascii_digit()) && !version.starts_with('0');
     is_number.then(|| version.parse().ok())?
@@ -227,14 +227,14 @@ fn from_base64(encoded: &str) -> Option<Vec<u8>> {
     for chunk in encoded.as_bytes().chunks(4) {
         let mut bits = 0;
         for (symbol, shift) in chunk.iter().zip([18, 12, 6, 0]) {
-            bits |= u32::from(bits_of(*symbol)?) << shift;
+            bits |= u32::from(decode_symbol(*symbol)?) << shift;
         }
         bytes.extend_from_slice(&bits.to_be_bytes()[1..=chunk.len() * 6 / 8]);
     }
     Some(bytes)
 }
 
-fn bits_of(symbol: u8) -> Option<u8> {
+fn decode_symbol(symbol: u8) -> Option<u8> {
     Some(match symbol {
         b'A'..=b'Z' => symbol - b'A',
         b'a'..=b'z' => symbol - b'a' + 26,
@@ -248,20 +248,20 @@ fn bits_of(symbol: u8) -> Option<u8> {
 /// Returns the CRC-32 (as in Ethernet and PNG) of the concatenated parts, computed four bits at a
 /// time.
 pub(crate) fn crc32(parts: &[&[u8]]) -> u32 {
-    const fn row(nibble: u32) -> u32 {
-        let mut row = nibble;
+    const fn table_entry(nibble: u32) -> u32 {
+        let mut crc = nibble;
         let mut bit = 0;
         while bit < 4 {
-            row = if row & 1 == 1 { row >> 1 ^ 0xedb8_8320 } else { row >> 1 };
+            crc = if crc & 1 == 1 { crc >> 1 ^ 0xedb8_8320 } else { crc >> 1 };
             bit += 1;
         }
-        row
+        crc
     }
     const TABLE: [u32; 16] = {
         let mut table = [0; 16];
         let mut nibble = 0;
         while nibble < 16 {
-            table[nibble] = row(nibble as u32);
+            table[nibble] = table_entry(nibble as u32);
             nibble += 1;
         }
         table

@@ -19,9 +19,9 @@ use crate::saved::{MAX_NAME_BYTES, Shown, View, sort_bookmarks, truncate_name};
 
 /// Whether a format version can hold a starting state.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Starts {
+pub(crate) enum StartSupport {
     /// Every run starts with a fresh cluster.
-    Fresh,
+    FreshOnly,
     /// Each run has an optional starting state.
     Optional,
 }
@@ -30,9 +30,13 @@ pub(crate) enum Starts {
 ///
 /// # Errors
 /// Returns the 1-based index of the first command that cannot be encoded.
-pub(crate) fn write_run(out: &mut ByteWriter, run: &Run, starts: Starts) -> Result<(), usize> {
+pub(crate) fn write_run(
+    out: &mut ByteWriter,
+    run: &Run,
+    start_support: StartSupport,
+) -> Result<(), usize> {
     write_settings(out, &run.settings);
-    if starts == Starts::Optional {
+    if start_support == StartSupport::Optional {
         out.optional(run.start.as_deref(), write_start);
     }
     out.number(run.moments);
@@ -44,11 +48,13 @@ pub(crate) fn write_run(out: &mut ByteWriter, run: &Run, starts: Starts) -> Resu
     Ok(())
 }
 
-pub(crate) fn read_run(bytes: &mut ByteReader<'_>, starts: Starts) -> Option<Run> {
+pub(crate) fn read_run(bytes: &mut ByteReader<'_>, start_support: StartSupport) -> Option<Run> {
     let settings = read_settings(bytes)?;
-    let start = match starts {
-        Starts::Fresh => None,
-        Starts::Optional => bytes.optional(|bytes| read_start(bytes, &settings).map(Rc::new))?,
+    let start = match start_support {
+        StartSupport::FreshOnly => None,
+        StartSupport::Optional => {
+            bytes.optional(|bytes| read_start(bytes, &settings).map(Rc::new))?
+        }
     };
     let moments = bytes.number_up_to(MAX_MOMENTS)?;
     let count = bytes.count(MAX_ACTS)?;

@@ -37,7 +37,7 @@ const TAG_PIPELINED: u8 = 7;
 
 /// If a leader's tag is at least this value, the encoding also lists the followers that have lost
 /// acknowledged entries ([`Progress::doubted`]).
-const TAG_DOUBTED: u8 = 9;
+const TAG_LOG_LOST: u8 = 9;
 
 /// If a leader has this tag, the encoding also includes the start time of the lease.
 const TAG_LEASED: u8 = 11;
@@ -94,14 +94,14 @@ pub(crate) fn write_start(out: &mut ByteWriter, state: &StartingState) {
 /// Reads the starting state of a run that has these settings.
 pub(crate) fn read_start(bytes: &mut ByteReader<'_>, settings: &Settings) -> Option<StartingState> {
     let now = read_time(bytes)?;
-    let first = bytes.byte()?;
-    let mode = match first & !HAS_DEVIATORS {
+    let flags = bytes.byte()?;
+    let mode = match flags & !HAS_DEVIATORS {
         0 => Mode::Flow,
         1 => Mode::Hold,
         _ => return None,
     };
     let deviators =
-        if first & HAS_DEVIATORS == 0 { ServerSet::default() } else { bytes.servers()? };
+        if flags & HAS_DEVIATORS == 0 { ServerSet::default() } else { bytes.servers()? };
     let count = Some(settings.servers).filter(|&servers| servers <= MAX_SERVERS)?;
     let mut base = DeltaBase::default();
     let nodes = (0..count).map(|_| read_node(bytes, &mut base)).collect::<Option<_>>()?;
@@ -339,15 +339,15 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
         read_round,
         lease,
     } = leader;
-    let doubted = progress.iter().zip(1..).filter(|(progress, _)| progress.doubted);
-    let doubted: ServerSet = doubted.filter_map(|(_, number)| ServerId::new(number)).collect();
-    let kind = match (*lease == Lease::GivenUp, in_flight.is_empty(), doubted.is_empty()) {
+    let log_lost = progress.iter().zip(1..).filter(|(progress, _)| progress.doubted);
+    let log_lost: ServerSet = log_lost.filter_map(|(_, number)| ServerId::new(number)).collect();
+    let kind = match (*lease == Lease::GivenUp, in_flight.is_empty(), log_lost.is_empty()) {
         _ if matches!(lease, Lease::Since(_)) => TAG_LEASED,
         (false, true, true) => 3,
         (true, true, true) => 6,
         (false, false, true) => TAG_PIPELINED,
         (true, false, true) => 8,
-        (false, _, false) => TAG_DOUBTED,
+        (false, _, false) => TAG_LOG_LOST,
         (true, _, false) => 10,
     };
     out.byte(kind);
@@ -379,8 +379,8 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
             out.number(*last);
         }
     }
-    if kind >= TAG_DOUBTED {
-        out.servers(doubted);
+    if kind >= TAG_LOG_LOST {
+        out.servers(log_lost);
     }
     if let Lease::Since(began_at) = lease {
         out.number(*began_at);
@@ -388,7 +388,7 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
 }
 
 /// Writes a follower's progress. The `doubted` field is omitted, because `write_leader` stores all
-/// the doubted followers as one set.
+/// the followers that have lost entries as one set.
 fn write_progress(out: &mut ByteWriter, progress: &Progress) {
     let Progress { next_index, match_index, retry_at, snapshot, doubted: _ } = progress;
     out.number(*next_index);
@@ -433,7 +433,7 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
         leader.under_way =
             (0..count).map(|_| read_entries_in_flight(bytes)).collect::<Option<_>>()?;
     }
-    if kind >= TAG_DOUBTED {
+    if kind >= TAG_LOG_LOST {
         bytes.servers()?.iter().for_each(|it| leader.progress[it.slot()].doubted = true);
     }
     if kind == TAG_LEASED {

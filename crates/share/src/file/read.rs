@@ -16,7 +16,8 @@ use text::{Key, key};
 
 use super::error::FileError;
 use super::schema::{
-    FORMAT, FRESH_ONLY, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND, START_VERSION, VERSION,
+    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND,
+    START_VERSION, VERSION,
 };
 use crate::codec::bytes::{ByteReader, decode_frame};
 use crate::codec::script_line;
@@ -52,7 +53,7 @@ pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
     }
     let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
     let json: Value =
-        serde_json::from_slice(bytes).map_err(|error| FileError::new("", not_json(&error)))?;
+        serde_json::from_slice(bytes).map_err(|error| FileError::new("", invalid_json(&error)))?;
     let file = JsonNode { path: String::new(), value: &json };
     Ok(replay::open(file.saved()?, file.stamp()?, MAX_FILE_WORK)?)
 }
@@ -66,7 +67,7 @@ pub fn from_json(bytes: &[u8]) -> Result<Saved, FileError> {
 }
 
 /// Wraps an error from the JSON parser. The parser's own message is always in English.
-fn not_json(error: &serde_json::Error) -> Sentence {
+fn invalid_json(error: &serde_json::Error) -> Sentence {
     Sentence::with(key!("file-not-json"), [("mistake", error.to_string().into())])
 }
 
@@ -151,7 +152,7 @@ impl JsonNode<'_> {
         let version = self.check_format()?;
         let settings = self.required("settings")?.settings()?;
         // Format version 1 has no `start` field, so there we ignore it like any unknown field.
-        let start = self.field("start")?.filter(|_| version > FRESH_ONLY);
+        let start = self.field("start")?.filter(|_| version > LAST_VERSION_WITHOUT_START);
         let start = start.map(|start| start.start(&settings)).transpose()?.map(Rc::new);
         let moments = self.required("events")?.number(MAX_MOMENTS)?;
         let actions = self.required("acts")?.actions(settings)?;
@@ -173,14 +174,14 @@ impl JsonNode<'_> {
     fn stamp(&self) -> Result<Stamp, FileError> {
         let checksum = self.field("outcome_checksum")?.map(|node| node.checksum()).transpose()?;
         let settings = self.required("settings")?.fields()?;
-        let has = |name| settings.contains_key(name);
+        let has_setting = |name| settings.contains_key(name);
         // A file saved under rules version 1 lists every setting that existed then. A file saved by
         // a later release also lists `leader-stickiness`. A hand-written file usually leaves most
         // settings out, so its version stays unknown.
         let rules = match self.field("rules_version")? {
             Some(version) => Some(version.number(u32::MAX.into())?),
-            None if has("leader-stickiness") => Stamp::RULES_2.rules,
-            None if RULES_1_SETTINGS.into_iter().all(has) => Stamp::RULES_1.rules,
+            None if has_setting("leader-stickiness") => Stamp::RULES_2.rules,
+            None if RULES_1_SETTINGS.into_iter().all(has_setting) => Stamp::RULES_1.rules,
             None => None,
         };
         Ok(Stamp { rules, checksum })
@@ -202,7 +203,7 @@ impl JsonNode<'_> {
         }
         let version = self.required("version")?;
         match version.number(u64::MAX)? {
-            known @ FRESH_ONLY..=VERSION => Ok(known),
+            known @ LAST_VERSION_WITHOUT_START..=VERSION => Ok(known),
             other => {
                 let versions = [("known", VERSION.into()), ("version", other.into())];
                 Err(version.error(Sentence::with(key!("file-from-the-future"), versions)))

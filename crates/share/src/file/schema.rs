@@ -10,7 +10,7 @@ pub(super) const FORMAT: &str = "raft-workshop-run";
 pub(super) const VERSION: u64 = 2;
 
 /// The format version for a run that starts with a fresh cluster.
-pub(super) const FRESH_ONLY: u64 = 1;
+pub(super) const LAST_VERSION_WITHOUT_START: u64 = 1;
 
 /// The letter at the beginning of the `start` field, which holds the encoded cluster state.
 pub(super) const START_KIND: char = 'b';

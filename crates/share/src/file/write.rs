@@ -9,7 +9,8 @@ use text::key;
 
 use super::error::FileError;
 use super::schema::{
-    FORMAT, FRESH_ONLY, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND, START_VERSION, VERSION,
+    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND,
+    START_VERSION, VERSION,
 };
 use crate::codec::bytes::{ByteWriter, encode_frame};
 use crate::codec::script_line;
@@ -28,11 +29,14 @@ pub fn to_json(saved: &Saved) -> Result<String, FileError> {
     let Saved { run, shown, bookmarks, name } = saved;
     let mut fields = vec![
         format!("\"format\": {}", quoted(FORMAT)),
-        format!("\"version\": {}", if run.start.is_some() { VERSION } else { FRESH_ONLY }),
+        format!(
+            "\"version\": {}",
+            if run.start.is_some() { VERSION } else { LAST_VERSION_WITHOUT_START }
+        ),
         format!("\"settings\": {{\n    {}\n  }}", settings_fields(&run.settings).join(",\n    ")),
         format!("\"acts\": {}", list(&action_fields(run)?)),
         format!("\"events\": {}", run.moments),
-        format!("\"shown\": {}", shown_fields(shown)),
+        format!("\"shown\": {}", display_state_fields(shown)),
     ];
     if let Some(start) = &run.start {
         let mut encoded = ByteWriter::default();
@@ -111,7 +115,7 @@ fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
     Ok(fields)
 }
 
-fn shown_fields(shown: &Shown) -> String {
+fn display_state_fields(shown: &Shown) -> String {
     let Shown { place: position, at, mode, view } = shown;
     let mode = MODES.iter().find(|(_, known)| known == mode).map_or("flow", |(name, _)| name);
     let view = view.name();

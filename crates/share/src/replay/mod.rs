@@ -105,7 +105,7 @@ pub(crate) fn reconcile(
     }
     let mut may_differ = match stamp.checksum {
         Some(_) => false,
-        None if stamp.rules.is_none_or(|rules| rules == 2) => trial.met_corrected_rule,
+        None if stamp.rules.is_none_or(|rules| rules == 2) => trial.hit_corrected_rule,
         None => stamp.rules != Some(RULES_VERSION),
     };
 
@@ -176,7 +176,7 @@ fn is_recoverable(error: ReplayError, trial: &Trial, stamp: Stamp) -> bool {
             | Refusal::IsBroken(_)
             | Refusal::IsNotBroken(_)
     );
-    let depends_on_rules = trial.met_corrected_rule || (trial.has_deliveries && !is_user_error);
+    let depends_on_rules = trial.hit_corrected_rule || (trial.has_deliveries && !is_user_error);
     stamp.rules != Some(RULES_VERSION) && depends_on_rules
 }
 

@@ -39,7 +39,7 @@ pub(super) fn retime(
     let boots = run.acts.iter().take_while(is_boot).count();
     let mut retimed = Run { acts: run.acts[..boots].to_vec(), ..run.unplayed() };
     let cluster = retimed.play(|_, _| {}).map_err(ReplayError::Run)?;
-    let mut player = Player {
+    let mut replayer = Replayer {
         cluster,
         position: 0,
         recorded_position: 0,
@@ -53,21 +53,21 @@ pub(super) fn retime(
         let action = run.acts.get(index);
         let (after, at) =
             action.map_or((run.moments, Micros::MAX), |action| (action.after, action.at));
-        if after < player.recorded_position || after > run.moments || at < previous_at {
+        if after < replayer.recorded_position || after > run.moments || at < previous_at {
             return Err(ReplayError::Run(RunError::OutOfOrder((index + 1).min(run.acts.len()))));
         }
         previous_at = at;
         while let Some(next) = waypoints.get(positions.len()).filter(|next| *next.position <= after)
         {
-            player.advance(*next.position, Some(at.min(*next.at)).filter(|at| *at > 0))?;
-            positions.push((player.position, player.cluster.now()));
+            replayer.advance(*next.position, Some(at.min(*next.at)).filter(|at| *at > 0))?;
+            positions.push((replayer.position, replayer.cluster.now()));
         }
-        player.advance(after, action.map(|action| action.at))?;
+        replayer.advance(after, action.map(|action| action.at))?;
         let Some(Act { command, .. }) = action else { break };
-        match player.issue(command, at)? {
+        match replayer.issue(command, at)? {
             Ok(action) => retimed.acts.push(action),
             Err(rejection) => {
-                let lines = script_line::to_lines(command, player.cluster.settings());
+                let lines = script_line::to_lines(command, replayer.cluster.settings());
                 let line = lines.and_then(|lines| Some(lines.first()?.to_string()));
                 let line = line.unwrap_or_default();
                 skipped.push(SkippedCommand { number: index + 1, line, refusal: rejection });
@@ -77,11 +77,11 @@ pub(super) fn retime(
     // Pausing or resuming the clock is recorded as part of the next moment, so a run cannot end
     // with such a command. Add one more moment if possible, and otherwise drop the command.
     let is_dangling = |action: &Act, end| action.after == end && is_mode_change(&action.command);
-    if retimed.acts.last().is_some_and(|action| is_dangling(action, player.position)) {
-        player.step()?;
+    if retimed.acts.last().is_some_and(|action| is_dangling(action, replayer.position)) {
+        replayer.step()?;
     }
-    while retimed.acts.pop_if(|action| is_dangling(action, player.position)).is_some() {}
-    retimed.moments = player.position;
+    while retimed.acts.pop_if(|action| is_dangling(action, replayer.position)).is_some() {}
+    retimed.moments = replayer.position;
     // The new run may exceed a limit even though the recording stayed within it.
     play(&retimed, max_work)?;
     for (waypoint, position) in waypoints.iter_mut().zip(positions) {
@@ -97,7 +97,7 @@ fn is_mode_change(command: &Command) -> bool {
 /// The state of the replay: the cluster, its position in the new run, and the corresponding
 /// position in the recording.
 #[derive(Clone)]
-struct Player {
+struct Replayer {
     cluster: Cluster,
     /// The number of moments in the new run.
     position: u64,
@@ -111,16 +111,17 @@ struct Player {
     work_left: usize,
 }
 
-impl Player {
+impl Replayer {
     /// Advances the replay to a position in the recording. `at` is the time of that position, if
     /// known. If the clock is running and we know the time, we run until that time. Otherwise, we
     /// take the recorded number of steps.
     fn advance(&mut self, recorded_position: u64, at: Option<Micros>) -> Result<(), ReplayError> {
-        let by_count = self.position + recorded_position.saturating_sub(self.recorded_position);
+        let target_position =
+            self.position + recorded_position.saturating_sub(self.recorded_position);
         self.recorded_position = self.recorded_position.max(recorded_position);
         let at = at.map(|at| at + self.delay);
         loop {
-            let is_behind = self.position < by_count;
+            let is_behind = self.position < target_position;
             let is_due = match at.filter(|_| self.cluster.mode() == Mode::Flow) {
                 // If an event is due at exactly the command's time, the recorded number of steps
                 // decides which of the two comes first.

@@ -61,10 +61,10 @@ pub(super) fn is_idle_until(cluster: &Cluster, at: Micros) -> bool {
     let next = if cluster.mode() == Mode::Flow {
         cluster.next()
     } else {
-        let mut flowing = cluster.clone();
+        let mut running = cluster.clone();
         // A change of mode is never rejected.
-        let _ = flowing.apply(&Command::Flow, &mut Vec::new());
-        flowing.next()
+        let _ = running.apply(&Command::Flow, &mut Vec::new());
+        running.next()
     };
     next.is_none_or(|(due, _)| due > at)
 }
@@ -79,7 +79,7 @@ pub(super) struct Trial {
     /// delivery.
     pub(super) has_deliveries: bool,
     /// Whether the replay reached a point where rules versions 2 and 3 behave differently.
-    pub(super) met_corrected_rule: bool,
+    pub(super) hit_corrected_rule: bool,
 }
 
 impl Trial {
@@ -110,7 +110,7 @@ impl Trial {
         if end.is_err() {
             matches_until = matches_until.min(position);
         }
-        Self { end, matches_until, has_deliveries, met_corrected_rule: hit_corrected_rule }
+        Self { end, matches_until, has_deliveries, hit_corrected_rule }
     }
 
     /// Returns whether the replay agrees with every recorded event count and time.

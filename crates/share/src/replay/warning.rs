@@ -10,7 +10,7 @@ use text::key;
 
 /// The maximum number of skipped commands that a warning quotes. The warning always states how many
 /// were skipped in total.
-const MAX_QUOTED: usize = 10;
+const MAX_QUOTED_COMMANDS: usize = 10;
 
 /// A description of how and why a replay may differ from the run that was saved.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -94,7 +94,7 @@ impl ReplayWarning {
     fn quote_skipped(&self) -> String {
         let mut quoted = String::new();
         for (index, skipped) in self.skipped.iter().enumerate() {
-            if index == MAX_QUOTED {
+            if index == MAX_QUOTED_COMMANDS {
                 return quoted + ", …";
             }
             quoted += if index == 0 { "`" } else { ", `" };

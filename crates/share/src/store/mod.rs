@@ -22,7 +22,7 @@ use text::key;
 pub use self::progress::{StoredReading, StoredTurn};
 pub use self::seats::StoredSeats;
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
-use crate::codec::run::{self as codec, Starts};
+use crate::codec::run::{self as codec, StartSupport};
 use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
 use crate::saved::Shown;
 
@@ -33,17 +33,17 @@ const KIND: char = 's';
 const VERSION: u64 = 5;
 
 /// The last version without rules versions and outcome checksums.
-const UNSTAMPED: u64 = 4;
+const LAST_VERSION_WITHOUT_STAMP: u64 = 4;
 
 /// The last version without the answers to lesson questions.
-const WITHOUT_ANSWERS: u64 = 3;
+const LAST_VERSION_WITHOUT_ANSWERS: u64 = 3;
 
 /// The last version that cannot hold starting states. Sessions in this version or an earlier one
 /// were recorded under rules version 1.
-const FRESH_ONLY: u64 = 2;
+const LAST_VERSION_WITHOUT_START: u64 = 2;
 
 /// The last version without seats and lesson progress.
-const RUNS_ONLY: u64 = 1;
+const LAST_VERSION_WITHOUT_SEATS: u64 = 1;
 
 /// The maximum size of the encoded session. It is less than half of the storage quota that browsers
 /// usually give a site.
@@ -54,14 +54,14 @@ const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
 
 /// The maximum number of moments that [`open`] replays across all branches other than the current
 /// one. The page applies the same limit when it restores those branches.
-const MAX_OTHER_MOMENTS: u64 = 500_000;
+const MAX_OTHER_BRANCH_MOMENTS: u64 = 500_000;
 
 /// How much work [`open`] may spend on replaying a branch, per moment. Work is measured in events,
 /// and this is several times as much as a typical moment needs.
 const WORK_PER_MOMENT: u64 = 20;
 
 /// How much work [`open`] may spend on the current branch, regardless of the branch's length.
-const MAX_CURRENT_WORK: usize = 20_000_000;
+const MAX_CURRENT_BRANCH_WORK: usize = 20_000_000;
 
 /// A fixed amount of work that [`open`] may spend on each of the other branches, in addition to
 /// [`WORK_PER_MOMENT`] for each moment.
@@ -116,8 +116,8 @@ impl StoreText {
             let parts = [("most", MAX_STORE_BYTES.into()), ("others", others.into())];
             return Some(Sentence::with(key!("store-shown-left-out"), parts));
         }
-        let left_out = || Sentence::with(key!("store-left-out"), [("others", others.into())]);
-        (others > 0).then(left_out)
+        let warning = || Sentence::with(key!("store-left-out"), [("others", others.into())]);
+        (others > 0).then(warning)
     }
 }
 
@@ -220,7 +220,7 @@ impl OpenedStore {
 /// Fails if the text is too large, damaged or from a newer release.
 pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
     let (mut stored, stamps) = Stored::decode(text)?;
-    let (mut warnings, mut moments_left) = (Vec::new(), MAX_OTHER_MOMENTS);
+    let (mut warnings, mut moments_left) = (Vec::new(), MAX_OTHER_BRANCH_MOMENTS);
     // Newest first, which is the order in which the page restores them.
     for (branch, stamp) in stored.branches.iter_mut().zip(stamps).rev() {
         let StoredBranch { id, fork, run, bookmarks, .. } = branch;
@@ -231,7 +231,7 @@ pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
         }
         let max_work = if is_current {
             Waypoint::from(&mut stored.shown).insert_into(&mut waypoints);
-            MAX_CURRENT_WORK
+            MAX_CURRENT_BRANCH_WORK
         } else if let Some(remaining) = moments_left.checked_sub(run.moments) {
             moments_left = remaining;
             (BASE_WORK + WORK_PER_MOMENT * run.moments) as usize
@@ -272,11 +272,11 @@ impl Stored {
     }
 
     fn encode(&self, history: Option<&History>) -> Result<StoreText, StoreError> {
-        let (mut branches, mut left_out) = (Vec::new(), Vec::new());
+        let (mut branches, mut omitted) = (Vec::new(), Vec::new());
         for branch in &self.branches {
             let live = history.and_then(|history| history.get(branch.id));
             match branch.to_bytes(live.map(|live| &**live.tip()))? {
-                bytes if bytes.len() > MAX_BRANCHES_BYTES => left_out.push(branch.id),
+                bytes if bytes.len() > MAX_BRANCHES_BYTES => omitted.push(branch.id),
                 bytes => branches.push((branch, bytes)),
             }
         }
@@ -286,7 +286,7 @@ impl Stored {
             let priority = |at: &usize| self.priority(branches[*at].0);
             let evicted = (0..branches.len()).min_by_key(priority).ok_or(StoreError::TooLarge)?;
             let (evicted, _) = branches.remove(evicted);
-            left_out.push(evicted.id);
+            omitted.push(evicted.id);
         }
         let retained: Vec<&StoredBranch> = branches.iter().map(|(branch, _)| *branch).collect();
         let (current_id, shown, seats) =
@@ -298,7 +298,7 @@ impl Stored {
         branches.iter().for_each(|(_, bytes)| out.bytes(bytes));
         seats.write(&mut out);
         StoredReading::write(self.reading.as_ref(), &mut out);
-        Ok(StoreText { text: encode_frame(KIND, VERSION, &out.into_bytes()), left_out })
+        Ok(StoreText { text: encode_frame(KIND, VERSION, &out.into_bytes()), left_out: omitted })
     }
 
     /// Chooses the branch and position at which the session will reopen, given the branches that
@@ -310,13 +310,13 @@ impl Stored {
         &self,
         retained: &[&StoredBranch],
     ) -> Option<(BranchId, Shown, StoredSeats)> {
-        let branch_of = |id: BranchId| retained.iter().find(|branch| branch.id == id);
-        if branch_of(self.here).is_some() {
+        let find_branch = |id: BranchId| retained.iter().find(|branch| branch.id == id);
+        if find_branch(self.here).is_some() {
             return Some((self.here, self.shown, self.seats.clone()));
         }
         let seats = StoredSeats { asked: None, ..self.seats.clone() };
         let fork = self.branches.iter().find(|branch| branch.id == self.here)?.fork;
-        if let Some(fork) = fork.filter(|fork| branch_of(fork.branch).is_some()) {
+        if let Some(fork) = fork.filter(|fork| find_branch(fork.branch).is_some()) {
             let shown = Shown { place: fork.place, at: fork.at, mode: Mode::Flow, ..self.shown };
             return Some((fork.branch, shown, seats));
         }
@@ -359,21 +359,25 @@ impl Stored {
         let (mut branches, mut stamps) = (Vec::new(), Vec::new());
         for _ in 0..count {
             let mut bytes = ByteReader::new(bytes.bytes(MAX_STORE_BYTES)?);
-            let starts = if version <= FRESH_ONLY { Starts::Fresh } else { Starts::Optional };
-            branches.push(StoredBranch::read(&mut bytes, starts)?);
-            stamps.push(if version <= FRESH_ONLY {
+            let start_support = if version <= LAST_VERSION_WITHOUT_START {
+                StartSupport::FreshOnly
+            } else {
+                StartSupport::Optional
+            };
+            branches.push(StoredBranch::read(&mut bytes, start_support)?);
+            stamps.push(if version <= LAST_VERSION_WITHOUT_START {
                 Stamp::RULES_1
-            } else if version <= UNSTAMPED {
+            } else if version <= LAST_VERSION_WITHOUT_STAMP {
                 Stamp::RULES_2
             } else {
                 Stamp::read(&mut bytes)?
             });
         }
         let (seats, reading) = match version {
-            ..=RUNS_ONLY => (StoredSeats::default(), None),
+            ..=LAST_VERSION_WITHOUT_SEATS => (StoredSeats::default(), None),
             _ => {
                 let seats = StoredSeats::read(bytes)?;
-                (seats, StoredReading::read(bytes, version > WITHOUT_ANSWERS)?)
+                (seats, StoredReading::read(bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
             }
         };
         bytes.end()?;
@@ -396,13 +400,13 @@ impl StoredBranch {
             codec::write_position(&mut out, fork.place, fork.at);
         }
         let unencodable = |action| StoreError::Unsayable(self.id, action);
-        codec::write_run(&mut out, &self.run, Starts::Optional).map_err(unencodable)?;
+        codec::write_run(&mut out, &self.run, StartSupport::Optional).map_err(unencodable)?;
         codec::write_bookmarks(&mut out, &self.bookmarks);
         Stamp::write(&mut out, end);
         Ok(out.into_bytes())
     }
 
-    fn read(bytes: &mut ByteReader<'_>, starts: Starts) -> Option<Self> {
+    fn read(bytes: &mut ByteReader<'_>, start_support: StartSupport) -> Option<Self> {
         let id = read_id(bytes)?;
         let name = codec::read_name(bytes)?.map(Into::into);
         let fork = match bytes.byte()? {
@@ -410,7 +414,7 @@ impl StoredBranch {
             1 => Some(read_fork(bytes)?),
             _ => return None,
         };
-        let run = codec::read_run(bytes, starts)?;
+        let run = codec::read_run(bytes, start_support)?;
         if fork.is_some_and(|fork| fork.place > run.moments) {
             return None;
         }

@@ -54,14 +54,14 @@ pub struct StoredTurn {
 
 impl StoredReading {
     /// Returns whether the progress is within the format's limits.
-    fn fits(&self) -> bool {
+    fn is_within_limits(&self) -> bool {
         self.turns.len() <= MAX_STEPS && self.slug.len() <= MAX_SLUG_BYTES
     }
 
     /// Writes the progress. If it exceeds the format's limits, records that there is no progress
     /// instead.
     pub(super) fn write(progress: Option<&Self>, out: &mut ByteWriter) {
-        let progress = progress.filter(|progress| progress.fits());
+        let progress = progress.filter(|progress| progress.is_within_limits());
         out.byte(progress.is_some().into());
         if let Some(Self { slug, shut: is_closed, turns, answers }) = progress {
             out.bytes(slug.as_bytes());
@@ -97,9 +97,9 @@ fn write_answer(answer: &PageAnswer, out: &mut ByteWriter) {
 }
 
 fn read_answer(bytes: &mut ByteReader<'_>) -> Option<PageAnswer> {
-    let (page, flags, judged) = (bytes.count(usize::MAX)?, bytes.byte()?, bytes.byte()?);
+    let (page, flags, graded) = (bytes.count(usize::MAX)?, bytes.byte()?, bytes.byte()?);
     let (is_repeated, is_shown) = (flags & 1 != 0, flags & 2 != 0);
-    Some(PageAnswer { page, is_repeated, judged, marked: None, is_shown })
+    Some(PageAnswer { page, is_repeated, judged: graded, marked: None, is_shown })
 }
 
 impl StoredTurn {

@@ -64,8 +64,8 @@ impl StoredSeats {
 
 fn read_points(bytes: &mut ByteReader<'_>) -> Option<(ServerId, Points)> {
     let server = read_server(bytes)?;
-    let (right, asked) = (bytes.count(MAX_POINTS)?, bytes.count(MAX_POINTS)?);
-    (right <= asked).then_some((server, Points { right, asked }))
+    let (correct, asked) = (bytes.count(MAX_POINTS)?, bytes.count(MAX_POINTS)?);
+    (correct <= asked).then_some((server, Points { right: correct, asked }))
 }
 
 fn encode_command(command: &Command) -> Option<Vec<u8>> {

@@ -58,8 +58,8 @@ fn every_example_opens_and_round_trips() {
         let opened = open(example.as_bytes()).unwrap_or_else(|error| panic!("{error}"));
         assert_eq!(opened.warning, None);
         let saved = opened.saved;
-        let again = to_json(&saved).expect("an opened run can be saved");
-        assert_eq!(from_json(again.as_bytes()), Ok(saved));
+        let resaved = to_json(&saved).expect("an opened run can be saved");
+        assert_eq!(from_json(resaved.as_bytes()), Ok(saved));
     }
 }
 
@@ -93,7 +93,7 @@ fn the_documented_fields_are_exactly_the_written_ones() {
 #[test]
 fn exactly_the_required_fields_are_required() {
     let text = to_json(&example()).expect("an opened run can be saved");
-    let whole: Value = serde_json::from_str(&text).expect("a file is JSON");
+    let complete: Value = serde_json::from_str(&text).expect("a file is JSON");
     let sections = [
         ("## Fields\n", ""),
         ("### `acts`\n", "/acts/0"),
@@ -103,7 +103,7 @@ fn exactly_the_required_fields_are_required() {
     for (heading, pointer) in sections {
         for row in rows(heading) {
             let name = row[0].trim_matches('`');
-            let mut file = whole.clone();
+            let mut file = complete.clone();
             let parent = file.pointer_mut(pointer).and_then(Value::as_object_mut);
             parent.expect("the JSON pointer is valid").remove(name);
             let opened = from_json(file.to_string().as_bytes());
@@ -121,7 +121,7 @@ fn missing_settings_have_the_documented_defaults() {
     let plain = from_json(file.to_string().as_bytes()).expect("all settings are optional");
     assert_eq!(plain.run.settings, Settings::default());
     let text = to_json(&plain).expect("an opened run can be saved");
-    let again: Value = serde_json::from_str(&text).expect("a file is JSON");
+    let resaved: Value = serde_json::from_str(&text).expect("a file is JSON");
     for row in rows("### `settings`\n") {
         let (name, value) = (row[0].trim_matches('`'), row[1].trim_matches('`'));
         let omitted = match name {
@@ -129,7 +129,7 @@ fn missing_settings_have_the_documented_defaults() {
             "membership" => "\"joint\"",
             _ => "\"off\"",
         };
-        let written = again["settings"].get(name).map_or(omitted.to_owned(), Value::to_string);
+        let written = resaved["settings"].get(name).map_or(omitted.to_owned(), Value::to_string);
         assert_eq!(written, value, "{name}");
     }
 }

@@ -49,8 +49,8 @@ proptest! {
     fn a_truncated_link_is_reported(saved in saved(0..20), at in any::<Index>()) {
         let fragment = to_fragment(&saved).expect("a short run has a link");
         let prefix_len = "#r3.".len();
-        let cut = &fragment[..prefix_len + at.index(fragment.len() - prefix_len)];
-        prop_assert_eq!(from_fragment(cut), Err(LinkError::Cut), "{}", cut);
+        let truncated = &fragment[..prefix_len + at.index(fragment.len() - prefix_len)];
+        prop_assert_eq!(from_fragment(truncated), Err(LinkError::Cut), "{}", truncated);
     }
 
     #[test]
@@ -73,7 +73,7 @@ proptest! {
 type Link = (&'static str, fn() -> Saved);
 
 /// Links written in version 1. They must always open, so never change them.
-const LINKS_OF_VERSION_1: [Link; 3] = [
+const VERSION_1_LINKS: [Link; 3] = [
     ("#r1.CwUBAAAAAAAAAAAAL-lP6Q", || {
         bare(Run { settings: Settings::default(), start: None, acts: Vec::new(), moments: 0 })
     }),
@@ -182,11 +182,11 @@ fn every_command() -> Saved {
 
 #[test]
 fn version_1_links_still_open() {
-    for (link, saved) in LINKS_OF_VERSION_1 {
+    for (link, saved) in VERSION_1_LINKS {
         assert_eq!(from_fragment(link), Ok(saved()));
         assert_eq!(to_fragment(&saved()).and_then(|link| from_fragment(&link)), Ok(saved()));
     }
-    let (empty, saved) = LINKS_OF_VERSION_1[0];
+    let (empty, saved) = VERSION_1_LINKS[0];
     assert_eq!(write_beginning(&saved().run).as_deref(), Ok(empty), "rooms still write version 1");
 }
 
@@ -194,8 +194,7 @@ fn version_1_links_still_open() {
 /// keep opening.
 #[test]
 fn version_3_links_are_encoded_as_specified() {
-    let links =
-        LINKS_OF_VERSION_1.map(|(_, saved)| to_fragment(&saved()).expect("the run is short"));
+    let links = VERSION_1_LINKS.map(|(_, saved)| to_fragment(&saved()).expect("the run is short"));
     expect![[r#"
         #r3.EwUBAAAAAAAAAAAAAAMBgN6c3g3vhxFD
         #r3.qwID0qfNCQsAoI0GwZoMAcC4AgKowAIDiCfwLgUBBgMHAQkBCgHIAQsCDAGAtRgCABkcAAAnYm9vdCBTMSB0ZXJtIDIgdm90ZWQgUzMgbG9nIDEuMUAxIDIuMkAyAQHqAQMB4QoDAeoKAwEJAwcACgAMAAMBEgEBvwMBSgVlYXJseQMBL4COzhwDASQDAVECAwFRBAMBNgMBPwN4PTEDAbQDAWMCAwFaAwMBGwEBACxmb3JnZSBTMi0-UzMgUmVxdWVzdFZvdGVSZXBseSB0ZXJtIDkgZ3JhbnRlZAMBxg8DAYEDAYoDAW0DAXYDAZACCQIDAZwBAwGiAwHYAhlkAgICAgZtZW5kZWQJCQ08Yj5zdGFuZHM8L2I-C2xlZCBieSBoYW5kAwHc85vHCCFBN-o
@@ -314,8 +313,8 @@ fn a_rejected_command_is_reported_with_its_number() {
     let rejected = RunError::Act(1, Refusal::IsNotCrashed(s(2)));
     let error = to_fragment(&one_action(Command::Restart(s(2)))).expect_err("S2 is up");
     assert_eq!(error, LinkError::Run(rejected));
-    let why = [("why", Sentence::from(rejected).into())];
-    assert_eq!(error.sentence(), Sentence::with(key!("link-run"), why));
+    let arguments = [("why", Sentence::from(rejected).into())];
+    assert_eq!(error.sentence(), Sentence::with(key!("link-run"), arguments));
 }
 
 #[test]

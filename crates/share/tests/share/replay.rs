@@ -62,7 +62,7 @@ fn open(json: &Value) -> Opened {
     file::open(json.to_string().as_bytes()).unwrap_or_else(|error| panic!("{error}\n{json}"))
 }
 
-fn verdict(opened: &Opened) -> Option<(Cause, Fidelity)> {
+fn cause_and_fidelity(opened: &Opened) -> Option<(Cause, Fidelity)> {
     opened.warning.as_ref().map(|warning| (warning.cause, warning.fidelity))
 }
 
@@ -80,9 +80,9 @@ fn a_file_with_a_different_outcome_opens_with_a_warning() {
     for (version, cause) in causes {
         json["rules_version"] = version.into();
         json["outcome_checksum"] = checksum.clone();
-        assert_eq!(verdict(&open(&json)), None, "a matching checksum needs no warning");
+        assert_eq!(cause_and_fidelity(&open(&json)), None, "a matching checksum needs no warning");
         json["outcome_checksum"] = "00000000".into();
-        assert_eq!(verdict(&open(&json)), Some((cause, Fidelity::Differs)));
+        assert_eq!(cause_and_fidelity(&open(&json)), Some((cause, Fidelity::Differs)));
         assert_eq!(open(&json).saved, saved);
     }
 }
@@ -91,7 +91,7 @@ fn a_file_with_a_different_outcome_opens_with_a_warning() {
 fn a_changed_value_is_detected_even_if_counts_and_times_match() {
     let mut json = json_of(&open(&with_leader(json!([request(20, "a")]), 60)).saved);
     json["acts"][0]["do"] = "request \"b\"".into();
-    assert_eq!(verdict(&open(&json)), Some((Cause::Modified, Fidelity::Differs)));
+    assert_eq!(cause_and_fidelity(&open(&json)), Some((Cause::Modified, Fidelity::Differs)));
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn a_link_with_a_different_outcome_opens_with_a_warning() {
     let index = body.len() - 2;
     body[index] ^= 1;
     let opened = link::open(&framed("r3.", &body)).expect("the link opens");
-    assert_eq!(verdict(&opened), Some((Cause::Modified, Fidelity::Differs)));
+    assert_eq!(cause_and_fidelity(&opened), Some((Cause::Modified, Fidelity::Differs)));
     assert_eq!(opened.saved, saved);
 }
 
@@ -167,7 +167,7 @@ fn commands_that_miss_their_event_counts_are_replayed_by_time() {
     json["shown"] = json!({"event": 30, "at_us": 2_000_000});
     json["bookmarks"] = json!([{"event": 21, "at_us": 900_000, "name": "crashed"}]);
     let opened = open(&json);
-    assert_eq!(verdict(&opened), Some((Cause::EarlierRules, Fidelity::Retimed)));
+    assert_eq!(cause_and_fidelity(&opened), Some((Cause::EarlierRules, Fidelity::Retimed)));
     let Saved { run, shown, bookmarks, .. } = &opened.saved;
     assert_eq!((run.acts[0].at, &run.acts[0].command), (900_000, &Command::Crash(s(2))));
     assert_eq!((bookmarks[0].place, bookmarks[0].at), (run.acts[0].after + 1, 900_000));

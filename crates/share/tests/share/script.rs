@@ -17,8 +17,8 @@ fn run_script(script: &str) -> (Cluster, Vec<Event>) {
     let mut runner = Runner::new();
     let mut events = Vec::new();
     for line in &parse(script).expect("the exported script parses").lines {
-        let done = runner.run_line(line, &mut events);
-        done.unwrap_or_else(|error| panic!("{error}\n{script}"));
+        let result = runner.run_line(line, &mut events);
+        result.unwrap_or_else(|error| panic!("{error}\n{script}"));
     }
     (runner.into_cluster(), events)
 }
@@ -104,11 +104,11 @@ fn a_run_over_the_script_limits_is_rejected() {
     assert_eq!(key_of(&error.sentence), key!("error-too-much-work"));
 
     let settings = Settings { servers: 1, ..Settings::default() };
-    let switch = |nth: u64| match nth % 2 {
+    let toggle = |nth: u64| match nth % 2 {
         0 => Command::Crash(s(1)),
         _ => Command::Restart(s(1)),
     };
-    let action = |nth| Act { after: nth, at: nth, command: switch(nth) };
+    let action = |nth| Act { after: nth, at: nth, command: toggle(nth) };
     let run = Run { settings, start: None, acts: (0..6_000).map(action).collect(), moments: 6_000 };
     let error = to_script(&run).expect_err("the script has too many lines");
     assert_eq!(key_of(&error.sentence), key!("error-too-many-lines"));

@@ -90,8 +90,8 @@ fn an_invalid_starting_state_in_a_file_is_reported() {
         text.lines().find(|line| line.contains("\"start\"")).expect("the run has a starting state");
     assert!(text.contains("\"version\": 2"), "{text}");
     let error_of = |text: &str| from_json(text.as_bytes()).expect_err("the state is invalid");
-    let cut = error_of(&text.replace(start, &(start[..start.len() / 2].to_string() + "\",")));
-    assert_eq!((&*cut.place, key_of(&cut.sentence)), ("start", key!("file-start")));
+    let truncated = error_of(&text.replace(start, &(start[..start.len() / 2].to_string() + "\",")));
+    assert_eq!((&*truncated.place, key_of(&truncated.sentence)), ("start", key!("file-start")));
     let number = error_of(&text.replace(start, "\"start\": 7,"));
     assert_eq!((&*number.place, key_of(&number.sentence)), ("start", key!("file-text")));
     assert_eq!(error_of(&text.replace("\"servers\": 5", "\"servers\": 4")).place, "start");
@@ -105,8 +105,8 @@ fn an_invalid_starting_state_has_no_link() {
     run.start = Some(start.into());
     let rejected = LinkError::Run(RunError::Start(StartError::Time));
     assert_eq!(to_fragment(&saved(run)), Err(rejected));
-    let why = Sentence::of(key!("start-time")).to_string();
-    assert!(rejected.to_string().contains(&why), "{rejected}");
+    let reason = Sentence::of(key!("start-time")).to_string();
+    assert!(rejected.to_string().contains(&reason), "{rejected}");
 }
 
 /// The link must be short enough for a chat message.

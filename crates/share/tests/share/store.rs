@@ -39,9 +39,9 @@ fn seats() -> impl Strategy<Value = StoredSeats> {
     (vec(1..10_usize, 0..9), points, counted, option::of(asked)).prop_map(
         |(taken, points, counted, asked)| {
             let taken = taken.into_iter().map(s).collect();
-            let points = points
-                .into_iter()
-                .map(|(server, (right, wrong))| (server, Points { right, asked: right + wrong }));
+            let points = points.into_iter().map(|(server, (correct, wrong))| {
+                (server, Points { right: correct, asked: correct + wrong })
+            });
             StoredSeats { taken, score: Score::from_stored(points.collect(), counted), asked }
         },
     )
@@ -59,17 +59,17 @@ fn reading() -> impl Strategy<Value = Option<StoredReading>> {
         mode,
     });
     let answer = (0..200_usize, any::<bool>(), any::<u8>(), any::<bool>());
-    let answer = answer.prop_map(|(page, is_repeated, judged, is_shown)| PageAnswer {
+    let answer = answer.prop_map(|(page, is_repeated, graded, is_shown)| PageAnswer {
         page,
         is_repeated,
-        judged,
+        judged: graded,
         marked: None,
         is_shown,
     });
     let read = ("[a-z-]{0,20}", any::<bool>(), vec(turn, 0..30), vec(answer, 0..10));
-    option::of(read.prop_map(|(slug, shut, turns, answers)| StoredReading {
+    option::of(read.prop_map(|(slug, is_closed, turns, answers)| StoredReading {
         slug: slug.into(),
-        shut,
+        shut: is_closed,
         turns,
         answers: Answers::from_stored(answers),
     }))
@@ -147,7 +147,7 @@ fn session_with(branches: Vec<StoredBranch>, current: u32) -> Stored {
     }
 }
 
-fn plain(id: u32, name: Option<&str>, run: Run) -> StoredBranch {
+fn new_branch(id: u32, name: Option<&str>, run: Run) -> StoredBranch {
     StoredBranch {
         id: BranchId(id),
         name: name.map(Into::into),
@@ -161,38 +161,43 @@ fn plain(id: u32, name: Option<&str>, run: Run) -> StoredBranch {
 fn the_oldest_unnamed_branches_are_left_out_first() {
     let run = large_run(200);
     let branches = vec![
-        plain(1, Some("first"), run.clone()),
-        plain(2, None, run.clone()),
-        plain(3, None, run.clone()),
-        plain(4, None, run.clone()),
+        new_branch(1, Some("first"), run.clone()),
+        new_branch(2, None, run.clone()),
+        new_branch(3, None, run.clone()),
+        new_branch(4, None, run.clone()),
     ];
     let encoded = session_with(branches.clone(), 2).to_text().expect("some branches fit");
     assert!(encoded.text.len() <= MAX_STORE_BYTES);
     assert_eq!(encoded.left_out, [BranchId(3)]);
-    let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
+    let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
     let [first, second, _, fourth] = branches.try_into().expect("there are four branches");
-    assert_eq!(again, session_with(vec![first, second, fourth], 2));
+    assert_eq!(decoded, session_with(vec![first, second, fourth], 2));
 }
 
 #[test]
 fn small_branches_are_saved_when_the_current_one_is_too_large() {
     let fork = |branch, position| Some(Fork { branch: BranchId(branch), place: position, at: 0 });
-    let mut long = plain(3, None, large_run(900));
+    let mut long = new_branch(3, None, large_run(900));
     long.fork = fork(1, 1);
-    let branches = vec![plain(1, Some("small"), large_run(2)), plain(2, None, large_run(1)), long];
+    let branches =
+        vec![new_branch(1, Some("small"), large_run(2)), new_branch(2, None, large_run(1)), long];
     let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
-    let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
-    assert_eq!((again.here, again.shown.place), (BranchId(1), 1), "the fork point");
-    assert_eq!(again.branches, branches[..2]);
+    let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
+    assert_eq!((decoded.here, decoded.shown.place), (BranchId(1), 1), "the fork point");
+    assert_eq!(decoded.branches, branches[..2]);
     let warning = encoded.trouble(BranchId(3)).expect("there is a warning");
     assert_eq!(key_of(&warning), key!("store-shown-left-out"));
 
-    let orphan = plain(3, None, large_run(900));
+    let orphan = new_branch(3, None, large_run(900));
     let branches = vec![branches[0].clone(), branches[1].clone(), orphan];
     let encoded = session_with(branches.clone(), 3).to_text().expect("the other branches fit");
-    let again = Stored::from_text(&encoded.text).expect("the stored text decodes");
-    assert_eq!((again.here, again.shown.place), (BranchId(2), 1), "the end of the newest branch");
+    let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
+    assert_eq!(
+        (decoded.here, decoded.shown.place),
+        (BranchId(2), 1),
+        "the end of the newest branch"
+    );
 
     let encoded = session_with(branches.clone(), 2).to_text().expect("the small branches fit");
     assert_eq!(encoded.left_out, [BranchId(3)]);
@@ -236,10 +241,10 @@ fn version_3_opens_without_answers() {
 fn the_largest_score_takes_little_space() {
     let points = (1..=9).map(|seat| (s(seat), Points { right: 4_000, asked: 9_000 })).collect();
     let score = Score::from_stored(points, vec![u64::MAX; MAX_COUNTED]);
-    let branches = vec![plain(1, None, large_run(1))];
-    let alone = session_with(branches, 1);
+    let branches = vec![new_branch(1, None, large_run(1))];
+    let without_seats = session_with(branches, 1);
     let seats = StoredSeats { taken: servers(&[1, 9]), score, asked: Some(Command::Step) };
-    let seated = Stored { seats, ..alone.clone() };
+    let with_seats = Stored { seats, ..without_seats.clone() };
     let len = |stored: &Stored| stored.to_text().expect("the session can be stored").text.len();
-    assert!(len(&seated) < len(&alone) + 20_000, "{}", len(&seated));
+    assert!(len(&with_seats) < len(&without_seats) + 20_000, "{}", len(&with_seats));
 }
