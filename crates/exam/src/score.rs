@@ -55,8 +55,8 @@ impl FromStr for ExamScore {
 
     fn from_str(text: &str) -> Result<Self, NoExamScore> {
         let mut words = text.split(' ');
-        let mut count = || words.next()?.parse().ok();
-        let (number, right, answered) = (count(), count(), count());
+        let mut next_number = || words.next()?.parse().ok();
+        let (number, right, answered) = (next_number(), next_number(), next_number());
         let verdict = words.next().map(str::parse).transpose().map_err(|_| NoExamScore)?;
         match (number, right, answered) {
             (Some(number), Some(right), Some(answered)) if right <= answered => {

@@ -76,12 +76,12 @@ impl Task {
         match self.answer {
             ExamAnswer::Is(_) => vec![ExamAnswer::Is(true), ExamAnswer::Is(false)],
             ExamAnswer::UpTo(_) => {
-                let longest = self.logs.iter().map(Vec::len).max().unwrap_or(0) as Index;
-                (0..=longest).map(ExamAnswer::UpTo).collect()
+                let max_len = self.logs.iter().map(Vec::len).max().unwrap_or(0) as Index;
+                (0..=max_len).map(ExamAnswer::UpTo).collect()
             }
             ExamAnswer::Servers(_) => {
-                let alone = |server| ExamAnswer::Servers(ServerSet::default().with(server));
-                ServerSet::first(self.logs.len()).iter().map(alone).collect()
+                let singleton = |server| ExamAnswer::Servers(ServerSet::default().with(server));
+                ServerSet::first(self.logs.len()).iter().map(singleton).collect()
             }
         }
     }
@@ -122,23 +122,23 @@ impl Task {
     }
 
     /// Builds a question about the logs that result from `reigns`. Returns `None` if one of the
-    /// leaders cannot be elected or if `suitable` rejects the logs.
-    pub(super) fn about(
+    /// leaders cannot be elected or if `is_suitable` rejects the logs.
+    pub(super) fn from_reigns(
         question: ExamQuestion,
         servers: usize,
         reigns: &Reigns,
-        suitable: fn(&[Vec<Term>]) -> bool,
+        is_suitable: fn(&[Vec<Term>]) -> bool,
     ) -> Option<Self> {
         let mut simulation = Simulation::new(servers).ok()?;
         let past_elections = simulation.play(reigns).ok()?;
         if past_elections.iter().any(|election| !election.is_won(servers))
-            || !suitable(&simulation.logs())
+            || !is_suitable(&simulation.logs())
         {
             return None;
         }
         if question == ExamQuestion::CanArise {
             let (answer, why) = (ExamAnswer::Is(true), Why::Arose(past_elections));
-            return Some(Self::answered(question, simulation, answer, why));
+            return Some(Self::from_simulation(question, simulation, answer, why));
         }
         let elections = next_elections(&simulation).ok()?;
         let won = elections.iter().filter(|election| election.is_won(servers));
@@ -148,15 +148,15 @@ impl Task {
             ExamQuestion::CanWin => (ExamAnswer::Servers(winners), Why::Elections(elections)),
             _ => (ExamAnswer::UpTo(safe), Why::Winners(winners, lacks_next)),
         };
-        Some(Self::answered(question, simulation, answer, why))
+        Some(Self::from_simulation(question, simulation, answer, why))
     }
 
     /// Builds a question that asks whether the client got a reply.
-    pub(super) fn about_replication(copies: Copies) -> Option<Self> {
+    pub(super) fn from_replication(copies: Copies) -> Option<Self> {
         let mut simulation = Simulation::new(copies.servers).ok()?;
         let is_answered = copies.play(&mut simulation).ok()?;
         let why = Why::Known(copies.confirmed + 1);
-        Some(Self::answered(
+        Some(Self::from_simulation(
             ExamQuestion::IsAnswered(copies),
             simulation,
             ExamAnswer::Is(is_answered),
@@ -164,7 +164,7 @@ impl Task {
         ))
     }
 
-    fn answered(
+    fn from_simulation(
         question: ExamQuestion,
         simulation: Simulation,
         answer: ExamAnswer,

@@ -13,13 +13,13 @@ use script::Runner;
 /// The number of generated questions to test after the curated ones.
 const GENERATED: u64 = 300;
 
-fn all() -> impl Iterator<Item = Task> {
+fn all_tasks() -> impl Iterator<Item = Task> {
     (0..CHOSEN + GENERATED).map(|number| exam::task(number).unwrap_or_else(|| panic!("{number}")))
 }
 
 #[test]
 fn every_script_produces_the_logs_of_its_question() {
-    for script in all().filter_map(|task| task.script) {
+    for script in all_tasks().filter_map(|task| task.script) {
         let script = script::parse(&script).expect("the script parses");
         let mut runner = Runner::new();
         for line in &script.lines {
@@ -31,7 +31,8 @@ fn every_script_produces_the_logs_of_its_question() {
 
 #[test]
 fn figure_7_matches_the_paper() {
-    let figure = all().find(|task| task.figure == Some("7")).expect("a question uses Figure 7");
+    let figure =
+        all_tasks().find(|task| task.figure == Some("7")).expect("a question uses Figure 7");
     let logs = [
         "1114455666",
         "111445566",
@@ -49,7 +50,7 @@ fn figure_7_matches_the_paper() {
 
 #[test]
 fn reachable_logs_are_never_reported_as_impossible() {
-    let reachable = all().filter(|task| task.script.is_some());
+    let reachable = all_tasks().filter(|task| task.script.is_some());
     for Task { term, logs, .. } in reachable {
         assert_eq!(reason_against(term, &logs), None, "{logs:?}");
     }
@@ -66,7 +67,7 @@ fn in_figure_8_c_s5_can_overwrite_an_entry_that_is_on_a_majority() {
 
 #[test]
 fn the_server_that_overwrites_an_entry_can_win_and_lacks_it() {
-    for task in all() {
+    for task in all_tasks() {
         let Why::Winners(winners, overwriter) = task.why else { continue };
         assert_eq!(overwriter.is_some(), task.first_unsafe_entry().is_some());
         if let Some((server, (_, holders))) = overwriter.zip(task.first_unsafe_entry()) {
@@ -77,7 +78,7 @@ fn the_server_that_overwrites_an_entry_can_win_and_lacks_it() {
 
 #[test]
 fn a_replay_starts_at_the_last_relevant_election_or_at_the_request() {
-    for task in all().filter(|task| task.script.is_some()) {
+    for task in all_tasks().filter(|task| task.script.is_some()) {
         let (_, last_part) = task.split_script().expect("every script has a last part");
         let is_request = matches!(task.question, ExamQuestion::IsAnswered(_));
         assert!(last_part.starts_with(if is_request { "request" } else { "timeout" }), "{task:?}");
@@ -182,7 +183,7 @@ fn a_plan_is_validated_and_normalized() {
 #[test]
 fn an_attempt_scores_exact_answers_and_survives_a_reload() {
     // The correct choices of these questions are S1 and S2, No, and No.
-    let tasks: Vec<Task> = all().take(3).collect();
+    let tasks: Vec<Task> = all_tasks().take(3).collect();
     let attempt = Attempt::new(3).with_answer(0, [0].into()).with_answer(1, [1].into());
     assert_eq!((attempt.answered(), attempt.score(&tasks)), (2, 1));
     let attempt = attempt.with_answer(0, [0, 1].into()).finish().with_answer(2, [1].into());
@@ -196,18 +197,18 @@ fn an_attempt_scores_exact_answers_and_survives_a_reload() {
 
 #[test]
 fn the_correct_answer_is_among_the_choices() {
-    for task in all() {
+    for task in all_tasks() {
         let choices = task.choices();
-        let chosen = task.right_choices();
-        assert!(!chosen.is_empty(), "an empty answer cannot be submitted");
-        let correct_choices = chosen.iter().map(|nth| choices[usize::from(*nth)]);
+        let correct_indexes = task.right_choices();
+        assert!(!correct_indexes.is_empty(), "an empty answer cannot be submitted");
+        let correct_choices = correct_indexes.iter().map(|nth| choices[usize::from(*nth)]);
         let servers = correct_choices.clone().filter_map(|choice| match choice {
             ExamAnswer::Servers(server) => server.iter().next(),
             _ => None,
         });
         let answer = match task.answer {
             ExamAnswer::Servers(_) => Some(ExamAnswer::Servers(servers.collect())),
-            _ => correct_choices.clone().next().filter(|_| chosen.len() == 1),
+            _ => correct_choices.clone().next().filter(|_| correct_indexes.len() == 1),
         };
         assert_eq!(answer, Some(task.answer), "{choices:?}");
     }

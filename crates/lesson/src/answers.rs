@@ -53,8 +53,8 @@ impl Answers {
     /// Returns the first-attempt answers up to and including this page.
     #[must_use]
     pub fn up_to(&self, page: usize) -> Self {
-        let before = self.0.iter().filter(|it| it.page <= page && !it.is_repeated);
-        Self(before.copied().collect())
+        let answers = self.0.iter().filter(|it| it.page <= page && !it.is_repeated);
+        Self(answers.copied().collect())
     }
 
     /// Stores an answer, replacing any earlier answer to the same question.
@@ -88,25 +88,25 @@ impl PageAnswer {
     /// Returns this answer with the solution shown and any pending choice graded.
     #[must_use]
     pub fn shown(self) -> Self {
-        let judged = self.marked.map_or(self, |nth| self.with(nth));
-        Self { is_shown: true, marked: None, ..judged }
+        let graded = self.marked.map_or(self, |nth| self.with(nth));
+        Self { is_shown: true, marked: None, ..graded }
     }
 
     /// Returns whether the question is closed, because the reader selected a correct choice or the
     /// solution was shown.
     #[must_use]
     pub fn is_settled(&self, choices: &[PageChoice]) -> bool {
-        self.is_shown || self.has_chosen(choices, true)
+        self.is_shown || self.has_graded_choice(choices, true)
     }
 
     /// Returns whether a wrong choice was selected.
     #[must_use]
     pub fn is_missed(&self, choices: &[PageChoice]) -> bool {
-        self.has_chosen(choices, false)
+        self.has_graded_choice(choices, false)
     }
 
-    fn has_chosen(&self, choices: &[PageChoice], is_right: bool) -> bool {
+    fn has_graded_choice(&self, choices: &[PageChoice], is_correct: bool) -> bool {
         let mut choices = choices.iter().enumerate();
-        choices.any(|(nth, choice)| choice.is_right == is_right && self.is_graded(nth))
+        choices.any(|(nth, choice)| choice.is_right == is_correct && self.is_graded(nth))
     }
 }

@@ -29,12 +29,12 @@ impl Lesson {
     }
 }
 
-fn differs(one: &Cluster, other: &Cluster) -> bool {
+fn differs(a: &Cluster, b: &Cluster) -> bool {
     let commit = |node: &Node| node.server().map(|server| server.volatile().commit_index);
-    let same =
-        |(a, b): (&Node, &Node)| a.persistent().log == b.persistent().log && commit(a) == commit(b);
-    one.nodes().len() != other.nodes().len()
-        || one.leader() != other.leader()
-        || one.violation().is_some() != other.violation().is_some()
-        || !one.nodes().iter().zip(other.nodes()).all(same)
+    let is_same_state =
+        |(x, y): (&Node, &Node)| x.persistent().log == y.persistent().log && commit(x) == commit(y);
+    a.nodes().len() != b.nodes().len()
+        || a.leader() != b.leader()
+        || a.violation().is_some() != b.violation().is_some()
+        || !a.nodes().iter().zip(b.nodes()).all(is_same_state)
 }

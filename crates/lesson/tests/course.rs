@@ -98,8 +98,8 @@ fn retired_lessons_are_replaced_in_plans_and_progress() {
     let (lesson, page) = catalog.replacement("start-up").expect("the lesson was merged");
     assert!(lesson.slug == "too-many-fail" && page > 0);
     assert_eq!(catalog.replacement("terms"), None);
-    let (plan, left_out) = Plan::read("terms,start-up,too-many-fail", &catalog);
-    assert_eq!((&*plan.to_text(), left_out.unknown.len()), ("terms,too-many-fail", 0));
+    let (plan, omitted) = Plan::read("terms,start-up,too-many-fail", &catalog);
+    assert_eq!((&*plan.to_text(), omitted.unknown.len()), ("terms,too-many-fail", 0));
     let done = ReadLessons::from_text("start-up,terms").redirected(&catalog);
     assert_eq!(done.to_text(), "too-many-fail,terms");
 }

@@ -104,7 +104,7 @@ fn index(catalog: &Catalog) -> LessonIndex {
     LessonIndex::new(catalog, &|rule: BreakableRule| rule.name().to_owned())
 }
 
-fn first(index: &LessonIndex, query: &str) -> Option<(String, usize)> {
+fn top_result(index: &LessonIndex, query: &str) -> Option<(String, usize)> {
     index.lessons(query).first().map(|FoundPage { lesson, page }| (lesson.slug.clone(), *page))
 }
 
@@ -120,7 +120,7 @@ fn raft_terms_find_their_lessons_in_every_language() {
                 _ => english,
             };
             for word in [english, translated] {
-                let found = first(&index, word).map(|(slug, _)| slug);
+                let found = top_result(&index, word).map(|(slug, _)| slug);
                 if found.as_deref() != Some(lesson) {
                     failures.push(format!("{lang}: {word} leads to {found:?}, not to {lesson}"));
                 }
@@ -136,11 +136,15 @@ fn inflected_and_incomplete_words_match() {
     for word in ["heartb", "Heartbeats", "no op", "NO-OP", "linearizab", "  stale   reads "] {
         let lesson = if word.to_lowercase().contains("heart") { "two-notes" } else { "reads" };
         let lesson = if word.to_lowercase().contains("no") { "no-op" } else { lesson };
-        assert_eq!(first(&english, word).map(|(slug, _)| slug).as_deref(), Some(lesson), "{word}");
+        assert_eq!(
+            top_result(&english, word).map(|(slug, _)| slug).as_deref(),
+            Some(lesson),
+            "{word}"
+        );
     }
     let russian = index(&catalog("ru"));
     for word in ["кворума", "Кворумы", "КВОРУМ"] {
-        assert_eq!(first(&russian, word), Some(("quorums".to_owned(), 0)), "{word}");
+        assert_eq!(top_result(&russian, word), Some(("quorums".to_owned(), 0)), "{word}");
     }
 }
 
@@ -150,19 +154,19 @@ fn inflected_and_incomplete_words_match() {
 fn the_best_match_comes_first() {
     let catalog = catalog("en");
     let index = index(&catalog);
-    assert_eq!(first(&index, "terms"), Some(("terms".to_owned(), 0)));
+    assert_eq!(top_result(&index, "terms"), Some(("terms".to_owned(), 0)));
     let questions = &catalog.get("redirect").expect("the lesson exists").questions;
     let question = &questions.iter().find(|it| it.page == 2).expect("page 3 has a question").text;
-    assert_eq!(first(&index, question), Some(("redirect".to_owned(), 2)));
+    assert_eq!(top_result(&index, question), Some(("redirect".to_owned(), 2)));
     let answers: Vec<_> = index.answers(question).map(|answer| answer.question.page).collect();
     assert_eq!(answers, [2]);
     for lesson in catalog.lessons() {
-        assert_eq!(first(&index, &lesson.title), Some((lesson.slug.clone(), 0)));
+        assert_eq!(top_result(&index, &lesson.title), Some((lesson.slug.clone(), 0)));
     }
     let name = |rule| if rule == BreakableRule::Majority { "xylophone" } else { "" }.to_owned();
-    let rule = first(&LessonIndex::new(&catalog, &name), "xylophone");
+    let rule = top_result(&LessonIndex::new(&catalog, &name), "xylophone");
     assert_eq!(rule, Some(("problem".to_owned(), 5)));
-    assert_eq!(first(&index, "xylophone"), None);
+    assert_eq!(top_result(&index, "xylophone"), None);
     assert_eq!(index.answers("xylophone").count(), 0);
 }
 
@@ -207,7 +211,7 @@ fn the_glossary_is_searched_by_term_and_by_synonym() {
     }
 }
 
-fn next(finished: &str, catalog: &Catalog) -> Option<String> {
+fn next_slug(finished: &str, catalog: &Catalog) -> Option<String> {
     ReadLessons::from_text(finished).next(catalog).map(|lesson| lesson.slug.clone())
 }
 
@@ -215,19 +219,19 @@ fn next(finished: &str, catalog: &Catalog) -> Option<String> {
 fn the_suggestion_follows_the_last_finished_lesson() {
     let catalog = catalog("en");
     let slugs: Vec<&str> = catalog.lessons().iter().map(|lesson| lesson.slug.as_str()).collect();
-    assert_eq!(next("", &catalog).as_deref(), Some("first-minute"));
-    assert_eq!(next("first-minute", &catalog).as_deref(), Some(slugs[1]));
-    assert_eq!(next("first-minute,game-1", &catalog).as_deref(), Some("game-2"));
-    assert_eq!(next("game-2,game-1", &catalog).as_deref(), Some("game-3"));
+    assert_eq!(next_slug("", &catalog).as_deref(), Some("first-minute"));
+    assert_eq!(next_slug("first-minute", &catalog).as_deref(), Some(slugs[1]));
+    assert_eq!(next_slug("first-minute,game-1", &catalog).as_deref(), Some("game-2"));
+    assert_eq!(next_slug("game-2,game-1", &catalog).as_deref(), Some("game-3"));
     let last = slugs[slugs.len() - 1];
-    assert_eq!(next(last, &catalog).as_deref(), Some("first-minute"));
-    assert_eq!(next(&slugs.join(","), &catalog), None);
+    assert_eq!(next_slug(last, &catalog).as_deref(), Some("first-minute"));
+    assert_eq!(next_slug(&slugs.join(","), &catalog), None);
 }
 
 #[test]
 fn invalid_stored_progress_is_tolerated() {
     let catalog = catalog("en");
-    assert_eq!(next(",,gone,,<b>", &catalog).as_deref(), Some("first-minute"));
+    assert_eq!(next_slug(",,gone,,<b>", &catalog).as_deref(), Some("first-minute"));
     let many = (0..9_999).map(|nth| nth.to_string()).collect::<Vec<_>>().join(",");
     let progress = ReadLessons::from_text(&many).with("terms");
     assert!(progress.contains("terms") && !progress.contains("0") && progress.contains("1"));

@@ -86,9 +86,10 @@ fn every_lesson_fits_into_a_workshop() {
         };
         let fits = allowed.contains(&minutes);
         let long = (!fits).then(|| format!("1: takes {minutes} minutes"));
-        let few = (lesson.pages.len() < 3).then(|| "1: fewer than three pages".to_owned());
+        let too_few_pages =
+            (lesson.pages.len() < 3).then(|| "1: fewer than three pages".to_owned());
         let no_chapter = lesson.chapter.is_empty().then(|| "1: no chapter".to_owned());
-        [long, few, no_chapter].into_iter().flatten().collect()
+        [long, too_few_pages, no_chapter].into_iter().flatten().collect()
     }));
 }
 
@@ -117,15 +118,15 @@ fn every_page_is_short_and_has_a_script_or_highlight_and_an_explanation() {
 #[test]
 fn a_page_that_resets_the_cluster_says_so() {
     let phrases = ["new cluster", "новый кластер", "новом кластере", "新集群"];
-    let is_silent = |page: &Page| {
+    let resets_silently = |page: &Page| {
         let text = page.body.iter().map(text_of).collect::<String>().to_lowercase();
         page.goal().is_none()
             && page.lines.iter().any(|line| matches!(line.command, Instruction::Cluster(_)))
             && !phrases.iter().any(|phrase| text.contains(phrase))
     };
     assert_none(&problems(|lesson| {
-        let played = (1..).zip(&lesson.pages).filter(|(_, page)| !page.lines.is_empty());
-        let silent = played.skip(1).filter(|(_, page)| !lesson.is_story && is_silent(page));
+        let scripted = (1..).zip(&lesson.pages).filter(|(_, page)| !page.lines.is_empty());
+        let silent = scripted.skip(1).filter(|(_, page)| !lesson.is_story && resets_silently(page));
         silent
             .map(|(number, _)| format!("page {number}: resets the cluster without saying so"))
             .collect()
@@ -135,10 +136,10 @@ fn a_page_that_resets_the_cluster_says_so() {
 /// Stories are exempt because they advance automatically.
 #[test]
 fn every_page_asks_for_an_action_or_an_answer() {
-    let asks = |page: &Page| page.has_task() || !page.choices().is_empty();
+    let is_interactive = |page: &Page| page.has_task() || !page.choices().is_empty();
     assert_none(&problems(|lesson| {
         let pages = lesson.pages.iter().enumerate().filter(|_| !lesson.is_story);
-        let missing = pages.filter(|(_, page)| !asks(page));
+        let missing = pages.filter(|(_, page)| !is_interactive(page));
         missing.map(|(nth, _)| format!("page {} asks for nothing", nth + 1)).collect()
     }));
 }
@@ -309,10 +310,10 @@ fn redirects_lead_from_retired_lessons_to_existing_pages() {
 fn no_two_lessons_share_a_keyword() {
     let mut all = Vec::new();
     for lang in Language::ALL.map(Language::code) {
-        let mut claimed = BTreeMap::new();
+        let mut owners = BTreeMap::new();
         for (slug, text) in files(lang) {
             for word in read(&slug, &text).map(|lesson| lesson.words).unwrap_or_default() {
-                let other = claimed.insert(word.to_lowercase(), slug.clone());
+                let other = owners.insert(word.to_lowercase(), slug.clone());
                 all.extend(other.map(|it| format!("{lang}/{slug}.md: {word} is also in {it}")));
             }
         }
@@ -325,8 +326,8 @@ fn every_cited_section_is_linked() {
     assert_none(&problems(|lesson| {
         let page = |page: &Page| page.body.iter().chain(&page.notes).map(unlinked_text).collect();
         let texts: Vec<String> = lesson.pages.iter().map(page).collect();
-        let without = texts.iter().enumerate().filter(|(_, text)| text.contains('§'));
-        without.map(|(nth, text)| format!("page {}: {text}", nth + 1)).collect()
+        let unlinked = texts.iter().enumerate().filter(|(_, text)| text.contains('§'));
+        unlinked.map(|(nth, text)| format!("page {}: {text}", nth + 1)).collect()
     }));
 }
 
@@ -348,7 +349,7 @@ fn unlinked_text(block: &Block) -> String {
 #[test]
 fn only_known_sections_become_links() {
     let text = "§5.4.2, §6.2. §99 §§7 §.§";
-    let lesson = read("t", &format!("{FRONT}\n{text}")).expect("the lesson is valid");
+    let lesson = read("t", &format!("{FRONT_MATTER}\n{text}")).expect("the lesson is valid");
     let [Block::Paragraph(line)] = &lesson.pages[0].body[..] else { panic!("{lesson:?}") };
     let link = |part: &Inline| match part {
         Inline::Link(Link::Web(to), of) => Some((inline_text(of), to.clone())),
@@ -421,10 +422,10 @@ fn translations_have_the_same_commands_and_targets() {
     assert_none(&all);
 }
 
-const FRONT: &str = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n";
+const FRONT_MATTER: &str = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n";
 
 fn parse_error(rest: &str) -> (usize, Mistake) {
-    let error = read("slip", &format!("{FRONT}{rest}")).expect_err("the lesson is invalid");
+    let error = read("slip", &format!("{FRONT_MATTER}{rest}")).expect_err("the lesson is invalid");
     (error.line, error.mistake)
 }
 
@@ -455,7 +456,7 @@ fn parse_errors_report_their_line() {
 
 /// Parses a one-page lesson whose question has these choices.
 fn question(choices: &str) -> Result<Lesson, (usize, Mistake)> {
-    let text = format!("{FRONT}\nWho?\n\n{choices}\n");
+    let text = format!("{FRONT_MATTER}\nWho?\n\n{choices}\n");
     read("q", &text).map_err(|error| (error.line, error.mistake))
 }
 
@@ -494,7 +495,7 @@ fn quotes_are_curly_except_in_code() {
 #[test]
 fn a_page_has_text_notes_and_commands() {
     let text = "\n# Head\n\nA **bold** [link](https://raft.github.io) to [S1](#S1-log).\n\n```raft\nhold\n```\n\n???\n\nSay *it*.\n\n---\n\n<b>no markup</b>\n\n```\n---\n```\n";
-    let lesson = read("ok", &format!("{FRONT}{text}")).expect("the lesson is valid");
+    let lesson = read("ok", &format!("{FRONT_MATTER}{text}")).expect("the lesson is valid");
     let [first, second] = &lesson.pages[..] else { panic!("two pages: {lesson:?}") };
     assert_eq!(first.lines.iter().map(|line| line.number).collect::<Vec<_>>(), [13]);
     assert_eq!(first.targets().len(), 1);
@@ -508,7 +509,8 @@ fn a_page_has_text_notes_and_commands() {
 fn an_explanation_is_separate_from_the_text_and_the_speaker_notes() {
     for marker in ["[!EXPLANATION]\n>", "[!explanation]\n>\n>", "[!EXPLANATION]"] {
         let quotes = format!("> A quote.\n\n```raft\nhold\n```\n\n> {marker} [S2](#S2) wins.");
-        let text = format!("{FRONT}\nWho wins, [S1](#S1)?\n\n{quotes}\n\n???\n\nPoll the class.\n");
+        let text =
+            format!("{FRONT_MATTER}\nWho wins, [S1](#S1)?\n\n{quotes}\n\n???\n\nPoll the class.\n");
         let lesson = read("t", &text).expect("the lesson is valid");
         let page = &lesson.pages[0];
         let texts = |blocks: &[Block]| blocks.iter().map(text_of).collect::<Vec<_>>();
@@ -523,7 +525,7 @@ fn an_explanation_is_separate_from_the_text_and_the_speaker_notes() {
 
 #[test]
 fn a_link_can_point_to_the_glossary() {
-    let text = format!("{FRONT}\nA [term](glossary.md#term) and [terms](terms.md).");
+    let text = format!("{FRONT_MATTER}\nA [term](glossary.md#term) and [terms](terms.md).");
     let lesson = read("t", &text).expect("the lesson is valid");
     let links = lesson.pages[0].body[0].links();
     assert_eq!(links.into_iter().map(Link::glossary_id).collect::<Vec<_>>(), [Some("term"), None]);
@@ -533,7 +535,7 @@ fn a_link_can_point_to_the_glossary() {
 #[test]
 fn a_section_of_the_dissertation_links_to_the_dissertation() {
     let text = "Dissertation §5.1, §5.1 of the dissertation, 博士论文 §5.1, §4.2.2 and §5.1.";
-    let lesson = read("t", &format!("{FRONT}\n{text}")).expect("the lesson is valid");
+    let lesson = read("t", &format!("{FRONT_MATTER}\n{text}")).expect("the lesson is valid");
     let is_dissertation =
         |link: &Link| matches!(link, Link::Web(to) if to.contains("dissertation"));
     let links: Vec<_> = lesson.pages[0].body[0].links().into_iter().map(is_dissertation).collect();

@@ -82,8 +82,8 @@ fn built_in_lessons(lang: &str) -> Vec<Lesson> {
 
 #[test]
 fn packing_round_trips() {
-    let each = lesson();
-    assert_eq!(unpack(&pack([&each])), Ok(vec![each]));
+    let sample = lesson();
+    assert_eq!(unpack(&pack([&sample])), Ok(vec![sample]));
     for lang in Language::ALL.map(Language::code) {
         let catalog = Catalog::new(built_in_lessons(lang));
         assert!(catalog.lessons().len() > 10, "{lang}");
@@ -143,14 +143,14 @@ fn deep_nesting_does_not_overflow_the_stack() {
 #[test]
 fn parsing_through_the_packed_format_gives_the_same_result() {
     let via_packing = |text: &str| unpack_text(&pack_text(text));
-    let wrong = |from: &str, to: &str| ALL_KINDS.replacen(from, to, 1);
+    let replaced = |from: &str, to: &str| ALL_KINDS.replacen(from, to, 1);
     for text in [
         ALL_KINDS.to_owned(),
-        wrong("https://example.org/a?b=c", "ftp://example.org"),
-        wrong("#leader", "#nobody"),
-        wrong("Notes.", "![picture](a.png)"),
-        wrong("> Quoted", &format!("{}too deep", "> ".repeat(9))),
-        wrong("The second page.", ""),
+        replaced("https://example.org/a?b=c", "ftp://example.org"),
+        replaced("#leader", "#nobody"),
+        replaced("Notes.", "![picture](a.png)"),
+        replaced("> Quoted", &format!("{}too deep", "> ".repeat(9))),
+        replaced("The second page.", ""),
     ] {
         assert_eq!(read_with("each", &text, &via_packing), read("each", &text), "{text}");
     }

@@ -21,22 +21,22 @@ fn catalog() -> Catalog {
 
 #[test]
 fn a_plan_round_trips_through_text() {
-    let (plan, left_out) = Plan::read(" c , a,,c", &catalog());
+    let (plan, omitted) = Plan::read(" c , a,,c", &catalog());
     assert_eq!(plan.to_text(), "c,a");
-    assert!(left_out.unknown.is_empty() && left_out.too_many == 0);
+    assert!(omitted.unknown.is_empty() && omitted.too_many == 0);
     assert_eq!(minutes(&plan.lessons(&catalog())), 4);
     assert!(Plan::read("", &catalog()).0.is_empty());
 }
 
 #[test]
 fn unknown_and_excess_slugs_are_reported() {
-    let (plan, left_out) = Plan::read("a,nonsense,<b>,b", &catalog());
+    let (plan, omitted) = Plan::read("a,nonsense,<b>,b", &catalog());
     assert_eq!(plan.to_text(), "a,b");
-    assert_eq!(left_out.unknown, ["nonsense", "<b>"]);
+    assert_eq!(omitted.unknown, ["nonsense", "<b>"]);
     let many: Vec<_> = (0..MAX_PLAN + 5).map(|nth| format!("x{nth}")).collect();
-    let (plan, left_out) = Plan::read(&many.join(","), &catalog());
+    let (plan, omitted) = Plan::read(&many.join(","), &catalog());
     assert!(plan.is_empty());
-    assert_eq!((left_out.unknown.len(), left_out.too_many), (MAX_PLAN, 5));
+    assert_eq!((omitted.unknown.len(), omitted.too_many), (MAX_PLAN, 5));
 }
 
 #[test]
@@ -55,17 +55,17 @@ fn lessons_can_be_added_moved_and_removed() {
 
 #[test]
 fn the_next_lesson_follows_the_plan() {
-    let around = |plan: &str, slug| {
+    let neighbors = |plan: &str, slug| {
         let curriculum = curriculum(plan);
         let slug_of = |lesson: Option<&Rc<Lesson>>| lesson.map(|lesson| lesson.slug.clone());
         (slug_of(curriculum.before(slug)), slug_of(curriculum.after(slug)))
     };
     let some = |slug: &str| Some(slug.to_owned());
-    assert_eq!(around("", "b"), (some("a"), some("c")));
-    assert_eq!(around("c,a", "c"), (None, some("a")));
-    assert_eq!(around("c,a", "a"), (some("c"), None));
+    assert_eq!(neighbors("", "b"), (some("a"), some("c")));
+    assert_eq!(neighbors("c,a", "c"), (None, some("a")));
+    assert_eq!(neighbors("c,a", "a"), (some("c"), None));
     // A lesson outside the plan follows the course order.
-    assert_eq!(around("c,a", "b"), (some("a"), some("c")));
+    assert_eq!(neighbors("c,a", "b"), (some("a"), some("c")));
 }
 
 #[test]

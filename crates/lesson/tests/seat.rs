@@ -56,14 +56,14 @@ type Case = (Topic, Option<Answer>, Answer, Rule);
 
 #[track_caller]
 fn assert_questions(turn: &Turn, expected: &[Case]) {
-    let asked: Vec<Case> = turn
+    let actual: Vec<Case> = turn
         .questions()
         .iter()
         .map(|it| {
             (it.topic, it.present.clone(), it.right.clone(), it.rule.expect("a rule applies"))
         })
         .collect();
-    assert_eq!(asked, expected);
+    assert_eq!(actual, expected);
 }
 
 fn response(correct: SeatResponse, rule: Rule) -> Case {
@@ -525,11 +525,11 @@ fn a_read_asks_whether_the_leader_confirms_its_leadership() {
     );
     // The paper confirms leadership with heartbeats (§8).
     let confirming = turn_for(&harness, &read).expect("S1 is asked");
-    let mark =
+    let is_correct =
         |kind| confirming.marks(&[Answer::Client(Service::Take), Answer::Message(Some(kind))])[1];
     assert!(confirming.confirms_read());
-    assert!(mark(MessageKind::AppendEntries) && mark(MessageKind::ReadIndex));
-    assert!(!mark(MessageKind::RequestVote));
+    assert!(is_correct(MessageKind::AppendEntries) && is_correct(MessageKind::ReadIndex));
+    assert!(!is_correct(MessageKind::RequestVote));
     let elsewhere = turn_for(&harness, &Command::Read(Some(s(2)))).expect("S2 is asked");
     assert_eq!(elsewhere.questions()[0].right, Answer::Client(Service::SendOn(None)));
 }

@@ -75,16 +75,16 @@ impl Key {
 // Every key must fit in a `u16`.
 const _: () = assert!(COUNT <= u16::MAX as usize);
 
-/// Returns whether `one` sorts before `other`. A `const fn` cannot compare slices with `<`.
-const fn is_before(one: &[u8], other: &[u8]) -> bool {
-    let mut at = 0;
-    while at < one.len() && at < other.len() {
-        if one[at] != other[at] {
-            return one[at] < other[at];
+/// Returns whether `a` sorts before `b`. A `const fn` cannot compare slices with `<`.
+const fn is_before(a: &[u8], b: &[u8]) -> bool {
+    let mut i = 0;
+    while i < a.len() && i < b.len() {
+        if a[i] != b[i] {
+            return a[i] < b[i];
         }
-        at += 1;
+        i += 1;
     }
-    one.len() < other.len()
+    a.len() < b.len()
 }
 
 impl fmt::Debug for Key {

@@ -11,11 +11,11 @@
 //! | --- | --- | --- |
 //! | [`END`] | | The end of the pattern |
 //! | [`ARG`] | A name index | The value of that variable |
-//! | [`CHOICE`] | A name index, the default variant's index, the variants, [`END`] | The variant that matches the variable, or else the default |
+//! | [`SELECTOR`] | A name index, the default variant's index, the variants, [`END`] | The variant that matches the variable, or else the default |
 //!
 //! A name index is a position in the list of variable names. A variant consists of its key, then
 //! [`END`], then a pattern. The variant's key is a decimal number, a word or a plural category. An
-//! index `n` is encoded as the single character [`FIRST_NUMBER`] + `n`. References to other texts
+//! index `n` is encoded as the single character [`INDEX_BASE`] + `n`. References to other texts
 //! are inlined.
 //!
 //! A table is validated once when it is loaded. After that, texts are formatted directly from it
@@ -38,10 +38,10 @@ pub(super) const END: char = '\u{0}';
 pub(super) const ARG: char = '\u{1}';
 
 /// The character that marks the start of a selector.
-pub(super) const CHOICE: char = '\u{2}';
+pub(super) const SELECTOR: char = '\u{2}';
 
 /// The character that encodes index 0. The next character encodes 1, and so on.
-pub(super) const FIRST_NUMBER: char = ' ';
+pub(super) const INDEX_BASE: char = ' ';
 
 /// The maximum nesting depth of selectors. No text needs this many levels.
 pub(super) const MAX_DEPTH: usize = 8;
@@ -81,7 +81,7 @@ fn first_line(lang: &str) -> String {
 
 /// Returns the two header lines of a table with this language and these variable names.
 #[cfg(feature = "ftl")]
-pub(super) fn begin(lang: &str, names: &[&str]) -> String {
+pub(super) fn header(lang: &str, names: &[&str]) -> String {
     format!("{}\n{}\n", first_line(lang), names.join(" "))
 }
 
@@ -124,25 +124,25 @@ impl TextTable {
     }
 
     /// Formats the text with this index.
-    pub(super) fn write(&self, index: usize, args: &[(&str, Arg)]) -> String {
-        let mut writer = PatternFormatter { table: self, args, text: String::new() };
-        let pattern = self.offsets.get(index).and_then(|&begin| self.text.get(begin..));
+    pub(super) fn format(&self, index: usize, args: &[(&str, Arg)]) -> String {
+        let mut formatter = PatternFormatter { table: self, args, text: String::new() };
+        let pattern = self.offsets.get(index).and_then(|&start| self.text.get(start..));
         if let Some(pattern) = pattern {
             // The table was validated, so no pattern is truncated.
-            let _ = writer.write(&mut Cursor(pattern));
+            let _ = formatter.write(&mut Cursor(pattern));
         }
-        writer.text
+        formatter.text
     }
 }
 
-/// Validates the patterns and returns their byte offsets. `begin` is the offset of the first
-/// pattern, and `names` is the number of variable names.
-fn offsets(patterns: &str, begin: usize, names: usize) -> Result<Vec<usize>, TableError> {
+/// Validates the patterns and returns their byte offsets. `start` is the offset of the first
+/// pattern, and `name_count` is the number of variable names.
+fn offsets(patterns: &str, start: usize, name_count: usize) -> Result<Vec<usize>, TableError> {
     let mut cursor = Cursor(patterns);
     let mut offsets = Vec::with_capacity(COUNT);
     for index in 0..COUNT {
-        offsets.push(begin + patterns.len() - cursor.0.len());
-        cursor.skip(names, MAX_DEPTH).ok_or(TableError::Broken(index))?;
+        offsets.push(start + patterns.len() - cursor.0.len());
+        cursor.skip(name_count, MAX_DEPTH).ok_or(TableError::Broken(index))?;
     }
     if cursor.0.is_empty() { Ok(offsets) } else { Err(TableError::Broken(COUNT)) }
 }
@@ -154,7 +154,7 @@ enum TablePart<'a> {
     /// The variable with this name index.
     Arg(usize),
     /// A selector on the variable with this name index. Its variants follow.
-    Choice { arg: usize, default_index: usize },
+    Selector { arg: usize, default_index: usize },
 }
 
 /// A cursor over the patterns of a table.
@@ -170,9 +170,9 @@ impl<'a> Cursor<'a> {
             return Some(Some(TablePart::Literal(literal)));
         }
         let part = match self.character()? {
-            ARG => Some(TablePart::Arg(self.number()?)),
-            CHOICE => {
-                Some(TablePart::Choice { arg: self.number()?, default_index: self.number()? })
+            ARG => Some(TablePart::Arg(self.index()?)),
+            SELECTOR => {
+                Some(TablePart::Selector { arg: self.index()?, default_index: self.index()? })
             }
             _ => None,
         };
@@ -181,7 +181,7 @@ impl<'a> Cursor<'a> {
 
     /// Reads the literal text up to the next control character.
     fn literal(&mut self) -> Option<&'a str> {
-        let end = self.0.bytes().position(|byte| byte <= CHOICE as u8)?;
+        let end = self.0.bytes().position(|byte| byte <= SELECTOR as u8)?;
         let (literal, rest) = self.0.split_at_checked(end)?;
         self.0 = rest;
         Some(literal)
@@ -194,33 +194,33 @@ impl<'a> Cursor<'a> {
         Some(character)
     }
 
-    fn number(&mut self) -> Option<usize> {
-        (self.character()? as usize).checked_sub(FIRST_NUMBER as usize)
+    fn index(&mut self) -> Option<usize> {
+        (self.character()? as usize).checked_sub(INDEX_BASE as usize)
     }
 
     /// Reads the key of the next variant. Returns an empty key if there are no more variants.
-    fn variant(&mut self) -> Option<&'a str> {
+    fn variant_key(&mut self) -> Option<&'a str> {
         let key = self.literal()?;
         (self.character()? == END).then_some(key)
     }
 
-    /// Skips a pattern. Returns `None` if it is truncated or invalid. `names` is the number of
+    /// Skips a pattern. Returns `None` if it is truncated or invalid. `name_count` is the number of
     /// variable names, and `depth` is how many more levels of nested selectors are allowed.
-    fn skip(&mut self, names: usize, depth: usize) -> Option<()> {
+    fn skip(&mut self, name_count: usize, depth: usize) -> Option<()> {
         while let Some(part) = self.part()? {
             match part {
                 TablePart::Literal(_) => {}
                 TablePart::Arg(arg) => {
-                    (arg < names).then_some(())?;
+                    (arg < name_count).then_some(())?;
                 }
-                TablePart::Choice { arg, default_index } => {
+                TablePart::Selector { arg, default_index } => {
                     let depth = depth.checked_sub(1)?;
                     let mut variants = 0;
-                    while !self.variant()?.is_empty() {
-                        self.skip(names, depth)?;
+                    while !self.variant_key()?.is_empty() {
+                        self.skip(name_count, depth)?;
                         variants += 1;
                     }
-                    (arg < names && default_index < variants).then_some(())?;
+                    (arg < name_count && default_index < variants).then_some(())?;
                 }
             }
         }
@@ -243,10 +243,10 @@ impl<'a> PatternFormatter<'a> {
             match part {
                 TablePart::Literal(literal) => self.text.push_str(literal),
                 TablePart::Arg(arg) => self.write_arg(self.table.names.get(arg)?),
-                TablePart::Choice { arg, default_index } => {
+                TablePart::Selector { arg, default_index } => {
                     let arg = self.arg(self.table.names.get(arg)?);
-                    let mut chosen = self.choose(pattern, arg, default_index)?;
-                    self.write(&mut chosen)?;
+                    let mut selected = self.select_variant(pattern, arg, default_index)?;
+                    self.write(&mut selected)?;
                 }
             }
         }
@@ -254,27 +254,27 @@ impl<'a> PatternFormatter<'a> {
     }
 
     /// Returns the pattern of the matching variant and moves the cursor past the selector.
-    fn choose(
+    fn select_variant(
         &self,
         variants: &mut Cursor<'a>,
         arg: Option<&Arg>,
         default_index: usize,
     ) -> Option<Cursor<'a>> {
-        let (mut chosen, mut default) = (None, None);
+        let (mut selected, mut default) = (None, None);
         for nth in 0.. {
-            let key = variants.variant()?;
+            let key = variants.variant_key()?;
             if key.is_empty() {
                 break;
             }
-            if chosen.is_none() && arg.is_some_and(|arg| self.matches_variant(arg, key)) {
-                chosen = Some(*variants);
+            if selected.is_none() && arg.is_some_and(|arg| self.matches_variant(arg, key)) {
+                selected = Some(*variants);
             }
             if nth == default_index {
                 default = Some(*variants);
             }
             variants.skip(self.table.names.len(), MAX_DEPTH)?;
         }
-        chosen.or(default)
+        selected.or(default)
     }
 
     fn arg(&self, name: &str) -> Option<&'a Arg> {

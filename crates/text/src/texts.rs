@@ -58,9 +58,9 @@ impl Texts {
     /// Formats a text with these arguments.
     #[must_use]
     pub fn with(&self, key: Key, args: &[(&str, Arg)]) -> String {
-        let text = self.initial.write(key.index(), args);
+        let text = self.initial.format(key.index(), args);
         match self.deferred.get() {
-            Some(deferred) if text.is_empty() => deferred.write(key.index(), args),
+            Some(deferred) if text.is_empty() => deferred.format(key.index(), args),
             _ => text,
         }
     }

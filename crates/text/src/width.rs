@@ -19,9 +19,9 @@ pub fn shortened(text: &str, max: usize) -> String {
     }
     let mut remaining = max.saturating_sub(1);
     let fits = |c: &char| {
-        let room = remaining.checked_sub(width(*c));
-        remaining = room.unwrap_or(0);
-        room.is_some()
+        let left = remaining.checked_sub(width(*c));
+        remaining = left.unwrap_or(0);
+        left.is_some()
     };
     let prefix: String = text.chars().take_while(fits).collect();
     if prefix.is_empty() { prefix } else { format!("{}…", prefix.trim_end()) }

@@ -14,7 +14,7 @@ use crate::topic::Topic;
 const MAX_SCAN: usize = 100_000;
 
 /// Returns the number of answer classes of a topic.
-fn classes(topic: Topic) -> usize {
+fn class_count(topic: Topic) -> usize {
     match topic {
         Topic::Logs | Topic::Clients => 2,
         Topic::Elections | Topic::Safety => 3,
@@ -38,7 +38,11 @@ fn class_of(task: &Task) -> Option<usize> {
 
 /// Scans upward from question number `from`, and returns the first question that has the given
 /// topic and answer class and is not in `taken`.
-fn find(from: u64, (topic, class): (Topic, usize), taken: &[(u64, Task)]) -> Option<(u64, Task)> {
+fn find_question(
+    from: u64,
+    (topic, class): (Topic, usize),
+    taken: &[(u64, Task)],
+) -> Option<(u64, Task)> {
     let is_new = |task: &Task| {
         taken.iter().all(|(_, other)| (other.question, &other.logs) != (task.question, &task.logs))
     };
@@ -60,8 +64,8 @@ pub fn next_number(number: u64) -> u64 {
     // unrelated random choices here.
     let mut generator = Generator::new(!number);
     let topic = Topic::ALL[generator.below(Topic::ALL.len())];
-    let class = generator.below(classes(topic));
-    find(next, (topic, class), &[]).map_or(next, |(number, _)| number)
+    let class = generator.below(class_count(topic));
+    find_question(next, (topic, class), &[]).map_or(next, |(number, _)| number)
 }
 
 /// Returns `count` different questions, each with its number. They are spread evenly over the
@@ -72,13 +76,14 @@ pub(crate) fn select(topics: &[Topic], count: usize, seed: u64) -> Vec<(u64, Tas
     let mut class_decks = vec![Vec::new(); topics.len()];
     let mut selected = Vec::new();
     for _ in 0..count {
-        let nth = deal(&mut topic_deck, topics.len(), &mut generator);
-        let (topic, classes) = (topics[nth], classes(topics[nth]));
+        let topic_index = deal(&mut topic_deck, topics.len(), &mut generator);
+        let (topic, class_count) = (topics[topic_index], class_count(topics[topic_index]));
         // Each class is in the deck twice, so that a learner cannot deduce the next answer from the
         // previous one.
-        let class = deal(&mut class_decks[nth], 2 * classes, &mut generator) % classes;
+        let class =
+            deal(&mut class_decks[topic_index], 2 * class_count, &mut generator) % class_count;
         let from = CHOSEN + generator.below(1_000_000_000) as u64;
-        selected.extend(find(from, (topic, class), &selected));
+        selected.extend(find_question(from, (topic, class), &selected));
     }
     selected
 }

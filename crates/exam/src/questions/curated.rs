@@ -41,38 +41,43 @@ enum Curated {
 }
 use Curated::{AfterLeaders, Impossible, Request};
 
-const fn copies(servers: usize, stored: usize, confirmed: usize, led_again: bool) -> Curated {
-    Request(Copies { servers, stored, confirmed, led_again })
+const fn partial_replication(
+    servers: usize,
+    stored: usize,
+    confirmed: usize,
+    is_reelected: bool,
+) -> Curated {
+    Request(Copies { servers, stored, confirmed, led_again: is_reelected })
 }
 
 const ALL: &[Curated] = &[
     AfterLeaders(None, CanWin, 3, "S1+2 *:2 | S1+1 S2:3"),
     Impossible(&[&[1, 1, 2], &[1, 2, 2], &[1]]),
-    copies(5, 2, 1, false),
+    partial_replication(5, 2, 1, false),
     AfterLeaders(None, IsSafe, 3, "S1+2 *:2 | S1+2 S2:3"),
     AfterLeaders(Some("7"), CanArise, 7, FIGURE_7),
     AfterLeaders(None, CanWin, 5, "S1+2 *:1 S2:2 S3:2 | S4+0 | S1+1 S5:1"),
-    copies(5, 3, 2, false),
+    partial_replication(5, 3, 2, false),
     Impossible(&[&[1, 2, 1], &[1, 2], &[1]]),
     AfterLeaders(Some("8 (b)"), CanWin, 5, FIGURE_8_B),
     AfterLeaders(Some("8 (c)"), IsSafe, 5, FIGURE_8_C),
     AfterLeaders(Some("7"), CanWin, 7, FIGURE_7),
-    copies(3, 2, 0, false),
+    partial_replication(3, 2, 0, false),
     AfterLeaders(Some("8 (d)"), CanArise, 5, FIGURE_8_D),
     Impossible(&[&[1, 1], &[1, 1], &[1, 1], &[2], &[1, 2]]),
     AfterLeaders(Some("8 (e)"), IsSafe, 5, FIGURE_8_E),
-    copies(5, 4, 4, true),
+    partial_replication(5, 4, 4, true),
     AfterLeaders(Some("8 (c)"), CanWin, 5, FIGURE_8_C),
     AfterLeaders(None, CanArise, 3, "S3+1 | S1+2 S2:2"),
     AfterLeaders(None, IsSafe, 5, "S1+3 S2:3 S3:1 | S4+0"),
     AfterLeaders(Some("7"), IsSafe, 7, FIGURE_7),
     AfterLeaders(None, CanWin, 3, "S1+3 *:1 | S2+1 S3:2"),
     AfterLeaders(None, CanArise, 3, "S1+1 *:1 | S2+1 | S3+1 | S1+1"),
-    copies(3, 1, 1, false),
+    partial_replication(3, 1, 1, false),
     Impossible(&[&[1, 2], &[1, 2], &[1, 2, 3], &[1], &[1, 4]]),
     AfterLeaders(None, IsSafe, 5, "S1+2 *:1 S2:2 S3:2 | S5+1 S4:2"),
     AfterLeaders(None, CanWin, 5, "S1+2 *:2 | S2+2 S3:3 | S4+1 S5:3"),
-    copies(5, 4, 3, true),
+    partial_replication(5, 4, 3, true),
     AfterLeaders(None, CanArise, 5, "S1+1 *:1 | S2+2 S3:3 | S4+1 S5:2 | S3+1 S1:4 S2:4"),
     Impossible(&[&[1, 1, 3], &[1, 1, 3], &[1, 2, 2], &[1, 2], &[1, 1, 2]]),
     AfterLeaders(None, IsSafe, 3, "S1+1 *:1 | S2+2 | S1+2 S3:3"),
@@ -87,13 +92,13 @@ pub const CHOSEN: u64 = ALL.len() as u64;
 pub(crate) fn curated(number: u64) -> Option<Task> {
     match ALL.get(usize::try_from(number).ok()?)? {
         AfterLeaders(figure, question, servers, reigns) => {
-            let task = Task::about(*question, *servers, &reigns.parse().ok()?, |_| true)?;
+            let task = Task::from_reigns(*question, *servers, &reigns.parse().ok()?, |_| true)?;
             Some(Task { figure: *figure, ..task })
         }
         Impossible(logs) => {
             let logs: Vec<Vec<Term>> = logs.iter().map(|log| log.to_vec()).collect();
             Task::impossible(logs.iter().flatten().copied().max()?, logs)
         }
-        Request(copies) => Task::about_replication(*copies),
+        Request(copies) => Task::from_replication(*copies),
     }
 }

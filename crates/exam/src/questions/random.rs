@@ -15,11 +15,11 @@ use crate::topic::Topic;
 const MAX_ATTEMPTS: usize = 1_000;
 
 /// A function that tries to generate a question.
-type Draw = fn(&mut Generator) -> Option<Task>;
+type GenerateFn = fn(&mut Generator) -> Option<Task>;
 
 /// The kinds of questions. Rooms and links refer to questions by number, so any edit to this file
 /// must keep generating the same question for each number.
-const KINDS: [(Topic, Draw); 5] = [
+const KINDS: [(Topic, GenerateFn); 5] = [
     (Topic::Logs, Generator::possible_logs),
     (Topic::Logs, Generator::impossible_logs),
     (Topic::Elections, Generator::election_winners),
@@ -31,8 +31,8 @@ const KINDS: [(Topic, Draw); 5] = [
 /// been observed.
 pub(crate) fn random(number: u64) -> Option<Task> {
     let mut generator = Generator::new(number);
-    let (_, draw) = KINDS[generator.below(KINDS.len())];
-    (0..MAX_ATTEMPTS).find_map(|_| draw(&mut generator))
+    let (_, generate) = KINDS[generator.below(KINDS.len())];
+    (0..MAX_ATTEMPTS).find_map(|_| generate(&mut generator))
 }
 
 /// Returns the topic of question `number`. This is cheaper than generating the question.
@@ -52,7 +52,7 @@ impl Generator {
         self.0.next_u32() as usize % bound
     }
 
-    fn servers(&mut self) -> usize {
+    fn cluster_size(&mut self) -> usize {
         [3, 5, 5][self.below(3)]
     }
 
@@ -69,9 +69,9 @@ impl Generator {
     }
 
     fn after_leaders(&mut self, question: ExamQuestion) -> Option<Task> {
-        let servers = self.servers();
+        let servers = self.cluster_size();
         let reigns = self.reigns(servers);
-        Task::about(question, servers, &reigns, is_worth_asking)
+        Task::from_reigns(question, servers, &reigns, is_worth_asking)
     }
 
     /// Generates impossible logs. We take the logs from a simulated run and change the term of one
@@ -93,16 +93,16 @@ impl Generator {
     }
 
     fn partial_replication(&mut self) -> Option<Task> {
-        let servers = self.servers();
+        let servers = self.cluster_size();
         // Store the entry on a majority, so that the answer depends on the acknowledgments.
         let stored = servers / 2 + self.below(servers.div_ceil(2));
         let (confirmed, led_again) = (self.below(stored + 1), self.below(4) == 0);
-        Task::about_replication(Copies { servers, stored, confirmed, led_again })
+        Task::from_replication(Copies { servers, stored, confirmed, led_again })
     }
 
     fn reigns(&mut self, servers: usize) -> Reigns {
-        let reigns = 3 + self.below(2);
-        let mut reigns: Vec<Reign> = (0..reigns).map(|_| self.reign(servers)).collect();
+        let count = 3 + self.below(2);
+        let mut reigns: Vec<Reign> = (0..count).map(|_| self.reign(servers)).collect();
         // All logs start with the same entry, as in the paper's figures.
         let first = &mut reigns[0];
         first.entries = first.entries.max(1);
@@ -144,7 +144,7 @@ mod tests {
         let mut generator = Generator::new(0);
         let (mut later_leaders, mut safe_entries) = (0, 0);
         for _ in 0..300 {
-            let servers = generator.servers();
+            let servers = generator.cluster_size();
             let reigns = generator.reigns(servers);
             let mut simulation = Simulation::new(servers).expect("the cluster size is valid");
             let past_elections = simulation.play(&reigns).unwrap_or_default();

@@ -33,20 +33,20 @@ impl FromStr for Reigns {
     type Err = NoReigns;
 
     fn from_str(text: &str) -> Result<Self, NoReigns> {
-        text.split('|').map(reign).collect::<Option<_>>().map(Self).ok_or(NoReigns)
+        text.split('|').map(parse_reign).collect::<Option<_>>().map(Self).ok_or(NoReigns)
     }
 }
 
-fn reign(text: &str) -> Option<Reign> {
+fn parse_reign(text: &str) -> Option<Reign> {
     let mut words = text.split_whitespace();
     let (leader, entries) = words.next()?.split_once('+')?;
-    let leader = server(leader)?;
+    let leader = parse_server(leader)?;
     let mut reached = Vec::new();
     for word in words {
         let (follower, index) = word.split_once(':')?;
         let followers = match follower {
             "*" => ServerSet::first(MAX_SERVERS).without(leader),
-            _ => ServerSet::default().with(server(follower)?),
+            _ => ServerSet::default().with(parse_server(follower)?),
         };
         let index = index.parse().ok()?;
         reached.extend(followers.iter().map(|follower| (follower, index)));
@@ -54,6 +54,6 @@ fn reign(text: &str) -> Option<Reign> {
     Some(Reign { leader, entries: entries.parse().ok()?, reached })
 }
 
-fn server(word: &str) -> Option<ServerId> {
+fn parse_server(word: &str) -> Option<ServerId> {
     ServerId::new(word.strip_prefix('S')?.parse().ok()?)
 }

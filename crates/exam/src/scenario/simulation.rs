@@ -44,11 +44,11 @@ pub(crate) struct Simulation {
     script: String,
     /// The events caused by the most recent script line.
     events: Vec<Event>,
-    requests: usize,
+    request_count: usize,
     /// The offset in `script` of the `timeout` line that started the most recent election.
-    last_election: usize,
+    last_election_offset: usize,
     /// The offset in `script` at which the scenario's last part begins. See [`LAST_PART`].
-    last_part: usize,
+    last_part_offset: usize,
 }
 
 impl Simulation {
@@ -56,8 +56,14 @@ impl Simulation {
     /// receive just part of the leader's log.
     pub(crate) fn new(servers: usize) -> Result<Self, Sentence> {
         let (runner, script, events) = (Runner::new(), String::new(), Vec::new());
-        let mut simulation =
-            Self { runner, script, events, requests: 0, last_election: 0, last_part: 0 };
+        let mut simulation = Self {
+            runner,
+            script,
+            events,
+            request_count: 0,
+            last_election_offset: 0,
+            last_part_offset: 0,
+        };
         simulation.run(&format!("cluster {servers}"))?;
         simulation.run("set max-entries 1")?;
         simulation.run("hold")?;
@@ -92,13 +98,13 @@ impl Simulation {
             }
         };
         let logs: Vec<String> = self.cluster().servers().iter().zip(self.logs()).map(log).collect();
-        let (history, last_part) = self.script.split_at(self.last_part);
+        let (history, last_part) = self.script.split_at(self.last_part_offset);
         format!("{history}{LAST_PART}{last_part}expect {}\n", logs.join(" and "))
     }
 
     /// Marks the next script line as the start of the part that is replayed for the learner.
     pub(crate) fn begin_last_part(&mut self) {
-        self.last_part = self.script.len();
+        self.last_part_offset = self.script.len();
     }
 
     /// Returns the highest term of any server.
@@ -135,7 +141,7 @@ impl Simulation {
             }
         }
         if self.logs() != before {
-            self.last_part = self.last_election;
+            self.last_part_offset = self.last_election_offset;
         }
         Ok(())
     }
@@ -150,12 +156,12 @@ impl Simulation {
         let highest_term = self.term();
         while self.term_of(candidate) <= highest_term {
             self.drop_all_messages()?;
-            self.last_election = self.script.len();
+            self.last_election_offset = self.script.len();
             self.run(&format!("timeout {candidate}"))?;
         }
         self.run(&format!("deliver {candidate}->* RequestVote"))?;
-        let voted = self.events.iter().filter_map(|event| voter(event, candidate));
-        let votes = voted.collect::<ServerSet>().with(candidate);
+        let voters = self.events.iter().filter_map(|event| voter(event, candidate));
+        let votes = voters.collect::<ServerSet>().with(candidate);
         self.run(&format!("deliver *->{candidate} RequestVoteReply"))?;
         self.drop_all_messages()?;
         Ok(Election { term: highest_term + 1, leader: candidate, votes })
@@ -168,8 +174,8 @@ impl Simulation {
     /// Sends the leader a client request whose value is the next letter of the alphabet, and drops
     /// the resulting messages.
     pub(crate) fn request(&mut self, leader: ServerId) -> Result<(), Sentence> {
-        let value = &VALUES[self.requests % VALUES.len()..][..1];
-        self.requests += 1;
+        let value = &VALUES[self.request_count % VALUES.len()..][..1];
+        self.request_count += 1;
         self.run(&format!("request {leader} \"{value}\""))?;
         self.drop_all_messages()
     }
@@ -223,9 +229,9 @@ impl Simulation {
         Ok(self.events.iter().any(is_answer))
     }
 
-    fn logs_match_at(&self, one: ServerId, other: ServerId, index: Index) -> bool {
+    fn logs_match_at(&self, a: ServerId, b: ServerId, index: Index) -> bool {
         let term_at = |server| self.cluster().node(server)?.persistent().log.term_at(index);
-        term_at(one) == term_at(other)
+        term_at(a) == term_at(b)
     }
 
     pub(crate) fn drop_all_messages(&mut self) -> Result<(), Sentence> {

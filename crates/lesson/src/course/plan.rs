@@ -30,20 +30,20 @@ impl Plan {
     /// removed and the catalog has a redirect for it, the plan gets the replacement lesson instead.
     #[must_use]
     pub fn read(text: &str, catalog: &Catalog) -> (Self, LeftOut) {
-        let mut names = Vec::new();
-        let mut left_out = LeftOut::default();
-        for name in text.split(',').map(str::trim).filter(|name| !name.is_empty()) {
-            let name = catalog.current_slug(name);
-            if names.len() == MAX_PLAN {
-                left_out.too_many += 1;
-            } else if !names.contains(&name) {
-                names.push(name);
+        let mut slugs = Vec::new();
+        let mut omitted = LeftOut::default();
+        for slug in text.split(',').map(str::trim).filter(|slug| !slug.is_empty()) {
+            let slug = catalog.current_slug(slug);
+            if slugs.len() == MAX_PLAN {
+                omitted.too_many += 1;
+            } else if !slugs.contains(&slug) {
+                slugs.push(slug);
             }
         }
         let (known, unknown): (Vec<_>, Vec<_>) =
-            names.into_iter().map(str::to_owned).partition(|name| catalog.get(name).is_some());
-        left_out.unknown = unknown;
-        (Self { slugs: known }, left_out)
+            slugs.into_iter().map(str::to_owned).partition(|slug| catalog.get(slug).is_some());
+        omitted.unknown = unknown;
+        (Self { slugs: known }, omitted)
     }
 
     /// Serializes the plan for [`Plan::read`].

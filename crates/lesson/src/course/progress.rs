@@ -20,8 +20,8 @@ impl ReadLessons {
     /// Parses the stored text. Slugs of lessons that no longer exist are harmless.
     #[must_use]
     pub fn from_text(text: &str) -> Self {
-        let names = text.split(',').filter(|name| !name.is_empty()).take(MAX_READ);
-        names.fold(Self::default(), |finished, name| finished.with(name))
+        let slugs = text.split(',').filter(|slug| !slug.is_empty()).take(MAX_READ);
+        slugs.fold(Self::default(), |finished, slug| finished.with(slug))
     }
 
     /// Serializes the list for [`ReadLessons::from_text`].

@@ -19,7 +19,7 @@ const STOP_WORDS: &str = "a after an and are as at be before by can do does for 
     а в если зачем и из как какой когда ли на нужен нужна нужно от по почему при с у что это";
 
 /// An approximate match compares only this many letters at the start of each word.
-const APPROXIMATE_LETTERS: usize = 5;
+const APPROXIMATE_PREFIX_CHARS: usize = 5;
 
 /// A parsed query.
 pub(super) struct Query {
@@ -33,7 +33,7 @@ pub(super) struct Query {
 impl Query {
     pub(super) fn parse(text: &str) -> Self {
         let text = normalize(text);
-        let words = || words_of(&text);
+        let words = || split_words(&text);
         let is_significant = |word: &&str| !STOP_WORDS.split(' ').any(|stop| stop == *word);
         let all_stems: Vec<_> = words().map(|word| stem(word).to_owned()).collect();
         let stems: Vec<_> =
@@ -51,7 +51,7 @@ impl Query {
                 if run[0] >= FIRST_CHINESE {
                     stems.extend(run.windows(2).map(String::from_iter));
                 } else {
-                    stems.push(run.iter().take(APPROXIMATE_LETTERS).collect());
+                    stems.push(run.iter().take(APPROXIMATE_PREFIX_CHARS).collect());
                 }
             }
         }
@@ -71,25 +71,25 @@ impl Query {
     /// Returns whether `text` consists of exactly the query's words, ignoring word endings such as
     /// plurals. `text` must be normalized.
     pub(super) fn matches_exactly(&self, text: &str) -> bool {
-        let words: Vec<&str> = words_of(text).map(stem).collect();
+        let words: Vec<&str> = split_words(text).map(stem).collect();
         words.len() == self.all_stems.len()
             && words.iter().zip(&self.all_stems).all(|(word, query)| is_same_word(word, query))
     }
 }
 
-fn words_of(text: &str) -> impl Iterator<Item = &str> {
+fn split_words(text: &str) -> impl Iterator<Item = &str> {
     text.split_whitespace().map(|word| word.trim_end_matches('.')).filter(|word| !word.is_empty())
 }
 
 /// Normalizes spelling variants: case, hyphens, punctuation, the Russian ё and the curly
 /// apostrophe.
 pub(super) fn normalize(text: &str) -> String {
-    let normalize_char = |letter: char| match letter {
+    let normalize_char = |c: char| match c {
         'ё' => 'е',
         '’' => '\'',
         '-' | '‑' | '\u{a0}' => ' ',
-        letter if PUNCTUATION.contains(letter) => ' ',
-        letter => letter,
+        c if PUNCTUATION.contains(c) => ' ',
+        c => c,
     };
     in_small_letters(text).chars().map(normalize_char).collect()
 }
@@ -117,8 +117,8 @@ fn is_same_word(word: &str, other: &str) -> bool {
     extra == Some(0) || (extra.is_some_and(|extra| extra <= 2) && short.starts_with(is_russian))
 }
 
-fn is_russian(letter: char) -> bool {
-    ('а'..='я').contains(&letter)
+fn is_russian(c: char) -> bool {
+    ('а'..='я').contains(&c)
 }
 
 /// Returns whether a word in `text` starts with `word`. A Chinese `word` matches anywhere, because

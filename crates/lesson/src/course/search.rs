@@ -94,13 +94,13 @@ impl LessonIndex {
     #[must_use]
     pub fn lessons(&self, query: &str) -> Vec<FoundPage> {
         let query = Query::parse(query);
-        let found = self.ranked(&query, |lesson| lesson.has_all(&query));
+        let found = self.ranked(&query, |lesson| lesson.has_all_words(&query));
         if !found.is_empty() {
             return found;
         }
         let query = query.approximate();
-        let has_most = |it: &Passage| 2 * query.count_in(&it.text) > query.stems.len().max(2);
-        self.ranked(&query, |lesson| lesson.passages.iter().any(has_most))
+        let has_most_words = |it: &Passage| 2 * query.count_in(&it.text) > query.stems.len().max(2);
+        self.ranked(&query, |lesson| lesson.passages.iter().any(has_most_words))
     }
 
     fn ranked(&self, query: &Query, matches: impl Fn(&IndexedLesson) -> bool) -> Vec<FoundPage> {
@@ -138,7 +138,7 @@ impl LessonIndex {
 }
 
 impl IndexedLesson {
-    fn has_all(&self, query: &Query) -> bool {
+    fn has_all_words(&self, query: &Query) -> bool {
         query.stems.iter().all(|word| self.best_score(word).is_some())
     }
 
@@ -149,7 +149,7 @@ impl IndexedLesson {
 
     /// Returns the lesson's score and its best matching page.
     fn score(&self, query: &Query) -> Option<(u32, usize)> {
-        let words: u32 = query.stems.iter().filter_map(|word| self.best_score(word)).sum();
+        let word_score: u32 = query.stems.iter().filter_map(|word| self.best_score(word)).sum();
         let rank = |passage: &&Passage| {
             let bonus = match passage.score {
                 TITLE | KEYWORD if query.matches_exactly(&passage.text) => EXACT_MATCH,
@@ -168,7 +168,7 @@ impl IndexedLesson {
         // Words that occur in one passage score higher than the same words scattered over the
         // lesson.
         let proximity_bonus = count.saturating_sub(1) as u32 * score.max(QUESTION);
-        Some((words + proximity_bonus + bonus, best.page))
+        Some((word_score + proximity_bonus + bonus, best.page))
     }
 }
 

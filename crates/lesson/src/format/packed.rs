@@ -161,12 +161,12 @@ pub(crate) struct Unpacked {
 
 pub(crate) fn unpack_course(
     packed: &str,
-    statement: StatementConstructor,
+    make_statement: StatementConstructor,
 ) -> Result<Unpacked, PackError> {
     let mut lines = Lines::new(packed, LESSONS_FORMAT)?;
     let mut lessons = Vec::new();
     while let Some(slug) = lines.take(LESSON) {
-        lessons.push(lesson(slug, &mut lines, statement)?);
+        lessons.push(unpack_lesson(slug, &mut lines, make_statement)?);
     }
     let mut entries = Vec::new();
     while let Some(id) = lines.take(GLOSSARY_ENTRY) {
@@ -348,7 +348,7 @@ impl Packer {
 struct Lines<'a> {
     rest: &'a str,
     /// The 1-based number of the line that was read most recently.
-    number: usize,
+    line_number: usize,
 }
 
 impl<'a> Lines<'a> {
@@ -356,11 +356,15 @@ impl<'a> Lines<'a> {
         let (header, rest) = packed.split_once('\n').ok_or(PackError::Format)?;
         let length = header.strip_prefix(format).and_then(|length| length.strip_prefix(' '));
         let length = length.and_then(|length| length.parse().ok()).ok_or(PackError::Format)?;
-        if rest.len() == length { Ok(Self { rest, number: 1 }) } else { Err(PackError::Length) }
+        if rest.len() == length {
+            Ok(Self { rest, line_number: 1 })
+        } else {
+            Err(PackError::Length)
+        }
     }
 
     fn error(&self) -> PackError {
-        PackError::Line(self.number)
+        PackError::Line(self.line_number)
     }
 
     /// Returns the tag of the next line.
@@ -372,7 +376,7 @@ impl<'a> Lines<'a> {
         let (line, rest) = self.rest.split_once('\n')?;
         let tag = line.chars().next()?;
         self.rest = rest;
-        self.number += 1;
+        self.line_number += 1;
         Some((tag, &line[tag.len_utf8()..]))
     }
 
@@ -382,11 +386,11 @@ impl<'a> Lines<'a> {
     }
 
     fn require(&mut self, tag: char) -> Result<&'a str, PackError> {
-        self.take(tag).ok_or(PackError::Line(self.number + 1))
+        self.take(tag).ok_or(PackError::Line(self.line_number + 1))
     }
 
     fn end(&self) -> Result<(), PackError> {
-        if self.rest.is_empty() { Ok(()) } else { Err(PackError::Line(self.number + 1)) }
+        if self.rest.is_empty() { Ok(()) } else { Err(PackError::Line(self.line_number + 1)) }
     }
 
     /// Unescapes the content of a line.
@@ -458,7 +462,7 @@ impl<'a> Lines<'a> {
         while let Some(tag @ (CORRECT | WRONG)) = self.tag() {
             let answer = self.inlines(0)?;
             if self.tag() != Some(FEEDBACK) {
-                return Err(PackError::Line(self.number + 1));
+                return Err(PackError::Line(self.line_number + 1));
             }
             let feedback = self.inlines(0)?;
             choices.push(PageChoice { answer, why: feedback, is_right: tag == CORRECT });
@@ -499,20 +503,20 @@ impl<'a> Lines<'a> {
         Ok(match tag {
             WEB_LINK => Link::Web(to),
             LESSON_LINK => Link::Lesson(to),
-            _ => Link::Stage(Target::from_name(&to).ok_or(PackError::Line(self.number + 1))?),
+            _ => Link::Stage(Target::from_name(&to).ok_or(PackError::Line(self.line_number + 1))?),
         })
     }
 
     fn check_depth(&self, depth: usize) -> Result<(), PackError> {
-        if depth < MAX_DEPTH { Ok(()) } else { Err(PackError::Line(self.number + 1)) }
+        if depth < MAX_DEPTH { Ok(()) } else { Err(PackError::Line(self.line_number + 1)) }
     }
 }
 
 /// Reads the rest of a lesson after its `LESSON` line.
-fn lesson(
+fn unpack_lesson(
     slug: &str,
     lines: &mut Lines<'_>,
-    statement: StatementConstructor,
+    make_statement: StatementConstructor,
 ) -> Result<Lesson, PackError> {
     let mut lesson = Lesson {
         slug: lines.unescape(slug)?,
@@ -536,7 +540,7 @@ fn lesson(
         let body = lines.blocks(0)?;
         lines.require(NOTES)?;
         let notes = lines.blocks(0)?;
-        lesson.pages.push(Page { body, notes, lines: statements(lines, statement)? });
+        lesson.pages.push(Page { body, notes, lines: unpack_statements(lines, make_statement)? });
     }
     // The app assumes that a lesson has at least one page and that every question refers to an
     // existing page.
@@ -547,16 +551,16 @@ fn lesson(
     Ok(lesson)
 }
 
-fn statements(
+fn unpack_statements(
     lines: &mut Lines<'_>,
-    statement: StatementConstructor,
+    make_statement: StatementConstructor,
 ) -> Result<Rc<[Statement]>, PackError> {
     let mut statements = Vec::new();
     while let Some(line) = lines.take(STATEMENT) {
         let (number, command) = line.split_once(' ').ok_or(lines.error())?;
         let number = number.parse().map_err(|_| lines.error())?;
         let command = script::parse_line(&lines.unescape(command)?).ok().flatten();
-        statements.push(statement(number, command.ok_or(lines.error())?));
+        statements.push(make_statement(number, command.ok_or(lines.error())?));
     }
     Ok(statements.into())
 }

@@ -33,7 +33,7 @@ pub fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
 }
 
 /// A parser for the Markdown of a page.
-type TextReader<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
+type MarkdownParser<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
 
 /// Does the same as [`read`], but uses `reader` to parse the Markdown. See
 /// [`pack_text`](crate::pack_text).
@@ -41,7 +41,11 @@ type TextReader<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
 /// # Errors
 ///
 /// Returns the first error in the file, with its line number.
-pub fn read_with(slug: &str, text: &str, reader: TextReader<'_>) -> Result<Lesson, LessonError> {
+pub fn read_with(
+    slug: &str,
+    text: &str,
+    reader: MarkdownParser<'_>,
+) -> Result<Lesson, LessonError> {
     if text.len() > MAX_LESSON_BYTES {
         return Err(LessonError { line: 1, mistake: Mistake::TooLong });
     }
@@ -172,7 +176,7 @@ fn parse_integer(text: &str) -> Result<u32, Mistake> {
 /// A page whose Markdown has not been parsed yet.
 struct PageDraft {
     /// The number of the page's first line in the file.
-    first: usize,
+    first_line: usize,
     body: String,
     /// The number of the line where the speaker notes start, and their text. This is `None` until
     /// the parser reaches `???`.
@@ -181,8 +185,8 @@ struct PageDraft {
 }
 
 impl PageDraft {
-    fn new(first: usize) -> Self {
-        Self { first, body: String::new(), notes: None, lines: Vec::new() }
+    fn new(first_line: usize) -> Self {
+        Self { first_line, body: String::new(), notes: None, lines: Vec::new() }
     }
 
     fn add(&mut self, line: &str) {
@@ -191,20 +195,20 @@ impl PageDraft {
         text.push('\n');
     }
 
-    fn into_page(self, reader: TextReader<'_>) -> Result<Page, LessonError> {
-        let (notes_first, notes) = self.notes.unwrap_or_default();
-        let read_text = |first: usize, text: &str| {
+    fn into_page(self, reader: MarkdownParser<'_>) -> Result<Page, LessonError> {
+        let (notes_first_line, notes) = self.notes.unwrap_or_default();
+        let parse_text = |first_line: usize, text: &str| {
             let error = |TextMistake { before: lines_before, mistake: kind }| LessonError {
-                line: first + lines_before,
+                line: first_line + lines_before,
                 mistake: kind,
             };
             reader(text).map_err(error)
         };
-        let mut body = read_text(self.first, &self.body)?;
-        let mut notes = read_text(notes_first, &notes)?;
+        let mut body = parse_text(self.first_line, &self.body)?;
+        let mut notes = parse_text(notes_first_line, &notes)?;
         markdown::explanation::move_to_notes(&mut body, &mut notes);
         if body.is_empty() {
-            return Err(LessonError { line: self.first, mistake: Mistake::EmptyPage });
+            return Err(LessonError { line: self.first_line, mistake: Mistake::EmptyPage });
         }
         let page = Page { body, notes, lines: self.lines.into() };
         let is_limit = |line: &&Statement| matches!(line.command, Instruction::Limit(_));
@@ -219,7 +223,7 @@ impl PageDraft {
 
 fn parse_pages<'a>(
     lines: impl Iterator<Item = NumberedLine<'a>>,
-    reader: TextReader<'_>,
+    reader: MarkdownParser<'_>,
 ) -> Result<Vec<Page>, LessonError> {
     let mut pages = Vec::new();
     let mut draft = None;

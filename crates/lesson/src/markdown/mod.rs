@@ -75,7 +75,7 @@ impl Builder {
         match event {
             Event::Start(tag) => self.start(tag)?,
             Event::End(tag) => self.end(tag)?,
-            Event::TaskListMarker(is_right) => self.start_choice(is_right),
+            Event::TaskListMarker(is_correct) => self.start_choice(is_correct),
             Event::Code(code) => self.add(Inline::Code(code.into_string())),
             Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => {
                 self.add_text(&text);
@@ -125,11 +125,11 @@ impl Builder {
     }
 
     /// Marks the inline content that starts here as a choice.
-    fn start_choice(&mut self, is_right: bool) {
+    fn start_choice(&mut self, is_correct: bool) {
         if let Some(OpenElement::Line(kind, _)) = self.open.last_mut() {
-            *kind = SpanKind::Choice(is_right);
+            *kind = SpanKind::Choice(is_correct);
         } else {
-            self.open.push(OpenElement::Line(SpanKind::Choice(is_right), Vec::new()));
+            self.open.push(OpenElement::Line(SpanKind::Choice(is_correct), Vec::new()));
         }
     }
 
@@ -164,8 +164,8 @@ impl Builder {
         blocks.pop();
         let is_only_question = !blocks.iter().any(|block| matches!(block, Block::Choices(_)));
         let choices = choices.filter(|_| is_only_question).ok_or(Mistake::ChoicesMixed)?;
-        let is_right = |choice: &PageChoice| choice.is_right;
-        if !(2..=MAX_CHOICES).contains(&choices.len()) || !choices.iter().any(is_right) {
+        let is_correct = |choice: &PageChoice| choice.is_right;
+        if !(2..=MAX_CHOICES).contains(&choices.len()) || !choices.iter().any(is_correct) {
             return Err(Mistake::ChoiceCount);
         }
         if choices.iter().any(|choice| !choice.is_right && choice.why.is_empty()) {
@@ -195,11 +195,15 @@ impl Builder {
             Some(OpenElement::Line(SpanKind::Paragraph, line)) => {
                 self.add_block(Block::Paragraph(link_sections(line)))
             }
-            Some(OpenElement::Line(SpanKind::Choice(is_right), mut answer)) => {
+            Some(OpenElement::Line(SpanKind::Choice(is_correct), mut answer)) => {
                 let end = answer.iter().position(|part| *part == Inline::Break);
                 let feedback = answer.split_off(end.unwrap_or(answer.len()));
                 let feedback = link_sections(feedback.into_iter().skip(1).collect());
-                self.add_block(Block::Choices(vec![PageChoice { answer, why: feedback, is_right }]))
+                self.add_block(Block::Choices(vec![PageChoice {
+                    answer,
+                    why: feedback,
+                    is_right: is_correct,
+                }]))
             }
             Some(OpenElement::Line(SpanKind::Strong, line)) => self.add(Inline::Strong(line)),
             Some(OpenElement::Line(SpanKind::Emphasis, line)) => self.add(Inline::Emphasis(line)),
@@ -298,6 +302,6 @@ fn link(to: &str) -> Result<Link, Mistake> {
 
 /// Returns whether a name is a valid lesson slug.
 pub(super) fn is_slug(name: &str) -> bool {
-    let is_letter = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
-    !name.is_empty() && name.len() <= 60 && name.chars().all(is_letter)
+    let is_slug_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+    !name.is_empty() && name.len() <= 60 && name.chars().all(is_slug_char)
 }

@@ -73,8 +73,8 @@ impl QuestionBuilder<'_> {
             MessageKind::AppendEntriesReply | MessageKind::InstallSnapshotReply
                 if is_leader && term.is_none() =>
             {
-                let (matches, next) = (Topic::Match(from), Topic::Next(from));
-                vec![Some(matches), Some(next), Some(Topic::Commit), Some(Topic::Sends)]
+                let (match_index, next_index) = (Topic::Match(from), Topic::Next(from));
+                vec![Some(match_index), Some(next_index), Some(Topic::Commit), Some(Topic::Sends)]
             }
             MessageKind::RequestVoteReply
             | MessageKind::AppendEntriesReply
@@ -90,17 +90,19 @@ impl QuestionBuilder<'_> {
             Topic::Sends => {
                 (Some(Answer::Sends(Receivers::Nobody)), Answer::Sends(self.receivers()))
             }
-            Topic::Message => (Some(Answer::Message(None)), Answer::Message(self.message())),
+            Topic::Message => {
+                (Some(Answer::Message(None)), Answer::Message(self.sent_message_kind()))
+            }
             Topic::Client => (None, Answer::Client(self.client_handling()?)),
-            _ => (from_state(self.before, topic), from_state(self.after, topic)?),
+            _ => (answer_from_state(self.before, topic), answer_from_state(self.after, topic)?),
         };
         let mut choices = self.choices(topic);
         if !choices.is_empty() && !choices.contains(&correct) {
             choices.push(correct.clone());
         }
         // Skip a question that has only one possible answer.
-        let has_choice = choices.len() != 1;
-        has_choice.then(|| Question {
+        let has_alternatives = choices.len() != 1;
+        has_alternatives.then(|| Question {
             topic,
             present: current,
             choices,
@@ -183,7 +185,7 @@ impl QuestionBuilder<'_> {
             Call::Envelope(envelope) => self.add_logs_after_message(&envelope.message, &mut logs),
             Call::Request(value) => {
                 let term = self.before.current_term();
-                let payload = self.appended().unwrap_or(Payload::Value(*value));
+                let payload = self.appended_payload().unwrap_or(Payload::Value(*value));
                 for term in [term, term + 1, current.last().term].into_iter().filter(|it| *it > 0) {
                     let mut log = current.clone();
                     log.push(Entry { term, payload });
@@ -221,7 +223,7 @@ impl QuestionBuilder<'_> {
 
     /// Returns the payload of the entry that the server appended for a client request. The payload
     /// includes the client's session, if there is one.
-    fn appended(&self) -> Option<Payload> {
+    fn appended_payload(&self) -> Option<Payload> {
         self.step_events().find_map(|step| match step.effect {
             Effect::Appended { payload, .. } => Some(payload),
             _ => None,
@@ -239,7 +241,7 @@ impl QuestionBuilder<'_> {
     }
 
     /// Returns the messages that the server sent.
-    fn sent(&self) -> impl Iterator<Item = &Envelope> {
+    fn sent_messages(&self) -> impl Iterator<Item = &Envelope> {
         self.events.iter().filter_map(|event| match &event.kind {
             EventKind::Network(NetworkEvent::Sent(envelope))
                 if envelope.from == self.server_id() =>
@@ -252,7 +254,7 @@ impl QuestionBuilder<'_> {
 
     fn response(&self) -> SeatResponse {
         let rejected = self.step_events().any(|step| matches!(step.effect, Effect::Refused { .. }));
-        let replied = self.sent().any(|envelope| envelope.message.kind().is_reply());
+        let replied = self.sent_messages().any(|envelope| envelope.message.kind().is_reply());
         match (rejected, replied) {
             (true, _) => SeatResponse::No,
             (false, true) => SeatResponse::Yes,
@@ -261,7 +263,7 @@ impl QuestionBuilder<'_> {
     }
 
     fn receivers(&self) -> Receivers {
-        let receivers: ServerSet = self.sent().map(|envelope| envelope.to).collect();
+        let receivers: ServerSet = self.sent_messages().map(|envelope| envelope.to).collect();
         let from = match self.input {
             Call::Envelope(envelope) => Some(envelope.from),
             _ => None,
@@ -277,8 +279,8 @@ impl QuestionBuilder<'_> {
 
     /// Returns the kind of message that the server sent. If it sent several kinds, prefers one that
     /// is among the question's choices.
-    fn message(&self) -> Option<MessageKind> {
-        let sent = || self.sent().map(|envelope| envelope.message.kind());
+    fn sent_message_kind(&self) -> Option<MessageKind> {
+        let sent = || self.sent_messages().map(|envelope| envelope.message.kind());
         let is_offered = |kind: &MessageKind| self.message_kind_choices().contains(kind);
         sent().find(is_offered).or_else(|| sent().next())
     }
@@ -311,7 +313,7 @@ impl QuestionBuilder<'_> {
     /// nothing.
     fn rule(&self, topic: Topic) -> Option<Rule> {
         let sent = || {
-            self.sent().find_map(|envelope| match envelope.origin {
+            self.sent_messages().find_map(|envelope| match envelope.origin {
                 Origin::Sent(rule) => Some(rule),
                 Origin::CopyOf(_) | Origin::Forged => None,
             })
@@ -325,9 +327,11 @@ impl QuestionBuilder<'_> {
                     | Effect::ReadRedirected { .. }
             )
         };
-        let decides = |step: &&raft::StepEvent| decides(topic, &step.effect);
-        let step =
-            self.step_events().find(decides).or_else(|| self.step_events().find(is_rejection));
+        let determines_answer = |step: &&raft::StepEvent| determines_answer(topic, &step.effect);
+        let step = self
+            .step_events()
+            .find(determines_answer)
+            .or_else(|| self.step_events().find(is_rejection));
         let by_topic = || match topic {
             Topic::Commit if self.before.is_leader() => Some(Rule::AdvanceCommitIndex),
             Topic::Commit => Some(Rule::FollowCommitIndex),
@@ -343,7 +347,7 @@ impl QuestionBuilder<'_> {
 
 /// Reads the value that a topic asks about from a server's state. Returns `None` if the state has
 /// no such value.
-fn from_state(server: &Server, topic: Topic) -> Option<Answer> {
+fn answer_from_state(server: &Server, topic: Topic) -> Option<Answer> {
     let progress = |peer: ServerId| server.role().as_leader()?.progress.get(peer.slot()).copied();
     Some(match topic {
         Topic::Term => Answer::Number(server.current_term()),
@@ -358,7 +362,7 @@ fn from_state(server: &Server, topic: Topic) -> Option<Answer> {
 }
 
 /// Returns whether an effect is the one that the topic asks about.
-fn decides(topic: Topic, effect: &Effect) -> bool {
+fn determines_answer(topic: Topic, effect: &Effect) -> bool {
     match topic {
         Topic::Response => matches!(effect, Effect::Refused { .. } | Effect::Ignored { .. }),
         Topic::Term => matches!(effect, Effect::TermAdvanced { .. }),

@@ -60,9 +60,9 @@ pub struct Client {
     welcome_number: u64,
     /// The id of the last action that the host has accepted or rejected.
     last_id: u64,
-    /// The queued actions. If `is_sent` is set, the first one is in flight.
+    /// The queued actions. If `is_in_flight` is set, the first one is in flight.
     queue: VecDeque<RoomAct>,
-    is_sent: bool,
+    is_in_flight: bool,
     /// Whether the first action in the queue has ever been sent, even on an earlier connection.
     was_sent: bool,
 }
@@ -101,7 +101,7 @@ impl Client {
             welcome_number: 0,
             last_id: 0,
             queue: VecDeque::new(),
-            is_sent: false,
+            is_in_flight: false,
             was_sent: false,
         }
     }
@@ -150,7 +150,7 @@ impl Client {
     /// Records that the connection was lost. The action in flight is resent on the next connection,
     /// and the host applies it only once.
     pub fn mark_disconnected(&mut self) {
-        (self.is_admitted, self.is_sent) = (false, false);
+        (self.is_admitted, self.is_in_flight) = (false, false);
     }
 
     /// The former name of [`Client::mark_disconnected`].
@@ -170,11 +170,11 @@ impl Client {
 
     /// Returns the next message to send, if any. Only one action is in flight at a time.
     pub fn next_message(&mut self) -> Option<ToHost> {
-        if !self.is_admitted || self.is_sent {
+        if !self.is_admitted || self.is_in_flight {
             return None;
         }
         let action = self.queue.front()?.clone();
-        (self.is_sent, self.was_sent) = (true, true);
+        (self.is_in_flight, self.was_sent) = (true, true);
         Some(ToHost::Do { id: self.last_id + 1, act: action })
     }
 
@@ -231,7 +231,7 @@ impl Client {
                     // than before, and the host could apply the action twice.
                     self.last_id = self.last_id.max(last_id);
                 }
-                (self.is_member, self.is_admitted, self.is_sent) = (true, true, false);
+                (self.is_member, self.is_admitted, self.is_in_flight) = (true, true, false);
                 Reception::News
             }
             FromHost::Short(room) => {
@@ -272,7 +272,7 @@ impl Client {
             return None;
         }
         self.last_id = id;
-        (self.is_sent, self.was_sent) = (false, false);
+        (self.is_in_flight, self.was_sent) = (false, false);
         self.queue.pop_front()
     }
 

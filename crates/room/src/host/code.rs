@@ -10,12 +10,12 @@ const LENGTH: usize = 6;
 
 /// Derives a code from a random number.
 pub fn generate(mut random: u64) -> String {
-    let mut letter = || {
-        let letter = ALPHABET[(random % ALPHABET.len() as u64) as usize];
+    let mut next_char = || {
+        let byte = ALPHABET[(random % ALPHABET.len() as u64) as usize];
         random /= ALPHABET.len() as u64;
-        char::from(letter)
+        char::from(byte)
     };
-    (0..LENGTH).map(|_| letter()).collect()
+    (0..LENGTH).map(|_| next_char()).collect()
 }
 
 /// Normalizes a code that a user has typed. Ignores case, spaces and dashes, and maps look-alike
@@ -24,7 +24,7 @@ pub fn normalize(typed: &str) -> String {
     let upper = typed.chars().flat_map(char::to_uppercase).filter(|c| c.is_alphanumeric());
     upper
         .take(2 * LENGTH)
-        .map(|letter| match letter {
+        .map(|c| match c {
             'B' | 'В' => '8',
             'S' => '5',
             'Z' => '2',

@@ -75,7 +75,7 @@ pub struct RoomHost {
     new_rooms: BTreeMap<IpAddr, RateLimit>,
     /// The codes of stored rooms that could not be loaded. These codes are never given to new
     /// rooms.
-    set_aside: BTreeSet<String>,
+    reserved_codes: BTreeSet<String>,
     unsaved: Vec<ToKeep>,
     replies: Vec<(PageId, FromHost)>,
 }
@@ -112,7 +112,7 @@ impl RoomHost {
             }
             stored.restore(record, text.len());
         }
-        self.set_aside.remove(code);
+        self.reserved_codes.remove(code);
         // If necessary, move the last-occupied time forward so that the room has at least an hour
         // left before it expires.
         let grace_ms = now_ms.saturating_sub(self.retention_ms()) + HOUR_MS;
@@ -154,7 +154,7 @@ impl RoomHost {
 
     /// Removes a room that another host has ended, and disconnects its pages.
     pub fn end(&mut self, code: &str) {
-        self.set_aside.remove(code);
+        self.reserved_codes.remove(code);
         self.unload(code, HostTrouble::Refused(RoomRefusal::Over));
     }
 
@@ -162,7 +162,7 @@ impl RoomHost {
     /// no new room overwrites those records. Returns `false` if the room was already set aside.
     pub fn set_aside(&mut self, code: &str) -> bool {
         self.unload(code, HostTrouble::NoRoom);
-        self.set_aside.insert(code.to_owned())
+        self.reserved_codes.insert(code.to_owned())
     }
 
     fn unload(&mut self, code: &str, reason: HostTrouble) {
@@ -337,8 +337,8 @@ impl RoomHost {
         charge_attempts(self.new_rooms.entry(network).or_default(), now_ms, OPEN_ROOM_COST)?;
         let mut codes =
             (0..=MAX_ROOMS as u64).map(|offset| code::generate(random.wrapping_add(offset)));
-        let code =
-            codes.find(|code| !self.rooms.contains_key(code) && !self.set_aside.contains(code));
+        let code = codes
+            .find(|code| !self.rooms.contains_key(code) && !self.reserved_codes.contains(code));
         let code = code.ok_or(HostTrouble::TooManyRooms)?;
         let mut stored = StoredRoom::new(now_ms, token);
         self.unsaved.push(take_snapshot(&code, &mut stored));
@@ -358,7 +358,7 @@ impl RoomHost {
         if let Some(room) = self.rooms.get(code)
             && let Some(member) = room.stored().member_with(token)
         {
-            return if room.stored().room().has(member) {
+            return if room.stored().room().has_member(member) {
                 Ok(member)
             } else {
                 Err(HostTrouble::Refused(RoomRefusal::SentOut))
@@ -380,7 +380,7 @@ impl RoomHost {
         let room = self.rooms.get_mut(code).ok_or(HostTrouble::NoRoom)?;
         let admitted = room.stored_mut().admit(now_ms, token, name, invitation);
         let (newcomer, entry) = admitted.map_err(HostTrouble::Refused)?;
-        self.push(code, entry);
+        self.append_entry(code, entry);
         Ok(Some(newcomer))
     }
 
@@ -414,7 +414,7 @@ impl RoomHost {
             return;
         };
         if let Some(entry) = entry {
-            self.push(&code, entry);
+            self.append_entry(&code, entry);
         }
         let reply = match outcome {
             Ok(number) => FromHost::Accepted { id, number },
@@ -424,7 +424,7 @@ impl RoomHost {
     }
 
     /// Appends an entry to a room's log.
-    fn push(&mut self, code: &str, record: StoredEntry) {
+    fn append_entry(&mut self, code: &str, record: StoredEntry) {
         let Some(room) = self.rooms.get_mut(code) else { return };
         let (number, text) = (record.entry.number, to_json(&record));
         let removed = removed_by(&record.entry.act);

@@ -140,7 +140,7 @@ impl StoredRoom {
             (action, Some(newcomer), Some(token)) => {
                 self.invitation.take_if(|_| *action == RoomAct::ComeToLead);
                 if self.members.len() >= MAX_MEMBER_RECORDS {
-                    self.members.retain(|id, _| self.room.has(Some(*id)));
+                    self.members.retain(|id, _| self.room.has_member(Some(*id)));
                 }
                 self.members.insert(newcomer, MemberRecord::new(token));
             }

@@ -127,12 +127,13 @@ impl Room {
     /// a cluster with players pauses to wait for their answers.
     #[must_use]
     pub fn can_take(&self, member: ParticipantId, seat: RoomSeat) -> bool {
-        let players = |seat: RoomSeat| self.seats_at(seat.table).filter(|it| *it == seat).count();
+        let player_count =
+            |seat: RoomSeat| self.seats_at(seat.table).filter(|it| *it == seat).count();
         let exists =
             (1..=MAX_SEATS).contains(&seat.server) && self.seats_at(seat.table).next().is_some();
         exists
-            && players(seat) == 0
-            && self.seat_of(member).is_none_or(|current| players(current) > 1)
+            && player_count(seat) == 0
+            && self.seat_of(member).is_none_or(|current| player_count(current) > 1)
     }
 
     /// Returns the number of the current exam question, if the poll is about one.
@@ -147,8 +148,8 @@ impl Room {
     /// Returns the number of correct votes, once the answer is revealed.
     #[must_use]
     pub fn right_votes(&self) -> Option<usize> {
-        let right = self.right.as_ref()?;
-        Some(self.votes.values().filter(|chosen| *chosen == right).count())
+        let correct = self.right.as_ref()?;
+        Some(self.votes.values().filter(|chosen| *chosen == correct).count())
     }
 
     /// Returns whether `member` is a presenter page.
@@ -158,7 +159,7 @@ impl Room {
     }
 
     /// Returns whether this member is still in the room.
-    pub(crate) fn has(&self, member: Option<ParticipantId>) -> bool {
+    pub(crate) fn has_member(&self, member: Option<ParticipantId>) -> bool {
         self.is_led_by(member) || member.is_some_and(|id| self.participants.contains_key(&id))
     }
 
@@ -192,7 +193,9 @@ impl Room {
     fn check_post(&self, by: Option<ParticipantId>, text: &str) -> Result<(), RoomRefusal> {
         let limit = match by.filter(|_| !self.is_led_by(by)) {
             None => MAX_PRESENTER_POST_BYTES,
-            Some(id) if self.find(id)?.acts >= MAX_ACTS_EACH => return Err(RoomRefusal::TooMuch),
+            Some(id) if self.participant(id)?.acts >= MAX_ACTS_EACH => {
+                return Err(RoomRefusal::TooMuch);
+            }
             Some(_) => MAX_POST_BYTES,
         };
         if text.len() <= limit { Ok(()) } else { Err(RoomRefusal::TooLong) }
@@ -204,7 +207,7 @@ impl Room {
             RoomAct::Stage(cluster) if usize::from(*cluster) >= MAX_TABLES => {
                 Err(RoomRefusal::Full)
             }
-            RoomAct::Remove(id) if self.has(Some(*id)) => Ok(()),
+            RoomAct::Remove(id) if self.has_member(Some(*id)) => Ok(()),
             RoomAct::Remove(_) => Err(RoomRefusal::Nobody),
             // The list may include participants who have left. We accept it anyway, so that the
             // others still get their seats.
@@ -272,7 +275,7 @@ impl Room {
             let has_space = self.leading.len() < MAX_LEADING_PAGES;
             return if has_space { Ok(()) } else { Err(RoomRefusal::Full) };
         }
-        let participant = self.find(id)?;
+        let participant = self.participant(id)?;
         let cluster = || {
             let seat = participant.seat.ok_or(RoomRefusal::NoSeat)?;
             self.tables.get(usize::from(seat.table)).ok_or(RoomRefusal::TooLate)
@@ -288,8 +291,9 @@ impl Room {
             }
             RoomAct::Answer { place: position, .. } => {
                 let cluster = cluster()?;
-                let is_asked = cluster.shown.place == *position && !cluster.shown.waits.is_empty();
-                if is_asked { cluster.check_request_limit(id) } else { Err(RoomRefusal::TooLate) }
+                let is_pending =
+                    cluster.shown.place == *position && !cluster.shown.waits.is_empty();
+                if is_pending { cluster.check_request_limit(id) } else { Err(RoomRefusal::TooLate) }
             }
             RoomAct::Hand { .. } => cluster()?.check_request_limit(id),
             RoomAct::Vote { .. } if self.revealed => Err(RoomRefusal::Revealed),
@@ -312,7 +316,7 @@ impl Room {
         check_name(name)
     }
 
-    fn find(&self, id: ParticipantId) -> Result<&Participant, RoomRefusal> {
+    fn participant(&self, id: ParticipantId) -> Result<&Participant, RoomRefusal> {
         self.participants.get(&id).ok_or(RoomRefusal::Nobody)
     }
 
@@ -331,7 +335,7 @@ impl Room {
 
     fn apply_presenter(&mut self, number: u64, action: &RoomAct) {
         match action {
-            RoomAct::Show(shown) => self.show(number, shown),
+            RoomAct::Show(shown) => self.apply_show(number, shown),
             RoomAct::Stage(cluster) => self.stage = *cluster,
             RoomAct::Lock(locked) => self.locked = *locked,
             RoomAct::Remove(id) => self.remove_member(*id),
@@ -344,8 +348,8 @@ impl Room {
             }
             RoomAct::Answering(answering) => self.answering = answering.clone(),
             RoomAct::Score(points) => {
-                for (id, right) in points {
-                    self.score(*id, *right);
+                for (id, is_correct) in points {
+                    self.score(*id, *is_correct);
                 }
             }
             RoomAct::Ask(poll) => self.set_poll(Some(poll.clone())),
@@ -392,7 +396,7 @@ impl Room {
         }
     }
 
-    fn show(&mut self, number: u64, shown: &ShownTable) {
+    fn apply_show(&mut self, number: u64, shown: &ShownTable) {
         let index = usize::from(shown.table);
         if index == self.tables.len() {
             self.tables.push(RoomTable::default());
@@ -427,20 +431,20 @@ impl Room {
         (self.revealed, self.right) = (false, None);
     }
 
-    fn reveal(&mut self, right: Option<&BTreeSet<u8>>) {
-        (self.revealed, self.right) = (true, right.cloned());
-        let Some(right) = right else {
+    fn reveal(&mut self, correct: Option<&BTreeSet<u8>>) {
+        (self.revealed, self.right) = (true, correct.cloned());
+        let Some(correct) = correct else {
             return;
         };
         for (id, chosen) in self.votes.clone() {
-            self.score(id, chosen == *right);
+            self.score(id, chosen == *correct);
         }
     }
 
-    fn score(&mut self, id: ParticipantId, right: bool) {
+    fn score(&mut self, id: ParticipantId, is_correct: bool) {
         if let Some(participant) = self.participants.get_mut(&id) {
             participant.answered += 1;
-            participant.right += u32::from(right);
+            participant.right += u32::from(is_correct);
         }
     }
 }

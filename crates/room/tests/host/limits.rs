@@ -212,13 +212,13 @@ fn actions_are_rate_limited() {
     let anna = sim.enter(2, "Anna");
     let mut id = 0;
     let mut count_accepted = |sim: &mut Simulation, count| {
-        let tries = (0..count).filter(|_| {
+        let accepted = (0..count).filter(|_| {
             id += 1;
             let outcome = submit(sim, &anna, id, rename("A"));
             assert!(matches!(outcome, Ok(_) | Err(RoomRefusal::TooFast)), "{outcome:?}");
             outcome.is_ok()
         });
-        tries.count()
+        accepted.count()
     };
     // Use up the burst allowance.
     count_accepted(&mut sim, 100);
@@ -263,17 +263,17 @@ fn the_number_of_clusters_is_limited() {
 fn the_size_of_a_run_is_limited() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
-    let piece = ["a".repeat(50_000)];
-    let fit = MAX_RUN_BYTES / (piece[0].len() + size_of::<String>());
-    for nth in 0..fit {
-        submit(&mut sim, &presenter, 1 + nth as u64, show(0, nth, &piece))
+    let chunk = ["a".repeat(50_000)];
+    let max_chunks = MAX_RUN_BYTES / (chunk[0].len() + size_of::<String>());
+    for nth in 0..max_chunks {
+        submit(&mut sim, &presenter, 1 + nth as u64, show(0, nth, &chunk))
             .expect("the limit is not reached yet");
     }
-    let outcome = submit(&mut sim, &presenter, 50, show(0, fit, &piece));
+    let outcome = submit(&mut sim, &presenter, 50, show(0, max_chunks, &chunk));
     assert_eq!(outcome, Err(RoomRefusal::TooLong));
-    assert_eq!(sim.room().tables[0].run.acts.len(), fit);
+    assert_eq!(sim.room().tables[0].run.acts.len(), max_chunks);
     // Undoing commands frees their space.
-    submit(&mut sim, &presenter, 51, show(0, 3, &piece)).expect("the shorter run fits");
+    submit(&mut sim, &presenter, 51, show(0, 3, &chunk)).expect("the shorter run fits");
 }
 
 /// Empty commands use memory too.
@@ -285,8 +285,8 @@ fn empty_commands_count_toward_the_size_of_a_run() {
     let fits = |nth: &usize| {
         submit(&mut sim, &presenter, 1 + *nth as u64, show(0, nth * empty.len(), &empty)).is_ok()
     };
-    let fit = (0..100).take_while(fits).count();
-    assert_eq!(fit, MAX_RUN_BYTES / (empty.len() * size_of::<String>()));
+    let max_chunks = (0..100).take_while(fits).count();
+    assert_eq!(max_chunks, MAX_RUN_BYTES / (empty.len() * size_of::<String>()));
 }
 
 #[test]

@@ -42,7 +42,7 @@ enum Step {
 
 fn steps() -> impl Strategy<Value = Vec<Step>> {
     let index = || 0..PAGES;
-    let one = prop_oneof![
+    let step = prop_oneof![
         3 => index().prop_map(Step::Connect),
         1 => index().prop_map(Step::Break),
         4 => index().prop_map(Step::Submit),
@@ -52,7 +52,7 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
         6 => Just(Step::Broadcast),
         1 => Just(Step::Kill),
     ];
-    prop::collection::vec(one, 1..80)
+    prop::collection::vec(step, 1..80)
 }
 
 /// A simulated page.

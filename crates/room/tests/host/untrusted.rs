@@ -118,7 +118,7 @@ proptest! {
     ) {
         let mut sim = Simulation::default();
         let (mut presenter, mut anna) = (sim.open(1), sim.enter(2, "Anna"));
-        let follower = sim.enter(3, "Boris");
+        let observer = sim.enter(3, "Boris");
         let mut client = Client::newcomer(token(3), &sim.code, "Boris");
         for (id, (is_presenter, action, corruptions)) in (1..).zip(inputs) {
             let text = corrupt(&ToHost::Do { id, act: action }, &corruptions);
@@ -126,7 +126,7 @@ proptest! {
             let replies = send_text(&mut sim, if is_presenter { &presenter } else { &anna }, &text);
             let is_accepted = |it: &FromHost| matches!(it, FromHost::Accepted { .. });
             prop_assert!(replies.iter().any(is_accepted) || sim.room() == before, "{text}: {replies:?}");
-            sim.take_messages(&follower).into_iter().for_each(|message| drop(client.hear(message)));
+            sim.take_messages(&observer).into_iter().for_each(|message| drop(client.hear(message)));
             // A page that was disconnected for a malformed message reconnects.
             if sim.is_closed(&presenter) {
                 presenter = sim.enter(1, "");
@@ -136,7 +136,7 @@ proptest! {
             }
         }
         let room = sim.room();
-        prop_assert!(sim.is_closed(&follower) || *client.room() == room);
+        prop_assert!(sim.is_closed(&observer) || *client.room() == room);
         sim.kill();
         prop_assert_eq!(sim.room(), room, "the stored room matches the broadcast one");
     }

@@ -10,8 +10,8 @@ const CHOICES: u8 = 4;
 
 const QUESTION: RoomQuestion = RoomQuestion::Exam(17);
 
-fn poll(several: bool) -> Poll {
-    Poll { question: QUESTION, choices: CHOICES, several }
+fn poll(multi_select: bool) -> Poll {
+    Poll { question: QUESTION, choices: CHOICES, several: multi_select }
 }
 
 fn vote(chosen: &[u8]) -> RoomAct {
@@ -27,13 +27,13 @@ fn submit(room: &mut Room, by: Option<u32>, action: RoomAct) -> Result<(), RoomR
 }
 
 /// Returns a room with this many participants and an open poll.
-fn room_with_poll(people: u32, several: bool) -> Room {
+fn room_with_poll(participants: u32, multi_select: bool) -> Room {
     let mut room = Room::default();
-    for id in 1..=people {
+    for id in 1..=participants {
         submit(&mut room, Some(id), RoomAct::Come { name: String::new() })
             .expect("joining is accepted");
     }
-    submit(&mut room, None, RoomAct::Ask(poll(several))).expect("the poll is accepted");
+    submit(&mut room, None, RoomAct::Ask(poll(multi_select))).expect("the poll is accepted");
     room
 }
 
@@ -64,9 +64,9 @@ fn a_vote_on_the_previous_question_is_rejected() {
 /// correct answer instead.
 type Ballot = (Option<u32>, BTreeSet<u8>);
 
-fn ballots(people: u32) -> impl Strategy<Value = Vec<Ballot>> {
-    let who = prop_oneof![12 => (1..=people).prop_map(Some), 1 => Just(None)];
-    prop::collection::vec((who, prop::collection::btree_set(0..=CHOICES, 0..4)), 1..40)
+fn ballots(participants: u32) -> impl Strategy<Value = Vec<Ballot>> {
+    let voter = prop_oneof![12 => (1..=participants).prop_map(Some), 1 => Just(None)];
+    prop::collection::vec((voter, prop::collection::btree_set(0..=CHOICES, 0..4)), 1..40)
 }
 
 proptest! {
@@ -74,19 +74,20 @@ proptest! {
 
     #[test]
     fn only_the_last_vote_before_the_reveal_counts(
-        several in any::<bool>(), ballots in ballots(5)
+        multi_select in any::<bool>(), ballots in ballots(5)
     ) {
-        let mut room = room_with_poll(5, several);
+        let mut room = room_with_poll(5, multi_select);
         let mut chosen = BTreeMap::new();
-        let mut right = None;
+        let mut correct = None;
         for (by, choices) in ballots {
-            let is_answer = choices.iter().all(|it| *it < CHOICES) && (several || choices.len() == 1);
+            let is_valid =
+                choices.iter().all(|it| *it < CHOICES) && (multi_select || choices.len() == 1);
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = submit(&mut room, by, match by {
                 Some(_) => RoomAct::Vote { question, chosen: choices.clone() },
                 None => RoomAct::Reveal { right: shown },
             });
-            let expected = match (&right, is_answer) {
+            let expected = match (&correct, is_valid) {
                 (Some(_), _) => Err(RoomRefusal::Revealed),
                 (None, false) => Err(RoomRefusal::NoSuchChoice),
                 (None, true) => Ok(()),
@@ -95,15 +96,16 @@ proptest! {
             match by {
                 _ if outcome.is_err() => {}
                 Some(id) => drop(chosen.insert(id, choices)),
-                None => right = Some(choices),
+                None => correct = Some(choices),
             }
         }
         for (id, participant) in &room.participants {
-            let is_right = chosen.get(&id.0).zip(right.as_ref()).map(|(chosen, right)| chosen == right);
-            let score = (is_right.map_or(0, u32::from), is_right.map_or(0, |_| 1));
+            let is_correct =
+                chosen.get(&id.0).zip(correct.as_ref()).map(|(chosen, correct)| chosen == correct);
+            let score = (is_correct.map_or(0, u32::from), is_correct.map_or(0, |_| 1));
             prop_assert_eq!((participant.right, participant.answered), score);
         }
-        let count = right.map(|right| chosen.values().filter(|it| **it == right).count());
+        let count = correct.map(|correct| chosen.values().filter(|it| **it == correct).count());
         prop_assert_eq!(room.right_votes(), count);
     }
 }

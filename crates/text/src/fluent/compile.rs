@@ -9,11 +9,11 @@ use fluent_syntax::parser::{ParserError, parse_runtime};
 use fluent_syntax::unicode::unescape_unicode_to_string;
 
 use super::deferred::comes_later;
-use super::pattern::{self, Pattern, PatternPart, PatternSelector};
+use super::pattern::{self, Pattern, PatternPart, VariantKey};
 use super::sources::ENGLISH;
 use crate::keys::{COUNT, Key};
 use crate::language::Language;
-use crate::table::{self, CHOICE};
+use crate::table::{self, SELECTOR};
 use crate::texts::Texts;
 
 /// The limit on chains of references from one text to another. A chain of this many references is
@@ -138,14 +138,14 @@ pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
     for key in Key::all() {
         let pattern = &patterns[key.index()];
         let provided = pattern::args(&english, &english[key.index()]);
-        let named = pattern::args(&patterns, pattern);
-        if let Some(named) = named.difference(&provided).next() {
-            let (key, named) = (key.name().to_owned(), (*named).to_owned());
+        let used = pattern::args(&patterns, pattern);
+        if let Some(unknown) = used.difference(&provided).next() {
+            let (key, named) = (key.name().to_owned(), (*unknown).to_owned());
             return Err(TextError::NoSuchArg { key, named });
         }
         if pattern::depth(&patterns, pattern) > table::MAX_DEPTH {
             return Err(
-                PatternError::Unsupported("selectors nested this deeply").in_text(key.name())
+                PatternError::Unsupported("selectors nested this deeply").with_key(key.name())
             );
         }
     }
@@ -182,21 +182,21 @@ fn read(source: &str) -> Result<Vec<Option<Pattern>>, TextError> {
 
 fn syntax_error(source: &str, errors: &[ParserError]) -> TextError {
     let first = errors.first();
-    let at = first.map_or(0, |error| error.pos.start);
+    let offset = first.map_or(0, |error| error.pos.start);
     TextError::Syntax {
-        line: source.bytes().take(at).filter(|&byte| byte == b'\n').count() + 1,
+        line: source.bytes().take(offset).filter(|&byte| byte == b'\n').count() + 1,
         mistake: first.map(ToString::to_string).unwrap_or_default(),
     }
 }
 
-/// An error in a pattern. `in_text` turns it into a `TextError` by adding the text's key.
+/// An error in a pattern. `with_key` turns it into a `TextError` by adding the text's key.
 enum PatternError {
     Unsupported(&'static str),
     NoSuchText(String),
 }
 
 impl PatternError {
-    fn in_text(self, key: &str) -> TextError {
+    fn with_key(self, key: &str) -> TextError {
         let key = key.to_owned();
         match self {
             Self::Unsupported(part) => TextError::Unsupported { key, part },
@@ -214,9 +214,9 @@ fn read_entry(entry: ast::Entry<&str>) -> Result<Option<(&str, Pattern)>, TextEr
                 Some(value) if message.attributes.is_empty() => read_pattern(value),
                 _ => Err(PatternError::Unsupported("attributes")),
             };
-            Ok(Some((name, pattern.map_err(|error| error.in_text(name))?)))
+            Ok(Some((name, pattern.map_err(|error| error.with_key(name))?)))
         }
-        ast::Entry::Term(term) => Err(PatternError::Unsupported("terms").in_text(term.id.name)),
+        ast::Entry::Term(term) => Err(PatternError::Unsupported("terms").with_key(term.id.name)),
         ast::Entry::Comment(_)
         | ast::Entry::GroupComment(_)
         | ast::Entry::ResourceComment(_)
@@ -233,7 +233,7 @@ fn read_pattern(pattern: ast::Pattern<&str>) -> Result<Pattern, PatternError> {
 }
 
 fn read_literal(text: &str) -> Result<PatternPart, PatternError> {
-    if text.chars().any(|c| c <= CHOICE) {
+    if text.chars().any(|c| c <= SELECTOR) {
         return Err(PatternError::Unsupported("the control characters U+0000 to U+0002"));
     }
     Ok(PatternPart::Literal(text.to_owned()))
@@ -245,7 +245,7 @@ fn read_expression(expression: ast::Expression<&str>) -> Result<PatternPart, Pat
         ast::Expression::Select {
             selector: ast::InlineExpression::VariableReference { id },
             variants,
-        } => read_choice(id.name, variants),
+        } => read_selector(id.name, variants),
         ast::Expression::Select { .. } => {
             Err(PatternError::Unsupported("selectors other than variables"))
         }
@@ -264,7 +264,7 @@ fn read_inline(inline: ast::InlineExpression<&str>) -> Result<PatternPart, Patte
         ast::InlineExpression::MessageReference { id, attribute: None } => {
             let key =
                 Key::find(id.name).ok_or_else(|| PatternError::NoSuchText(id.name.to_owned()))?;
-            Ok(PatternPart::Text(key))
+            Ok(PatternPart::Reference(key))
         }
         ast::InlineExpression::Placeable { expression } => read_expression(*expression),
         ast::InlineExpression::FunctionReference { .. } => {
@@ -277,35 +277,38 @@ fn read_inline(inline: ast::InlineExpression<&str>) -> Result<PatternPart, Patte
     }
 }
 
-fn read_choice(arg: &str, variants: Vec<ast::Variant<&str>>) -> Result<PatternPart, PatternError> {
+fn read_selector(
+    arg: &str,
+    variants: Vec<ast::Variant<&str>>,
+) -> Result<PatternPart, PatternError> {
     let default_index = variants.iter().position(|variant| variant.default).unwrap_or_default();
     let convert = |variant: ast::Variant<&str>| {
-        Ok::<_, PatternError>((read_selector(variant.key)?, read_pattern(variant.value)?))
+        Ok::<_, PatternError>((read_variant_key(variant.key)?, read_pattern(variant.value)?))
     };
     let variants = variants.into_iter().map(convert).collect::<Result<_, _>>()?;
-    Ok(PatternPart::Choice { arg: arg.to_owned(), variants, default_index })
+    Ok(PatternPart::Selector { arg: arg.to_owned(), variants, default_index })
 }
 
-fn read_selector(key: ast::VariantKey<&str>) -> Result<PatternSelector, PatternError> {
+fn read_variant_key(key: ast::VariantKey<&str>) -> Result<VariantKey, PatternError> {
     match key {
-        ast::VariantKey::Identifier { name } => Ok(PatternSelector::Word(name.to_owned())),
+        ast::VariantKey::Identifier { name } => Ok(VariantKey::Word(name.to_owned())),
         ast::VariantKey::NumberLiteral { value } => value
             .parse()
-            .map(PatternSelector::Number)
+            .map(VariantKey::Number)
             .map_err(|_| PatternError::Unsupported("variant keys that are negative or fractional")),
     }
 }
 
 fn check_cycles(patterns: &[Pattern]) -> Result<(), TextError> {
     fn depth(patterns: &[Pattern], key: Key, level: usize) -> usize {
-        let texts =
+        let references =
             pattern::parts(&patterns[key.index()]).into_iter().filter_map(|part| match part {
-                PatternPart::Text(key) => Some(*key),
+                PatternPart::Reference(key) => Some(*key),
                 _ => None,
             });
         match level {
             MAX_DEPTH => MAX_DEPTH,
-            _ => texts.map(|key| depth(patterns, key, level + 1)).max().unwrap_or(level),
+            _ => references.map(|key| depth(patterns, key, level + 1)).max().unwrap_or(level),
         }
     }
     let cycle = Key::all().find(|&key| depth(patterns, key, 0) == MAX_DEPTH);

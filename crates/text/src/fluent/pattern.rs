@@ -9,7 +9,7 @@
 use std::collections::BTreeSet;
 
 use crate::keys::Key;
-use crate::table::{self, ARG, CHOICE, END, FIRST_NUMBER};
+use crate::table::{self, ARG, END, INDEX_BASE, SELECTOR};
 
 /// A text with placeholders.
 pub(crate) type Pattern = Vec<PatternPart>;
@@ -22,15 +22,15 @@ pub(crate) enum PatternPart {
     /// A variable.
     Arg(String),
     /// A reference to another text. That text is formatted with the same arguments as this one.
-    Text(Key),
+    Reference(Key),
     /// A selector, which picks one of several variants based on the value of a variable.
     /// `default_index` is the index of the default variant.
-    Choice { arg: String, variants: Vec<(PatternSelector, Pattern)>, default_index: usize },
+    Selector { arg: String, variants: Vec<(VariantKey, Pattern)>, default_index: usize },
 }
 
 /// The key of a variant.
 #[derive(Clone)]
-pub(crate) enum PatternSelector {
+pub(crate) enum VariantKey {
     /// A key that matches exactly this number.
     Number(u64),
     /// A key that matches this word. If the word names a plural category, such as `few`, the key
@@ -43,10 +43,10 @@ pub(crate) enum PatternSelector {
 pub(crate) fn args<'a>(patterns: &'a [Pattern], pattern: &'a Pattern) -> BTreeSet<&'a str> {
     let part_args = |part: &'a PatternPart| match part {
         PatternPart::Literal(_) => BTreeSet::new(),
-        PatternPart::Arg(name) | PatternPart::Choice { arg: name, .. } => {
+        PatternPart::Arg(name) | PatternPart::Selector { arg: name, .. } => {
             BTreeSet::from([name.as_str()])
         }
-        PatternPart::Text(key) => args(patterns, &patterns[key.index()]),
+        PatternPart::Reference(key) => args(patterns, &patterns[key.index()]),
     };
     parts(pattern).into_iter().flat_map(part_args).collect()
 }
@@ -56,7 +56,7 @@ pub(crate) fn parts(pattern: &Pattern) -> Vec<&PatternPart> {
     fn add<'a>(pattern: &'a Pattern, all: &mut Vec<&'a PatternPart>) {
         for part in pattern {
             all.push(part);
-            if let PatternPart::Choice { variants, .. } = part {
+            if let PatternPart::Selector { variants, .. } = part {
                 variants.iter().for_each(|(_, variant)| add(variant, all));
             }
         }
@@ -71,8 +71,8 @@ pub(crate) fn parts(pattern: &Pattern) -> Vec<&PatternPart> {
 pub(crate) fn depth(patterns: &[Pattern], pattern: &Pattern) -> usize {
     let part_depth = |part: &PatternPart| match part {
         PatternPart::Literal(_) | PatternPart::Arg(_) => 0,
-        PatternPart::Text(key) => depth(patterns, &patterns[key.index()]),
-        PatternPart::Choice { variants, .. } => {
+        PatternPart::Reference(key) => depth(patterns, &patterns[key.index()]),
+        PatternPart::Selector { variants, .. } => {
             1 + variants
                 .iter()
                 .map(|(_, variant)| depth(patterns, variant))
@@ -89,7 +89,7 @@ pub(crate) fn table(lang: &str, patterns: &[Pattern], is_included: impl Fn(Key) 
     let names: BTreeSet<&str> =
         patterns.iter().flat_map(|pattern| args(patterns, pattern)).collect();
     let names: Vec<&str> = names.into_iter().collect();
-    let table = table::begin(lang, &names);
+    let table = table::header(lang, &names);
     let mut writer = PatternWriter { patterns, names: &names, table };
     let empty = Pattern::new();
     for key in Key::all() {
@@ -120,17 +120,15 @@ impl PatternWriter<'_> {
                     self.table.push(ARG);
                     self.write_name(name);
                 }
-                PatternPart::Text(key) => self.write_parts(&self.patterns[key.index()]),
-                PatternPart::Choice { arg, variants, default_index } => {
-                    self.table.push(CHOICE);
+                PatternPart::Reference(key) => self.write_parts(&self.patterns[key.index()]),
+                PatternPart::Selector { arg, variants, default_index } => {
+                    self.table.push(SELECTOR);
                     self.write_name(arg);
-                    self.write_number(*default_index);
-                    for (selector, pattern) in variants {
-                        match selector {
-                            PatternSelector::Number(number) => {
-                                self.table.push_str(&number.to_string())
-                            }
-                            PatternSelector::Word(word) => self.table.push_str(word),
+                    self.write_index(*default_index);
+                    for (key, pattern) in variants {
+                        match key {
+                            VariantKey::Number(number) => self.table.push_str(&number.to_string()),
+                            VariantKey::Word(word) => self.table.push_str(word),
                         }
                         self.table.push(END);
                         self.write(pattern);
@@ -142,13 +140,13 @@ impl PatternWriter<'_> {
     }
 
     fn write_name(&mut self, name: &str) {
-        let number = self.names.binary_search(&name);
-        self.write_number(number.expect("every variable is listed in the header"));
+        let index = self.names.binary_search(&name);
+        self.write_index(index.expect("every variable is listed in the header"));
     }
 
-    fn write_number(&mut self, number: usize) {
-        let character = u32::try_from(number).ok();
-        let character = character.and_then(|number| char::from_u32(FIRST_NUMBER as u32 + number));
+    fn write_index(&mut self, index: usize) {
+        let character = u32::try_from(index).ok();
+        let character = character.and_then(|index| char::from_u32(INDEX_BASE as u32 + index));
         self.table.push(character.expect("the index is a valid code point"));
     }
 }

@@ -41,11 +41,11 @@ fn texts_and_fluent(language: Language) -> (Texts, FluentBundle<FluentResource>)
 /// Returns every word in the English catalog that follows `prefix`: variable names after `$`, and
 /// variant keys after `[`.
 fn words_after(prefix: char) -> BTreeSet<&'static str> {
-    let ends = |c: char| !c.is_ascii_alphanumeric() && c != '-';
+    let ends_word = |c: char| !c.is_ascii_alphanumeric() && c != '-';
     ENGLISH
         .split(prefix)
         .skip(1)
-        .filter_map(|rest| rest.split(ends).next())
+        .filter_map(|rest| rest.split(ends_word).next())
         .filter(|word| !word.is_empty())
         .collect()
 }

@@ -33,8 +33,8 @@ fn catalog_errors_name_the_key_or_line() {
     assert_eq!(error("ru", "button-play = a\nbutton-play = b\n"), TextError::Twice(play()));
     assert_eq!(error("ru", "button-plya = b\n"), TextError::Idle("button-plya".into()));
     let named = "no-such-text".to_owned();
-    let lacks = TextError::NoSuchText { key: play(), named };
-    assert_eq!(error("ru", "button-play = { no-such-text }"), lacks);
+    let expected = TextError::NoSuchText { key: play(), named };
+    assert_eq!(error("ru", "button-play = { no-such-text }"), expected);
     match error("ru", "button-play = b\nbutton-pause = d\ne g h\n") {
         TextError::Syntax { line, mistake: message } => {
             assert_eq!((line, message.is_empty()), (3, false))

@@ -20,9 +20,9 @@ fn error(table: impl Into<String>) -> TableError {
 
 /// Formats every text with several sets of arguments, to check that nothing panics.
 fn format_all(texts: &Texts) {
-    for given in [Arg::Number(0), Arg::Number(21), Arg::from("yes")] {
+    for value in [Arg::Number(0), Arg::Number(21), Arg::from("yes")] {
         let args: Vec<(&str, Arg)> =
-            ["server", "most", "count", "leads"].map(|name| (name, given.clone())).into();
+            ["server", "most", "count", "leads"].map(|name| (name, value.clone())).into();
         for key in Key::all() {
             let _ = texts.with(key, &args);
         }
@@ -110,8 +110,8 @@ fn truncated_tables_and_trailing_data_are_rejected() {
     for &offset in offsets.iter().step_by(997).chain(offsets.last()) {
         error(&table[..offset]);
     }
-    for more in ["\u{0}", "x", "x\u{0}"] {
-        assert_eq!(error(table.clone() + more), TableError::Broken(Key::all().count()));
+    for trailing in ["\u{0}", "x", "x\u{0}"] {
+        assert_eq!(error(table.clone() + trailing), TableError::Broken(Key::all().count()));
     }
 }
 
@@ -166,9 +166,9 @@ proptest! {
     fn arbitrary_patterns_never_panic(patterns in "[\u{0}-\u{2} -\"a-b]{0,400}") {
         let english = english();
         let first = english.lines().next().unwrap_or_default();
-        let with = |ends: usize| {
-            let ends = "\u{0}".repeat(ends);
-            Texts::from_table(format!("{first}\na b\n{patterns}{ends}"))
+        let with = |terminators: usize| {
+            let terminators = "\u{0}".repeat(terminators);
+            Texts::from_table(format!("{first}\na b\n{patterns}{terminators}"))
         };
         let Err(TableError::Broken(parsed)) = with(0) else { panic!("some texts are missing") };
         // Add a terminator for every missing text, plus some for selectors that are still open.

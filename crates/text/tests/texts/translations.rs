@@ -39,7 +39,7 @@ struct Names {
     /// The variables that are printed, not just used in a selector.
     printed: BTreeSet<String>,
     /// The variable and the variant keys of each selector.
-    choices: Vec<(String, BTreeSet<String>)>,
+    selectors: Vec<(String, BTreeSet<String>)>,
 }
 
 impl Names {
@@ -69,7 +69,7 @@ impl Names {
                     };
                     let keys = variants.iter().map(|variant| key(&variant.key)).collect();
                     self.all.insert(id.name.to_owned());
-                    self.choices.push((id.name.to_owned(), keys));
+                    self.selectors.push((id.name.to_owned(), keys));
                 }
                 variants.iter().for_each(|variant| self.read(&variant.value));
             }
@@ -175,8 +175,8 @@ fn variant_problem(
         // The selector is on a number.
         let is_plural =
             variants.iter().any(|variant| is_form(&variant)) && !variants.contains("other");
-        let lacks = forms.iter().find(|form| is_plural && !variants.contains(*form));
-        return lacks.map(|form| format!("has no form [{form}]"));
+        let missing = forms.iter().find(|form| is_plural && !variants.contains(*form));
+        return missing.map(|form| format!("has no form [{form}]"));
     }
     let known =
         |variant: &&String| words.contains(variant) || is_form(variant) || is_number(variant);
@@ -193,8 +193,8 @@ fn selectors_have_the_english_variants_or_all_required_plural_forms() {
         let forms = plural_forms(lang);
         let mut problems = String::new();
         for (key, translated) in names(source) {
-            for (name, variants) in &translated.choices {
-                let english = all.get(&key).into_iter().flat_map(|english| &english.choices);
+            for (name, variants) in &translated.selectors {
+                let english = all.get(&key).into_iter().flat_map(|english| &english.selectors);
                 let words: BTreeSet<&String> = english
                     .filter(|(other, _)| other == name)
                     .flat_map(|(_, variants)| variants)
