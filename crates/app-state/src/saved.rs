@@ -34,10 +34,10 @@ impl AppState {
     pub fn opened(saved: &Saved) -> Result<Self, RunError> {
         let Saved { run, shown: viewpoint, bookmarks, name } = saved.clone();
         let id = BranchId(1);
-        let only = StoredBranch { id, name, fork: None, run, bookmarks };
+        let branch = StoredBranch { id, name, fork: None, run, bookmarks };
         let seats = StoredSeats::default();
         let stored =
-            Stored { branches: vec![only], here: id, shown: viewpoint, seats, reading: None };
+            Stored { branches: vec![branch], here: id, shown: viewpoint, seats, reading: None };
         Ok(Self::restored(&stored)?.0)
     }
 
@@ -77,7 +77,7 @@ impl AppState {
         if let Some(command) = &stored.seats.asked {
             prompt_before(&mut state, command, false);
         }
-        state.lessons.resume_later(stored.reading.clone());
+        state.lessons.set_progress_to_resume(stored.reading.clone());
         Ok((state, skipped))
     }
 

@@ -171,8 +171,9 @@ impl AppState {
         if let Some(has_left) = self.room.conductor_left_lesson() {
             return has_left && self.lessons.is_open();
         }
-        let is_off = |it: &Reading| !it.is_replaying() && *it.cursor() != self.timeline.cursor();
-        self.lessons.reading().is_some_and(is_off) && !self.is_within_lesson_line()
+        let is_off_path =
+            |it: &Reading| !it.is_replaying() && *it.cursor() != self.timeline.cursor();
+        self.lessons.reading().is_some_and(is_off_path) && !self.is_within_lesson_line()
     }
 
     /// Returns whether the lesson has a next step.
@@ -246,8 +247,9 @@ impl AppState {
     #[must_use]
     pub fn story_delay_ms(&self) -> Option<u32> {
         let delay = self.lessons.story_delay_ms()?;
-        let is_covered = self.ui.panel().is_some_and(Panel::covers_stage);
-        let must_wait = is_covered || self.playback.animation().is_some() || self.has_diverged();
+        let is_stage_covered = self.ui.panel().is_some_and(Panel::covers_stage);
+        let must_wait =
+            is_stage_covered || self.playback.animation().is_some() || self.has_diverged();
         (!must_wait).then_some(delay)
     }
 

@@ -86,7 +86,7 @@ impl Game {
     /// Returns the server that `receiver` must hear from first in term 1, or `None` if the order
     /// does not matter. In the split-vote game, S4 must hear from S2 first, so that each candidate
     /// gets two votes.
-    pub(crate) fn nearest_sender(self, receiver: ServerId) -> Option<ServerId> {
+    pub(crate) fn first_sender(self, receiver: ServerId) -> Option<ServerId> {
         (self == Self::SplitVote && receiver == server(4)).then(|| server(2))
     }
 

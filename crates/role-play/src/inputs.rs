@@ -42,8 +42,8 @@ impl Input {
 /// Returns a server's unhandled messages, in the order in which it must handle them.
 pub(crate) fn inbox(game: Game, cluster: &Cluster, id: ServerId) -> Vec<&Rc<Envelope>> {
     let mut inbox: Vec<_> = cluster.network().envelopes().iter().filter(|it| it.to == id).collect();
-    let nearest = game.nearest_sender(id);
-    inbox.sort_by_key(|it| !(Some(it.from) == nearest && it.message.term() == 1));
+    let first_sender = game.first_sender(id);
+    inbox.sort_by_key(|it| !(Some(it.from) == first_sender && it.message.term() == 1));
     inbox
 }
 

@@ -104,28 +104,29 @@ pub(crate) struct Situation {
 
 /// Simulates an input on a copy of the cluster, and returns the questions to ask along with the
 /// input's [`Situation`]. Returns `None` if the server cannot handle the input.
-pub(crate) fn examine(
+pub(crate) fn simulate_input(
     cluster: &Cluster,
     id: ServerId,
     input: &Input,
 ) -> Option<(Vec<Question>, Situation)> {
     let (mut next, mut events) = (cluster.clone(), Vec::new());
     next.apply(&input.command(id), &mut events).ok()?;
-    let step = Step {
+    let transition = Transition {
         before: cluster.node(id)?.up()?,
         after: next.node(id)?.up()?,
-        reply: reply_in(&events),
+        reply: find_reply(&events),
     };
-    let questions: Vec<Question> = step.questions(input).into_iter().flatten().collect();
-    let servers = [step.before, step.after];
+    let questions: Vec<Question> = transition.questions(input).into_iter().flatten().collect();
+    let servers = [transition.before, transition.after];
     let [old_log, new_log] = servers.map(|it| &it.persistent().log);
     let situation = Situation {
         topics: questions.iter().map(|question| question.topic).collect(),
-        reply: step.reply,
+        reply: transition.reply,
         roles: servers.map(|it| it.role().kind()),
         configurations: servers.map(Server::configuration),
-        changes_term: step.before.current_term() != step.after.current_term(),
-        commits: step.before.volatile().commit_index != step.after.volatile().commit_index,
+        changes_term: transition.before.current_term() != transition.after.current_term(),
+        commits: transition.before.volatile().commit_index
+            != transition.after.volatile().commit_index,
         truncates: old_log.iter().any(|(id, entry)| new_log.get(id.index) != Some(entry)),
     };
     Some((questions, situation))
@@ -133,7 +134,7 @@ pub(crate) fn examine(
 
 /// Finds the RPC reply that is sent in these events, and returns whether it grants the vote or
 /// accepts the entries. Returns `None` if no reply is sent.
-pub(crate) fn reply_in(events: &[Event]) -> Option<bool> {
+pub(crate) fn find_reply(events: &[Event]) -> Option<bool> {
     events.iter().find_map(|event| match &event.kind {
         EventKind::Network(NetworkEvent::Sent(envelope)) => match &envelope.message {
             Message::RequestVoteReply(reply) => Some(reply.granted),
@@ -145,13 +146,13 @@ pub(crate) fn reply_in(events: &[Event]) -> Option<bool> {
 }
 
 /// Builds a question, removing duplicate choices. Returns `None` if only one choice remains.
-fn ask(
+fn build_question(
     topic: Topic,
-    offered: impl IntoIterator<Item = Choice>,
+    options: impl IntoIterator<Item = Choice>,
     correct: Choice,
 ) -> Option<Question> {
     let mut choices = Vec::new();
-    for choice in offered.into_iter().chain([correct.clone()]) {
+    for choice in options.into_iter().chain([correct.clone()]) {
         if !choices.contains(&choice) {
             choices.push(choice);
         }
@@ -159,31 +160,31 @@ fn ask(
     (choices.len() > 1).then_some(Question { topic, choices, right: correct })
 }
 
-fn extended(log: &Log, entries: &[Entry]) -> Log {
+fn with_entries(log: &Log, entries: &[Entry]) -> Log {
     Log::after(log.start(), log.entries().chain(entries).copied())
 }
 
 /// A server before and after it handles an input.
-struct Step<'a> {
+struct Transition<'a> {
     before: &'a Server,
     after: &'a Server,
     reply: Option<bool>,
 }
 
-impl Step<'_> {
+impl Transition<'_> {
     fn questions(&self, input: &Input) -> Vec<Option<Question>> {
         let term = self.before.current_term();
         match input {
-            Input::Message(envelope) => self.about_message(envelope),
+            Input::Message(envelope) => self.message_questions(envelope),
             Input::Timeout => {
                 let own_vote = Some(self.before.id());
-                let offered = [(term, own_vote), (term + 1, None), (term + 1, own_vote)];
-                vec![self.term_and_vote(Topic::StartElection, &offered)]
+                let options = [(term, own_vote), (term + 1, None), (term + 1, own_vote)];
+                vec![self.term_and_vote(Topic::StartElection, &options)]
             }
             Input::Request(value) => {
                 let log = &self.before.persistent().log;
                 let appended =
-                    |term| extended(log, &[Entry { term, payload: Payload::Value(*value) }]);
+                    |term| with_entries(log, &[Entry { term, payload: Payload::Value(*value) }]);
                 vec![self.log(
                     Topic::AppendCommand,
                     vec![log.clone(), appended(term), appended(term + 1)],
@@ -193,16 +194,16 @@ impl Step<'_> {
         }
     }
 
-    fn about_message(&self, envelope: &Envelope) -> Vec<Option<Question>> {
+    fn message_questions(&self, envelope: &Envelope) -> Vec<Option<Question>> {
         let (ours, theirs) = (self.before.current_term(), envelope.message.term());
         let role = self.before.role().kind();
         match &envelope.message {
             Message::RequestVote(_) => {
                 let (vote, sender) = (self.before.persistent().voted_for, Some(envelope.from));
-                let offered = [(ours, vote), (ours, sender), (theirs, None), (theirs, sender)];
-                vec![self.reply(Topic::GrantVote), self.term_and_vote(Topic::RecordVote, &offered)]
+                let options = [(ours, vote), (ours, sender), (theirs, None), (theirs, sender)];
+                vec![self.reply(Topic::GrantVote), self.term_and_vote(Topic::RecordVote, &options)]
             }
-            Message::AppendEntries(request) => self.about_entries(request),
+            Message::AppendEntries(request) => self.append_entries_questions(request),
             // A stale reply needs no decision.
             _ if theirs < ours || role == RoleKind::Follower => Vec::new(),
             _ if theirs > ours => vec![self.role(Topic::StepDown)],
@@ -218,11 +219,11 @@ impl Step<'_> {
         }
     }
 
-    fn about_entries(&self, request: &AppendEntries) -> Vec<Option<Question>> {
+    fn append_entries_questions(&self, request: &AppendEntries) -> Vec<Option<Question>> {
         let log = &self.before.persistent().log;
         let mut truncated = log.clone();
         truncated.truncate_from(request.prev.index + 1);
-        let logs = [log, &truncated].map(|log| extended(log, &request.entries));
+        let logs = [log, &truncated].map(|log| with_entries(log, &request.entries));
         let is_follower = self.before.role().kind() == RoleKind::Follower;
         let configuration = self.configuration(&request.entries);
         let log_question = self.log(Topic::StoreEntries, [vec![log.clone()], logs.into()].concat());
@@ -237,50 +238,58 @@ impl Step<'_> {
     }
 
     fn reply(&self, topic: Topic) -> Option<Question> {
-        ask(topic, [true, false].map(Choice::Reply), Choice::Reply(self.reply?))
+        build_question(topic, [true, false].map(Choice::Reply), Choice::Reply(self.reply?))
     }
 
     fn term_and_vote(
         &self,
         topic: Topic,
-        offered: &[(Term, Option<ServerId>)],
+        options: &[(Term, Option<ServerId>)],
     ) -> Option<Question> {
         let correct =
             Choice::TermAndVote(self.after.current_term(), self.after.persistent().voted_for);
-        ask(topic, offered.iter().map(|(term, vote)| Choice::TermAndVote(*term, *vote)), correct)
+        build_question(
+            topic,
+            options.iter().map(|(term, vote)| Choice::TermAndVote(*term, *vote)),
+            correct,
+        )
     }
 
     fn role(&self, topic: Topic) -> Option<Question> {
         let roles = [RoleKind::Follower, RoleKind::Candidate, RoleKind::Leader];
-        ask(topic, roles.map(Choice::Role), Choice::Role(self.after.role().kind()))
+        build_question(topic, roles.map(Choice::Role), Choice::Role(self.after.role().kind()))
     }
 
-    fn log(&self, topic: Topic, offered: Vec<Log>) -> Option<Question> {
+    fn log(&self, topic: Topic, options: Vec<Log>) -> Option<Question> {
         let correct = Choice::Log(self.after.persistent().log.clone());
-        ask(topic, offered.into_iter().map(Choice::Log), correct)
+        build_question(topic, options.into_iter().map(Choice::Log), correct)
     }
 
     /// Asks what the server's `commitIndex` will be. The choices are the indexes from its current
     /// value up to `last`.
     fn commit(&self, topic: Topic, last: u64) -> Option<Question> {
-        let offered = (self.before.volatile().commit_index..=last).map(Choice::Index);
-        ask(topic, offered, Choice::Index(self.after.volatile().commit_index))
+        let options = (self.before.volatile().commit_index..=last).map(Choice::Index);
+        build_question(topic, options, Choice::Index(self.after.volatile().commit_index))
     }
 
     fn back_up(&self, follower: ServerId) -> Option<Question> {
         let next_index =
             |server: &Server| Some(server.role().as_leader()?.progress[follower.slot()].next_index);
         let (before, after) = (next_index(self.before)?, next_index(self.after)?);
-        let offered = (before.saturating_sub(1)..=before + 1).map(Choice::Index);
+        let options = (before.saturating_sub(1)..=before + 1).map(Choice::Index);
         // Ask nothing if `nextIndex` is unchanged, which means that the rejection was a duplicate.
-        ask(Topic::BackUp, offered, Choice::Index(after)).filter(|_| before != after)
+        build_question(Topic::BackUp, options, Choice::Index(after)).filter(|_| before != after)
     }
 
     /// Asks which configuration the server will use, if `entries` includes a configuration entry.
     fn configuration(&self, entries: &[Entry]) -> Option<Question> {
         let received = entries.iter().rev().find_map(|entry| entry.payload.members())?;
         let target = Configuration::simple(received.new_members().unwrap_or(received.old()));
-        let offered = [self.before.configuration(), received, target].map(Choice::Members);
-        ask(Topic::UseConfiguration, offered, Choice::Members(self.after.configuration()))
+        let options = [self.before.configuration(), received, target].map(Choice::Members);
+        build_question(
+            Topic::UseConfiguration,
+            options,
+            Choice::Members(self.after.configuration()),
+        )
     }
 }

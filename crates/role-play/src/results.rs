@@ -25,9 +25,9 @@ impl Tally {
         tally
     }
 
-    fn add(&mut self, is_right: bool) {
+    fn add(&mut self, is_correct: bool) {
         self.answered += 1;
-        self.right += usize::from(is_right);
+        self.right += usize::from(is_correct);
     }
 
     /// Returns the percentage of correct answers, rounded down.
@@ -103,7 +103,7 @@ pub fn most_missed(journal: &Journal, play: &RolePlay) -> Vec<(Subject, Tally)> 
         topics.entry(decision.question.topic).or_default().add(decision.is_right());
     }
     let polls = journal.scored().iter().filter_map(|scored| {
-        let right = scored.answers.iter().filter(|(.., is_right)| *is_right).count();
+        let right = scored.answers.iter().filter(|(.., is_correct)| *is_correct).count();
         let tally = Tally { right, answered: scored.answers.len() };
         Some((Subject::Poll(scored.question.clone()?), tally))
     });

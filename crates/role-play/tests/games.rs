@@ -19,11 +19,11 @@ struct Class {
 }
 
 impl Class {
-    fn start(game: Game, people: u32, seed: u32, uncorrected: bool) -> Self {
+    fn start(game: Game, player_count: u32, seed: u32, uncorrected: bool) -> Self {
         let random = Pcg32::new(seed.into(), 1);
         let (room, journal, play) = Default::default();
         let mut class = Self { room, journal, play, random };
-        let players: Vec<_> = (1..=people).map(ParticipantId).collect();
+        let players: Vec<_> = (1..=player_count).map(ParticipantId).collect();
         players.iter().for_each(|id| class.post(Some(*id), RoomAct::Come { name: String::new() }));
         class.post(None, Move::Start { game, seed, players, uncorrected });
         class
@@ -50,7 +50,7 @@ impl Class {
         seats.filter_map(|seat| seat.task.as_deref().cloned()).collect()
     }
 
-    fn below(&mut self, limit: usize) -> usize {
+    fn random_below(&mut self, limit: usize) -> usize {
         self.random.next_u32() as usize % limit
     }
 
@@ -58,9 +58,13 @@ impl Class {
     fn perform(&mut self, task: &Task, guess_percent: usize) {
         let mut answers = Vec::new();
         for question in &task.questions {
-            let right = question.choices.iter().position(|it| *it == question.right);
-            let guesses = self.below(100) < guess_percent;
-            let nth = if guesses { Some(self.below(question.choices.len())) } else { right };
+            let correct = question.choices.iter().position(|it| *it == question.right);
+            let should_guess = self.random_below(100) < guess_percent;
+            let nth = if should_guess {
+                Some(self.random_below(question.choices.len()))
+            } else {
+                correct
+            };
             answers.push(nth.expect("the correct answer is offered") as u8);
         }
         self.post(Some(task.player), Move::Play { round: 0, task: task.id, answers });
@@ -89,16 +93,19 @@ impl Class {
 
 #[test]
 fn every_player_answers_a_question_in_every_game_for_any_class_size() {
-    for (game, people) in
+    for (game, player_count) in
         Game::ALL.into_iter().flat_map(|game| (1..=16).chain([31, 60]).map(move |n| (game, n)))
     {
-        let mut class = Class::start(game, people, people, false);
+        let mut class = Class::start(game, player_count, player_count, false);
         class.finish(20);
-        class.assert_reached((game, people));
-        for player in (1..=people).map(ParticipantId) {
+        class.assert_reached((game, player_count));
+        for player in (1..=player_count).map(ParticipantId) {
             let (group, _) = class.round().find_seat(player).expect("everybody has a seat");
             let decisions = class.round().groups[group].decisions();
-            assert!(decisions.iter().any(|it| it.player == player), "{game:?} {people} {player:?}");
+            assert!(
+                decisions.iter().any(|it| it.player == player),
+                "{game:?} {player_count} {player:?}"
+            );
         }
     }
 }
@@ -143,13 +150,14 @@ fn a_leader_is_asked_no_more_than_a_few_questions() {
 #[test]
 fn groups_recover_from_any_faults_and_absences() {
     for (game, seed) in Game::ALL.into_iter().flat_map(|game| (0..60).map(move |n| (game, n))) {
-        let people = 1 + seed % 4;
-        let mut class = Class::start(game, people, seed, false);
+        let player_count = 1 + seed % 4;
+        let mut class = Class::start(game, player_count, seed, false);
         for _ in 0..12 {
-            let (server, player) = (1 + class.below(5), ParticipantId(1 + seed % people));
+            let (server, player) =
+                (1 + class.random_below(5), ParticipantId(1 + seed % player_count));
             let faults =
                 [Fault::Crash(server), Fault::Restart(server), Fault::Partition, Fault::Heal];
-            match class.below(6) {
+            match class.random_below(6) {
                 4 => class.post(None, Move::Away(player)),
                 5 => class.post(Some(player), Move::Join),
                 nth => class.post(None, Move::Fault { group: 0, fault: faults[nth] }),

@@ -14,13 +14,13 @@ use script::{Error, Instruction, NoteAct, Played, Runner, Statement};
 pub struct Program {
     lines: Rc<[Statement]>,
     /// The number of lines that have run so far.
-    at: usize,
+    lines_run: usize,
     runner: Runner,
 }
 
 impl PartialEq for Program {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.lines, &other.lines) && self.at == other.at
+        Rc::ptr_eq(&self.lines, &other.lines) && self.lines_run == other.lines_run
     }
 }
 
@@ -33,19 +33,19 @@ impl Program {
     /// Returns the first syntax error.
     pub fn new(text: &str) -> Result<Self, Error> {
         let lines = script::parse(text)?.lines.into();
-        Ok(Self { lines, at: 0, runner: Runner::new() })
+        Ok(Self { lines, lines_run: 0, runner: Runner::new() })
     }
 
     /// Returns the next line, or `None` at the end.
     #[must_use]
     pub fn next_line(&self) -> Option<&Statement> {
-        self.lines.get(self.at)
+        self.lines.get(self.lines_run)
     }
 
     /// Returns the number of lines that have run and the total number of lines.
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
-        (self.at, self.lines.len())
+        (self.lines_run, self.lines.len())
     }
 
     /// Runs the setup lines at the start of the script. These configure the cluster without
@@ -75,9 +75,10 @@ impl Program {
 
     fn play_setup_lines(&mut self) -> Result<(), Error> {
         let mut events = Vec::new();
-        while let Some(line) = self.lines.get(self.at).filter(|line| is_setup(&line.command)) {
+        while let Some(line) = self.lines.get(self.lines_run).filter(|line| is_setup(&line.command))
+        {
             self.runner.run_line(line, &mut events)?;
-            self.at += 1;
+            self.lines_run += 1;
         }
         Ok(())
     }
@@ -85,8 +86,8 @@ impl Program {
     /// Fails if the setup lines produced a cluster state that Raft could never reach. The check is
     /// skipped while the script still has servers to set up.
     fn check_reachable(&self) -> Result<(), Error> {
-        let is_ready = self.next_line().is_none_or(|line| line.command.begins());
-        let last = self.lines[..self.at].last().filter(|_| is_ready);
+        let is_setup_done = self.next_line().is_none_or(|line| line.command.begins());
+        let last = self.lines[..self.lines_run].last().filter(|_| is_setup_done);
         last.map_or(Ok(()), |line| line.check_reachable(&self.runner))
     }
 
@@ -102,11 +103,11 @@ impl Program {
 
     fn play_lines(&mut self) -> Result<(), Error> {
         let mut events = Vec::new();
-        while let Some(line) = self.lines.get(self.at) {
+        while let Some(line) = self.lines.get(self.lines_run) {
             self.runner.run_line(line, &mut events)?;
-            self.at += 1;
-            let expects = |line: &Statement| matches!(line.command, Instruction::Expect(_));
-            if !events.is_empty() && !self.next_line().is_some_and(expects) {
+            self.lines_run += 1;
+            let is_expectation = |line: &Statement| matches!(line.command, Instruction::Expect(_));
+            if !events.is_empty() && !self.next_line().is_some_and(is_expectation) {
                 break;
             }
         }

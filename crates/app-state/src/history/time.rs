@@ -34,17 +34,17 @@ pub(super) fn in_mode(cluster: &Rc<Cluster>, mode: Mode) -> Rc<Cluster> {
 /// Returns the cluster with its clock advanced to `at`. If an event is due by then, the clock stays
 /// where it is.
 pub(super) fn at_time(cluster: &Rc<Cluster>, at: Micros) -> Rc<Cluster> {
-    let mut later = Cluster::clone(cluster);
+    let mut advanced = Cluster::clone(cluster);
     let mode = cluster.mode();
     let mut run = || {
-        later.apply(&Command::Flow, &mut Vec::new())?;
-        if later.next().is_none_or(|(next, _)| next > at) {
-            later.apply(&Command::Run(at), &mut Vec::new())?;
+        advanced.apply(&Command::Flow, &mut Vec::new())?;
+        if advanced.next().is_none_or(|(next, _)| next > at) {
+            advanced.apply(&Command::Run(at), &mut Vec::new())?;
         }
         Ok::<(), Refusal>(())
     };
     match run() {
-        Ok(()) => in_mode(&Rc::new(later), mode),
+        Ok(()) => in_mode(&Rc::new(advanced), mode),
         Err(_) => cluster.clone(),
     }
 }

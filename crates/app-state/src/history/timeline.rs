@@ -43,7 +43,7 @@ const MIN_OTHER_MOMENTS: u64 = 200_000;
 const MAX_READABLE_SEEK: u64 = 8;
 
 /// The number of moments that each seek adds to the cache during slow scrubbing.
-const MOMENTS_PER_MOVE: usize = 24;
+const MOMENTS_PER_SEEK: usize = 24;
 
 /// A kind of moment to jump to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -225,7 +225,7 @@ impl Timeline {
     }
 
     /// Returns whether `cluster` is the cluster on screen, comparing by pointer.
-    pub(crate) fn shows(&self, cluster: &Rc<Cluster>) -> bool {
+    pub(crate) fn is_showing(&self, cluster: &Rc<Cluster>) -> bool {
         Rc::ptr_eq(&self.cluster, cluster)
     }
 
@@ -421,7 +421,7 @@ impl Timeline {
         if self.is_scrubbing_fast() {
             1
         } else if self.is_scrubbing {
-            (self.past.len() + MOMENTS_PER_MOVE).min(RECENT_MOMENTS)
+            (self.past.len() + MOMENTS_PER_SEEK).min(RECENT_MOMENTS)
         } else {
             RECENT_MOMENTS
         }

@@ -24,9 +24,9 @@ pub fn decisive_rules(branch: &Branch, moment: &Moment) -> Vec<BreakableRule> {
 /// ignored.
 #[must_use]
 pub fn decides(rule: BreakableRule, before: &Cluster, command: &Command) -> bool {
-    let mut other = before.clone();
-    let is_toggled = other.apply(&toggle_command(rule, before), &mut Vec::new()).is_ok();
-    is_toggled && outcome(before, command) != outcome(&other, command)
+    let mut toggled = before.clone();
+    let is_toggled = toggled.apply(&toggle_command(rule, before), &mut Vec::new()).is_ok();
+    is_toggled && outcome(before, command) != outcome(&toggled, command)
 }
 
 /// Returns the effects of a command and the resulting persistent state, or `None` if the command is

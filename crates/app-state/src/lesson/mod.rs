@@ -82,7 +82,7 @@ pub struct Lessons {
     /// Set together with the curriculum, once the lessons have loaded.
     recognizer: Option<&'static StepRecognizer>,
     /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
-    to_resume: Option<Rc<StoredReading>>,
+    progress_to_resume: Option<Rc<StoredReading>>,
     /// Whether a story advances by itself.
     autoplays: bool,
     /// Whether the user has completed a task on this page. If so, the page's remaining steps play
@@ -142,7 +142,7 @@ impl Lessons {
     /// has already been resumed.
     #[must_use]
     pub fn lesson_to_resume(&self) -> Option<&Rc<str>> {
-        self.to_resume.as_ref().map(|reading| &reading.slug)
+        self.progress_to_resume.as_ref().map(|reading| &reading.slug)
     }
 
     /// Returns whether the open story advances by itself, or `None` if no story is open.
@@ -194,11 +194,11 @@ impl Lessons {
     /// further input is needed. This never applies to a presenter, who sets the pace manually, or
     /// to a story, which has its own timer.
     pub(crate) fn continues_page(&self) -> bool {
-        let is_unattended = |it: &Reading| {
+        let needs_no_input = |it: &Reading| {
             let has_task = it.requested_action().is_some() || it.goal().is_some();
             !it.lesson().is_story && !has_task && !it.has_open_question()
         };
-        self.has_acted && !self.is_presented && self.open_reading().is_some_and(is_unattended)
+        self.has_acted && !self.is_presented && self.open_reading().is_some_and(needs_no_input)
     }
 
     pub(crate) fn set_acted(&mut self, has_acted: bool) {
@@ -265,7 +265,9 @@ impl Lessons {
 
     /// Returns the progress to save, including progress that has not been resumed yet.
     pub(crate) fn stored(&self) -> Option<StoredReading> {
-        self.reading().map(Reading::to_stored).or_else(|| self.to_resume.as_deref().cloned())
+        self.reading()
+            .map(Reading::to_stored)
+            .or_else(|| self.progress_to_resume.as_deref().cloned())
     }
 
     pub(crate) fn reading_mut(&mut self) -> Option<&mut Reading> {
@@ -287,7 +289,7 @@ impl Lessons {
             None => Some(cursor.clone()),
         };
         self.reading = Some(Rc::new(Reading::new(lesson.clone(), cursor, origin)));
-        (self.autoplays, self.to_resume) = (false, None);
+        (self.autoplays, self.progress_to_resume) = (false, None);
     }
 
     pub(crate) fn set_closed(&mut self, is_closed: bool) {
@@ -376,12 +378,12 @@ impl Lessons {
         self.autoplays = autoplays;
     }
 
-    pub(crate) fn resume_later(&mut self, progress: Option<StoredReading>) {
-        self.to_resume = progress.map(Rc::new);
+    pub(crate) fn set_progress_to_resume(&mut self, progress: Option<StoredReading>) {
+        self.progress_to_resume = progress.map(Rc::new);
     }
 
     pub(crate) fn take_progress_to_resume(&mut self) -> Option<Rc<StoredReading>> {
-        self.to_resume.take()
+        self.progress_to_resume.take()
     }
 }
 

@@ -41,23 +41,23 @@ impl Reading {
     #[must_use]
     pub fn first_tries(&self) -> (usize, usize) {
         let answered = || self.first_answers().filter(|answer| answer.judged != 0);
-        (answered().filter(|answer| !self.is_missed(answer)).count(), answered().count())
+        (answered().filter(|answer| !self.has_wrong_choice(answer)).count(), answered().count())
     }
 
     fn first_answers(&self) -> impl Iterator<Item = &PageAnswer> {
         self.current.answers.iter().filter(|answer| !answer.is_repeated)
     }
 
-    fn is_missed(&self, answer: &PageAnswer) -> bool {
+    fn has_wrong_choice(&self, answer: &PageAnswer) -> bool {
         self.lesson.pages.get(answer.page).is_some_and(|page| answer.is_missed(page.choices()))
     }
 
     /// Returns the first checkpoint on the earliest page whose question still has to be repeated. A
     /// missed question is repeated until it is answered correctly or its answer is revealed.
-    fn next_missed(&self) -> Option<&Checkpoint> {
+    fn next_missed_question(&self) -> Option<&Checkpoint> {
         let is_pending = |answer: &&PageAnswer| {
             let second_try = self.current.answers.to(answer.page, true);
-            self.is_missed(answer)
+            self.has_wrong_choice(answer)
                 && !second_try.is_settled(self.lesson.pages[answer.page].choices())
         };
         let first = self.first_answers().filter(is_pending).map(|answer| answer.page).min()?;
@@ -66,7 +66,7 @@ impl Reading {
 
     /// Returns whether a question will be repeated after the last page.
     pub(crate) fn has_missed_questions(&self) -> bool {
-        self.next_missed().is_some()
+        self.next_missed_question().is_some()
     }
 
     /// Returns the cursor at the end of the last page, where the review of missed questions began.
@@ -97,7 +97,7 @@ impl Reading {
 
     /// Moves to the next missed question and returns the cursor for its page.
     pub(crate) fn repeat_missed(&mut self) -> Option<Cursor> {
-        let missed = self.next_missed()?.clone();
+        let missed = self.next_missed_question()?.clone();
         let (answers, seats) = (self.current.answers.clone(), ServerSet::default());
         self.push(Checkpoint { answers, seats, verdict: None, is_repeated: true, ..missed });
         Some(self.current.cursor.clone())

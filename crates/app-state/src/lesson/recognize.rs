@@ -98,10 +98,11 @@ impl Reading {
     /// Returns whether the rest of this page and all later pages run without error on `cluster`.
     fn can_finish(&self, progress: &PageProgress, cluster: &Cluster) -> bool {
         let mut runner = self.runner_on(cluster);
-        let (page, later) = (self.current_page(), &self.lesson.pages[self.current.page + 1..]);
+        let (page, later_pages) =
+            (self.current_page(), &self.lesson.pages[self.current.page + 1..]);
         let pending = (0..page.lines.len()).filter(|nth| progress.is_pending(*nth, &page.lines));
         let rest = pending.map(|nth| &page.lines[nth]);
-        let mut lines = rest.chain(later.iter().flat_map(|page| page.lines.iter()));
+        let mut lines = rest.chain(later_pages.iter().flat_map(|page| page.lines.iter()));
         lines.all(|line| runner.run_line(line, &mut Vec::new()).is_ok())
     }
 }
@@ -167,12 +168,12 @@ fn cluster_after(instruction: &Instruction, before: &Runner) -> Option<Cluster> 
 fn link_coverage(before: &Cluster, after: &Cluster, goal: &Cluster) -> Option<Coverage> {
     let servers = || after.servers().iter();
     let links: Vec<_> = servers().flat_map(|from| servers().map(move |to| (from, to))).collect();
-    let differ = |one: &Cluster, other: &Cluster, (from, to)| {
+    let link_differs = |one: &Cluster, other: &Cluster, (from, to)| {
         one.network().is_cut(from, to) != other.network().is_cut(from, to)
     };
-    let mut changed = links.iter().filter(|link| differ(before, after, **link)).peekable();
+    let mut changed = links.iter().filter(|link| link_differs(before, after, **link)).peekable();
     changed.peek()?;
-    let is_subset = changed.all(|link| !differ(after, goal, *link));
-    let is_all = !links.iter().any(|link| differ(after, goal, *link));
-    is_subset.then_some(if is_all { Coverage::All } else { Coverage::Part })
+    let is_subset = changed.all(|link| !link_differs(after, goal, *link));
+    let is_complete = !links.iter().any(|link| link_differs(after, goal, *link));
+    is_subset.then_some(if is_complete { Coverage::All } else { Coverage::Part })
 }

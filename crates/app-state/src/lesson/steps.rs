@@ -89,9 +89,9 @@ impl Reading {
             return None;
         }
         // A lesson that does not set up a cluster gets the default one.
-        let fresh =
+        let default_cluster =
             is_first.then(|| Played::Fresh(*current.runner.cluster().settings(), Vec::new()));
-        let played = fresh.into_iter().chain(runner.take_record()).collect();
+        let played = default_cluster.into_iter().chain(runner.take_record()).collect();
         let uses_clock = first_step.is_some_and(takes_time);
         let (runner, is_step) = (Rc::new(runner), steps > 0 && !is_opening);
         let completed = CompletedLine { progress, runner, seats, is_step, uses_clock, result };

@@ -76,13 +76,13 @@ impl Reading {
             is_left: has_diverged,
             ..
         } = *remote;
-        let is_at_line = current.is_some_and(|it| {
+        let is_at_same_line = current.is_some_and(|it| {
             let ours = (it.current.page, it.current.progress.next(), it.answer().is_shown);
             !it.is_closed && ours == (page, line, is_answered)
         });
         let mode = if is_holding { Mode::Hold } else { Mode::Flow };
         let saved = StoredTurn { page, line, branch, place: position, at, mode };
-        if is_at_line && (has_diverged || checkpoints.last() == Some(&saved)) {
+        if is_at_same_line && (has_diverged || checkpoints.last() == Some(&saved)) {
             return None;
         }
         let mut answers = current.map(|it| it.current.answers.up_to(page)).unwrap_or_default();

@@ -62,9 +62,9 @@ impl PageProgress {
     /// `expect` lines between steps are skipped, and only those at the end of the page apply.
     pub(crate) fn is_pending(&self, nth: usize, lines: &[Statement]) -> bool {
         let is_expectation = matches!(lines[nth].command, Instruction::Expect(_));
-        let is_between = || is_expectation && count_steps(&lines[nth..]) > 0;
+        let is_intermediate_check = || is_expectation && count_steps(&lines[nth..]) > 0;
         let is_done = nth < self.line || self.ahead().contains(&nth);
-        !is_done && (self.ahead.is_none() || !is_between())
+        !is_done && (self.ahead.is_none() || !is_intermediate_check())
     }
 
     /// Returns the number of steps done, not counting the first `opening` lines, which run when the

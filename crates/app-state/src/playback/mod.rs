@@ -36,7 +36,7 @@ pub struct Playback {
     slowdown: Option<u32>,
     animates: bool,
     /// The number of animations started so far.
-    animations: u64,
+    animation_count: u64,
     fault_percent: Option<u8>,
 }
 
@@ -97,7 +97,7 @@ impl Default for Playback {
             activity: Activity::Playing,
             slowdown: None,
             animates: true,
-            animations: 0,
+            animation_count: 0,
             fault_percent: None,
         }
     }
@@ -244,8 +244,8 @@ impl Playback {
         until: Micros,
         message: Option<EnvelopeId>,
     ) {
-        self.animations += 1;
-        let animation = StepAnimation { number: self.animations, step, until, message };
+        self.animation_count += 1;
+        let animation = StepAnimation { number: self.animation_count, step, until, message };
         self.activity = Activity::Stepping { animation, resumes: self.resumes() };
     }
 

@@ -38,16 +38,16 @@ impl Pace {
         let pace = |slowdown| Self { slowdown, is_fast_forward: slowdown * 3 <= normal };
 
         let envelopes = cluster.network().envelopes().iter();
-        let mut moving = envelopes.filter(|envelope| !cluster.waits(envelope)).peekable();
-        let is_quiet = moving.peek().is_none();
+        let mut in_transit = envelopes.filter(|envelope| !cluster.waits(envelope)).peekable();
+        let is_quiet = in_transit.peek().is_none();
         let next = cluster.next();
-        let mut notable = moving.filter(|it| is_notable(cluster, it)).peekable();
+        let mut notable = in_transit.filter(|it| is_notable(cluster, it)).peekable();
         if notable.peek().is_some() {
             // If the only traffic involves a leader that has lost its majority, speed up so that
             // the user does not wait long for the next election.
-            let is_only_old_leader = isolated_leader(cluster)
+            let is_only_stale_traffic = isolated_leader(cluster)
                 .is_some_and(|leader| notable.all(|it| it.from == leader || it.to == leader));
-            return pace(if is_only_old_leader { double_speed } else { normal });
+            return pace(if is_only_stale_traffic { double_speed } else { normal });
         }
         if matches!(next, Some((_, Next::Write(_)))) {
             return pace(normal);
@@ -87,9 +87,10 @@ fn is_notable(cluster: &Cluster, envelope: &Envelope) -> bool {
 /// Returns the leader with the highest term, but only if it cannot reach a majority.
 fn isolated_leader(cluster: &Cluster) -> Option<ServerId> {
     let leader = cluster.leaders().next()?;
-    let reached = cluster.servers().iter().filter(|id| !cluster.network().is_cut(leader.id(), *id));
+    let reachable =
+        cluster.servers().iter().filter(|id| !cluster.network().is_cut(leader.id(), *id));
     let disabled_rules = cluster.settings().raft.broken;
-    (!leader.configuration().has_quorum(reached.collect(), disabled_rules)).then(|| leader.id())
+    (!leader.configuration().has_quorum(reachable.collect(), disabled_rules)).then(|| leader.id())
 }
 
 /// Returns whether a server is going to time out: its election timer is running, and no leader's

@@ -56,7 +56,7 @@ impl Seats {
         if !seat::may_reach(self.taken, cluster, command) {
             return None;
         }
-        let cluster = just_before(cluster, command);
+        let cluster = cluster_before_event(cluster, command);
         let turn = Turn::new(self.taken, &cluster, command)?;
         let is_skipped = turn.questions().is_empty() || (is_automatic && turn.is_routine());
         (!is_skipped).then_some((cluster, turn))
@@ -69,9 +69,9 @@ impl Seats {
 
     /// Grades the answers and adds them to the score.
     pub(crate) fn grade(&mut self, turn: &Turn, answers: Vec<Answer>) -> Vec<(Answer, bool)> {
-        let marks = turn.marks(&answers);
-        Rc::make_mut(&mut self.score).count(turn, &marks);
-        answers.into_iter().zip(marks).collect()
+        let grades = turn.marks(&answers);
+        Rc::make_mut(&mut self.score).count(turn, &grades);
+        answers.into_iter().zip(grades).collect()
     }
 
     pub(crate) fn restore_score(&mut self, score: Score) {
@@ -113,15 +113,15 @@ impl Seats {
 
 /// Returns the cluster as it is one microsecond before the event that `command` triggers. At that
 /// time, an incoming message is drawn right next to the user's server.
-fn just_before(cluster: &Rc<Cluster>, command: &Command) -> Rc<Cluster> {
+fn cluster_before_event(cluster: &Rc<Cluster>, command: &Command) -> Rc<Cluster> {
     let due = cluster.next().filter(|_| *command == Command::Step);
     let last = due.map_or(0, |(at, _)| at.saturating_sub(1));
     if last <= cluster.now() {
         return cluster.clone();
     }
-    let mut later = Cluster::clone(cluster);
-    match later.apply(&Command::Run(last), &mut Vec::new()) {
-        Ok(()) => Rc::new(later),
+    let mut advanced = Cluster::clone(cluster);
+    match advanced.apply(&Command::Run(last), &mut Vec::new()) {
+        Ok(()) => Rc::new(advanced),
         Err(_) => cluster.clone(),
     }
 }

@@ -47,7 +47,7 @@ impl Prompt {
         self.line.as_ref()
     }
 
-    pub(crate) fn is_about(&self, message: EnvelopeId) -> bool {
+    pub(crate) fn is_for_message(&self, message: EnvelopeId) -> bool {
         self.turn.note().is_some_and(|it| it.id == message)
     }
 
@@ -61,8 +61,8 @@ impl Prompt {
     /// `None` unless every question is answered and that reply is wrong.
     pub(crate) fn deviation(&self) -> Option<Deviation> {
         let answers = self.complete()?;
-        let marks = self.turn.marks(&answers);
-        deviation_of(&self.turn, &answers.into_iter().zip(marks).collect::<Vec<_>>())
+        let grades = self.turn.marks(&answers);
+        deviation_of(&self.turn, &answers.into_iter().zip(grades).collect::<Vec<_>>())
     }
 }
 
@@ -110,7 +110,7 @@ impl Verdict {
 
     /// Returns whether the cluster has stayed the same since the answers were graded.
     pub(crate) fn is_current(&self, timeline: &Timeline) -> bool {
-        timeline.shows(&self.cluster)
+        timeline.is_showing(&self.cluster)
     }
 
     pub(crate) fn resumes(&self) -> bool {

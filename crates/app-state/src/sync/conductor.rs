@@ -54,7 +54,7 @@ pub struct Conductor {
     last_attempt: Option<DeliveryInputs>,
     publish_error: Option<PublishError>,
     /// The time of the last update, in milliseconds.
-    sent_at: u64,
+    last_update_ms: u64,
     /// When the current prompt opened: the position in the history and the wall-clock time in
     /// milliseconds.
     prompt: Option<(u64, u64)>,
@@ -105,9 +105,9 @@ impl Conductor {
                 return None;
             }
             self.has_caught_up = true;
-            if let Some(page) = caught_up_with(state, &table.shown) {
+            if let Some(caught_up) = caught_up_with(state, &table.shown) {
                 return Some(ConductorStep {
-                    actions: vec![RunAction::Mirror(page.into()).into()],
+                    actions: vec![RunAction::Mirror(caught_up.into()).into()],
                     room_action: None,
                 });
             }
@@ -138,12 +138,12 @@ impl Conductor {
         };
         self.prompt = Some((state.position(), since));
         let limit_ms = u64::from(room.answering.limit_s) * 1_000;
-        let is_late = limit_ms > 0 && now_ms.saturating_sub(since) >= limit_ms;
+        let has_timed_out = limit_ms > 0 && now_ms.saturating_sub(since) >= limit_ms;
         let is_seat_abandoned = self.absent_since.iter().any(|(seat, since)| {
             usize::from(seat.server) == prompt.turn.server().number()
                 && now_ms >= since + MAX_ABSENCE_MS
         });
-        self.answer(state, prompt, (room, table), connected, is_late || is_seat_abandoned)
+        self.answer(state, prompt, (room, table), connected, has_timed_out || is_seat_abandoned)
             .or_else(|| self.publish(state, table, now, now_ms))
     }
 
@@ -188,15 +188,15 @@ impl Conductor {
     }
 
     /// Returns the step that answers the prompt, once enough participants have answered or
-    /// `is_late` is set. The most common answer wins. If no one has answered, the correct answer is
-    /// revealed.
+    /// `has_timed_out` is set. The most common answer wins. If no one has answered, the correct
+    /// answer is revealed.
     fn answer(
         &mut self,
         state: &AppState,
         prompt: &Prompt,
         (room, table): (&Room, &RoomTable),
         connected: &[ParticipantId],
-        is_late: bool,
+        has_timed_out: bool,
     ) -> Option<ConductorStep> {
         let server = prompt.turn.server().number();
         let is_at_seat =
@@ -218,7 +218,7 @@ impl Conductor {
             SeatedTogether::First => 1,
             SeatedTogether::Majority => participants().max(1),
         };
-        if submitted.len() < required && !is_late {
+        if submitted.len() < required && !has_timed_out {
             return None;
         }
         self.last_answered =
@@ -250,13 +250,14 @@ impl Conductor {
         now: Micros,
         now_ms: u64,
     ) -> Option<ConductorStep> {
-        if state.is_playing() && now_ms.saturating_sub(self.sent_at) < MIN_UPDATE_INTERVAL_MS {
+        if state.is_playing() && now_ms.saturating_sub(self.last_update_ms) < MIN_UPDATE_INTERVAL_MS
+        {
             return None;
         }
-        let written = self.writer.update(state, now, (self.table, table), self.last_handled);
-        self.publish_error = written.as_ref().err().copied();
-        let published = written.ok()??;
-        self.sent_at = now_ms;
+        let update = self.writer.update(state, now, (self.table, table), self.last_handled);
+        self.publish_error = update.as_ref().err().copied();
+        let published = update.ok()??;
+        self.last_update_ms = now_ms;
         Some(ConductorStep { actions: Vec::new(), room_action: Some(RoomAct::Show(published)) })
     }
 }
@@ -276,12 +277,15 @@ fn caught_up_with(state: &AppState, published: &ShownTable) -> Option<AppState> 
     let lesson =
         published.lesson.as_deref().filter(|it| !it.is_left && is_behind(state, published))?;
     let unanimated = state.clone().after(ClockAction::Animate(false));
-    let pages = std::iter::successors(Some(unanimated), |page| {
-        Some(page.clone().after(LessonAction::Forward))
+    let states = std::iter::successors(Some(unanimated), |candidate| {
+        Some(candidate.clone().after(LessonAction::Forward))
     });
-    let within_line = pages.take_while(|page| published_lesson(page).as_ref() == Some(lesson));
-    let page = within_line.take(MAX_FORWARDS_PER_LINE).find(|page| !is_behind(page, published))?;
-    Some(page.after(ClockAction::Animate(state.playback.animates())))
+    let within_line =
+        states.take_while(|candidate| published_lesson(candidate).as_ref() == Some(lesson));
+    let candidate = within_line
+        .take(MAX_FORWARDS_PER_LINE)
+        .find(|candidate| !is_behind(candidate, published))?;
+    Some(candidate.after(ClockAction::Animate(state.playback.animates())))
 }
 
 /// Returns whether delivering `message` now would make the run diverge from the lesson's script.

@@ -72,59 +72,59 @@ impl MirrorError {
 }
 
 impl RunFollower {
-    /// Returns a copy of `page` that matches the table. If an input is waiting at `seat`, the copy
+    /// Returns a copy of `state` that matches the table. If an input is waiting at `seat`, the copy
     /// has a prompt open for it.
     ///
     /// # Errors
     /// Fails if the run cannot be parsed or replayed.
     pub fn follow(
         &mut self,
-        page: &AppState,
+        state: &AppState,
         table: &RoomTable,
         seat: Option<ServerId>,
     ) -> Result<AppState, MirrorError> {
         let published = &table.shown;
         // The conductor has not processed this tab's answer yet, so do not reopen the prompt.
         if self.answered == Some(prompt_id(published)) && !published.waits.is_empty() {
-            return Ok(page.clone());
+            return Ok(state.clone());
         }
         self.answered = None;
-        let mut page = page.clone();
-        let run = self.mirror(&mut page, table)?;
+        let mut state = state.clone();
+        let run = self.mirror(&mut state, table)?;
         let seats = seat.into_iter().collect();
-        let command = waiting_command(&run, &published.waits, seats)?;
-        mirror_seats(&mut page, seats, command.as_ref());
-        Ok(page)
+        let command = pending_command(&run, &published.waits, seats)?;
+        mirror_seats(&mut state, seats, command.as_ref());
+        Ok(state)
     }
 
-    /// Returns a copy of `page` that is on standby and shows the same run, lesson and prompt as the
-    /// conductor. `number` selects the table.
+    /// Returns a copy of `state` that is on standby and shows the same run, lesson and prompt as
+    /// the conductor. `number` selects the table.
     ///
     /// # Errors
     /// Fails if the run cannot be parsed or replayed.
     pub fn stand_by(
         &mut self,
-        page: &AppState,
+        state: &AppState,
         room: &Room,
         number: u8,
     ) -> Result<AppState, MirrorError> {
-        let mut page = page.clone();
-        page.room.enter_standby();
+        let mut state = state.clone();
+        state.room.enter_standby();
         let Some(table @ RoomTable { shown: published, .. }) = room.tables.get(usize::from(number))
         else {
-            return Ok(page);
+            return Ok(state);
         };
-        let run = self.mirror(&mut page, table)?;
-        let waiting = published.waits.split(' ').next().unwrap_or_default();
+        let run = self.mirror(&mut state, table)?;
+        let prompted = published.waits.split(' ').next().unwrap_or_default();
         let mut servers = (1..=MAX_SERVERS).filter_map(ServerId::new);
-        let waiting = servers.find(|server| server.to_string() == waiting);
+        let prompted = servers.find(|server| server.to_string() == prompted);
         // A lesson can open a prompt for a server that no participant plays.
-        let seats = waiting.into_iter().fold(seats_at(room, number), ServerSet::with);
-        let command = waiting_command(&run, &published.waits, seats)?;
-        page.playback.set_resumes(published.resumes);
-        mirror_lesson(&mut page, published.lesson.as_deref());
-        mirror_seats(&mut page, seats, command.as_ref());
-        Ok(page)
+        let seats = prompted.into_iter().fold(seats_at(room, number), ServerSet::with);
+        let command = pending_command(&run, &published.waits, seats)?;
+        state.playback.set_resumes(published.resumes);
+        mirror_lesson(&mut state, published.lesson.as_deref());
+        mirror_seats(&mut state, seats, command.as_ref());
+        Ok(state)
     }
 
     /// Makes this tab the room's conductor and returns its new state. The tab first moves to the
@@ -134,13 +134,13 @@ impl RunFollower {
     /// Fails if the run cannot be parsed or replayed, in which case the tab cannot conduct.
     pub fn take_over(
         &mut self,
-        page: &AppState,
+        state: &AppState,
         room: &Room,
         number: u8,
     ) -> Result<AppState, MirrorError> {
-        let mut page = page.clone();
-        page.room.stop_following();
-        Ok(self.stand_by(&page, room, number)?.into_conductor())
+        let mut state = state.clone();
+        state.room.stop_following();
+        Ok(self.stand_by(&state, room, number)?.into_conductor())
     }
 
     /// Marks the current prompt as answered, so that it does not reopen before the conductor has
@@ -162,32 +162,32 @@ impl RunFollower {
 
     /// Mirrors the table's run. On a checksum mismatch, discards the local copy and replays the run
     /// from scratch. If the checksum still differs, the replay is not retried.
-    fn mirror(&mut self, page: &mut AppState, table: &RoomTable) -> Result<Run, MirrorError> {
+    fn mirror(&mut self, state: &mut AppState, table: &RoomTable) -> Result<Run, MirrorError> {
         let run = self.parse(&table.run)?;
-        mirror_run(page, &run, &table.shown).map_err(MirrorError::Run)?;
-        if checksum_matches(page, &table.shown) {
+        mirror_run(state, &run, &table.shown).map_err(MirrorError::Run)?;
+        if checksum_matches(state, &table.shown) {
             self.divergence = self.divergence.map(|_| Divergence::Recovered);
         } else if self.divergence != Some(Divergence::Persistent) {
             (self.run, self.divergence) = (None, Some(Divergence::Persistent));
-            discard_run(page).map_err(MirrorError::Run)?;
-            return self.mirror(page, table);
+            discard_run(state).map_err(MirrorError::Run)?;
+            return self.mirror(state, table);
         }
         Ok(run)
     }
 
     /// Parses a run, reusing the part that is unchanged since the last call.
     fn parse(&mut self, text: &RunText) -> Result<Run, MirrorError> {
-        let is_known = self.text.beginning == text.beginning;
-        let mut run = match self.run.take().filter(|_| is_known) {
+        let has_same_initial_state = self.text.beginning == text.beginning;
+        let mut run = match self.run.take().filter(|_| has_same_initial_state) {
             Some(run) => run,
             None => read_beginning(&text.beginning).map_err(MirrorError::InitialState)?,
         };
         if text.acts.len() > MAX_ACTS || text.moments > MAX_RESTORED_MOMENTS {
             return Err(MirrorError::Run(RunError::TooLong));
         }
-        let same =
+        let common_prefix =
             self.text.acts.iter().zip(&text.acts).take_while(|(ours, theirs)| ours == theirs);
-        run.acts.truncate(same.count());
+        run.acts.truncate(common_prefix.count());
         let mut codec = ActLines::after(run.settings, &run.acts);
         for line in &text.acts[run.acts.len()..] {
             run.acts.push(codec.read(line).map_err(MirrorError::Command)?);
@@ -205,7 +205,7 @@ pub(super) fn seats_at(room: &Room, table: u8) -> ServerSet {
 }
 
 /// Returns the command that is waiting for an answer from one of `seats`, if there is one.
-fn waiting_command(
+fn pending_command(
     run: &Run,
     pending_input: &str,
     seats: ServerSet,
@@ -239,14 +239,14 @@ mod tests {
     use super::*;
     use crate::ClusterAction;
 
-    fn fresh() -> AppState {
+    fn new_state() -> AppState {
         AppState::new(Settings::default()).expect("the settings are valid")
     }
 
     /// Returns a table at which `server` has crashed.
-    fn table_without(server: usize) -> RoomTable {
-        let page = fresh().after(ClusterAction::Execute(Command::Crash(s(server))));
-        let published = RunWriter::default().update(&page, 0, (0, &RoomTable::default()), 0);
+    fn table_with_crashed(server: usize) -> RoomTable {
+        let state = new_state().after(ClusterAction::Execute(Command::Crash(s(server))));
+        let published = RunWriter::default().update(&state, 0, (0, &RoomTable::default()), 0);
         let action = RoomAct::Show(published.ok().flatten().expect("there is an update"));
         let mut room = Room::default();
         room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, act: action });
@@ -255,21 +255,22 @@ mod tests {
 
     #[test]
     fn a_checksum_mismatch_replays_the_run_from_scratch() {
-        let (mut follower, table) = (RunFollower::default(), table_without(1));
-        let page = follower.follow(&fresh(), &table_without(2), None).expect("the run is valid");
-        assert_eq!(follower.divergence(), None);
-        // Make the follower believe that it has already parsed this run.
-        follower.text = table.run.clone();
-        let page = follower.follow(&page, &table, None).expect("the run is valid");
-        assert_eq!(checksum(page.cluster()), table.shown.checksum);
-        assert_eq!(follower.divergence(), Some(Divergence::Recovered));
+        let (mut mirror, table) = (RunFollower::default(), table_with_crashed(1));
+        let state =
+            mirror.follow(&new_state(), &table_with_crashed(2), None).expect("the run is valid");
+        assert_eq!(mirror.divergence(), None);
+        // Make the mirror believe that it has already parsed this run.
+        mirror.text = table.run.clone();
+        let state = mirror.follow(&state, &table, None).expect("the run is valid");
+        assert_eq!(checksum(state.cluster()), table.shown.checksum);
+        assert_eq!(mirror.divergence(), Some(Divergence::Recovered));
     }
 
     #[test]
     fn a_persistent_mismatch_is_reported() {
-        let mut follower = RunFollower::default();
-        let table = RoomTable { run: table_without(2).run, ..table_without(1) };
-        follower.follow(&fresh(), &table, None).expect("the run is valid");
-        assert_eq!(follower.divergence(), Some(Divergence::Persistent));
+        let mut mirror = RunFollower::default();
+        let table = RoomTable { run: table_with_crashed(2).run, ..table_with_crashed(1) };
+        mirror.follow(&new_state(), &table, None).expect("the run is valid");
+        assert_eq!(mirror.divergence(), Some(Divergence::Persistent));
     }
 }

@@ -21,9 +21,9 @@ const MAX_LAG_US: Micros = 1_500_000;
 
 /// Discards all recorded steps of the current run.
 pub(super) fn discard_run(state: &mut AppState) -> Result<(), RunError> {
-    let unplayed = state.history().branch().unplayed();
-    reset(state, unplayed.settings).map_err(|_| RunError::TooLong)?;
-    state.timeline.mirror(&unplayed, false).map(drop)
+    let empty_run = state.history().branch().unplayed();
+    reset(state, empty_run.settings).map_err(|_| RunError::TooLong)?;
+    state.timeline.mirror(&empty_run, false).map(drop)
 }
 
 /// Adopts the presenter's run, position and clock.
@@ -38,7 +38,7 @@ pub(super) fn mirror_run(
     let is_new_run = state.history().branch().unplayed() != run.unplayed();
     // A presenter's tab on standby keeps the old run as a separate branch. The tab may take over in
     // the middle of a lesson, and it will need that run if the user then steps back.
-    let unchanged = state.timeline.mirror(run, state.room.is_standby())?;
+    let common_prefix_len = state.timeline.mirror(run, state.room.is_standby())?;
     if is_new_run {
         reset(state, run.settings).map_err(|_| RunError::TooLong)?;
         // Clear the seats. This makes `mirror_seats` assign them again and select the participant's
@@ -46,7 +46,7 @@ pub(super) fn mirror_run(
         set_seats(state, ServerSet::default());
     }
     let was_following = state.room.follow_until(published.at_us);
-    let is_on_track = was_following && !is_new_run && state.position() <= unchanged;
+    let is_on_track = was_following && !is_new_run && state.position() <= common_prefix_len;
     if published.slowness > 0 {
         mirror_playing(state, published, is_on_track);
     } else {
@@ -94,9 +94,9 @@ fn jump_to(state: &mut AppState, published: &ShownTable) {
     state.timeline.idle_until(published.at_us);
 }
 
-/// Makes `seats` the servers that the user plays. If `waiting` holds a command that needs an answer
+/// Makes `seats` the servers that the user plays. If `pending` holds a command that needs an answer
 /// from one of those servers, opens a prompt for it.
-pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Option<&Command>) {
+pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, pending: Option<&Command>) {
     let seats = seats.intersection(state.cluster().servers());
     if state.seats.taken() != seats {
         set_seats(state, seats);
@@ -104,9 +104,9 @@ pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Opti
             state.ui.focus_server(first);
         }
     }
-    let is_up_to_date = match (state.playback.prompt(), waiting) {
+    let is_up_to_date = match (state.playback.prompt(), pending) {
         (Some(prompt), Some(command)) => {
-            prompt.turn.command() == command && state.timeline.shows(prompt.turn.before())
+            prompt.turn.command() == command && state.timeline.is_showing(prompt.turn.before())
         }
         (prompt, command) => prompt.is_none() && command.is_none(),
     };
@@ -114,7 +114,7 @@ pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Opti
         return;
     }
     cancel_prompt(state);
-    if let Some(command) = waiting {
+    if let Some(command) = pending {
         finish_animation(state);
         prompt_before(state, command, false);
     }
@@ -123,7 +123,7 @@ pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, waiting: Opti
 /// Opens, advances or closes the lesson to match the presenter's tab. The caller must mirror the
 /// run first.
 pub(super) fn mirror_lesson(state: &mut AppState, published: Option<&ShownLesson>) {
-    state.lessons.resume_later(None);
+    state.lessons.set_progress_to_resume(None);
     state.lessons.set_autoplays(false);
     let Some(published) = published else {
         return state.lessons.set_closed(true);

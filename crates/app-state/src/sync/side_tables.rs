@@ -19,30 +19,32 @@ pub fn next_side_table_action(
 ) -> Option<Action> {
     let is_busy = table.playback.is_busy();
     let (ours, theirs) = match (table.lessons.open_reading(), stage.lessons.open_reading()) {
-        (None, None) => return deliver_for_unplayed(table).filter(|_| may_deliver && !is_busy),
+        (None, None) => return deliver_from_empty_seat(table).filter(|_| may_deliver && !is_busy),
         (Some(_), None) => return Some(LessonAction::Leave.into()),
         (ours, Some(theirs)) => (ours, theirs),
     };
-    let is_same =
+    let is_on_same_page =
         |it: &&Reading| it.lesson().slug == theirs.lesson().slug && it.page() == theirs.page();
-    let Some(ours) = ours.filter(is_same) else {
+    let Some(ours) = ours.filter(is_on_same_page) else {
         return Some(LessonAction::Open(theirs.lesson().clone(), theirs.page()).into());
     };
     let is_behind = ours.steps().0 < theirs.steps().0;
     // If a participant made a server send a wrong reply, stop advancing until the presenter moves
     // to another lesson page, so that the group can watch the consequences.
     let has_deviated = table.timeline.latest_deviation().is_some() && table.has_diverged();
-    let advances = is_behind && !has_deviated && !is_busy && !is_participants_turn(table, ours);
-    advances.then(|| LessonAction::Forward.into())
+    let should_advance =
+        is_behind && !has_deviated && !is_busy && !is_participants_turn(table, ours);
+    should_advance.then(|| LessonAction::Forward.into())
 }
 
-fn deliver_for_unplayed(table: &AppState) -> Option<Action> {
+fn deliver_from_empty_seat(table: &AppState) -> Option<Action> {
     if !table.timeline.is_holding() {
         return None;
     }
     let messages = table.cluster().network().envelopes().iter();
-    let mut unplayed = messages.filter(|message| !table.seats.taken().contains(message.from));
-    let next = unplayed.find(|message| !table.cluster().waits(message))?;
+    let mut from_empty_seats =
+        messages.filter(|message| !table.seats.taken().contains(message.from));
+    let next = from_empty_seats.find(|message| !table.cluster().waits(message))?;
     Some(ClusterAction::Deliver(next.id).into())
 }
 

@@ -19,14 +19,14 @@ impl AppState {
         self
     }
 
-    /// Returns this state with the panel, view and curriculum copied from `page`. Each group in a
+    /// Returns this state with the panel, view and curriculum copied from `other`. Each group in a
     /// room has its own `AppState`, but these settings are common to all of them.
     #[must_use]
-    pub fn with_ui_of(mut self, page: &Self) -> Self {
-        self.ui.set_panel(page.ui.panel());
-        self.ui.set_view(page.ui.view());
-        self.timeline.set_scrubbing(page.timeline.is_scrubbing());
-        self.lessons.copy_curriculum(&page.lessons);
+    pub fn with_ui_of(mut self, other: &Self) -> Self {
+        self.ui.set_panel(other.ui.panel());
+        self.ui.set_view(other.ui.view());
+        self.timeline.set_scrubbing(other.timeline.is_scrubbing());
+        self.lessons.copy_curriculum(&other.lessons);
         self
     }
 

@@ -49,8 +49,8 @@ pub(super) fn published_lesson(state: &AppState) -> Option<ShownLesson> {
 
 impl RunWriter {
     /// Returns the update for table `number`, or `None` if the room is up to date. `now` is the
-    /// table's virtual time, and `known` is the room's copy of the table. `last_handled` is the ID
-    /// of the last participant request that was processed.
+    /// table's virtual time, and `room_copy` is the room's copy of the table. `last_handled` is the
+    /// ID of the last participant request that was processed.
     ///
     /// # Errors
     /// Fails if the run cannot be serialized.
@@ -58,20 +58,20 @@ impl RunWriter {
         &mut self,
         state: &AppState,
         now: Micros,
-        (number, known): (u8, &RoomTable),
+        (number, room_copy): (u8, &RoomTable),
         last_handled: u64,
     ) -> Result<Option<ShownTable>, PublishError> {
         let branch = state.history().branch();
         self.serialize(branch)?;
-        let edit = self.diff(&known.run, branch.len());
-        let moments = edit.as_ref().map_or(known.run.moments, |edit| edit.moments);
+        let edit = self.diff(&room_copy.run, branch.len());
+        let moments = edit.as_ref().map_or(room_copy.run.moments, |edit| edit.moments);
         // The next event has not run yet, so the time that we publish must not reach it.
-        let last = state.timeline.due().map_or(now, |due| now.min(due.saturating_sub(1)));
+        let max_time = state.timeline.due().map_or(now, |due| now.min(due.saturating_sub(1)));
         let slowdown = if state.is_playing() { state.pace().slowdown } else { 0 };
         let published = ShownTable {
             table: number,
             place: state.position().min(moments),
-            at_us: last.max(state.cluster().now()),
+            at_us: max_time.max(state.cluster().now()),
             slowness: slowdown,
             holds: state.timeline.is_holding(),
             resumes: state.playback.resumes(),
@@ -85,25 +85,25 @@ impl RunWriter {
             dealt_with: last_handled,
             edit: None,
         };
-        let is_known = edit.is_none() && published == known.shown;
-        Ok((!is_known).then_some(ShownTable { edit, ..published }))
+        let is_up_to_date = edit.is_none() && published == room_copy.shown;
+        Ok((!is_up_to_date).then_some(ShownTable { edit, ..published }))
     }
 
     /// Serializes whatever has changed since the last call.
     fn serialize(&mut self, branch: &Branch) -> Result<(), PublishError> {
-        let unplayed = branch.unplayed();
-        if self.initial_state.as_ref().is_none_or(|(run, _)| *run != unplayed) {
-            let text = write_beginning(&unplayed).map_err(|_| PublishError::InitialState)?;
+        let empty_run = branch.unplayed();
+        if self.initial_state.as_ref().is_none_or(|(run, _)| *run != empty_run) {
+            let text = write_beginning(&empty_run).map_err(|_| PublishError::InitialState)?;
             (self.commands, self.lines) = (Vec::new(), Vec::new());
-            self.initial_state = Some((unplayed, text));
+            self.initial_state = Some((empty_run, text));
         }
         let commands = branch.acts();
-        let same =
+        let common_prefix =
             self.commands.iter().zip(commands).take_while(|(ours, theirs)| ours == theirs).count();
-        self.commands.truncate(same);
-        self.lines.truncate(same);
+        self.commands.truncate(common_prefix);
+        self.lines.truncate(common_prefix);
         let mut codec = ActLines::after(branch.unplayed().settings, &self.commands);
-        for (nth, command) in commands.iter().enumerate().skip(same) {
+        for (nth, command) in commands.iter().enumerate().skip(common_prefix) {
             self.lines.push(codec.write(command).ok_or(PublishError::Command(nth))?);
             self.commands.push(command.clone());
         }
@@ -111,13 +111,13 @@ impl RunWriter {
     }
 
     /// Returns the difference between the run and the room's copy of it.
-    fn diff(&self, known: &RunText, moments: u64) -> Option<RunEdit> {
+    fn diff(&self, room_copy: &RunText, moments: u64) -> Option<RunEdit> {
         let initial_state = self.initial_state.as_ref().map(|(_, text)| text);
-        let initial_state = initial_state.filter(|text| **text != known.beginning).cloned();
-        let same =
-            || self.lines.iter().zip(&known.acts).take_while(|(ours, theirs)| ours == theirs);
-        let keep = if initial_state.is_some() { 0 } else { same().count() };
-        let end = self.end_of_message(keep, initial_state.as_ref().map_or(0, String::len));
+        let initial_state = initial_state.filter(|text| **text != room_copy.beginning).cloned();
+        let common_prefix =
+            || self.lines.iter().zip(&room_copy.acts).take_while(|(ours, theirs)| ours == theirs);
+        let keep = if initial_state.is_some() { 0 } else { common_prefix().count() };
+        let end = self.batch_end(keep, initial_state.as_ref().map_or(0, String::len));
         let moments = self.commands.get(end).map_or(moments, |next| next.after);
         let edit = RunEdit {
             beginning: initial_state,
@@ -125,15 +125,16 @@ impl RunWriter {
             acts: self.lines[keep..end].to_vec(),
             moments,
         };
-        let is_known = edit.beginning.is_none() && edit.acts.is_empty();
-        let is_known = is_known && (keep, moments) == (known.acts.len(), known.moments);
-        (!is_known).then_some(edit)
+        let is_up_to_date = edit.beginning.is_none() && edit.acts.is_empty();
+        let is_up_to_date =
+            is_up_to_date && (keep, moments) == (room_copy.acts.len(), room_copy.moments);
+        (!is_up_to_date).then_some(edit)
     }
 
     /// Fills an update with commands, starting at index `keep`, and returns the index of the first
     /// command that does not fit. `bytes` is the space that the update has already used. Commands
     /// that were recorded at the same position always go into the same update.
-    fn end_of_message(&self, keep: usize, mut bytes: usize) -> usize {
+    fn batch_end(&self, keep: usize, mut bytes: usize) -> usize {
         let mut end = keep;
         for moment in self.commands[keep..].chunk_by(|one, next| one.after == next.after) {
             let lines = &self.lines[end..end + moment.len()];

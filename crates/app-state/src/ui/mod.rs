@@ -117,8 +117,8 @@ impl Ui {
     #[must_use]
     pub fn prepared_sides(&self, cluster: &Cluster) -> Vec<ServerSet> {
         let on_side = |side: usize| {
-            let is_on_it = |server: &ServerId| self.sides().get(server.slot()) == Some(&side);
-            cluster.servers().iter().filter(is_on_it).collect::<ServerSet>()
+            let is_on_side = |server: &ServerId| self.sides().get(server.slot()) == Some(&side);
+            cluster.servers().iter().filter(is_on_side).collect::<ServerSet>()
         };
         (0..self.sides().len()).map(on_side).filter(|side| !side.is_empty()).collect()
     }

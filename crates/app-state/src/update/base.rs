@@ -125,12 +125,13 @@ pub(super) fn animate(
     until: Micros,
     message: Option<EnvelopeId>,
 ) -> bool {
-    let starts = state.playback.animates() && (message.is_some() || until > state.cluster().now());
-    if starts {
+    let should_animate =
+        state.playback.animates() && (message.is_some() || until > state.cluster().now());
+    if should_animate {
         cancel_prompt(state);
         state.playback.start_animation(step.clone(), until, message);
     }
-    starts
+    should_animate
 }
 
 /// Returns the message that the next step delivers, if the cluster is holding messages for manual
@@ -183,7 +184,7 @@ pub(crate) fn reset(state: &mut AppState, settings: Settings) -> Outcome {
     state.timeline.reset(settings).map_err(|error| Notice::Rejected(error.into()))?;
     state.playback.reset();
     state.seats.reset();
-    state.lessons.resume_later(None);
+    state.lessons.set_progress_to_resume(None);
     state.room.stop_following();
     state.ui.reset(settings.servers);
     Ok(())

@@ -76,9 +76,9 @@ fn play_pause(state: &mut AppState) -> Outcome {
         return Ok(());
     }
     // If the lesson's next step does nothing but let time pass, the Play button runs that step.
-    let waits = |it: &Reading| it.next_line_only_waits() && !it.is_replaying();
+    let only_waits = |it: &Reading| it.next_line_only_waits() && !it.is_replaying();
     if state.is_following_lesson()
-        && state.lessons.reading().is_some_and(waits)
+        && state.lessons.reading().is_some_and(only_waits)
         && !state.is_playing()
     {
         return navigation::forward(state);
@@ -92,14 +92,14 @@ fn play_pause(state: &mut AppState) -> Outcome {
         return Err(Notice::Rejected(reason));
     }
     let is_holding = state.timeline.is_holding();
-    let starts = is_holding || !state.is_playing();
-    if starts {
+    let should_play = is_holding || !state.is_playing();
+    if should_play {
         state.timeline.check_capacity(Mode::Flow)?;
     }
     if is_holding {
         execute_undoable(state, &Command::Flow)?;
     }
-    resume_if(state, starts);
+    resume_if(state, should_play);
     Ok(())
 }
 

@@ -63,7 +63,7 @@ fn leader_after_animation(state: &mut AppState) -> Result<ServerId, Notice> {
 
 fn deliver(state: &mut AppState, message: EnvelopeId) -> Outcome {
     finish_animation(state);
-    if state.playback.prompt().is_some_and(|prompt| prompt.is_about(message)) {
+    if state.playback.prompt().is_some_and(|prompt| prompt.is_for_message(message)) {
         return Ok(());
     }
     let command = Command::Deliver(message);
@@ -132,12 +132,12 @@ fn toggle_link(
     directions: LinkDirections,
 ) -> Outcome {
     let is_cut = |state: &AppState, (from, to)| state.cluster().network().is_link_cut(from, to);
-    let heals = is_cut(state, (from, to));
+    let should_heal = is_cut(state, (from, to));
     // Change the reverse link first, because the undo entry takes its label from the last command.
     let reverse = (directions == LinkDirections::Both).then_some((to, from));
     for link in reverse.into_iter().chain([(from, to)]) {
-        if is_cut(state, link) == heals {
-            let command = if heals { Command::HealLink } else { Command::Cut };
+        if is_cut(state, link) == should_heal {
+            let command = if should_heal { Command::HealLink } else { Command::Cut };
             submit(state, &command(link.0, link.1))?;
         }
     }

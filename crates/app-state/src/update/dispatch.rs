@@ -86,7 +86,7 @@ fn handle(state: &mut AppState, action: Action) -> bool {
         Action::Run(action) => runs::handle(state, action),
         Action::Ui(action) => ui::handle(state, action),
     };
-    let changed = !state.timeline.shows(&cluster);
+    let changed = !state.timeline.is_showing(&cluster);
     let was_command = changed && interference == Some(Interference::Command);
     let recognized = if changed {
         lesson_steps::recognize(state, was_command.then_some(position))
@@ -123,9 +123,9 @@ fn announce_fork(state: &mut AppState, before: &Snapshot) {
     let Some(fork) = created.fork().filter(|fork| fork.branch == before.cursor.branch) else {
         return;
     };
-    let is_by_lesson = state.lessons.reading().is_some() && !state.has_diverged();
+    let is_lesson_fork = state.lessons.reading().is_some() && !state.has_diverged();
     if let Some(previous) =
-        history.get(fork.branch).filter(|_| !history.is_detached() && !is_by_lesson)
+        history.get(fork.branch).filter(|_| !history.is_detached() && !is_lesson_fork)
     {
         let notice = Notice::NewBranch { created: created.clone(), previous: previous.clone() };
         state.ui.notify(notice);
@@ -147,7 +147,11 @@ fn reconcile(state: &mut AppState, was_command: bool) {
 
     state.seats.set_taken(state.seats.taken().intersection(state.cluster().servers()));
     // The prompt opens again if its message is delivered later.
-    if state.playback.prompt().is_some_and(|prompt| !state.timeline.shows(prompt.turn.before())) {
+    if state
+        .playback
+        .prompt()
+        .is_some_and(|prompt| !state.timeline.is_showing(prompt.turn.before()))
+    {
         cancel_prompt(state);
     }
     if let Some((line, mode)) = state.seats.expire_verdict(&state.timeline) {

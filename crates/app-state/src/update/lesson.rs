@@ -202,11 +202,11 @@ pub(super) fn toggle_story(state: &mut AppState) -> bool {
         return false;
     };
     if story.is_over() && !story.is_replaying() {
-        let closes = state.lessons.standalone_story().is_some();
-        if closes {
+        let should_close = state.lessons.standalone_story().is_some();
+        if should_close {
             leave(state);
         }
-        return closes;
+        return should_close;
     }
     let autoplays = state.lessons.story_autoplays() == Some(false);
     state.lessons.set_autoplays(autoplays);

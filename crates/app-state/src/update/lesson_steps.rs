@@ -75,9 +75,9 @@ fn play(state: &mut AppState, steps: usize, is_opening: bool) -> Outcome {
 /// position just before those commands.
 pub(super) fn recognize(state: &mut AppState, commands_start: Option<u64>) -> Outcome {
     // In a shared room, only the browser tab that drives the simulation recognizes steps.
-    let may_count =
+    let can_recognize =
         state.has_diverged() && state.playback.prompt().is_none() && !state.room.is_standby();
-    if !may_count || !state.lessons.recognize(&state.timeline, commands_start) {
+    if !can_recognize || !state.lessons.recognize(&state.timeline, commands_start) {
         return Ok(());
     }
     if state.is_playing() {
@@ -88,11 +88,11 @@ pub(super) fn recognize(state: &mut AppState, commands_start: Option<u64>) -> Ou
 
 /// Records whether the run has diverged from the lesson's script or returned to it.
 pub(super) fn track_detour(state: &mut AppState, was_command: bool) {
-    let was_off = state.lessons.reading().is_some_and(Reading::is_on_detour);
-    let is_off = state.has_diverged() && (was_off || state.playback.prompt().is_none());
-    if is_off != was_off
+    let was_on_detour = state.lessons.reading().is_some_and(Reading::is_on_detour);
+    let is_on_detour = state.has_diverged() && (was_on_detour || state.playback.prompt().is_none());
+    if is_on_detour != was_on_detour
         && let Some(reading) = state.lessons.reading_mut()
     {
-        if is_off { reading.start_detour(was_command) } else { reading.end_detour() }
+        if is_on_detour { reading.start_detour(was_command) } else { reading.end_detour() }
     }
 }

@@ -143,7 +143,9 @@ pub(crate) fn set_seats(state: &mut AppState, seats: ServerSet) {
     };
     resume_if(state, resumes);
     match prompt.line() {
-        Some(line) if state.timeline.shows(prompt.turn.before()) && can_resume(state, line) => {
+        Some(line)
+            if state.timeline.is_showing(prompt.turn.before()) && can_resume(state, line) =>
+        {
             play_or_notify(state, line.clone());
         }
         line => abandon_line(state, line, prompt.turn.before().mode()),

@@ -84,13 +84,13 @@ fn leave_script(state: &mut AppState) {
 fn start_from_here(state: &mut AppState) -> Outcome {
     finish_animation(state);
     let cursor = state.timeline.cursor();
-    let disks: Vec<_> = state.cluster().disk_commands().collect();
+    let disk_commands: Vec<_> = state.cluster().disk_commands().collect();
     let settings = state.timeline.start_run_from_here()?;
     let resumes = state.is_playing();
     reset(state, settings)?;
     state.timeline.show_initial_state();
     // A starting state does not include per-server disk latencies.
-    disks.iter().try_for_each(|command| execute(state, command))?;
+    disk_commands.iter().try_for_each(|command| execute(state, command))?;
     resume_if(state, resumes);
     state.undo.record_move(cursor, UndoLabel::FromHere);
     Ok(())

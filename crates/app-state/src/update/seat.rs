@@ -121,7 +121,7 @@ fn deviate(state: &mut AppState) -> Outcome {
     let Some((deviation, verdict)) = verdict.and_then(|it| Some((it.deviation()?, it))) else {
         return Ok(());
     };
-    undeliver(state, &verdict.turn);
+    rewind_before_input(state, &verdict.turn);
     deliver_deviating(state, &verdict.turn, deviation)
 }
 
@@ -150,7 +150,7 @@ fn deliver_deviating(state: &mut AppState, turn: &Turn, deviation: Deviation) ->
 }
 
 /// Goes back to just before the input of `turn` was delivered.
-fn undeliver(state: &mut AppState, turn: &Turn) {
+fn rewind_before_input(state: &mut AppState, turn: &Turn) {
     state.timeline.step_back();
     state.timeline.show_cluster(turn.before().clone());
 }
@@ -192,7 +192,7 @@ pub(super) fn back(state: &mut AppState) -> bool {
 
 fn prompt_again(state: &mut AppState, turn: &Turn) {
     let was_on_path = !state.has_diverged();
-    undeliver(state, turn);
+    rewind_before_input(state, turn);
     if was_on_path {
         line::revert_completed_line(state);
     }

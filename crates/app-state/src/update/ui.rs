@@ -33,9 +33,9 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
 /// starts from the one that Step would deliver.
 fn cycle_message(state: &mut AppState, is_forward: bool) {
     let envelopes = state.cluster().network().envelopes();
-    let marked = state.ui.selected_message().or_else(|| state.next_message());
+    let highlighted = state.ui.selected_message().or_else(|| state.next_message());
     let count = envelopes.len().max(1);
-    let position = envelopes.iter().position(|envelope| Some(envelope.id) == marked);
+    let position = envelopes.iter().position(|envelope| Some(envelope.id) == highlighted);
     let nth = match is_forward {
         true => position.map_or(0, |nth| (nth + 1) % count),
         false => (position.unwrap_or(0) + count - 1) % count,

@@ -59,8 +59,8 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     // Going back may open the previous lesson. That must not add an undo entry.
     earlier.undo.restore_pending(&state.undo);
     let target = earlier.lessons.reading().map(Reading::lesson_position);
-    let moves = current.choices.lesson_position() != target;
-    let was_last_change = moves && state.undo.lesson_position_after_undo() == target;
+    let position_changes = current.choices.lesson_position() != target;
+    let was_last_change = position_changes && state.undo.lesson_position_after_undo() == target;
     if was_last_change && earlier.playback.prompt().is_none() {
         apply_next(state, Direction::Undo);
         focus_mentioned_server(state);
@@ -71,7 +71,7 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
     if was_last_change {
         // The prompt is open again, so there is no longer an answer to undo.
         state.undo.pop(Direction::Undo);
-    } else if moves {
+    } else if position_changes {
         let change = Change::Move(undo_point_for(state, current));
         state.undo.push(Direction::Redo, Entry { label: UndoLabel::Step, change });
     }

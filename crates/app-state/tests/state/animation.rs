@@ -6,45 +6,45 @@ use app_state::{
 };
 use cluster::{Command, Next};
 
-use super::page::Page;
+use super::page::TestApp;
 
-fn animation(page: &Page) -> &StepAnimation {
-    page.0.playback().animation().expect("a step is being animated")
+fn animation(app: &TestApp) -> &StepAnimation {
+    app.0.playback().animation().expect("a step is being animated")
 }
 
 #[test]
 fn a_step_is_executed_when_its_animation_ends() {
-    let mut page = Page::animated(5);
-    let (at, _) = page.cluster().next().expect("an election timer is running");
-    let before = page.cluster().clone();
-    page.apply(ClockAction::Step);
-    assert_eq!((page.cluster(), page.moment_count()), (&before, 0));
-    assert_eq!((animation(&page).until, animation(&page).message), (at, None));
-    page.apply(ClockAction::FinishStep(animation(&page).number));
+    let mut app = TestApp::animated(5);
+    let (at, _) = app.cluster().next().expect("an election timer is running");
+    let before = app.cluster().clone();
+    app.apply(ClockAction::Step);
+    assert_eq!((app.cluster(), app.moment_count()), (&before, 0));
+    assert_eq!((animation(&app).until, animation(&app).message), (at, None));
+    app.apply(ClockAction::FinishStep(animation(&app).number));
     assert_eq!(
-        (page.0.playback().animation(), page.moment_count(), page.cluster().now()),
+        (app.0.playback().animation(), app.moment_count(), app.cluster().now()),
         (None, 1, at)
     );
 }
 
 #[test]
 fn a_held_delivery_is_animated() {
-    let mut page = Page::held_election();
-    page.apply(ClockAction::Animate(true));
-    let (now, in_flight) = (page.cluster().now(), page.in_flight());
-    page.apply(ClockAction::Step);
-    let StepAnimation { step, until, message, .. } = animation(&page);
+    let mut app = TestApp::held_election();
+    app.apply(ClockAction::Animate(true));
+    let (now, in_flight) = (app.cluster().now(), app.in_flight());
+    app.apply(ClockAction::Step);
+    let StepAnimation { step, until, message, .. } = animation(&app);
     assert_eq!(
         (step, *until, *message),
         (&PendingStep::Command(Command::Step), now, Some(in_flight[0]))
     );
-    page.apply(ClusterAction::Deliver(in_flight[3]));
+    app.apply(ClusterAction::Deliver(in_flight[3]));
     assert_eq!(
-        page.cluster().network().envelope(in_flight[0]),
+        app.cluster().network().envelope(in_flight[0]),
         None,
         "the earlier step was executed"
     );
-    let StepAnimation { step, message, .. } = animation(&page);
+    let StepAnimation { step, message, .. } = animation(&app);
     let deliver = PendingStep::Command(Command::Deliver(in_flight[3]));
     assert_eq!((step, *message), (&deliver, Some(in_flight[3])));
 }
@@ -52,75 +52,75 @@ fn a_held_delivery_is_animated() {
 /// A message can be delivered early while the clock is running. The clock pauses for the animation.
 #[test]
 fn the_clock_pauses_during_a_manual_delivery() {
-    let mut page = Page::animated(5);
-    while page.in_flight().is_empty() {
-        page.advance_clock(1_000);
+    let mut app = TestApp::animated(5);
+    while app.in_flight().is_empty() {
+        app.advance_clock(1_000);
     }
-    let last = *page.in_flight().last().expect("a candidate sent requests");
-    page.apply(ClusterAction::Deliver(last));
-    let animating = page.0.clone();
-    page.advance_clock(500_000);
-    assert_eq!(page.0, animating);
-    page.apply(ClockAction::FinishStep(animation(&page).number));
-    assert_eq!(page.cluster().network().envelope(last), None);
-    assert!(page.0.is_playing(), "the clock resumes");
+    let last = *app.in_flight().last().expect("a candidate sent requests");
+    app.apply(ClusterAction::Deliver(last));
+    let animating = app.0.clone();
+    app.advance_clock(500_000);
+    assert_eq!(app.0, animating);
+    app.apply(ClockAction::FinishStep(animation(&app).number));
+    assert_eq!(app.cluster().network().envelope(last), None);
+    assert!(app.0.is_playing(), "the clock resumes");
 }
 
 #[test]
 fn a_second_step_finishes_the_animation_first() {
-    let mut page = Page::animated(5);
+    let mut app = TestApp::animated(5);
     for steps in 0..20 {
-        assert_eq!(page.moment_count(), steps);
-        page.apply(ClockAction::Step);
-        page.apply(ClockAction::Step);
-        assert_eq!(page.moment_count(), steps + 1);
-        page.apply(ClockAction::FinishStep(animation(&page).number));
-        page.apply(TravelAction::Back);
+        assert_eq!(app.moment_count(), steps);
+        app.apply(ClockAction::Step);
+        app.apply(ClockAction::Step);
+        assert_eq!(app.moment_count(), steps + 1);
+        app.apply(ClockAction::FinishStep(animation(&app).number));
+        app.apply(TravelAction::Back);
     }
 }
 
 #[test]
 fn back_only_cancels_the_animation() {
-    let mut page = Page::animated(5);
-    page.apply(ClockAction::Step);
-    page.apply(ClockAction::FinishStep(animation(&page).number));
-    let before = page.cluster().clone();
-    page.apply(ClockAction::Step);
-    page.apply(TravelAction::Back);
+    let mut app = TestApp::animated(5);
+    app.apply(ClockAction::Step);
+    app.apply(ClockAction::FinishStep(animation(&app).number));
+    let before = app.cluster().clone();
+    app.apply(ClockAction::Step);
+    app.apply(TravelAction::Back);
     assert_eq!(
-        (page.0.playback().animation(), page.cluster(), page.moment_count()),
+        (app.0.playback().animation(), app.cluster(), app.moment_count()),
         (None, &before, 1)
     );
-    page.apply(TravelAction::Back);
-    assert_eq!(page.moment_count(), 0);
+    app.apply(TravelAction::Back);
+    assert_eq!(app.moment_count(), 0);
 }
 
 #[test]
 fn back_can_cancel_the_very_first_animation() {
-    let mut page = Page::animated(5);
-    page.apply(ClockAction::Step);
-    page.apply(TravelAction::Back);
-    assert_eq!(page.0.playback().animation(), None);
+    let mut app = TestApp::animated(5);
+    app.apply(ClockAction::Step);
+    app.apply(TravelAction::Back);
+    assert_eq!(app.0.playback().animation(), None);
 }
 
 #[test]
 fn the_end_of_a_stale_animation_is_ignored() {
-    let mut page = Page::animated(5);
-    page.apply(ClockAction::Step);
-    let first = animation(&page).number;
-    page.apply(ClockAction::Step);
-    let animating = page.0.clone();
+    let mut app = TestApp::animated(5);
+    app.apply(ClockAction::Step);
+    let first = animation(&app).number;
+    app.apply(ClockAction::Step);
+    let animating = app.0.clone();
     for number in [0, first, first + 2, u64::MAX] {
-        page.apply(ClockAction::FinishStep(number));
-        assert_eq!(page.0, animating);
+        app.apply(ClockAction::FinishStep(number));
+        assert_eq!(app.0, animating);
     }
     // A stale number is also ignored after a new cluster has started.
-    let number = animation(&page).number;
-    page.apply(RunAction::NewCluster(*page.cluster().settings()));
-    page.apply(ClockAction::Step);
-    assert!(animation(&page).number > number);
-    page.apply(ClockAction::FinishStep(number));
-    assert_eq!(page.moment_count(), 0);
+    let number = animation(&app).number;
+    app.apply(RunAction::NewCluster(*app.cluster().settings()));
+    app.apply(ClockAction::Step);
+    assert!(animation(&app).number > number);
+    app.apply(ClockAction::FinishStep(number));
+    assert_eq!(app.moment_count(), 0);
 }
 
 #[test]
@@ -133,48 +133,48 @@ fn a_user_action_finishes_the_animation_first() {
         Action::Cluster(ClusterAction::Request(None)),
     ];
     for action in actions {
-        let (mut page, _) = Page::with_leader(5);
-        page.apply(ClockAction::Animate(true));
-        page.apply(ClockAction::Step);
-        let (number, until) = (animation(&page).number, animation(&page).until);
-        let moment_count = page.moment_count();
-        page.apply(action.clone());
-        assert_eq!(page.0.playback().animation(), None, "{action:?}");
-        assert!(page.moment_count() > moment_count, "{action:?}");
-        assert_eq!(page.cluster().now(), until, "{action:?}");
-        page.apply(ClockAction::FinishStep(number));
+        let (mut app, _) = TestApp::with_leader(5);
+        app.apply(ClockAction::Animate(true));
+        app.apply(ClockAction::Step);
+        let (number, until) = (animation(&app).number, animation(&app).until);
+        let moment_count = app.moment_count();
+        app.apply(action.clone());
+        assert_eq!(app.0.playback().animation(), None, "{action:?}");
+        assert!(app.moment_count() > moment_count, "{action:?}");
+        assert_eq!(app.cluster().now(), until, "{action:?}");
+        app.apply(ClockAction::FinishStep(number));
     }
 }
 
 #[test]
 fn a_step_with_nothing_to_animate_is_executed_at_once() {
-    let mut page = Page::held_election();
+    let mut app = TestApp::held_election();
     // The message is delivered at once, because animations are off.
-    page.apply(ClockAction::Step);
-    assert_eq!(page.0.playback().animation(), None);
+    app.apply(ClockAction::Step);
+    assert_eq!(app.0.playback().animation(), None);
 
-    let mut page = Page::animated(5);
-    let (at, next) = page.cluster().next().expect("an election timer is running");
+    let mut app = TestApp::animated(5);
+    let (at, next) = app.cluster().next().expect("an election timer is running");
     assert!(matches!(next, Next::Timer(..)));
-    page.apply(ClockAction::Tick(at - 1));
-    page.apply(ClockAction::PlayPause);
-    page.apply(ClusterAction::Execute(Command::Run(at - 1)));
-    page.apply(ClockAction::Step);
-    assert_eq!(animation(&page).until, at);
+    app.apply(ClockAction::Tick(at - 1));
+    app.apply(ClockAction::PlayPause);
+    app.apply(ClusterAction::Execute(Command::Run(at - 1)));
+    app.apply(ClockAction::Step);
+    assert_eq!(animation(&app).until, at);
 }
 
 #[test]
 fn interface_actions_leave_the_animation_running() {
-    let mut page = Page::animated(5);
-    page.apply(ClockAction::Step);
-    let animating = animation(&page).clone();
+    let mut app = TestApp::animated(5);
+    app.apply(ClockAction::Step);
+    let animating = animation(&app).clone();
     for action in [
         Action::Clock(ClockAction::Slower),
         Action::Clock(ClockAction::Faster),
         Action::Ui(UiAction::Close),
         Action::Ui(UiAction::SetRequestValue("x".to_owned())),
     ] {
-        page.apply(action);
-        assert_eq!(animation(&page), &animating);
+        app.apply(action);
+        assert_eq!(animation(&app), &animating);
     }
 }

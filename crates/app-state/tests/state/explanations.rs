@@ -13,7 +13,7 @@ use lesson::{Curriculum, Lesson, Track};
 use test_support::lessons::lesson_file;
 use test_support::s;
 
-use super::lesson::{lessons, reader};
+use super::lesson::{lesson_state, lessons};
 use super::plan::catalog;
 
 const PAGES: [&str; 3] = [
@@ -66,7 +66,7 @@ fn lesson() -> Rc<Lesson> {
 }
 
 fn at_page(page: usize) -> AppState {
-    reader().after(LessonAction::Open(lesson(), page))
+    lesson_state().after(LessonAction::Open(lesson(), page))
 }
 
 fn reading(state: &AppState) -> &Reading {
@@ -120,9 +120,9 @@ fn going_back_or_presenting_keeps_the_steps_manual() {
 fn only_a_correct_answer_plays_the_page() {
     let wrong = at_page(1).after(LessonAction::Choose(0));
     assert!(!wrong.continues_page());
-    let right = wrong.after(LessonAction::Choose(1));
-    assert!(!reading(&right).is_explained());
-    assert!(reading(&autoplay(right)).is_explained());
+    let correct = wrong.after(LessonAction::Choose(1));
+    assert!(!reading(&correct).is_explained());
+    assert!(reading(&autoplay(correct)).is_explained());
 }
 
 #[test]
@@ -146,8 +146,8 @@ fn a_verdict_stays_until_the_user_dismisses_it() {
 fn every_lesson_ends_in_free_play_that_leads_to_the_next_lesson() {
     let curriculum = Rc::new(Curriculum { catalog: catalog("en"), ..Curriculum::default() });
     for lesson in lessons().into_iter().filter(|lesson| !lesson.is_story) {
-        let state =
-            reader().after(LessonAction::InstallCurriculum(curriculum.clone(), &STEP_RECOGNIZER));
+        let state = lesson_state()
+            .after(LessonAction::InstallCurriculum(curriculum.clone(), &STEP_RECOGNIZER));
         let end = state.after(LessonAction::Open(lesson.clone(), usize::MAX));
         let expected =
             curriculum.after(&lesson.slug).cloned().map_or(Forward::End, Forward::NextLesson);
@@ -168,7 +168,8 @@ fn on_track(track: Track) -> AppState {
     let catalog = catalog("en");
     let curriculum = Curriculum { plan: track.plan(&catalog), catalog };
     let first = curriculum.first_planned().expect("the track has lessons").clone();
-    let state = reader().after(LessonAction::InstallTrack(curriculum.into(), &STEP_RECOGNIZER));
+    let state =
+        lesson_state().after(LessonAction::InstallTrack(curriculum.into(), &STEP_RECOGNIZER));
     state.after(LessonAction::Open(first, 0))
 }
 

@@ -13,7 +13,7 @@ use script::{ActCounts, ActKind};
 use test_support::lessons::{TASK, lesson_file};
 use test_support::s;
 
-fn reader() -> AppState {
+fn lesson_state() -> AppState {
     open(&lesson_file(&TASK))
 }
 
@@ -46,7 +46,7 @@ fn goal_status(state: &AppState) -> (bool, Option<u64>, Option<Forward>) {
 
 #[test]
 fn any_route_to_the_goal_counts() {
-    let start = reader();
+    let start = lesson_state();
     assert_eq!(goal_status(&start), (true, None, Some(Forward::Step)));
     let time_out =
         |state: AppState, server| state.after(ClusterAction::Execute(Command::Timeout(s(server))));
@@ -68,8 +68,8 @@ fn a_demonstrated_step_means_the_goal_was_not_solved_unaided() {
         |state: &AppState| state.lessons().reading().expect("a lesson is open").is_solved_unaided();
     let time_out = |state: AppState| state.after(ClusterAction::Execute(Command::Timeout(s(3))));
     // One user does every step manually, and the other lets the lesson take the first step.
-    let mut alone = time_out(reader());
-    let mut helped = reader().after(LessonAction::Forward);
+    let mut alone = time_out(lesson_state());
+    let mut helped = lesson_state().after(LessonAction::Forward);
     for (from, to) in [(3, 1), (1, 3)] {
         assert!(!is_unaided(&alone));
         alone = deliver(alone, s(from), s(to));
@@ -81,7 +81,7 @@ fn a_demonstrated_step_means_the_goal_was_not_solved_unaided() {
 
 #[test]
 fn forward_demonstrates_the_scripted_solution() {
-    let mut state = reader();
+    let mut state = lesson_state();
     for _ in 0..3 {
         assert!(goal_status(&state).0, "the goal is not reached yet");
         state = state.after(LessonAction::Forward);

@@ -52,7 +52,7 @@ expect not S1 leader
 ```
 ";
 
-pub(super) fn reader() -> AppState {
+pub(super) fn lesson_state() -> AppState {
     let state = AppState::new(Settings::default()).expect("the settings are valid");
     let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
     state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson(), 0))
@@ -79,7 +79,7 @@ fn page(state: &AppState) -> (usize, (usize, usize)) {
 
 #[test]
 fn a_lesson_starts_with_the_cluster_of_its_first_page() {
-    let state = reader();
+    let state = lesson_state();
     assert_eq!(state.cluster().nodes().len(), 3);
     assert!(state.timeline().is_holding() && !state.is_playing());
     assert_eq!(page(&state), (0, (0, 2)));
@@ -90,7 +90,7 @@ fn a_lesson_starts_with_the_cluster_of_its_first_page() {
 fn the_lines_before_the_first_task_run_when_a_page_opens() {
     let text = TEXT.replace("you deliver S2->S1", "deliver S2->S1");
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
-    let state = reader().after(LessonAction::Open(lesson, 0));
+    let state = lesson_state().after(LessonAction::Open(lesson, 0));
     let before = state.after(LessonAction::Forward).after(LessonAction::Forward);
     let opened = before.clone().after(LessonAction::Forward);
     assert_eq!(opened.cluster().leader(), Some(server(1)));
@@ -100,7 +100,7 @@ fn the_lines_before_the_first_task_run_when_a_page_opens() {
 
 #[test]
 fn back_exactly_reverses_forward_through_a_whole_lesson() {
-    let mut state = reader();
+    let mut state = lesson_state();
     let mut trail = vec![visible_state(&state)];
     while state.lesson_has_next() {
         state = state.after(LessonAction::Forward);
@@ -119,7 +119,7 @@ fn back_exactly_reverses_forward_through_a_whole_lesson() {
 
 #[test]
 fn forward_after_back_reaches_the_same_state() {
-    let mut state = reader();
+    let mut state = lesson_state();
     for _ in 0..4 {
         state = state.after(LessonAction::Forward);
     }
@@ -144,7 +144,7 @@ fn a_task_is_recognized_however_it_is_done() {
         Action::Clock(ClockAction::Step),
     ];
     for action in actions {
-        let mut state = reader();
+        let mut state = lesson_state();
         for _ in 0..4 {
             state = state.after(LessonAction::Forward);
         }
@@ -162,7 +162,7 @@ fn a_task_is_recognized_however_it_is_done() {
 
 #[test]
 fn another_command_leaves_the_path_and_forward_returns_to_it() {
-    let mut state = reader();
+    let mut state = lesson_state();
     for _ in 0..4 {
         state = state.after(LessonAction::Forward);
     }
@@ -185,8 +185,8 @@ fn another_command_leaves_the_path_and_forward_returns_to_it() {
 
 #[test]
 fn doing_the_next_step_manually_stays_on_the_path() {
-    let guided = reader().after(LessonAction::Forward).after(LessonAction::Forward);
-    let state = reader().after(ClusterAction::Execute(Command::Timeout(server(1))));
+    let guided = lesson_state().after(LessonAction::Forward).after(LessonAction::Forward);
+    let state = lesson_state().after(ClusterAction::Execute(Command::Timeout(server(1))));
     assert!(!state.has_diverged());
     assert_eq!(page(&state), (0, (1, 2)));
     let in_flight = state.cluster().network().envelopes();
@@ -203,7 +203,7 @@ fn doing_the_next_step_manually_stays_on_the_path() {
 
 #[test]
 fn a_closed_lesson_can_be_resumed() {
-    let state = reader().after(LessonAction::Forward);
+    let state = lesson_state().after(LessonAction::Forward);
     let expected = visible_state(&state);
     let left = state.after(LessonAction::Leave).after(RunAction::NewCluster(Settings::default()));
     assert!(
@@ -217,7 +217,7 @@ fn a_closed_lesson_can_be_resumed() {
 #[test]
 fn a_lesson_that_loads_late_keeps_the_room_panel_open() {
     let opened = |panel| {
-        let state = reader().after(UiAction::Open(panel));
+        let state = lesson_state().after(UiAction::Open(panel));
         state.after(LessonAction::Open(lesson(), 0)).ui().panel()
     };
     assert_eq!(opened(Panel::Room), Some(Panel::Room));
@@ -226,11 +226,10 @@ fn a_lesson_that_loads_late_keeps_the_room_panel_open() {
 
 #[test]
 fn a_lesson_can_open_at_a_page_and_resume_after_a_reload() {
-    let state = reader().after(LessonAction::Open(lesson(), 2));
+    let state = lesson_state().after(LessonAction::Open(lesson(), 2));
     assert_eq!(page(&state), (2, (0, 1)));
-    let (restored, left_out) =
-        AppState::restored(&state.stored()).expect("the run can be replayed");
-    assert_eq!(left_out, 0);
+    let (restored, skipped) = AppState::restored(&state.stored()).expect("the run can be replayed");
+    assert_eq!(skipped, 0);
     // A second reload before the lesson has loaded loses nothing.
     let (restored, _) = AppState::restored(&restored.stored()).expect("the run can be replayed");
     assert_eq!(restored.lessons().lesson_to_resume().map(|slug| &**slug), Some(&*lesson().slug));
@@ -250,7 +249,7 @@ fn tasks_can_be_done_out_of_order_and_survive_a_reload() {
     let text = TEXT.replace("deliver S1->S2 RequestVote", "you deliver S1->S2\nyou deliver S1->S3");
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
     let at_task =
-        reader().after(LessonAction::Open(lesson.clone(), 0)).after(LessonAction::Forward);
+        lesson_state().after(LessonAction::Open(lesson.clone(), 0)).after(LessonAction::Forward);
     let to = |state: &AppState, number| {
         let mut in_flight = state.cluster().network().envelopes().iter();
         in_flight
@@ -277,7 +276,7 @@ fn a_command_during_an_animation_is_recognized() {
         "you deliver S1->S2\nyou deliver S1->S3\nyou timeout S3",
     );
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
-    let at_task = reader().after(LessonAction::Open(lesson, 0)).after(LessonAction::Forward);
+    let at_task = lesson_state().after(LessonAction::Open(lesson, 0)).after(LessonAction::Forward);
     let envelope =
         at_task.cluster().network().envelopes().iter().find(|envelope| envelope.to == server(3));
     let deliver = ClusterAction::Deliver(envelope.expect("S3 has an input waiting").id);
@@ -289,7 +288,7 @@ fn a_command_during_an_animation_is_recognized() {
 
 #[test]
 fn a_step_is_replayed_and_can_be_skipped() {
-    let mut state = reader();
+    let mut state = lesson_state();
     for _ in 0..6 {
         state = state.after(LessonAction::Forward);
     }
@@ -322,7 +321,7 @@ fn a_step_is_replayed_and_can_be_skipped() {
 /// The replay belongs to the old run, so it must not continue on the new one.
 #[test]
 fn a_new_run_ends_the_replay() {
-    let mut state = reader();
+    let mut state = lesson_state();
     for _ in 0..6 {
         state = state.after(LessonAction::Forward);
     }
@@ -348,7 +347,7 @@ fn a_new_run_ends_the_replay() {
 
 #[test]
 fn a_delivery_step_is_animated_first() {
-    let state = reader().after(LessonAction::Forward).after(ClockAction::Animate(true));
+    let state = lesson_state().after(LessonAction::Forward).after(ClockAction::Animate(true));
     let delivering = state.clone().after(LessonAction::Forward);
     let animation = delivering.playback().animation().expect("the delivery is animated");
     assert!(animation.message.is_some());
@@ -361,7 +360,7 @@ fn a_delivery_step_is_animated_first() {
 fn a_failing_line_is_reported_with_its_number() {
     let text = TEXT.replace("expect leader S1", "expect leader S2");
     let broken = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
-    let mut state = reader().after(LessonAction::Open(broken, 0));
+    let mut state = lesson_state().after(LessonAction::Open(broken, 0));
     for _ in 0..4 {
         state = state.after(LessonAction::Forward);
     }
@@ -373,7 +372,7 @@ fn a_failing_line_is_reported_with_its_number() {
 fn seated() -> AppState {
     let text = TEXT.replace("timeout S1\n", "timeout S1\nask S2\n");
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
-    reader().after(LessonAction::Open(lesson, 0))
+    lesson_state().after(LessonAction::Open(lesson, 0))
 }
 
 #[test]
@@ -383,7 +382,7 @@ fn a_lesson_pauses_at_a_prompt_and_continues_after_the_answer() {
     assert_eq!(prompt.turn.server(), server(2));
     assert_eq!(page(&at_seat), (0, (1, 2)));
     // The lesson continues as written whatever the answer is, even if the prompt is skipped.
-    let unseated = reader().after(LessonAction::Forward).after(LessonAction::Forward);
+    let unseated = lesson_state().after(LessonAction::Forward).after(LessonAction::Forward);
     for action in [
         Action::Seat(SeatAction::Answer),
         Action::Lesson(LessonAction::Forward),
@@ -447,7 +446,7 @@ fn with_long_lines(seats: &str) -> AppState {
         .replace("deliver S2->S1\nexpect leader S1\nyou crash S1\n", "crash S1\n")
         .replace("ASK", seats);
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
-    reader().after(LessonAction::Open(lesson, 0))
+    lesson_state().after(LessonAction::Open(lesson, 0))
 }
 
 /// Returns all events up to the current position.
@@ -650,7 +649,7 @@ pub(super) fn lessons() -> Vec<Rc<Lesson>> {
 fn every_lesson_runs_as_written_with_the_user_in_all_seats() {
     let mut asked = 0;
     for lesson in lessons() {
-        let mut unseated = reader().after(LessonAction::Open(lesson.clone(), 0));
+        let mut unseated = lesson_state().after(LessonAction::Open(lesson.clone(), 0));
         let mut state = unseated.clone();
         while unseated.lesson_has_next() {
             unseated = unseated
@@ -700,7 +699,7 @@ fn a_page_selects_the_server_that_it_is_about() {
 /// page from its start. Such a move can be undone.
 #[test]
 fn a_revisited_page_is_as_it_was_left() {
-    let mut state = reader();
+    let mut state = lesson_state();
     let mut left = Vec::new();
     while state.lesson_has_next() {
         let before = state.clone();

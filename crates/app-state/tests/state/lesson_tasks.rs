@@ -10,7 +10,7 @@ use cluster::{Cluster, Command};
 use lesson::Lesson;
 use script::{Instruction, Played, Runner};
 
-use super::lesson::{lessons, reader};
+use super::lesson::{lesson_state, lessons};
 
 /// Returns the commands that perform an instruction, or `None` if it cannot be performed now.
 fn commands_for(command: &Instruction, cluster: &Cluster) -> Option<Vec<Command>> {
@@ -46,7 +46,7 @@ fn progress(state: &AppState) -> (usize, (usize, usize)) {
 
 /// Returns the state at the start of each page.
 fn pages(lesson: &Rc<Lesson>) -> Vec<AppState> {
-    let mut state = reader().after(LessonAction::Open(lesson.clone(), 0));
+    let mut state = lesson_state().after(LessonAction::Open(lesson.clone(), 0));
     let mut pages = vec![state.clone()];
     while state.lesson_has_next() {
         let page = progress(&state).0;
@@ -60,7 +60,7 @@ fn pages(lesson: &Rc<Lesson>) -> Vec<AppState> {
 }
 
 /// Returns the reason why the lesson cannot be finished from here, if there is one.
-fn failure(mut state: AppState) -> Option<String> {
+fn first_failure(mut state: AppState) -> Option<String> {
     while state.ui().notice().is_none() && state.lesson_has_next() {
         state = state.after(LessonAction::Forward);
     }
@@ -70,14 +70,14 @@ fn failure(mut state: AppState) -> Option<String> {
 }
 
 /// Performs an instruction by typing it as a script line.
-fn typed(state: AppState, input: &Instruction) -> AppState {
+fn run_as_script(state: AppState, input: &Instruction) -> AppState {
     state.after(Action::play_lines(&input.to_string()))
 }
 
 /// Performs a command through its alternative control, if it has one. A partition is created by
 /// cutting links one at a time, a request is sent from the leader's card, and the leader is crashed
 /// with the Crash leader button.
-fn by_other_control(state: AppState, input: &Command) -> AppState {
+fn issue_via_other_control(state: AppState, input: &Command) -> AppState {
     let leader = state.cluster().leader();
     match input {
         Command::Split(sides) => {
@@ -116,8 +116,8 @@ fn every_task_can_be_done_at_once_with_any_control() {
                 };
                 let commands = commands_for(&asked, state.cluster()).unwrap_or_default();
                 let done = issue(state.clone(), &commands);
-                let otherwise = commands.iter().fold(state.clone(), by_other_control);
-                let results = [&done, &otherwise, &typed(state.clone(), &asked)];
+                let otherwise = commands.iter().fold(state.clone(), issue_via_other_control);
+                let results = [&done, &otherwise, &run_as_script(state.clone(), &asked)];
                 let counts =
                     results.map(|it| !it.has_diverged() && progress(it) != progress(&state));
                 if counts != [true; 3] {
@@ -146,8 +146,12 @@ fn available_commands(state: &AppState) -> Vec<Command> {
         Command::Resume,
     ];
     let servers = cluster.servers().iter().flat_map(|server| to_server.map(|input| input(server)));
-    let possible = |input: &Command| cluster.check(input).is_ok();
-    in_flight.chain(servers).chain([Command::Heal, Command::Read(None)]).filter(possible).collect()
+    let is_allowed = |input: &Command| cluster.check(input).is_ok();
+    in_flight
+        .chain(servers)
+        .chain([Command::Heal, Command::Read(None)])
+        .filter(is_allowed)
+        .collect()
 }
 
 #[test]
@@ -168,7 +172,7 @@ fn every_available_command_keeps_the_lesson_going_or_can_be_undone() {
                 let done = issue(state.clone(), &commands);
                 let failure = if !done.has_diverged() {
                     counted += 1;
-                    failure(done)
+                    first_failure(done)
                 } else if state.lessons().reading().is_some_and(|it| it.goal().is_some()) {
                     // Any route to a goal is allowed, and Forward returns to the start of the task.
                     let back = done.after(LessonAction::Forward);

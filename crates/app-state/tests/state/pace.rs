@@ -5,16 +5,16 @@ use app_state::{Action, ClockAction, ClusterAction, Pace, Preset};
 use cluster::{Cluster, Command, Settings};
 use raft::{Micros, Server, Term};
 
-use super::page::Page;
+use super::page::TestApp;
 
 /// The real time between two frames, in microseconds.
 const FRAME_US: Micros = 16_667;
 
 const SECOND_US: Micros = 1_000_000;
 
-/// A page with a frame loop like the one in `src/stage/clock.rs`.
+/// An app with a frame loop like the one in `src/stage/clock.rs`.
 struct Player {
-    page: Page,
+    app: TestApp,
     /// The real time so far.
     real_us: Micros,
     /// The real time during which the fast-forward indicator was shown.
@@ -24,31 +24,31 @@ struct Player {
 impl Player {
     /// Creates a running cluster that has settled on a leader.
     fn with_leader(servers: usize, seed: u64) -> Self {
-        let mut page = Page::with_settings(Settings { servers, seed, ..Settings::default() });
-        while page.cluster().leader().is_none() {
-            page.advance_clock(50_000);
+        let mut app = TestApp::with_settings(Settings { servers, seed, ..Settings::default() });
+        while app.cluster().leader().is_none() {
+            app.advance_clock(50_000);
         }
         // The seed also varies the time since the last heartbeat.
-        page.advance_clock(100_000 + seed * 7_919 % 50_000);
-        Self { page, real_us: 0, fast_forward_us: 0 }
+        app.advance_clock(100_000 + seed * 7_919 % 50_000);
+        Self { app, real_us: 0, fast_forward_us: 0 }
     }
 
     fn frame(&mut self) {
-        let (now, pace) = (self.page.cluster().now(), self.page.0.pace());
+        let (now, pace) = (self.app.cluster().now(), self.app.0.pace());
         let mut time = now + FRAME_US / Micros::from(pace.slowdown);
         if pace.is_fast_forward {
-            time = time.min(self.page.0.timeline().due().unwrap_or(time).max(now + 1));
+            time = time.min(self.app.0.timeline().due().unwrap_or(time).max(now + 1));
             self.fast_forward_us += FRAME_US;
         }
         self.real_us += FRAME_US;
-        self.page.try_apply(ClockAction::Tick(time));
+        self.app.try_apply(ClockAction::Tick(time));
     }
 
     /// Plays until a condition holds. Returns the real time that this took, and how much of that
     /// time was spent fast-forwarding.
     fn play_until(&mut self, condition: impl Fn(&Cluster) -> bool) -> (Micros, Micros) {
         (self.real_us, self.fast_forward_us) = (0, 0);
-        while !condition(self.page.cluster()) {
+        while !condition(self.app.cluster()) {
             self.frame();
             assert!(self.real_us < 120 * SECOND_US, "the condition never held");
         }
@@ -57,7 +57,7 @@ impl Player {
 
     /// Plays for a span of virtual time. Returns the same as `play_until`.
     fn play_for(&mut self, span_us: Micros) -> (Micros, Micros) {
-        let end = self.page.cluster().now() + span_us;
+        let end = self.app.cluster().now() + span_us;
         self.play_until(|cluster| cluster.now() >= end)
     }
 }
@@ -74,12 +74,12 @@ fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
         let mut player = Player::with_leader(servers, seed);
         let has_request = seed > 20;
         if has_request {
-            player.page.apply(ClusterAction::Request(None));
-            player.page.advance_clock(seed % 8 * 4_000);
+            player.app.apply(ClusterAction::Request(None));
+            player.app.advance_clock(seed % 8 * 4_000);
         }
-        let term = newest_term(player.page.cluster());
-        let action = fault(player.page.cluster());
-        player.page.apply(action);
+        let term = newest_term(player.app.cluster());
+        let action = fault(player.app.cluster());
+        player.app.apply(action);
         let (wait, fast_forwarded) = player.play_until(|cluster| newest_term(cluster) > term);
         assert!(
             fast_forwarded >= SECOND_US / 2,
@@ -119,8 +119,8 @@ fn a_notable_message_is_in_flight_for_about_a_second() {
     for (servers, seed) in [3, 5, 9].into_iter().flat_map(|it| (1..=8).map(move |n| (it, n))) {
         let mut player = Player::with_leader(servers, seed);
         let mut assert_flight = |action: ClusterAction| {
-            player.page.apply(action.clone());
-            let message = *player.page.in_flight().last().expect("a message was sent");
+            player.app.apply(action.clone());
+            let message = *player.app.in_flight().last().expect("a message was sent");
             let (flight, fast_forwarded) =
                 player.play_until(|it| it.network().envelope(message).is_none());
             assert!(
@@ -128,7 +128,7 @@ fn a_notable_message_is_in_flight_for_about_a_second() {
                 "{action:?}: {flight}"
             );
             player.play_for(100_000);
-            player.page.cluster().leaders().next().map(Server::peers)
+            player.app.cluster().leaders().next().map(Server::peers)
         };
         let followers = assert_flight(ClusterAction::Request(None));
         let follower = followers.and_then(|it| it.iter().next()).expect("there is a follower");
@@ -141,7 +141,7 @@ fn a_healthy_cluster_is_never_fast_forwarded() {
     for (servers, seed) in (1..=9).flat_map(|it| (1..=3).map(move |seed| (it, seed))) {
         let mut player = Player::with_leader(servers, seed);
         assert_eq!(player.play_for(110_000).1, 0, "{servers} servers, seed {seed}");
-        player.page.apply(ClusterAction::Request(None));
+        player.app.apply(ClusterAction::Request(None));
         assert_eq!(player.play_for(110_000).1, 0, "{servers} servers, seed {seed}, with a request");
     }
 }
@@ -152,8 +152,8 @@ fn fast_forwarding_ends_once_a_new_leader_is_elected() {
     {
         for seed in 1..=8 {
             let mut player = Player::with_leader(5, seed);
-            let old = player.page.cluster().leader();
-            player.page.apply(fault.clone());
+            let old = player.app.cluster().leader();
+            player.app.apply(fault.clone());
             player.play_until(|cluster| cluster.leader().is_some_and(|it| Some(it) != old));
             assert_eq!(player.play_for(150_000).1, 0, "{fault:?}, seed {seed}");
         }
@@ -170,15 +170,15 @@ fn the_speed_never_changes_the_run() {
     ];
     for seed in 1..=6 {
         let (mut auto, mut fixed) =
-            (Player::with_leader(5, seed), Player::with_leader(5, seed).page);
+            (Player::with_leader(5, seed), Player::with_leader(5, seed).app);
         fixed.0 = fixed.0.with_slowdown(1);
         for fault in &faults {
-            auto.page.try_apply(fault.clone());
+            auto.app.try_apply(fault.clone());
             fixed.try_apply(fault.clone());
             auto.play_for(350_000);
-            fixed.try_apply(ClockAction::Tick(auto.page.cluster().now()));
+            fixed.try_apply(ClockAction::Tick(auto.app.cluster().now()));
             assert_eq!(
-                (auto.page.cluster(), auto.page.moment_count()),
+                (auto.app.cluster(), auto.app.moment_count()),
                 (fixed.cluster(), fixed.moment_count())
             );
         }
@@ -187,16 +187,16 @@ fn the_speed_never_changes_the_run() {
 
 #[test]
 fn a_fixed_speed_never_fast_forwards() {
-    let mut page = Player::with_leader(5, 1).page;
-    page.apply(ClusterAction::CrashLeader);
-    page.advance_clock(40_000);
-    assert!(page.0.pace().is_fast_forward);
-    assert_eq!(page.0.with_slowdown(200).pace(), Pace { slowdown: 200, is_fast_forward: false });
+    let mut app = Player::with_leader(5, 1).app;
+    app.apply(ClusterAction::CrashLeader);
+    app.advance_clock(40_000);
+    assert!(app.0.pace().is_fast_forward);
+    assert_eq!(app.0.with_slowdown(200).pace(), Pace { slowdown: 200, is_fast_forward: false });
 }
 
 #[test]
 fn auto_is_the_default_and_the_speed_buttons_select_a_fixed_speed() {
-    let state = Page::new(3).0;
+    let state = TestApp::new(3).0;
     assert!(state.playback().is_auto());
     for (action, slowdown) in [(ClockAction::Slower, 100), (ClockAction::Faster, 50)] {
         let fixed = state.clone().after(action);

@@ -4,10 +4,10 @@ use app_state::{Action, AppState, ClockAction, Notice};
 use cluster::{Cluster, Command, EnvelopeId, Mode, Settings};
 use raft::{Micros, ServerId};
 
-/// A page without a browser.
-pub struct Page(pub AppState);
+/// The app, without a browser.
+pub struct TestApp(pub AppState);
 
-impl Page {
+impl TestApp {
     /// Creates a new cluster with the clock running and animations off.
     pub fn new(servers: usize) -> Self {
         Self::with_settings(Settings { servers, ..Settings::default() })
@@ -20,29 +20,29 @@ impl Page {
 
     /// Like `new`, with animated steps.
     pub fn animated(servers: usize) -> Self {
-        let mut page = Self::new(servers);
-        page.apply(ClockAction::Animate(true));
-        page
+        let mut app = Self::new(servers);
+        app.apply(ClockAction::Animate(true));
+        app
     }
 
     /// Creates five servers with held messages, just after the first election has started.
     pub fn held_election() -> Self {
-        let mut page = Self::new(5);
-        page.apply(ClockAction::ToggleHold);
-        page.apply(ClockAction::Step);
-        page
+        let mut app = Self::new(5);
+        app.apply(ClockAction::ToggleHold);
+        app.apply(ClockAction::Step);
+        app
     }
 
     /// Creates a paused cluster that has a leader.
     pub fn with_leader(servers: usize) -> (Self, ServerId) {
-        let mut page = Self::new(servers);
-        let agreed = |page: &Self| {
-            let mut up = page.cluster().nodes().iter().filter_map(|node| node.up());
-            page.cluster().leader().is_some() && up.all(|server| server.current_term() > 0)
+        let mut app = Self::new(servers);
+        let has_elected_leader = |app: &Self| {
+            let mut up = app.cluster().nodes().iter().filter_map(|node| node.up());
+            app.cluster().leader().is_some() && up.all(|server| server.current_term() > 0)
         };
-        page.step_until(agreed);
-        let leader = page.cluster().leader().expect("there is a leader");
-        (page, leader)
+        app.step_until(has_elected_leader);
+        let leader = app.cluster().leader().expect("there is a leader");
+        (app, leader)
     }
 
     /// Applies an action that must succeed.

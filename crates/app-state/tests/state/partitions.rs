@@ -5,16 +5,16 @@ use cluster::{Command, Refusal};
 use raft::{MAX_SERVERS, ServerId, ServerSet};
 use test_support::{s, servers};
 
-use super::page::Page;
+use super::page::TestApp;
 
 const PRESETS: [Preset; 3] = [Preset::LeaderAlone, Preset::LeaderInMinority, Preset::Halves];
 
 #[test]
 fn presets_partition_the_servers_as_named() {
     for count in 3..=MAX_SERVERS {
-        let (page, leader) = Page::with_leader(count);
+        let (app, leader) = TestApp::with_leader(count);
         for preset in PRESETS {
-            let sides = preset.sides(page.0.cluster());
+            let sides = preset.sides(app.0.cluster());
             let [leader_side, others] = sides[..] else { panic!("expected two sides") };
             assert!(leader_side.contains(leader), "{preset:?} of {count}");
             assert!(leader_side.iter().all(|server| !others.contains(server)));
@@ -42,115 +42,116 @@ fn presets_partition_the_servers_as_named() {
 #[test]
 fn each_side_of_a_preset_is_contiguous() {
     for count in 3..=MAX_SERVERS {
-        let (page, _) = Page::with_leader(count);
+        let (app, _) = TestApp::with_leader(count);
         for preset in PRESETS {
-            let leader_side = preset.sides(page.0.cluster())[0];
-            let is_with_leader = |slot: usize| leader_side.contains(s(slot % count + 1));
-            let borders =
-                (0..count).filter(|&slot| is_with_leader(slot) != is_with_leader(slot + 1)).count();
-            assert_eq!(borders, 2, "{preset:?} of {count}: {leader_side}");
+            let leader_side = preset.sides(app.0.cluster())[0];
+            let is_on_leader_side = |slot: usize| leader_side.contains(s(slot % count + 1));
+            let boundaries = (0..count)
+                .filter(|&slot| is_on_leader_side(slot) != is_on_leader_side(slot + 1))
+                .count();
+            assert_eq!(boundaries, 2, "{preset:?} of {count}: {leader_side}");
         }
     }
 }
 
 #[test]
 fn a_preset_splits_the_network_and_closes_the_panel() {
-    let (mut page, leader) = Page::with_leader(5);
-    page.apply(UiAction::TogglePanel(Panel::Split));
-    page.apply(ClusterAction::SplitPreset(Preset::LeaderAlone));
-    assert_eq!(page.0.ui().panel(), None);
-    let others = page.cluster().members().without(leader);
-    let sides = page.cluster().network().sides();
+    let (mut app, leader) = TestApp::with_leader(5);
+    app.apply(UiAction::TogglePanel(Panel::Split));
+    app.apply(ClusterAction::SplitPreset(Preset::LeaderAlone));
+    assert_eq!(app.0.ui().panel(), None);
+    let others = app.cluster().members().without(leader);
+    let sides = app.cluster().network().sides();
     assert_eq!(sides, [ServerSet::from_iter([leader]), others]);
 }
 
 #[test]
 fn without_a_leader_a_preset_uses_the_first_running_server() {
-    let mut page = Page::new(5);
-    assert_eq!(Preset::LeaderAlone.sides(page.0.cluster())[0], servers(&[1]));
-    page.apply(ClusterAction::Execute(Command::Crash(s(1))));
-    page.apply(ClusterAction::Execute(Command::Pause(s(2))));
-    assert_eq!(Preset::LeaderAlone.sides(page.0.cluster())[0], servers(&[3]));
+    let mut app = TestApp::new(5);
+    assert_eq!(Preset::LeaderAlone.sides(app.0.cluster())[0], servers(&[1]));
+    app.apply(ClusterAction::Execute(Command::Crash(s(1))));
+    app.apply(ClusterAction::Execute(Command::Pause(s(2))));
+    assert_eq!(Preset::LeaderAlone.sides(app.0.cluster())[0], servers(&[3]));
     for server in 3..=5 {
-        page.apply(ClusterAction::Execute(Command::Crash(s(server))));
+        app.apply(ClusterAction::Execute(Command::Crash(s(server))));
     }
-    assert_eq!(Preset::LeaderAlone.sides(page.0.cluster())[0], servers(&[1]));
+    assert_eq!(Preset::LeaderAlone.sides(app.0.cluster())[0], servers(&[1]));
 }
 
 #[test]
 fn a_single_server_cannot_be_partitioned() {
-    let mut page = Page::new(1);
-    page.apply(UiAction::TogglePanel(Panel::Split));
+    let mut app = TestApp::new(1);
+    app.apply(UiAction::TogglePanel(Panel::Split));
     let one_side = Notice::Rejected(Refusal::OneSideOnly);
     for preset in PRESETS {
-        page.assert_rejected(ClusterAction::SplitPreset(preset), one_side.clone());
+        app.assert_rejected(ClusterAction::SplitPreset(preset), one_side.clone());
     }
-    page.apply(UiAction::NextSide(s(1)));
-    page.assert_rejected(ClusterAction::SplitAsPrepared, one_side);
-    assert_eq!(page.0.ui().panel(), Some(Panel::Split), "the panel stays open");
+    app.apply(UiAction::NextSide(s(1)));
+    app.assert_rejected(ClusterAction::SplitAsPrepared, one_side);
+    assert_eq!(app.0.ui().panel(), Some(Panel::Split), "the panel stays open");
 }
 
 #[test]
 fn a_partition_needs_two_sides() {
-    let mut page = Page::new(5);
-    assert_eq!(page.0.ui().prepared_sides(page.0.cluster()), [ServerSet::first(5)]);
-    page.assert_rejected(ClusterAction::SplitAsPrepared, Notice::Rejected(Refusal::OneSideOnly));
+    let mut app = TestApp::new(5);
+    assert_eq!(app.0.ui().prepared_sides(app.0.cluster()), [ServerSet::first(5)]);
+    app.assert_rejected(ClusterAction::SplitAsPrepared, Notice::Rejected(Refusal::OneSideOnly));
 }
 
 #[test]
 fn a_server_goes_to_the_other_side_and_back() {
-    let mut page = Page::new(5);
-    page.apply(UiAction::NextSide(s(2)));
-    assert_eq!(page.0.ui().sides(), [0, 1, 0, 0, 0]);
-    page.apply(UiAction::NextSide(s(3)));
-    page.apply(UiAction::NextSide(s(2)));
-    page.apply(UiAction::NextSide(s(2)));
-    assert_eq!(page.0.ui().sides(), [0, 0, 1, 0, 0], "S2 passed through a third side");
-    page.apply(ClusterAction::SplitAsPrepared);
-    let sides = page.cluster().network().sides();
+    let mut app = TestApp::new(5);
+    app.apply(UiAction::NextSide(s(2)));
+    assert_eq!(app.0.ui().sides(), [0, 1, 0, 0, 0]);
+    app.apply(UiAction::NextSide(s(3)));
+    app.apply(UiAction::NextSide(s(2)));
+    app.apply(UiAction::NextSide(s(2)));
+    assert_eq!(app.0.ui().sides(), [0, 0, 1, 0, 0], "S2 passed through a third side");
+    app.apply(ClusterAction::SplitAsPrepared);
+    let sides = app.cluster().network().sides();
     assert_eq!(sides, [servers(&[1, 2, 4, 5]), servers(&[3])]);
 }
 
 #[test]
 fn any_number_of_sides_can_be_made() {
     for count in 1..=MAX_SERVERS {
-        for wanted in 1..=count {
-            let mut page = Page::new(count);
-            for (slot, server) in page.0.ui().sides().to_vec().iter().zip(1..) {
-                let side = (server - 1) % wanted + slot;
+        for side_count in 1..=count {
+            let mut app = TestApp::new(count);
+            for (slot, server) in app.0.ui().sides().to_vec().iter().zip(1..) {
+                let side = (server - 1) % side_count + slot;
                 let mut presses = 0;
-                while page.0.ui().sides()[server - 1] != side {
-                    page.apply(UiAction::NextSide(s(server)));
+                while app.0.ui().sides()[server - 1] != side {
+                    app.apply(UiAction::NextSide(s(server)));
                     presses += 1;
                     assert!(
                         presses <= count,
-                        "{count} servers, {wanted} sides: the side is never reached"
+                        "{count} servers, {side_count} sides: the side is never reached"
                     );
                 }
             }
-            assert_eq!(page.0.ui().prepared_sides(page.0.cluster()).len(), wanted);
+            assert_eq!(app.0.ui().prepared_sides(app.0.cluster()).len(), side_count);
         }
     }
 }
 
 #[test]
 fn moving_a_nonexistent_server_does_nothing() {
-    let mut page = Page::new(3);
-    let before = page.0.clone();
-    page.apply(UiAction::NextSide(s(7)));
-    assert_eq!(page.0, before);
+    let mut app = TestApp::new(3);
+    let before = app.0.clone();
+    app.apply(UiAction::NextSide(s(7)));
+    assert_eq!(app.0, before);
 }
 
 #[test]
 fn prepared_sides_are_kept_for_the_next_time() {
-    let mut page = Page::new(4);
+    let mut app = TestApp::new(4);
     for server in [2, 4] {
-        page.apply(UiAction::NextSide(s(server)));
+        app.apply(UiAction::NextSide(s(server)));
     }
-    page.apply(ClusterAction::SplitAsPrepared);
-    page.apply(ClusterAction::Execute(Command::Heal));
-    assert_eq!(page.0.ui().prepared_sides(page.0.cluster()), [servers(&[1, 3]), servers(&[2, 4])]);
+    app.apply(ClusterAction::SplitAsPrepared);
+    app.apply(ClusterAction::Execute(Command::Heal));
+    assert_eq!(app.0.ui().prepared_sides(app.0.cluster()), [servers(&[1, 3]), servers(&[2, 4])]);
     let partitioned: Vec<ServerId> =
-        page.cluster().network().sides().iter().flat_map(|side| side.iter()).collect();
+        app.cluster().network().sides().iter().flat_map(|side| side.iter()).collect();
     assert_eq!(partitioned, []);
 }

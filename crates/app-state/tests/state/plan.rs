@@ -36,8 +36,8 @@ pub(super) fn catalog(lang: &str) -> Rc<Catalog> {
 
 /// Returns a state that follows this plan or, if it is empty, the whole course.
 pub(super) fn following(catalog: &Rc<Catalog>, plan: &str) -> AppState {
-    let (plan, left_out) = Plan::read(plan, catalog);
-    assert!(left_out.unknown.is_empty(), "{left_out:?}");
+    let (plan, omitted) = Plan::read(plan, catalog);
+    assert!(omitted.unknown.is_empty(), "{omitted:?}");
     let state = AppState::new(Settings::default()).expect("the settings are valid");
     let curriculum = Curriculum { catalog: catalog.clone(), plan };
     state
@@ -102,7 +102,7 @@ fn forward_to_end(mut state: AppState) -> AppState {
     state
 }
 
-fn on_the_plan(catalog: &Rc<Catalog>, plan: &str) -> AppState {
+fn at_plan_overview(catalog: &Rc<Catalog>, plan: &str) -> AppState {
     following(catalog, plan).after(UiAction::TogglePanel(Panel::Plan))
 }
 
@@ -111,7 +111,7 @@ fn back_exactly_reverses_forward_through_a_plan() {
     for lang in LANGUAGES {
         let catalog = catalog(lang);
         for plan in PLANS {
-            let lessons = forward_and_back(on_the_plan(&catalog, plan));
+            let lessons = forward_and_back(at_plan_overview(&catalog, plan));
             assert_eq!(lessons, plan.split(',').count(), "{lang} {plan}");
         }
     }
@@ -145,7 +145,7 @@ fn figure_8_takes_at_most_35_presses() {
 /// Each key is pressed while the previous step may still be animating.
 #[test]
 fn navigation_works_the_same_with_animations() {
-    let start = on_the_plan(&catalog("en"), ROLE_PLAY).after(ClockAction::Animate(true));
+    let start = at_plan_overview(&catalog("en"), ROLE_PLAY).after(ClockAction::Animate(true));
     let mut state = forward_to_end(start.clone());
     let last = state.lessons().reading().map(|reading| reading.lesson().slug.clone());
     assert_eq!(last.as_deref(), Some("game-5"));
@@ -158,7 +158,7 @@ fn navigation_works_the_same_with_animations() {
 /// Some presentation clickers send arrow keys instead of Page Up and Page Down.
 #[test]
 fn the_arrow_keys_navigate_like_a_clicker() {
-    let mut state = on_the_plan(&catalog("en"), ROLE_PLAY);
+    let mut state = at_plan_overview(&catalog("en"), ROLE_PLAY);
     while state.forward() != Some(Forward::End) {
         let arrow = state.clone().after(ClockAction::Step);
         let back = arrow.clone().after(TravelAction::Back);
@@ -181,7 +181,7 @@ fn the_arrow_keys_navigate_like_a_clicker() {
 #[test]
 fn forward_continues_after_a_violation() {
     let catalog = catalog("en");
-    let mut state = on_the_plan(&catalog, PROPERTIES);
+    let mut state = at_plan_overview(&catalog, PROPERTIES);
     let mut stopped = 0;
     while state.forward() != Some(Forward::End) {
         stopped += usize::from(state.cluster().violation().is_some());
@@ -194,7 +194,7 @@ fn forward_continues_after_a_violation() {
 /// The plan overview hides the cluster, so the user would not see such a step.
 #[test]
 fn no_key_steps_the_run_while_the_plan_is_open() {
-    let state = on_the_plan(&catalog("en"), "terms,game-1").after(ClockAction::ToggleHold);
+    let state = at_plan_overview(&catalog("en"), "terms,game-1").after(ClockAction::ToggleHold);
     for start in [
         Action::Lesson(LessonAction::Forward),
         Action::Clock(ClockAction::Step),
@@ -207,7 +207,7 @@ fn no_key_steps_the_run_while_the_plan_is_open() {
     for back in [Action::Lesson(LessonAction::Backward), Action::Travel(TravelAction::Back)] {
         assert!(state.clone().after(back) == state);
     }
-    let over = forward_to_end(on_the_plan(&catalog("en"), "terms"));
+    let over = forward_to_end(at_plan_overview(&catalog("en"), "terms"));
     assert!(over.clone().after(ClockAction::Step) == over);
 }
 
@@ -235,7 +235,7 @@ fn back_from_a_directly_opened_lesson_leads_to_the_end_of_the_previous_one() {
 /// The forward key also submits the answers to a prompt, once the user has chosen them.
 #[test]
 fn forward_submits_the_chosen_answers() {
-    let mut state = on_the_plan(&catalog("en"), "game-1");
+    let mut state = at_plan_overview(&catalog("en"), "game-1");
     while state.playback().prompt().is_none() {
         state = state.after(LessonAction::Forward);
     }

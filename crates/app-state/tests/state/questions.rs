@@ -16,7 +16,7 @@ fn lesson() -> Rc<Lesson> {
     Rc::new(lesson::read("t", &lesson_file(&QUESTIONS)).expect("the lesson is valid"))
 }
 
-fn reader() -> AppState {
+fn lesson_state() -> AppState {
     let state = AppState::new(Settings::default()).expect("the settings are valid");
     let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
     state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson(), 0))
@@ -43,23 +43,23 @@ fn first_tries(state: &AppState) -> (usize, usize) {
 
 #[test]
 fn a_wrong_answer_allows_another_try() {
-    let start = reader();
+    let start = lesson_state();
     let wrong = choose(&start, &[0]);
-    let right = choose(&wrong, &[1]);
-    let is_open = [&start, &wrong, &right].map(|state| visible_state(state).1);
+    let correct = choose(&wrong, &[1]);
+    let is_open = [&start, &wrong, &correct].map(|state| visible_state(state).1);
     assert_eq!(is_open, [true, true, false]);
-    assert_eq!((first_tries(&right), first_tries(&choose(&start, &[1]))), ((0, 1), (1, 1)));
-    assert!(choose(&right, &[0]) == right, "a correctly answered question is closed");
+    assert_eq!((first_tries(&correct), first_tries(&choose(&start, &[1]))), ((0, 1), (1, 1)));
+    assert!(choose(&correct, &[0]) == correct, "a correctly answered question is closed");
     assert!(choose(&start, &[7]) == start, "there is no such answer");
     assert!(
-        visible_state(&right.after(TravelAction::Undo)) == visible_state(&wrong),
+        visible_state(&correct.after(TravelAction::Undo)) == visible_state(&wrong),
         "one undo is enough"
     );
 }
 
 #[test]
 fn a_solo_reader_may_skip_a_question() {
-    let mut state = reader();
+    let mut state = lesson_state();
     while state.forward() != Some(Forward::End) {
         assert_ne!(state.forward(), Some(Forward::Reveal));
         state = forward(&state);
@@ -71,7 +71,7 @@ fn a_solo_reader_may_skip_a_question() {
 /// points.
 #[test]
 fn with_an_audience_forward_reveals_the_answer_first_and_back_hides_it() {
-    let mut state = reader().after(LessonAction::SetPresented(true));
+    let mut state = lesson_state().after(LessonAction::SetPresented(true));
     let mut trail = vec![visible_state(&state)];
     while state.forward() != Some(Forward::End) {
         state = forward(&state);
@@ -88,25 +88,25 @@ fn with_an_audience_forward_reveals_the_answer_first_and_back_hides_it() {
 
 #[test]
 fn an_audience_choice_is_graded_when_the_answer_is_revealed() {
-    let marked = choose(&reader().after(LessonAction::SetPresented(true)), &[0, 1]);
+    let selected = choose(&lesson_state().after(LessonAction::SetPresented(true)), &[0, 1]);
     let answer = |state: &AppState| state.lessons().reading().expect("a lesson is open").answer();
-    assert_eq!((answer(&marked).marked, answer(&marked).judged), (Some(1), 0));
-    assert_eq!(marked.forward(), Some(Forward::Reveal));
+    assert_eq!((answer(&selected).marked, answer(&selected).judged), (Some(1), 0));
+    assert_eq!(selected.forward(), Some(Forward::Reveal));
     // The button in the presenter's window does the same as the key.
-    let shown = marked.after(SeatAction::Reveal);
+    let shown = selected.after(SeatAction::Reveal);
     assert_eq!((shown.forward(), first_tries(&shown)), (Some(Forward::Turn), (1, 1)));
 }
 
 /// Goes through all pages. On the second and third, the first answer is wrong.
-fn at_the_end() -> AppState {
-    let first = forward(&choose(&reader(), &[1]));
+fn at_last_page() -> AppState {
+    let first = forward(&choose(&lesson_state(), &[1]));
     let second = forward(&forward(&forward(&choose(&first, &[0, 1]))));
     choose(&second, &[0, 2])
 }
 
 #[test]
 fn a_missed_question_is_repeated_with_its_cluster() {
-    let end = at_the_end();
+    let end = at_last_page();
     assert_eq!((end.forward(), first_tries(&end)), (Some(Forward::Repeat), (1, 3)));
     let again = forward(&end);
     assert_eq!((visible_state(&again).0, again.forward()), (1, Some(Forward::Reveal)));
@@ -124,7 +124,7 @@ fn a_missed_question_is_repeated_with_its_cluster() {
 
 #[test]
 fn a_command_during_a_repeated_question_can_be_undone() {
-    let again = forward(&at_the_end());
+    let again = forward(&at_last_page());
     let timeout = cluster::Command::Timeout(ServerId::new(1).expect("the server id is valid"));
     let acted = again.clone().after(ClusterAction::Execute(timeout));
     assert_eq!(acted.forward(), Some(Forward::Undo));
@@ -133,7 +133,7 @@ fn a_command_during_a_repeated_question_can_be_undone() {
 
 #[test]
 fn answers_survive_a_reload() {
-    let end = at_the_end();
+    let end = at_last_page();
     let restored = |state: &AppState| {
         let (restored, _) = AppState::restored(&state.stored()).expect("the run can be replayed");
         let restored = restored.after(ClockAction::Animate(false));
@@ -152,7 +152,7 @@ fn back_into_the_previous_lesson_repeats_no_questions() {
     let catalog = lesson::Catalog::new([Lesson::clone(&lesson()), Lesson::clone(&next)]);
     let curriculum = Curriculum { catalog: catalog.into(), plan: lesson::Plan::default() };
     let install = LessonAction::InstallCurriculum(curriculum.into(), &STEP_RECOGNIZER);
-    let opened = reader().after(install).after(LessonAction::Open(next.clone(), 0));
+    let opened = lesson_state().after(install).after(LessonAction::Open(next.clone(), 0));
     let back = opened.after(LessonAction::Backward);
     assert_eq!((visible_state(&back).0, back.forward()), (2, Some(Forward::NextLesson(next))));
 }
@@ -160,15 +160,14 @@ fn back_into_the_previous_lesson_repeats_no_questions() {
 /// A repeated question shows an earlier cluster, so a reload resumes from the end of the lesson.
 #[test]
 fn a_reload_during_a_repeated_question_keeps_the_lesson_open() {
-    let mut state = choose(&reader(), &[0, 1]);
+    let mut state = choose(&lesson_state(), &[0, 1]);
     while !state.lessons().reading().expect("the lesson is open").is_repeated() {
         state = forward(&state);
     }
-    let (restored, left_out) =
-        AppState::restored(&state.stored()).expect("the run can be replayed");
+    let (restored, skipped) = AppState::restored(&state.stored()).expect("the run can be replayed");
     let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
     let restored = restored.after(install).after(LessonAction::Resume(Some(lesson())));
-    assert_eq!((left_out, restored.has_diverged()), (0, false));
+    assert_eq!((skipped, restored.has_diverged()), (0, false));
     assert_eq!(restored.forward(), Some(Forward::Repeat));
     assert!(visible_state(&forward(&restored)) == visible_state(&state));
 }

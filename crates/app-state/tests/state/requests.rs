@@ -5,11 +5,11 @@ use cluster::{ClientEvent, EventKind, Refusal};
 use raft::{MAX_VALUE_BYTES, ValueError};
 use test_support::value;
 
-use super::page::Page;
+use super::page::TestApp;
 
 /// Returns the value of the last client request.
-fn last_request(page: &Page) -> String {
-    let events = &page.0.timeline().latest().expect("at least one step is recorded").events;
+fn last_request(app: &TestApp) -> String {
+    let events = &app.0.timeline().latest().expect("at least one step is recorded").events;
     let last_request = events.iter().find_map(|event| match event.kind {
         EventKind::Client(ClientEvent::Asked(_, value)) => Some(value.to_string()),
         _ => None,
@@ -19,12 +19,12 @@ fn last_request(page: &Page) -> String {
 
 #[test]
 fn letters_cycle_through_the_alphabet() {
-    let (mut page, _) = Page::with_leader(3);
+    let (mut app, _) = TestApp::with_leader(3);
     let mut all = String::new();
     for _ in 0..28 {
-        let next = page.0.ui().next_letter();
-        page.apply(ClusterAction::Request(None));
-        assert_eq!(last_request(&page), next);
+        let next = app.0.ui().next_letter();
+        app.apply(ClusterAction::Request(None));
+        assert_eq!(last_request(&app), next);
         all += &next;
     }
     assert_eq!(all, "abcdefghijklmnopqrstuvwxyzab");
@@ -32,33 +32,32 @@ fn letters_cycle_through_the_alphabet() {
 
 #[test]
 fn a_typed_value_is_sent_once_and_uses_no_letter() {
-    let (mut page, leader) = Page::with_leader(3);
-    page.apply(UiAction::SetRequestValue("  x=5 ".to_owned()));
-    page.apply(ClusterAction::Request(None));
-    assert_eq!((last_request(&page).as_str(), page.0.ui().typed_value()), ("x=5", ""));
-    page.apply(UiAction::SetRequestValue("  ".to_owned()));
-    page.apply(ClusterAction::Request(Some(leader)));
-    assert_eq!((last_request(&page).as_str(), page.0.ui().next_letter().as_str()), ("a", "b"));
+    let (mut app, leader) = TestApp::with_leader(3);
+    app.apply(UiAction::SetRequestValue("  x=5 ".to_owned()));
+    app.apply(ClusterAction::Request(None));
+    assert_eq!((last_request(&app).as_str(), app.0.ui().typed_value()), ("x=5", ""));
+    app.apply(UiAction::SetRequestValue("  ".to_owned()));
+    app.apply(ClusterAction::Request(Some(leader)));
+    assert_eq!((last_request(&app).as_str(), app.0.ui().next_letter().as_str()), ("a", "b"));
 }
 
 #[test]
 fn a_request_to_a_follower_is_redirected() {
-    let (mut page, leader) = Page::with_leader(3);
-    let other =
-        page.cluster().members().without(leader).iter().next().expect("there is a follower");
-    page.step_until(|page| {
-        page.cluster().nodes().iter().all(|node| node.persistent().voted_for.is_some())
+    let (mut app, leader) = TestApp::with_leader(3);
+    let other = app.cluster().members().without(leader).iter().next().expect("there is a follower");
+    app.step_until(|app| {
+        app.cluster().nodes().iter().all(|node| node.persistent().voted_for.is_some())
     });
-    page.step_until(|page| page.in_flight().is_empty());
-    page.apply(ClusterAction::Request(Some(other)));
-    let events = &page.0.timeline().latest().expect("at least one step is recorded").events;
+    app.step_until(|app| app.in_flight().is_empty());
+    app.apply(ClusterAction::Request(Some(other)));
+    let events = &app.0.timeline().latest().expect("at least one step is recorded").events;
     let redirect = EventKind::Client(ClientEvent::SentOn(other, leader, value("a")));
     assert!(events.iter().any(|event| event.kind == redirect), "{events:?}");
 }
 
 #[test]
 fn an_invalid_value_is_reported_and_stays_in_the_field() {
-    let (mut page, _) = Page::with_leader(3);
+    let (mut app, _) = TestApp::with_leader(3);
     let invalid = [
         ("a b".to_owned(), ValueError::Forbidden(' ')),
         ("say\"".to_owned(), ValueError::Forbidden('"')),
@@ -67,25 +66,25 @@ fn an_invalid_value_is_reported_and_stays_in_the_field() {
         ("no-op".to_owned(), ValueError::Reserved),
     ];
     for (typed, error) in invalid {
-        page.apply(UiAction::SetRequestValue(typed.clone()));
-        page.assert_rejected(ClusterAction::Request(None), Notice::Value(error));
+        app.apply(UiAction::SetRequestValue(typed.clone()));
+        app.assert_rejected(ClusterAction::Request(None), Notice::Value(error));
         assert_eq!(
-            (page.0.ui().typed_value(), page.0.ui().next_letter().as_str()),
+            (app.0.ui().typed_value(), app.0.ui().next_letter().as_str()),
             (typed.as_str(), "a")
         );
     }
-    page.apply(UiAction::SetRequestValue("<b>&amp;".to_owned()));
-    page.apply(ClusterAction::Request(None));
-    assert_eq!(last_request(&page), "<b>&amp;");
+    app.apply(UiAction::SetRequestValue("<b>&amp;".to_owned()));
+    app.apply(ClusterAction::Request(None));
+    assert_eq!(last_request(&app), "<b>&amp;");
 }
 
 #[test]
 fn a_rejected_request_keeps_its_value() {
-    let mut page = Page::new(3);
-    page.apply(UiAction::SetRequestValue("x".to_owned()));
-    page.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
-    assert_eq!((page.0.ui().typed_value(), page.0.ui().next_letter().as_str()), ("x", "a"));
-    page.apply(UiAction::SetRequestValue(String::new()));
-    page.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
-    assert_eq!(page.0.ui().next_letter(), "a");
+    let mut app = TestApp::new(3);
+    app.apply(UiAction::SetRequestValue("x".to_owned()));
+    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
+    assert_eq!((app.0.ui().typed_value(), app.0.ui().next_letter().as_str()), ("x", "a"));
+    app.apply(UiAction::SetRequestValue(String::new()));
+    app.assert_rejected(ClusterAction::Request(None), Notice::Rejected(Refusal::NoLeader));
+    assert_eq!(app.0.ui().next_letter(), "a");
 }

@@ -1,4 +1,4 @@
-//! Tests of *rooms*, in which the participants' pages mirror the presenter's page.
+//! Tests of *rooms*, in which the participants' tabs mirror the presenter's tab.
 //!
 //! A *table* is a group of participants who share one cluster, and the *conductor* drives it. A
 //! *seat* is a server that a participant plays, and a *prompt* asks how that server handles an
@@ -23,28 +23,28 @@ use room::{
 use test_support::cases::cases;
 use test_support::s;
 
-use super::page::Page;
+use super::page::TestApp;
 use super::random::{action, choices};
 
-/// A presenter's page, a participant's page, and the room that connects them.
+/// A presenter's tab, a participant's tab, and the room that connects them.
 struct MirroredRoom {
-    presenter: Page,
+    presenter: TestApp,
     writer: RunWriter,
     room: Room,
-    page: Page,
-    follower: RunFollower,
+    app: TestApp,
+    mirror: RunFollower,
     seat: Option<ServerId>,
 }
 
 impl MirroredRoom {
     fn new(servers: usize) -> Self {
-        let fresh = || Page::new(servers);
+        let fresh = || TestApp::new(servers);
         Self {
             presenter: fresh(),
             writer: RunWriter::default(),
             room: Room::default(),
-            page: Page::with_settings(Settings { seed: 99, ..Settings::default() }),
-            follower: RunFollower::default(),
+            app: TestApp::with_settings(Settings { seed: 99, ..Settings::default() }),
+            mirror: RunFollower::default(),
             seat: None,
         }
     }
@@ -64,26 +64,26 @@ impl MirroredRoom {
 
     fn publish(&mut self) -> Option<ShownTable> {
         let empty = RoomTable::default();
-        let known = self.room.tables.first().unwrap_or(&empty);
-        let page = &self.presenter.0;
-        let written = self.writer.update(page, page.cluster().now(), (0, known), 0);
-        written.expect("the run can be serialized")
+        let room_copy = self.room.tables.first().unwrap_or(&empty);
+        let app = &self.presenter.0;
+        let update = self.writer.update(app, app.cluster().now(), (0, room_copy), 0);
+        update.expect("the run can be serialized")
     }
 
     fn follow(&mut self) {
-        let page = self.follower.follow(&self.page.0, &self.room.tables[0], self.seat);
-        let page = page.expect("the published run is valid");
-        assert_eq!(self.follower.divergence(), None);
-        self.page.try_apply(RunAction::Mirror(page.into()));
+        let app = self.mirror.follow(&self.app.0, &self.room.tables[0], self.seat);
+        let app = app.expect("the published run is valid");
+        assert_eq!(self.mirror.divergence(), None);
+        self.app.try_apply(RunAction::Mirror(app.into()));
         // A follower's running clock never passes the presenter's.
-        if let Some(until) = self.page.0.room().presenter_time() {
-            self.page.try_apply(ClockAction::Tick(until));
+        if let Some(until) = self.app.0.room().presenter_time() {
+            self.app.try_apply(ClockAction::Tick(until));
         }
     }
 
     #[track_caller]
     fn assert_in_sync(&self) {
-        let [one, other] = [&self.presenter, &self.page].map(|page| &page.0);
+        let [one, other] = [&self.presenter, &self.app].map(|app| &app.0);
         assert_eq!(one.position(), other.position());
         assert_eq!(one.cluster().checksum(), other.cluster().checksum());
         assert_eq!(one.cluster().nodes(), other.cluster().nodes());
@@ -106,16 +106,16 @@ proptest! {
 }
 
 #[test]
-fn a_page_that_navigates_stops_following_until_it_rejoins() {
+fn a_tab_that_navigates_stops_following_until_it_rejoins() {
     let mut room = MirroredRoom::new(3);
     room.apply(ClockAction::PlayPause);
     room.apply(ClockAction::Step);
-    assert!(room.page.0.room().presenter_time().is_some());
-    room.page.apply(TravelAction::Back);
-    assert_eq!(room.page.0.room().presenter_time(), None);
+    assert!(room.app.0.room().presenter_time().is_some());
+    room.app.apply(TravelAction::Back);
+    assert_eq!(room.app.0.room().presenter_time(), None);
     room.follow();
     room.assert_in_sync();
-    assert!(room.page.0.room().presenter_time().is_some());
+    assert!(room.app.0.room().presenter_time().is_some());
 }
 
 /// Returns a room in which a participant plays S3, which S1 has asked for its vote.
@@ -135,8 +135,7 @@ fn at_vote_prompt() -> MirroredRoom {
 #[test]
 fn a_prompt_appears_for_the_participant_who_plays_the_server() {
     let mut room = at_vote_prompt();
-    let [one, other] =
-        [&room.presenter, &room.page].map(|page| page.0.playback().prompt().cloned());
+    let [one, other] = [&room.presenter, &room.app].map(|app| app.0.playback().prompt().cloned());
     let (one, other) =
         (one.expect("a prompt is open"), other.expect("the participant is prompted too"));
     assert_eq!(one.turn.questions(), other.turn.questions());
@@ -145,38 +144,38 @@ fn a_prompt_appears_for_the_participant_who_plays_the_server() {
     for (nth, question) in other.turn.questions().iter().enumerate() {
         let text = question.write_answer(&question.right).expect("the answer can be serialized");
         assert_eq!(question.read_answer(&text).as_ref(), Some(&question.right));
-        room.page.apply(SeatAction::Choose(nth, question.right.clone()));
+        room.app.apply(SeatAction::Choose(nth, question.right.clone()));
     }
-    room.page.apply(SeatAction::Answer);
-    room.follower.mark_answered(&room.room.tables[0].shown);
+    room.app.apply(SeatAction::Answer);
+    room.mirror.mark_answered(&room.room.tables[0].shown);
     room.follow();
-    assert!(room.page.0.playback().prompt().is_none() && room.page.0.seats().verdict().is_some());
+    assert!(room.app.0.playback().prompt().is_none() && room.app.0.seats().verdict().is_some());
     // If the answer is rejected, the prompt opens again.
-    let (page, follower) = (room.page.0.clone(), room.follower.clone());
-    room.follower.reopen_prompt();
+    let (app, mirror) = (room.app.0.clone(), room.mirror.clone());
+    room.mirror.reopen_prompt();
     room.follow();
-    assert!(room.page.0.playback().prompt().is_some());
-    (room.page.0, room.follower) = (page, follower);
+    assert!(room.app.0.playback().prompt().is_some());
+    (room.app.0, room.mirror) = (app, mirror);
 
     for (nth, question) in one.turn.questions().iter().enumerate() {
         room.apply(SeatAction::Choose(nth, question.right.clone()));
     }
     room.apply(SeatAction::Answer);
     room.assert_in_sync();
-    assert!(room.page.0.seats().verdict().is_some(), "the verdict is still shown");
-    assert_eq!(room.page.0.seats().score().of(s(3)), Points { right: 3, asked: 3 });
+    assert!(room.app.0.seats().verdict().is_some(), "the verdict is still shown");
+    assert_eq!(room.app.0.seats().score().of(s(3)), Points { right: 3, asked: 3 });
 }
 
 #[test]
 fn a_reload_keeps_the_prompt_open() {
     let mut room = at_vote_prompt();
-    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the run can be replayed");
-    (room.page.0, room.follower) = (restored, RunFollower::default());
+    let (restored, _) = AppState::restored(&room.app.0.stored()).expect("the run can be replayed");
+    (room.app.0, room.mirror) = (restored, RunFollower::default());
     room.follow();
     let question =
-        room.page.0.playback().prompt().expect("a prompt is open").turn.questions()[0].clone();
-    room.page.apply(SeatAction::Choose(0, question.right));
-    assert!(room.page.0.playback().prompt().is_some(), "the prompt can be answered");
+        room.app.0.playback().prompt().expect("a prompt is open").turn.questions()[0].clone();
+    room.app.apply(SeatAction::Choose(0, question.right));
+    assert!(room.app.0.playback().prompt().is_some(), "the prompt can be answered");
 }
 
 #[test]
@@ -184,13 +183,13 @@ fn a_participant_without_a_seat_is_not_prompted() {
     let mut room = at_vote_prompt();
     room.seat = None;
     room.follow();
-    assert!(room.page.0.playback().prompt().is_none());
+    assert!(room.app.0.playback().prompt().is_none());
     assert!(room.presenter.0.playback().prompt().is_some());
 }
 
-/// A presenter's page with its conductor, and the room that it drives.
+/// A presenter's tab with its conductor, and the room that it drives.
 struct ConductedRoom {
-    page: Page,
+    app: TestApp,
     conductor: Conductor,
     room: Room,
     connected: Vec<ParticipantId>,
@@ -198,27 +197,28 @@ struct ConductedRoom {
 }
 
 impl ConductedRoom {
-    /// Creates a room in which `people` participants play S3, which S1 has asked for its vote.
-    fn at_vote_prompt(people: u32, answering: Answering) -> Self {
-        let mut page = Page::new(3);
-        page.apply(ClockAction::ToggleHold);
-        let connected = (1..=people).map(ParticipantId).collect();
+    /// Creates a room in which `participant_count` participants play S3, which S1 has asked for its
+    /// vote.
+    fn at_vote_prompt(participant_count: u32, answering: Answering) -> Self {
+        let mut app = TestApp::new(3);
+        app.apply(ClockAction::ToggleHold);
+        let connected = (1..=participant_count).map(ParticipantId).collect();
         let room = Room::default();
-        let mut it = Self { page, conductor: Conductor::new(0), room, connected, now_ms: 1_000 };
+        let mut it = Self { app, conductor: Conductor::new(0), room, connected, now_ms: 1_000 };
         let seat = Some(RoomSeat { table: 0, server: 3 });
         for id in it.connected.clone() {
             it.receive(Some(id), RoomAct::Come { name: String::new() });
         }
         it.receive(None, RoomAct::Seat(it.connected.iter().map(|id| (*id, seat)).collect()));
         it.receive(None, RoomAct::Answering(answering));
-        it.page.apply(ClusterAction::Execute(Command::Timeout(s(1))));
-        let in_flight = it.page.cluster().network().envelopes();
+        it.app.apply(ClusterAction::Execute(Command::Timeout(s(1))));
+        let in_flight = it.app.cluster().network().envelopes();
         let envelope = in_flight
             .iter()
             .find(|envelope| envelope.to == s(3))
             .expect("the message is in flight")
             .id;
-        it.page.apply(ClusterAction::Deliver(envelope));
+        it.app.apply(ClusterAction::Deliver(envelope));
         it.settle();
         it
     }
@@ -232,12 +232,12 @@ impl ConductedRoom {
 
     /// Runs the conductor until it has nothing left to do.
     fn settle(&mut self) {
-        let now = self.page.cluster().now();
+        let now = self.app.cluster().now();
         while let Some(step) =
-            self.conductor.next(&self.page.0, &self.room, &self.connected, (now, self.now_ms))
+            self.conductor.next(&self.app.0, &self.room, &self.connected, (now, self.now_ms))
         {
             for action in step.actions {
-                self.page.try_apply(action);
+                self.app.try_apply(action);
             }
             if let Some(room_action) = step.room_action {
                 assert_eq!(self.room.check(None, &room_action), Ok(()), "{room_action:?}");
@@ -247,29 +247,29 @@ impl ConductedRoom {
         }
     }
 
-    /// Submits an answer from participant `by`: the correct one if `right` is set, and otherwise a
-    /// wrong one that denies the vote.
-    fn submit_answer(&mut self, by: u32, right: bool) {
-        let prompt = self.page.0.playback().prompt().expect("a prompt is open").clone();
+    /// Submits an answer from participant `by`: the correct one if `is_correct` is set, and
+    /// otherwise a wrong one that denies the vote.
+    fn submit_answer(&mut self, by: u32, is_correct: bool) {
+        let prompt = self.app.0.playback().prompt().expect("a prompt is open").clone();
         let text = |(nth, question): (usize, &lesson::seat::Question)| {
             let other = || question.choices.iter().find(|it| **it != question.right);
-            let answer = if right || nth > 0 { Some(&question.right) } else { other() };
+            let answer = if is_correct || nth > 0 { Some(&question.right) } else { other() };
             question
                 .write_answer(answer.expect("there is a wrong choice"))
                 .expect("the answer can be serialized")
         };
         let answers: Vec<String> = prompt.turn.questions().iter().enumerate().map(text).collect();
-        let position = self.page.0.position();
+        let position = self.app.0.position();
         self.receive(
             Some(ParticipantId(by)),
             RoomAct::Answer { place: position, answers: answers.join(",") },
         );
     }
 
-    /// Hands the room to another of the presenter's pages, which knows only the room's state.
+    /// Hands the room to another of the presenter's tabs, which knows only the room's state.
     fn switch_conductor(&mut self) {
-        let taken = RunFollower::default().take_over(&Page::new(5).0, &self.room, 0);
-        self.page = Page(taken.expect("the published run is valid"));
+        let taken = RunFollower::default().take_over(&TestApp::new(5).0, &self.room, 0);
+        self.app = TestApp(taken.expect("the published run is valid"));
         self.conductor = Conductor::new(0);
         self.settle();
     }
@@ -280,7 +280,7 @@ impl ConductedRoom {
 
     /// Returns the candidate that S3 has voted for.
     fn vote(&self) -> Option<ServerId> {
-        self.page.cluster().nodes()[2].persistent().voted_for
+        self.app.cluster().nodes()[2].persistent().voted_for
     }
 }
 
@@ -288,7 +288,7 @@ impl ConductedRoom {
 fn the_first_answer_is_scored_and_the_server_follows_raft() {
     let mut room = ConductedRoom::at_vote_prompt(2, Answering::default());
     room.submit_answer(2, false);
-    assert!(room.page.0.playback().prompt().is_none());
+    assert!(room.app.0.playback().prompt().is_none());
     assert_eq!((room.vote(), room.points()), (Some(s(1)), vec![(0, 0), (0, 1)]));
 }
 
@@ -309,7 +309,7 @@ fn the_majority_answer_counts_once_all_have_answered() {
     );
     room.submit_answer(1, false);
     room.submit_answer(2, true);
-    assert!(room.page.0.playback().prompt().is_some(), "one answer is still missing");
+    assert!(room.app.0.playback().prompt().is_some(), "one answer is still missing");
     room.submit_answer(3, true);
     assert_eq!((room.vote(), room.points()), (Some(s(1)), vec![(0, 1), (1, 1), (1, 1)]));
 }
@@ -320,7 +320,7 @@ fn the_correct_answer_is_applied_after_the_time_limit() {
         ConductedRoom::at_vote_prompt(1, Answering { limit_s: 30, ..Answering::default() });
     room.now_ms += 29_999;
     room.settle();
-    assert!(room.page.0.playback().prompt().is_some());
+    assert!(room.app.0.playback().prompt().is_some());
     room.now_ms += 1;
     room.settle();
     assert_eq!((room.vote(), room.points()), (Some(s(1)), vec![(0, 0)]));
@@ -331,7 +331,7 @@ fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
     let mut room = ConductedRoom::at_vote_prompt(2, Answering::default());
     let seat = Some(RoomSeat { table: 0, server: 1 });
     room.receive(None, RoomAct::Seat(vec![(ParticipantId(2), seat)]));
-    let in_flight = room.page.cluster().network().envelopes();
+    let in_flight = room.app.cluster().network().envelopes();
     let envelope = in_flight
         .iter()
         .find(|envelope| envelope.to == s(2))
@@ -339,8 +339,8 @@ fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
         .id
         .0;
     room.receive(Some(ParticipantId(2)), RoomAct::Hand { note: envelope });
-    let vote = |room: &ConductedRoom| room.page.cluster().nodes()[1].persistent().voted_for;
-    assert_eq!((room.page.0.playback().prompt().is_some(), vote(&room)), (true, None));
+    let vote = |room: &ConductedRoom| room.app.cluster().nodes()[1].persistent().voted_for;
+    assert_eq!((room.app.0.playback().prompt().is_some(), vote(&room)), (true, None));
     room.submit_answer(1, true);
     assert_eq!((room.vote(), vote(&room)), (Some(s(1)), Some(s(1))));
 }
@@ -351,7 +351,7 @@ fn answers_and_deliveries_survive_a_change_of_conductor() {
     let mut room = ConductedRoom::at_vote_prompt(3, Answering { together, ..Answering::default() });
     let seat = Some(RoomSeat { table: 0, server: 1 });
     room.receive(None, RoomAct::Seat(vec![(ParticipantId(3), seat)]));
-    let in_flight = room.page.cluster().network().envelopes();
+    let in_flight = room.app.cluster().network().envelopes();
     let envelope = in_flight
         .iter()
         .find(|envelope| envelope.to == s(2))
@@ -361,9 +361,9 @@ fn answers_and_deliveries_survive_a_change_of_conductor() {
     room.receive(Some(ParticipantId(3)), RoomAct::Hand { note: envelope });
     room.submit_answer(1, true);
     room.switch_conductor();
-    assert!(room.page.0.playback().prompt().is_some(), "one answer is still missing");
+    assert!(room.app.0.playback().prompt().is_some(), "one answer is still missing");
     room.submit_answer(2, true);
-    let votes = || room.page.cluster().nodes()[1..].iter().map(|it| it.persistent().voted_for);
+    let votes = || room.app.cluster().nodes()[1..].iter().map(|it| it.persistent().voted_for);
     assert!(votes().all(|vote| vote == Some(s(1))));
     assert_eq!(room.points(), [(1, 1), (1, 1), (0, 0)]);
 }
@@ -378,12 +378,12 @@ fn repeated_answers_count_once() {
     for _ in 0..3 {
         room.submit_answer(1, false);
     }
-    assert!(room.page.0.playback().prompt().is_some(), "two answers are still missing");
+    assert!(room.app.0.playback().prompt().is_some(), "two answers are still missing");
 }
 
 #[test]
 fn a_table_with_a_leader_is_ahead_of_one_without() {
-    let (fresh, (elected, _)) = (Page::new(3), Page::with_leader(3));
+    let (fresh, (elected, _)) = (TestApp::new(3), TestApp::with_leader(3));
     assert_eq!(most_advanced([fresh.cluster(), elected.cluster()]), Some(1));
     assert_eq!(
         most_advanced([elected.cluster(), fresh.cluster(), elected.cluster()]),
@@ -395,27 +395,27 @@ fn a_table_with_a_leader_is_ahead_of_one_without() {
 
 #[test]
 fn a_table_that_has_committed_more_is_ahead() {
-    let (elected, mut busy) = (Page::with_leader(3).0, Page::with_leader(3).0);
+    let (elected, mut busy) = (TestApp::with_leader(3).0, TestApp::with_leader(3).0);
     busy.apply(ClusterAction::Request(None));
-    busy.step_until(|page| page.cluster().safety().is_some_and(|it| it.committed_len() > 0));
+    busy.step_until(|app| app.cluster().safety().is_some_and(|it| it.committed_len() > 0));
     assert_eq!(most_advanced([elected.cluster(), busy.cluster()]), Some(1));
 }
 
 #[test]
 fn a_delivery_that_would_derail_the_lesson_waits() {
     let mut room = ConductedRoom::at_vote_prompt(2, Answering::default());
-    room.page = Page(super::lesson::reader());
+    room.app = TestApp(super::lesson::lesson_state());
     room.conductor = Conductor::new(0);
     room.receive(
         None,
         RoomAct::Seat(vec![(ParticipantId(1), Some(RoomSeat { table: 0, server: 1 }))]),
     );
     room.receive(None, RoomAct::Seat(vec![(ParticipantId(2), None)]));
-    room.page.apply(LessonAction::Forward);
+    room.app.apply(LessonAction::Forward);
     room.settle();
     room.submit_answer(1, true);
     let envelope = |room: &ConductedRoom, to| {
-        let in_flight = room.page.cluster().network().envelopes();
+        let in_flight = room.app.cluster().network().envelopes();
         in_flight
             .iter()
             .find(|envelope| (envelope.from, envelope.to) == (s(1), s(to)))
@@ -428,17 +428,17 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
     let right = envelope(&room, 2).expect("S1 sent a request to S2");
     room.receive(Some(ParticipantId(1)), RoomAct::Hand { note: right });
     assert_eq!(envelope(&room, 2), None);
-    assert!(!room.page.0.has_diverged());
+    assert!(!room.app.0.has_diverged());
     // Once the lesson is closed, the message no longer has to wait.
-    room.page.apply(LessonAction::Leave);
+    room.app.apply(LessonAction::Leave);
     room.settle();
     assert_eq!(envelope(&room, 3), None);
 }
 
 #[test]
 fn side_tables_follow_the_lesson_on_the_presenter_screen() {
-    let stage = super::lesson::reader();
-    let mut side_table = Page::new(3).0;
+    let stage = super::lesson::lesson_state();
+    let mut side_table = TestApp::new(3).0;
     let catch_up = |stage: &AppState, side_table: &mut AppState| {
         while let Some(action) = next_side_table_action(side_table, stage, true) {
             *side_table = side_table.clone().after(action);
@@ -469,8 +469,8 @@ fn side_tables_follow_the_lesson_on_the_presenter_screen() {
 #[test]
 fn an_unplayed_server_delivers_its_messages_at_a_side_table() {
     let hold =
-        |page: Page| page.0.after(ClockAction::Animate(false)).after(ClockAction::ToggleHold);
-    let stage = hold(Page::new(3));
+        |app: TestApp| app.0.after(ClockAction::Animate(false)).after(ClockAction::ToggleHold);
+    let stage = hold(TestApp::new(3));
     let mut side_table = stage.clone().after(ClusterAction::Execute(Command::Timeout(s(1))));
     side_table = side_table.after(SeatAction::TakeOnly(ServerSet::default().with(s(2))));
     assert_eq!(
@@ -486,19 +486,19 @@ fn an_unplayed_server_delivers_its_messages_at_a_side_table() {
 #[test]
 fn a_new_run_selects_the_participants_own_server() {
     let mut room = at_vote_prompt();
-    room.presenter = Page::new(5);
+    room.presenter = TestApp::new(5);
     room.apply(ClockAction::ToggleHold);
-    assert_eq!(room.page.0.ui().selected_server(), s(3));
+    assert_eq!(room.app.0.ui().selected_server(), s(3));
 }
 
 #[test]
 fn a_prompt_keeps_a_covering_panel_open() {
-    let mut page = Page::new(1);
-    page.apply(SeatAction::Take(s(1)));
-    page.apply(UiAction::Open(Panel::Plan));
-    page.apply(ClockAction::Tick(1_000_000));
-    assert!(page.0.playback().prompt().is_some());
-    assert_eq!(page.0.ui().panel(), Some(Panel::Plan));
+    let mut app = TestApp::new(1);
+    app.apply(SeatAction::Take(s(1)));
+    app.apply(UiAction::Open(Panel::Plan));
+    app.apply(ClockAction::Tick(1_000_000));
+    assert!(app.0.playback().prompt().is_some());
+    assert_eq!(app.0.ui().panel(), Some(Panel::Plan));
 }
 
 /// Opens a lesson with one long line, in which S3 receives a vote request and a heartbeat.
@@ -506,11 +506,11 @@ fn game(answering: Answering) -> (ConductedRoom, Rc<Lesson>) {
     let text = super::lesson::TEXT.replace("deliver S1->S2 RequestVote", "settle");
     let lesson = Rc::new(lesson::read("t", &text).expect("the lesson is valid"));
     let mut room = ConductedRoom::at_vote_prompt(1, answering);
-    let reader = super::lesson::reader().after(LessonAction::SetPresented(true));
-    room.page = Page(reader.after(LessonAction::Open(lesson.clone(), 0)));
+    let lesson_state = super::lesson::lesson_state().after(LessonAction::SetPresented(true));
+    room.app = TestApp(lesson_state.after(LessonAction::Open(lesson.clone(), 0)));
     for _ in 0..2 {
         room.settle();
-        room.page.apply(LessonAction::Forward);
+        room.app.apply(LessonAction::Forward);
     }
     room.settle();
     (room, lesson)
@@ -520,15 +520,15 @@ fn game(answering: Answering) -> (ConductedRoom, Rc<Lesson>) {
 fn a_presenter_who_reloads_mid_line_resumes_at_the_open_prompt() {
     let (mut room, lesson) = game(Answering::default());
     room.submit_answer(1, true);
-    while room.page.0.playback().prompt().is_none() {
-        room.page.apply(LessonAction::Forward);
+    while room.app.0.playback().prompt().is_none() {
+        room.app.apply(LessonAction::Forward);
     }
     room.settle();
     let published = room.room.tables[0].shown.clone();
-    let (restored, _) = AppState::restored(&room.page.0.stored()).expect("the run can be replayed");
-    (room.page.0, room.conductor) = (restored, Conductor::new(0));
+    let (restored, _) = AppState::restored(&room.app.0.stored()).expect("the run can be replayed");
+    (room.app.0, room.conductor) = (restored, Conductor::new(0));
     room.settle();
-    room.page.apply(LessonAction::Resume(Some(lesson)));
+    room.app.apply(LessonAction::Resume(Some(lesson)));
     room.settle();
     assert_eq!(room.room.tables[0].shown, published);
     room.submit_answer(1, true);
@@ -540,18 +540,18 @@ fn a_wrong_answer_can_be_executed_during_a_lesson() {
     let (mut room, _) = game(Answering { happens: true, ..Answering::default() });
     room.submit_answer(1, false);
     assert_eq!(room.vote(), None);
-    assert!(room.page.0.has_diverged());
-    room.page.apply(LessonAction::Forward);
-    assert!(!room.page.0.has_diverged(), "one key leads back to the game");
+    assert!(room.app.0.has_diverged());
+    room.app.apply(LessonAction::Forward);
+    assert!(!room.app.0.has_diverged(), "one key leads back to the game");
 }
 
 #[test]
 fn a_side_table_keeps_an_executed_wrong_answer() {
     let (mut room, lesson) = game(Answering { happens: true, ..Answering::default() });
     room.submit_answer(1, false);
-    let stage = super::lesson::reader().after(LessonAction::Open(lesson, 0));
+    let stage = super::lesson::lesson_state().after(LessonAction::Open(lesson, 0));
     let stage = stage.after(LessonAction::Forward).after(LessonAction::Forward);
-    assert_eq!(next_side_table_action(&room.page.0, &stage, true), None);
+    assert_eq!(next_side_table_action(&room.app.0, &stage, true), None);
 }
 
 #[test]
@@ -560,7 +560,7 @@ fn a_table_waits_for_a_connected_participant_but_not_for_a_disconnected_one() {
     let is_prompting_after = |room: &mut ConductedRoom, ms| {
         room.now_ms += ms;
         room.settle();
-        room.page.0.playback().prompt().is_some()
+        room.app.0.playback().prompt().is_some()
     };
     assert!(is_prompting_after(&mut room, 600_000));
     room.connected.clear();

@@ -14,19 +14,19 @@ use share::store::Stored;
 use test_support::cases::cases;
 use test_support::{s, servers};
 
-use super::page::Page;
+use super::page::TestApp;
 
 /// Returns three servers with held messages. S1 has started an election and the user plays S3.
-fn seated() -> Page {
-    let mut page = Page::new(3);
-    page.apply(SeatAction::Take(s(3)));
-    page.apply(ClockAction::ToggleHold);
-    page.apply(ClusterAction::Execute(Command::Timeout(s(1))));
-    page
+fn seated() -> TestApp {
+    let mut app = TestApp::new(3);
+    app.apply(SeatAction::Take(s(3)));
+    app.apply(ClockAction::ToggleHold);
+    app.apply(ClusterAction::Execute(Command::Timeout(s(1))));
+    app
 }
 
-fn message_to(page: &Page, server: usize) -> Action {
-    let in_flight = page.cluster().network().envelopes();
+fn message_to(app: &TestApp, server: usize) -> Action {
+    let in_flight = app.cluster().network().envelopes();
     Action::Cluster(ClusterAction::Deliver(
         in_flight
             .iter()
@@ -36,13 +36,13 @@ fn message_to(page: &Page, server: usize) -> Action {
     ))
 }
 
-fn is_prompting(page: &Page) -> bool {
-    page.0.playback().prompt().is_some()
+fn is_prompting(app: &TestApp) -> bool {
+    app.0.playback().prompt().is_some()
 }
 
 /// Answers all questions correctly or incorrectly.
-fn choose(page: &mut Page, right: bool) {
-    let prompt = page.0.playback().prompt().expect("a prompt is open").clone();
+fn choose(app: &mut TestApp, is_correct: bool) {
+    let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
     for (nth, question) in prompt.turn.questions().iter().enumerate() {
         let wrong =
             match (&question.right, question.choices.iter().find(|it| **it != question.right)) {
@@ -50,272 +50,272 @@ fn choose(page: &mut Page, right: bool) {
                 (Answer::Number(number), None) => Answer::Number(number + 7),
                 (other, None) => panic!("{other:?} is the only choice"),
             };
-        page.apply(SeatAction::Choose(nth, if right { question.right.clone() } else { wrong }));
+        app.apply(SeatAction::Choose(nth, if is_correct { question.right.clone() } else { wrong }));
     }
 }
 
-fn points(page: &Page, server: usize) -> (usize, usize) {
-    let points = page.0.seats().score().of(s(server));
+fn points(app: &TestApp, server: usize) -> (usize, usize) {
+    let points = app.0.seats().score().of(s(server));
     (points.right, points.asked)
 }
 
 #[test]
 fn a_message_to_a_seat_prompts_before_it_is_delivered() {
-    let mut page = seated();
-    let (before, moment_count) = (page.cluster().clone(), page.moment_count());
-    page.apply(message_to(&page, 3));
-    let prompt = page.0.playback().prompt().expect("a prompt is open").clone();
-    assert_eq!((page.cluster(), page.moment_count()), (&before, moment_count));
+    let mut app = seated();
+    let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+    app.apply(message_to(&app, 3));
+    let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
+    assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
     assert_eq!(prompt.turn.server(), s(3));
-    assert_eq!(page.0.ui().selected_message(), prompt.turn.note().map(|envelope| envelope.id));
-    assert!(page.0.ui().selected_message().is_some());
+    assert_eq!(app.0.ui().selected_message(), prompt.turn.note().map(|envelope| envelope.id));
+    assert!(app.0.ui().selected_message().is_some());
     let present: Vec<bool> = prompt.answers.iter().map(Option::is_some).collect();
     assert_eq!(present, [false, true, true], "the current state is filled in");
-    page.apply(SeatAction::Answer);
-    assert!(is_prompting(&page), "one question has no answer yet");
-    page.apply(message_to(&page, 2));
+    app.apply(SeatAction::Answer);
+    assert!(is_prompting(&app), "one question has no answer yet");
+    app.apply(message_to(&app, 2));
     assert!(
-        !is_prompting(&page) && page.moment_count() == moment_count + 1,
+        !is_prompting(&app) && app.moment_count() == moment_count + 1,
         "S2's seat is not taken"
     );
 }
 
 #[test]
 fn the_server_follows_raft_whatever_the_answer() {
-    for right in [true, false] {
-        let (mut page, mut unseated) = (seated(), seated());
+    for is_correct in [true, false] {
+        let (mut app, mut unseated) = (seated(), seated());
         unseated.apply(SeatAction::TakeOnly(ServerSet::default()));
-        let deliver = message_to(&page, 3);
-        page.apply(deliver.clone());
-        choose(&mut page, right);
-        page.apply(SeatAction::Answer);
+        let deliver = message_to(&app, 3);
+        app.apply(deliver.clone());
+        choose(&mut app, is_correct);
+        app.apply(SeatAction::Answer);
         unseated.apply(deliver);
-        assert_eq!(page.cluster(), unseated.cluster());
-        assert_eq!(page.0.history(), unseated.0.history());
-        let verdict = page.0.seats().verdict().expect("there is a verdict").clone();
-        let marks: Vec<bool> = verdict
+        assert_eq!(app.cluster(), unseated.cluster());
+        assert_eq!(app.0.history(), unseated.0.history());
+        let verdict = app.0.seats().verdict().expect("there is a verdict").clone();
+        let grades: Vec<bool> = verdict
             .answers
             .as_ref()
             .expect("the prompt was answered")
             .iter()
-            .map(|(_, right)| *right)
+            .map(|(_, is_correct)| *is_correct)
             .collect();
-        assert_eq!(marks, [right; 3]);
-        assert_eq!(points(&page, 3), (if right { 3 } else { 0 }, 3));
-        page.apply(SeatAction::Continue);
-        assert_eq!(page.0.prompted_server(), None);
+        assert_eq!(grades, [is_correct; 3]);
+        assert_eq!(points(&app, 3), (if is_correct { 3 } else { 0 }, 3));
+        app.apply(SeatAction::Continue);
+        assert_eq!(app.0.prompted_server(), None);
     }
 }
 
 #[test]
 fn revealing_or_stepping_scores_nothing() {
     for action in [Action::Seat(SeatAction::Reveal), Action::Clock(ClockAction::Step)] {
-        let mut page = seated();
-        let moment_count = page.moment_count();
-        page.apply(message_to(&page, 3));
-        page.apply(action);
-        assert_eq!((page.moment_count(), points(&page, 3)), (moment_count + 1, (0, 0)));
-        assert_eq!(page.0.seats().verdict().expect("there is a verdict").answers, None);
+        let mut app = seated();
+        let moment_count = app.moment_count();
+        app.apply(message_to(&app, 3));
+        app.apply(action);
+        assert_eq!((app.moment_count(), points(&app, 3)), (moment_count + 1, (0, 0)));
+        assert_eq!(app.0.seats().verdict().expect("there is a verdict").answers, None);
     }
 }
 
 #[test]
 fn manual_steps_prompt_even_for_routine_inputs() {
-    let mut page = seated();
-    page.step_until(is_prompting);
-    assert_eq!(page.0.prompted_server(), Some(s(3)));
-    let mut page = Page::new(3);
-    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
-    page.apply(ClockAction::PlayPause);
+    let mut app = seated();
+    app.step_until(is_prompting);
+    assert_eq!(app.0.prompted_server(), Some(s(3)));
+    let mut app = TestApp::new(3);
+    app.apply(SeatAction::TakeOnly(ServerSet::first(3)));
+    app.apply(ClockAction::PlayPause);
     for _ in 0..60 {
-        page.apply(ClockAction::Step);
-        if let Some(prompt) = page.0.playback().prompt() {
-            assert_eq!(page.cluster().now() + 1, prompt.turn.events()[0].at);
+        app.apply(ClockAction::Step);
+        if let Some(prompt) = app.0.playback().prompt() {
+            assert_eq!(app.cluster().now() + 1, prompt.turn.events()[0].at);
         }
     }
-    assert!(page.cluster().leader().is_some());
+    assert!(app.cluster().leader().is_some());
 }
 
 #[test]
 fn the_clock_stops_just_before_a_prompt_and_resumes_after_a_correct_answer() {
-    let mut page = Page::new(3);
-    page.apply(SeatAction::Take(s(3)));
-    page.apply(SeatAction::Take(s(2)));
+    let mut app = TestApp::new(3);
+    app.apply(SeatAction::Take(s(3)));
+    app.apply(SeatAction::Take(s(2)));
     let mut stops = 0;
-    while page.cluster().now() < 1_000_000 {
-        page.advance_clock(5_000);
-        let Some(prompt) = page.0.playback().prompt().cloned() else {
-            assert!(page.0.is_playing());
+    while app.cluster().now() < 1_000_000 {
+        app.advance_clock(5_000);
+        let Some(prompt) = app.0.playback().prompt().cloned() else {
+            assert!(app.0.is_playing());
             continue;
         };
         stops += 1;
-        assert!(!page.0.is_playing());
-        assert_eq!(page.cluster().now() + 1, prompt.turn.events()[0].at);
-        let right = stops % 2 == 0;
-        choose(&mut page, right);
-        page.apply(SeatAction::Answer);
-        assert_eq!(page.0.is_playing(), right, "a wrong answer pauses the clock");
-        page.apply(SeatAction::Continue);
-        assert!(page.0.is_playing());
+        assert!(!app.0.is_playing());
+        assert_eq!(app.cluster().now() + 1, prompt.turn.events()[0].at);
+        let is_correct = stops % 2 == 0;
+        choose(&mut app, is_correct);
+        app.apply(SeatAction::Answer);
+        assert_eq!(app.0.is_playing(), is_correct, "a wrong answer pauses the clock");
+        app.apply(SeatAction::Continue);
+        assert!(app.0.is_playing());
     }
     assert!((2..20).contains(&stops), "heartbeats do not prompt: {stops}");
 }
 
 #[test]
 fn a_prompt_is_scored_once_and_replayed_steps_do_not_prompt() {
-    let mut page = seated();
-    let deliver = message_to(&page, 3);
+    let mut app = seated();
+    let deliver = message_to(&app, 3);
     for _ in 0..2 {
-        page.apply(deliver.clone());
-        choose(&mut page, true);
-        page.apply(SeatAction::Answer);
-        assert_eq!(points(&page, 3), (3, 3));
-        page.apply(TravelAction::Back);
-        page.apply(TravelAction::Back);
-        assert_eq!(page.0.prompted_server(), None);
+        app.apply(deliver.clone());
+        choose(&mut app, true);
+        app.apply(SeatAction::Answer);
+        assert_eq!(points(&app, 3), (3, 3));
+        app.apply(TravelAction::Back);
+        app.apply(TravelAction::Back);
+        assert_eq!(app.0.prompted_server(), None);
     }
-    page.step_until(is_prompting);
-    page.apply(SeatAction::Reveal);
-    let end = page.moment_count() as u64;
-    page.apply(TravelAction::Seek(0));
-    while page.0.position() < end {
-        page.apply(ClockAction::Step);
-        assert!(!is_prompting(&page), "replayed steps do not prompt");
+    app.step_until(is_prompting);
+    app.apply(SeatAction::Reveal);
+    let end = app.moment_count() as u64;
+    app.apply(TravelAction::Seek(0));
+    while app.0.position() < end {
+        app.apply(ClockAction::Step);
+        assert!(!is_prompting(&app), "replayed steps do not prompt");
     }
 }
 
 #[test]
 fn back_cancels_a_prompt_and_undo_reverts_the_delivery() {
-    let mut page = seated();
-    let (before, moment_count) = (page.cluster().clone(), page.moment_count());
-    page.apply(message_to(&page, 3));
-    page.apply(TravelAction::Back);
+    let mut app = seated();
+    let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+    app.apply(message_to(&app, 3));
+    app.apply(TravelAction::Back);
     assert_eq!(
-        (page.cluster(), page.moment_count(), is_prompting(&page)),
+        (app.cluster(), app.moment_count(), is_prompting(&app)),
         (&before, moment_count, false)
     );
-    page.apply(message_to(&page, 3));
-    choose(&mut page, false);
-    page.apply(SeatAction::Answer);
-    page.apply(TravelAction::Undo);
+    app.apply(message_to(&app, 3));
+    choose(&mut app, false);
+    app.apply(SeatAction::Answer);
+    app.apply(TravelAction::Undo);
     assert_eq!(
-        (page.cluster(), page.moment_count(), points(&page, 3)),
+        (app.cluster(), app.moment_count(), points(&app, 3)),
         (&before, moment_count, (0, 3))
     );
-    page.apply(TravelAction::Redo);
-    assert_eq!(page.moment_count(), moment_count + 1);
-    assert!(!is_prompting(&page));
+    app.apply(TravelAction::Redo);
+    assert_eq!(app.moment_count(), moment_count + 1);
+    assert!(!is_prompting(&app));
 }
 
-/// Returns the page after a reload, by serializing and restoring its state.
-fn reloaded(page: &Page) -> Page {
-    let text = page.0.stored().to_text().expect("the state can be serialized").text;
+/// Returns the app after a reload, by serializing and restoring its state.
+fn reloaded(app: &TestApp) -> TestApp {
+    let text = app.0.stored().to_text().expect("the state can be serialized").text;
     let stored = Stored::from_text(&text).expect("the stored state is valid");
-    let (state, left_out) = AppState::restored(&stored).expect("the run can be replayed");
-    assert_eq!(left_out, 0);
-    Page(state.after(ClockAction::Animate(false)))
+    let (state, skipped) = AppState::restored(&stored).expect("the run can be replayed");
+    assert_eq!(skipped, 0);
+    TestApp(state.after(ClockAction::Animate(false)))
 }
 
 #[test]
 fn seats_score_and_prompt_survive_a_reload() {
-    let mut page = seated();
-    let deliver = message_to(&page, 3);
-    page.apply(deliver.clone());
-    choose(&mut page, false);
-    page.apply(SeatAction::Answer);
-    page.apply(SeatAction::Continue);
-    page.apply(SeatAction::Take(s(1)));
-    let mut page = reloaded(&page);
-    assert_eq!((page.0.seats().taken(), points(&page, 3)), (servers(&[1, 3]), (0, 3)));
-    assert!(!is_prompting(&page));
-    page.apply(TravelAction::Back);
-    page.apply(deliver);
-    choose(&mut page, true);
-    page.apply(SeatAction::Answer);
-    assert_eq!(points(&page, 3), (0, 3), "the prompt was scored before the reload");
-    page.apply(SeatAction::Continue);
-    page.apply(message_to(&page, 1));
-    let prompt = page.0.playback().prompt().expect("a prompt is open").clone();
-    let mut page = reloaded(&page);
-    let again = page.0.playback().prompt().expect("the prompt is restored");
+    let mut app = seated();
+    let deliver = message_to(&app, 3);
+    app.apply(deliver.clone());
+    choose(&mut app, false);
+    app.apply(SeatAction::Answer);
+    app.apply(SeatAction::Continue);
+    app.apply(SeatAction::Take(s(1)));
+    let mut app = reloaded(&app);
+    assert_eq!((app.0.seats().taken(), points(&app, 3)), (servers(&[1, 3]), (0, 3)));
+    assert!(!is_prompting(&app));
+    app.apply(TravelAction::Back);
+    app.apply(deliver);
+    choose(&mut app, true);
+    app.apply(SeatAction::Answer);
+    assert_eq!(points(&app, 3), (0, 3), "the prompt was scored before the reload");
+    app.apply(SeatAction::Continue);
+    app.apply(message_to(&app, 1));
+    let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
+    let mut app = reloaded(&app);
+    let again = app.0.playback().prompt().expect("the prompt is restored");
     assert_eq!((&again.turn, &again.answers), (&prompt.turn, &prompt.answers));
-    choose(&mut page, true);
-    page.apply(SeatAction::Answer);
-    assert!(points(&page, 1).0 > 0);
+    choose(&mut app, true);
+    app.apply(SeatAction::Answer);
+    assert!(points(&app, 1).0 > 0);
 }
 
 #[test]
 fn a_prompt_from_the_running_clock_survives_a_reload() {
-    let mut page = Page::new(3);
-    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
-    while !is_prompting(&page) {
-        page.advance_clock(5_000);
+    let mut app = TestApp::new(3);
+    app.apply(SeatAction::TakeOnly(ServerSet::first(3)));
+    while !is_prompting(&app) {
+        app.advance_clock(5_000);
     }
-    let mut again = reloaded(&page);
+    let mut again = reloaded(&app);
     assert_eq!(
         again.0.playback().prompt().map(|it| &it.turn),
-        page.0.playback().prompt().map(|it| &it.turn)
+        app.0.playback().prompt().map(|it| &it.turn)
     );
     finish(&mut again, true);
-    finish(&mut page, true);
-    assert_eq!(again.moment_count(), page.moment_count());
+    finish(&mut app, true);
+    assert_eq!(again.moment_count(), app.moment_count());
 }
 
 #[test]
 fn back_leads_from_the_verdict_to_the_prompt_and_then_before_it() {
-    let mut page = seated();
-    page.apply(message_to(&page, 3));
-    let prompt = page.0.playback().prompt().expect("a prompt is open").clone();
+    let mut app = seated();
+    app.apply(message_to(&app, 3));
+    let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
     for action in [Action::Seat(SeatAction::Answer), Action::Seat(SeatAction::Reveal)] {
-        let (before, moment_count) = (page.cluster().clone(), page.moment_count());
-        choose(&mut page, false);
-        page.apply(action);
-        assert_eq!(page.moment_count(), moment_count + 1);
-        page.apply(TravelAction::Back);
-        assert_eq!(page.0.playback().prompt(), Some(&prompt), "nothing is answered");
-        assert_eq!((page.cluster(), page.moment_count()), (&before, moment_count));
+        let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+        choose(&mut app, false);
+        app.apply(action);
+        assert_eq!(app.moment_count(), moment_count + 1);
+        app.apply(TravelAction::Back);
+        assert_eq!(app.0.playback().prompt(), Some(&prompt), "nothing is answered");
+        assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
     }
     // Answering again leads to the same cluster on the same branch.
-    choose(&mut page, true);
-    page.apply(SeatAction::Answer);
-    assert_eq!(page.0.history().branches().len(), 1);
-    page.apply(SeatAction::Continue);
-    page.apply(TravelAction::Back);
-    assert!(!is_prompting(&page), "after continuing, Back skips the prompt");
-    page.apply(message_to(&page, 3));
-    assert!(is_prompting(&page));
-    page.apply(TravelAction::Back);
-    assert!(!is_prompting(&page));
+    choose(&mut app, true);
+    app.apply(SeatAction::Answer);
+    assert_eq!(app.0.history().branches().len(), 1);
+    app.apply(SeatAction::Continue);
+    app.apply(TravelAction::Back);
+    assert!(!is_prompting(&app), "after continuing, Back skips the prompt");
+    app.apply(message_to(&app, 3));
+    assert!(is_prompting(&app));
+    app.apply(TravelAction::Back);
+    assert!(!is_prompting(&app));
 }
 
 #[test]
 fn back_returns_to_a_prompt_from_the_running_clock() {
-    let mut page = Page::new(3);
-    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
-    while !is_prompting(&page) {
-        page.advance_clock(5_000);
+    let mut app = TestApp::new(3);
+    app.apply(SeatAction::TakeOnly(ServerSet::first(3)));
+    while !is_prompting(&app) {
+        app.advance_clock(5_000);
     }
-    let (prompt, cluster) = (page.0.playback().prompt().cloned(), page.cluster().clone());
-    page.apply(SeatAction::Reveal);
-    page.apply(TravelAction::Back);
+    let (prompt, cluster) = (app.0.playback().prompt().cloned(), app.cluster().clone());
+    app.apply(SeatAction::Reveal);
+    app.apply(TravelAction::Back);
     assert_eq!(
-        (page.0.playback().prompt().map(|it| &it.turn), page.cluster()),
+        (app.0.playback().prompt().map(|it| &it.turn), app.cluster()),
         (prompt.as_ref().map(|it| &it.turn), &cluster)
     );
-    finish(&mut page, true);
-    assert!(page.0.history().branches().len() == 1);
+    finish(&mut app, true);
+    assert!(app.0.history().branches().len() == 1);
 }
 
 /// Returns three servers with held messages. S1 leads, and the user plays S1 and S2.
-fn seated_leader() -> Page {
-    let mut page = seated();
-    page.apply(SeatAction::TakeOnly(ServerSet::default()));
-    page.step_until(|page| page.cluster().leader() == Some(s(1)));
-    while let Some(&envelope) = page.in_flight().first() {
-        page.apply(ClusterAction::Deliver(envelope));
+fn seated_leader() -> TestApp {
+    let mut app = seated();
+    app.apply(SeatAction::TakeOnly(ServerSet::default()));
+    app.step_until(|app| app.cluster().leader() == Some(s(1)));
+    while let Some(&envelope) = app.in_flight().first() {
+        app.apply(ClusterAction::Deliver(envelope));
     }
-    page.apply(SeatAction::TakeOnly(servers(&[1, 2])));
-    page
+    app.apply(SeatAction::TakeOnly(servers(&[1, 2])));
+    app
 }
 
 #[test]
@@ -330,44 +330,44 @@ fn client_requests_and_timeouts_also_prompt() {
         (Action::Cluster(ClusterAction::Execute(Command::Timeout(s(2)))), Call::Timeout),
     ];
     for (action, call) in actions {
-        for right in [true, false] {
-            let (mut page, mut unseated) = (seated_leader(), seated_leader());
+        for is_correct in [true, false] {
+            let (mut app, mut unseated) = (seated_leader(), seated_leader());
             unseated.apply(SeatAction::TakeOnly(ServerSet::default()));
             unseated.apply(action.clone());
-            let (before, moment_count) = (page.cluster().clone(), page.moment_count());
-            page.apply(action.clone());
-            let prompt = page.0.playback().prompt().expect("a prompt is open").clone();
-            assert_eq!((prompt.turn.call(), page.0.ui().selected_message()), (&call, None));
-            assert_eq!((page.cluster(), page.moment_count()), (&before, moment_count));
-            choose(&mut page, right);
-            page.apply(SeatAction::Answer);
+            let (before, moment_count) = (app.cluster().clone(), app.moment_count());
+            app.apply(action.clone());
+            let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
+            assert_eq!((prompt.turn.call(), app.0.ui().selected_message()), (&call, None));
+            assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
+            choose(&mut app, is_correct);
+            app.apply(SeatAction::Answer);
             assert_eq!(
-                (page.cluster(), page.0.history()),
+                (app.cluster(), app.0.history()),
                 (unseated.cluster(), unseated.0.history())
             );
-            page.apply(TravelAction::Undo);
-            assert_eq!((page.cluster(), page.moment_count()), (&before, moment_count));
+            app.apply(TravelAction::Undo);
+            assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
         }
     }
 }
 
 #[test]
 fn an_election_timeout_prompts_just_before_it_fires() {
-    let mut page = Page::new(3);
-    page.apply(SeatAction::TakeOnly(ServerSet::first(3)));
-    while !is_prompting(&page) {
-        page.advance_clock(5_000);
+    let mut app = TestApp::new(3);
+    app.apply(SeatAction::TakeOnly(ServerSet::first(3)));
+    while !is_prompting(&app) {
+        app.advance_clock(5_000);
     }
-    let prompt = page.0.playback().prompt().expect("a prompt is open");
+    let prompt = app.0.playback().prompt().expect("a prompt is open");
     assert_eq!(prompt.turn.call(), &Call::Timeout);
-    assert_eq!(page.cluster().now() + 1, prompt.turn.events()[0].at);
-    assert!(page.cluster().nodes().iter().all(|node| node.persistent().current_term == 0));
+    assert_eq!(app.cluster().now() + 1, prompt.turn.events()[0].at);
+    assert!(app.cluster().nodes().iter().all(|node| node.persistent().current_term == 0));
 }
 
 #[test]
 fn another_action_cancels_the_prompt() {
-    let others = |page: &Page| {
-        let prompt = page.0.playback().prompt().expect("a prompt is open");
+    let others = |app: &TestApp| {
+        let prompt = app.0.playback().prompt().expect("a prompt is open");
         let envelope = prompt.turn.note().expect("the input is a message").id;
         [
             Action::Cluster(ClusterAction::Execute(Command::Drop(envelope))),
@@ -376,100 +376,96 @@ fn another_action_cancels_the_prompt() {
             Action::Seat(SeatAction::Leave(s(3))),
             Action::Seat(SeatAction::TakeOnly(servers(&[2]))),
             Action::Clock(ClockAction::ToggleHold),
-            Action::Run(RunAction::NewCluster(*page.cluster().settings())),
+            Action::Run(RunAction::NewCluster(*app.cluster().settings())),
         ]
     };
-    let mut page = seated();
-    page.apply(message_to(&page, 3));
-    for action in others(&page) {
-        let mut page = Page(page.0.clone());
-        page.apply(action.clone());
-        assert!(!is_prompting(&page), "{action:?}");
+    let mut app = seated();
+    app.apply(message_to(&app, 3));
+    for action in others(&app) {
+        let mut app = TestApp(app.0.clone());
+        app.apply(action.clone());
+        assert!(!is_prompting(&app), "{action:?}");
     }
-    page.apply(message_to(&page, 3));
-    assert!(is_prompting(&page), "delivering the message again keeps the prompt");
+    app.apply(message_to(&app, 3));
+    assert!(is_prompting(&app), "delivering the message again keeps the prompt");
 }
 
 #[test]
 fn a_seat_requires_an_existing_server() {
-    let mut page = Page::new(3);
-    page.apply(SeatAction::TakeOnly(servers(&[2, 7])));
-    assert_eq!(page.0.seats().taken(), servers(&[2]));
-    page.apply(SeatAction::Leave(s(2)));
-    assert!(page.0.seats().taken().is_empty());
+    let mut app = TestApp::new(3);
+    app.apply(SeatAction::TakeOnly(servers(&[2, 7])));
+    assert_eq!(app.0.seats().taken(), servers(&[2]));
+    app.apply(SeatAction::Leave(s(2)));
+    assert!(app.0.seats().taken().is_empty());
 }
 
 #[test]
 fn a_script_line_prompts_for_each_message_and_remains_one_line() {
     let script = "cluster 3\nhold\ntimeout S1\nsettle\nexpect leader S1\ncrash S2";
-    let mut page = Page::new(3);
-    page.apply(Action::play_script(script));
-    page.apply(SeatAction::TakeOnly(servers(&[1, 3])));
-    page.apply(ClockAction::Step);
-    assert_eq!(page.0.playback().prompt().map(|prompt| prompt.turn.call()), Some(&Call::Timeout));
-    page.apply(SeatAction::Reveal);
-    let start = page.0.position();
+    let mut app = TestApp::new(3);
+    app.apply(Action::play_script(script));
+    app.apply(SeatAction::TakeOnly(servers(&[1, 3])));
+    app.apply(ClockAction::Step);
+    assert_eq!(app.0.playback().prompt().map(|prompt| prompt.turn.call()), Some(&Call::Timeout));
+    app.apply(SeatAction::Reveal);
+    let start = app.0.position();
     let mut prompts = 0;
-    page.apply(ClockAction::Step);
-    let kind = |page: &Page| Some(page.0.playback().prompt()?.turn.note()?.message.kind());
-    while let Some(kind) = kind(&page) {
+    app.apply(ClockAction::Step);
+    let kind = |app: &TestApp| Some(app.0.playback().prompt()?.turn.note()?.message.kind());
+    while let Some(kind) = kind(&app) {
         assert_eq!(
-            page.0.timeline().program().and_then(|program| program.next_line()).map(|it| it.number),
+            app.0.timeline().program().and_then(|program| program.next_line()).map(|it| it.number),
             Some(4)
         );
         if prompts == 0 {
             assert_eq!(kind, MessageKind::RequestVote);
         }
         prompts += 1;
-        choose(&mut page, prompts % 2 == 0);
-        page.apply(SeatAction::Answer);
-        page.apply(SeatAction::Continue);
+        choose(&mut app, prompts % 2 == 0);
+        app.apply(SeatAction::Answer);
+        app.apply(SeatAction::Continue);
     }
     assert!(prompts > 3, "the votes and the first heartbeats prompt: {prompts}");
-    let next = page
-        .0
-        .timeline()
-        .program()
-        .and_then(|program| program.next_line())
-        .expect("a line is left");
-    assert_eq!((next.number, page.cluster().leader()), (6, Some(s(1))));
-    page.apply(TravelAction::Back);
-    assert_eq!(page.0.position(), start, "Back returns to the start of the line");
+    let next =
+        app.0.timeline().program().and_then(|program| program.next_line()).expect("a line is left");
+    assert_eq!((next.number, app.cluster().leader()), (6, Some(s(1))));
+    app.apply(TravelAction::Back);
+    assert_eq!(app.0.position(), start, "Back returns to the start of the line");
 }
 
 #[test]
 fn an_abandoned_line_leaves_the_messages_held() {
     let script = "cluster 3\nhold\ntimeout S1\nuntil leader S1";
-    let mut page = Page::new(3);
-    page.apply(Action::play_script(script));
-    page.apply(SeatAction::TakeOnly(servers(&[3])));
-    page.apply(ClockAction::Step);
-    page.apply(ClockAction::Step);
-    assert!(is_prompting(&page));
-    page.apply(TravelAction::Back);
-    assert_eq!((page.cluster().mode(), page.0.prompted_server()), (Mode::Hold, None));
+    let mut app = TestApp::new(3);
+    app.apply(Action::play_script(script));
+    app.apply(SeatAction::TakeOnly(servers(&[3])));
+    app.apply(ClockAction::Step);
+    app.apply(ClockAction::Step);
+    assert!(is_prompting(&app));
+    app.apply(TravelAction::Back);
+    assert_eq!((app.cluster().mode(), app.0.prompted_server()), (Mode::Hold, None));
 }
 
 #[test]
 fn a_delivery_is_animated_before_its_prompt() {
-    let mut page = seated();
-    page.apply(ClockAction::Animate(true));
-    let deliver = message_to(&page, 3);
-    page.apply(deliver);
-    let animation = page.0.playback().animation().expect("the delivery is animated").number;
-    page.apply(ClockAction::FinishStep(animation));
-    assert!(is_prompting(&page));
-    page.apply(TravelAction::Back);
-    page.apply(message_to(&page, 3));
-    page.apply(ClockAction::Step);
-    assert!(is_prompting(&page), "skipping the animation still prompts");
+    let mut app = seated();
+    app.apply(ClockAction::Animate(true));
+    let deliver = message_to(&app, 3);
+    app.apply(deliver);
+    let animation = app.0.playback().animation().expect("the delivery is animated").number;
+    app.apply(ClockAction::FinishStep(animation));
+    assert!(is_prompting(&app));
+    app.apply(TravelAction::Back);
+    app.apply(message_to(&app, 3));
+    app.apply(ClockAction::Step);
+    assert!(is_prompting(&app), "skipping the animation still prompts");
 }
 
-fn finish(page: &mut Page, right: bool) {
-    while is_prompting(page) {
-        choose(page, right);
-        page.apply(SeatAction::Answer);
-        page.apply(SeatAction::Continue);
+fn finish(app: &mut TestApp, is_correct: bool) {
+    while is_prompting(app) {
+        choose(app, is_correct);
+        app.apply(SeatAction::Answer);
+        app.apply(SeatAction::Continue);
     }
 }
 
@@ -503,38 +499,41 @@ proptest! {
 
     /// Whatever the user answers, the run is the same as when the user plays no server.
     #[test]
-    fn answers_do_not_affect_the_run(actions in vec((0..14_u8, any::<u8>()), 0..120), right: bool) {
-        let (mut page, mut unseated) = (Page::new(5), Page::new(5));
-        page.apply(SeatAction::TakeOnly(ServerSet::first(5)));
+    fn answers_do_not_affect_the_run(
+        actions in vec((0..14_u8, any::<u8>()), 0..120),
+        is_correct: bool
+    ) {
+        let (mut app, mut unseated) = (TestApp::new(5), TestApp::new(5));
+        app.apply(SeatAction::TakeOnly(ServerSet::first(5)));
         for it in actions {
             let action = random_action(&unseated.0, it);
             unseated.try_apply(action.clone());
-            page.try_apply(action);
-            finish(&mut page, right);
-            prop_assert_eq!(page.0.ui().notice(), unseated.0.ui().notice());
-            prop_assert_eq!(page.cluster(), unseated.cluster());
+            app.try_apply(action);
+            finish(&mut app, is_correct);
+            prop_assert_eq!(app.0.ui().notice(), unseated.0.ui().notice());
+            prop_assert_eq!(app.cluster(), unseated.cluster());
             let target = unseated.cluster().now() + 4_000;
             unseated.try_apply(ClockAction::Tick(target));
             for _ in 0..100 {
-                page.try_apply(ClockAction::Tick(target));
-                finish(&mut page, right);
+                app.try_apply(ClockAction::Tick(target));
+                finish(&mut app, is_correct);
             }
-            prop_assert_eq!(page.cluster(), unseated.cluster());
-            prop_assert_eq!(page.0.is_playing(), unseated.0.is_playing());
+            prop_assert_eq!(app.cluster(), unseated.cluster());
+            prop_assert_eq!(app.0.is_playing(), unseated.0.is_playing());
         }
-        let events = |page: &Page| -> Vec<_> {
-            let moments = page.0.history().branch().moments(0..page.0.position());
+        let events = |app: &TestApp| -> Vec<_> {
+            let moments = app.0.history().branch().moments(0..app.0.position());
             moments.iter().map(|moment| moment.events.clone()).collect()
         };
-        prop_assert_eq!(events(&page), events(&unseated));
+        prop_assert_eq!(events(&app), events(&unseated));
     }
 }
 
 #[test]
 fn questions_start_with_the_current_values() {
-    let mut page = seated();
-    page.apply(message_to(&page, 3));
-    let prompt = page.0.playback().prompt().expect("a prompt is open");
+    let mut app = seated();
+    app.apply(message_to(&app, 3));
+    let prompt = app.0.playback().prompt().expect("a prompt is open");
     let topics: Vec<Topic> =
         prompt.turn.questions().iter().map(|question| question.topic).collect();
     assert_eq!(topics, [Topic::Response, Topic::Term, Topic::Vote]);
@@ -544,63 +543,63 @@ fn questions_start_with_the_current_values() {
 
 #[test]
 fn a_wrong_answer_can_be_executed_and_undone() {
-    let mut page = seated();
-    let before = page.cluster().clone();
-    page.apply(message_to(&page, 3));
-    choose(&mut page, false);
-    page.apply(SeatAction::Answer);
+    let mut app = seated();
+    let before = app.cluster().clone();
+    app.apply(message_to(&app, 3));
+    choose(&mut app, false);
+    app.apply(SeatAction::Answer);
     assert_eq!(
-        page.cluster().node(s(3)).expect("the server exists").persistent().voted_for,
+        app.cluster().node(s(3)).expect("the server exists").persistent().voted_for,
         Some(s(1))
     );
-    page.apply(SeatAction::Deviate);
-    assert!(page.cluster().deviators().contains(s(3)), "the server is marked as deviating");
-    assert_eq!(page.cluster().node(s(3)).expect("the server exists").persistent().voted_for, None);
-    page.apply(TravelAction::Undo);
-    assert_eq!(page.cluster(), &before);
-    page.apply(message_to(&page, 3));
-    assert!(is_prompting(&page), "the prompt opens again");
+    app.apply(SeatAction::Deviate);
+    assert!(app.cluster().deviators().contains(s(3)), "the server is marked as deviating");
+    assert_eq!(app.cluster().node(s(3)).expect("the server exists").persistent().voted_for, None);
+    app.apply(TravelAction::Undo);
+    assert_eq!(app.cluster(), &before);
+    app.apply(message_to(&app, 3));
+    assert!(is_prompting(&app), "the prompt opens again");
 }
 
 #[test]
 fn a_new_run_from_here_keeps_the_deviation() {
-    let mut page = seated();
-    page.apply(message_to(&page, 3));
-    choose(&mut page, false);
-    page.apply(SeatAction::Answer);
-    page.apply(SeatAction::Deviate);
-    page.apply(RunAction::FromHere);
-    assert_eq!(page.0.position(), 0, "a new run has started");
-    assert_eq!(page.cluster().deviators(), servers(&[3]));
-    page.apply(ClusterAction::Execute(Command::Crash(s(3))));
-    assert_eq!(page.cluster().deviators(), servers(&[3]), "the deviation survives a crash");
+    let mut app = seated();
+    app.apply(message_to(&app, 3));
+    choose(&mut app, false);
+    app.apply(SeatAction::Answer);
+    app.apply(SeatAction::Deviate);
+    app.apply(RunAction::FromHere);
+    assert_eq!(app.0.position(), 0, "a new run has started");
+    assert_eq!(app.cluster().deviators(), servers(&[3]));
+    app.apply(ClusterAction::Execute(Command::Crash(s(3))));
+    assert_eq!(app.cluster().deviators(), servers(&[3]), "the deviation survives a crash");
 }
 
 #[test]
 fn a_script_can_continue_from_a_deviation() {
-    let mut page = Page::new(5);
-    assert!(page.0.timeline().latest_deviation().is_none());
-    page.apply(Action::play_script(
+    let mut app = TestApp::new(5);
+    assert!(app.0.timeline().latest_deviation().is_none());
+    app.apply(Action::play_script(
         "cluster 5\nhold\ntimeout S1 S2\ndeliver S1->S3\ndeviate S3 granted\ndeliver S2->S3\ntimeout S5\n",
     ));
-    (0..4).for_each(|_| page.apply(ClockAction::Step));
-    let deviated = page.0.timeline().latest_deviation().expect("S3 has voted twice");
-    let after = page.cluster().clone();
+    (0..4).for_each(|_| app.apply(ClockAction::Step));
+    let deviated = app.0.timeline().latest_deviation().expect("S3 has voted twice");
+    let after = app.cluster().clone();
     assert_eq!(
         (deviated.server, deviated.position.1, &*deviated.after),
-        (s(3), page.0.position(), &after)
+        (s(3), app.0.position(), &after)
     );
-    page.apply(ClockAction::Step);
+    app.apply(ClockAction::Step);
     assert_eq!(
-        page.0.timeline().latest_deviation(),
+        app.0.timeline().latest_deviation(),
         Some(deviated.clone()),
         "the deviation is still reported"
     );
-    let later = page.cluster().clone();
-    page.apply(Action::continue_with_script(deviated.position.1, "hold\ncrash S4\ncrash S5\n"));
-    assert_eq!(page.cluster(), &after, "the script starts just after the deviation");
-    page.apply(ClockAction::Step);
-    assert!(page.cluster().node(s(4)).expect("the server exists").is_crashed());
-    (0..2).for_each(|_| page.apply(TravelAction::Undo));
-    assert_eq!(page.cluster(), &later, "the later moments are preserved");
+    let later = app.cluster().clone();
+    app.apply(Action::continue_with_script(deviated.position.1, "hold\ncrash S4\ncrash S5\n"));
+    assert_eq!(app.cluster(), &after, "the script starts just after the deviation");
+    app.apply(ClockAction::Step);
+    assert!(app.cluster().node(s(4)).expect("the server exists").is_crashed());
+    (0..2).for_each(|_| app.apply(TravelAction::Undo));
+    assert_eq!(app.cluster(), &later, "the later moments are preserved");
 }

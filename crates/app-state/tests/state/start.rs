@@ -9,35 +9,35 @@ use raft::{Config, Effect, MAX_SERVERS, Micros};
 use share::View;
 use test_support::s;
 
-use super::page::Page;
+use super::page::TestApp;
 
 /// The virtual time that passes in five wall-clock seconds at the default speed.
 const FIVE_SECONDS_AT_1_100_US: Micros = 50_000;
 
 #[test]
 fn the_clock_runs_and_nothing_has_happened() {
-    let page = Page::new(5);
-    assert!(page.0.is_playing() && !page.0.timeline().is_holding());
-    assert_eq!((page.0.playback().slowdown(), page.moment_count()), (100, 0));
-    assert_eq!(page.cluster().steps(), 0);
+    let app = TestApp::new(5);
+    assert!(app.0.is_playing() && !app.0.timeline().is_holding());
+    assert_eq!((app.0.playback().slowdown(), app.moment_count()), (100, 0));
+    assert_eq!(app.cluster().steps(), 0);
     assert_eq!(
-        (page.0.timeline().latest(), page.0.playback().animation(), page.0.ui().notice()),
+        (app.0.timeline().latest(), app.0.playback().animation(), app.0.ui().notice()),
         (None, None, None)
     );
     assert_eq!(
-        (page.0.ui().panel(), page.0.ui().selected_message(), page.0.ui().selected_server()),
+        (app.0.ui().panel(), app.0.ui().selected_message(), app.0.ui().selected_server()),
         (None, None, s(1))
     );
-    assert_eq!(page.0.ui().sides(), [0; 5]);
+    assert_eq!(app.0.ui().sides(), [0; 5]);
 }
 
 #[test]
 fn the_first_event_is_ten_milliseconds_away() {
     for servers in 1..=MAX_SERVERS {
         for seed in 0..50 {
-            let page = Page::with_settings(Settings { servers, seed, ..Settings::default() });
-            let (at, _) = page.cluster().next().expect("an election timer is running");
-            assert_eq!(at - page.cluster().now(), 10_000, "{servers} servers, seed {seed}");
+            let app = TestApp::with_settings(Settings { servers, seed, ..Settings::default() });
+            let (at, _) = app.cluster().next().expect("an election timer is running");
+            assert_eq!(at - app.cluster().now(), 10_000, "{servers} servers, seed {seed}");
         }
     }
 }
@@ -49,22 +49,22 @@ fn skipping_the_initial_idle_time_never_skips_an_event() {
         election_timeout_max_us: 1_000,
         ..Config::default()
     };
-    let page = Page::with_settings(Settings { raft, ..Settings::default() });
-    assert_eq!((page.cluster().now(), page.cluster().steps()), (0, 0));
+    let app = TestApp::with_settings(Settings { raft, ..Settings::default() });
+    assert_eq!((app.cluster().now(), app.cluster().steps()), (0, 0));
 }
 
 #[test]
 fn an_election_starts_within_five_seconds_of_real_time() {
     for seed in 0..200 {
-        let mut page = Page::with_settings(Settings { seed, ..Settings::default() });
-        page.advance_clock(FIVE_SECONDS_AT_1_100_US);
+        let mut app = TestApp::with_settings(Settings { seed, ..Settings::default() });
+        app.advance_clock(FIVE_SECONDS_AT_1_100_US);
         let is_candidacy = |kind: &EventKind| match kind {
             EventKind::Server(ServerEvent::Acted(_, acted)) => {
                 matches!(acted.effect, Effect::BecameCandidate { .. })
             }
             _ => false,
         };
-        let mut events = page.0.past().iter().flat_map(|moment| moment.events.iter());
+        let mut events = app.0.past().iter().flat_map(|moment| moment.events.iter());
         assert!(events.any(|event| is_candidacy(&event.kind)), "seed {seed}");
     }
 }
@@ -73,9 +73,9 @@ fn an_election_starts_within_five_seconds_of_real_time() {
 #[test]
 fn there_is_nearly_always_a_leader_within_five_seconds() {
     let has_leader = |seed: &u64| {
-        let mut page = Page::with_settings(Settings { seed: *seed, ..Settings::default() });
-        page.advance_clock(FIVE_SECONDS_AT_1_100_US);
-        page.cluster().leader().is_some()
+        let mut app = TestApp::with_settings(Settings { seed: *seed, ..Settings::default() });
+        app.advance_clock(FIVE_SECONDS_AT_1_100_US);
+        app.cluster().leader().is_some()
     };
     let elected = (0..200).filter(has_leader).count();
     assert!(elected >= 190, "in {elected} of 200 runs");
@@ -89,7 +89,7 @@ fn invalid_settings_are_rejected() {
 
 #[test]
 fn a_new_cluster_keeps_only_the_speed_and_the_history() {
-    let (mut page, leader) = Page::with_leader(5);
+    let (mut app, leader) = TestApp::with_leader(5);
     for action in [
         Action::Clock(ClockAction::Slower),
         Action::Cluster(ClusterAction::Request(None)),
@@ -100,28 +100,28 @@ fn a_new_cluster_keeps_only_the_speed_and_the_history() {
         Action::Clock(ClockAction::ToggleHold),
         Action::Ui(UiAction::TogglePanel(Panel::NewCluster)),
     ] {
-        page.apply(action);
+        app.apply(action);
     }
     let settings = Settings { servers: 7, seed: 3, ..Settings::default() };
-    page.apply(RunAction::NewCluster(settings));
-    let mut fresh = Page::with_settings(settings);
+    app.apply(RunAction::NewCluster(settings));
+    let mut fresh = TestApp::with_settings(settings);
     fresh.apply(ClockAction::Slower);
-    let old = page.0.history().branches()[0].id();
-    assert_eq!((page.cluster(), page.0.position()), (fresh.cluster(), 0));
+    let old = app.0.history().branches()[0].id();
+    assert_eq!((app.cluster(), app.0.position()), (fresh.cluster(), 0));
     assert_eq!(
-        (page.0.ui().typed_value(), page.0.ui().panel(), page.0.is_playing()),
+        (app.0.ui().typed_value(), app.0.ui().panel(), app.0.is_playing()),
         ("", None, true)
     );
-    assert_eq!((page.0.ui().sides(), page.0.ui().selected_server()), (fresh.0.ui().sides(), s(1)));
-    assert_eq!((page.0.playback(), page.0.ui().next_letter().as_str()), (fresh.0.playback(), "a"));
-    assert!(!page.0.playback().is_auto());
-    page.apply(BranchAction::SwitchTo(old));
-    assert!(page.cluster().node(leader).is_some_and(|node| node.is_crashed()));
+    assert_eq!((app.0.ui().sides(), app.0.ui().selected_server()), (fresh.0.ui().sides(), s(1)));
+    assert_eq!((app.0.playback(), app.0.ui().next_letter().as_str()), (fresh.0.playback(), "a"));
+    assert!(!app.0.playback().is_auto());
+    app.apply(BranchAction::SwitchTo(old));
+    assert!(app.cluster().node(leader).is_some_and(|node| node.is_crashed()));
 }
 
 #[test]
 fn invalid_settings_for_a_new_cluster_are_reported() {
-    let mut page = Page::new(5);
+    let mut app = TestApp::new(5);
     let invalid = [
         (Settings { servers: 10, ..Settings::default() }, SettingsError::Servers),
         (Settings { loss_percent: 101, ..Settings::default() }, SettingsError::Percent),
@@ -131,7 +131,7 @@ fn invalid_settings_for_a_new_cluster_are_reported() {
         ),
     ];
     for (settings, error) in invalid {
-        page.assert_rejected(
+        app.assert_rejected(
             RunAction::NewCluster(settings),
             Notice::Rejected(Refusal::Settings(error)),
         );
@@ -144,13 +144,13 @@ fn a_requested_slowdown_is_clamped() {
         [(0, 1), (1, 1), (3, 3), (30, 30), (99, 99), (700, 700), (u32::MAX, 1000)]
     {
         assert_eq!(
-            Page::new(3).0.with_slowdown(requested).playback().slowdown(),
+            TestApp::new(3).0.with_slowdown(requested).playback().slowdown(),
             expected,
             "1:{requested}"
         );
     }
     for speed in SPEEDS {
-        assert_eq!(Page::new(3).0.with_slowdown(speed).playback().slowdown(), speed);
+        assert_eq!(TestApp::new(3).0.with_slowdown(speed).playback().slowdown(), speed);
     }
 }
 
@@ -161,8 +161,8 @@ fn an_election_that_has_a_winner_is_over_in_five_seconds() {
     for servers in 3..=MAX_SERVERS {
         for seed in 0..200 {
             let settings = Settings { servers, seed, ..Settings::default() };
-            let page = Page::with_settings(settings);
-            let mut cluster = page.cluster().clone();
+            let app = TestApp::with_settings(settings);
+            let mut cluster = app.cluster().clone();
             let start = cluster.now();
             let until = Command::Run(start + FIVE_SECONDS_AT_1_100_US);
             cluster.apply(&until, &mut Vec::new()).expect("the clock runs");
@@ -179,7 +179,7 @@ fn an_election_that_has_a_winner_is_over_in_five_seconds() {
 
 #[test]
 fn the_view_survives_a_new_cluster() {
-    let state = Page::new(3).0.after(UiAction::ToggleView(View::Logs));
+    let state = TestApp::new(3).0.after(UiAction::ToggleView(View::Logs));
     let state = state.after(RunAction::NewCluster(Settings::default()));
     assert_eq!(state.ui().view(), View::Logs);
     assert_eq!(

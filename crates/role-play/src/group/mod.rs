@@ -23,7 +23,7 @@ pub use self::seat::{Feedback, Seat, Task};
 use crate::game::{Game, first_server};
 use crate::inputs::{Input, inbox, is_caught_up, next_input, should_campaign};
 use crate::moves::Fault;
-use crate::question::{Choice, Decision, Question, Situation, examine, reply_in};
+use crate::question::{Choice, Decision, Question, Situation, find_reply, simulate_input};
 
 /// The range of a player's election timeout, in milliseconds. The timeout is the first number plus
 /// a random delay of up to the second number.
@@ -31,7 +31,7 @@ const TIMEOUT_MS: (u32, u32) = (4_000, 8_000);
 
 /// The maximum number of consecutive heartbeat rounds without progress. A group that exceeds this
 /// limit is considered stuck.
-const MAX_FUTILE_HEARTBEATS: u32 = 3;
+const MAX_STALLED_HEARTBEATS: u32 = 3;
 
 /// The outcome of a group's game.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -64,8 +64,8 @@ pub struct Group {
     /// The ID of the latest task.
     last_task: u32,
     /// Whether the network partition that the game starts with is still in place.
-    is_split_by_game: bool,
-    futile_heartbeats: u32,
+    has_initial_partition: bool,
+    stalled_heartbeats: u32,
     random: Pcg32,
 }
 
@@ -79,7 +79,7 @@ impl Group {
         let mut group = Self {
             game,
             uncorrected,
-            is_split_by_game: !recording.cluster.network().is_whole(),
+            has_initial_partition: !recording.cluster.network().is_whole(),
             setup_len: recording.commands.len(),
             recording,
             seats: ServerSet::first(game.servers()).iter().map(Seat::new).collect(),
@@ -88,7 +88,7 @@ impl Group {
             feedback: BTreeMap::new(),
             mastered: Vec::new(),
             last_task: 0,
-            futile_heartbeats: 0,
+            stalled_heartbeats: 0,
             random: Pcg32::new(seed, 0),
         };
         players.iter().for_each(|player| group.seat(*player));
@@ -165,7 +165,7 @@ impl Group {
     /// the game's initial partition is in place.
     #[must_use]
     pub fn allows_partitions(&self) -> bool {
-        !self.is_split_by_game
+        !self.has_initial_partition
     }
 
     /// Gives a player the seat with the fewest players.
@@ -195,13 +195,13 @@ impl Group {
         let command = match fault {
             Fault::Crash(number) => ServerId::new(number).map(Command::Crash),
             Fault::Restart(number) => ServerId::new(number).map(Command::Restart),
-            Fault::Partition | Fault::Heal if self.is_split_by_game => None,
+            Fault::Partition | Fault::Heal if self.has_initial_partition => None,
             Fault::Partition => Some(Command::Split(vec![[isolated].into_iter().collect()])),
             Fault::Heal => Some(Command::Heal),
         };
         if let Some(command) = command.filter(|_| self.outcome.is_none()) {
             self.recording.execute(command);
-            self.futile_heartbeats = 0;
+            self.stalled_heartbeats = 0;
             self.advance();
         }
     }
@@ -214,12 +214,12 @@ impl Group {
         if (task.id, task.player, task.questions.len()) != (id, player, answers.len()) {
             return None;
         }
-        let decide = |(question, nth): (&Question, &u8)| {
+        let to_decision = |(question, nth): (&Question, &u8)| {
             let given = question.choices.get(usize::from(*nth))?.clone();
             Some(Decision { player, server, question: question.clone(), given })
         };
         let mut decisions: Vec<_> =
-            task.questions.iter().zip(answers).map(decide).collect::<Option<_>>()?;
+            task.questions.iter().zip(answers).map(to_decision).collect::<Option<_>>()?;
         let before = self.cluster().clone();
         let deviation = decisions.first().and_then(|it| self.deviation(it, &task.input));
         let took_effect = deviation.is_some();
@@ -235,7 +235,7 @@ impl Group {
             self.recording.execute(deviation);
             // The group is not stuck yet, because the player may answer the next heartbeat
             // correctly.
-            self.futile_heartbeats = 0;
+            self.stalled_heartbeats = 0;
         }
         let events = self.perform(server, &task.input)?;
         if decisions.is_empty() {
@@ -274,7 +274,7 @@ impl Group {
         let (mut trial, mut events) = (self.cluster().clone(), Vec::new());
         trial.apply(&command, &mut events).ok()?;
         trial.apply(&input.command(decision.server), &mut events).ok()?;
-        (reply_in(&events) == Some(reply)).then_some(command)
+        (find_reply(&events) == Some(reply)).then_some(command)
     }
 
     /// Gives an input to a server, and counts the heartbeat rounds that make no progress.
@@ -282,9 +282,9 @@ impl Group {
         let before = progress(self.cluster());
         let events = self.recording.execute(input.command(server))?;
         if progress(self.cluster()) != before {
-            self.futile_heartbeats = 0;
+            self.stalled_heartbeats = 0;
         } else if *input == Input::Heartbeat {
-            self.futile_heartbeats += 1;
+            self.stalled_heartbeats += 1;
         }
         Some(events)
     }
@@ -305,7 +305,7 @@ impl Group {
         player: ParticipantId,
         input: &Input,
     ) -> Option<(Vec<Question>, Situation)> {
-        let (questions, situation) = examine(self.cluster(), server, input)?;
+        let (questions, situation) = simulate_input(self.cluster(), server, input)?;
         let is_request = matches!(input, Input::Message(it) if !it.message.kind().is_reply());
         let successes = self.mastered.iter().filter(|it| it.0 == player && it.1 == situation);
         let is_routine = successes.count() > usize::from(is_request);
@@ -317,7 +317,7 @@ impl Group {
     fn advance(&mut self) {
         while self.outcome.is_none() {
             self.outcome = self.evaluate_outcome();
-            if self.outcome.is_some() || !(self.heal_if_diverged() || self.play_unattended()) {
+            if self.outcome.is_some() || !(self.heal_if_diverged() || self.play_empty_seat()) {
                 break;
             }
         }
@@ -328,13 +328,14 @@ impl Group {
 
     /// Handles one input for a server that has no player. Returns `false` if no such server can
     /// act.
-    fn play_unattended(&mut self) -> bool {
+    fn play_empty_seat(&mut self) -> bool {
         let played = self.seats.iter().filter(|seat| seat.player().is_some());
         let played: ServerSet = played.map(|seat| seat.server).collect();
         let next = self.cluster().servers().difference(played).iter().find_map(|server| {
             let input = next_input(self.game, self.cluster(), server)?;
-            let waits = input == Input::Timeout && !should_campaign(self.cluster(), server, played);
-            (!waits).then_some((server, input))
+            let should_wait =
+                input == Input::Timeout && !should_campaign(self.cluster(), server, played);
+            (!should_wait).then_some((server, input))
         });
         next.is_some_and(|(server, input)| self.perform(server, &input).is_some())
     }
@@ -343,10 +344,10 @@ impl Group {
     /// entries and the new leader has committed its log. Returns whether it healed the partition.
     fn heal_if_diverged(&mut self) -> bool {
         let cluster = self.cluster();
-        let is_diverged = self.is_split_by_game
+        let is_diverged = self.has_initial_partition
             && cluster.leaders().all(|leader| self.game.next_request(leader).is_none())
             && cluster.leaders().any(|leader| leader.current_term() > 1 && is_committed(leader));
-        self.is_split_by_game &= !is_diverged;
+        self.has_initial_partition &= !is_diverged;
         is_diverged && self.recording.execute(Command::Heal).is_some()
     }
 
@@ -388,7 +389,7 @@ impl Group {
         } else if cluster.leaders().any(has_reached_goal) {
             Some(Outcome::Reached)
         } else {
-            let is_stuck = self.futile_heartbeats > MAX_FUTILE_HEARTBEATS;
+            let is_stuck = self.stalled_heartbeats > MAX_STALLED_HEARTBEATS;
             (is_stuck || self.recording.is_full()).then_some(Outcome::Stuck)
         }
     }
