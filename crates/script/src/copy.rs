@@ -11,8 +11,9 @@ use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
 #[must_use]
 pub fn preamble(settings: &Settings) -> Vec<Instruction> {
     let first = [Instruction::Cluster(settings.servers), Instruction::Seed(settings.seed)];
-    let broken = settings.raft.broken.iter().map(|rule| Instruction::apply(Command::Break(rule)));
-    first.into_iter().chain(changes(&Settings::default(), settings)).chain(broken).collect()
+    let disabled_rules =
+        settings.raft.broken.iter().map(|rule| Instruction::apply(Command::Break(rule)));
+    first.into_iter().chain(changes(&Settings::default(), settings)).chain(disabled_rules).collect()
 }
 
 /// Returns the script lines for one command. `before` is the cluster's state just before the

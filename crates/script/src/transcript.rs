@@ -83,16 +83,16 @@ fn server(event: &ServerEvent) -> String {
 fn disk_event(event: &DiskNews) -> String {
     match event {
         DiskNews::Writes { what, answers: true } => {
-            format!("writes {} before it answers", unwritten(*what))
+            format!("writes {} before it answers", unwritten_text(*what))
         }
-        DiskNews::Writes { what, answers: false } => format!("writes {}", unwritten(*what)),
-        DiskNews::Wrote(what) => format!("has written {}", unwritten(*what)),
+        DiskNews::Writes { what, answers: false } => format!("writes {}", unwritten_text(*what)),
+        DiskNews::Wrote(what) => format!("has written {}", unwritten_text(*what)),
         DiskNews::Failed => "can't write, and stops".to_string(),
-        DiskNews::Lost(what) => format!("has lost {}: not written", unwritten(*what)),
+        DiskNews::Lost(what) => format!("has lost {}: not written", unwritten_text(*what)),
     }
 }
 
-fn unwritten(what: Unwritten) -> String {
+fn unwritten_text(what: Unwritten) -> String {
     match what {
         Unwritten::Entries(first, last) if first == last => format!("entry {first}"),
         Unwritten::Entries(first, last) => format!("entries {first} to {last}"),

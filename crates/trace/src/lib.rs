@@ -92,9 +92,9 @@ pub struct Tracer {
     /// the step's effects.
     pending_line: Option<(TraceAction, ServerId, Option<TracedEnvelope>)>,
     /// The number of records emitted.
-    recorded: u64,
+    emitted: u64,
     /// The number of records emitted before the current command.
-    recorded_before_command: u64,
+    emitted_before_command: u64,
 }
 
 /// The reason a run cannot be checked against `raft.tla`.
@@ -146,8 +146,8 @@ impl Tracer {
             servers: vec![Shadow::default(); servers],
             envelopes: BTreeMap::new(),
             pending_line: None,
-            recorded: 0,
-            recorded_before_command: 0,
+            emitted: 0,
+            emitted_before_command: 0,
         }
     }
 
@@ -176,7 +176,7 @@ impl Tracer {
     /// Fails if the run cannot be traced.
     pub fn begin_command(&mut self, command: &Instruction) -> Result<(), Untraceable> {
         match command {
-            Instruction::Cluster(_) if self.recorded > 0 => return Err(Untraceable::StartedOver),
+            Instruction::Cluster(_) if self.emitted > 0 => return Err(Untraceable::StartedOver),
             Instruction::Cluster(servers) => *self = Self::new(*servers),
             // Check the setting here, because changing it before the run starts produces no event.
             Instruction::Set(setting) => check_setting(*setting)?,
@@ -189,7 +189,7 @@ impl Tracer {
             }
             _ => {}
         }
-        self.recorded_before_command = self.recorded;
+        self.emitted_before_command = self.emitted;
         Ok(())
     }
 
@@ -198,7 +198,7 @@ impl Tracer {
     /// # Errors
     /// Fails if the run cannot be traced. The records emitted so far are then unusable.
     pub fn end_command(&self, cluster: &Cluster) -> Result<(), Untraceable> {
-        if self.recorded > self.recorded_before_command {
+        if self.emitted > self.emitted_before_command {
             check_settings(cluster.settings())
         } else {
             Ok(())
@@ -360,7 +360,7 @@ impl Tracer {
     }
 
     fn emit(&mut self, record: Record, emit: &mut impl FnMut(Record)) {
-        self.recorded += 1;
+        self.emitted += 1;
         emit(record);
     }
 }

@@ -64,7 +64,7 @@ impl TracedEnvelope {
     /// Copies an envelope's sender, receiver and message. Returns `None` if `raft.tla` has no such
     /// message.
     pub(super) fn from_envelope(envelope: &Envelope) -> Option<Self> {
-        let known = matches!(
+        let is_supported = matches!(
             envelope.message,
             Message::RequestVote(_)
                 | Message::RequestVoteReply(_)
@@ -73,7 +73,7 @@ impl TracedEnvelope {
         );
         let copy =
             || Self { from: envelope.from, to: envelope.to, message: envelope.message.clone() };
-        known.then(copy)
+        is_supported.then(copy)
     }
 }
 

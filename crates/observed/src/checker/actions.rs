@@ -14,7 +14,7 @@ use crate::model::observation::{
 
 /// The maximum number of entries kept in an inferred log. When the trace does not report a server's
 /// log, the checker infers it from `AppendEntries` requests and keeps only the newest entries.
-const TRACKED_ENTRIES: usize = 256;
+const MAX_TRACKED_ENTRIES: usize = 256;
 
 /// An inclusive range of possible values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,7 +23,7 @@ struct Interval(u64, u64);
 impl Interval {
     const ANY: Self = Self(0, u64::MAX);
 
-    fn can_be(self, number: u64) -> bool {
+    fn contains(self, number: u64) -> bool {
         self.covers(Self(number, number))
     }
 
@@ -31,7 +31,7 @@ impl Interval {
         self.0 <= other.0 && other.1 <= self.1
     }
 
-    fn or_more(self) -> Self {
+    fn unbounded_above(self) -> Self {
         Self(self.0, u64::MAX)
     }
 
@@ -42,7 +42,7 @@ impl Interval {
     /// Narrows the interval to the reported value. Returns false if the value is outside it.
     fn narrow_to(&mut self, reported: Option<u64>) -> bool {
         let Some(reported) = reported else { return true };
-        self.can_be(reported).then(|| *self = Self(reported, reported)).is_some()
+        self.contains(reported).then(|| *self = Self(reported, reported)).is_some()
     }
 
     fn format(self) -> String {
@@ -134,7 +134,7 @@ impl PossibleState {
 
     fn narrow_log(&mut self, reported: &Rc<ObservedLog>) -> bool {
         let is_consistent = |known: &ObservedLog| {
-            known.last_index() == reported.last_index() && known.agrees(reported)
+            known.last_index() == reported.last_index() && known.agrees_with(reported)
         };
         self.log
             .as_deref()
@@ -162,7 +162,8 @@ impl PossibleState {
                     })
                 }
                 rpc @ ObservedRpc::AppendEntries { commit, .. } if self.role == Leader => {
-                    *commit <= Some(self.commit.1) && log_satisfies(&|log| log.has_all_of(rpc))
+                    *commit <= Some(self.commit.1)
+                        && log_satisfies(&|log| log.has_all_entries_of(rpc))
                 }
                 ObservedRpc::RequestVote { .. } | ObservedRpc::AppendEntries { .. } => !is_complete,
                 ObservedRpc::RequestVoteReply { granted: true } if is_complete => {
@@ -175,29 +176,29 @@ impl PossibleState {
             }
     }
 
-    fn becomes(&self, role: ObservedRole) -> Self {
+    fn with_role(&self, role: ObservedRole) -> Self {
         Self { role, ..self.clone() }
     }
 
     /// Adopts a newer term and converts to follower, as all servers must (§5.1).
-    fn adopts_term(&self, term: u64) -> Option<Self> {
+    fn after_adopting_term(&self, term: u64) -> Option<Self> {
         let newer = Interval(term, term);
         (self.term.0 < term).then(|| Self {
             term: newer,
             vote: Some(None),
-            ..self.becomes(Follower)
+            ..self.with_role(Follower)
         })
     }
 
     /// Starts an election: the server increments its term and votes for itself (§5.2).
-    fn campaigns(&self, name: &str) -> Option<Self> {
+    fn after_election_timeout(&self, name: &str) -> Option<Self> {
         let (term, vote) = (self.term.plus_one(), Some(Some(name.into())));
-        (self.role != Leader).then(|| Self { term, vote, ..self.becomes(Candidate) })
+        (self.role != Leader).then(|| Self { term, vote, ..self.with_role(Candidate) })
     }
 
     /// Makes a candidate the leader, as if it had won the election (§5.2).
-    fn wins(&self) -> Option<Self> {
-        (self.role == Candidate).then(|| self.becomes(Leader))
+    fn after_winning_election(&self) -> Option<Self> {
+        (self.role == Candidate).then(|| self.with_role(Leader))
     }
 
     /// Appends the reported entries to a leader's log, provided that they are from its current
@@ -206,19 +207,19 @@ impl PossibleState {
         let extends = |(known, reported): (&Rc<ObservedLog>, &Rc<ObservedLog>)| {
             let mut new = reported.entries_from(known.last_index() + 1);
             known.last_index() <= reported.last_index()
-                && known.agrees(reported)
-                && new.all(|(_, term)| self.term.can_be(term))
+                && known.agrees_with(reported)
+                && new.all(|(_, term)| self.term.contains(term))
         };
         if self.log.as_ref().zip(reported.log.as_ref()).is_none_or(extends) {
             self.log.clone_from(&reported.log);
         }
-        self.commit = self.commit.or_more();
+        self.commit = self.commit.unbounded_above();
     }
 
     /// Handles a request from the current term by granting the vote or appending the entries (§5.2
     /// to §5.4). Returns `None` if the server is not allowed to do so.
-    fn handles_request(&self, message: &ObservedMessage) -> Option<Self> {
-        let mut next = self.becomes(Follower);
+    fn after_request(&self, message: &ObservedMessage) -> Option<Self> {
+        let mut next = self.with_role(Follower);
         if self.role == Leader || !next.term.narrow_to(message.term) {
             return None;
         }
@@ -229,12 +230,12 @@ impl PossibleState {
                 let grants = self.role == Follower && !is_stale && next.narrow_vote(None);
                 grants.then(|| Self { vote: Some(Some(message.from.as_str().into())), ..next })
             }
-            ObservedRpc::AppendEntries { .. } => Some(next.appends(&message.rpc)),
+            ObservedRpc::AppendEntries { .. } => Some(next.after_append_entries(&message.rpc)),
             _ => None,
         }
     }
 
-    fn appends(mut self, rpc: &ObservedRpc) -> Self {
+    fn after_append_entries(mut self, rpc: &ObservedRpc) -> Self {
         let ObservedRpc::AppendEntries { prev, entries, commit } = rpc else { return self };
         if self.log.as_ref().zip(*prev).is_some_and(|(log, prev)| !log.has(prev)) {
             return self;
@@ -245,7 +246,7 @@ impl PossibleState {
         self.commit.1 = self.commit.1.max(max);
         if entries.as_ref().is_none_or(|entries| !entries.is_empty()) {
             let log = self.log.and_then(|log| log.appended(rpc));
-            self.log = log.map(|log| log.end(TRACKED_ENTRIES).into());
+            self.log = log.map(|log| log.tail(MAX_TRACKED_ENTRIES).into());
         }
         self
     }
@@ -265,11 +266,11 @@ impl Stepper<'_> {
         for nth in 0..self.states.len() {
             let state = &self.states[nth];
             // Terms never decrease, so drop any state whose term already exceeds the reported one.
-            let can_fit = |next: &PossibleState| {
+            let is_worth_keeping = |next: &PossibleState| {
                 self.line.state.term.is_none_or(|reported| next.term.0 <= reported)
                     && !state.covers(next)
             };
-            let next = action(state).filter(can_fit);
+            let next = action(state).filter(is_worth_keeping);
             self.states.extend(next);
         }
     }
@@ -287,12 +288,13 @@ impl Stepper<'_> {
                 }
             }
             ObservedEvent::TimedOut if self.is_complete => {
-                *self.states = self.states.iter().filter_map(|it| it.campaigns(name)).collect();
+                *self.states =
+                    self.states.iter().filter_map(|it| it.after_election_timeout(name)).collect();
             }
             // `take_unreported_steps` has already added the states with a higher term. With
             // pre-vote, the server may also become a candidate without leaving its term.
             ObservedEvent::TimedOut => {
-                self.add_optional_step(&|state| Some(state.becomes(Candidate)))
+                self.add_optional_step(&|state| Some(state.with_role(Candidate)))
             }
             _ if self.is_complete => self.take_internal_steps(),
             _ => {}
@@ -319,13 +321,13 @@ impl Stepper<'_> {
 
     fn allow_any_step(&mut self, keeps_log: bool) {
         for state in self.states.iter_mut() {
-            state.commit = state.commit.or_more();
+            state.commit = state.commit.unbounded_above();
             state.vote.take_if(|vote| vote.is_none());
             state.log.take_if(|_| !keeps_log);
         }
         self.add_optional_step(&|state| {
-            let term = state.term.plus_one().or_more();
-            Some(PossibleState { term, vote: None, ..state.becomes(Candidate) })
+            let term = state.term.plus_one().unbounded_above();
+            Some(PossibleState { term, vote: None, ..state.with_role(Candidate) })
         });
         self.take_internal_steps();
     }
@@ -333,8 +335,8 @@ impl Stepper<'_> {
     /// Adds the states that a server can reach without receiving a message. A leader can always
     /// step down, because the implementation may use CheckQuorum.
     fn take_internal_steps(&mut self) {
-        self.add_optional_step(&|state| Some(state.becomes(Follower)));
-        self.add_optional_step(&PossibleState::wins);
+        self.add_optional_step(&|state| Some(state.with_role(Follower)));
+        self.add_optional_step(&PossibleState::after_winning_election);
         self.advance_leaders();
     }
 
@@ -350,17 +352,17 @@ impl Stepper<'_> {
             // Figure 2 does not define the effect of a snapshot, a pre-vote or a client command.
             return self.allow_any_step(false);
         };
-        self.add_optional_step(&|state| state.adopts_term(term));
+        self.add_optional_step(&|state| state.after_adopting_term(term));
         match message.rpc {
             ObservedRpc::RequestVoteReply { granted: true } => {
-                self.add_optional_step(&PossibleState::wins);
+                self.add_optional_step(&PossibleState::after_winning_election);
                 self.advance_leaders();
             }
             ObservedRpc::AppendEntriesReply { success: true, .. } => {
                 let leaders = self.states.iter_mut().filter(|state| state.role == Leader);
-                leaders.for_each(|state| state.commit = state.commit.or_more());
+                leaders.for_each(|state| state.commit = state.commit.unbounded_above());
             }
-            _ => self.add_optional_step(&|state| state.handles_request(message)),
+            _ => self.add_optional_step(&|state| state.after_request(message)),
         }
     }
 }

@@ -22,7 +22,7 @@ fn receives_append(step: &ObservedStep) -> bool {
 }
 
 /// Returns whether a leader's commit index advances.
-fn leader_commits(step: &ObservedStep) -> Option<bool> {
+fn leader_advances_commit(step: &ObservedStep) -> Option<bool> {
     Some(step.is_still_leader() && step.after.commit? > step.before.commit_in_term?)
 }
 
@@ -88,7 +88,7 @@ pub(super) const MATCH_INDEX: Needs =
         step.after.log.as_ref()?.term_at(match_index?)?;
         Some(step.is_leader() && step.others.get(&message.from)?.previous_line.log.is_some())
     });
-pub(super) const LEADER_COMMIT: Needs = needs(
+pub(super) const FOLLOWER_COMMIT: Needs = needs(
     "receive AppendEntries, commit, message.prevLogIndex, message.entries, message.leaderCommit",
     |step| {
         step.before.previous_line.commit.and(step.after.commit)?;
@@ -101,10 +101,13 @@ pub(super) const LEADER_COMMIT: Needs = needs(
 );
 pub(super) const REPLICAS: Needs =
     needs("leader, commit, receive AppendEntriesReply, message.matchIndex | log", |step| {
-        let commit = step.after.commit.filter(|_| leader_commits(step) == Some(true))?;
+        let commit = step.after.commit.filter(|_| leader_advances_commit(step) == Some(true))?;
         let has_indexes =
-            step.counts_acks() && step.before.matches.values().all(|it| *it != u64::MAX);
-        Some(has_indexes || step.others.keys().any(|name| step.peer_has(name, commit).is_some()))
+            step.has_all_acks() && step.before.match_indexes.values().all(|it| *it != u64::MAX);
+        Some(
+            has_indexes
+                || step.others.keys().any(|name| step.peer_has_entry(name, commit).is_some()),
+        )
     });
 pub(super) const TWO_COMMITS: Needs = needs("commit (2×)", |step| {
     step.before.last_known.commit.and(step.after.commit).map(|_| true)
@@ -114,7 +117,7 @@ pub(super) const COMMIT_AND_LOG: Needs =
 pub(super) const APPLIED: Needs =
     needs("applied, commit", |step| step.after.applied.and(step.after.commit).map(|_| true));
 pub(super) const APPLY: Needs = needs("apply, index", |step| {
-    Some(step.applies().is_some() && step.before.applies.highest.is_some())
+    Some(step.applied_index().is_some() && step.before.applied_entries.highest.is_some())
 });
 pub(super) const LEADER_LOGS: Needs = needs("leader, term, log (2×)", |step| {
     Some(step.is_still_leader() && step.before.last_known.log.is_some() && step.after.log.is_some())
@@ -127,10 +130,10 @@ pub(super) const SHARED_ENTRY: Needs = needs("term, log (2×)", |step| {
     Some(step.change.new_entries(log).any(is_known))
 });
 pub(super) const RESTART_LOG: Needs = needs("restart, log (2×)", |step| {
-    Some(step.restarts() && step.before.last_known.log.is_some() && step.after.log.is_some())
+    Some(step.is_restart() && step.before.last_known.log.is_some() && step.after.log.is_some())
 });
 pub(super) const NEXT_INDEX: Needs = needs("candidate, leader, log, nextIndex", |step| {
-    Some(step.wins() && step.after.log.is_some() && !step.after.next_index.is_empty())
+    Some(step.wins_election() && step.after.log.is_some() && !step.after.next_index.is_empty())
 });
 pub(super) const VOTE_REQUEST: Needs = needs(
     "receive RequestVote, votedFor, log, message.lastLogIndex, message.lastLogTerm",
@@ -140,9 +143,9 @@ pub(super) const VOTE_REQUEST: Needs = needs(
         Some(Some(*term) == step.term())
     },
 );
-pub(super) const LEADER_COMMITS: Needs = needs("leader, term, commit, log", |step| {
+pub(super) const LEADER_COMMIT_AND_LOG: Needs = needs("leader, term, commit, log", |step| {
     step.after.log.as_ref()?.term_at(step.after.commit?)?;
-    leader_commits(step)
+    leader_advances_commit(step)
 });
 pub(super) const LATER_LEADER: Needs = needs("commit, log, leader", |step| {
     let (log, term) =
@@ -155,7 +158,7 @@ pub(super) const COMMITTED_TWICE: Needs =
         let is_shared = entries.any(|(index, _)| step.cluster.committed.contains_key(&index));
         let has_entries = step.after.log.as_ref().is_some_and(|log| log.terms.len() > 1);
         let is_retained =
-            step.before.compared > 0 && step.before.last_known.log.is_some() && has_entries;
+            step.before.compared_up_to > 0 && step.before.last_known.log.is_some() && has_entries;
         Some(is_shared || is_retained || matches!(step.event, ObservedEvent::Applied(..)))
     });
 pub(super) const MEMBERS: Needs = needs("complete, leader, log, members", |step| {

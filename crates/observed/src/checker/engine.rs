@@ -81,15 +81,15 @@ pub struct TraceSummary {
 }
 
 impl TraceSummary {
-    /// Adds a line and its violations to the totals. `number` is the line number, and `run` is the
-    /// summary of the run that the line belongs to.
-    pub(super) fn add_line(&mut self, run: Self, violations: usize, number: usize) {
+    /// Adds a line and its violations to the totals. `run` is the summary of the run that the line
+    /// belongs to.
+    pub(super) fn add_line(&mut self, run: Self, violations: usize, line_number: usize) {
         self.lines += 1;
         self.breaches += violations;
         self.has_clocks |= run.has_clocks;
         self.most_states = self.most_states.max(run.most_states);
         if self.most_states > MAX_STATES {
-            self.out_of_bound.get_or_insert(number);
+            self.out_of_bound.get_or_insert(line_number);
         }
     }
 
@@ -176,7 +176,7 @@ impl TraceChecker {
         }
         self.prepare_for(content, position);
         let found = content.observations.iter().flat_map(|it| self.locate_violations(it)).collect();
-        content.metadata.reply.iter().for_each(|reply| self.cluster.send(reply));
+        content.metadata.reply.iter().for_each(|reply| self.cluster.record_sent(reply));
         if self.cluster.names.len() > MAX_NAMES { Err(too_many()) } else { Ok(found) }
     }
 
@@ -236,7 +236,7 @@ impl TraceChecker {
         known: &mut KnownServer,
     ) -> Vec<(Position, TraceBreach)> {
         let Observation { server, event, .. } = observation;
-        let after = &*observation.implied(known.last_known.term);
+        let after = &*observation.implied_state(known.last_known.term);
         known.enter_term(after.term, event);
         match event {
             ObservedEvent::Received(message) => known.receive(message, after),
@@ -251,23 +251,23 @@ impl TraceChecker {
             ObservedStep { server, event, before, after, change, cluster, unexplained, others };
         let violations = evaluate_rules(&step, &mut self.checked);
         self.stalls.observe(&step);
-        let (applies, position) = (step.applies(), self.cluster.line.position);
+        let (applied_index, position) = (step.applied_index(), self.cluster.line.position);
         self.cluster.learn(server, known, after, change);
-        self.cluster.learn_sender(event);
+        self.cluster.record_append_sender(event);
         // An `apply` line without state fields comes from the state machine, so it leaves the known
         // Raft state unchanged.
-        let is_bare = *after == ObservedState::default()
-            && (applies.is_some() || self.cluster.line.applied.is_some());
+        let is_apply_only = *after == ObservedState::default()
+            && (applied_index.is_some() || self.cluster.line.applied.is_some());
         known.learn(
             after,
-            is_bare || matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)),
+            is_apply_only || matches!(event, ObservedEvent::Sent(_) | ObservedEvent::Lost(_)),
         );
         known.track_durable_log(event, after, change);
-        known.applies.record(applies, self.cluster.line.applied, position);
+        known.applied_entries.record(applied_index, self.cluster.line.applied, position);
         if violations.iter().any(|(at, it)| {
             it.rule.name == APPLY_IN_ORDER && at.event_index == position.event_index
         }) {
-            known.applies.mark_reported();
+            known.applied_entries.mark_reported();
         }
         known.update_timer(event, self.cluster.line.time);
         self.cluster.line.used_options.clear();
@@ -285,8 +285,8 @@ fn evaluate_rules(step: &ObservedStep, checked: &mut u64) -> Vec<(Position, Trac
             *checked |= 1 << bit;
         }
         let Some(reason) = reason else { continue };
-        let gap = step.applies().filter(|_| rule.name == APPLY_IN_ORDER);
-        let gap = gap.and_then(|index| step.before.applies.gap_at(index));
+        let gap = step.applied_index().filter(|_| rule.name == APPLY_IN_ORDER);
+        let gap = gap.and_then(|index| step.before.applied_entries.gap_at(index));
         let at = gap.map_or(step.cluster.line.position, |gap| gap.at);
         let server = reason.server().unwrap_or(step.server).to_owned();
         found.push((at, TraceBreach { line: at.location.line, server, rule, reason }));

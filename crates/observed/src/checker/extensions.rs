@@ -15,8 +15,8 @@ type Detector = fn(&ObservedStep) -> Option<bool>;
 /// show in the name of a message or role, such as `MsgPreVote`, and the parsers detect those.
 const DETECTORS: [(TraceOption, Detector, Key); 10] = [
     (TraceOption::PreVote, campaigns_in_same_term, key!("trace-uses-same-term")),
-    (TraceOption::NoOp, wins_with_an_entry, key!("trace-uses-no-op")),
-    (TraceOption::Batches, carries_several_entries, key!("trace-uses-batch")),
+    (TraceOption::NoOp, appends_on_election, key!("trace-uses-no-op")),
+    (TraceOption::Batches, carries_multiple_entries, key!("trace-uses-batch")),
     (TraceOption::SingleServer, changes_members_directly, key!("trace-uses-single-server")),
     (
         TraceOption::JointConsensus,
@@ -39,28 +39,28 @@ pub(crate) fn option_is_on(step: &ObservedStep) -> Option<TraceReason> {
     let is_off = |option: &TraceOption| !step.cluster.options.has(*option);
     let detected =
         DETECTORS.iter().filter(|(option, uses, _)| is_off(option) && uses(step) == Some(true));
-    let named =
+    let implied =
         step.cluster.line.used_options.iter().copied().filter(is_off).map(|option| match option {
             TraceOption::PreVote => (option, key!("trace-uses-pre-vote")),
             TraceOption::Snapshots => (option, key!("trace-uses-snapshot")),
             TraceOption::Batches => (option, key!("trace-uses-batch")),
             _ => (option, key!("trace-uses-heartbeat")),
         });
-    let (option, key) = named.chain(detected.map(|(option, _, key)| (*option, *key))).next()?;
+    let (option, key) = implied.chain(detected.map(|(option, _, key)| (*option, *key))).next()?;
     Some(TraceReason::new(key).with("option", option.name()))
 }
 
 fn campaigns_in_same_term(step: &ObservedStep) -> Option<bool> {
-    let campaigns = *step.event == ObservedEvent::TimedOut;
-    Some(campaigns && step.is_same_term() && step.before.last_known.role? == Follower)
+    let timed_out = *step.event == ObservedEvent::TimedOut;
+    Some(timed_out && step.is_same_term() && step.before.last_known.role? == Follower)
 }
 
-fn wins_with_an_entry(step: &ObservedStep) -> Option<bool> {
+fn appends_on_election(step: &ObservedStep) -> Option<bool> {
     let (before, after) = (step.before.previous_line.log.as_ref()?, step.after.log.as_ref()?);
-    Some(step.wins() && after.last_index() > before.last_index())
+    Some(step.wins_election() && after.last_index() > before.last_index())
 }
 
-fn carries_several_entries(step: &ObservedStep) -> Option<bool> {
+fn carries_multiple_entries(step: &ObservedStep) -> Option<bool> {
     let ObservedRpc::AppendEntries { entries, .. } = &step.event.message()?.rpc else {
         return None;
     };

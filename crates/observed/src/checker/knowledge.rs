@@ -25,7 +25,7 @@ pub(crate) struct KnownServer {
     pub(crate) committed: u64,
     /// The index up to which the server's committed entries have been compared with those of the
     /// other servers.
-    pub(crate) compared: u64,
+    pub(crate) compared_up_to: u64,
     /// The last commit index reported in the current term.
     pub(crate) commit_in_term: Option<u64>,
     /// Whether the trace shows the server entering its current term. If so, the trace covers all
@@ -35,7 +35,7 @@ pub(crate) struct KnownServer {
     pub(crate) votes: BTreeSet<String>,
     /// The highest index that each follower acknowledged in the current term. The value is
     /// `u64::MAX` if the follower sent an acknowledgment that has no index.
-    pub(crate) matches: BTreeMap<String, u64>,
+    pub(crate) match_indexes: BTreeMap<String, u64>,
     /// The term and last log entry in each candidate's latest `RequestVote`.
     pub(crate) vote_requests: BTreeMap<String, (u64, Place)>,
     /// The time when the election timer was last reset, and the timeout that was chosen then.
@@ -46,8 +46,8 @@ pub(crate) struct KnownServer {
     replies_received: BTreeMap<String, u64>,
     /// The server's last log index after it handled its most recent `AppendEntries`. The server had
     /// to persist its log up to this index before replying.
-    pub(crate) durable: u64,
-    pub(crate) applies: AppliedEntries,
+    pub(crate) durable_index: u64,
+    pub(crate) applied_entries: AppliedEntries,
     /// The states that the server may be in, given all its lines so far.
     pub(crate) possible: PossibleStates,
 }
@@ -118,7 +118,7 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) append_senders: BTreeMap<u64, String>,
     /// Whether the trace reports the `AppendEntries` requests that servers receive. If so, we
     /// assume that it shows every change to their logs.
-    reports_entries: bool,
+    reports_appends: bool,
     /// Whether the trace was merged from several files by timestamp. Clock skew may then put the
     /// lines of different servers out of order.
     pub(crate) is_merged: bool,
@@ -161,8 +161,8 @@ pub(crate) struct KnownRequests {
     /// The command applied at each index.
     pub(crate) commands: BTreeMap<u64, String>,
     /// The highest log index in any reply to a client.
-    answered: u64,
-    /// The value of `answered` when each read arrived.
+    max_answered_index: u64,
+    /// The value of `max_answered_index` when each read arrived.
     pub(crate) reads: BTreeMap<String, u64>,
 }
 
@@ -174,9 +174,11 @@ impl KnownRequests {
                 self.commands.entry(*index).or_insert_with(|| request.clone());
             }
             ObservedEvent::Asked(request) => {
-                self.reads.entry(request.clone()).or_insert(self.answered);
+                self.reads.entry(request.clone()).or_insert(self.max_answered_index);
             }
-            ObservedEvent::Answered(_, index) => self.answered = self.answered.max(*index),
+            ObservedEvent::Answered(_, index) => {
+                self.max_answered_index = self.max_answered_index.max(*index)
+            }
             _ => {}
         }
     }
@@ -235,12 +237,12 @@ impl ObservedStep<'_> {
         self.was_leader() && self.after.role.is_none_or(|role| role == ObservedRole::Leader)
     }
 
-    pub(crate) fn restarts(&self) -> bool {
+    pub(crate) fn is_restart(&self) -> bool {
         *self.event == ObservedEvent::Restarted
     }
 
     /// Returns the index of the entry that the step applies.
-    pub(crate) fn applies(&self) -> Option<u64> {
+    pub(crate) fn applied_index(&self) -> Option<u64> {
         match (self.event, self.cluster.line.applied) {
             (ObservedEvent::Applied(_, index), _) => Some(*index),
             (_, Some(Applied::Entry(index))) => Some(index),
@@ -249,7 +251,7 @@ impl ObservedStep<'_> {
     }
 
     /// Returns whether the trace has every acknowledgment that this leader received in its term.
-    pub(crate) fn counts_acks(&self) -> bool {
+    pub(crate) fn has_all_acks(&self) -> bool {
         self.cluster.reports_acks && self.before.saw_term_start
     }
 
@@ -267,9 +269,9 @@ impl ObservedStep<'_> {
 
     /// Returns whether a peer's log has this leader's entry at `index`, or `None` if the trace does
     /// not show the peer's log reliably.
-    pub(crate) fn peer_has(&self, peer: &str, index: u64) -> Option<bool> {
+    pub(crate) fn peer_has_entry(&self, peer: &str, index: u64) -> Option<bool> {
         let cluster = self.cluster;
-        let is_reliable = cluster.reports_entries && (cluster.reports_acks || !cluster.is_merged);
+        let is_reliable = cluster.reports_appends && (cluster.reports_acks || !cluster.is_merged);
         let known =
             self.others.get(peer).filter(|_| is_reliable && self.has_seen_all_requests(peer))?;
         // If the peer has moved on to a later term, it may have lost the entry since it replied.
@@ -291,7 +293,7 @@ impl ObservedStep<'_> {
     }
 
     /// Returns whether the server went from candidate to leader within one term.
-    pub(crate) fn wins(&self) -> bool {
+    pub(crate) fn wins_election(&self) -> bool {
         self.is_leader()
             && self.is_same_term()
             && self.before.last_known.role == Some(ObservedRole::Candidate)
@@ -334,16 +336,16 @@ pub(crate) struct LogChange {
 impl KnownServer {
     /// Resets the vote and acknowledgment counts if the line starts another term.
     pub(crate) fn enter_term(&mut self, term: Option<u64>, event: &ObservedEvent) {
-        let campaigns = *event == ObservedEvent::TimedOut;
-        if campaigns || term.is_some() && term != self.last_known.term {
+        let timed_out = *event == ObservedEvent::TimedOut;
+        if timed_out || term.is_some() && term != self.last_known.term {
             // If the previous line omitted the term, this term may have started earlier.
             let is_first_line_of_term =
                 self.previous_line.term.is_some() && self.previous_line.term < term;
             self.votes.clear();
-            self.matches.clear();
+            self.match_indexes.clear();
             self.replies_received.clear();
             (self.commit_in_term, self.appends_received) = (None, 0);
-            self.saw_term_start = campaigns || is_first_line_of_term;
+            self.saw_term_start = timed_out || is_first_line_of_term;
         }
     }
 
@@ -362,7 +364,7 @@ impl KnownServer {
             ObservedRpc::AppendEntries { .. } if is_current => self.appends_received += 1,
             ObservedRpc::AppendEntriesReply { success: true, match_index } if is_current => {
                 *self.replies_received.entry(message.from.clone()).or_default() += 1;
-                let known = self.matches.entry(message.from.clone()).or_default();
+                let known = self.match_indexes.entry(message.from.clone()).or_default();
                 *known = match_index.unwrap_or(u64::MAX).max(*known);
             }
             _ => {}
@@ -371,22 +373,22 @@ impl KnownServer {
 
     /// Forgets the volatile state, which is everything except the term, vote and log (Figure 2).
     pub(crate) fn restart(&mut self, applied: Option<u64>) {
-        self.applies = AppliedEntries { highest: applied, gap: None };
+        self.applied_entries = AppliedEntries { highest: applied, gap: None };
         self.last_known.clear_volatile();
         self.previous_line.clear_volatile();
         self.timer = None;
         self.votes.clear();
-        self.matches.clear();
+        self.match_indexes.clear();
     }
 
     /// If the election timer has been running for more than twice its timeout, returns the elapsed
     /// time and the timeout. The factor of two allows for real timers firing late.
-    pub(crate) fn overdue(&self, time: Option<f64>) -> Option<(f64, f64)> {
+    pub(crate) fn overdue_timer(&self, time: Option<f64>) -> Option<(f64, f64)> {
         let (since, timeout) = self.timer?;
         Some((time? - since, timeout)).filter(|(waited, _)| *waited > 2.0 * timeout)
     }
 
-    /// Updates [`Self::durable`] after a step.
+    /// Updates [`Self::durable_index`] after a step.
     pub(crate) fn track_durable_log(
         &mut self,
         event: &ObservedEvent,
@@ -394,12 +396,12 @@ impl KnownServer {
         change: LogChange,
     ) {
         let Some(log) = &after.log else { return };
-        self.durable = match event {
+        self.durable_index = match event {
             ObservedEvent::Received(ObservedMessage {
                 rpc: ObservedRpc::AppendEntries { .. },
                 ..
             }) => log.last_index(),
-            _ => self.durable.min(change.lost.map_or(log.last_index(), |lost| lost - 1)),
+            _ => self.durable_index.min(change.lost.map_or(log.last_index(), |lost| lost - 1)),
         };
     }
 
@@ -407,7 +409,7 @@ impl KnownServer {
     /// have no timer.
     pub(crate) fn update_timer(&mut self, event: &ObservedEvent, time: Option<f64>) {
         let timeout = self.last_known.new_timeout.as_ref();
-        if timeout.is_some() || self.overdue(time).is_some() {
+        if timeout.is_some() || self.overdue_timer(time).is_some() {
             self.timer = time.zip(timeout.and_then(|timeout| timeout.parse().ok()));
         }
         let may_lead = self.last_known.role.is_none_or(|role| role == ObservedRole::Leader);
@@ -419,7 +421,7 @@ impl KnownServer {
         self.commit_in_term = state.commit.or(self.commit_in_term);
         self.committed = self.committed.max(state.commit.unwrap_or_default());
         if let Some(log) = &state.log {
-            self.compared = self.compared.max(self.committed.min(log.last_index()));
+            self.compared_up_to = self.compared_up_to.max(self.committed.min(log.last_index()));
         }
         if !is_unchanged || state.log.is_some() {
             let (voted_for, log) = (state.voted_for.clone(), state.log.clone());
@@ -432,33 +434,33 @@ impl KnownServer {
 
 impl ClusterKnowledge {
     pub(crate) fn register(&mut self, server: &str, event: &ObservedEvent) {
-        let mut name = |name: &str| {
+        let mut add_name = |name: &str| {
             if !self.names.contains(name) {
                 self.names.insert(name.to_owned());
             }
         };
-        name(server);
+        add_name(server);
         // A message that Figure 2 does not define may come from a client, and a client must not
         // count as a server.
         if let Some(message) = event.message()
             && message.rpc != ObservedRpc::Other
         {
-            name(&message.from);
-            name(&message.to);
+            add_name(&message.from);
+            add_name(&message.to);
         }
         self.requests.register(event);
         if let (ObservedEvent::Sent(message), true) = (event, self.is_complete) {
-            self.send(message);
+            self.record_sent(message);
         }
         if let ObservedEvent::Received(message) = event {
-            self.reports_entries |= matches!(message.rpc, ObservedRpc::AppendEntries { .. });
+            self.reports_appends |= matches!(message.rpc, ObservedRpc::AppendEntries { .. });
             self.reports_votes |= matches!(message.rpc, ObservedRpc::RequestVoteReply { .. });
             self.reports_acks |= matches!(message.rpc, ObservedRpc::AppendEntriesReply { .. });
         }
     }
 
     /// Records the sender of a received `AppendEntries`.
-    pub(crate) fn learn_sender(&mut self, event: &ObservedEvent) {
+    pub(crate) fn record_append_sender(&mut self, event: &ObservedEvent) {
         if let ObservedEvent::Received(ObservedMessage {
             rpc: ObservedRpc::AppendEntries { .. },
             term: Some(term),
@@ -471,7 +473,7 @@ impl ClusterKnowledge {
     }
 
     /// Records that a message was sent, so that receiving it later is not a violation.
-    pub(crate) fn send(&mut self, message: &ObservedMessage) {
+    pub(crate) fn record_sent(&mut self, message: &ObservedMessage) {
         self.sent.entry(discriminant(&message.rpc)).or_default().insert(message.digest());
     }
 
@@ -515,7 +517,7 @@ impl LogChange {
         let Some((before, after)) = before.zip(after) else {
             return Self::default();
         };
-        let lost = before.first_lost(after);
+        let lost = before.first_lost_index(after);
         Self { lost, first_new: lost.unwrap_or(before.last_index() + 1) }
     }
 
@@ -531,7 +533,7 @@ pub(crate) fn newly_committed<'a>(
     before: &KnownServer,
     after: &'a ObservedState,
 ) -> impl Iterator<Item = (u64, u64)> + use<'a> {
-    let first = before.compared + 1;
+    let first = before.compared_up_to + 1;
     let last = before.committed.max(after.commit.unwrap_or_default());
     let entries = after.log.iter().flat_map(move |log| log.entries_from(first));
     entries.take_while(move |(index, _)| *index <= last)

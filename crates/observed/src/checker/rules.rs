@@ -143,7 +143,7 @@ pub static RULES: [RaftRule; 32] = [
     rule(
         ("follower-commit", "§5.3", "log-matching"),
         key!("trace-rule-follower-commit"),
-        needs::LEADER_COMMIT,
+        needs::FOLLOWER_COMMIT,
         follower_commit,
     ),
     rule(
@@ -209,7 +209,7 @@ pub static RULES: [RaftRule; 32] = [
     rule(
         ("current-term-commit", "§5.4.2", "old-term"),
         key!("trace-rule-current-term-commit"),
-        needs::LEADER_COMMITS,
+        needs::LEADER_COMMIT_AND_LOG,
         current_term_commit,
     ),
     rule(
@@ -265,7 +265,7 @@ pub static RULES: [RaftRule; 32] = [
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
 fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last_known.term?, step.after.term?);
-    let key = if step.restarts() { key!("trace-restart-term") } else { key!("trace-term-falls") };
+    let key = if step.is_restart() { key!("trace-restart-term") } else { key!("trace-term-falls") };
     (after < before).then(|| TraceReason::new(key).with("before", before).with("after", after))
 }
 
@@ -283,12 +283,13 @@ fn adopts_newer_term(step: &ObservedStep) -> Option<TraceReason> {
 /// Checks that a server becomes a follower when it sees a newer term.
 fn step_down_on_newer_term(step: &ObservedStep) -> Option<TraceReason> {
     let (received, before) = (step.received()?.term?, step.before.last_known.term?);
-    let stays = step.after.role.is_some_and(|role| role != ObservedRole::Follower);
+    let is_not_follower = step.after.role.is_some_and(|role| role != ObservedRole::Follower);
     // A server that voted for itself reached this term through its own election timeout.
     let voted_for = step.after.voted_for.as_ref()?.as_deref();
     let has_adopted =
         received > before && step.term() == Some(received) && voted_for != Some(step.server);
-    (stays && has_adopted).then(|| TraceReason::new(key!("trace-stays")).with("actual", received))
+    (is_not_follower && has_adopted)
+        .then(|| TraceReason::new(key!("trace-stays")).with("actual", received))
 }
 
 /// Checks that a server votes for at most one candidate per term, even across a crash (Figure 2:
@@ -301,10 +302,10 @@ fn vote_once(step: &ObservedStep) -> Option<TraceReason> {
     }
     let term = step.term()?;
     let reason = match after {
-        Some(after) if step.restarts() => {
+        Some(after) if step.is_restart() => {
             TraceReason::new(key!("trace-restart-other-vote")).with("after", after.as_str())
         }
-        None if step.restarts() => TraceReason::new(key!("trace-restart-vote")),
+        None if step.is_restart() => TraceReason::new(key!("trace-restart-vote")),
         Some(after) => TraceReason::new(key!("trace-votes-twice")).with("after", after.as_str()),
         None => TraceReason::new(key!("trace-forgets-vote")),
     };
@@ -351,7 +352,7 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
     let (cluster, reason) = (step.cluster, |key, sender: &str, term: u64| {
         TraceReason::new(key).with("server", sender).with("term", term)
     });
-    let led_by = |sender, term, leader: &str| {
+    let sender_not_leader = |sender, term, leader: &str| {
         reason(key!("trace-sender-not-leader"), sender, term).with("other", leader)
     };
     // A server may send `AppendEntries` before the trace shows who won the term. So when a term's
@@ -361,7 +362,7 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
         step.term().filter(|term| step.is_leader() && !cluster.leaders.contains_key(term))
     {
         let sender = cluster.append_senders.get(&term).filter(|it| *it != step.server)?;
-        return Some(led_by(sender, term, step.server));
+        return Some(sender_not_leader(sender, term, step.server));
     }
     let message =
         step.event.message().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }))?;
@@ -377,7 +378,7 @@ fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
         // If the sender claims to be a second leader, the Election Safety rule reports it.
         _ if state.is_some_and(|it| it.role == Some(ObservedRole::Leader)) => None,
         _ if cluster.rival_leaders.contains(&(term, sender.to_owned())) => None,
-        Some(leader) => Some(led_by(sender, term, leader)),
+        Some(leader) => Some(sender_not_leader(sender, term, leader)),
         // A follower that voted for itself may have been the leader earlier in this term without
         // logging it.
         None => {
@@ -397,10 +398,10 @@ fn candidate_steps_down(step: &ObservedStep) -> Option<TraceReason> {
         step.received().filter(|it| matches!(it.rpc, ObservedRpc::AppendEntries { .. }))?;
     let term = step.term().filter(|term| message.term == Some(*term))?;
     let (before, after) = (&step.before.previous_line, step.after);
-    let appends = before.log.is_some() && after.log.is_some() && before.log != after.log;
-    let commits = before.commit.is_some() && after.commit > before.commit;
+    let log_changed = before.log.is_some() && after.log.is_some() && before.log != after.log;
+    let commit_advanced = before.commit.is_some() && after.commit > before.commit;
     let may_ignore = step.cluster.options.has(TraceOption::Etcd)
-        && !(step.is_same_term() && (appends || commits));
+        && !(step.is_same_term() && (log_changed || commit_advanced));
     (after.role? == ObservedRole::Candidate && !may_ignore).then(|| {
         let reason = TraceReason::new(key!("trace-candidate-stays")).with("term", term);
         reason.with("other", message.from.as_str())
@@ -435,7 +436,7 @@ fn timer_expires(step: &ObservedStep) -> Option<TraceReason> {
     let is_from_server = !matches!(step.event, ObservedEvent::Lost(_) | ObservedEvent::Crashed);
     let (waited, timeout) = step
         .before
-        .overdue(step.cluster.line.time)
+        .overdue_timer(step.cluster.line.time)
         .filter(|_| is_from_server && !step.is_non_member())?;
     let rounded = |span: f64| ((span * 1e3).round() / 1e3).to_string();
     let reason = TraceReason::new(key!("trace-timer-overdue"));
@@ -446,7 +447,7 @@ fn timer_expires(step: &ObservedStep) -> Option<TraceReason> {
 /// The new leader may have appended a no-op after it set `nextIndex`. If its last entry could be
 /// that no-op, we also accept a value that is one lower.
 fn next_index(step: &ObservedStep) -> Option<TraceReason> {
-    let log = step.after.log.as_ref().filter(|_| step.wins())?;
+    let log = step.after.log.as_ref().filter(|_| step.wins_election())?;
     let has_no_op = log.last().is_none_or(|last| Some(last.term) == step.term());
     let next = log.last_index() + 1;
     let allowed = next - u64::from(has_no_op)..=next;
@@ -472,7 +473,8 @@ fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
     let reason = if is_from_earlier_term {
         TraceReason::new(key!("trace-obeys-old"))
     } else {
-        let first = after.first_lost(&expected).or_else(|| expected.first_lost(after))?;
+        let first =
+            after.first_lost_index(&expected).or_else(|| expected.first_lost_index(after))?;
         let is_truncated = expected == **before && first == after.last_index() + 1;
         let key = if is_truncated { key!("trace-truncates") } else { key!("trace-log") };
         TraceReason::new(key).with("entry", first)
@@ -529,15 +531,16 @@ fn follower_commit(step: &ObservedStep) -> Option<TraceReason> {
 fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
     let commit = step.after.commit.filter(|_| step.is_still_leader())?;
     (commit > step.before.commit_in_term?).then_some(())?;
-    let acked = |name: &str| step.before.matches.get(name).copied().unwrap_or_default();
+    let acked = |name: &str| step.before.match_indexes.get(name).copied().unwrap_or_default();
     let peers = || step.members().iter().flatten().filter(|name| *name != step.server);
-    let has_acked = |name: &&String| !step.counts_acks() || acked(name) >= commit;
+    let has_acked = |name: &&String| !step.has_all_acks() || acked(name) >= commit;
     let has_index = |name: &str| (commit..u64::MAX).contains(&acked(name));
-    let may_store = |name: &&String| has_index(name) || step.peer_has(name, commit) != Some(false);
+    let may_store =
+        |name: &&String| has_index(name) || step.peer_has_entry(name, commit) != Some(false);
     if step.is_majority(peers().filter(has_acked).filter(may_store)) {
         return None;
     }
-    let is_known = peers().all(|name| step.peer_has(name, commit).is_some());
+    let is_known = peers().all(|name| step.peer_has_entry(name, commit).is_some());
     let reason = match step.members() {
         [members] if is_known && !step.is_majority(peers().filter(may_store)) => {
             let count =
@@ -579,14 +582,14 @@ fn apply_committed(step: &ObservedStep) -> Option<TraceReason> {
 
 /// Checks that entries are applied in log order and that none is applied twice (Figure 2).
 fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
-    let (index, applies) = (step.applies()?, &step.before.applies);
+    let (index, applied_entries) = (step.applied_index()?, &step.before.applied_entries);
     let out_of_order = |entry: u64, other: u64| {
         TraceReason::new(key!("trace-applies-before")).with("entry", entry).with("other", other)
     };
-    if let Some(gap) = applies.gap_at(index) {
+    if let Some(gap) = applied_entries.gap_at(index) {
         return (!gap.is_reported).then(|| out_of_order(gap.to, index));
     }
-    let highest = applies.highest?;
+    let highest = applied_entries.highest?;
     if index <= highest {
         let reason = TraceReason::new(key!("trace-applies-again"));
         return Some(reason.with("entry", index).with("other", highest));
@@ -610,12 +613,12 @@ fn apply_in_order(step: &ObservedStep) -> Option<TraceReason> {
 /// persistent). With the `etcd` option, a leader may lose entries that it was still writing.
 fn log_persisted(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (
-        step.before.previous_line.log.as_ref().filter(|_| step.restarts())?,
+        step.before.previous_line.log.as_ref().filter(|_| step.is_restart())?,
         step.after.log.as_ref()?,
     );
-    let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
-    let lost = step.change.lost.or(cut_off)?;
-    let must_persist = lost <= step.before.durable.max(step.before.committed)
+    let first_truncated = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
+    let lost = step.change.lost.or(first_truncated)?;
+    let must_persist = lost <= step.before.durable_index.max(step.before.committed)
         || !step.cluster.options.has(TraceOption::Etcd);
     (must_persist && state_machine_safety(step).is_none()).then(|| lost_in_restart(step, lost))
 }
@@ -631,7 +634,7 @@ fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
             .last_known
             .log
             .as_ref()
-            .is_some_and(|it| it.terms.len() != 1 || step.before.durable > 0)
+            .is_some_and(|it| it.terms.len() != 1 || step.before.durable_index > 0)
     {
         true => TraceReason::new(key!("trace-restart-snapshot")).with("entry", before - 1),
         false => TraceReason::new(key!("trace-restart-log")).with("entry", lost),
@@ -641,8 +644,8 @@ fn lost_in_restart(step: &ObservedStep, lost: u64) -> TraceReason {
 /// Checks that a leader never overwrites or deletes entries in its log (Figure 3).
 fn leader_append_only(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last_known.log.as_ref()?, step.after.log.as_ref()?);
-    let cut_off = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
-    let lost = step.change.lost.or(cut_off).filter(|_| step.is_still_leader())?;
+    let first_truncated = Some(after.last_index() + 1).filter(|next| *next <= before.last_index());
+    let lost = step.change.lost.or(first_truncated).filter(|_| step.is_still_leader())?;
     Some(TraceReason::new(key!("trace-leader-removes")).with("entry", lost))
 }
 
@@ -670,8 +673,8 @@ fn up_to_date_vote(step: &ObservedStep) -> Option<TraceReason> {
     let is_stale = is_new && Some(*term) == step.term() && *theirs < own;
     is_stale.then(|| {
         let vote = TraceReason::new(key!("trace-vote-behind")).with("other", candidate.as_str());
-        let theirs = vote.with("theirs", theirs.term).with("place", theirs.index);
-        theirs.with("own", own.term).with("last", own.index)
+        let reason = vote.with("theirs", theirs.term).with("place", theirs.index);
+        reason.with("own", own.term).with("last", own.index)
     })
 }
 
@@ -707,9 +710,9 @@ fn state_machine_safety(step: &ObservedStep) -> Option<TraceReason> {
     // an entry was replaced. We cannot know whether the old entry or the new one was committed.
     let is_short =
         step.after.log.as_ref().is_some_and(|log| log.last_index() < step.before.committed);
-    let committed = if is_short { step.before.committed } else { step.before.compared };
+    let committed = if is_short { step.before.committed } else { step.before.compared_up_to };
     if let Some(lost) = step.change.lost.filter(|lost| *lost <= committed) {
-        return Some(match step.restarts() {
+        return Some(match step.is_restart() {
             true => lost_in_restart(step, lost),
             false => TraceReason::new(key!("trace-loses-committed")).with("entry", lost),
         });

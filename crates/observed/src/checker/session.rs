@@ -21,7 +21,7 @@ const MAX_RUNS: usize = 100_000;
 const MAX_WARNINGS: usize = 100;
 
 /// The maximum length of the report's lists of unknown fields and unknown events.
-const MAX_UNKNOWN: usize = 20;
+const MAX_UNKNOWN_NAMES: usize = 20;
 
 /// A violation and its location in a trace, which may span several files and runs.
 #[derive(Clone, Debug)]
@@ -45,7 +45,7 @@ pub(crate) struct Session {
     is_merged: bool,
     is_complete: bool,
     /// Maps a warning's kind and subject (such as a field name) to its index in the report.
-    warned: BTreeMap<(&'static str, String), usize>,
+    warning_indexes: BTreeMap<(&'static str, String), usize>,
     /// The index of the run that the latest event belongs to.
     pub(crate) run: usize,
     /// The server names from all runs. We stop adding names once there are [`MAX_NAMES`] of them.
@@ -69,11 +69,11 @@ impl Session {
             (&content.metadata, TraceLocation { file: origin.file, line: origin.number });
         self.is_complete |= metadata.is_complete;
         self.summary.options = metadata.options.unwrap_or(self.summary.options);
-        self.report.lines += usize::from(metadata.is_line);
+        self.report.lines += usize::from(metadata.counts_as_line);
         metadata.notices.iter().for_each(|notice| self.notice(notice, location, line));
         if content.observations.is_empty() {
             let is_used = metadata.is_buffered || metadata.consumed.is_some();
-            self.report.skipped += usize::from(metadata.is_line && !is_used);
+            self.report.skipped += usize::from(metadata.counts_as_line && !is_used);
             return Ok(Vec::new());
         }
         let key = (metadata.test.clone(), metadata.group.clone());
@@ -117,7 +117,7 @@ impl Session {
     /// Ends all runs, adds warnings for those that stalled, and sorts the warnings by line.
     pub(crate) fn finish(&mut self) {
         self.finish_runs();
-        self.warned.clear();
+        self.warning_indexes.clear();
         self.report.warnings.sort_by_key(|warning| warning.location);
     }
 
@@ -137,7 +137,7 @@ impl Session {
 
     fn notice(&mut self, notice: &Notice, location: TraceLocation, (_, content): &ParsedLine) {
         let list = |names: &mut BTreeSet<String>, name: &String| {
-            if names.len() < MAX_UNKNOWN && !names.contains(name) {
+            if names.len() < MAX_UNKNOWN_NAMES && !names.contains(name) {
                 names.insert(text::shortened(name, 40));
             }
         };
@@ -172,14 +172,14 @@ impl Session {
     /// Adds a warning. If one with the same kind and subject exists, increments its count instead.
     fn warn(&mut self, kind: &'static str, subject: String, warning: TraceWarning) {
         let (key, warnings) = ((kind, subject), &mut self.report.warnings);
-        let earlier = self.warned.get(&key).copied().or_else(|| {
+        let earlier = self.warning_indexes.get(&key).copied().or_else(|| {
             let mut same_kind = warnings.iter().enumerate().filter(|(_, it)| it.kind == kind);
             same_kind.nth(MAX_WARNINGS - 1).map(|(index, _)| index)
         });
         match earlier {
             Some(index) => warnings[index].count += 1,
             None => {
-                self.warned.insert(key, warnings.len());
+                self.warning_indexes.insert(key, warnings.len());
                 warnings.push(warning);
             }
         }

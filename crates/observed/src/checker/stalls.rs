@@ -11,11 +11,11 @@ use crate::model::reason::TraceReason;
 
 /// The threshold for a stall that lasts until the end of the trace. It counts failed elections, or
 /// rounds of `AppendEntries` that made no progress.
-const ROUNDS_AT_END: usize = 10;
+const MIN_ROUNDS_AT_END: usize = 10;
 
 /// The threshold for a stall that ends before the trace does, in the same units as
-/// [`ROUNDS_AT_END`].
-const ROUNDS_MIDWAY: usize = 30;
+/// [`MIN_ROUNDS_AT_END`].
+const MIN_ROUNDS_MID_TRACE: usize = 30;
 
 /// The maximum number of stalls kept per run.
 const MAX_STALLS: usize = 20;
@@ -78,9 +78,9 @@ impl Stalls {
     /// Ends the run and returns its stalls.
     pub(super) fn finish(mut self) -> Vec<Stall> {
         let rejections =
-            self.rejections.iter().filter_map(|(name, it)| it.stall(name, ROUNDS_AT_END));
+            self.rejections.iter().filter_map(|(name, it)| it.stall(name, MIN_ROUNDS_AT_END));
         let commits =
-            self.uncommitted.iter().filter_map(|(name, it)| it.stall(name, ROUNDS_AT_END));
+            self.uncommitted.iter().filter_map(|(name, it)| it.stall(name, MIN_ROUNDS_AT_END));
         let at_end: Vec<Stall> = rejections.chain(commits).chain(self.leaderless()).collect();
         at_end.into_iter().for_each(|stall| self.add(Some(stall)));
         self.found
@@ -129,8 +129,8 @@ impl Stalls {
                 self.vote_request_receivers.is_empty() || (receivers + 1) * 2 > self.terms.len()
             };
             let is_long = match next_leader(last) {
-                Some(_) => stretch.iter().filter(reached_majority).count() >= ROUNDS_MIDWAY,
-                None => stretch.len() >= ROUNDS_AT_END,
+                Some(_) => stretch.iter().filter(reached_majority).count() >= MIN_ROUNDS_MID_TRACE,
+                None => stretch.len() >= MIN_ROUNDS_AT_END,
             };
             let active = self.terms.values().filter(|it| it.range(first..=last).nth(2).is_some());
             (is_long && active.count() * 2 > self.terms.len()).then(|| {
@@ -153,7 +153,9 @@ impl Stalls {
                 let has_prev = step.after.log.as_ref().map(|log| log.has(prev));
                 let earlier = self.rejections.remove(step.server);
                 let (earlier, superseded) = match earlier {
-                    Some(it) if it.term != term => (None, it.stall(step.server, ROUNDS_MIDWAY)),
+                    Some(it) if it.term != term => {
+                        (None, it.stall(step.server, MIN_ROUNDS_MID_TRACE))
+                    }
                     other => (other.filter(|it| it.prev_index == prev.index), None),
                 };
                 self.add(superseded);
@@ -199,7 +201,8 @@ impl Stalls {
                 step.term() > Some(pending.term) || step.after.role == Some(ObservedRole::Follower);
             let is_committed = step.after.commit >= Some(pending.index);
             if is_deposed || is_committed {
-                let stall = pending.stall(step.server, ROUNDS_MIDWAY).filter(|_| !is_committed);
+                let stall =
+                    pending.stall(step.server, MIN_ROUNDS_MID_TRACE).filter(|_| !is_committed);
                 self.uncommitted.remove(step.server);
                 self.add(stall);
             }
@@ -209,8 +212,8 @@ impl Stalls {
             (step.after.log.as_ref().filter(|_| is_ack && step.is_still_leader())?, step.term()?);
         let (index, _) =
             log.entries_from(step.after.commit?.saturating_add(1)).find(|(_, it)| *it == term)?;
-        let holders = step.before.matches.iter().filter(|(name, acked)| match **acked {
-            u64::MAX => step.peer_has(name, index) == Some(true),
+        let holders = step.before.match_indexes.iter().filter(|(name, acked)| match **acked {
+            u64::MAX => step.peer_has_entry(name, index) == Some(true),
             acked => acked >= index,
         });
         if step.is_majority(holders.map(|(name, _)| name)) {

@@ -17,7 +17,7 @@ use crate::model::reason::TraceReason;
 pub const MAX_STATES: usize = 64;
 
 /// The maximum number of expected values listed in a violation message.
-const LISTED_VALUES: usize = 4;
+const MAX_LISTED_VALUES: usize = 4;
 
 /// The states of a server that are consistent with all its lines.
 #[derive(Clone, Debug)]
@@ -28,7 +28,7 @@ pub(crate) struct PossibleStates {
     received: Option<ObservedMessage>,
     /// Whether the server has reported receiving an `AppendEntries`. If so, we assume that it
     /// reports every change to its log.
-    reports_entries: bool,
+    reports_appends: bool,
     /// The highest term of any `AppendEntries` that the server has received. Some other server must
     /// be the leader of that term.
     followed_term: Option<u64>,
@@ -39,7 +39,7 @@ impl Default for PossibleStates {
         Self {
             states: PossibleState::any(),
             received: None,
-            reports_entries: false,
+            reports_appends: false,
             followed_term: None,
         }
     }
@@ -63,14 +63,14 @@ impl PossibleStates {
     ) -> Result<(), TraceReason> {
         let mut stepper = Stepper { states: &mut self.states, line, is_complete };
         if !is_complete {
-            stepper.take_unreported_steps(self.received.as_ref(), self.reports_entries);
+            stepper.take_unreported_steps(self.received.as_ref(), self.reports_appends);
         }
         stepper.take_step();
         if let ObservedEvent::Received(message) = &line.event {
             if matches!(message.rpc, ObservedRpc::AppendEntries { .. })
                 && message.from != message.to
             {
-                (self.reports_entries, self.followed_term) =
+                (self.reports_appends, self.followed_term) =
                     (true, self.followed_term.max(message.term));
             }
             self.received = Some(message.clone());
@@ -112,7 +112,7 @@ impl PossibleStates {
             if !self.states.iter_mut().any(|state| (variable.narrow_to)(state, reported)) {
                 let values = |states: &[PossibleState]| {
                     let values: BTreeSet<String> = states.iter().map(variable.format).collect();
-                    values.into_iter().take(LISTED_VALUES).collect::<Vec<_>>().join(" | ")
+                    values.into_iter().take(MAX_LISTED_VALUES).collect::<Vec<_>>().join(" | ")
                 };
                 let reason =
                     TraceReason::new(key!("trace-unexplained")).with("field", variable.name);

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 
-use super::json::{plain, read_object};
+use super::json::{read_object, unquoted};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::{
     Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
@@ -88,7 +88,7 @@ impl TraceFormat for CcfFormat {
             let Some(event) = msg else { return Ok(LineContent::default()) };
             let is_pre_vote = event.packet.as_ref().is_some_and(CcfPacket::is_pre_vote);
             let mut content =
-                LineContent { time: h_ts.as_ref().map(plain), ..observations(event).into() };
+                LineContent { time: h_ts.as_ref().map(unquoted), ..observations(event).into() };
             content.metadata.used_options.extend(is_pre_vote.then_some(TraceOption::PreVote));
             Ok(content)
         })
@@ -159,12 +159,12 @@ impl CcfState {
 
 impl CcfPacket {
     fn is_pre_vote(&self) -> bool {
-        self.election_type.as_deref() == Some("PreVote") || plain(&self.msg).contains("pre_vote")
+        self.election_type.as_deref() == Some("PreVote") || unquoted(&self.msg).contains("pre_vote")
     }
 
     /// Returns the packet's term and RPC. The term is `None` if the receiver need not adopt it.
     fn rpc(self) -> (Option<u64>, ObservedRpc) {
-        let rpc = match (plain(&self.msg).as_str(), self.vote_granted) {
+        let rpc = match (unquoted(&self.msg).as_str(), self.vote_granted) {
             _ if self.is_pre_vote() => ObservedRpc::Other,
             ("raft_append_entries" | "0", _) => ObservedRpc::AppendEntries {
                 prev: Place::of(self.prev_term, self.prev_idx),

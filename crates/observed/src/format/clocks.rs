@@ -84,8 +84,8 @@ impl ClockedEvents {
     }
 
     fn host_index(&mut self, host: &str) -> Result<usize, TraceReason> {
-        if let Some(number) = self.hosts.iter().position(|known| known == host) {
-            return Ok(number);
+        if let Some(index) = self.hosts.iter().position(|known| known == host) {
+            return Ok(index);
         }
         if self.hosts.len() == MAX_NAMES {
             return Err(TraceReason::new(key!("trace-names-many")).with("max", MAX_NAMES));

@@ -5,7 +5,7 @@ use serde_json::Value;
 use text::key;
 
 use super::clocks::{ClockedEvents, parse_clock};
-use super::json::{plain, read_object};
+use super::json::{read_object, unquoted};
 use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
 use crate::model::reason::TraceReason;
 
@@ -26,8 +26,9 @@ struct DisVizLine {
 impl TraceFormat for DisVizFormat {
     fn read(&mut self, line: &str, origin: &LineOrigin) -> Result<LineContent, TraceReason> {
         read_object(line, |DisVizLine { host, message, clock }| {
-            let clock = parse_clock(&plain(&clock)).ok_or(TraceReason::new(key!("trace-clock")))?;
-            self.0.push(origin.clone(), (&plain(&host), &clock), &message)?;
+            let clock =
+                parse_clock(&unquoted(&clock)).ok_or(TraceReason::new(key!("trace-clock")))?;
+            self.0.push(origin.clone(), (&unquoted(&host), &clock), &message)?;
             Ok(LineContent::buffered())
         })
     }

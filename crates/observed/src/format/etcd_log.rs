@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::{LineContent, LineOrigin, MAX_NAMES, TraceFormat};
-use super::raft_rs::number;
+use super::raft_rs::number_after;
 use crate::input::time;
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
@@ -22,7 +22,7 @@ pub(super) struct EtcdLogFormat {
 }
 
 /// Returns whether this format can parse the line.
-pub(super) fn is_step(line: &str) -> bool {
+pub(super) fn is_parseable(line: &str) -> bool {
     !EtcdLogFormat::default().parse(line).observations.is_empty()
 }
 
@@ -48,7 +48,7 @@ impl EtcdLogFormat {
             .used_options
             .extend(line.contains("pre-candidate").then_some(TraceOption::PreVote));
         if line.contains(" elected leader ") || line.contains(" changed leader ") {
-            metadata.term_with_leader = number(line, " at term");
+            metadata.term_with_leader = number_after(line, " at term");
         }
         content
     }
@@ -56,8 +56,10 @@ impl EtcdLogFormat {
     /// Parses `ID became candidate at term 2`.
     fn role_change(&mut self, line: &str, group: &Option<String>) -> Option<Vec<Observation>> {
         let (server, rest) = id_before(line, " became ")?;
-        let mut state =
-            ObservedState { term: Some(number(rest, " at term")?), ..ObservedState::default() };
+        let mut state = ObservedState {
+            term: Some(number_after(rest, " at term")?),
+            ..ObservedState::default()
+        };
         let mut event = ObservedEvent::Other;
         let voters = self.voters.remove(&(group.clone(), server.clone()));
         match rest.split(' ').next()? {
@@ -79,7 +81,7 @@ impl EtcdLogFormat {
     /// Parses a line in which a candidate requests a vote or receives a reply, or in which a server
     /// learns who the leader is.
     fn election(&mut self, line: &str, group: &Option<String>) -> Option<Vec<Observation>> {
-        let term = Some(number(line, " at term")?);
+        let term = Some(number_after(line, " at term")?);
         let state = ObservedState { term, ..ObservedState::default() };
         if let Some(peer) = id_after(line, " sent MsgVote request to ") {
             let (server, _) = id_before(line, " [logterm")?;
@@ -109,14 +111,15 @@ fn vote(line: &str) -> Option<Vec<Observation>> {
     let granted = id_after(request, " cast MsgVote for ");
     let from = granted.clone().or_else(|| id_after(request, " rejected MsgVote from "))?;
     let before = ObservedState {
-        term: number(request, " at term"),
-        log: ObservedLog::ending(number(voter, "index")?, number(voter, ":")).map(Into::into),
+        term: number_after(request, " at term"),
+        log: ObservedLog::ending_at(number_after(voter, "index")?, number_after(voter, ":"))
+            .map(Into::into),
         voted_for: id_after(voter, "vote: ").map(|vote| Some(vote).filter(|vote| vote != "0")),
         ..ObservedState::default()
     };
     let voted_for = granted.map(Some).or_else(|| before.voted_for.clone());
     let after = ObservedState { voted_for, ..before.clone() };
-    let last = Place::of(number(request, "logterm"), number(request, "index"));
+    let last = Place::of(number_after(request, "logterm"), number_after(request, "index"));
     let rpc = ObservedRpc::RequestVote { last };
     let message = ObservedMessage { id: None, from, to: server.clone(), term: before.term, rpc };
     Some(vec![
@@ -128,8 +131,9 @@ fn vote(line: &str) -> Option<Vec<Observation>> {
 /// Parses `newRaft ID [peers: [], term: 2, commit: 8, applied: 0, lastindex: 9, lastterm: 2]`.
 fn restart(line: &str) -> Option<Vec<Observation>> {
     let server = id_after(line, "newRaft ")?;
-    let log = ObservedLog::ending(number(line, "lastindex")?, number(line, "lastterm"));
-    let (term, commit) = (number(line, " term:"), number(line, "commit:"));
+    let log =
+        ObservedLog::ending_at(number_after(line, "lastindex")?, number_after(line, "lastterm"));
+    let (term, commit) = (number_after(line, " term:"), number_after(line, "commit:"));
     let state =
         ObservedState { term, commit, log: log.map(Into::into), ..ObservedState::default() };
     Some(vec![Observation { server, event: ObservedEvent::Restarted, state }])
@@ -137,7 +141,7 @@ fn restart(line: &str) -> Option<Vec<Observation>> {
 
 /// Extracts the Raft group from a tag such as `[region 7]` or CockroachDB's `[n1,s1,r7/2:…]`.
 fn group(line: &str) -> Option<String> {
-    number(line, "[region").or_else(|| number(line, ",r")).map(|id| id.to_string())
+    number_after(line, "[region").or_else(|| number_after(line, ",r")).map(|id| id.to_string())
 }
 
 fn is_id(word: &&str) -> bool {

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::json::{plain, read_object};
+use super::json::{read_object, unquoted};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::{
     Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
@@ -64,13 +64,13 @@ struct EtcdMessage {
 const NO_VOTE: &str = "0";
 
 #[derive(Default)]
-pub(super) struct EtcdFormat {
+pub(super) struct EtcdTraceFormat {
     /// Each server's term and vote as of its last `Ready` event. etcd persists its state and sends
     /// messages only when it processes a `Ready`, so any later change may be lost in a crash.
     persisted: BTreeMap<String, ObservedState>,
 }
 
-impl TraceFormat for EtcdFormat {
+impl TraceFormat for EtcdTraceFormat {
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         read_object(line, |EtcdLine { ts, event }| {
             Ok(event.map(|event| self.convert(ts, event)).unwrap_or_default())
@@ -78,11 +78,11 @@ impl TraceFormat for EtcdFormat {
     }
 }
 
-impl EtcdFormat {
+impl EtcdTraceFormat {
     fn convert(&mut self, ts: Option<Value>, event: EtcdEvent) -> LineContent {
         let (used_options, is_ready) = (used_options(&event), event.name == "Ready");
         let mut content =
-            LineContent { time: ts.as_ref().map(plain), ..observations(event).into() };
+            LineContent { time: ts.as_ref().map(unquoted), ..observations(event).into() };
         content.metadata.used_options = used_options;
         if let [Observation { server, event, state }] = &mut content.observations[..] {
             if is_ready {
@@ -133,7 +133,7 @@ fn observations(event: EtcdEvent) -> Vec<Observation> {
         state.term = Some(event.state.term);
         state.voted_for = Some(Some(event.state.vote).filter(|vote| vote != NO_VOTE));
         state.commit = Some(event.state.commit);
-        state.log = event.log.and_then(|last| ObservedLog::ending(last, None)).map(Into::into);
+        state.log = event.log.and_then(|last| ObservedLog::ending_at(last, None)).map(Into::into);
     }
     let server = event.nid;
     let observation = |event, state| Observation { server: server.clone(), event, state };

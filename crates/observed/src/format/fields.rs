@@ -12,9 +12,9 @@ use serde_json::Value;
 const MAX_NAME_BYTES: usize = 24;
 
 /// A name in lower case and without separators, so that `voted_for` equals `VotedFor`.
-pub(super) struct Normalized([u8; MAX_NAME_BYTES], usize);
+pub(super) struct NormalizedName([u8; MAX_NAME_BYTES], usize);
 
-impl Normalized {
+impl NormalizedName {
     pub(super) fn new(name: &str) -> Self {
         let mut normalized = Self([0; MAX_NAME_BYTES], 0);
         let letters = name.bytes().filter(|byte| !matches!(byte, b'_' | b'-' | b' ' | b'@'));
@@ -32,7 +32,7 @@ impl Normalized {
 
 /// The meaning of a key in a JSON object.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Meaning {
+pub(super) enum KeyKind {
     /// A field that appears under its documented name.
     Field(&'static str),
     /// An alternative name for a field. It is used only if the documented name is absent.
@@ -43,9 +43,9 @@ pub(super) enum Meaning {
 }
 
 /// Looks up a top-level key of a trace line.
-pub(super) fn line_key(name: &str) -> Meaning {
-    use Meaning::{Field, Ignored, Synonym, Unknown};
-    match Normalized::new(name).bytes() {
+pub(super) fn line_key(name: &str) -> KeyKind {
+    use KeyKind::{Field, Ignored, Synonym, Unknown};
+    match NormalizedName::new(name).bytes() {
         b"server" => Field("server"),
         b"serverid" | b"node" | b"nodeid" | b"me" => Synonym("server"),
         b"event" => Field("event"),
@@ -91,9 +91,9 @@ pub(super) fn line_key(name: &str) -> Meaning {
 }
 
 /// Looks up a key of a line's `message`.
-fn message_key(name: &str) -> Meaning {
-    use Meaning::{Field, Ignored, Synonym, Unknown};
-    match Normalized::new(name).bytes() {
+fn message_key(name: &str) -> KeyKind {
+    use KeyKind::{Field, Ignored, Synonym, Unknown};
+    match NormalizedName::new(name).bytes() {
         b"type" => Field("type"),
         b"id" => Field("id"),
         b"term" => Field("term"),
@@ -116,10 +116,10 @@ fn message_key(name: &str) -> Meaning {
 }
 
 /// Looks up a key of a log entry.
-fn entry_key(name: &str) -> Meaning {
-    match Normalized::new(name).bytes() {
-        b"term" => Meaning::Field("term"),
-        _ => Meaning::Ignored,
+fn entry_key(name: &str) -> KeyKind {
+    match NormalizedName::new(name).bytes() {
+        b"term" => KeyKind::Field("term"),
+        _ => KeyKind::Ignored,
     }
 }
 
@@ -136,7 +136,7 @@ pub(super) enum Parsed {
 /// The recognized fields of a JSON object.
 #[derive(Default, PartialEq)]
 pub(super) struct Fields {
-    known: Vec<(&'static str, Meaning, Parsed)>,
+    known: Vec<(&'static str, KeyKind, Parsed)>,
     pub(super) unknown: Vec<String>,
     /// The number of keys, including unknown and ignored ones.
     pub(super) count: usize,
@@ -166,14 +166,14 @@ impl Fields {
 
     /// Returns whether a field is present only under a synonym, such as `node` for `server`.
     pub(super) fn is_synonym(&self, name: &'static str) -> bool {
-        self.known.iter().any(|(_, meaning, _)| *meaning == Meaning::Synonym(name))
+        self.known.iter().any(|(_, key_kind, _)| *key_kind == KeyKind::Synonym(name))
     }
 
-    fn insert(&mut self, name: &'static str, meaning: Meaning, value: Parsed) {
+    fn insert(&mut self, name: &'static str, key_kind: KeyKind, value: Parsed) {
         match self.known.iter_mut().find(|(known, ..)| *known == name) {
-            None => self.known.push((name, meaning, value)),
-            Some(old) if old.1 == meaning && old.2 != value => self.duplicates.push(name),
-            Some(old) if meaning == Meaning::Field(name) => *old = (name, meaning, value),
+            None => self.known.push((name, key_kind, value)),
+            Some(old) if old.1 == key_kind && old.2 != value => self.duplicates.push(name),
+            Some(old) if key_kind == KeyKind::Field(name) => *old = (name, key_kind, value),
             Some(_) => {}
         }
     }
@@ -191,7 +191,7 @@ struct Line(Fields);
 
 impl<'de> Deserialize<'de> for Line {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(match Lenient(line_key).deserialize(deserializer)? {
+        Ok(match LenientSeed(line_key).deserialize(deserializer)? {
             Parsed::Object(fields) => Self(fields),
             _ => Self(Fields::default()),
         })
@@ -199,10 +199,10 @@ impl<'de> Deserialize<'de> for Line {
 }
 
 /// Parses an object key. It allocates a string for the key only if the key is unknown.
-struct KeySeed(fn(&str) -> Meaning);
+struct KeySeed(fn(&str) -> KeyKind);
 
 impl<'de> DeserializeSeed<'de> for KeySeed {
-    type Value = (Meaning, Option<String>);
+    type Value = (KeyKind, Option<String>);
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         deserializer.deserialize_str(self)
@@ -210,23 +210,23 @@ impl<'de> DeserializeSeed<'de> for KeySeed {
 }
 
 impl Visitor<'_> for KeySeed {
-    type Value = (Meaning, Option<String>);
+    type Value = (KeyKind, Option<String>);
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a field name")
     }
 
     fn visit_str<E>(self, name: &str) -> Result<Self::Value, E> {
-        let meaning = self.0(name);
-        Ok((meaning, (meaning == Meaning::Unknown).then(|| name.to_owned())))
+        let key_kind = self.0(name);
+        Ok((key_kind, (key_kind == KeyKind::Unknown).then(|| name.to_owned())))
     }
 }
 
 /// Accepts any JSON value. An array is read as a list of log entries. An object's keys are looked
 /// up with the wrapped function.
-struct Lenient(fn(&str) -> Meaning);
+struct LenientSeed(fn(&str) -> KeyKind);
 
-impl<'de> DeserializeSeed<'de> for Lenient {
+impl<'de> DeserializeSeed<'de> for LenientSeed {
     type Value = Parsed;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Parsed, D::Error> {
@@ -242,7 +242,7 @@ macro_rules! visit_scalars {
     )*};
 }
 
-impl<'de> Visitor<'de> for Lenient {
+impl<'de> Visitor<'de> for LenientSeed {
     type Value = Parsed;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -257,7 +257,7 @@ impl<'de> Visitor<'de> for Lenient {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut entries: A) -> Result<Parsed, A::Error> {
         let (mut terms, mut is_valid) = (Vec::new(), true);
-        while let Some(term) = entries.next_element_seed(EntryTerm)? {
+        while let Some(term) = entries.next_element_seed(EntryTermSeed)? {
             is_valid &= term.is_some();
             terms.push(term.unwrap_or_default());
         }
@@ -266,9 +266,9 @@ impl<'de> Visitor<'de> for Lenient {
 
     fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<Parsed, A::Error> {
         let mut fields = Fields { known: Vec::with_capacity(12), ..Fields::default() };
-        while let Some((meaning, unknown)) = object.next_key_seed(KeySeed(self.0))? {
+        while let Some((key_kind, unknown)) = object.next_key_seed(KeySeed(self.0))? {
             fields.count += 1;
-            let (Meaning::Field(name) | Meaning::Synonym(name)) = meaning else {
+            let (KeyKind::Field(name) | KeyKind::Synonym(name)) = key_kind else {
                 object.next_value::<IgnoredAny>()?;
                 fields.unknown.extend(unknown);
                 continue;
@@ -277,16 +277,16 @@ impl<'de> Visitor<'de> for Lenient {
                 "log" | "entries" | "message" => object.next_value_seed(Self(message_key))?,
                 _ => Parsed::Json(object.next_value()?),
             };
-            fields.insert(name, meaning, value);
+            fields.insert(name, key_kind, value);
         }
         Ok(Parsed::Object(fields))
     }
 }
 
 /// Reads an entry's term from a number or from an object. Any other value gives `None`.
-struct EntryTerm;
+struct EntryTermSeed;
 
-impl<'de> DeserializeSeed<'de> for EntryTerm {
+impl<'de> DeserializeSeed<'de> for EntryTermSeed {
     type Value = Option<u64>;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
@@ -302,7 +302,7 @@ macro_rules! visit_terms {
     )*};
 }
 
-impl<'de> Visitor<'de> for EntryTerm {
+impl<'de> Visitor<'de> for EntryTermSeed {
     type Value = Option<u64>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -325,8 +325,8 @@ impl<'de> Visitor<'de> for EntryTerm {
 
     fn visit_map<A: MapAccess<'de>>(self, mut entry: A) -> Result<Self::Value, A::Error> {
         let mut term = None;
-        while let Some((meaning, _)) = entry.next_key_seed(KeySeed(entry_key))? {
-            if meaning == Meaning::Ignored {
+        while let Some((key_kind, _)) = entry.next_key_seed(KeySeed(entry_key))? {
+            if key_kind == KeyKind::Ignored {
                 entry.next_value::<IgnoredAny>()?;
             } else {
                 term = integer(&entry.next_value()?);

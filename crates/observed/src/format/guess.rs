@@ -10,7 +10,7 @@ use crate::model::reason::TraceReason;
 const SAMPLED_LINES: usize = 50;
 
 /// The maximum number of JSON field names that the error message lists.
-const LISTED_FIELDS: usize = 8;
+const MAX_LISTED_FIELDS: usize = 8;
 
 /// Guesses what kind of file this is from its first lines, and returns advice on turning it into a
 /// trace.
@@ -18,7 +18,7 @@ const LISTED_FIELDS: usize = 8;
 pub fn guess_at(beginning: &str) -> TraceReason {
     let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.take(SAMPLED_LINES).collect();
-    let most_lines = |predicate: fn(&str) -> bool| {
+    let most_lines_match = |predicate: fn(&str) -> bool| {
         lines.iter().filter(|it| predicate(it)).count() * 2 > lines.len()
     };
     TraceReason::new(match lines.first() {
@@ -27,9 +27,9 @@ pub fn guess_at(beginning: &str) -> TraceReason {
         Some(first) if matches!(*first, "[" | "{") || first.starts_with("[{") => {
             return describe_unknown_json(&[&lines.concat()]);
         }
-        _ if most_lines(is_object) => return describe_unknown_json(&lines),
-        _ if most_lines(is_lab_log) => key!("trace-guess-labs"),
-        _ if most_lines(|line| line.contains('\t')) => key!("trace-guess-columns"),
+        _ if most_lines_match(is_object) => return describe_unknown_json(&lines),
+        _ if most_lines_match(is_lab_log) => key!("trace-guess-labs"),
+        _ if most_lines_match(|line| line.contains('\t')) => key!("trace-guess-columns"),
         _ => key!("trace-guess-text"),
     })
 }
@@ -40,7 +40,7 @@ fn is_object(line: &str) -> bool {
 
 fn describe_unknown_json(lines: &[&str]) -> TraceReason {
     let first = lines.iter().copied().find(|line| keys(line).next().is_some()).unwrap_or_default();
-    let present: Vec<&str> = keys(first).take(LISTED_FIELDS).collect();
+    let present: Vec<&str> = keys(first).take(MAX_LISTED_FIELDS).collect();
     let mut missing = vec!["server", "event"];
     missing.retain(|name| !keys(first).any(|field| field == *name));
     let reason = TraceReason::new(key!("trace-guess-objects"));

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::line::{LineContent, LineOrigin, MAX_NAMES, TraceFormat};
-use super::raft_rs::number;
+use super::raft_rs::number_after;
 use crate::input::{time, wrappers};
 use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader};
 use crate::model::observation::{Observation, ObservedEvent, ObservedState};
@@ -24,7 +24,7 @@ pub(super) struct HashicorpFormat {
 }
 
 /// Returns whether this format can parse the line.
-pub(super) fn is_step(line: &str) -> bool {
+pub(super) fn is_parseable(line: &str) -> bool {
     role(line).is_some() && (line.contains("raft") || line.contains("Node at "))
 }
 
@@ -41,14 +41,15 @@ fn role(line: &str) -> Option<ObservedRole> {
 }
 
 impl TraceFormat for HashicorpFormat {
-    fn name_file(&mut self, name: &str, _: &[String]) {
+    fn begin_file(&mut self, name: &str, _: &[String]) {
         name.clone_into(&mut self.file);
     }
 
     fn read(&mut self, line: &str, _: &LineOrigin) -> Result<LineContent, TraceReason> {
         let step = role(line).and_then(|role| Some((role, self.server(line)?)));
         let Some((role, server)) = step else { return Ok(LineContent::default()) };
-        let term = ["term=", "\"term\"", "in term"].iter().find_map(|name| number(line, name));
+        let term =
+            ["term=", "\"term\"", "in term"].iter().find_map(|name| number_after(line, name));
         let election = self.elections.remove(&server);
         let term = term.or(election.filter(|_| role == Leader));
         if let Some(term) = term.filter(|_| role != Follower) {

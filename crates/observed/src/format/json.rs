@@ -52,8 +52,8 @@ pub(super) fn read_object<'a, T: Deserialize<'a>>(
 
 fn reason(line: &str, error: &serde_json::Error) -> TraceReason {
     let message = error.to_string();
-    let named = |beginning| message.strip_prefix(beginning)?.split('`').next();
-    let (key, field) = match (named("missing field `"), named("duplicate field `")) {
+    let field_after = |prefix| message.strip_prefix(prefix)?.split('`').next();
+    let (key, field) = match (field_after("missing field `"), field_after("duplicate field `")) {
         (Some(field), _) => (key!("trace-field-missing"), field),
         (_, Some(field)) => (key!("trace-field-twice"), field),
         _ => {
@@ -65,6 +65,6 @@ fn reason(line: &str, error: &serde_json::Error) -> TraceReason {
 }
 
 /// Formats a value for display, without quotes around a string.
-pub(super) fn plain(value: &Value) -> String {
+pub(super) fn unquoted(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }

@@ -71,7 +71,7 @@ pub(crate) struct LineMetadata {
     pub(crate) consumed: Option<usize>,
     /// Whether this line counts toward the number of lines read. Blank lines do not count, and
     /// neither do the synthetic lines that only carry notices.
-    pub(crate) is_line: bool,
+    pub(crate) counts_as_line: bool,
     /// Whether the parser used the line even though it returned no event for it. For example, the
     /// parser may have saved the line for [`TraceFormat::next_buffered`].
     pub(crate) is_buffered: bool,
@@ -133,7 +133,7 @@ pub(crate) type ParsedLine = (LineOrigin, LineContent);
 pub(crate) trait TraceFormat {
     /// Gives the parser the file's name and its first lines. If a line does not say which server
     /// wrote it, the parser can derive the server's name from the file name.
-    fn name_file(&mut self, _name: &str, _sample: &[String]) {}
+    fn begin_file(&mut self, _name: &str, _sample: &[String]) {}
 
     /// Parses the next line, which is passed in two forms. `raw` is the line as it appears in the
     /// file. `line` is the same line without color codes and without any JSON wrapper that a log

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 use text::{Key, key};
 
-use super::fields::{Fields, Meaning, Normalized, Parsed, integer, line_key};
-use super::json::{keys, object_starts, plain};
+use super::fields::{Fields, KeyKind, NormalizedName, Parsed, integer, line_key};
+use super::json::{keys, object_starts, unquoted};
 use super::line::{Applied, LineContent, LineMetadata, LineOrigin, Notice, TraceFormat};
 use crate::model::observation::{
     MAX_INDEX, Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
@@ -21,11 +21,11 @@ use crate::model::reason::TraceReason;
 const VERSION: u64 = 1;
 
 /// The fields that apply to the whole trace.
-const HEADER: [&str; 3] = ["version", "complete", "options"];
+const HEADER_FIELDS: [&str; 3] = ["version", "complete", "options"];
 
 /// The Raft state fields. A line that has one of them counts as a step even if we do not recognize
 /// its event name.
-const STATE: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
+const STATE_FIELDS: [&str; 5] = ["term", "role", "votedFor", "log", "commit"];
 
 /// The maximum number of JSON objects per line that the parser tries to read as a step.
 const MAX_ATTEMPTS: usize = 8;
@@ -47,20 +47,21 @@ pub(super) fn is_raft_step(line: &str) -> bool {
         fields.json("event").and_then(Value::as_str).is_some_and(|it| !event_kind(it).is_empty())
     };
     is_step(line)
-        && (has_field(line, &STATE) || object_starts(line).take(MAX_ATTEMPTS).any(has_known_event))
+        && (has_field(line, &STATE_FIELDS)
+            || object_starts(line).take(MAX_ATTEMPTS).any(has_known_event))
 }
 
 /// Returns whether a line has one of these fields, in any spelling.
 fn has_field(line: &str, names: &[&str]) -> bool {
     keys(line).map(line_key).any(
-        |key| matches!(key, Meaning::Field(name) | Meaning::Synonym(name) if names.contains(&name)),
+        |key| matches!(key, KeyKind::Field(name) | KeyKind::Synonym(name) if names.contains(&name)),
     )
 }
 
 #[derive(Default)]
 pub(super) struct NativeFormat {
     /// Whether the parser has read a step yet. The header ends at the first step.
-    has_begun: bool,
+    has_read_step: bool,
     /// The server name to use for lines without a `server` field. It is derived from the file name,
     /// and is cleared as soon as any line has that field.
     default_server: Option<String>,
@@ -70,7 +71,7 @@ pub(super) struct NativeFormat {
 }
 
 impl TraceFormat for NativeFormat {
-    fn name_file(&mut self, name: &str, sample: &[String]) {
+    fn begin_file(&mut self, name: &str, sample: &[String]) {
         let objects = sample
             .iter()
             .filter_map(|line| Fields::parse(&line[object_starts(line).next()?..]).ok());
@@ -124,7 +125,7 @@ impl TraceFormat for NativeFormat {
 /// Returns whether a damaged line seems to be part of the trace.
 fn has_step_key(line: &str) -> bool {
     keys(line).any(|key| {
-        matches!(line_key(key), Meaning::Field("server" | "event" | "commit" | "term" | "log"))
+        matches!(line_key(key), KeyKind::Field("server" | "event" | "commit" | "term" | "log"))
     })
 }
 
@@ -138,17 +139,17 @@ impl NativeFormat {
         problem: &mut Option<TraceReason>,
     ) -> Result<Option<LineContent>, TraceReason> {
         let (server, event) = (fields.json("server"), fields.json("event"));
-        let has_state = STATE.iter().any(|it| fields.get(it).is_some());
+        let has_state = STATE_FIELDS.iter().any(|it| fields.get(it).is_some());
         // An application's own log line may have a `node` or `event` key too. Mistaking it for a
         // step would add a nonexistent server to the cluster.
         let is_trace_line = server.is_some() && !fields.is_synonym("server")
             || event
                 .and_then(Value::as_str)
                 .is_some_and(|it| has_state || !event_kind(it).is_empty());
-        let is_header =
-            !is_nested && HEADER.iter().filter_map(|it| fields.get(it)).count() == fields.count;
+        let is_header = !is_nested
+            && HEADER_FIELDS.iter().filter_map(|it| fields.get(it)).count() == fields.count;
         // Check the version first, because a later version may change any field.
-        let mut metadata = match !self.has_begun && (is_trace_line || is_header) {
+        let mut metadata = match !self.has_read_step && (is_trace_line || is_header) {
             true => header(fields)?,
             false => LineMetadata::default(),
         };
@@ -162,7 +163,7 @@ impl NativeFormat {
             problem.get_or_insert(missing(field));
             return Ok(None);
         };
-        self.has_begun = true;
+        self.has_read_step = true;
         self.default_server.take_if(|_| server.is_some());
         let kind = event_kind(event);
         let step = Step { fields, server: &name, kind, notices: RefCell::default() };
@@ -172,18 +173,18 @@ impl NativeFormat {
         let observation = step.observation(self.role(&step));
         step.fill_metadata(&mut metadata);
         metadata.notices = step.notices.into_inner();
-        let time = fields.json("time").map(plain);
+        let time = fields.json("time").map(unquoted);
         Ok(Some(LineContent { observations: observation.into_iter().collect(), time, metadata }))
     }
 
     /// Returns the role that the line reports or implies.
     fn role(&mut self, step: &Step) -> Option<ObservedRole> {
-        let implied = role_named(step.kind);
+        let implied = parse_role(step.kind);
         let Some(value) = step.fields.json("role") else { return implied };
-        if let Some(role) = value.as_str().and_then(role_named) {
+        if let Some(role) = value.as_str().and_then(parse_role) {
             return Some(role);
         }
-        let code = plain(value);
+        let code = unquoted(value);
         if TraceOption::implied_by(&code).is_some() {
             return None;
         }
@@ -199,7 +200,7 @@ impl NativeFormat {
 /// Returns an event's documented name, or an empty string if the event is not one that the format
 /// defines.
 fn event_kind(event: &str) -> &'static str {
-    match Normalized::new(event).bytes() {
+    match NormalizedName::new(event).bytes() {
         b"send" | b"sent" => "send",
         b"receive" | b"received" | b"recv" => "receive",
         b"drop" | b"dropped" => "drop",
@@ -217,8 +218,8 @@ fn event_kind(event: &str) -> &'static str {
     }
 }
 
-fn role_named(name: &str) -> Option<ObservedRole> {
-    let name = Normalized::new(name);
+fn parse_role(name: &str) -> Option<ObservedRole> {
+    let name = NormalizedName::new(name);
     let name = name.bytes();
     match name.strip_prefix(b"state").or(name.strip_prefix(b"role")).unwrap_or(name) {
         b"follower" | b"f" => Some(ObservedRole::Follower),
@@ -264,7 +265,7 @@ fn header(fields: &Fields) -> Result<LineMetadata, TraceReason> {
         return Err(reason.with("actual", version).with("max", VERSION));
     }
     let names = fields.json("options").and_then(|options| match options {
-        Value::Array(names) => Some(names.iter().map(plain).collect::<Vec<_>>().join(",")),
+        Value::Array(names) => Some(names.iter().map(unquoted).collect::<Vec<_>>().join(",")),
         other => other.as_str().map(str::to_owned),
     });
     Ok(LineMetadata {
@@ -324,7 +325,7 @@ impl Step<'_> {
     }
 
     fn flag(&self, fields: &Fields, field: &'static str) -> Option<bool> {
-        let flag = |value: &Value| match plain(value).to_ascii_lowercase().as_str() {
+        let flag = |value: &Value| match unquoted(value).to_ascii_lowercase().as_str() {
             "true" | "1" => Some(true),
             "false" | "0" => Some(false),
             _ => None,
@@ -386,8 +387,8 @@ impl Step<'_> {
         let used = names.filter_map(TraceOption::implied_by);
         metadata.used_options =
             used.chain(is_compacted.then_some(TraceOption::Snapshots)).collect();
-        metadata.instance = self.fields.json("instance").map(plain);
-        metadata.group = self.fields.json("group").map(plain);
+        metadata.instance = self.fields.json("instance").map(unquoted);
+        metadata.group = self.fields.json("group").map(unquoted);
         let index = self.fields.json("index").and_then(integer);
         metadata.applied = match self.kind {
             "apply" if self.fields.json("request").is_none() => index.map(Applied::Entry),
@@ -413,7 +414,7 @@ impl Step<'_> {
 
     /// Returns the event, or `None` if it needs no special handling or lacks a required field.
     fn event(&self) -> Option<ObservedEvent> {
-        let request = || self.fields.json("request").map(plain);
+        let request = || self.fields.json("request").map(unquoted);
         let index = || self.require("index", self.number(self.fields, "index"));
         Some(match self.kind {
             "send" => ObservedEvent::Sent(self.message()?),
@@ -442,7 +443,7 @@ impl Step<'_> {
         // Ignore the term of a message that Figure 2 does not define, such as a pre-vote, because
         // the receiver need not adopt it.
         let term = self.number(fields, "term").filter(|_| rpc != ObservedRpc::Other);
-        Some(ObservedMessage { id: fields.json("id").map(plain), from, to, term, rpc })
+        Some(ObservedMessage { id: fields.json("id").map(unquoted), from, to, term, rpc })
     }
 
     /// Returns the RPC. Returns `None` if Figure 2 does not define its type, or if it is a reply
@@ -453,7 +454,7 @@ impl Step<'_> {
             let (index, term) = self.entry(fields, names);
             Place::of(term, index)
         };
-        Some(match Normalized::new(kind).bytes() {
+        Some(match NormalizedName::new(kind).bytes() {
             b"requestvote" | b"requestvoteargs" | b"requestvoterequest" => {
                 ObservedRpc::RequestVote { last: entry_id(["lastLogIndex", "lastLogTerm"]) }
             }
@@ -505,7 +506,7 @@ impl Step<'_> {
             log: self.log().map(Into::into),
             commit: self.number(fields, "commit"),
             applied: self.number(fields, "applied"),
-            new_timeout: fields.json("newTimeout").filter(|_| timeout > Some(0.0)).map(plain),
+            new_timeout: fields.json("newTimeout").filter(|_| timeout > Some(0.0)).map(unquoted),
             next_index: self.initial_next_index(),
             members: members.into_iter().flatten().filter(|it| !it.is_empty()).collect(),
         }
@@ -533,7 +534,7 @@ impl Step<'_> {
             ["lastIndex", "lastTerm"]
         };
         let (index, term) = self.entry(self.fields, names);
-        ObservedLog::ending(index?, term)
+        ObservedLog::ending_at(index?, term)
     }
 
     /// Returns a new leader's initial nextIndex for each peer.

@@ -46,7 +46,7 @@ struct Pattern {
     constants: Vec<(TraceField, Value)>,
     pattern: Regex,
     /// The line number in the pattern file.
-    number: usize,
+    line_number: usize,
     has_matched: AtomicBool,
 }
 
@@ -179,7 +179,7 @@ impl TraceDescription {
     /// Returns a parser for one file.
     pub(crate) fn into_format(self: Rc<Self>) -> Box<dyn TraceFormat> {
         match &self.parser {
-            Some(parser) => Box::new(ShiVizFormat::described(parser.clone())),
+            Some(parser) => Box::new(ShiVizFormat::with_parser(parser.clone())),
             None => Box::new(PatternFormat { description: self, native: NativeFormat::default() }),
         }
     }
@@ -187,7 +187,7 @@ impl TraceDescription {
     /// Returns the line numbers of the patterns that have not matched any line.
     pub(crate) fn unused(&self) -> impl Iterator<Item = usize> {
         let unmatched = self.lines.iter().filter(|it| !it.has_matched.load(Ordering::Relaxed));
-        unmatched.map(|it| it.number).chain(self.ignored.iter().copied())
+        unmatched.map(|it| it.line_number).chain(self.ignored.iter().copied())
     }
 
     /// Returns the fields recognized in a line, or `None` if no pattern matches.
@@ -195,7 +195,7 @@ impl TraceDescription {
     /// # Errors
     /// Fails if a field's value is invalid.
     pub fn recognize(&self, line: &str) -> Result<Option<RecognizedFields>, TraceReason> {
-        let line = beginning(line);
+        let line = matchable_prefix(line);
         self.to_json(line)?;
         let try_pattern =
             |it: &Pattern| it.pattern.captures(line).map(|found| it.field_ranges(&found));
@@ -204,7 +204,7 @@ impl TraceDescription {
 
     /// Converts a log line to our native JSON format, using the first pattern that matches.
     fn to_json(&self, line: &str) -> Result<Option<(&Pattern, String)>, TraceReason> {
-        let line = beginning(line).trim_end();
+        let line = matchable_prefix(line).trim_end();
         let found = self.lines.iter().find_map(|it| Some((it, it.pattern.captures(line)?)));
         found.map(|(pattern, found)| Ok((pattern, pattern.object(&found)?.to_string()))).transpose()
     }
@@ -217,11 +217,11 @@ struct PatternFormat {
 }
 
 impl TraceFormat for PatternFormat {
-    fn name_file(&mut self, name: &str, sample: &[String]) {
+    fn begin_file(&mut self, name: &str, sample: &[String]) {
         const SAMPLED_LINES: usize = 200;
         let lines = sample.iter().take(SAMPLED_LINES);
         let lines = lines.filter_map(|line| Some(self.description.to_json(line).ok()??.1));
-        self.native.name_file(name, &lines.collect::<Vec<_>>());
+        self.native.begin_file(name, &lines.collect::<Vec<_>>());
     }
 
     /// Tries the raw line before the unwrapped one, because the user's pattern may expect the log
@@ -254,7 +254,7 @@ impl TraceFormat for PatternFormat {
 impl Pattern {
     fn parse(
         line: &str,
-        number: usize,
+        line_number: usize,
         max_bytes: usize,
         needs_server: bool,
     ) -> Result<Self, TraceReason> {
@@ -276,7 +276,7 @@ impl Pattern {
         if needs_server && !names.contains(&"server") {
             return Err(TraceReason::new(key!("trace-pattern-group")).with("field", "server"));
         }
-        Ok(Self { constants, pattern, number, has_matched: AtomicBool::new(false) })
+        Ok(Self { constants, pattern, line_number, has_matched: AtomicBool::new(false) })
     }
 
     fn field_ranges(&self, found: &Captures) -> RecognizedFields {
@@ -299,7 +299,7 @@ impl Pattern {
         for name in self.pattern.capture_names().flatten() {
             if let Some(text) = found.name(name) {
                 let field = field(name)?;
-                put(field, value_of(field, text.as_str())?);
+                put(field, parse_value(field, text.as_str())?);
             }
         }
         if !message.is_empty() {
@@ -310,7 +310,7 @@ impl Pattern {
 }
 
 /// Returns the part of a line that patterns are matched against.
-fn beginning(line: &str) -> &str {
+fn matchable_prefix(line: &str) -> &str {
     &line[..line.floor_char_boundary(MAX_MATCHED_BYTES)]
 }
 
@@ -342,7 +342,7 @@ fn expand_placeholders(pattern: &str) -> Result<String, TraceReason> {
 pub fn pattern_for(line: &str) -> String {
     let mut pattern = String::new();
     let mut is_number = false;
-    for character in beginning(line).trim().chars() {
+    for character in matchable_prefix(line).trim().chars() {
         match character {
             '0'..='9' if is_number => {}
             '0'..='9' => pattern.push_str("\\d+"),
@@ -367,10 +367,10 @@ fn parse_constant(rest: &str) -> Option<(TraceField, Result<Value, TraceReason>,
     let (name, value) =
         word.split_once('=').filter(|(_, value)| !value.contains(['{', '(', '[', '\\']))?;
     let field = field(name).ok()?;
-    Some((field, value_of(field, value), after))
+    Some((field, parse_value(field, value), after))
 }
 
-fn value_of(&(name, kind, _): TraceField, text: &str) -> Result<Value, TraceReason> {
+fn parse_value(&(name, kind, _): TraceField, text: &str) -> Result<Value, TraceReason> {
     let number = |text: &str| {
         let reason = || TraceReason::new(key!("trace-pattern-number")).with("field", name);
         text.parse::<u64>().map_err(|_| reason().with("actual", text))

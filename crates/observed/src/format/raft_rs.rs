@@ -18,7 +18,7 @@ pub(super) struct RaftRsFormat;
 type Steps = Vec<(ObservedEvent, ObservedState)>;
 
 /// Returns whether this format can parse the line.
-pub(super) fn is_step(line: &str) -> bool {
+pub(super) fn is_parseable(line: &str) -> bool {
     steps(line).is_some()
 }
 
@@ -28,7 +28,7 @@ impl TraceFormat for RaftRsFormat {
         let observed = |(event, state)| Observation { server: server.clone(), event, state };
         let mut content = LineContent::from(steps.into_iter().map(observed).collect::<Vec<_>>());
         // Each TiKV region is a separate Raft group.
-        content.metadata.group = number(line, "region_id").map(|id| id.to_string());
+        content.metadata.group = number_after(line, "region_id").map(|id| id.to_string());
         let is_time =
             |word: &&str| word.starts_with(|it: char| it.is_ascii_digit()) && word.contains(':');
         content.time = line.split([' ', '[', ']', '"']).find(is_time).map(str::to_owned);
@@ -43,8 +43,8 @@ impl TraceFormat for RaftRsFormat {
 /// Parses a line and returns the name of the server that logged it, along with the steps it
 /// reports.
 fn steps(line: &str) -> Option<(String, Steps)> {
-    let server = number(line, "raft_id")?.to_string();
-    let (term, members) = (number(line, " at term"), members(line));
+    let server = number_after(line, "raft_id")?.to_string();
+    let (term, members) = (number_after(line, " at term"), members(line));
     let mut state = ObservedState { term, members, ..ObservedState::default() };
     let mut event = ObservedEvent::Other;
     if line.contains("] cast vote for ") || line.contains("] rejected vote from ") {
@@ -58,8 +58,11 @@ fn steps(line: &str) -> Option<(String, Steps)> {
         state.role = Some(Follower);
     } else if line.contains("newRaft") {
         // The term is already known from the previous log line.
-        let log = ObservedLog::ending(number(line, "last index")?, number(line, "last term"));
-        (state.log, state.commit) = (log.map(Into::into), number(line, "commit"));
+        let log = ObservedLog::ending_at(
+            number_after(line, "last index")?,
+            number_after(line, "last term"),
+        );
+        (state.log, state.commit) = (log.map(Into::into), number_after(line, "commit"));
         event = ObservedEvent::Restarted;
     } else if !line.contains("switched to configuration") {
         return None;
@@ -75,23 +78,24 @@ fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<Steps> {
     if line.contains("MsgRequestPreVote") {
         return None;
     }
-    let end = |text| Place::of(number(text, "logterm"), number(text, "index"));
-    before.log =
-        end(voter).and_then(|it| ObservedLog::ending(it.index, Some(it.term))).map(Into::into);
-    before.voted_for = number(voter, "vote").map(|vote| (vote > 0).then(|| vote.to_string()));
-    let granted_to = number(request, "cast vote for");
-    let from = granted_to.or(number(request, "rejected vote from"))?.to_string();
+    let last_entry = |text| Place::of(number_after(text, "logterm"), number_after(text, "index"));
+    before.log = last_entry(voter)
+        .and_then(|it| ObservedLog::ending_at(it.index, Some(it.term)))
+        .map(Into::into);
+    before.voted_for = number_after(voter, "vote").map(|vote| (vote > 0).then(|| vote.to_string()));
+    let granted_to = number_after(request, "cast vote for");
+    let from = granted_to.or(number_after(request, "rejected vote from"))?.to_string();
     let mut after = before.clone();
     if granted_to.is_some() {
         after.voted_for = Some(Some(from.clone()));
     }
-    let rpc = ObservedRpc::RequestVote { last: end(request) };
+    let rpc = ObservedRpc::RequestVote { last: last_entry(request) };
     let message = ObservedMessage { id: None, from, to: server.to_owned(), term: before.term, rpc };
     Some(vec![(ObservedEvent::Other, before), (ObservedEvent::Received(message), after)])
 }
 
 /// Returns the first number that directly follows `name`.
-pub(super) fn number(text: &str, name: &str) -> Option<u64> {
+pub(super) fn number_after(text: &str, name: &str) -> Option<u64> {
     text.split(name).skip(1).find_map(|after| {
         let value = after.trim_start_matches(['"', '=', ':', ' ']);
         value.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()

@@ -32,8 +32,9 @@ pub(super) fn compile(pattern: &str, max_bytes: usize) -> Result<Regex, TraceRea
 pub(super) fn compile_javascript(pattern: &str) -> Result<Regex, TraceReason> {
     let (mut strict, mut is_escaped) = (String::new(), false);
     for (at, character) in pattern.char_indices() {
-        let starts_count = || pattern[at + 1..].starts_with(|next: char| next.is_ascii_digit());
-        if character == '{' && !is_escaped && !starts_count() {
+        let starts_quantifier =
+            || pattern[at + 1..].starts_with(|next: char| next.is_ascii_digit());
+        if character == '{' && !is_escaped && !starts_quantifier() {
             strict.push('\\');
         }
         strict.push(character);

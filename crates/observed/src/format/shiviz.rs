@@ -29,7 +29,7 @@ const SAMPLED_BRACES: usize = 8;
 enum EventLayout {
     /// The layout is given by a parser expression. The number says how many log lines an event
     /// spans.
-    Described(Regex, usize),
+    Custom(Regex, usize),
     /// The text is on the same line as the clock.
     OneLine,
     /// The text is on the line before the clock.
@@ -77,9 +77,9 @@ impl ShiVizFormat {
     }
 
     /// Creates a reader that uses this parser expression.
-    pub(super) fn described(parser: Regex) -> Self {
+    pub(super) fn with_parser(parser: Regex) -> Self {
         let lines = parser.as_str().matches("\\n").count() + 1;
-        Self::new(EventLayout::Described(parser, lines.min(MAX_EVENT_LINES)))
+        Self::new(EventLayout::Custom(parser, lines.min(MAX_EVENT_LINES)))
     }
 
     /// Detects a ShiViz log from its beginning. The first two lines may hold a parser expression
@@ -89,7 +89,7 @@ impl ShiVizFormat {
         let Some(first) = lines.first().filter(|first| is_parser(first)) else {
             return Ok(EventLayout::detect(&lines).map(Self::new));
         };
-        let format = Self::described(parser(first).map_err(|reason| reason.at(1))?);
+        let format = Self::with_parser(parser(first).map_err(|reason| reason.at(1))?);
         // The delimiter is often omitted, in which case the second line belongs to an event.
         let second = lines.get(1).filter(|line| line.contains("(?<") || line.starts_with('^'));
         let delimiter = second.map(|line| compile_javascript(line).map_err(|reason| reason.at(2)));
@@ -138,8 +138,8 @@ impl EventLayout {
             .filter_map(event)
             .map(|(_, it)| (it.clock.get(&it.host).copied(), it.host))
             .collect();
-        let is_usual = lines[nth].starts_with(&format!("{} {{", first.host));
-        if !is_usual && counts.iter().collect::<BTreeSet<_>>().len() * 2 <= counts.len() {
+        let is_standard_layout = lines[nth].starts_with(&format!("{} {{", first.host));
+        if !is_standard_layout && counts.iter().collect::<BTreeSet<_>>().len() * 2 <= counts.len() {
             return None;
         }
         Some(match before(nth) {
@@ -153,7 +153,7 @@ impl EventLayout {
 
     fn lines(&self) -> usize {
         match self {
-            Self::Described(_, lines) => *lines,
+            Self::Custom(_, lines) => *lines,
             Self::OneLine => 1,
             Self::TextFirst | Self::ClockFirst => 2,
         }
@@ -163,7 +163,7 @@ impl EventLayout {
     fn event(&self, lines: &[&str]) -> Result<Option<RawEvent>, TraceReason> {
         let with_text = |text: &str, event| RawEvent { text: text.to_owned(), ..event };
         Ok(match (self, lines) {
-            (Self::Described(parser, _), _) => {
+            (Self::Custom(parser, _), _) => {
                 return RawEvent::parse_with(parser, &lines.join("\n"));
             }
             (Self::OneLine | Self::TextFirst, [line]) => RawEvent::parse("", line),
@@ -196,8 +196,8 @@ impl RawEvent {
             let clock = parse_clock(&line[begin..end])?;
             // The host may be on the previous line, as in `Host = n1`.
             let is_assigned = |host: &&String| line_before.ends_with(&format!("= {host}"));
-            let named = |host| Some((end_of_word(&line[..begin], host)?, host.len(), host));
-            let last = clock.keys().map(String::as_str).filter_map(named).max();
+            let locate_host = |host| Some((end_of_word(&line[..begin], host)?, host.len(), host));
+            let last = clock.keys().map(String::as_str).filter_map(locate_host).max();
             let last = last.map(|(.., host)| host.to_owned());
             let host = last.or_else(|| clock.keys().find(is_assigned).cloned())?;
             let text = line[end..].trim_start_matches('"').trim().to_owned();

@@ -34,12 +34,12 @@ pub(super) enum TlaAction {
 #[derive(Default)]
 pub(super) struct Specification {
     /// The servers seen so far. The trace does not state the cluster size.
-    servers: BTreeMap<String, SpecifiedServer>,
+    servers: BTreeMap<String, ModelServer>,
     /// The number of in-flight copies of each message, keyed by the message's digest.
     messages: HashMap<u64, usize>,
 }
 
-struct SpecifiedServer {
+struct ModelServer {
     term: u64,
     role: ObservedRole,
     vote: Option<String>,
@@ -47,10 +47,10 @@ struct SpecifiedServer {
     commit: u64,
     votes_responded: BTreeSet<String>,
     /// nextIndex − 1 for each follower. For a follower that is not in the map, the value is
-    /// `elected_at`.
+    /// `last_index_at_election`.
     prev_index: BTreeMap<String, u64>,
     /// The server's last log index when it became leader.
-    elected_at: u64,
+    last_index_at_election: u64,
     match_index: BTreeMap<String, u64>,
 }
 
@@ -90,7 +90,7 @@ impl Specification {
         let message = step.event.message();
         for name in message.iter().map(|it| &it.to).chain([&step.server]) {
             if !self.servers.contains_key(name) {
-                self.servers.insert(name.clone(), SpecifiedServer::init());
+                self.servers.insert(name.clone(), ModelServer::init());
             }
         }
         let updated = message.map_or(Ok(()), |message| self.update_bag(action, message));
@@ -121,7 +121,7 @@ impl Specification {
     }
 }
 
-impl SpecifiedServer {
+impl ModelServer {
     fn init() -> Self {
         Self {
             term: 1,
@@ -131,7 +131,7 @@ impl SpecifiedServer {
             commit: 0,
             votes_responded: BTreeSet::new(),
             prev_index: BTreeMap::new(),
-            elected_at: 0,
+            last_index_at_election: 0,
             match_index: BTreeMap::new(),
         }
     }
@@ -153,7 +153,7 @@ impl SpecifiedServer {
             }
             TlaAction::BecomeLeader => {
                 guard(self.role == Candidate, "state[i] = Candidate")?;
-                (self.role, self.elected_at) = (Leader, self.log.last_index());
+                (self.role, self.last_index_at_election) = (Leader, self.log.last_index());
                 self.prev_index.clear();
                 self.match_index.clear();
             }
@@ -190,7 +190,11 @@ impl SpecifiedServer {
                 commit: Some(commit),
             } => {
                 let expected = self.prev_index.insert(message.to.clone(), *index);
-                expect_number("prevIndex", *index, expected.unwrap_or(self.elected_at))?;
+                expect_number(
+                    "prevIndex",
+                    *index,
+                    expected.unwrap_or(self.last_index_at_election),
+                )?;
                 expect_number("prevTerm", *term, self.log.term_at(*index).unwrap_or_default())?;
                 let next = self.log.term_at(index + 1);
                 expect("entries", [entries, next.as_slice()], |terms| format!("{terms:?}"))?;
@@ -228,7 +232,7 @@ impl SpecifiedServer {
                 self.match_index.insert(from(), *index);
             }
             ObservedRpc::AppendEntriesReply { .. } => {
-                let prev = self.prev_index.entry(from()).or_insert(self.elected_at);
+                let prev = self.prev_index.entry(from()).or_insert(self.last_index_at_election);
                 *prev = prev.saturating_sub(1);
             }
             _ => {}

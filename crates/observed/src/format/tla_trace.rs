@@ -111,7 +111,7 @@ fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<Observed
             }
         }
         rpc @ ObservedRpc::AppendEntries { prev: Some(prev), entries: Some(entries), .. } => {
-            let success = is_current && log.has_all_of(rpc);
+            let success = is_current && log.has_all_entries_of(rpc);
             let last = if success { prev.index + entries.len() as u64 } else { 0 };
             ObservedRpc::AppendEntriesReply { success, match_index: Some(last) }
         }
@@ -125,7 +125,7 @@ fn reply_to(request: &ObservedMessage, state: &ObservedState) -> Option<Observed
 /// matter which server the line's `i` field names.
 fn observation(TlaLine { e, i, m, st }: TlaLine) -> Result<Observation, TraceReason> {
     let missing = |field| TraceReason::new(key!("trace-field-missing")).with("field", field);
-    let wrong = |field| TraceReason::new(key!("trace-field-wrong")).with("field", field);
+    let invalid = |field| TraceReason::new(key!("trace-field-wrong")).with("field", field);
     let message = m.map(TlaMessage::into_observed).ok_or_else(|| missing("m"));
     let event = match e {
         TlaAction::Drop | TlaAction::Dup => {
@@ -138,14 +138,14 @@ fn observation(TlaLine { e, i, m, st }: TlaLine) -> Result<Observation, TraceRea
         }
         TlaAction::Send => ObservedEvent::Sent(message?),
         TlaAction::Recv => ObservedEvent::Received(message?),
-        _ if message.is_ok() => return Err(wrong("m")),
+        _ if message.is_ok() => return Err(invalid("m")),
         TlaAction::Timeout => ObservedEvent::TimedOut,
         TlaAction::Restart => ObservedEvent::Restarted,
         TlaAction::BecomeLeader | TlaAction::Propose | TlaAction::Commit => ObservedEvent::Other,
     };
     let actor = event.message().map(|it| if e == TlaAction::Send { &it.from } else { &it.to });
     if actor.is_some_and(|actor| *actor != i) {
-        return Err(wrong("i"));
+        return Err(invalid("i"));
     }
     Ok(Observation { server: i, event, state: st.ok_or_else(|| missing("st"))?.into_observed() })
 }

@@ -72,7 +72,7 @@ pub(crate) fn decode<'a>(file: Box<dyn Read + 'a>) -> io::Result<Decoded<'a>> {
     let is_compressed = prefix.starts_with(&GZIP_MAGIC);
     if is_compressed {
         let inner = MultiGzDecoder::new(text);
-        (prefix, text) = peek(Box::new(Limited { inner, bytes: 0 }))?;
+        (prefix, text) = peek(Box::new(LimitedReader { inner, bytes: 0 }))?;
     }
     let order = Utf16::detect(&prefix);
     if let Some(order) = order {
@@ -91,12 +91,12 @@ fn peek<'a>(mut file: Box<dyn Read + 'a>) -> io::Result<(Vec<u8>, Box<dyn Read +
 
 /// A reader that fails with [`io::ErrorKind::FileTooLarge`] once it has read more than
 /// [`MAX_DECOMPRESSED_BYTES`].
-struct Limited<R> {
+struct LimitedReader<R> {
     inner: R,
     bytes: u64,
 }
 
-impl<R: Read> Read for Limited<R> {
+impl<R: Read> Read for LimitedReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.inner.read(buffer)?;
         self.bytes += count as u64;
@@ -143,7 +143,8 @@ mod tests {
 
     #[test]
     fn decompression_stops_at_the_limit() {
-        let mut reader = Limited { inner: io::repeat(b'x'), bytes: MAX_DECOMPRESSED_BYTES - 4 };
+        let mut reader =
+            LimitedReader { inner: io::repeat(b'x'), bytes: MAX_DECOMPRESSED_BYTES - 4 };
         assert_eq!(reader.read(&mut [0; 4]).ok(), Some(4));
         let error = reader.read(&mut [0; 4]).expect_err("the limit is exceeded");
         assert_eq!(error.kind(), io::ErrorKind::FileTooLarge);

@@ -48,9 +48,9 @@ impl TestTracker {
     pub(crate) fn read(&mut self, line: &str) -> Option<String> {
         // Skip the container name that `docker compose logs` puts before each line.
         let line = line.split_once(" | ").map_or(line, |(_, rest)| rest).trim();
-        let short = |text: &str| text::shortened(text.trim(), MAX_CHARS);
+        let shorten = |text: &str| text::shortened(text.trim(), MAX_CHARS);
         if let Some(name) = line.strip_prefix("=== RUN") {
-            self.start(Some(short(name).into()));
+            self.start(Some(shorten(name).into()));
         } else if line.starts_with("Test (") || line.starts_with("Test: ") {
             // The tester prints the title after it has started the servers, so the first title
             // belongs to the current test. Any later title starts a new test, unless the output has
@@ -58,7 +58,7 @@ impl TestTracker {
             if self.id.function.is_none() && (self.has_ended || self.title.is_some()) {
                 self.start(None);
             }
-            self.title = Some(short(line.trim_end_matches(['.', ' '])).into());
+            self.title = Some(shorten(line.trim_end_matches(['.', ' '])).into());
         }
         let has_failed = line.starts_with("--- FAIL");
         self.has_ended |=
@@ -67,13 +67,13 @@ impl TestTracker {
             || ["Fatal: ", "panic: "].iter().any(|start| line.starts_with(start))
             || ["failed to reach agreement", "apply error"].iter().any(|it| line.contains(it));
         self.expects_reason = has_failed;
-        (has_failed || is_reason).then(|| short(line))
+        (has_failed || is_reason).then(|| shorten(line))
     }
 
     /// Records that a server has started from an empty state. If the current test has already
     /// printed its result, we take this as the start of the next test. Other server events cannot
     /// mark the start, because the old test's servers may keep logging until they are killed.
-    pub(crate) fn server_boots(&mut self) {
+    pub(crate) fn record_boot(&mut self) {
         if self.has_ended {
             self.start(None);
         }

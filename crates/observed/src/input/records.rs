@@ -13,14 +13,14 @@ pub const MAX_LINE_BYTES: usize = 1 << 20;
 pub(crate) struct Records<R> {
     source: R,
     /// Whether the records are JSON objects rather than lines.
-    is_document: bool,
+    is_json_document: bool,
     /// Whether a lone `\r` ends a line. We assume that it does if the start of the file has more
     /// than twice as many `\r` characters as `\n` characters.
     splits_at_cr: bool,
     /// The current record. Reading stops once it is longer than [`MAX_LINE_BYTES`].
     pub(crate) record: Vec<u8>,
     /// The number of the line on which the current record starts.
-    pub(crate) number: usize,
+    pub(crate) line_number: usize,
     pub(crate) bytes: Range<u64>,
     /// Whether the file ends in the middle of the current record.
     pub(crate) is_unterminated: bool,
@@ -32,10 +32,10 @@ impl<R: BufRead> Records<R> {
     pub(crate) fn new(source: R, beginning: &str) -> Self {
         Self {
             source,
-            is_document: is_document(beginning),
+            is_json_document: is_json_document(beginning),
             splits_at_cr: beginning.matches('\r').count() > 2 * beginning.matches('\n').count(),
             record: Vec::new(),
-            number: 0,
+            line_number: 0,
             bytes: 0..0,
             is_unterminated: false,
             line_breaks: 0,
@@ -45,7 +45,7 @@ impl<R: BufRead> Records<R> {
     /// Reads the next record. Returns false at the end of the file.
     pub(crate) fn advance(&mut self) -> io::Result<bool> {
         self.record.clear();
-        self.number = self.line_breaks + 1;
+        self.line_number = self.line_breaks + 1;
         self.bytes.start = self.bytes.end;
         self.is_unterminated = true;
         let mut scanner = ObjectScanner::default();
@@ -56,24 +56,24 @@ impl<R: BufRead> Records<R> {
                 other => other?,
             };
             let is_break = |byte: &&u8| **byte == b'\n' || self.splits_at_cr && **byte == b'\r';
-            let skipped = match self.is_document && self.record.is_empty() {
+            let skipped = match self.is_json_document && self.record.is_empty() {
                 true => chunk.iter().take_while(|byte| b" \t\r\n[],".contains(byte)).count(),
                 false => 0,
             };
-            let end = match (self.is_document, self.splits_at_cr) {
+            let end = match (self.is_json_document, self.splits_at_cr) {
                 _ if skipped > 0 => None,
                 (true, _) => chunk.iter().position(|byte| scanner.ends_at(*byte)),
                 (false, true) => memchr2(b'\n', b'\r', chunk),
                 (false, false) => memchr(b'\n', chunk),
             };
             let count = if skipped > 0 { skipped } else { end.map_or(chunk.len(), |end| end + 1) };
-            self.line_breaks += match self.is_document {
+            self.line_breaks += match self.is_json_document {
                 true => chunk[..count].iter().filter(is_break).count(),
                 false => usize::from(end.is_some()),
             };
             self.bytes.end += count as u64;
             if skipped > 0 {
-                (self.number, self.bytes.start) = (self.line_breaks + 1, self.bytes.end);
+                (self.line_number, self.bytes.start) = (self.line_breaks + 1, self.bytes.end);
             } else {
                 self.record.extend_from_slice(&chunk[..count]);
             }
@@ -85,7 +85,7 @@ impl<R: BufRead> Records<R> {
 }
 
 /// Returns whether the text starts with an array of objects or with a pretty-printed object.
-fn is_document(beginning: &str) -> bool {
+fn is_json_document(beginning: &str) -> bool {
     let text = beginning.trim_start_matches('\u{feff}').trim_start();
     let is_pretty = ["{\n", "{\r"].iter().any(|start| text.starts_with(start));
     is_pretty || text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with('{'))

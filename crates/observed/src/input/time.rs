@@ -40,7 +40,7 @@ pub(crate) fn find(line: &str) -> Option<Timestamp<'_>> {
     let date = at.checked_sub(11).filter(is_date);
     if let Some(start) = date {
         let [year, month, day] = [(0, 4), (5, 2), (8, 2)].map(|(at, len)| number(start + at, len));
-        seconds += days(year as i64, month as i64, day as i64) as f64 * 86_400.0;
+        seconds += days_since_epoch(year as i64, month as i64, day as i64) as f64 * 86_400.0;
     }
     Some(Timestamp { text: &line[date.unwrap_or(at)..end], seconds, has_date: date.is_some() })
 }
@@ -48,14 +48,14 @@ pub(crate) fn find(line: &str) -> Option<Timestamp<'_>> {
 /// Returns whether the start of `bytes` matches the template `shape`, in which `0` stands for any
 /// digit.
 fn has_shape(bytes: &[u8], shape: &str) -> bool {
-    let fits =
+    let byte_matches =
         |(byte, want): (&u8, u8)| if want == b'0' { byte.is_ascii_digit() } else { *byte == want };
-    bytes.len() >= shape.len() && bytes.iter().zip(shape.bytes()).all(fits)
+    bytes.len() >= shape.len() && bytes.iter().zip(shape.bytes()).all(byte_matches)
 }
 
 /// Returns the number of days since 1970-01-01. The calculation treats March as the first month, so
 /// that a leap day falls at the end of the year.
-fn days(year: i64, month: i64, day: i64) -> i64 {
+fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469
 }

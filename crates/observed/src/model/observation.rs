@@ -110,7 +110,7 @@ struct PackedLog(u64, Vec<(u64, usize)>);
 
 impl From<ObservedLog> for PackedLog {
     fn from(log: ObservedLog) -> Self {
-        let ObservedLog { first, terms } = log.end(MAX_STORED_ENTRIES);
+        let ObservedLog { first, terms } = log.tail(MAX_STORED_ENTRIES);
         Self(first, terms.chunk_by(u64::eq).map(|equal| (equal[0], equal.len())).collect())
     }
 }
@@ -200,7 +200,7 @@ impl Observation {
     /// message's term. If the message is an AppendEntries, the sender is the leader. If the message
     /// grants a vote, the sender has voted for the receiver. Nothing is inferred from a message
     /// whose term is older than the sender's, because the send may have been logged late.
-    pub(crate) fn implied(&self, known_term: Option<u64>) -> Cow<'_, ObservedState> {
+    pub(crate) fn implied_state(&self, known_term: Option<u64>) -> Cow<'_, ObservedState> {
         let mut state = Cow::Borrowed(&self.state);
         if self.event == ObservedEvent::Restarted {
             state.to_mut().role.get_or_insert(ObservedRole::Follower);
@@ -285,7 +285,7 @@ impl ObservedState {
 impl ObservedLog {
     /// Creates a log from just its last index and, if known, its last term. Returns `None` if the
     /// index exceeds [`MAX_INDEX`].
-    pub(crate) fn ending(index: u64, term: Option<u64>) -> Option<Self> {
+    pub(crate) fn ending_at(index: u64, term: Option<u64>) -> Option<Self> {
         let terms: Vec<u64> = term.filter(|_| index > 0).into_iter().collect();
         (index <= MAX_INDEX).then(|| Self { first: index + 1 - terms.len() as u64, terms })
     }
@@ -329,15 +329,15 @@ impl ObservedLog {
     /// Formats the terms of the last few entries. If earlier entries are left out, a count of them
     /// comes first, as in `40 + [3, 3, 4]`.
     pub(crate) fn abbreviated(&self) -> String {
-        const LISTED_ENTRIES: usize = 6;
-        match self.end(LISTED_ENTRIES) {
+        const MAX_LISTED_ENTRIES: usize = 6;
+        match self.tail(MAX_LISTED_ENTRIES) {
             Self { first: 1, terms } => format!("{terms:?}"),
             Self { first, terms } => format!("{} + {terms:?}", first - 1),
         }
     }
 
     /// Returns the last `count` entries.
-    pub(crate) fn end(&self, count: usize) -> Self {
+    pub(crate) fn tail(&self, count: usize) -> Self {
         let first = self.first + self.terms.len().saturating_sub(count) as u64;
         Self { first, terms: self.terms_from(first).to_vec() }
     }
@@ -350,7 +350,7 @@ impl ObservedLog {
 
     /// Returns whether the log contains all the entries in an AppendEntries request, as well as the
     /// entry at the request's prevLogIndex. Anything unknown is assumed to match.
-    pub(crate) fn has_all_of(&self, rpc: &ObservedRpc) -> bool {
+    pub(crate) fn has_all_entries_of(&self, rpc: &ObservedRpc) -> bool {
         let ObservedRpc::AppendEntries { prev: Some(prev), entries, .. } = rpc else {
             return true;
         };
@@ -359,13 +359,13 @@ impl ObservedLog {
     }
 
     /// Returns whether the two logs match wherever both are known.
-    pub(crate) fn agrees(&self, other: &Self) -> bool {
+    pub(crate) fn agrees_with(&self, other: &Self) -> bool {
         let (ours, theirs) = (self.terms_from(other.first), other.terms_from(self.first));
         std::ptr::eq(self, other) || ours.iter().zip(theirs).all(|(a, b)| a == b)
     }
 
     /// Returns the index of the first entry in this log that was removed or replaced in `later`.
-    pub(crate) fn first_lost(&self, later: &Self) -> Option<u64> {
+    pub(crate) fn first_lost_index(&self, later: &Self) -> Option<u64> {
         let (old, new) = (self.terms_from(later.first), later.terms_from(self.first));
         let common = old.iter().zip(new).take_while(|(a, b)| a == b).count();
         (common < old.len()).then(|| self.first.max(later.first) + common as u64)

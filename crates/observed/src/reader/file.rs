@@ -7,7 +7,8 @@ use std::str;
 use text::key;
 
 use crate::format::{
-    LineContent, LineOrigin, Notice, ParsedLine, TraceFormat, format_of, format_of_lines, guess_at,
+    LineContent, LineOrigin, Notice, ParsedLine, TraceFormat, detect_format, detect_line_format,
+    guess_at,
 };
 use crate::input::decode::{Decoded, MAX_DECOMPRESSED_BYTES, decode, decode_text};
 use crate::input::go_test::TestTracker;
@@ -33,7 +34,7 @@ const UNNAMED: &str = "-";
 #[must_use]
 pub fn is_known(beginning: &str) -> bool {
     let beginning = beginning.trim_start_matches('\u{feff}');
-    !matches!(format_of(&sample(beginning), beginning), Ok(None))
+    !matches!(detect_format(&sample(beginning), beginning), Ok(None))
 }
 
 /// Decodes the first bytes of a possibly compressed file into at most [`BEGINNING_BYTES`] of text.
@@ -52,12 +53,12 @@ pub fn decode_beginning(bytes: &[u8]) -> String {
 fn sample(beginning: &str) -> Vec<String> {
     let (mut records, mut lines) = (Records::new(beginning.as_bytes(), beginning), Vec::new());
     while records.advance().unwrap_or_default() {
-        lines.push(wrappers::unwrap(&text_of(&records.record), true).into_owned());
+        lines.push(wrappers::unwrap(&record_text(&records.record), true).into_owned());
     }
     lines
 }
 
-fn text_of(record: &[u8]) -> Cow<'_, str> {
+fn record_text(record: &[u8]) -> Cow<'_, str> {
     let record = record.strip_prefix("\u{feff}".as_bytes()).unwrap_or(record);
     let end = record.iter().rposition(|byte| !matches!(byte, b'\r' | b'\n')).map_or(0, |at| at + 1);
     // Strict decoding is much faster than lossy decoding.
@@ -117,10 +118,10 @@ impl<'a> FileLines<'a> {
         let sample = sample(&beginning);
         let mut format = match format {
             Some(format) => Ok(format),
-            None => format_of(&sample, &beginning)?.ok_or_else(|| guess_at(&beginning)),
+            None => detect_format(&sample, &beginning)?.ok_or_else(|| guess_at(&beginning)),
         };
         let name = if name.is_empty() { UNNAMED.to_owned() } else { name };
-        format.iter_mut().for_each(|format| format.name_file(&name, &sample));
+        format.iter_mut().for_each(|format| format.begin_file(&name, &sample));
         let text: Box<dyn Read> = Box::new(Cursor::new(bytes).chain(text));
         Ok(Self {
             records: Records::new(BufReader::with_capacity(BUFFER_BYTES, text), &beginning),
@@ -151,7 +152,7 @@ impl<'a> FileLines<'a> {
         if self.rest.is_none() && !self.is_exhausted {
             let advanced = self.records.advance();
             self.is_exhausted =
-                !advanced.map_err(|error| read_error(&error).at(self.records.number))?;
+                !advanced.map_err(|error| read_error(&error).at(self.records.line_number))?;
             if self.is_exhausted {
                 return self.end_of_file().map(Some);
             }
@@ -159,7 +160,7 @@ impl<'a> FileLines<'a> {
         if self.is_exhausted {
             return Ok(self.format.as_mut().ok().and_then(|format| format.next_buffered()));
         }
-        let (number, bytes) = (self.records.number, self.records.bytes.clone());
+        let (number, bytes) = (self.records.line_number, self.records.bytes.clone());
         let mut origin = LineOrigin { file: self.index, number, bytes, text: None };
         let content = self.parse(&mut origin).map_err(|reason| reason.at(number))?;
         Ok(Some((origin, content)))
@@ -184,16 +185,16 @@ impl<'a> FileLines<'a> {
             return Err(TraceReason::new(key!("trace-line-long")).with("max", MAX_LINE_BYTES));
         }
         let is_first_step = self.rest.is_none();
-        let raw = if is_first_step { text_of(&self.records.record) } else { Cow::Borrowed("") };
+        let raw = if is_first_step { record_text(&self.records.record) } else { Cow::Borrowed("") };
         let (full_line, start) = match self.rest.take() {
             Some((line, start)) => (Cow::Owned(line), start),
             None => (wrappers::unwrap(&raw, self.has_wrappers), 0),
         };
         let line = &full_line[start..];
         if self.format.is_err()
-            && let Some(mut format) = format_of_lines([line].into_iter())
+            && let Some(mut format) = detect_line_format([line].into_iter())
         {
-            format.name_file(&self.name, &[line.to_owned()]);
+            format.begin_file(&self.name, &[line.to_owned()]);
             self.format = Ok(format);
         }
         if !self.is_verbatim || !is_first_step {
@@ -207,7 +208,7 @@ impl<'a> FileLines<'a> {
             Err(_) => LineContent::default(),
         };
         let metadata = &mut content.metadata;
-        metadata.is_line = is_first_step && !line.trim_start().is_empty();
+        metadata.counts_as_line = is_first_step && !line.trim_start().is_empty();
         if self.records.is_unterminated
             && let [notice @ Notice::Unreadable(_)] = &mut metadata.notices[..]
             && !line.trim_end().ends_with('}')
@@ -220,7 +221,7 @@ impl<'a> FileLines<'a> {
                 if last.event == ObservedEvent::Restarted
                     && last.state.term.unwrap_or_default() == 0
                 {
-                    self.tests.server_boots();
+                    self.tests.record_boot();
                 }
                 self.has_events = true;
                 if self.is_merged {

@@ -65,7 +65,7 @@ impl TraceReader {
         let description = self.description.map(Rc::new);
         let mut sources = Vec::new();
         for (index, (file, name)) in files.into_iter().zip(names).enumerate() {
-            let content = Box::new(Counted { inner: file.content, bytes: bytes.clone() });
+            let content = Box::new(CountingReader { inner: file.content, bytes: bytes.clone() });
             let format = description.clone().map(TraceDescription::into_format);
             let lines = FileLines::open(content, index, name, format, is_merged);
             let lines = lines.map_err(|error| (index, error))?;
@@ -100,12 +100,12 @@ fn server_names(files: &[TraceFile]) -> Vec<String> {
 }
 
 /// A reader that counts the bytes it reads and adds the count to a shared total.
-struct Counted<R> {
+struct CountingReader<R> {
     inner: R,
     bytes: Rc<Cell<u64>>,
 }
 
-impl<R: Read> Read for Counted<R> {
+impl<R: Read> Read for CountingReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.inner.read(buffer)?;
         self.bytes.set(self.bytes.get() + count as u64);
@@ -166,8 +166,8 @@ impl TraceLines<'_> {
                 }
             }
         }
-        let waiting = self.sources.iter_mut().filter(|source| source.next.is_some());
-        let earliest = waiting.min_by(|one, other| one.lines.time().total_cmp(&other.lines.time()));
+        let pending = self.sources.iter_mut().filter(|source| source.next.is_some());
+        let earliest = pending.min_by(|one, other| one.lines.time().total_cmp(&other.lines.time()));
         Ok(earliest.and_then(|source| source.next.take()))
     }
 

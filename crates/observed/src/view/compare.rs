@@ -123,7 +123,7 @@ fn differences(
 /// Returns how many lines to skip in each trace so that the two match again. Skips as few lines in
 /// total as possible.
 fn find_resync(ours: &[LineDigest], theirs: &[LineDigest]) -> Option<(usize, usize)> {
-    let are_equal_again = |&(our_skip, their_skip): &(usize, usize)| {
+    let is_resynced = |&(our_skip, their_skip): &(usize, usize)| {
         let (Some(ours), Some(theirs)) = (ours.get(our_skip..), theirs.get(their_skip..)) else {
             return false;
         };
@@ -135,5 +135,5 @@ fn find_resync(ours: &[LineDigest], theirs: &[LineDigest]) -> Option<(usize, usi
         let our_skip = total.saturating_sub(MAX_SKIPPED)..=total.min(MAX_SKIPPED);
         our_skip.map(move |our_skip| (our_skip, total - our_skip))
     });
-    skips.into_iter().find(are_equal_again)
+    skips.into_iter().find(is_resynced)
 }

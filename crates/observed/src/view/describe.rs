@@ -161,7 +161,7 @@ impl ObservedMoment {
             change.term.then(|| number(key!("diagram-term"), "term", ours.term)),
             ours.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
             change.vote.then(|| voted(ours, texts)),
-            first.min().map(|entry| entry_in(ours, entry, texts)),
+            first.min().map(|entry| describe_entry(ours, entry, texts)),
             change.commit.then(|| number(key!("diagram-commit"), "index", ours.commit)),
         ];
         parts.into_iter().flatten().collect()
@@ -221,7 +221,7 @@ fn rejection_reason(message: &ObservedMessage, state: &ObservedState) -> Option<
 }
 
 /// Describes the log entry at index `entry`, or says that the log has no such entry.
-fn entry_in(state: &ObservedState, entry: u64, texts: &Texts) -> String {
+fn describe_entry(state: &ObservedState, entry: u64, texts: &Texts) -> String {
     let term = state.log.as_ref().and_then(|log| log.term_at(entry));
     let entry = ("entry", entry.into());
     match term {

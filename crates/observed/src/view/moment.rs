@@ -36,7 +36,7 @@ impl ObservedServers {
         if known.is_crashed || *event == ObservedEvent::Restarted {
             known.state.clear_volatile();
         }
-        known.state.learn(&observation.implied(known.state.term));
+        known.state.learn(&observation.implied_state(known.state.term));
     }
 }
 

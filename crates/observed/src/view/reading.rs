@@ -147,8 +147,8 @@ impl<'a> TraceReading<'a> {
         self.progress.bytes = lines.bytes();
         self.progress.last_line = self.progress.last_line.max(line.0.number);
         if self.progress.memory > MAX_STORED_BYTES {
-            let full = TraceReason::new(key!("trace-full")).with("max", MAX_STORED_BYTES >> 20);
-            return Err((line.0.file, full.at(line.0.number)));
+            let reason = TraceReason::new(key!("trace-full")).with("max", MAX_STORED_BYTES >> 20);
+            return Err((line.0.file, reason.at(line.0.number)));
         }
         let TraceSummary { lines: position, breaches: violations, .. } = self.session.summary;
         let found = self.session.check_line(&line).map_err(|error| (line.0.file, error))?;

@@ -25,8 +25,8 @@ impl ObservedMoment {
         let states: Vec<_> =
             names.iter().map(|name| self.state(name).unwrap_or(&unknown)).collect();
         let logs: Vec<_> = states.iter().map(|state| entries(state, &states)).collect();
-        let is_small = |log: &BTreeMap<u64, u64>| log.len() as u64 <= MAX_ENTRIES;
-        if names.is_empty() || names.len() > MAX_SERVERS || !logs.iter().all(is_small) {
+        let is_within_limit = |log: &BTreeMap<u64, u64>| log.len() as u64 <= MAX_ENTRIES;
+        if names.is_empty() || names.len() > MAX_SERVERS || !logs.iter().all(is_within_limit) {
             return None;
         }
         let all: BTreeSet<_> = logs.iter().flatten().collect();
@@ -38,8 +38,10 @@ impl ObservedMoment {
             // Writing to a string cannot fail.
             let _ = write!(script, "boot! S{} term {term}", nth + 1);
             let vote = state.voted_for.as_ref().and_then(Option::as_ref);
-            if let Some(voted) = vote.and_then(|vote| names.iter().position(|name| name == vote)) {
-                let _ = write!(script, " voted S{}", voted + 1);
+            if let Some(voted_for) =
+                vote.and_then(|vote| names.iter().position(|name| name == vote))
+            {
+                let _ = write!(script, " voted S{}", voted_for + 1);
             }
             if !log.is_empty() {
                 script.push_str(" log");
@@ -60,9 +62,9 @@ fn entries(state: &ObservedState, all: &[&ObservedState]) -> BTreeMap<u64, u64> 
         return BTreeMap::new();
     };
     let first_term = log.terms.first().copied();
-    let elsewhere = |index: u64| all.iter().find_map(|it| it.log.as_deref()?.term_at(index));
+    let term_in_any_log = |index: u64| all.iter().find_map(|it| it.log.as_deref()?.term_at(index));
     // One entry beyond the limit is enough to reject the log.
     let before = (1..log.first).take(MAX_ENTRIES as usize + 1);
-    let before = before.map_while(|index| Some((index, elsewhere(index).or(first_term)?)));
+    let before = before.map_while(|index| Some((index, term_in_any_log(index).or(first_term)?)));
     before.chain(log.entries()).collect()
 }

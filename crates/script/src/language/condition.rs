@@ -153,7 +153,7 @@ impl Condition {
         let threshold = match &self.fact {
             Fact::Time(number) => number.value,
             Fact::Timer(server, number) => {
-                let timer = server_of(cluster, *server)?.role().election_timer()?;
+                let timer = live_server(cluster, *server)?.role().election_timer()?;
                 timer.ends_at.saturating_sub(number.value)
             }
             _ => return None,
@@ -171,7 +171,7 @@ impl Condition {
                 cluster.node(*server).map_or(0, log)
             }
             Fact::Applied(server, _) => {
-                server_of(cluster, *server).map_or(0, |server| server.applied().count())
+                live_server(cluster, *server).map_or(0, |server| server.applied().count())
             }
             Fact::Committed(_) => cluster.safety().map_or(0, |safety| safety.committed_len()),
             Fact::Leaderless(_) => cluster.safety().map_or(0, |safety| safety.elections()),
@@ -228,7 +228,7 @@ impl Fact {
             Self::Leaders(number) => number.holds(cluster.leaders().count() as u64),
             Self::Agreed => disagreement(cluster).is_none(),
             Self::Role(server, role) => {
-                server_of(cluster, *server).is_some_and(|server| server.role().kind() == *role)
+                live_server(cluster, *server).is_some_and(|server| server.role().kind() == *role)
             }
             Self::State(server, state) => {
                 cluster.node(*server).is_some_and(|node| node.state() == *state)
@@ -240,16 +240,16 @@ impl Fact {
                 persistent(*server).is_some_and(|persistent| persistent.voted_for == *candidate)
             }
             Self::LogText(server, text) => persistent(*server)
-                .is_some_and(|persistent| concat_equals(values_in(&persistent.log), text)),
+                .is_some_and(|persistent| concat_equals(log_values(&persistent.log), text)),
             Self::Log(server, entries) => {
                 persistent(*server).is_some_and(|persistent| persistent.log.entries().eq(entries))
             }
             Self::Terms(server, terms) => persistent(*server).is_some_and(|persistent| {
                 persistent.log.entries().map(|entry| entry.term).eq(terms.iter().copied())
             }),
-            Self::Commit(server, number) => server_of(cluster, *server)
+            Self::Commit(server, number) => live_server(cluster, *server)
                 .is_some_and(|server| number.holds(server.volatile().commit_index)),
-            Self::Applied(server, text) => server_of(cluster, *server)
+            Self::Applied(server, text) => live_server(cluster, *server)
                 .is_some_and(|server| concat_equals(server.applied().map(Value::as_str), text)),
             Self::Committed(text) => concat_equals(values(committed(cluster)), text),
             Self::Match(leader, other, number) => progress(cluster, *leader, *other)
@@ -395,8 +395,9 @@ impl Fact {
                 None => Sentence::of(key!("actual-no-read")),
             },
             Self::Broken(rule) => {
-                let is_broken = cluster.settings().raft.broken.contains(*rule);
-                let key = if is_broken { key!("actual-broken") } else { key!("actual-not-broken") };
+                let is_disabled = cluster.settings().raft.broken.contains(*rule);
+                let key =
+                    if is_disabled { key!("actual-broken") } else { key!("actual-not-broken") };
                 Sentence::with(key, [("rule", rule.name().into())])
             }
             Self::Safe | Self::Violated(_) => match cluster.violation() {
@@ -452,7 +453,7 @@ fn message_weight(fields: &[Field]) -> usize {
     4 + fields.iter().map(entries).sum::<usize>() / 4
 }
 
-fn server_of(cluster: &Cluster, server: ServerId) -> Option<&Server> {
+fn live_server(cluster: &Cluster, server: ServerId) -> Option<&Server> {
     cluster.node(server).and_then(Node::server)
 }
 
@@ -473,7 +474,7 @@ fn values<'a>(payloads: impl Iterator<Item = &'a Payload>) -> impl Iterator<Item
     payloads.filter_map(Payload::value).map(Value::as_str)
 }
 
-fn values_in(log: &Log) -> impl Iterator<Item = &str> {
+fn log_values(log: &Log) -> impl Iterator<Item = &str> {
     values(log.entries().map(|entry| &entry.payload))
 }
 
@@ -484,14 +485,14 @@ fn concat_equals<'a>(mut parts: impl Iterator<Item = &'a str>, text: &str) -> bo
 }
 
 fn progress(cluster: &Cluster, leader: ServerId, other: ServerId) -> Option<Progress> {
-    let server = server_of(cluster, leader)?;
+    let server = live_server(cluster, leader)?;
     let leader = server.role().as_leader()?;
     // A leader tracks no progress for itself.
     server.receivers().contains(other).then(|| leader.progress[other.slot()])
 }
 
 fn time_left(cluster: &Cluster, server: ServerId) -> Option<Micros> {
-    let timer = server_of(cluster, server)?.role().election_timer()?;
+    let timer = live_server(cluster, server)?.role().election_timer()?;
     Some(timer.ends_at.saturating_sub(cluster.now()))
 }
 
@@ -516,14 +517,15 @@ fn some_term_is_leaderless(cluster: &Cluster, number: Number) -> bool {
 /// Describes the first disagreement among the running members, if there is one.
 fn disagreement(cluster: &Cluster) -> Option<Sentence> {
     let members = cluster.members();
-    let up = || cluster.nodes().iter().filter_map(Node::up).filter(|it| members.contains(it.id()));
+    let running_members =
+        || cluster.nodes().iter().filter_map(Node::up).filter(|it| members.contains(it.id()));
     let mut leaders = cluster.leaders();
     let (Some(leader), None) = (leaders.next(), leaders.next()) else {
         return Some(describe_leaders(cluster));
     };
     let id = leader.id();
     let term = leader.current_term();
-    let others = || up().filter(|server| server.id() != id);
+    let others = || running_members().filter(|server| server.id() != id);
     let pair = |other: &Server| [("leader", id.into()), ("other", other.id().into())];
     if let Some(other) = others().find(|server| server.current_term() != term) {
         let [leader, follower] = pair(other);
@@ -531,8 +533,8 @@ fn disagreement(cluster: &Cluster) -> Option<Sentence> {
             [leader, ("term", term.into()), follower, ("theirs", other.current_term().into())];
         return Some(Sentence::with(key!("actual-other-term"), parts));
     }
-    let follows = |server: &&Server| server.role().known_leader() == Some(id);
-    if let Some(other) = others().find(|server| !follows(server)) {
+    let follows_leader = |server: &&Server| server.role().known_leader() == Some(id);
+    if let Some(other) = others().find(|server| !follows_leader(server)) {
         return Some(Sentence::with(key!("actual-unheard"), pair(other)));
     }
     let log = &leader.persistent().log;
@@ -544,13 +546,13 @@ fn disagreement(cluster: &Cluster) -> Option<Sentence> {
 }
 
 fn describe_leaders(cluster: &Cluster) -> Sentence {
-    let leads = |server: &Server| {
+    let describe_leader = |server: &Server| {
         server_sentence(server.id(), key!("actual-leads"), [("term", server.current_term().into())])
     };
     let and = |first: Sentence, second: Sentence| {
         Sentence::with(key!("actual-and"), [("first", first.into()), ("second", second.into())])
     };
-    let leaders = cluster.leaders().map(leads).reduce(and);
+    let leaders = cluster.leaders().map(describe_leader).reduce(and);
     leaders.unwrap_or_else(|| Sentence::of(key!("actual-nobody-leads")))
 }
 
@@ -576,8 +578,8 @@ fn describe_progress(cluster: &Cluster, leader: ServerId, other: ServerId) -> Se
 
 fn describe_term(cluster: &Cluster, number: Number) -> Sentence {
     if number.comparison != Comparison::Equal {
-        let newest = cluster.nodes().iter().map(|node| node.persistent().current_term).max();
-        let term = newest.unwrap_or(0).into();
+        let max_term = cluster.nodes().iter().map(|node| node.persistent().current_term).max();
+        let term = max_term.unwrap_or(0).into();
         let parts = [("term", term), ("leaders", describe_leaders(cluster).into())];
         return Sentence::with(key!("actual-newest-term"), parts);
     }

@@ -233,8 +233,8 @@ pub struct ClockRates([Option<i8>; MAX_SERVERS]);
 impl ClockRates {
     /// Returns each listed server with its drift.
     pub fn iter(self) -> impl Iterator<Item = (ServerId, i8)> {
-        let named = (1..).zip(self.0);
-        named.filter_map(|(number, percent)| ServerId::new(number).zip(percent))
+        let numbered = (1..).zip(self.0);
+        numbered.filter_map(|(number, percent)| ServerId::new(number).zip(percent))
     }
 
     /// Returns the drifts in `after` that differ from those in `before`.

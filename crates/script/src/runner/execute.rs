@@ -537,14 +537,14 @@ impl Runner {
         self.check_servers(filter.servers())?;
         let envelopes = || self.envelopes(filter);
         // When picking a single message, we only pick a blocked one if there is no other.
-        let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
+        let is_ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
         let selected: Vec<EnvelopeId> = match selector {
             Selector::Newest(_) => {
-                let newest = envelopes().rev().find(ready).or_else(|| envelopes().next_back());
+                let newest = envelopes().rev().find(is_ready).or_else(|| envelopes().next_back());
                 newest.map(|envelope| envelope.id).into_iter().collect()
             }
             _ if filter.names_one_link() => {
-                let oldest = envelopes().find(ready).or_else(|| envelopes().next());
+                let oldest = envelopes().find(is_ready).or_else(|| envelopes().next());
                 oldest.map(|envelope| envelope.id).into_iter().collect()
             }
             _ => envelopes().map(|envelope| envelope.id).collect(),
@@ -591,13 +591,14 @@ impl Runner {
     fn settle(&mut self, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
         self.ensure_not_stopped()?;
         for _ in 0..MAX_STEPS_PER_LINE {
-            let ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
+            let is_ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
             let oldest =
-                self.envelopes(NoteFilter::default()).find(ready).map(|envelope| envelope.id);
+                self.envelopes(NoteFilter::default()).find(is_ready).map(|envelope| envelope.id);
             // Once no message is left, complete a pending disk write, which may release a reply.
             let is_up = |server: &ServerId| self.cluster.node(*server).is_some_and(Node::is_up);
-            let writes = || self.cluster.writing().find(is_up).map(cluster::Command::FinishWrite);
-            let next = oldest.map(cluster::Command::Deliver).or_else(writes);
+            let pending_write =
+                || self.cluster.writing().find(is_up).map(cluster::Command::FinishWrite);
+            let next = oldest.map(cluster::Command::Deliver).or_else(pending_write);
             let Some(next) = next.filter(|_| !self.is_stopped()) else {
                 return Ok(());
             };

@@ -20,7 +20,7 @@ use crate::sentence::Sentence;
 use crate::syntax::cursor::{AND, Cursor, ENTRY_DESCRIPTION, out_of_range, unknown};
 
 /// Parses one or more servers into a set.
-pub(crate) fn set(cursor: &mut Cursor<'_>) -> Result<ServerSet, Sentence> {
+pub(crate) fn server_set(cursor: &mut Cursor<'_>) -> Result<ServerSet, Sentence> {
     Ok(cursor.servers()?.into_iter().collect())
 }
 
@@ -28,7 +28,7 @@ pub(crate) fn rule(cursor: &mut Cursor<'_>) -> Result<BreakableRule, Sentence> {
     cursor.one_of(key!("error-what-rule"), &BreakableRule::ALL.map(|rule| (rule.name(), rule)))
 }
 
-fn switch(cursor: &mut Cursor<'_>) -> Result<bool, Sentence> {
+fn on_or_off(cursor: &mut Cursor<'_>) -> Result<bool, Sentence> {
     cursor.one_of(key!("error-what-switch"), &[("on", true), ("off", false)])
 }
 
@@ -41,7 +41,7 @@ pub(crate) fn off_or<'a, T>(
 }
 
 pub(crate) fn count(cursor: &mut Cursor<'_>) -> Result<usize, Sentence> {
-    let count = cursor.whole_number()?;
+    let count = cursor.integer()?;
     usize::try_from(count).map_err(|_| out_of_range(&count.to_string(), 0, usize::MAX))
 }
 
@@ -50,24 +50,24 @@ type SettingParser = fn(&mut Cursor<'_>) -> Result<Setting, Sentence>;
 
 const SETTINGS: [(&str, SettingParser); 21] = [
     ("election-timeout", |cursor| {
-        cursor.times().map(|(min, max)| Setting::ElectionTimeout(min, max))
+        cursor.time_range().map(|(min, max)| Setting::ElectionTimeout(min, max))
     }),
     ("heartbeat", |cursor| cursor.time().map(Setting::Heartbeat)),
     ("retry", |cursor| cursor.time().map(Setting::Retry)),
-    ("latency", |cursor| cursor.times().map(|(min, max)| Setting::Latency(min, max))),
+    ("latency", |cursor| cursor.time_range().map(|(min, max)| Setting::Latency(min, max))),
     ("loss", |cursor| cursor.percent().map(Setting::Loss)),
     ("duplication", |cursor| cursor.percent().map(Setting::Duplication)),
     ("max-entries", |cursor| count(cursor).map(Setting::MaxEntries)),
-    ("no-op", |cursor| switch(cursor).map(Setting::NoOp)),
-    ("pre-vote", |cursor| switch(cursor).map(Setting::PreVote)),
-    ("leader-stickiness", |cursor| switch(cursor).map(Setting::LeaderStickiness)),
-    ("check-quorum", |cursor| switch(cursor).map(Setting::CheckQuorum)),
+    ("no-op", |cursor| on_or_off(cursor).map(Setting::NoOp)),
+    ("pre-vote", |cursor| on_or_off(cursor).map(Setting::PreVote)),
+    ("leader-stickiness", |cursor| on_or_off(cursor).map(Setting::LeaderStickiness)),
+    ("check-quorum", |cursor| on_or_off(cursor).map(Setting::CheckQuorum)),
     ("snapshot-at", |cursor| off_or(cursor, count).map(Setting::SnapshotAt)),
     ("snapshot-chunk", |cursor| count(cursor).map(Setting::SnapshotChunk)),
     ("client-retry", |cursor| off_or(cursor, Cursor::time).map(Setting::ClientRetry)),
     ("disk", disk),
-    ("disk-lies", |cursor| Ok(Setting::DiskLies(off_or(cursor, set)?.unwrap_or_default()))),
-    ("lease", |cursor| switch(cursor).map(Setting::Lease)),
+    ("disk-lies", |cursor| Ok(Setting::DiskLies(off_or(cursor, server_set)?.unwrap_or_default()))),
+    ("lease", |cursor| on_or_off(cursor).map(Setting::Lease)),
     ("clock", |cursor| clocks(cursor).map(Setting::Clock)),
     ("pipeline", |cursor| Ok(Setting::Pipeline(off_or(cursor, count)?.unwrap_or(1)))),
     ("backup", |cursor| {
@@ -86,10 +86,10 @@ fn disk(cursor: &mut Cursor<'_>) -> Result<Setting, Sentence> {
     let honesty = [("lies", Honesty::Lies), ("honest", Honesty::Honest)];
     for (word, honesty) in honesty {
         if cursor.eat_word(word) {
-            return Ok(Setting::DiskOf(set(cursor)?, honesty));
+            return Ok(Setting::DiskOf(server_set(cursor)?, honesty));
         }
     }
-    off_or(cursor, Cursor::times).map(Setting::Disk)
+    off_or(cursor, Cursor::time_range).map(Setting::Disk)
 }
 
 /// Parses one or more clock drifts, such as `S2 +10%`. The word `off` resets every clock instead.
@@ -141,9 +141,7 @@ pub(crate) fn persistent(cursor: &mut Cursor<'_>) -> Result<Persistent, Sentence
     let (mut term, mut voted, mut log) = (None, None, None);
     while !cursor.is_done() {
         match cursor.one_of(key!("error-what-sheet-part"), &BOOT_PARTS)? {
-            BootPart::Term => {
-                set_once(&mut term, cursor.whole_number()?, || duplicate_field("term"))?
-            }
+            BootPart::Term => set_once(&mut term, cursor.integer()?, || duplicate_field("term"))?,
             BootPart::Voted => {
                 set_once(&mut voted, candidate(cursor)?, || duplicate_field("voted"))?
             }
@@ -185,13 +183,13 @@ pub(crate) fn optional_server(cursor: &mut Cursor<'_>) -> Result<Option<ServerId
 }
 
 pub(crate) fn value(cursor: &mut Cursor<'_>) -> Result<Value, Sentence> {
-    Ok(Value::new(cursor.text()?)?)
+    Ok(Value::new(cursor.string()?)?)
 }
 
 pub(crate) fn groups(cursor: &mut Cursor<'_>) -> Result<Vec<ServerSet>, Sentence> {
     let mut groups = Vec::new();
     loop {
-        groups.push(set(cursor)?);
+        groups.push(server_set(cursor)?);
         if !cursor.eat_symbol("|") {
             return Ok(groups);
         }
@@ -210,7 +208,7 @@ pub(crate) fn link(cursor: &mut Cursor<'_>) -> Result<(ServerId, ServerId), Sent
 }
 
 /// Parses one end of a link: a server, or `*` for any server (`None`).
-fn end_of_link(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
+fn link_endpoint(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> {
     if cursor.eat_word("*") { Ok(None) } else { cursor.server().map(Some) }
 }
 
@@ -227,15 +225,15 @@ fn optional_kind(cursor: &mut Cursor<'_>) -> Result<Option<MessageKind>, Sentenc
 
 /// Parses a link such as `S1->S2` or `S1->*`, followed by an optional message kind.
 fn filter(cursor: &mut Cursor<'_>) -> Result<NoteFilter, Sentence> {
-    let from = end_of_link(cursor)?;
+    let from = link_endpoint(cursor)?;
     arrow(cursor)?;
-    let to = end_of_link(cursor)?;
+    let to = link_endpoint(cursor)?;
     Ok(NoteFilter { from, to, kind: optional_kind(cursor)? })
 }
 
 pub(crate) fn selector(cursor: &mut Cursor<'_>) -> Result<Selector, Sentence> {
     if cursor.eat_symbol("#") {
-        return Ok(Selector::Number(EnvelopeId(cursor.whole_number()?)));
+        return Ok(Selector::Number(EnvelopeId(cursor.integer()?)));
     }
     if cursor.eat_word("all") {
         let kind = optional_kind(cursor)?;
@@ -300,7 +298,7 @@ fn field(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Field, Sentence> 
     let name = cursor.peek();
     if name.is_empty() {
         let known = [("known", known.join(", ").into())];
-        return Err(cursor.expected_sentence(Sentence::with(key!("error-what-one-of"), known)));
+        return Err(cursor.expected_with(Sentence::with(key!("error-what-one-of"), known)));
     }
     let field = FIELDS.iter().find(|(field, _)| *field == name && known.contains(field));
     let Some((name, parse)) = field else {
@@ -327,7 +325,7 @@ fn values(cursor: &mut Cursor<'_>) -> Result<Vec<Value>, Sentence> {
         return Ok(Vec::new());
     }
     let mut values = vec![value(cursor)?];
-    while cursor.at_text() {
+    while cursor.at_string() {
         values.push(value(cursor)?);
     }
     Ok(values)
@@ -496,13 +494,13 @@ fn property(cursor: &mut Cursor<'_>) -> Result<Property, Sentence> {
 /// Parses `S1 S2 S3`, or `S1 S2 / S2 S3` for a joint configuration. Learners may follow, as in
 /// `+ S4`.
 fn listed_members(cursor: &mut Cursor<'_>) -> Result<Configuration, Sentence> {
-    let old = set(cursor)?;
+    let old = server_set(cursor)?;
     let voters = if cursor.eat_symbol("/") {
-        Configuration::joint(old, set(cursor)?)
+        Configuration::joint(old, server_set(cursor)?)
     } else {
         Configuration::simple(old)
     };
-    let learners = if cursor.eat_symbol("+") { set(cursor)? } else { ServerSet::default() };
+    let learners = if cursor.eat_symbol("+") { server_set(cursor)? } else { ServerSet::default() };
     Ok(voters.with_learners(learners))
 }
 
@@ -542,13 +540,13 @@ fn text(cursor: &mut Cursor<'_>) -> Result<String, Sentence> {
     if cursor.eat_word("empty") {
         return Ok(String::new());
     }
-    cursor.text().map(str::to_string)
+    cursor.string().map(str::to_string)
 }
 
 /// Parses an expected log: `"ab"`, `a@1 b@2` or `empty`.
 fn log(server: ServerId, cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
-    if cursor.at_text() {
-        return Ok(Fact::LogText(server, cursor.text()?.to_string()));
+    if cursor.at_string() {
+        return Ok(Fact::LogText(server, cursor.string()?.to_string()));
     }
     if !cursor.at_entry() && cursor.peek() != "empty" {
         return Err(cursor.expected(key!("error-what-log")));
@@ -560,9 +558,9 @@ fn terms(cursor: &mut Cursor<'_>) -> Result<Vec<Term>, Sentence> {
     if cursor.eat_word("empty") {
         return Ok(Vec::new());
     }
-    let mut terms = vec![cursor.whole_number()?];
+    let mut terms = vec![cursor.integer()?];
     while !cursor.is_at_end_of_clause() {
-        terms.push(cursor.whole_number()?);
+        terms.push(cursor.integer()?);
     }
     Ok(terms)
 }
@@ -596,7 +594,7 @@ pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActLimits, Senten
             return Err(Sentence::with(key!("error-limited-twice"), [("act", action.into())]));
         }
         let has_number = cursor.peek().starts_with(|symbol: char| symbol.is_ascii_digit());
-        let limit = if has_number || !is_only { Some(cursor.whole_number()?) } else { None };
+        let limit = if has_number || !is_only { Some(cursor.integer()?) } else { None };
         named.push((kind, limit));
     }
     Ok(ActLimits { is_only, named })

@@ -16,7 +16,7 @@ use crate::language::notation::{MessageText, Span};
 use crate::language::print::{Groups, PersistentText};
 use crate::sentence::{Sentence, SentencePart};
 use crate::syntax::arguments::{
-    forged_message, groups, link, optional_server, persistent, rule, selector, set, value,
+    forged_message, groups, link, optional_server, persistent, rule, selector, server_set, value,
 };
 use crate::syntax::cursor::Cursor;
 
@@ -303,7 +303,7 @@ commands! {
     }
     Command::ChangeMembers(servers) => {
         name: "members",
-        read: |cursor| apply(Command::ChangeMembers(set(cursor)?)),
+        read: |cursor| apply(Command::ChangeMembers(server_set(cursor)?)),
         print: (" {servers}"),
         button: ButtonPlace::Members, key!("button-members"),
         undo: key!("did-members"), task: key!("task-members"),
@@ -447,7 +447,11 @@ fn members(
     change: LearnerChange,
     instruction: fn(ServerSet) -> Instruction,
 ) -> Result<Instruction, Sentence> {
-    if cursor.eat_word("learner") { learner(cursor, change) } else { set(cursor).map(instruction) }
+    if cursor.eat_word("learner") {
+        learner(cursor, change)
+    } else {
+        server_set(cursor).map(instruction)
+    }
 }
 
 fn learner(cursor: &mut Cursor<'_>, change: LearnerChange) -> Result<Instruction, Sentence> {

@@ -101,12 +101,12 @@ impl<'a> Cursor<'a> {
 
     /// Builds the error "expected …, found …". `what` describes the expected token.
     pub(crate) fn expected(self, what: Key) -> Sentence {
-        self.expected_sentence(Sentence::of(what))
+        self.expected_with(Sentence::of(what))
     }
 
     /// Builds the same error as [`Self::expected`], but takes a description that can have
     /// placeholders.
-    pub(crate) fn expected_sentence(self, what: Sentence) -> Sentence {
+    pub(crate) fn expected_with(self, what: Sentence) -> Sentence {
         let what = ("what", what.into());
         if self.is_done() {
             Sentence::with(key!("error-expected-at-end"), [what])
@@ -132,7 +132,7 @@ impl<'a> Cursor<'a> {
             None if word.is_empty() => {
                 let what = Sentence::of(what).into();
                 let parts = [("what", what), ("known", names.join(", ").into())];
-                Err(self.expected_sentence(Sentence::with(key!("error-what-known"), parts)))
+                Err(self.expected_with(Sentence::with(key!("error-what-known"), parts)))
             }
             None => Err(unknown(Sentence::of(what), word, &names)),
         }
@@ -161,7 +161,7 @@ impl<'a> Cursor<'a> {
         Ok(servers)
     }
 
-    pub(crate) fn whole_number(&mut self) -> Result<u64, Sentence> {
+    pub(crate) fn integer(&mut self) -> Result<u64, Sentence> {
         let word = self.peek();
         if !is_digits(word) {
             return Err(self.expected(key!("error-what-number")));
@@ -191,7 +191,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Parses a range `min..max`, or a single duration that serves as both ends.
-    pub(crate) fn times(&mut self) -> Result<(Micros, Micros), Sentence> {
+    pub(crate) fn time_range(&mut self) -> Result<(Micros, Micros), Sentence> {
         let word = self.peek();
         let (min, max) = word.split_once("..").unwrap_or((word, word));
         let times = parse_time(min).zip(parse_time(max));
@@ -235,7 +235,7 @@ impl<'a> Cursor<'a> {
 
     pub(crate) fn number(&mut self) -> Result<Number, Sentence> {
         let comparison = self.comparison();
-        Ok(Number { comparison, value: self.whole_number()? })
+        Ok(Number { comparison, value: self.integer()? })
     }
 
     pub(crate) fn time_number(&mut self) -> Result<Number, Sentence> {
@@ -244,12 +244,12 @@ impl<'a> Cursor<'a> {
     }
 
     /// Returns whether a quoted string comes next.
-    pub(crate) fn at_text(self) -> bool {
+    pub(crate) fn at_string(self) -> bool {
         self.rest.starts_with('"')
     }
 
     /// Parses a string in double quotes.
-    pub(crate) fn text(&mut self) -> Result<&'a str, Sentence> {
+    pub(crate) fn string(&mut self) -> Result<&'a str, Sentence> {
         let Some(open) = self.rest.strip_prefix('"') else {
             return Err(self.expected(key!("error-what-text")));
         };
@@ -359,7 +359,7 @@ pub(crate) fn quote_input(text: &str) -> String {
 /// Builds the error for an unknown keyword. The error suggests the most similar valid keyword. If
 /// none is similar enough, it lists them all.
 pub(crate) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
-    let hint = match nearest(word, known) {
+    let hint = match closest_keyword(word, known) {
         Some(near) => Sentence::with(key!("error-did-you-mean"), [("near", near.into())]),
         None => Sentence::with(key!("error-known"), [("known", known.join(", ").into())]),
     };
@@ -368,7 +368,7 @@ pub(crate) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
 }
 
 /// Returns the keyword that is most similar to `word`, allowing about one typo per three letters.
-fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
+fn closest_keyword<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     // A word this long cannot be a misspelled keyword, and comparing it would be slow.
     if word.chars().nth(MAX_QUOTED_CHARS).is_some() {
         return None;

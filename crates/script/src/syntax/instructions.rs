@@ -1,8 +1,8 @@
 //! Parses and prints instructions. An instruction is the parsed form of a script line.
 //!
-//! To add an instruction, add a row to [`VERBS`] and a match arm to the `Display` implementation
-//! for [`Instruction`]. The printed line must parse back to the same instruction. Cluster commands
-//! are declared in [`commands`] instead.
+//! To add an instruction, add a row to [`INSTRUCTIONS`] and a match arm to the `Display`
+//! implementation for [`Instruction`]. The printed line must parse back to the same instruction.
+//! Cluster commands are declared in [`commands`] instead.
 
 use std::fmt;
 
@@ -12,7 +12,7 @@ use text::key;
 
 use crate::language::instruction::Instruction;
 use crate::syntax::arguments::{
-    action_limits, conditions, count, off_or, persistent, set, setting,
+    action_limits, conditions, count, off_or, persistent, server_set, setting,
 };
 use crate::syntax::commands::{self, COMMANDS, Parser};
 
@@ -22,9 +22,9 @@ use crate::sentence::Sentence;
 use crate::syntax::cursor::Cursor;
 
 /// The keyword and parser of each instruction that is not a cluster command.
-const VERBS: &[(&str, Parser)] = &[
+const INSTRUCTIONS: &[(&str, Parser)] = &[
     ("cluster", |cursor| count(cursor).map(Instruction::Cluster)),
-    ("seed", |cursor| cursor.whole_number().map(Instruction::Seed)),
+    ("seed", |cursor| cursor.integer().map(Instruction::Seed)),
     ("set", set_instruction),
     ("run", |cursor| cursor.time().map(Instruction::Run)),
     ("step", step),
@@ -45,31 +45,32 @@ const VERBS: &[(&str, Parser)] = &[
 ];
 
 pub(crate) fn command(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
-    let mut verbs = [COMMANDS, VERBS].concat();
+    let mut parsers = [COMMANDS, INSTRUCTIONS].concat();
     // Several commands can share a keyword. Remove the repeats, because an error message lists the
     // valid keywords.
-    verbs.dedup_by_key(|(name, _)| *name);
-    cursor.one_of(key!("error-what-command"), &verbs)?(cursor)
+    parsers.dedup_by_key(|(name, _)| *name);
+    cursor.one_of(key!("error-what-command"), &parsers)?(cursor)
 }
 
 /// Parses the rest of a `set` line. This is either a cluster-wide setting or one server's write
 /// latency, as in `disk S2 50ms..80ms`.
 fn set_instruction(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
-    let mut ahead = *cursor;
-    if !(ahead.eat_word("disk") && ahead.at_server()) {
+    let mut lookahead = *cursor;
+    if !(lookahead.eat_word("disk") && lookahead.at_server()) {
         return setting(cursor).map(Instruction::Set);
     }
-    *cursor = ahead;
-    let command = Command::SetDisk(cursor.server()?, off_or(cursor, Cursor::times)?);
+    *cursor = lookahead;
+    let command = Command::SetDisk(cursor.server()?, off_or(cursor, Cursor::time_range)?);
     Ok(Instruction::Apply { commands: vec![command] })
 }
 
 fn step(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
-    Ok(Instruction::Step(if cursor.is_done() { 1 } else { cursor.whole_number()? }))
+    Ok(Instruction::Step(if cursor.is_done() { 1 } else { cursor.integer()? }))
 }
 
 fn ask(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
-    let servers = if cursor.eat_word("nobody") { ServerSet::default() } else { set(cursor)? };
+    let servers =
+        if cursor.eat_word("nobody") { ServerSet::default() } else { server_set(cursor)? };
     Ok(Instruction::Ask(servers))
 }
 

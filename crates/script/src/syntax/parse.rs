@@ -144,11 +144,11 @@ impl Error {
 /// Strips the comment from a line. A `#` inside a string or in `deliver #12` does not start a
 /// comment.
 fn without_comment(line: &str) -> &str {
-    let mut in_text = false;
+    let mut in_string = false;
     for (at, c) in line.char_indices() {
         match c {
-            '"' => in_text = !in_text,
-            '#' if !in_text && !is_message_number(&line[..at], &line[at + 1..]) => {
+            '"' => in_string = !in_string,
+            '#' if !in_string && !is_message_number(&line[..at], &line[at + 1..]) => {
                 return &line[..at];
             }
             _ => {}
