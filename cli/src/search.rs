@@ -37,8 +37,8 @@ const REQUESTS_FOR_DELAYED_READS: u8 = 3;
 #[command(after_help = EXAMPLES, args_override_self = true, allow_negative_numbers = true)]
 pub struct SearchArguments {
     /// Search for these conditions instead of a safety violation. Use the syntax of the script
-    /// command `expect`, and put `then` between conditions that must hold one after another. You can also
-    /// name a preset: split-vote, two-leaders, overwritten-entry, rollback, lost-entry
+    /// command `expect`, and put `then` between conditions that must hold one after another. You
+    /// can also name a preset: split-vote, two-leaders, overwritten-entry, rollback, lost-entry
     #[arg(long, value_name = "CONDITIONS")]
     until: Option<String>,
     /// Disable these rules, separated by commas

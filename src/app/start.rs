@@ -27,7 +27,9 @@ pub(crate) fn requested_run() -> Option<Result<AppState, Notice>> {
 fn state_of(opened: &share::Opened) -> Result<AppState, Notice> {
     let state = AppState::opened(&opened.saved).map_err(Notice::Run)?;
     Ok(match opened.notice() {
-        Some(warning) => state.after(UiAction::Notify(Notice::Replay { warning, left_out: 0 })),
+        Some(warning) => {
+            state.after(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }))
+        }
         None => state,
     })
 }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use lesson::{Block, Catalog, Curriculum, Lesson, Page, Plan};
-use presenter_protocol::follow::Follower;
+use presenter_protocol::follow::StageFollower;
 use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
 use presenter_protocol::timer::format_duration;
 use share::View;
@@ -25,7 +25,7 @@ pub struct DashboardProps {
     /// The localized strings.
     pub texts: Rc<Texts>,
     /// The latest known state of the stage.
-    pub follower: Follower,
+    pub follower: StageFollower,
     /// The lesson that is open on the stage.
     pub lesson: Option<Rc<Lesson>>,
     /// All lessons, once they have loaded.

@@ -15,7 +15,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
 use js_sys::Date;
 use lesson::{Catalog, Lesson};
-use presenter_protocol::follow::{Follower, HEARTBEAT_MS};
+use presenter_protocol::follow::{HEARTBEAT_MS, StageFollower};
 use presenter_protocol::message::{PresenterCommand, PresenterMessage};
 use share::View;
 use text::Texts;
@@ -74,7 +74,7 @@ enum FollowerAction {
 
 /// This window's copy of the stage's state, wrapped for Yew's reducer.
 #[derive(PartialEq)]
-struct FollowerStore(Follower);
+struct FollowerStore(StageFollower);
 
 impl Reducible for FollowerStore {
     type Action = FollowerAction;
@@ -91,7 +91,7 @@ impl Reducible for FollowerStore {
 /// Renders the presenter's window.
 #[component]
 pub fn Presenter(props: &PresenterProps) -> Html {
-    let store = use_reducer_eq(|| FollowerStore(Follower::of(props.stage.clone())));
+    let store = use_reducer_eq(|| FollowerStore(StageFollower::new(props.stage.clone())));
     let follower = &store.0;
     let send = use_commands(&store);
     use_keys(&send);

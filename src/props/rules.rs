@@ -160,7 +160,7 @@ pub(super) fn help(texts: &Texts) -> Html {
 fn draw_picture(picture: &Picture) -> Html {
     let (width, height) = PICTURE;
     let ring = |(nth, ring): (usize, &Rect)| {
-        let Point { x, y } = ring.corner();
+        let Point { x, y } = ring.top_left();
         html! {
             <rect class={["props-old", "props-new"][nth % 2]} x={x.to_string()} y={y.to_string()}
                 width={ring.width.to_string()} height={ring.height.to_string()} rx="8" />

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use app_state::sync::{Divergence, MirrorError, RunFollower};
+use app_state::sync::{Divergence, MirrorError, RunMirror};
 use app_state::{AppState, LessonAction, Reading, RunAction, Verdict};
 use raft::ServerId;
 use room::{ParticipantId, Room, RoomAct, RoomSeat};
@@ -19,7 +19,7 @@ use crate::ui::shared::Shared;
 /// The participant's synchronization state.
 #[derive(Default)]
 pub(super) struct Following {
-    follower: RunFollower,
+    follower: RunMirror,
     /// The sequence number of the last update that was mirrored, and the participant's seat at that
     /// time.
     mirrored: Option<(u64, Option<RoomSeat>)>,

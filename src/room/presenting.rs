@@ -10,7 +10,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use app_state::sync::{Conductor, Divergence, RunFollower, next_side_table_action};
+use app_state::sync::{Conductor, Divergence, RunMirror, next_side_table_action};
 use app_state::{
     Action, AppState, ClockAction, Notice, Panel, Reading, RunAction, SeatAction, UiAction,
 };
@@ -45,7 +45,7 @@ pub(super) struct Presenting {
 /// The state that this tab keeps for one group.
 struct PresentedGroup {
     conductor: Conductor,
-    follower: RunFollower,
+    follower: RunMirror,
     /// The group's state, or `None` if the group is on the stage. The group on the stage uses the
     /// tab's main `AppState` instead.
     hidden: Option<AppState>,
@@ -230,7 +230,7 @@ impl Presenting {
         // this tab's runs are authoritative, so the mismatch would never be detected again.
         if self.conducts && self.has_mismatch() {
             let warning = Sentence::of(key!("room-replay-differs"));
-            shared.dispatch(UiAction::Notify(Notice::Replay { warning, left_out: 0 }));
+            shared.dispatch(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }));
         }
     }
 
@@ -246,12 +246,12 @@ impl Presenting {
             let hidden = (number != self.shown).then(|| {
                 let copy =
                     state.clone().without_queued_actions().after(ClockAction::Animate(false));
-                let published = RunFollower::default().take_over(&copy, room, nth);
+                let published = RunMirror::default().take_over(&copy, room, nth);
                 published.unwrap_or_else(|_| copy.into_conductor())
             });
             self.groups.push(PresentedGroup {
                 conductor: Conductor::new(nth),
-                follower: RunFollower::default(),
+                follower: RunMirror::default(),
                 hidden,
                 last_tick_ms: js_sys::Date::now() as u64,
                 last_seen: None,

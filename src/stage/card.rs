@@ -60,7 +60,7 @@ impl CardContent<'_> {
 /// Returns the inline style that positions a card.
 #[must_use]
 pub fn position(rect: &Rect) -> String {
-    let Point { x, y } = rect.corner();
+    let Point { x, y } = rect.top_left();
     format!("transform: translate({x:.0}px, {y:.0}px)")
 }
 

@@ -61,7 +61,7 @@ pub fn Network(props: &NetworkProps) -> Html {
     let group = |(group, side_votes): (&Group, &SideVotes)| {
         let SideVotes { voters, total, has_quorum } = *side_votes;
         let key = if has_quorum { key!("group-majority") } else { key!("group-minority") };
-        let (Point { x, y }, area) = (group.area.corner(), group.area);
+        let (Point { x, y }, area) = (group.area.top_left(), group.area);
         let style = format!(
             "left: {x:.0}px; top: {y:.0}px; width: {:.0}px; height: {:.0}px",
             area.width, area.height

@@ -202,7 +202,7 @@ impl MessageCache {
             before: props.past.back().map(|moment| &*moment.before),
             layout,
             is_resting: !props.is_playing || !props.animates,
-            marked: [props.next, props.selected],
+            highlighted: [props.next, props.selected],
             measure: &|it| find(&self.labeled, it).map_or((0.0, 0.0), |it| it.size()),
         }));
     }

@@ -124,7 +124,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         Notice::Run(error) => {
             with_sentence(key!("notice-run"), explain::sentence(texts, &(*error).into()))
         }
-        Notice::Replay { warning, left_out } => {
+        Notice::Replay { warning, skipped_branches: left_out } => {
             let text = with_sentence(key!("notice-replay"), explain::sentence(texts, warning));
             match *left_out {
                 0 => text,

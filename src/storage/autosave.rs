@@ -77,7 +77,7 @@ fn restore(text: &str) -> Result<AppState, Notice> {
     let notice = match opened.notice() {
         Some(warning) => {
             back_up();
-            Notice::Replay { warning, left_out }
+            Notice::Replay { warning, skipped_branches: left_out }
         }
         None if left_out > 0 => Notice::Storage(StorageError::SkippedBranches(left_out)),
         None => return Ok(state),

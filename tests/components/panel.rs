@@ -264,7 +264,8 @@ fn notices_show_code_in_quotes_but_keep_a_code_fence() {
     let keys = [key!("error-seed-too-late"), key!("lesson-error-fence-without-end")];
     let notices = keys.map(|key| {
         let warning = Sentence::Text(key, Vec::new());
-        let state = fresh(3).after(UiAction::Notify(Notice::Replay { warning, left_out: 0 }));
+        let state =
+            fresh(3).after(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }));
         render::page(&state).plain_text("#notice") + "\n"
     });
     expect![[r#"

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use expect_test::expect;
 use lesson::{Catalog, Lesson, read};
-use presenter_protocol::follow::Follower;
+use presenter_protocol::follow::StageFollower;
 use presenter_protocol::message::{
     LessonPosition, PresenterCommand, PresenterMessage, ServerReport, StageReport,
 };
@@ -27,7 +27,7 @@ fn lesson(slug: &str, order: u32) -> Lesson {
     read(slug, &text).expect("the lesson is valid")
 }
 
-fn dashboard(follower: Follower) -> Rendered {
+fn dashboard(follower: StageFollower) -> Rendered {
     let catalog = Rc::new(Catalog::new([lesson("a", 1), lesson("b", 2), lesson("c", 3)]));
     let slug = follower.report().and_then(|report| report.position.as_ref()).map(|it| &it.slug);
     let lesson = slug.and_then(|slug| catalog.get(slug)).cloned();
@@ -38,8 +38,8 @@ fn dashboard(follower: Follower) -> Rendered {
     fragment(&fresh(3), content)
 }
 
-fn following(report: StageReport) -> Follower {
-    Follower::of(None).after_message(&PresenterMessage::Report("x".into(), report.into()))
+fn following(report: StageReport) -> StageFollower {
+    StageFollower::new(None).after_message(&PresenterMessage::Report("x".into(), report.into()))
 }
 
 fn at(slug: &str, page: usize, done: usize) -> StageReport {
@@ -164,7 +164,7 @@ fn the_window_reports_free_play() {
 
 #[test]
 fn a_disconnected_window_says_so_and_keeps_its_last_report() {
-    let alone = dashboard(Follower::of(None));
+    let alone = dashboard(StageFollower::new(None));
     assert_eq!(alone.plain_text(".presenter-alarm"), en!("presenter-alone"));
     let left = following(at("a", 0, 0)).after_message(&PresenterMessage::Left("x".into()));
     let rendered = dashboard(left);

@@ -64,7 +64,7 @@ pub enum Notice {
         /// The description of the difference.
         warning: script::Sentence,
         /// The number of stored branches that could not be restored at all.
-        left_out: usize,
+        skipped_branches: usize,
     },
     /// The run has reached a limit.
     LimitReached(RunLimit),

@@ -1,7 +1,7 @@
 //! Tracks the connection between a presenter's window and the *stage*. The stage is the window that
 //! the audience sees, and the presenter's window controls it. The presenter's window keeps its
-//! state in a [`Follower`], which is unrelated to Raft followers. The stage keeps its state in an
-//! [`Audience`] and a [`RoomScreen`].
+//! state in a [`StageFollower`]. The stage keeps its state in an [`Audience`] and a
+//! [`RoomScreen`].
 
 use super::message::{LessonPosition, PresenterMessage, StageReport};
 
@@ -13,7 +13,7 @@ const MAX_UNANSWERED: u32 = 3;
 
 /// What a presenter's window knows about the stage that it follows.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Follower {
+pub struct StageFollower {
     /// The name that identifies the stage window. It initially comes from the URL.
     stage: Option<String>,
     /// Whether the stage has answered and has not closed or timed out since.
@@ -22,10 +22,10 @@ pub struct Follower {
     report: Option<StageReport>,
 }
 
-impl Follower {
+impl StageFollower {
     /// Creates a follower of the named stage. With `None`, it follows the first stage that answers.
     #[must_use]
-    pub fn of(stage: Option<String>) -> Self {
+    pub fn new(stage: Option<String>) -> Self {
         Self { stage, ..Self::default() }
     }
 

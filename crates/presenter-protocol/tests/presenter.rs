@@ -1,7 +1,7 @@
 //! Tests of the messages between a presenter's window and the stage (the window that the audience
 //! sees), and of the lesson timers.
 
-use presenter_protocol::follow::{Audience, Follower, RoomScreen};
+use presenter_protocol::follow::{Audience, RoomScreen, StageFollower};
 use presenter_protocol::message::{
     LessonPosition, PresenterCommand, PresenterMessage, ServerReport, StageReport,
 };
@@ -123,7 +123,7 @@ fn invalid_messages_are_ignored() {
 
 #[test]
 fn a_presenter_follows_one_stage_until_it_is_gone() {
-    let first = Follower::of(None).after_message(&report_from("a", report()));
+    let first = StageFollower::new(None).after_message(&report_from("a", report()));
     assert!(first.is_connected());
     let other = StageReport { lang: "zh".into(), ..report() };
     let unchanged = first.clone().after_message(&report_from("b", other.clone()));
@@ -145,7 +145,7 @@ fn a_presenter_follows_one_stage_until_it_is_gone() {
 
 #[test]
 fn a_presenter_waits_for_the_stage_in_its_url() {
-    let follower = Follower::of(Some("a".into()));
+    let follower = StageFollower::new(Some("a".into()));
     assert!(!follower.clone().after_message(&report_from("b", report())).is_connected());
     assert!(follower.after_message(&report_from("a", report())).is_connected());
 }
@@ -153,7 +153,7 @@ fn a_presenter_waits_for_the_stage_in_its_url() {
 #[test]
 fn a_lesson_text_is_kept_across_reports() {
     let later = StageReport { text: None, ..report() };
-    let follower = Follower::of(None)
+    let follower = StageFollower::new(None)
         .after_message(&report_from("a", report()))
         .after_message(&report_from("a", later));
     assert_eq!(follower.report(), Some(&report()));

@@ -62,7 +62,7 @@ fn arrowhead(arrow: &RoleArrow, last: Option<Transition>) -> Html {
 }
 
 fn position_style(rect: Rect, roles: &Roles) -> String {
-    let corner = rect.corner();
+    let corner = rect.top_left();
     let part = |length: f64, whole: f64| 100.0 * length / whole;
     format!(
         "left: {:.2}%; top: {:.2}%; width: {:.2}%; height: {:.2}%",

@@ -21,7 +21,7 @@ use crate::state::AppState;
 
 /// The receiver of the presenter's updates.
 #[derive(Clone, Debug, Default)]
-pub struct RunFollower {
+pub struct RunMirror {
     /// The run parsed from `text`.
     run: Option<Run>,
     text: RunText,
@@ -71,7 +71,7 @@ impl MirrorError {
     }
 }
 
-impl RunFollower {
+impl RunMirror {
     /// Returns a copy of `state` that matches the table. If an input is waiting at `seat`, the copy
     /// has a prompt open for it.
     ///
@@ -255,7 +255,7 @@ mod tests {
 
     #[test]
     fn a_checksum_mismatch_replays_the_run_from_scratch() {
-        let (mut mirror, table) = (RunFollower::default(), table_with_crashed(1));
+        let (mut mirror, table) = (RunMirror::default(), table_with_crashed(1));
         let state =
             mirror.follow(&new_state(), &table_with_crashed(2), None).expect("the run is valid");
         assert_eq!(mirror.divergence(), None);
@@ -268,7 +268,7 @@ mod tests {
 
     #[test]
     fn a_persistent_mismatch_is_reported() {
-        let mut mirror = RunFollower::default();
+        let mut mirror = RunMirror::default();
         let table = RoomTable { run: table_with_crashed(2).run, ..table_with_crashed(1) };
         mirror.follow(&new_state(), &table, None).expect("the run is valid");
         assert_eq!(mirror.divergence(), Some(Divergence::Persistent));

@@ -12,7 +12,7 @@ mod standby;
 mod writer;
 
 pub use self::conductor::{Conductor, ConductorStep};
-pub use self::follower::{Divergence, MirrorError, RunFollower};
+pub use self::follower::{Divergence, MirrorError, RunMirror};
 pub use self::ranking::most_advanced;
 pub use self::side_tables::next_side_table_action;
 pub use self::writer::{PublishError, RunWriter, checksum};

@@ -36,7 +36,7 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
         RunAction::Open(saved) => open_saved(state, &saved)?,
         RunAction::OpenWithWarning(saved, warning) => {
             open_saved(state, &saved)?;
-            return Err(Notice::Replay { warning, left_out: 0 });
+            return Err(Notice::Replay { warning, skipped_branches: 0 });
         }
         RunAction::Restore(other) => restore(state, &other)?,
         RunAction::Mirror(mirrored) => *state = AppState::clone(&mirrored),

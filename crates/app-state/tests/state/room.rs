@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use app_state::sync::{Conductor, RunFollower, RunWriter, most_advanced, next_side_table_action};
+use app_state::sync::{Conductor, RunMirror, RunWriter, most_advanced, next_side_table_action};
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, RunAction, SeatAction,
     TravelAction, UiAction,
@@ -32,7 +32,7 @@ struct MirroredRoom {
     writer: RunWriter,
     room: Room,
     app: TestApp,
-    mirror: RunFollower,
+    mirror: RunMirror,
     seat: Option<ServerId>,
 }
 
@@ -44,7 +44,7 @@ impl MirroredRoom {
             writer: RunWriter::default(),
             room: Room::default(),
             app: TestApp::with_settings(Settings { seed: 99, ..Settings::default() }),
-            mirror: RunFollower::default(),
+            mirror: RunMirror::default(),
             seat: None,
         }
     }
@@ -170,7 +170,7 @@ fn a_prompt_appears_for_the_participant_who_plays_the_server() {
 fn a_reload_keeps_the_prompt_open() {
     let mut room = at_vote_prompt();
     let (restored, _) = AppState::restored(&room.app.0.stored()).expect("the run can be replayed");
-    (room.app.0, room.mirror) = (restored, RunFollower::default());
+    (room.app.0, room.mirror) = (restored, RunMirror::default());
     room.follow();
     let question =
         room.app.0.playback().prompt().expect("a prompt is open").turn.questions()[0].clone();
@@ -268,7 +268,7 @@ impl ConductedRoom {
 
     /// Hands the room to another of the presenter's tabs, which knows only the room's state.
     fn switch_conductor(&mut self) {
-        let taken = RunFollower::default().take_over(&TestApp::new(5).0, &self.room, 0);
+        let taken = RunMirror::default().take_over(&TestApp::new(5).0, &self.room, 0);
         self.app = TestApp(taken.expect("the published run is valid"));
         self.conductor = Conductor::new(0);
         self.settle();

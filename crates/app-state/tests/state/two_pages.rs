@@ -1,7 +1,7 @@
 //! Tests of a presenter who has two tabs open in a shared room. Either tab can act, and both show
 //! the same run. The tab that acted last is the *conductor*, and the other is on *standby*.
 
-use app_state::sync::{RunFollower, RunWriter};
+use app_state::sync::{RunMirror, RunWriter};
 use app_state::{Action, AppState, ClockAction, Forward, LessonAction, RunAction, TravelAction};
 use proptest::prelude::*;
 use room::{Room, RoomAct, RoomEntry, RoomTable};
@@ -14,7 +14,7 @@ use super::random::{action, choices};
 /// The presenter's two tabs, such as a laptop and a tablet, and the room that connects them.
 struct TwoTabs {
     tabs: [AppState; 2],
-    mirrors: [RunFollower; 2],
+    mirrors: [RunMirror; 2],
     writer: RunWriter,
     room: Room,
     /// The index of the tab that conducts.
