@@ -27,7 +27,7 @@ pub const NATIVE: &[OptionalNeed] = &[
     },
     OptionalNeed { need: Need::System(&tools::CURL), tests: &[DOC_EXAMPLES] },
     OptionalNeed { need: Need::System(&tools::OPENSSL), tests: &[DOC_EXAMPLES] },
-    OptionalNeed { need: Need::System(&tools::GO), tests: &["the_go_file_traces_a_lab"] },
+    OptionalNeed { need: Need::System(&tools::GO), tests: &["traces_from_the_go_lab"] },
 ];
 
 /// The optional prerequisites of the Chromium tests.
