@@ -57,16 +57,6 @@ impl Rect {
             && (self.center.y - other.center.y).abs() * 2.0 < self.height + other.height
     }
 
-    /// Returns the area of the intersection of two rectangles.
-    #[must_use]
-    pub fn shared_area(&self, other: &Self) -> f64 {
-        let shared = |distance: f64, a: f64, b: f64| {
-            (f64::midpoint(a, b) - distance.abs()).min(a).min(b).max(0.0)
-        };
-        shared(self.center.x - other.center.x, self.width, other.width)
-            * shared(self.center.y - other.center.y, self.height, other.height)
-    }
-
     /// Returns whether `inner` is entirely inside this rectangle.
     pub(super) fn contains(&self, inner: &Self) -> bool {
         (self.center.x - inner.center.x).abs() * 2.0 + inner.width <= self.width

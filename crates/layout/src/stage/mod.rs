@@ -3,7 +3,6 @@
 
 pub(crate) mod client;
 pub(crate) mod lane;
-mod nudge;
 pub(crate) mod quorum;
 pub(crate) mod ring;
 pub(crate) mod server;

@@ -15,7 +15,6 @@ use cluster::{Cluster, Envelope, EnvelopeId, Fate};
 use raft::Micros;
 
 use super::lane::Lane;
-use super::nudge::nudge;
 use super::ring::Layout;
 use crate::geometry::{Point, Rect};
 
@@ -72,8 +71,6 @@ pub struct Flight {
     is_resting: bool,
     /// The size of its card in CSS pixels.
     size: (f64, f64),
-    /// How far its card was moved off the lane to avoid the servers the last time it rested.
-    nudge: (f64, f64),
 }
 
 impl Flight {
@@ -115,22 +112,13 @@ impl Flight {
             Form::Card => self.size,
             Form::Dot => (DOT_EM.0 * layout.em, DOT_EM.1 * layout.em),
         };
-        Rect { center: self.center(fraction, form), width, height }
+        Rect { center: self.position(fraction), width, height }
     }
 
     /// Returns the center of the message when it is `fraction` of the way along its path.
     #[must_use]
     pub fn position(&self, fraction: f64) -> Point {
-        self.center(fraction, self.form)
-    }
-
-    fn center(&self, fraction: f64, form: Form) -> Point {
-        // A nudged card returns to its lane as it approaches the receiver.
-        let weight = match form {
-            Form::Card => ((1.0 - fraction) / (1.0 - self.origin.1)).min(1.0),
-            Form::Dot => 0.0,
-        };
-        self.lane.at(fraction).offset(self.nudge.0 * weight, self.nudge.1 * weight)
+        self.lane.at(fraction)
     }
 
     /// Returns the area that is reserved for a resting message.
@@ -211,11 +199,10 @@ impl Traffic {
     fn settle(&mut self, scene: &Scene<'_>) {
         let layout = scene.layout;
         for nth in 0..self.flights.len() {
-            if self.flights[nth].is_resting {
+            let flight = &self.flights[nth];
+            if flight.is_resting {
                 continue;
             }
-            self.flights[nth].nudge = (0.0, 0.0);
-            let flight = &self.flights[nth];
             let progress = flight.progress(scene.cluster.now());
             let departure_length = DEPARTURE.1;
             let preferred = if progress < departure_length {
@@ -228,7 +215,6 @@ impl Traffic {
             let spot = spot.flatten().or_else(|| spots_near(preferred).find(is_clear));
             let flight = &mut self.flights[nth];
             flight.origin = (scene.cluster.now(), spot.unwrap_or(preferred));
-            flight.nudge = nudge(flight.rect(flight.origin.1, Form::Card, layout), layout);
             flight.is_resting = true;
         }
     }
@@ -345,17 +331,14 @@ fn continue_flight(
         origin: (envelope.sent_at, 0.0),
         is_resting: false,
         size: (width * layout.em, height * layout.em),
-        nudge: (0.0, 0.0),
     };
     match previous {
         Some(previous) if previous.is_resting => {
-            (flight.origin, flight.nudge) = ((cluster.now(), previous.origin.1), previous.nudge);
+            flight.origin = (cluster.now(), previous.origin.1);
             // If the servers have moved, the old spot may no longer be free.
             flight.is_resting = scene.is_resting && previous.lane == lane;
         }
-        Some(previous) if previous.origin.0 <= cluster.now() => {
-            (flight.origin, flight.nudge) = (previous.origin, previous.nudge);
-        }
+        Some(previous) if previous.origin.0 <= cluster.now() => flight.origin = previous.origin,
         _ => {}
     }
     flight

@@ -7,7 +7,7 @@ use raft::Micros;
 use test_support::harness::TestCluster;
 use test_support::{request, s};
 
-use super::fixtures::{LAPTOP, PHONE, PROJECTOR, contains, distance, random_run};
+use super::fixtures::{LAPTOP, PHONE, PROJECTOR, distance, random_run};
 
 /// A stage that updates its traffic as the page does.
 #[derive(Clone)]
@@ -50,10 +50,6 @@ impl Stage {
         flight.position(flight.progress(self.now))
     }
 
-    fn area(&self, flight: &Flight, form: Form) -> Rect {
-        flight.rect(flight.progress(self.now), form, &self.layout)
-    }
-
     fn is_highlighted(&self, flight: &Flight) -> bool {
         self.highlighted.contains(&Some(flight.envelope.id))
     }
@@ -91,19 +87,16 @@ fn for_random_steps(is_resting: bool, mut check: impl FnMut(&Stage, &Stage, &Clu
 }
 
 #[test]
-fn a_message_always_covers_its_spot_on_the_lane() {
+fn a_message_is_always_on_its_lane() {
     for is_resting in [false, true] {
         for_random_steps(is_resting, |_, stage, _| {
             for flight in stage.flights() {
                 let lane = stage.layout.path_of(&flight.envelope);
                 for ahead in [0, 3_000, 1_000_000] {
                     let fraction = flight.progress(stage.now + ahead);
-                    let spot = Rect { center: lane.at(fraction), width: 0.0, height: 0.0 };
-                    let area = flight.rect(fraction, flight.form, &stage.layout);
-                    assert!(contains(&area, &spot), "{flight:?}");
-                    if flight.form == Form::Dot || !is_resting {
-                        assert_eq!(flight.position(fraction), spot.center, "{flight:?}");
-                    }
+                    let at = flight.position(fraction);
+                    let detour = distance(lane.start, at) + distance(at, lane.end);
+                    assert!(detour - distance(lane.start, lane.end) < 1e-6, "{flight:?}");
                     assert!((0.29..=1.0).contains(&flight.scale(fraction)), "{flight:?}");
                 }
             }
@@ -128,9 +121,7 @@ fn a_flying_message_keeps_its_form_and_only_moves_forward() {
 fn a_resting_message_stays_in_place_when_others_come_and_go() {
     for_random_steps(true, |earlier, stage, _| {
         for (old, new) in stage.pairs(earlier).filter(|(old, new)| old.lane == new.lane) {
-            for form in [Form::Card, Form::Dot] {
-                assert_eq!(earlier.area(old, form).center, stage.area(new, form).center, "{new:?}");
-            }
+            assert_eq!(earlier.position(old), stage.position(new), "{new:?}");
         }
     });
 }
@@ -167,35 +158,6 @@ fn the_next_message_is_a_card_unless_that_would_cover_the_middle_of_a_server() {
         }
         assert!(forms.contains(&Form::Card));
         assert_eq!(!forms.contains(&Form::Dot), always_fits, "{forms:?}");
-    }
-}
-
-#[test]
-fn cards_stay_clear_of_the_servers_during_a_split_vote() {
-    // On a phone, the gap between two servers can be narrower than a card.
-    for (space, max_covered_percent) in [(PROJECTOR, 0.0), (LAPTOP, 0.0), (PHONE, 15.0)] {
-        let mut checked = 0;
-        for (servers, seed) in (3..=5).flat_map(|count| (1..=8).map(move |seed| (count, seed))) {
-            let settings = Settings { servers, seed, ..Settings::default() };
-            let mut cluster = Cluster::new(settings).expect("the settings are valid");
-            let mut stage = Stage::new(space, true);
-            for command in [Command::SplitVote].into_iter().chain(vec![Command::Step; 25]) {
-                let before = cluster.clone();
-                cluster.apply(&command, &mut Vec::new()).expect("the command is valid");
-                let envelopes = cluster.network().envelopes().iter();
-                stage.highlighted[0] = envelopes.min_by_key(|it| it.arrives_at).map(|it| it.id);
-                stage.show(Some(&before), &cluster);
-                for flight in stage.flights().iter().filter(|it| it.form == Form::Card) {
-                    let card = stage.area(flight, Form::Card);
-                    let covered: f64 =
-                        stage.layout.cards.iter().map(|server| server.shared_area(&card)).sum();
-                    let percent = 100.0 * covered / (card.width * card.height);
-                    assert!(percent <= max_covered_percent, "{percent}%: {flight:?}");
-                    checked += 1;
-                }
-            }
-        }
-        assert!(checked > 1_000, "{checked}");
     }
 }
 
