@@ -58,7 +58,7 @@ impl Prompt {
     }
 
     /// Returns the deviation that makes the server send the reply that the user chose. Returns
-    /// `None` unless every question is answered and that reply is wrong.
+    /// `None` unless every question is answered and that reply is wrong and can be forced.
     pub(crate) fn deviation(&self) -> Option<Deviation> {
         let answers = self.complete()?;
         let grades = self.turn.marks(&answers);
@@ -96,7 +96,8 @@ impl Verdict {
     }
 
     /// Returns the deviation that makes the server send the user's wrong reply. Returns `None` if
-    /// the reply was correct, or if the prompt interrupted a script or lesson line.
+    /// the reply was correct or cannot be forced, or if the prompt interrupted a script or lesson
+    /// line.
     #[must_use]
     pub fn deviation(&self) -> Option<Deviation> {
         deviation_of(&self.turn, self.answers.as_ref().filter(|_| self.line.is_none())?)
@@ -134,14 +135,15 @@ impl Verdict {
     }
 }
 
-/// Returns the deviation that makes the server send the user's reply, if the input is an RPC and
-/// that reply is wrong.
+/// Returns the deviation that makes the server send the user's reply, if the input is an RPC, that
+/// reply is wrong and the simulator can produce it.
 fn deviation_of(turn: &Turn, answers: &[(Answer, bool)]) -> Option<Deviation> {
     turn.note()?;
-    answers.iter().find_map(|answer| match answer {
+    let deviation = answers.iter().find_map(|answer| match answer {
         (Answer::Response(SeatResponse::Yes), false) => Some(Deviation::Yes),
         (Answer::Response(SeatResponse::No), false) => Some(Deviation::No),
         (Answer::Response(SeatResponse::Silence), false) => Some(Deviation::Silence),
         _ => None,
-    })
+    })?;
+    turn.can_force(deviation).then_some(deviation)
 }

@@ -5,7 +5,7 @@
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, RunAction, SeatAction, TravelAction,
 };
-use cluster::{Command, Mode};
+use cluster::{Command, Deviation, Mode};
 use lesson::seat::{Answer, Call, SeatResponse, Topic};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -559,6 +559,30 @@ fn a_wrong_answer_can_be_executed_and_undone() {
     assert_eq!(app.cluster(), &before);
     app.apply(message_to(&app, 3));
     assert!(is_prompting(&app), "the prompt opens again");
+}
+
+#[test]
+fn a_wrong_reply_is_offered_only_if_the_server_can_send_it() {
+    let stale = "timeout S3\ntimeout S3\n";
+    let cases = [
+        ("timeout S3\nforge S1->S3 RequestVote term 1", SeatResponse::Yes, Some(Deviation::Yes)),
+        ("forge S1->S3 RequestVote term 1", SeatResponse::No, Some(Deviation::No)),
+        ("forge S1->S3 RequestVote term 1", SeatResponse::Silence, Some(Deviation::Silence)),
+        (&format!("{stale}forge S1->S3 RequestVote term 1"), SeatResponse::Yes, None),
+        (&format!("{stale}forge S1->S3 AppendEntries term 1"), SeatResponse::Yes, None),
+    ];
+    for (script, response, expected) in cases {
+        let mut app = TestApp::new(3);
+        app.apply(Action::play_script(&format!("cluster 3\nhold\n{script}\n")));
+        script.lines().for_each(|_| app.apply(ClockAction::Step));
+        app.apply(SeatAction::Take(s(3)));
+        app.apply(message_to(&app, 3));
+        choose(&mut app, true);
+        app.apply(SeatAction::Choose(0, Answer::Response(response)));
+        app.apply(SeatAction::Answer);
+        let verdict = app.0.seats().verdict().expect("the answers are graded");
+        assert_eq!(verdict.deviation(), expected, "{script}");
+    }
 }
 
 #[test]

@@ -5,8 +5,8 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use cluster::{
-    ClientEvent, Cluster, Command, Envelope, Event, EventKind, NetworkEvent, Next, ReadNews,
-    ServerEvent,
+    ClientEvent, Cluster, Command, Deviation, Envelope, Event, EventKind, NetworkEvent, Next,
+    ReadNews, ServerEvent,
 };
 use raft::{
     AppendEntries, AppendEntriesReply, Effect, Message, MessageKind, Server, ServerId, ServerSet,
@@ -170,6 +170,34 @@ impl Turn {
     pub fn confirms_read(&self) -> bool {
         self.sheet().is_some_and(Server::is_leader)
             && self.questions.iter().any(|question| question.right == READ_INDEX)
+    }
+
+    /// Returns whether the simulator can make the server respond to the input in this way. For
+    /// example, it cannot make a server accept a request from a stale term.
+    #[must_use]
+    pub fn can_force(&self, deviation: Deviation) -> bool {
+        let (mut trial, mut events) = (Cluster::clone(&self.before), Vec::new());
+        let commands = [&Command::Deviate(self.server, deviation), &self.command];
+        if commands.into_iter().any(|command| trial.apply(command, &mut events).is_err()) {
+            return false;
+        }
+        let (mut replied, mut rejected) = (false, false);
+        for event in &events {
+            match &event.kind {
+                EventKind::Network(NetworkEvent::Sent(envelope)) => {
+                    replied |= envelope.message.kind().is_reply();
+                }
+                EventKind::Server(ServerEvent::Acted(_, step)) => {
+                    rejected |= matches!(step.effect, Effect::Refused { .. });
+                }
+                _ => {}
+            }
+        }
+        match deviation {
+            Deviation::Yes => replied && !rejected,
+            Deviation::No => replied,
+            Deviation::Silence => !replied,
+        }
     }
 
     /// Grades the answers, one per question, and returns whether each is correct. If the turn

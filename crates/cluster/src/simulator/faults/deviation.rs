@@ -4,8 +4,8 @@
 //!
 //! If the server is forced to accept, it processes the request without checking whether it has
 //! already voted, whether the candidate's log is up-to-date, or whether the logs match. Leader
-//! stickiness does not apply either. If the server is forced to reject or ignore the request, its
-//! persistent state does not change.
+//! stickiness does not apply either, but a request from a stale term is still rejected. If the
+//! server is forced to reject or ignore the request, its persistent state does not change.
 
 use std::rc::Rc;
 
