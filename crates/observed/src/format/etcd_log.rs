@@ -15,9 +15,9 @@ use crate::model::reason::TraceReason;
 
 #[derive(Default)]
 pub(super) struct EtcdLogFormat {
-    /// The servers that each candidate has asked for a vote, keyed by group and candidate. Together
-    /// with the candidate, these servers make up the cluster, so we know the membership even if the
-    /// log file starts after the last configuration change.
+    /// The servers that each candidate has asked for a vote or received a reply from, keyed by group
+    /// and candidate. Together with the candidate, these servers make up the cluster, so we know
+    /// the membership even if the log file starts after the last configuration change.
     voters: BTreeMap<(Option<String>, String), BTreeSet<String>>,
 }
 
@@ -85,13 +85,13 @@ impl EtcdLogFormat {
         let state = ObservedState { term, ..ObservedState::default() };
         if let Some(peer) = id_after(line, " sent MsgVote request to ") {
             let (server, _) = id_before(line, " [logterm")?;
-            let voters = self.voters.entry((group.clone(), server.clone())).or_default();
-            voters.extend((voters.len() < MAX_NAMES).then_some(peer));
+            self.add_voter(group, &server, peer);
             return Some(vec![Observation { server, event: ObservedEvent::Other, state }]);
         }
         if let Some((server, rest)) = id_before(line, " received MsgVoteResp") {
             let rpc = ObservedRpc::RequestVoteReply { granted: !rest.contains("rejection") };
             let (from, to) = (id_after(rest, " from ")?, server.clone());
+            self.add_voter(group, &server, from.clone());
             let event = match from == to {
                 true => ObservedEvent::Other,
                 false => ObservedEvent::Received(ObservedMessage { id: None, from, to, term, rpc }),
@@ -100,6 +100,11 @@ impl EtcdLogFormat {
         }
         let server = id_after(line, "raft.node: ")?;
         Some(vec![Observation { server, event: ObservedEvent::Other, state }])
+    }
+
+    fn add_voter(&mut self, group: &Option<String>, candidate: &str, voter: String) {
+        let voters = self.voters.entry((group.clone(), candidate.to_owned())).or_default();
+        voters.extend((voters.len() < MAX_NAMES).then_some(voter));
     }
 }
 

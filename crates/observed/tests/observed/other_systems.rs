@@ -33,6 +33,22 @@ fn an_etcd_crash_rolls_back_to_the_last_ready() {
     assert_eq!(restarts_in(1), [(4, "term-never-falls")]);
 }
 
+#[test]
+fn an_etcd_log_without_vote_requests_counts_the_servers_that_replied() {
+    let election = |reply_of_c: &str| {
+        let lines = [
+            "a became candidate at term 2",
+            "a received MsgVoteResp from a at term 2",
+            "a received MsgVoteResp rejection from b at term 2",
+            &format!("a received {reply_of_c} from c at term 2"),
+            "a became leader at term 2",
+        ];
+        violations(&lines.map(|line| format!("raft2026/01/01 10:00:00 INFO: {line}")).join("\n"))
+    };
+    assert_eq!(election("MsgVoteResp"), []);
+    assert_eq!(election("MsgVoteResp rejection"), [(5, "majority-elects")]);
+}
+
 /// Builds a CCF trace of a two-server cluster. Server 0 receives a vote reply with the fields in
 /// `vote`, becomes leader, receives an acknowledgment of entry 2, and commits up to `commit`.
 fn ccf(vote: &str, commit: u8) -> String {
