@@ -11,9 +11,10 @@
 //! *position* identifies a point in a run by the number of moments before it. In public fields, a
 //! position is named `place`.
 //!
-//! Memory use is bounded. There are at most [`MAX_BRANCHES`] branches, each with at most
-//! [`MAX_MOMENTS`] moments and [`MAX_ACTS`] actions. Only the [`MAX_AWAKE`] most recently used
-//! branches keep their keyframes, and each of them keeps at most [`MAX_KEYFRAMES`].
+//! Memory use is bounded. Once there are [`MAX_BRANCHES`] branches, a new one evicts an old one.
+//! Each branch has at most [`MAX_MOMENTS`] moments and [`MAX_ACTS`] actions. Only the [`MAX_AWAKE`]
+//! most recently used branches keep their keyframes, and each of them keeps at most
+//! [`MAX_KEYFRAMES`].
 
 mod branch;
 mod mark;
@@ -331,7 +332,8 @@ impl History {
         Some(branch)
     }
 
-    /// Puts a deleted branch back.
+    /// Puts a deleted branch back. This never evicts another branch, so the history can exceed
+    /// [`MAX_BRANCHES`].
     pub fn restore(&mut self, branch: Rc<Branch>) {
         if self.get(branch.id()).is_none() {
             self.branches.insert(0, branch);
