@@ -20,7 +20,7 @@ pub fn use_completed_lessons(state: &AppState) -> Rc<ReadLessons> {
     let previous_status = use_memo((), |()| RefCell::new(None));
     let setter = done.setter();
     use_effect_with((), move |()| setter.set(load_completed().into()));
-    let setter = done.setter();
+    let (setter, known) = (done.setter(), (*done).clone());
     let status =
         state.lessons().reading().map(|reading| (reading.lesson().slug.clone(), is_done(reading)));
     use_effect_with(status, move |status| {
@@ -28,7 +28,7 @@ pub fn use_completed_lessons(state: &AppState) -> Rc<ReadLessons> {
         let Some((slug, true)) = status else { return };
         if previous_status == Some((slug.clone(), false)) {
             // Read the list from storage again, because another browser tab may have added to it.
-            let done = load_completed().with(slug);
+            let done = load_completed().merged(&known).with(slug);
             if let Some(storage) = local_storage() {
                 // If storage is full, the progress is lost when the user leaves the site.
                 let _ = storage.set_item(STORAGE_KEY, &done.to_text());

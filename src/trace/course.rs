@@ -99,8 +99,8 @@ pub fn Course(props: &CourseProps) -> Html {
         Callback::from(move |()| chosen.set(index))
     };
     let onsolved = {
-        let (solved, name) = (solved.setter(), trace.name.clone());
-        Callback::from(move |()| solved.set(mark_solved(&name)))
+        let (solved, name) = (solved.clone(), trace.name.clone());
+        Callback::from(move |()| solved.set(mark_solved(&solved, &name)))
     };
     let next = Some(nth + 1).filter(|next| *next < traces.len());
     let exercise =
@@ -184,10 +184,10 @@ fn load_solved() -> ReadLessons {
     ReadLessons::from_text(&text.unwrap_or_default())
 }
 
-/// Marks an exercise as solved and returns the updated set. If storage is full, the returned set
-/// still includes the exercise, but the change is not saved.
-fn mark_solved(name: &str) -> ReadLessons {
-    let solved = load_solved().with(name);
+/// Marks an exercise as solved and returns the updated set. `known` holds the exercises solved so
+/// far, which may be missing from storage if it is full.
+fn mark_solved(known: &ReadLessons, name: &str) -> ReadLessons {
+    let solved = load_solved().merged(known).with(name);
     if let Some(storage) = local_storage() {
         let _ = storage.set_item(STORAGE_KEY, &solved.to_text());
     }

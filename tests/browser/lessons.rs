@@ -9,6 +9,7 @@ use serde_json::json;
 
 use crate::catalog::{lesson, lesson_catalog, pattern, t};
 use crate::page::{LAPTOP, PHONE, PROJECTOR, Page, REDUCED_MOTION, Screen};
+use crate::reload::FULL_STORAGE;
 
 fn wait_for(page: &Page, lesson: &str, number: usize) {
     let wanted = Some((lesson.to_owned(), number));
@@ -66,6 +67,26 @@ fn the_end_of_a_lesson_is_free_play() {
     assert!(is_explained(&page) && !page.body().contains(t!("lesson-unfit")));
     page.click(t!("lesson-open-next"));
     wait_for(&page, "game-2", 1);
+}
+
+#[test]
+fn finished_lessons_stay_marked_when_storage_is_full() {
+    let last = lesson("game-1").pages.len();
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lesson=game-1&page={last}"));
+    page.script::<()>(FULL_STORAGE, &[]);
+    let finish = || {
+        while !page.has("button", t!("lesson-open-next")) {
+            page.press(&["PageDown"]);
+        }
+    };
+    wait_for(&page, "game-1", last);
+    finish();
+    page.click(t!("lesson-open-next"));
+    wait_for(&page, "game-2", 1);
+    finish();
+    page.click(t!("button-lessons"));
+    page.find("searchbox", t!("lessons-search")).type_text("Game");
+    page.until("both are marked", |page| page.count(".lesson-entry .lesson-done") == 2);
 }
 
 #[test]

@@ -157,12 +157,14 @@ fn an_unreadable_last_session_does_not_replace_the_current_one() {
     assert!(pattern!("notice-kept-unreadable").matches(&status), "{status}");
 }
 
+/// A script that makes every write to the browser's storage fail.
+pub const FULL_STORAGE: &str = "Storage.prototype.setItem = () => { throw new Error('full'); };";
+
 #[test]
 fn unavailable_storage_is_reported() {
-    const FULL: &str = "Storage.prototype.setItem = () => { throw new Error('full'); };";
     const FORBIDDEN: &str = "for (const name of ['localStorage', 'sessionStorage'])
         Object.defineProperty(window, name, { get() { throw new Error('forbidden'); } });";
-    for script in [FULL, FORBIDDEN] {
+    for script in [FULL_STORAGE, FORBIDDEN] {
         let page = Page::open("seed=42&speed=5");
         page.add_init_script(script);
         page.go_to("?seed=42&speed=5");

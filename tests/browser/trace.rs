@@ -7,6 +7,7 @@ use crate::accessibility;
 use crate::catalog::t;
 use crate::layout::{self, CUT_OFF, OVERLAPS};
 use crate::page::{LAPTOP, PHONE, PROJECTOR, Page};
+use crate::reload::FULL_STORAGE;
 use crate::share::drop_file;
 
 /// A trace with a violation on line 3: server 2 forgets its vote when it restarts.
@@ -189,6 +190,42 @@ fn an_exercise_asks_for_the_line_and_the_rule() {
     page.click(t!("button-close"));
     wait_for(&page, &format!("✓ {}", t!("trace-rule-vote-once")));
     accessibility::check_now(&page, "with the course");
+}
+
+#[test]
+fn solved_exercises_stay_marked_when_storage_is_full() {
+    let page = Page::open("seed=7&speed=1000&trace=vote-not-persisted");
+    page.script::<()>(FULL_STORAGE, &[]);
+    let solve = |rule: &str| {
+        wait_for(&page, t!("trace-ask"));
+        page.press(&["Enter", "End", "Enter"]);
+        page.click(t!("trace-show"));
+        page.click(rule);
+        wait_for(&page, t!("trace-forbidden"));
+        page.click(t!("button-close"));
+    };
+    solve(t!("trace-rule-vote-once"));
+    page.click(t!("trace-exercise", number = 1));
+    solve(t!("trace-rule-step-down-on-newer-term"));
+    page.until("both are marked", |page| page.count(".trace-entry small") == 2);
+}
+
+#[test]
+fn playback_pauses_as_soon_as_it_shows_the_last_line() {
+    const RECORD: &str = "
+        const footer = document.querySelector('.trace-tape');
+        new MutationObserver(() => {
+            if (document.querySelector('.trace-raw code').textContent.includes('leader'))
+                window.controlsAtEnd ??= footer.textContent;
+        }).observe(document.body, { subtree: true, childList: true, characterData: true });";
+    let page = Page::open("seed=7&speed=1000");
+    drop_file(&page, TRACE);
+    page.until("the trace opens at the violation", |page| line(page).contains("restart"));
+    page.script::<()>(RECORD, &[]);
+    page.press(&["Space"]);
+    page.until("the last line is shown", |page| line(page).contains("leader"));
+    let controls: String = page.script("return window.controlsAtEnd;", &[]);
+    assert!(controls.contains(t!("button-play")), "{controls}");
 }
 
 #[test]

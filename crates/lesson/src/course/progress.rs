@@ -57,6 +57,13 @@ impl ReadLessons {
         self
     }
 
+    /// Adds the lessons of `other` that this list lacks.
+    #[must_use]
+    pub fn merged(self, other: &Self) -> Self {
+        let add = |all: Self, slug: &String| if all.contains(slug) { all } else { all.with(slug) };
+        other.slugs.iter().fold(self, add)
+    }
+
     /// Returns the next unread lesson. The search starts from the lesson that was finished most
     /// recently, and wraps around at the end of the course. Returns `None` if every lesson has been
     /// read.
