@@ -296,6 +296,51 @@ fn a_presenter_uses_two_devices_and_continues_with_one() {
 }
 
 #[test]
+fn the_room_badge_stays_off_the_stage() {
+    let host = RoomHost::start();
+    let (presenter, code) = open_room(&host, "servers=3&seed=7");
+    presenter.click(t!("room-to-table"));
+    presenter.button(t!("room-badge", code = code));
+    for screen in [TABLET, PHONE, LANDSCAPE] {
+        presenter.resize(screen);
+        let gap: f64 = presenter.script(
+            "const box = (name) => document.querySelector(name).getBoundingClientRect();
+             return box('.stage').top - box('.room-badge').bottom;",
+            &[],
+        );
+        assert!(gap >= 0.0, "{gap} at {screen:?}");
+    }
+}
+
+#[test]
+fn a_presenter_is_warned_when_another_device_overrides_a_command() {
+    const HOLD_SENDS: &str = "
+        const send = WebSocket.prototype.send;
+        window.held = [];
+        WebSocket.prototype.send = function (data) { held.push([this, data]); };
+        window.release = () => {
+            WebSocket.prototype.send = send;
+            for (const [socket, data] of held) socket.send(data);
+        };";
+    let host = RoomHost::start();
+    let (laptop, _) = open_room(&host, "servers=3&seed=7");
+    let tablet = add_device(&host, &laptop);
+    let before = room_status(&tablet).1;
+    laptop.click("Step");
+    tablet.until("the tablet sees the step", |page| room_status(page).1 > before);
+    wait_until_in_sync(&[&laptop, &tablet]);
+    laptop.script::<()>(HOLD_SENDS, &[]);
+    laptop.click(t!("button-split-vote"));
+    laptop.until("the update is held back", |page| {
+        page.script("return held.some(([, data]) => data.includes('\"show\"'));", &[])
+    });
+    tablet.click("Step");
+    wait_until_in_sync(&[&laptop, &tablet]);
+    laptop.script::<()>("release();", &[]);
+    laptop.until("the warning appears", |page| page.body().contains(t!("room-not-conducting")));
+}
+
+#[test]
 fn both_presenter_devices_show_the_same_lesson_page() {
     let host = RoomHost::start();
     let (laptop, _) = open_room(&host, "seed=7&lesson=terms");
