@@ -29,6 +29,21 @@ fn closing_a_panel_restores_the_focus() {
 }
 
 #[test]
+fn the_link_grid_keeps_a_tab_stop_when_undo_removes_a_server() {
+    let page = Page::open("seed=42&servers=3&speed=20");
+    page.wait_for_leader();
+    page.click("Pause");
+    page.press(&["g"]);
+    page.click(t!("members-add", server = "S4"));
+    page.click(t!("button-split"));
+    page.click(t!("split-cut"));
+    page.button(t!("split-cut-way", from = "S4", to = "S1")).focus();
+    page.press_chord(&["Control", "z"]);
+    page.wait_until("S4 is gone", |state| state.servers.len() == 3);
+    assert_eq!(page.count("[role=grid] [tabindex='0']"), 1);
+}
+
+#[test]
 fn playback_shortcuts() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();

@@ -71,6 +71,22 @@ fn the_slider_seeks_by_keyboard() {
 }
 
 #[test]
+fn the_slider_ends_at_its_maximum_on_both_scales() {
+    let page = Page::open("seed=42&speed=5");
+    play_eventful_run(&page);
+    page.click(t!("tape-more"));
+    for _ in 0..2 {
+        page.click(t!("tape-by-events"));
+        let (now, max): (String, String) = page.script(
+            "const it = document.querySelector('[role=slider]');
+             return [it.ariaValueNow, it.ariaValueMax];",
+            &[],
+        );
+        assert_eq!(now, max);
+    }
+}
+
+#[test]
 fn clicking_the_timeline_seeks() {
     for screen in [PROJECTOR, PHONE] {
         let page = Page::open_on(screen, "seed=42&speed=5");
