@@ -219,13 +219,21 @@ impl Traffic {
         }
     }
 
-    /// Returns the spot nearest to `preferred` with room for a card, or at least for a dot.
+    /// Returns the spot nearest to `preferred` with room for a card, or at least for a dot. Any
+    /// message can become the next one, so we first look for a spot where its card and tag would
+    /// not cover a server.
     fn free_spot(&self, flight: &Flight, preferred: f64, layout: &Layout) -> Option<f64> {
         let others = || self.flights.iter().take(MAX_SEARCHED).filter(|it| it.is_resting);
         let reserved: Vec<Rect> = others().map(|it| it.reserved_area(layout)).collect();
         let dots: Vec<Rect> = others().map(|it| it.rect(it.origin.1, Form::Dot, layout)).collect();
+        let spares_servers = |fraction: &f64| {
+            let card = flight.rect(*fraction, Form::Card, layout);
+            let tag = tag_area(card, layout.em);
+            !layout.cards.iter().any(|server| server.overlaps(&card) || server.overlaps(&tag))
+        };
         let search = |form, taken: &[Rect]| {
-            spots_near(preferred).find(|fraction| {
+            let best = spots_near(preferred).filter(spares_servers);
+            best.chain(spots_near(preferred)).find(|fraction| {
                 let rect = flight.rect(*fraction, form, layout);
                 !taken.iter().chain(&layout.cards).any(|other| other.overlaps(&rect))
             })
@@ -292,6 +300,12 @@ impl Traffic {
 fn spots_near(preferred: f64) -> impl Iterator<Item = f64> {
     let offsets = (0..40).map(|nth| f64::from((nth + 1) / 2 * (1 - nth % 2 * 2)) * 0.035);
     offsets.map(move |it| preferred + it).filter(|it| (0.1..0.86).contains(it))
+}
+
+/// Returns the area of the "next" tag, which sits on the top right corner of a message's card.
+fn tag_area(card: Rect, em: f64) -> Rect {
+    let center = card.center.offset(card.width / 2.0 - em, -card.height / 2.0);
+    Rect { center, width: 3.0 * em, height: 2.0 * em }
 }
 
 /// Returns whether a message drawn in `area` would cover the center of a server. The tag above the

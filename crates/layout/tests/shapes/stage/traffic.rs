@@ -240,3 +240,37 @@ fn a_message_to_a_paused_server_stops_short_of_it() {
     let fraction = flight.progress(stage.now + 1_000_000);
     assert!(flight.waits && fraction < 0.8 && flight.scale(fraction) > 0.99, "{fraction}");
 }
+
+#[test]
+fn the_next_message_and_its_tag_usually_stay_clear_of_the_servers() {
+    // The gap between two servers can be narrower than a card, especially on a phone.
+    for (space, max_percent) in [(PROJECTOR, 3), (LAPTOP, 6), (PHONE, 24)] {
+        let (mut cards, mut covering) = (0, 0);
+        for (servers, seed) in (3..=5).flat_map(|count| (1..=8).map(move |seed| (count, seed))) {
+            let settings = Settings { servers, seed, ..Settings::default() };
+            let mut cluster = Cluster::new(settings).expect("the settings are valid");
+            let mut stage = Stage::new(space, true);
+            for command in [Command::SplitVote].into_iter().chain(vec![Command::Step; 25]) {
+                let before = cluster.clone();
+                cluster.apply(&command, &mut Vec::new()).expect("the command is valid");
+                let envelopes = cluster.network().envelopes().iter();
+                stage.highlighted[0] = envelopes.min_by_key(|it| it.arrives_at).map(|it| it.id);
+                stage.show(Some(&before), &cluster);
+                let is_next_card = |it: &&Flight| stage.is_highlighted(it) && it.form == Form::Card;
+                for flight in stage.flights().iter().filter(is_next_card) {
+                    let (layout, em) = (&stage.layout, stage.layout.em);
+                    let card = flight.rect(flight.progress(stage.now), Form::Card, layout);
+                    let center = Point {
+                        x: card.center.x + card.width / 2.0 - em,
+                        y: card.center.y - card.height / 2.0,
+                    };
+                    let tag = Rect { center, width: 3.0 * em, height: 2.0 * em };
+                    let covers = |it: &Rect| it.overlaps(&card) || it.overlaps(&tag);
+                    covering += usize::from(layout.cards.iter().any(covers));
+                    cards += 1;
+                }
+            }
+        }
+        assert!(cards > 300 && covering * 100 <= cards * max_percent, "{covering} of {cards}");
+    }
+}
