@@ -14,10 +14,12 @@ use crate::trace::stage::server_card::ServerCard;
 pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> Html {
     let answer = answer(texts, moment);
     let changes = moment.changes(texts);
+    let time =
+        moment.time.as_deref().map(|it| texts.with(key!("trace-time"), &[("time", it.into())]));
     html! {
         <div class="trace-step" role="status">
             <small>{ run.line_label(texts, moment.file, moment.number, Some(moment.run)) }
-                { moment.time.as_ref().map(|time| format!(" · {time}")) }</small>
+                { time.map(|time| format!(" · {time}")) }</small>
             <h2>{ moment.sentence(texts) }</h2>
             <ul class="trace-changes">
                 if let Some((class, answer)) = answer { <li {class}>{ answer }</li> }

@@ -89,6 +89,7 @@ trace-allowed = No violations found
 trace-found = Violations
 trace-more = and { $count } more
 trace-line = Line { $line }
+trace-time = time { $time }
 trace-lesson = Lesson
 trace-onward = Continue in the simulator
 trace-onward-about = The servers restart as followers with this term, vote and log. Anything that the trace omits starts empty.

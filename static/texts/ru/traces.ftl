@@ -89,6 +89,7 @@ trace-allowed = Нарушений не найдено
 trace-found = Нарушения
 trace-more = и ещё { $count }
 trace-line = Строка { $line }
+trace-time = время { $time }
 trace-lesson = Урок
 trace-onward = Продолжить в симуляторе
 trace-onward-about = Серверы запустятся фолловерами с этими термом, голосом и журналом. Всё, чего нет в трассе, будет пустым.

@@ -89,6 +89,7 @@ trace-allowed = 未发现违规
 trace-found = 违规
 trace-more = 另有 { $count } 处
 trace-line = 第 { $line } 行
+trace-time = 时间 { $time }
 trace-lesson = 课程
 trace-onward = 在模拟器中继续
 trace-onward-about = 服务器带着这些任期、投票和日志以跟随者身份重启。轨迹未记录的状态为空。
