@@ -566,6 +566,11 @@ fn a_wrong_reply_is_offered_only_if_the_server_can_send_it() {
     let stale = "timeout S3\ntimeout S3\n";
     let cases = [
         ("timeout S3\nforge S1->S3 RequestVote term 1", SeatResponse::Yes, Some(Deviation::Yes)),
+        (
+            "timeout S3\nset disk S3 50ms..80ms\nforge S1->S3 RequestVote term 1",
+            SeatResponse::Yes,
+            Some(Deviation::Yes),
+        ),
         ("forge S1->S3 RequestVote term 1", SeatResponse::No, Some(Deviation::No)),
         ("forge S1->S3 RequestVote term 1", SeatResponse::Silence, Some(Deviation::Silence)),
         (&format!("{stale}forge S1->S3 RequestVote term 1"), SeatResponse::Yes, None),

@@ -194,7 +194,8 @@ impl Turn {
             }
         }
         match deviation {
-            Deviation::Yes => replied && !rejected,
+            // A server with a slow disk replies only after its write has finished.
+            Deviation::Yes => !rejected,
             Deviation::No => replied,
             Deviation::Silence => !replied,
         }

@@ -15,9 +15,9 @@ use crate::model::reason::TraceReason;
 
 #[derive(Default)]
 pub(super) struct EtcdLogFormat {
-    /// The servers that each candidate has asked for a vote or received a reply from, keyed by group
-    /// and candidate. Together with the candidate, these servers make up the cluster, so we know
-    /// the membership even if the log file starts after the last configuration change.
+    /// The servers that each candidate has asked for a vote or received a reply from, keyed by
+    /// group and candidate. Together with the candidate, these servers make up the cluster, so we
+    /// know the membership even if the log file starts after the last configuration change.
     voters: BTreeMap<(Option<String>, String), BTreeSet<String>>,
 }
 
