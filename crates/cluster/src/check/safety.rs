@@ -15,7 +15,7 @@ use foldhash::quality::FixedState;
 use list::List;
 use raft::{
     ClientId, ClientSession, Effect, Entry, EntryId, Index, Log, MAX_SERVERS, Micros, Payload,
-    Server, ServerId, StepEvent, Term, Value,
+    Rule, Server, ServerId, StepEvent, Term, Value,
 };
 
 /// A safety property that must hold at all times.
@@ -349,7 +349,8 @@ impl Safety {
             | Effect::Applied { .. }
             | Effect::SkippedDuplicate { .. }
             | Effect::SnapshotInstalled { .. } => true,
-            Effect::CommitAdvanced { .. } | Effect::TermAdvanced { .. } => server.is_leader(),
+            Effect::CommitAdvanced { .. } => is_by_leader(server, event),
+            Effect::TermAdvanced { .. } => server.is_leader(),
             _ => false,
         })
     }
@@ -404,7 +405,7 @@ impl Safety {
                 Effect::Truncated { first, .. } => self.check_truncation(server, first.index)?,
                 Effect::Appended { id, payload } => self.record_entry(server.id(), id, payload)?,
                 Effect::BecameLeader { term, .. } => self.check_election(server, term)?,
-                Effect::CommitAdvanced { to, .. } if server.is_leader() => {
+                Effect::CommitAdvanced { to, .. } if is_by_leader(server, event) => {
                     self.check_commit(server, to)?;
                 }
                 Effect::TermAdvanced { to, .. } if remained_leader(server, events) => {
@@ -585,6 +586,12 @@ impl Safety {
 /// Returns how many of a client's commands have a serial number lower than `serial`.
 fn count_lower_serials(indexes: &List<(u32, Index)>, serial: u32) -> usize {
     indexes.partition_point(|&(other, _)| other < serial)
+}
+
+/// Returns whether a server advanced its commit index as the leader. A leader that commits its own
+/// removal is already a follower at the end of that step (§6).
+fn is_by_leader(server: &Server, event: &StepEvent) -> bool {
+    server.is_leader() || event.rule == Rule::AdvanceCommitIndex
 }
 
 /// Returns whether the server remained leader across a term change, which the protocol never

@@ -225,3 +225,17 @@ fn a_request_in_a_minority_stays_pending_at_the_leader_that_accepted_it() {
     sim.settle();
     assert_eq!(pending(&sim), []);
 }
+
+#[test]
+fn the_last_commit_of_a_removed_leader_is_known_to_the_safety_checks() {
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.elect_manually(1);
+    sim.apply(request("x"));
+    sim.settle();
+    sim.apply(Command::ChangeMembers([s(2), s(3)].into_iter().collect()));
+    sim.settle();
+    assert_eq!(sim.cluster.leader(), None);
+    let committed = sim.cluster.safety().expect("the checks are on").committed().count();
+    let removed = sim.cluster.node(s(1)).expect("the server exists");
+    assert_eq!(committed as u64, removed.persistent().log.last().index);
+}
