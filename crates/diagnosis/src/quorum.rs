@@ -110,7 +110,13 @@ pub fn reaches_majority(cluster: &Cluster, server: &Server) -> bool {
 /// elect it. If that would give it a majority, we count that majority.
 pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
     let incoming = || entries_in_flight(cluster).filter(|it| it.to == server.id());
+    // Even a leader that cannot commit brings the servers that it reaches up to date.
+    let updates = |leader: &Server| {
+        leader.current_term() >= server.current_term()
+            && reached(cluster, leader.id()).intersection(leader.receivers()).contains(server.id())
+    };
     let ignores_logs = server.is_leader()
+        || cluster.leaders().any(updates)
         || cluster.settings().raft.broken.contains(BreakableRule::UpToDateCheck)
         || incoming().next().is_some()
         || may_win(cluster, server);

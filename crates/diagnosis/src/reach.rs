@@ -21,7 +21,8 @@ pub(crate) fn entries_in_flight(cluster: &Cluster) -> impl Iterator<Item = &Rc<E
             Message::AppendEntries(request) => !request.entries.is_empty(),
             other => matches!(other, Message::InstallSnapshot(_)),
         };
-        carries_entries && it.fate == Fate::Arrives && cluster.node(it.to).is_some_and(Node::is_up)
+        let accepts = |to: &Node| to.is_up() && to.persistent().current_term <= it.message.term();
+        carries_entries && it.fate == Fate::Arrives && cluster.node(it.to).is_some_and(accepts)
     })
 }
 

@@ -2,7 +2,7 @@
 
 ## The narration line. Everything up to the first colon or period is bold.
 
-narration-leader-down = Лидер { $server } упал: heartbeat больше не приходят, и таймеры выборов у фолловеров никто не сбрасывает.
+narration-leader-down = Лидер { $server } упал: он больше не шлёт heartbeat, которые сбрасывают таймеры выборов у фолловеров.
 narration-needed =
     { $set ->
         [only] { $needed } из { $members } голосов

@@ -2,7 +2,7 @@
 
 ## The narration line. Everything up to the first colon or period is bold.
 
-narration-leader-down = 领导者 { $server } 崩溃：心跳停止，跟随者的选举计时器不再被重置。
+narration-leader-down = 领导者 { $server } 崩溃：它不再发送心跳来重置跟随者的选举计时器。
 narration-needed =
     { $set ->
         [only] 所需的 { $needed } 票（共 { $members } 票）

@@ -182,10 +182,10 @@ pub fn report(now: &Cluster, report: &Report) -> Checked {
             }
             TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
                 let payload = |cluster, id| card(cluster, id).log.get(*index).map(|it| it.payload);
-                require!(
-                    servers.iter().all(|id| payload(before, id) == old.first().copied()),
-                    claim
-                );
+                // A server that joins the report later may not have had the entry at its first step.
+                let had_entry = |id| payload(before, id) == old.first().copied();
+                require!(servers.iter().any(had_entry), claim);
+                require!(report.is_merged || servers.iter().all(had_entry), claim);
                 require!(
                     servers.iter().all(|id| payload(now, id).is_none_or(|it| it == new[0])),
                     claim
@@ -237,14 +237,21 @@ pub fn timeline(texts: &Texts, state: &AppState) -> Checked {
 }
 
 /// Checks the outcome that the client's box gives for a write.
-pub fn client(cluster: &Cluster, claim: &ClientRpc) -> Checked {
+pub fn client(state: &AppState, claim: &ClientRpc) -> Checked {
+    let cluster = state.cluster();
+    // After an undo, the page offers a letter again, so two requests can have the same value.
+    let is_repeated = |value: &str| {
+        let commands = state.history().branch().acts().iter().map(|it| &it.command);
+        commands.filter(|it| matches!(it, Command::Request(_, it) if it.as_str() == value)).count()
+            > 1
+    };
     let is_committed = |cluster: &Cluster, value: &str| {
         let mut committed = cluster.safety().expect("the checks are on").committed();
         committed.any(|it| it.value().is_some_and(|it| it.as_str() == value))
     };
     match claim {
         ClientRpc::Committed(value) => require!(is_committed(cluster, value), claim),
-        ClientRpc::Lost(value) => {
+        ClientRpc::Lost(value) if !is_repeated(value) => {
             let healed = after(cluster, &Command::Heal);
             require!(!within(&healed, IMPOSSIBLE_US, |now, _| is_committed(now, value)), claim);
         }

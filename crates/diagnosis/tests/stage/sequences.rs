@@ -14,8 +14,12 @@ use super::presenter::Presenter;
 
 const SEQUENCES: u64 = 400;
 
-/// Sequences in which messages in flight elect a leader or complete a membership change.
-const RARE_SEEDS: [u64; 6] = [1_465, 2_164, 2_236, 2_923, 5_949, 6_248];
+/// Sequences that reach rare states, such as a message in flight that elects a leader, or a leader that
+/// commits and steps down in one step.
+const RARE_SEEDS: [u64; 14] = [
+    1_465, 2_164, 2_236, 2_923, 5_949, 6_248, 12_306, 12_791, 20_421, 25_068, 27_056, 27_602,
+    38_518, 39_973,
+];
 
 const CONTROLS_PER_SEQUENCE: usize = 14;
 
@@ -105,7 +109,7 @@ impl<'a> Audience<'a> {
                 .try_for_each(|(servers, claim)| claims::side(cluster, *servers, claim))?;
         }
         if shown.client != self.checked.client {
-            shown.client.iter().try_for_each(|claim| claims::client(cluster, claim))?;
+            shown.client.iter().try_for_each(|claim| claims::client(state, claim))?;
         }
         self.checked = shown;
         Ok(())

@@ -56,7 +56,7 @@ fn milestones_from_election_to_crash_and_restart() {
         - **S1 appends “a” at index 1:** it replicates the client’s command before committing it.
         - **S2 appends “a” at index 1:** it replicates leader S1’s log.
         committed **S1 commits “a” at index 1:** with S2, a majority stores it.
-        leader-down **Leader S1 is down:** its heartbeats stop, so nothing resets the followers’ election timers.
+        leader-down **Leader S1 is down:** it sends no more heartbeats to reset the followers’ election timers.
         intervention **S1 restarts as a follower:** from disk it recovers term 1, its vote for S1 and its log up to index 1. Its commitIndex starts at 0.
     "#]],
     );
