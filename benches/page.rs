@@ -55,7 +55,7 @@ fn main() {
     // Disable the service worker, or we would measure the disk rather than the network.
     browser.devtools("Network.enable", json!({}));
     browser.devtools("Network.setBypassServiceWorker", json!({ "bypass": true }));
-    browser.devtools("Network.setBlockedURLs", json!({ "urls": [format!("*/{OFFLINE_SCRIPT}")] }));
+    browser.devtools("Network.setBlockedURLs", json!({ "urls": [format!("*{OFFLINE_SCRIPT}*")] }));
 
     open(&browser, &page("seed=7"));
     first_election(&browser);
@@ -126,8 +126,8 @@ fn first_election(browser: &Browser) {
     print("first leader drawn, s", leader / 1000.0);
 }
 
-/// The script that registers the service worker a few seconds after the page loads.
-const OFFLINE_SCRIPT: &str = "offline.js";
+/// The start of the name of the script that registers the service worker.
+const OFFLINE_SCRIPT: &str = "/offline-";
 
 /// Prints the Brotli size of every file that a first visit fetches, including those that load after
 /// the first paint. Returns the files' URLs.
@@ -136,7 +136,7 @@ fn first_visit(browser: &Browser) -> Vec<String> {
         "return [location.href, ...performance.getEntriesByType('resource').map(it => it.name)]",
         &[],
     );
-    files.retain(|file| !file.ends_with(OFFLINE_SCRIPT));
+    files.retain(|file| !file.contains(OFFLINE_SCRIPT));
     let mut total = 0;
     for file in &files {
         let mut response = ureq::get(file).call().expect("the file is still served");

@@ -4,11 +4,11 @@
 use gloo_events::EventListener;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsCast;
-use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{MessageEvent, Worker};
 use yew::prelude::*;
 
 use super::protocol::{Job, SearchReport, SearchRequest, SearchStats, decode, encode};
-use crate::ui::entry::SEARCH_WORKER;
+use crate::ui::entry::{SEARCH_WORKER, start_worker};
 
 /// The state and controls that [`use_search`] returns to a component.
 pub(super) struct SearchHandle {
@@ -70,7 +70,7 @@ impl RunningJob {
         job: Job,
         on_report: Callback<Option<R>>,
     ) -> Option<Self> {
-        let worker = start_worker()?;
+        let worker = start_worker(SEARCH_WORKER)?;
         let on_message = {
             let (worker, on_report) = (worker.clone(), on_report.clone());
             EventListener::new(&worker.clone(), "message", move |event| {
@@ -91,10 +91,4 @@ impl Drop for RunningJob {
     fn drop(&mut self) {
         self.worker.terminate();
     }
-}
-
-fn start_worker() -> Option<Worker> {
-    let options = WorkerOptions::new();
-    options.set_type(WorkerType::Module);
-    Worker::new_with_options(SEARCH_WORKER, &options).ok()
 }

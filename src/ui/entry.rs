@@ -6,8 +6,9 @@
 //! also defines `program`, the JavaScript function that loads them.
 
 use js_sys::{Function, Promise, Reflect};
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
+use web_sys::{Worker, WorkerOptions, WorkerType};
 
 /// The binary that parses lesson files.
 pub(crate) const LESSON_READER: &str = "lesson-reader";
@@ -30,4 +31,17 @@ pub(crate) async fn load(program: &str) -> Result<(), JsValue> {
     let load: Function = Reflect::get(&window, &"program".into())?.dyn_into()?;
     let loading: Promise = load.call1(&JsValue::NULL, &program.into())?.dyn_into()?;
     JsFuture::from(loading).await.map(drop)
+}
+
+/// Starts a web worker with one of the scripts above.
+pub(crate) fn start_worker(script: &str) -> Option<Worker> {
+    let options = WorkerOptions::new();
+    options.set_type(WorkerType::Module);
+    Worker::new_with_options(&deployed(script), &options).ok()
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Returns the name under which a file is deployed. It is defined in `index.html`.
+    fn deployed(name: &str) -> String;
 }

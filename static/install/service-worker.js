@@ -6,6 +6,8 @@ const VERSION = "";
 const home = self.registration.scope;
 const prefix = `raft-workshop ${home} `;
 const address = (path) => new URL(path === "index.html" ? "./" : path, home).href;
+// Other programs use the same port on this computer later, and the cache must not hide them.
+const isLoopback = /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
 
 const digest = async (response) => {
   const hash = await crypto.subtle.digest("SHA-256", await response.arrayBuffer());
@@ -14,63 +16,55 @@ const digest = async (response) => {
 
 // Copies an unchanged file from an older cache, or fetches it. A file with the wrong hash belongs to
 // another version. The installation then fails, and the browser retries it later.
-const store = async (path, hash, cache, older) => {
+const store = async (path, hash, cache) => {
   const url = address(path);
-  for (const from of older) {
-    const cached = await from.match(url);
-    if (cached && (await digest(cached.clone())) === hash) return cache.put(url, cached);
-  }
+  const cached = await caches.match(url);
+  if (cached && (await digest(cached.clone())) === hash) return cache.put(url, cached);
   const response = await fetch(url, { cache: "no-cache" });
   if (!response.ok || (await digest(response.clone())) !== hash) throw new Error(`${path} belongs to another version`);
   return cache.put(url, response);
 };
 
-const names = async () => (await caches.keys()).filter((name) => name.startsWith(prefix));
-
 const install = async () => {
-  const older = (await names()).filter((name) => name !== prefix + VERSION);
-  const olderCaches = await Promise.all(older.map((name) => caches.open(name)));
   const cache = await caches.open(prefix + VERSION);
-  await Promise.all(Object.entries(FILES).map(([path, hash]) => store(path, hash, cache, olderCaches)));
+  await Promise.all(Object.entries(FILES).map(([path, hash]) => store(path, hash, cache)));
 };
 
-// A tab keeps using the version that it was opened with, so that the files it loads later match. Each
-// version's cache therefore has a marker for every tab and worker that uses it.
-const mark = (client) => new URL(`?client=${client}`, home).href;
+const otherVersions = async () =>
+  (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== prefix + VERSION);
 
-const versionOf = async (client) => {
-  for (const name of client ? await names() : []) {
-    if (await caches.match(mark(client), { cacheName: name })) return name;
+// A tab loads some files on demand, so the other versions stay for as long as any earlier tab is open.
+const deleteOtherVersions = async (newTab) => {
+  const tabs = await clients.matchAll({ includeUncontrolled: true });
+  if (tabs.some((tab) => tab.id !== newTab && tab.url.startsWith(home))) return;
+  if (self.registration.installing || self.registration.waiting) return;
+  await Promise.all((await otherVersions()).map((name) => caches.delete(name)));
+};
+
+const respond = async (request, path) => {
+  if (isLoopback && !/-[0-9a-f]{12,16}[._]/.test(path)) {
+    const response = await fetch(request).catch(() => null);
+    if (response) return response;
   }
-  return prefix + VERSION;
-};
-
-const remember = async (client, version) => (await caches.open(version)).put(mark(client), new Response());
-
-// Deletes the versions that no tab uses.
-const activate = async () => {
-  const open = await clients.matchAll({ type: "all", includeUncontrolled: true });
-  const inUse = await Promise.all(open.map((client) => versionOf(client.id)));
-  const unused = (await names()).filter((name) => name !== prefix + VERSION && !inUse.includes(name));
-  await Promise.all(unused.map((name) => caches.delete(name)));
-};
-
-const respond = async (event, path) => {
-  const { request, clientId, resultingClientId } = event;
-  const version = request.mode === "navigate" ? prefix + VERSION : await versionOf(clientId);
-  // The request creates a tab or a worker. It must succeed even if the marker cannot be stored.
-  if (resultingClientId) event.waitUntil(remember(resultingClientId, version));
-  return (await caches.match(address(path), { cacheName: version })) ?? fetch(request);
+  for (const cacheName of [prefix + VERSION, ...(await otherVersions())]) {
+    const cached = await caches.match(address(path), { cacheName });
+    if (cached) return cached;
+  }
+  return fetch(request);
 };
 
 addEventListener("install", (event) => event.waitUntil(install()));
-addEventListener("activate", (event) => event.waitUntil(activate()));
+// The tab of the first visit uses the cache only once it has been claimed.
+addEventListener("activate", (event) => event.waitUntil(Promise.all([clients.claim(), deleteOtherVersions()])));
 addEventListener("fetch", (event) => {
   const url = new URL(event.request.url);
   if (event.request.method !== "GET" || !url.href.startsWith(home)) return;
   const path = url.pathname.slice(new URL(home).pathname.length) || "index.html";
-  const isPageFile = Object.hasOwn(FILES, path) || /-[0-9a-f]{16}[._]/.test(path);
-  if (isPageFile) event.respondWith(respond(event, path));
+  if (event.request.mode === "navigate") {
+    if (path !== "index.html") return;
+    event.waitUntil(deleteOtherVersions(event.resultingClientId));
+  }
+  event.respondWith(respond(event.request, path));
 });
 // The page sends this when the user accepts an update. Otherwise a new version waits until all tabs of
 // the old one are closed.

@@ -53,7 +53,7 @@ fn the_url_selects_the_language() {
         // Each language loads its own texts and fonts, and no others.
         let count = |part: &str| loaded.iter().filter(|file| file.contains(part)).count();
         assert_eq!((count("/texts/"), count(&format!("/texts/{lang}"))), (2, 2), "{loaded:?}");
-        assert_eq!(count("cyrillic.woff2"), usize::from(lang == "ru"), "{loaded:?}");
+        assert_eq!(count("-cyrillic-"), usize::from(lang == "ru"), "{loaded:?}");
         assert_eq!(page.browser_errors(), [""; 0]);
     }
 }
@@ -141,7 +141,7 @@ fn late_texts_are_still_applied() {
     page.add_init_script(
         "const load = window.fetch;
          let asked = 0;
-         window.fetch = (what, how) => String(what).endsWith('texts/ru.txt') && asked++ === 0
+         window.fetch = (what, how) => String(what).endsWith(deployed('texts/ru.txt')) && asked++ === 0
              ? new Promise((_, no) => how.signal.onabort = () => no(how.signal.reason))
              : load(what, how);",
     );

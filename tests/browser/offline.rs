@@ -1,41 +1,83 @@
 //! Tests offline use through the service worker, and updates to a new version.
 
-use serde_json::{Value, json};
+use static_site::build::fingerprint::{UNHASHED, with_hash};
 
 use crate::catalog::{pattern, t, update_text};
-use crate::page::{LAPTOP, Page};
+use crate::page::{LAPTOP, PROJECTOR, Page};
 use crate::site_copy::SiteCopy;
+use crate::site_server::{Listener, SiteServer};
 
-/// A script that returns whether a service worker is active.
-const HAS_SERVICE_WORKER: &str =
-    "const registration = await navigator.serviceWorker.getRegistration();
-    return !!registration?.active;";
+/// The name of the Crash leader button in the new version.
+const NEW_LABEL: &str = "Crash LEADER";
 
-fn is_cached(page: &Page) -> bool {
-    page.script(HAS_SERVICE_WORKER, &[])
+/// Opens the page, and waits for the service worker, which is installed a few seconds later.
+fn open_cached(server: &SiteServer) -> Page {
+    let page = Page::open_with_service_worker(&server.url, "?lang=en&seed=42&speed=1000");
+    page.until("the service worker controls the page", |page| {
+        page.script("return !!navigator.serviceWorker.controller;", &[])
+    });
+    page
 }
 
-/// Waits for the service worker, which is installed a few seconds after the page loads.
-fn wait_until_cached(page: &Page) {
-    page.until("the service worker is active", is_cached);
+/// Returns a copy of the page whose service worker behaves as it does on a public host.
+fn public_copy(test: &str) -> SiteCopy {
+    let copy = SiteCopy::new(test);
+    copy.rewrite("service-worker.js", |it| it.replace("isLoopback = ", "isLoopback = false && "));
+    copy
+}
+
+fn rename_crash_button(copy: &SiteCopy) {
+    copy.deploy_update("texts/en.txt", |it| it.replace(t!("button-crash-leader"), NEW_LABEL));
+}
+
+fn wait_for_text(page: &Page, text: &str) {
+    page.until(text, |page| page.body().contains(text));
 }
 
 #[test]
-fn opens_offline_in_every_language_with_lessons() {
-    let page = Page::open_with_service_worker("?seed=42&speed=1000");
-    wait_until_cached(&page);
-    page.go_offline();
-    page.reload();
-    page.wait_until("a cluster", |state| state.servers.len() == 5);
+fn every_file_is_named_after_its_bytes() {
+    let copy = SiteCopy::new("names");
+    let files = copy.files();
+    assert!(files.len() > 20, "{files:?}");
+    for name in files.iter().filter(|name| !UNHASHED.contains(&name.as_str())) {
+        assert_eq!(*name, with_hash(name, &copy.read(name)));
+    }
+}
+
+#[test]
+fn works_offline_from_the_first_tab_on_and_hides_no_later_server() {
+    let copy = SiteCopy::new("offline");
+    let server = copy.serve("no-store");
+    let page = open_cached(&server);
+    server.switch_to(Listener::Nobody);
+    page.click(t!("button-lessons"));
+    page.find("searchbox", t!("lessons-search"));
     for language in ["en", "ru", "zh"] {
-        page.go_to(&format!("?lang={language}&seed=42"));
-        page.button(t!(language => "button-lessons"));
         page.go_to(&format!("?lang={language}&lesson=terms"));
         page.until("the lesson is open", |page| {
             page.script("return !!document.querySelector('[data-lesson=terms]');", &[])
         });
     }
+    server.switch_to(Listener::Other("Another program"));
+    page.navigate("");
+    let shown: String = page.script("return document.body.textContent;", &[]);
+    assert_eq!(shown, "Another program");
     page.browser_errors();
+}
+
+/// GitHub Pages lets browsers keep every file for ten minutes, and a reload fetches only
+/// `index.html` again.
+#[test]
+fn a_reload_shows_a_new_version_on_a_host_that_caches_everything() {
+    let copy = SiteCopy::new("pages");
+    let server = copy.serve("max-age=600");
+    let page = Page::visit(&server.url, PROJECTOR, "lang=en&seed=42");
+    page.button(t!("button-crash-leader"));
+    rename_crash_button(&copy);
+    page.go_to("?lang=en&seed=42");
+    page.button(t!("button-crash-leader"));
+    page.reload();
+    wait_for_text(&page, NEW_LABEL);
 }
 
 fn check_for_update(page: &Page) {
@@ -43,86 +85,63 @@ fn check_for_update(page: &Page) {
         "await (await navigator.serviceWorker.getRegistration()).update(); return null;",
         &[],
     );
-    page.until("the update prompt appears", |page| page.body().contains(update_text("en", "here")));
+    wait_for_text(page, update_text("en", "here"));
+}
+
+fn accept_update(page: &Page) {
+    page.script::<()>("window.isSameDocument = true; return null;", &[]);
+    page.click(update_text("en", "load"));
+    page.until("the page has reloaded", |page| page.script("return !window.isSameDocument", &[]));
+    page.state();
 }
 
 #[test]
 fn an_update_waits_for_the_user() {
-    let copy = SiteCopy::new("update");
-    let page = Page::open_with_service_worker(&format!("{}/?seed=42&speed=1000", copy.name));
-    wait_until_cached(&page);
-    // After this reload, the page comes from the service worker's cache.
-    page.reload();
-    page.script::<()>("window.isSameDocument = true; return null;", &[]);
-    copy.deploy_update(&[]);
+    let copy = public_copy("update");
+    let page = open_cached(&copy.serve("max-age=600"));
+    rename_crash_button(&copy);
     check_for_update(&page);
-    let is_same_document =
-        |page: &Page| page.script::<bool>("return window.isSameDocument === true;", &[]);
+    // The old version still comes from the service worker's cache.
+    page.reload();
+    page.button(t!("button-crash-leader"));
+    wait_for_text(&page, update_text("en", "here"));
     let before = page.state();
-    assert!(is_same_document(&page), "the page must not reload by itself");
-
-    page.click(update_text("en", "load"));
-    page.until("the page has reloaded", |page| !is_same_document(page));
+    accept_update(&page);
+    wait_for_text(&page, NEW_LABEL);
     let after = page.state();
     assert!(after.events >= before.events, "the run should continue: {before:#?}, {after:#?}");
-    let waiting: bool = page.script(
-        "return !!(await navigator.serviceWorker.getRegistration()).waiting;",
-        &[json!(null)],
-    );
-    assert!(!waiting, "the new version should be active");
 }
 
-/// A tab loads some files on demand, from the page or from a worker. They must belong to the
-/// version that the tab started with.
+/// A tab loads some files on demand. They must belong to the version that the tab started with.
 #[test]
 fn a_tab_keeps_its_version_when_another_tab_updates() {
-    let copy = SiteCopy::new("tabs");
-    let page = Page::open_with_service_worker(&format!("{}/?seed=42&speed=1000", copy.name));
-    wait_until_cached(&page);
-    page.reload();
+    let copy = public_copy("tabs");
+    let page = open_cached(&copy.serve("no-store"));
     let first_tab = page.window();
     page.script::<()>("window.open(location.href); return null;", &[]);
     page.until("there are two tabs", |page| page.windows().len() == 2);
     let other = page.windows().into_iter().find(|window| *window != first_tab);
     page.switch_to_window(&other.expect("there is a second window"));
     page.state();
-    let lazy_files = ["texts/ru.txt", "search-worker_bg.wasm"];
-    copy.deploy_update(&lazy_files);
+    copy.deploy_update("search-worker_bg.wasm", |_| "another version".to_owned());
     check_for_update(&page);
-    page.script::<()>("window.isSameDocument = true; return null;", &[]);
-    page.click(update_text("en", "load"));
-    page.until("the page has reloaded", |page| {
-        !page.script::<bool>("return !!window.isSameDocument", &[])
-    });
-    page.state();
-    let is_new = |page: &Page, file: &str| -> bool {
-        let script = "return (await (await fetch(arguments[0])).text()) === arguments[1];";
-        page.script(script, &[json!(file), json!(SiteCopy::ANOTHER_VERSION)])
+    accept_update(&page);
+    let is_new = |page: &Page| -> bool {
+        let script = "const response = await fetch(deployed('search-worker_bg.wasm'));
+            return (await response.text()) === 'another version';";
+        page.script(script, &[])
     };
-    assert!(lazy_files.iter().all(|file| is_new(&page, file)), "the other tab has the new version");
+    assert!(is_new(&page), "the other tab has the new version");
 
     page.close_window();
     page.switch_to_window(&first_tab);
-    assert!(!lazy_files.iter().any(|file| is_new(&page, file)), "this tab keeps its version");
     page.press(&["x"]);
     page.find("tab", t!("search-title")).click();
     page.click(t!("search-start"));
     page.until("the search has ended", |page| pattern!("search-nothing").is_in(&page.body()));
-    let choose = "const languages = document.querySelector('header select');
-        languages.value = 'ru';
-        languages.dispatchEvent(new Event('change', { bubbles: true }));
-        return null;";
-    page.script::<Value>(choose, &[]);
-    page.until("the page is in Russian", |page| page.body().contains(t!("ru" => "logs-title")));
-
-    // This tab can update too. Its prompt is in English, because it appeared before the switch to
-    // Russian.
-    page.script::<()>("window.isSameDocument = true; return null;", &[]);
-    page.click(update_text("en", "load"));
-    page.until("the page has reloaded", |page| {
-        !page.script::<bool>("return !!window.isSameDocument", &[])
-    });
-    assert!(is_new(&page, lazy_files[0]));
+    assert!(!is_new(&page), "this tab keeps its version");
+    accept_update(&page);
+    assert!(is_new(&page));
 }
 
 #[test]

@@ -5,6 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process;
 
 use sha2::{Digest, Sha256};
+use static_site::build::fingerprint::{self, without_hash};
+
+use crate::site_server::{Listener, SiteServer};
+
+const DIRS: [&str; 3] = ["", "texts/", "lessons/"];
 
 /// A copy of the built page in a subdirectory of the same site. Dropping it removes the directory.
 pub struct SiteCopy {
@@ -14,15 +19,12 @@ pub struct SiteCopy {
 }
 
 impl SiteCopy {
-    /// The content of a file that has changed in the new version.
-    pub const ANOTHER_VERSION: &str = "another version";
-
     /// Copies the page for the named test.
     pub fn new(test: &str) -> Self {
         let dist = Path::new(env!("CARGO_MANIFEST_DIR")).join("dist");
         let name = format!("copy-{test}-{}", process::id());
         let copy = Self { dir: dist.join(&name), name };
-        for dir in ["", "texts", "lessons"] {
+        for dir in DIRS {
             fs::create_dir_all(copy.dir.join(dir)).expect("the directory is writable");
             for entry in fs::read_dir(dist.join(dir)).expect("the page is built") {
                 let entry = entry.expect("the directory is readable");
@@ -38,8 +40,7 @@ impl SiteCopy {
     /// Modifies a file.
     pub fn rewrite(&self, file: &str, change: impl FnOnce(String) -> String) {
         let path = self.dir.join(file);
-        let before = fs::read(&path).expect("the file is readable");
-        let before = String::from_utf8_lossy(&before).into_owned();
+        let before = String::from_utf8_lossy(&self.read(file)).into_owned();
         let after = change(before.clone());
         assert_ne!(after, before, "{file} did not change");
         // Remove the precompressed copies, which would still have the old content.
@@ -52,22 +53,46 @@ impl SiteCopy {
         fs::rename(temporary, path).expect("the file is writable");
     }
 
-    /// Simulates the deployment of a new version, in which the content of each given file is
-    /// [`ANOTHER_VERSION`](Self::ANOTHER_VERSION).
-    pub fn deploy_update(&self, files: &[&str]) {
-        let hash = format!("{:x}", Sha256::digest(Self::ANOTHER_VERSION));
-        for file in files {
-            self.rewrite(file, |_| Self::ANOTHER_VERSION.to_owned());
-        }
-        self.rewrite("service-worker.js", |mut worker| {
-            for file in files {
-                let entry = format!("{file:?}: \"");
-                let start =
-                    worker.find(&entry).expect("the service worker lists the file") + entry.len();
-                worker.replace_range(start..start + hash.len(), &hash);
-            }
-            worker.replace("const VERSION = \"", "const VERSION = \"f")
+    /// Serves the copy from its own port, with this `Cache-Control` header on every file.
+    pub fn serve(&self, caching: &'static str) -> SiteServer {
+        SiteServer::start(&self.dir, Listener::Page(caching))
+    }
+
+    /// Deploys a new version, in which one file has changed. `file` is its name without the hash.
+    /// As in a real deployment, the previous version of the file is gone.
+    pub fn deploy_update(&self, file: &str, change: impl FnOnce(String) -> String) {
+        let digests = || -> Vec<String> {
+            let files = self.files().into_iter().filter(|name| name != "service-worker.js");
+            files.map(|name| format!("{:x}", Sha256::digest(self.read(&name)))).collect()
+        };
+        let (files, old) = (self.files(), digests());
+        let name = files.iter().find(|name| without_hash(name) == file).expect("the file exists");
+        self.rewrite(name, change);
+        fingerprint::rename_files(&self.dir, &files).expect("the files can be renamed");
+        self.rewrite("service-worker.js", |worker| {
+            let worker = worker.replace("const VERSION = \"", "const VERSION = \"f");
+            old.iter().zip(digests()).fold(worker, |worker, (old, new)| worker.replace(old, &new))
         });
+    }
+
+    /// Lists the page's files in the order of their plain names, without the compressed copies and
+    /// the files that the page never requests.
+    pub fn files(&self) -> Vec<String> {
+        let mut files = Vec::new();
+        for dir in DIRS {
+            let entries = fs::read_dir(self.dir.join(dir)).expect("the directory is readable");
+            let entries = entries.flatten().filter(|entry| entry.path().is_file());
+            files.extend(entries.map(|entry| format!("{dir}{}", entry.file_name().display())));
+        }
+        let others = [".br", ".gz", ".stamp", "_headers", "raft-workshop.html"];
+        files.retain(|name| !others.iter().any(|end| name.ends_with(end)));
+        files.sort_by_key(|name| without_hash(name));
+        files
+    }
+
+    /// Returns the content of a file.
+    pub fn read(&self, file: &str) -> Vec<u8> {
+        fs::read(self.dir.join(file)).expect("the file is readable")
     }
 
     /// Returns the name of the file with the given prefix and suffix.

@@ -64,7 +64,12 @@ impl Tab {
     /// # Panics
     /// Panics if no tab can be opened.
     pub fn dedicated() -> Self {
-        Self::open_in(with_anchor(Browser::start()), false, &required_env("RAFT_WORKSHOP_URL"))
+        Self::dedicated_at(&required_env("RAFT_WORKSHOP_URL"))
+    }
+
+    /// Like [`dedicated`](Self::dedicated), for the page at the given local URL.
+    pub fn dedicated_at(address: &str) -> Self {
+        Self::open_in(with_anchor(Browser::start()), false, address)
     }
 
     fn open_in((browser, anchor): (Browser, String), is_shared: bool, address: &str) -> Self {
@@ -169,7 +174,7 @@ fn keep_modules_compiled(browser: &Browser) {
     let names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());
     let modules: Vec<String> = names.filter(|name| name.ends_with(".wasm")).collect();
     // Any same-origin file that the browser displays as text will do.
-    let address = format!("{}offline.js", required_env("RAFT_WORKSHOP_URL"));
+    let address = format!("{}service-worker.js", required_env("RAFT_WORKSHOP_URL"));
     let opened = browser.post("url", &json!({ "url": address }));
     opened.unwrap_or_else(|error| panic!("cannot open {address}: {error}"));
     browser.script::<()>(

@@ -17,10 +17,10 @@ use observed::{
 use text::{Texts, key};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, File, MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{Blob, File, MessageEvent, Worker};
 use yew::prelude::*;
 
-use crate::ui::entry::TRACE_WORKER;
+use crate::ui::entry::{TRACE_WORKER, start_worker};
 
 /// The maximum number of bytes displayed for a raw line.
 const MAX_SHOWN_BYTES: u64 = 1 << 14;
@@ -191,9 +191,7 @@ impl TraceWorker {
         let request = ReadRequest { patterns, options: run.options }.pack();
         let request =
             Array::of2(&run.files.iter().collect::<Array>(), &Uint8Array::from(&request[..]));
-        let options = WorkerOptions::new();
-        options.set_type(WorkerType::Module);
-        let worker = Worker::new_with_options(TRACE_WORKER, &options).ok()?;
+        let worker = start_worker(TRACE_WORKER)?;
         let on_message = {
             let (receiver, run, status) = (worker.clone(), run.run.clone(), status.clone());
             EventListener::new(&worker, "message", move |event| {

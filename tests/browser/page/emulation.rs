@@ -14,15 +14,6 @@ use crate::tab::SKIP_LAYOUT;
 pub const REDUCED_MOTION: &[(&str, &str)] = &[("prefers-reduced-motion", "reduce")];
 
 impl Page {
-    /// Disconnects the tab from the network.
-    pub fn go_offline(&self) {
-        self.browser.devtools("Network.enable", json!({}));
-        self.browser.devtools(
-            "Network.emulateNetworkConditions",
-            json!({ "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0 }),
-        );
-    }
-
     /// Emulates a poor mobile connection: 400 ms round trip and 400 kbit/s.
     pub fn throttle_network(&self) {
         self.browser.devtools("Network.enable", json!({}));

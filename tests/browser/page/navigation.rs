@@ -76,13 +76,10 @@ impl Page {
         page
     }
 
-    /// Opens the page with its service worker enabled. `suffix` is appended to the URL. It is a
-    /// query, or a path into a [`SiteCopy`](crate::site_copy::SiteCopy).
-    ///
-    /// The test gets a browser of its own, because a service worker also intercepts requests for
-    /// the site copies in subdirectories of its scope.
-    pub fn open_with_service_worker(suffix: &str) -> Self {
-        let page = Self::empty(Tab::dedicated(), PROJECTOR);
+    /// Opens the page at `address` with its service worker enabled, in a browser of its own.
+    /// `suffix` is appended to the URL.
+    pub fn open_with_service_worker(address: &str, suffix: &str) -> Self {
+        let page = Self::empty(Tab::dedicated_at(address), PROJECTOR);
         page.go_to(suffix);
         page
     }

@@ -7,8 +7,8 @@
 use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context, Result, bail};
+use static_site::build::fingerprint::without_hash;
 
-use super::files::split_at_hash;
 use crate::project;
 
 /// The file that lists the limits, one per line.
@@ -43,7 +43,7 @@ pub fn check(dist: &Path, files: &[String]) -> Result<()> {
         let compressed = dist.join(format!("{file}.br"));
         let served = if compressed.exists() { compressed } else { dist.join(file) };
         let bytes = served.metadata().with_context(|| served.display().to_string())?.len();
-        sizes.insert(strip_hash(file), bytes);
+        sizes.insert(without_hash(file), bytes);
     }
     for (name, bytes) in &sizes {
         say!("{bytes:>9}  {name}");
@@ -54,15 +54,6 @@ pub fn check(dist: &Path, files: &[String]) -> Result<()> {
         bail!("the page does not meet the budget in {BUDGET_FILE}:\n  {}", violations.join("\n  "));
     }
     Ok(())
-}
-
-/// Strips the content hash from a file name: `page-84c810752949292a_bg.wasm` becomes
-/// `page_bg.wasm`.
-fn strip_hash(file: &str) -> String {
-    let Some((before, rest)) = split_at_hash(file) else {
-        return file.to_owned();
-    };
-    format!("{before}{rest}")
 }
 
 /// Parses lines of the form `BYTES FILE` or `BYTES FILE first`. A `#` starts a comment.
@@ -153,19 +144,6 @@ mod tests {
             extra.js (3 bytes) has no limit
             props_bg.wasm has a limit but was not built"]]
         .assert_eq(&violations_for(&sizes).join("\n"));
-    }
-
-    #[test]
-    fn strips_content_hashes() {
-        for (file, name) in [
-            ("page-84c810752949292a_bg.wasm", "page_bg.wasm"),
-            ("icon-84c810752949292a.svg", "icon.svg"),
-            ("page-56abb632ed7123a.js", "page.js"),
-            ("source-sans-3-latin.woff2", "source-sans-3-latin.woff2"),
-            ("texts/ru.txt", "texts/ru.txt"),
-        ] {
-            assert_eq!(strip_hash(file), name);
-        }
     }
 
     #[test]

@@ -1,6 +1,6 @@
-//! Lists the files of the built page in `dist/`, and recognizes the content hashes in their names.
+//! Lists the files of the built page in `dist/`.
 
-use std::{fs, ops::RangeInclusive, path::Path};
+use std::{fs, path::Path};
 
 use anyhow::{Context, Result};
 
@@ -12,10 +12,6 @@ pub const HOSTING_DOC: &str = "docs/hosting.md";
 
 /// The file from which Netlify and Cloudflare Pages read response headers.
 pub const HEADERS: &str = "_headers";
-
-/// The possible lengths of the content hash in a file name. The length varies because Trunk omits
-/// leading zeros.
-const HASH_DIGITS: RangeInclusive<usize> = 12..=16;
 
 /// Lists the page's files under `dir` as sorted relative paths such as `texts/ru.txt`. Omits
 /// compressed copies, `_headers` and the single-file build.
@@ -44,33 +40,4 @@ pub fn files_in(dir: &Path) -> Result<Vec<String>> {
     }
     files.sort_unstable();
     Ok(files)
-}
-
-/// Returns the parts of a file name before and after its hash, if it has one.
-pub fn split_at_hash(file: &str) -> Option<(&str, &str)> {
-    file.match_indices('-').find_map(|(dash, _)| {
-        let rest = &file[dash + 1..];
-        let end = rest.find(|letter: char| !letter.is_ascii_hexdigit())?;
-        let is_hash = HASH_DIGITS.contains(&end) && rest[end..].starts_with(['.', '_']);
-        is_hash.then(|| (&file[..dash], &rest[end..]))
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn recognizes_hashed_names() {
-        for name in [
-            "icon-84c810752949292a.svg",
-            "page-56abb632ed7123a.js",
-            "raft-workshop-887289f66c40224f_bg.wasm",
-        ] {
-            assert!(split_at_hash(name).is_some(), "{name}");
-        }
-        for name in ["source-sans-3-latin.woff2", "index.html", "texts/ru.txt", "icon-512.png"] {
-            assert_eq!(split_at_hash(name), None, "{name}");
-        }
-    }
 }

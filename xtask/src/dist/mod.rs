@@ -11,10 +11,10 @@ use std::{env, fs, path::Path};
 
 use anyhow::{Context, Result, ensure};
 use lexopt::Arg;
-use static_site::build::{embed::UNOPTIMIZED_NOTICE, stamp::Stamp};
+use static_site::build::{embed::UNOPTIMIZED_NOTICE, fingerprint, stamp::Stamp};
 
 pub use self::files::SINGLE_FILE;
-use self::files::{HEADERS, HOSTING_DOC, files_in, split_at_hash};
+use self::files::{HEADERS, HOSTING_DOC, files_in};
 use crate::{
     project, shell,
     tools::{optimizer::Optimizer, toolbox::Toolbox, trunk},
@@ -102,11 +102,14 @@ pub fn page_files(dist: &Path) -> Result<Vec<String>> {
     files_in(dist)
 }
 
-/// Adds the single-file build, offline support, compressed copies and headers to Trunk's output.
+/// Adds the single-file build, offline support, hashed names, compressed copies and headers to
+/// Trunk's output.
 fn add_deployment_files(dist: &Path) -> Result<()> {
     write_single_file(dist)?;
     record_sizes(dist)?;
-    offline::add(dist)?;
+    offline::add_manifest(dist)?;
+    fingerprint::rename_files(dist, &files_in(dist)?).context("cannot hash the file names")?;
+    offline::add_worker(dist)?;
     compress::add_compressed_copies(dist, &files_in(dist)?)?;
     fs::write(dist.join(HEADERS), headers(dist)?).context("cannot write dist/_headers")
 }
@@ -149,7 +152,9 @@ fn headers(dist: &Path) -> Result<String> {
     );
     // A file with a content hash in its name never changes, so it can be cached forever. The other
     // files need no rule, because both services make browsers revalidate them by default.
-    for name in files_in(dist)?.iter().filter(|name| split_at_hash(name).is_some()) {
+    for name in
+        files_in(dist)?.iter().filter(|name| !fingerprint::UNHASHED.contains(&name.as_str()))
+    {
         text += &format!("/{name}\n  Cache-Control: public, max-age=31536000, immutable\n");
     }
     Ok(text)

@@ -15,26 +15,32 @@ const DIR: &str = "static/install";
 /// The file name of the service worker, which caches all other files.
 const WORKER: &str = "service-worker.js";
 
-/// Adds the manifest, the icons and the service worker to the built page.
+/// Adds the manifest, the icons and the script that registers the service worker.
 ///
 /// # Errors
 /// Fails if a file cannot be read or written.
-pub fn add(dist: &Path) -> Result<()> {
+pub fn add_manifest(dist: &Path) -> Result<()> {
     let source = project::root().join(DIR);
-    for name in files_in(&source)? {
+    for name in files_in(&source)?.into_iter().filter(|name| name != WORKER) {
         fs::copy(source.join(&name), dist.join(&name)).with_context(|| name.clone())?;
     }
     let index = dist.join("index.html");
     let html = fs::read_to_string(&index)?;
     let link = "<link rel=\"manifest\" href=\"manifest.webmanifest\"></head>";
-    fs::write(&index, html.replacen("</head>", link, 1))?;
+    Ok(fs::write(&index, html.replacen("</head>", link, 1))?)
+}
 
-    let files: Vec<String> = files_in(dist)?.into_iter().filter(|name| name != WORKER).collect();
+/// Adds the service worker. All other files must have their final names and contents.
+///
+/// # Errors
+/// Fails if a file cannot be read or written.
+pub fn add_worker(dist: &Path) -> Result<()> {
+    let files = files_in(dist)?;
     let mut hashes = Vec::new();
     for name in &files {
         hashes.push(hex(&Sha256::digest(fs::read(dist.join(name))?)));
     }
-    let worker = fs::read_to_string(source.join(WORKER))?;
+    let worker = fs::read_to_string(project::root().join(DIR).join(WORKER))?;
     fs::write(dist.join(WORKER), fill_template(&worker, &files, &hashes)?)?;
     Ok(())
 }

@@ -1,7 +1,9 @@
 //! Serves the web app's static files.
 
+use std::hash::{DefaultHasher, Hasher};
+
 use axum::body::Body;
-use axum::http::header::{ACCEPT_ENCODING, CONTENT_TYPE};
+use axum::http::header::{ACCEPT_ENCODING, CONTENT_TYPE, ETAG, IF_NONE_MATCH};
 use axum::http::{HeaderMap, HeaderValue, Response, StatusCode};
 use static_site::{Site, SiteFile};
 
@@ -29,7 +31,7 @@ impl Files {
     pub fn respond(&self, path: &str, headers: &HeaderMap) -> Response<Body> {
         let encodings = headers.get(ACCEPT_ENCODING).and_then(|value| value.to_str().ok());
         let mut response = match self.site.get(path, encodings.unwrap_or_default()) {
-            Some(file) => file_response(&file),
+            Some(file) => file_response(&file, headers),
             None if self.site.has_page() => {
                 error_response(StatusCode::NOT_FOUND, "File not found.")
             }
@@ -42,13 +44,25 @@ impl Files {
     }
 }
 
-fn file_response(file: &SiteFile) -> Response<Body> {
-    let response = Response::builder();
+/// Returns a file, or status 304 if the request shows that the browser already has it.
+fn file_response(file: &SiteFile, request: &HeaderMap) -> Response<Body> {
+    let mut hasher = DefaultHasher::new();
+    hasher.write(file.body);
+    let tag = format!("\"{:x}\"", hasher.finish());
+    let known = request.get_all(IF_NONE_MATCH).iter().filter_map(|value| value.to_str().ok());
+    // A proxy that compresses the file marks the tag as weak, with `W/`.
+    let is_known = |it: &str| it == "*" || it.trim_start_matches("W/") == tag;
+    let (status, body) = if known.flat_map(|it| it.split(',')).map(str::trim).any(is_known) {
+        (StatusCode::NOT_MODIFIED, Body::empty())
+    } else {
+        (StatusCode::OK, file.body.into())
+    };
+    let response = Response::builder().status(status).header(ETAG, tag);
     let response = file
         .headers
         .iter()
         .fold(response, |response, (name, value)| response.header(*name, *value));
-    response.body(file.body.into()).unwrap_or_else(|_| {
+    response.body(body).unwrap_or_else(|_| {
         error_response(
             StatusCode::NOT_FOUND,
             "The _headers file has an invalid header for this path.",
@@ -63,4 +77,24 @@ pub fn error_response(status: StatusCode, text: &'static str) -> Response<Body> 
     let plain = HeaderValue::from_static("text/plain; charset=utf-8");
     response.headers_mut().insert(CONTENT_TYPE, plain);
     response
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_unchanged_file_is_not_sent_again() {
+        let get = |page: &'static str, known: &str| {
+            let site = Site::new([("index.html".to_owned(), page.as_bytes())]);
+            let known = HeaderMap::from_iter(known.parse().map(|it| (IF_NONE_MATCH, it)));
+            Files::new(site, None).respond("/", &known)
+        };
+        let first = get("one", "");
+        let tag = first.headers()[ETAG].to_str().expect("the tag is ASCII");
+        assert_eq!(first.status(), StatusCode::OK);
+        assert_eq!(get("one", tag).status(), StatusCode::NOT_MODIFIED);
+        assert_eq!(get("one", &format!("\"a\", W/{tag}")).status(), StatusCode::NOT_MODIFIED);
+        assert_eq!(get("two", tag).status(), StatusCode::OK);
+    }
 }
