@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, fs, io};
 
-use static_site::build::embed::{self, NO_PAGE_VARIABLE, Source, UNOPTIMIZED_NOTICE};
+use static_site::build::embed::{self, BUILD_NOTICE, NO_PAGE_VARIABLE, Source, UNOPTIMIZED_NOTICE};
 use static_site::build::stamp::{self, Stamp};
 
 fn main() -> ExitCode {
@@ -63,6 +63,7 @@ fn build(root: &Path, out: &Path) -> io::Result<PathBuf> {
     if !status.success() {
         return Err(io::Error::other("its build failed; see the error above"));
     }
+    println!("cargo::warning={BUILD_NOTICE}");
     Ok(page)
 }
 

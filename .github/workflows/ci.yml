@@ -21,14 +21,14 @@ jobs:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: .ci/run
 
   semver:
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           # The check needs the commit of the last release.
           fetch-depth: 0

@@ -12,18 +12,27 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest Ubuntu, so that the binary needs only an old glibc.
-        os: [ubuntu-22.04, macos-latest, windows-latest]
+        include:
+          # An old Debian, so that the binary needs only an old glibc.
+          - { name: linux, os: ubuntu-latest, container: "rust:1.95-bullseye" }
+          - { name: macos-arm, os: macos-latest }
+          - { name: macos-intel, os: macos-15-intel }
+          - { name: windows, os: windows-latest }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - run: rustup default 1.95
+      # The page needs wasm-opt, which comes from npm.
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
       - run: cargo xtask package --tag "$GITHUB_REF_NAME"
         shell: bash
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
-          name: ${{ matrix.os }}
+          name: ${{ matrix.name }}
           path: target/release-files
           if-no-files-found: error
 
@@ -33,12 +42,12 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
-      # Every system builds the site and the single file. Publish the copies from Linux.
+      - uses: actions/download-artifact@v7
+      # Every system builds the site, the sources and the single file. Publish the copies from Linux.
       - name: Collect the files
         run: |
-          mv ubuntu-22.04 release
-          mv macos-latest/*-macos-* windows-latest/*-windows-* release
+          mv linux release
+          mv macos-*/*-macos-* windows/*-windows-* release
           cd release
           sha256sum raft-workshop* > SHA256SUMS
       - run: gh release create "$GITHUB_REF_NAME" release/* --draft --verify-tag --title "$GITHUB_REF_NAME" --notes "See CHANGELOG.md."

@@ -1,4 +1,4 @@
-//! Writes the release files: an archive with the binary, an archive with the static site, the
+//! Writes the release files: archives with the binary, the static site and the sources, the
 //! single-file page, and their checksums.
 
 use std::{
@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 use static_site::build::embed;
 
-use super::archive;
+use super::{archive, source};
 use crate::{dist, project, shell};
 
 /// The name of the binary.
@@ -37,13 +37,17 @@ pub struct Release {
     pub binary_name: String,
     /// The top-level directory inside the archive that contains the static site.
     pub site_name: String,
+    /// The top-level directory inside the archive that contains the sources.
+    pub source_name: String,
 }
 
 impl Release {
     /// Derives the file names from the version and the current platform.
     pub fn new(dir: PathBuf, version: &str) -> Self {
         let binary_name = format!("{PROGRAM}-{version}-{OS}-{ARCH}");
-        Self { dir, binary_name, site_name: format!("{PROGRAM}-{version}-site") }
+        let [site_name, source_name] =
+            ["site", "source"].map(|it| format!("{PROGRAM}-{version}-{it}"));
+        Self { dir, binary_name, site_name, source_name }
     }
 
     /// Returns the path of the binary's archive.
@@ -54,6 +58,11 @@ impl Release {
     /// Returns the path of the static site's archive.
     pub fn site_archive(&self) -> PathBuf {
         self.dir.join(format!("{}.tar.gz", self.site_name))
+    }
+
+    /// Returns the path of the source archive.
+    pub fn source_archive(&self) -> PathBuf {
+        self.dir.join(format!("{}.tar.gz", self.source_name))
     }
 
     /// Clears the release directory and writes the release files into it. `binary` is the path to
@@ -79,6 +88,8 @@ impl Release {
         add_licenses(&site)?;
         archive::pack(&staging, &self.binary_name, &self.binary_archive())?;
         archive::pack(&staging, &self.site_name, &self.site_archive())?;
+        source::copy_workspace(&project::root(), &staging.join(&self.source_name))?;
+        archive::pack(&staging, &self.source_name, &self.source_archive())?;
         fs::remove_dir_all(staging)?;
         copy(&page.join(dist::SINGLE_FILE), &self.dir.join(dist::SINGLE_FILE))?;
         fs::write(self.dir.join("SHA256SUMS"), checksums(&self.dir)?)?;

@@ -2,6 +2,7 @@
 
 mod archive;
 mod files;
+mod source;
 mod verify;
 
 use std::{env::consts::EXE_SUFFIX, fs, path::PathBuf, process::Command};

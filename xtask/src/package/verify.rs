@@ -11,6 +11,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
+use static_site::build::embed::Source;
 
 use super::{
     archive,
@@ -32,9 +33,22 @@ const UPGRADE: &str = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocke
 /// Fails if any of these checks fails.
 pub fn run(release: &Release, embeds_page: bool) -> Result<()> {
     let dir = env::temp_dir().join(format!("raft-workshop-package-{}", process::id()));
-    let result = check_in(&dir, release, embeds_page);
+    let result = check_source(&dir, release).and_then(|()| check_in(&dir, release, embeds_page));
     let _ = fs::remove_dir_all(dir);
     result.context("the release files do not work")
+}
+
+/// Checks that the source archive is a complete workspace, and that a build of it embeds the page
+/// that it includes.
+fn check_source(dir: &Path, release: &Release) -> Result<()> {
+    archive::unpack(&release.source_archive(), dir)?;
+    let root = dir.join(&release.source_name);
+    let source = Source::choose(&root, "release", "".as_ref());
+    ensure!(source == Source::Dist, "the source archive's page does not match its sources");
+    let mut metadata = shell::cargo();
+    metadata.current_dir(root).args(["metadata", "--no-deps", "--format-version=1"]);
+    ensure!(shell::succeeds(&mut metadata), "Cargo cannot read the source archive's workspace");
+    Ok(())
 }
 
 fn check_in(dir: &Path, release: &Release, embeds_page: bool) -> Result<()> {

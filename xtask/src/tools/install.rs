@@ -5,6 +5,7 @@
 //! never mistaken for a complete one.
 
 use std::{
+    env,
     fs::{self, File},
     path::{Path, PathBuf},
     process::Command,
@@ -13,6 +14,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow, bail};
+use static_site::build::embed::OFFLINE_VARIABLE;
 
 use super::{Component, Font, SystemPackage, Tool, ToolSource, platform::Platform, tool_dir};
 use crate::shell;
@@ -58,6 +60,9 @@ fn rustup(display_name: &str, arguments: &[&str]) -> Result<()> {
 
 fn run_rustup(rustup: Option<PathBuf>, display_name: &str, arguments: &[&str]) -> Result<()> {
     let command = format!("rustup {}", arguments.join(" "));
+    if is_offline() {
+        bail!("{display_name} is missing and Cargo is offline; run `{command}` with a network");
+    }
     let Some(rustup) = rustup else {
         bail!(
             "{display_name} is missing; install Rust from https://rustup.rs, then run `{command}`"
@@ -211,22 +216,40 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
     remove(&scratch.staging)?;
     fs::create_dir_all(&scratch.staging)
         .with_context(|| format!("cannot create {}", scratch.staging.display()))?;
-    let mut command = match tool.source {
+    match tool.source {
         ToolSource::Crate { is_on_conda_forge: true, .. }
-            if cfg!(unix) && conda_install(tool.name, version, &scratch.staging) =>
+            if cfg!(unix)
+                && !is_offline()
+                && conda_install(tool.name, version, &scratch.staging) =>
         {
-            return Ok(());
+            Ok(())
         }
-        ToolSource::Crate { locked, features, optimized, .. } => {
-            let mut command = cargo_install(tool.name, version, locked, features, scratch);
-            for package in optimized {
-                command.arg(format!("--config=profile.release.package.{package}.opt-level=1"));
-            }
-            command
+        ToolSource::Crate { features, optimized, .. } => {
+            let install = |lock: Option<&str>| {
+                let mut command = cargo_install(tool.name, version, features, scratch);
+                for package in optimized {
+                    command.arg(format!("--config=profile.release.package.{package}.opt-level=1"));
+                }
+                shell::run(command.args(lock))
+            };
+            // A registry mirror may lack a version that the lock file names.
+            install(Some("--locked")).or_else(|_| {
+                say!("warning: cannot build {} with its lock file; trying without it", tool.name);
+                install(None)
+            })
         }
-        ToolSource::Npm => npm_install(tool.name, version, &scratch.staging),
-    };
-    shell::run(&mut command).context(NETWORK_HINT)
+        ToolSource::Npm => {
+            let mut command = npm_install(tool.name, version, &scratch.staging);
+            shell::run(command.args(is_offline().then_some("--offline")))
+        }
+    }
+    .context(NETWORK_HINT)
+}
+
+/// Returns whether Cargo has been told not to use the network. The other installers then do not use
+/// it either.
+fn is_offline() -> bool {
+    env::var_os(OFFLINE_VARIABLE).is_some_and(|value| value == "true")
 }
 
 /// Tries to install a prebuilt binary from conda-forge and returns whether that worked. micromamba
@@ -241,19 +264,10 @@ fn conda_install(name: &str, version: &str, dir: &Path) -> bool {
 /// Returns the `cargo install` command. The command disables the crate's default features. Trunk's
 /// default features are a downloader and TLS support. We use neither, and they double the build
 /// time.
-fn cargo_install(
-    name: &str,
-    version: &str,
-    locked: bool,
-    features: &str,
-    scratch: &Scratch,
-) -> Command {
+fn cargo_install(name: &str, version: &str, features: &str, scratch: &Scratch) -> Command {
     let mut command = shell::cargo();
     command.args(["install", name, "--version", version, "--no-default-features"]);
     command.args(["--features", features]);
-    if locked {
-        command.arg("--locked");
-    }
     command.arg("--root").arg(&scratch.staging).arg("--target-dir").arg(&scratch.build);
     command.envs(FAST_BUILD_SETTINGS);
     // Suppresses Cargo's advice to add the scratch directory to PATH.

@@ -88,11 +88,9 @@ enum Version {
 
 /// The registry that a tool is installed from.
 enum ToolSource {
-    /// A Rust crate, built with the given features. If `locked` is set, the build uses the crate's
-    /// own lock file. If the crate is on conda-forge and micromamba is installed, the prebuilt
-    /// binary is used instead.
+    /// A Rust crate, built with the given features and its own lock file. If the crate is on
+    /// conda-forge and micromamba is installed, the prebuilt binary is used instead.
     Crate {
-        locked: bool,
         features: &'static str,
         is_on_conda_forge: bool,
         /// The packages that dominate the tool's running time. Only these are compiled with
@@ -136,12 +134,7 @@ pub static CLIPPY: Component = Component { name: "clippy", subcommand: "clippy" 
 pub static TRUNK: Tool = Tool {
     name: "trunk",
     version: Version::Pinned("0.21.14"),
-    source: ToolSource::Crate {
-        locked: true,
-        features: "",
-        is_on_conda_forge: true,
-        optimized: &[],
-    },
+    source: ToolSource::Crate { features: "", is_on_conda_forge: true, optimized: &[] },
     programs: &["trunk"],
     purpose: "builds and serves the page",
     install_time: "a few seconds with micromamba, otherwise about 5 minutes on 2 cores",
@@ -151,7 +144,6 @@ pub static WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen-cli",
     version: Version::Locked("wasm-bindgen"),
     source: ToolSource::Crate {
-        locked: false,
         features: "",
         is_on_conda_forge: false,
         optimized: &["wasm-bindgen-cli-support", "walrus", "wasmparser", "wasm-encoder"],
@@ -165,7 +157,6 @@ pub static WASM_SPLIT: Tool = Tool {
     name: "wasm_split_cli_support",
     version: Version::Pinned("0.2.4"),
     source: ToolSource::Crate {
-        locked: true,
         features: "build-binary",
         is_on_conda_forge: false,
         optimized: &["wasm_split_cli_support", "wasmparser", "wasm-encoder"],
@@ -205,12 +196,7 @@ pub static REVEAL: Tool = Tool {
 pub static GECKODRIVER: Tool = Tool {
     name: "geckodriver",
     version: Version::Pinned("0.37.1"),
-    source: ToolSource::Crate {
-        locked: true,
-        features: "",
-        is_on_conda_forge: true,
-        optimized: &[],
-    },
+    source: ToolSource::Crate { features: "", is_on_conda_forge: true, optimized: &[] },
     programs: &["geckodriver"],
     purpose: "controls Firefox",
     install_time: "a few seconds with micromamba, otherwise a few minutes",
@@ -220,12 +206,7 @@ pub static GECKODRIVER: Tool = Tool {
 pub static SEMVER_CHECKS: Tool = Tool {
     name: "cargo-semver-checks",
     version: Version::Pinned("0.51.0"),
-    source: ToolSource::Crate {
-        locked: true,
-        features: "",
-        is_on_conda_forge: false,
-        optimized: &[],
-    },
+    source: ToolSource::Crate { features: "", is_on_conda_forge: false, optimized: &[] },
     programs: &["cargo-semver-checks"],
     purpose: "finds breaking API changes",
     install_time: "about 5 minutes on 2 cores",

@@ -19,6 +19,15 @@ pub const NO_PAGE_VARIABLE: &str = "RAFT_WORKSHOP_NO_PAGE";
 pub const UNOPTIMIZED_NOTICE: &str = "The page was built without wasm-opt. It works the same but \
     is a larger download. For the smaller page, install Node.js with npm and build again.";
 
+/// The warning for a build that had to build the page.
+pub const BUILD_NOTICE: &str = "This build also built the web page, which takes several minutes. If \
+    they were missing, it added Rust's wasm32-unknown-unknown target and installed Trunk, \
+    wasm-bindgen, a WebAssembly splitter and wasm-opt (about 200 MB) into ~/.cache/raft-workshop, \
+    or into $RAFT_WORKSHOP_TOOLS. The binary does not need them, so you can delete that directory.";
+
+/// The environment variable that has the same effect as Cargo's `--offline`.
+pub const OFFLINE_VARIABLE: &str = "CARGO_NET_OFFLINE";
+
 /// The prefixes of the environment variables that Cargo sets for the outer, native build. If the
 /// nested WebAssembly build inherited them, it would fail or wait for the outer build.
 const OUTER_VARIABLES: [&str; 10] = [
@@ -63,7 +72,12 @@ impl Source {
 /// holds the lock on the usual one.
 pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
     let mut command = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    command.current_dir(root).args(["xtask", "dist", "--out"]).arg(page);
+    command.current_dir(root).args(["run", "--locked", "--package", "xtask", "--"]);
+    command.args(["dist", "--out"]).arg(page);
+    command.envs(env::var_os("NUM_JOBS").map(|jobs| ("CARGO_BUILD_JOBS", jobs)));
+    if forbids_network(&parent_command_line()) {
+        command.env(OFFLINE_VARIABLE, "true");
+    }
     for (name, _) in env::vars_os() {
         if OUTER_VARIABLES.iter().any(|prefix| name.to_string_lossy().starts_with(prefix)) {
             command.env_remove(name);
@@ -72,6 +86,28 @@ pub fn build_command(root: &Path, scratch: &Path, page: &Path) -> Command {
     command.env("CARGO_TARGET_DIR", scratch).env("CARGO_BUILD_BUILD_DIR", scratch);
     command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "0");
     command
+}
+
+/// Returns the command line of the Cargo process that runs this build script. Cargo does not pass
+/// `--offline` to build scripts in any other way.
+#[cfg(unix)]
+fn parent_command_line() -> String {
+    let parent = std::os::unix::process::parent_id();
+    let from_ps = || {
+        let output = Command::new("ps").args(["-o", "args=", "-p", &parent.to_string()]).output();
+        output.map(|output| output.stdout)
+    };
+    let line = fs::read(format!("/proc/{parent}/cmdline")).or_else(|_| from_ps());
+    String::from_utf8_lossy(&line.unwrap_or_default()).into_owned()
+}
+
+#[cfg(not(unix))]
+fn parent_command_line() -> String {
+    String::new()
+}
+
+fn forbids_network(command_line: &str) -> bool {
+    command_line.split(['\0', ' ', '\n']).any(|word| ["--offline", "--frozen"].contains(&word))
 }
 
 /// Copies a built page to the new directory `to`, skipping hidden files. Returns Rust source code
@@ -154,6 +190,15 @@ mod tests {
         };
         assert!(has("CARGO_TARGET_DIR", Some("scratch")));
         assert!(has("CARGO_MANIFEST_DIR", None));
+    }
+
+    #[test]
+    fn cargo_flags_forbid_the_network() {
+        assert!(
+            forbids_network("cargo\0install\0--offline\0") && forbids_network("cargo b --frozen\n")
+        );
+        assert!(!forbids_network("cargo install --locked --path my--offline"));
+        assert!(cfg!(not(unix)) || !parent_command_line().is_empty());
     }
 
     #[test]

@@ -4,9 +4,10 @@
 //! of the output. The stamp is no longer valid once the sources or the output change. Debug builds
 //! write no stamp.
 
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
+
+use sha2::{Digest, Sha256};
 
 /// The name of the stamp file in the page's directory.
 pub(crate) const FILE: &str = ".stamp";
@@ -33,9 +34,8 @@ impl Stamp {
     /// # Errors
     /// Fails if a source file cannot be read.
     pub fn new(root: &Path, toolchain: &str, is_optimized: bool) -> io::Result<Self> {
-        let mut hasher = DefaultHasher::new();
-        toolchain.hash(&mut hasher);
-        Ok(Self { sources: hash(&sources(root)?)?, toolchain: hasher.finish(), is_optimized })
+        let toolchain = finish(Sha256::new_with_prefix(toolchain));
+        Ok(Self { sources: hash(&sources(root)?)?, toolchain, is_optimized })
     }
 
     /// Reads the stamp in the directory `page`. Returns `None` if there is no stamp, or if the
@@ -97,19 +97,25 @@ fn entries(dir: &Path) -> io::Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
-/// Hashes the names and contents of files and directories. The hash function may differ between
-/// Rust versions. That is harmless: at worst, the page is rebuilt.
+/// Hashes the names and contents of files and directories. The result does not depend on the Rust
+/// version, so the stamp in a source archive is valid on any machine.
 fn hash(paths: &[PathBuf]) -> io::Result<u64> {
-    let mut hasher = DefaultHasher::new();
+    let mut hasher = Sha256::new();
     for path in paths {
-        path.file_name().hash(&mut hasher);
-        if path.is_dir() {
-            hash(&entries(path)?)?.hash(&mut hasher);
+        let content = if path.is_dir() {
+            hash(&entries(path)?)?
         } else {
-            fs::read(path)?.hash(&mut hasher);
-        }
+            finish(Sha256::new_with_prefix(fs::read(path)?))
+        };
+        hasher.update(path.file_name().unwrap_or_default().as_encoded_bytes());
+        hasher.update(content.to_le_bytes());
     }
-    Ok(hasher.finish())
+    Ok(finish(hasher))
+}
+
+/// Returns the first 64 bits of a hash.
+fn finish(hasher: Sha256) -> u64 {
+    hasher.finalize()[..8].iter().fold(0, |number, byte| number << 8 | u64::from(*byte))
 }
 
 #[cfg(test)]
