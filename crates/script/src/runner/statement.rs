@@ -3,6 +3,7 @@
 use std::fmt;
 
 use cluster::Event;
+use text::key;
 
 use crate::language::instruction::Instruction;
 use crate::runner::execute::Runner;
@@ -60,11 +61,14 @@ impl Statement {
         Self { number, command, interpreter }
     }
 
-    /// Creates a statement that can be inspected but does nothing when it is run. Unlike
+    /// Creates a statement that can be inspected but returns an error when it is run. Unlike
     /// [`Self::new`], this does not link in the interpreter.
     #[must_use]
     pub fn to_read(number: usize, command: Instruction) -> Self {
-        let interpreter = Interpreter { run: |_, _, _| Ok(()), check_reachable: |_| Ok(()) };
+        fn reject() -> Result<(), Sentence> {
+            Err(Sentence::of(key!("error-display-only")))
+        }
+        let interpreter = Interpreter { run: |_, _, _| reject(), check_reachable: |_| reject() };
         Self { number, command, interpreter }
     }
 
@@ -103,3 +107,16 @@ impl fmt::Display for Error {
 
 #[cfg(feature = "english")]
 impl std::error::Error for Error {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_statement_for_display_fails_instead_of_passing() {
+        let run = |line: Statement| Runner::default().run_line(&line, &mut Vec::new());
+        assert_eq!(run(Statement::new(3, Instruction::Step(1))), Ok(()));
+        let error = Error { line: 3, sentence: Sentence::of(key!("error-display-only")) };
+        assert_eq!(run(Statement::to_read(3, Instruction::Step(1))), Err(error));
+    }
+}

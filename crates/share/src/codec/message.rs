@@ -15,21 +15,22 @@ use super::values::{
 };
 
 /// Encodes a message. Existing tags must never change: give a new variant the next free tag.
+/// The patterns name every field, so that a new field cannot be left out of links.
 pub(crate) fn write_message(out: &mut ByteWriter, message: &Message) {
     let mut tag = |kind: u8| {
         out.byte(kind);
         out.number(message.term());
     };
     match message {
-        Message::RequestVote(RequestVote { last, forced, .. }) => {
+        Message::RequestVote(RequestVote { last, forced, term: _ }) => {
             tag(if *forced { 11 } else { 0 });
             write_id(out, *last);
         }
-        Message::RequestVoteReply(RequestVoteReply { granted, .. }) => {
+        Message::RequestVoteReply(RequestVoteReply { granted, term: _ }) => {
             tag(1);
             out.byte((*granted).into());
         }
-        Message::AppendEntries(AppendEntries { prev, entries, commit, .. }) => {
+        Message::AppendEntries(AppendEntries { prev, entries, commit, term: _ }) => {
             tag(2);
             write_id(out, *prev);
             out.number(*commit);
@@ -37,7 +38,12 @@ pub(crate) fn write_message(out: &mut ByteWriter, message: &Message) {
             let mut term = prev.term;
             entries.iter().for_each(|entry| write_entry(out, &mut term, entry));
         }
-        Message::AppendEntriesReply(AppendEntriesReply { accepted, match_index, hint, .. }) => {
+        Message::AppendEntriesReply(AppendEntriesReply {
+            accepted,
+            match_index,
+            hint,
+            term: _,
+        }) => {
             tag(match hint {
                 None => 3,
                 Some(BackUpHint::End(_)) => 20,
@@ -51,16 +57,16 @@ pub(crate) fn write_message(out: &mut ByteWriter, message: &Message) {
                 Some(BackUpHint::Conflict(first)) => write_id(out, *first),
             }
         }
-        Message::PreVote(PreVote { last, .. }) => {
+        Message::PreVote(PreVote { last, term: _ }) => {
             tag(4);
             write_id(out, *last);
         }
-        Message::PreVoteReply(PreVoteReply { granted, .. }) => {
+        Message::PreVoteReply(PreVoteReply { granted, term: _ }) => {
             tag(5);
             out.byte((*granted).into());
         }
         Message::InstallSnapshot(request) => {
-            let InstallSnapshot { last, configuration, offset, chunk, done, .. } = request;
+            let InstallSnapshot { last, configuration, offset, chunk, done, term: _ } = request;
             tag(6);
             write_id(out, *last);
             write_configuration(out, *configuration);
@@ -68,18 +74,18 @@ pub(crate) fn write_message(out: &mut ByteWriter, message: &Message) {
             write_machine(out, &mut StateMachine::default(), chunk);
             out.byte((*done).into());
         }
-        Message::InstallSnapshotReply(InstallSnapshotReply { last, received, done, .. }) => {
+        Message::InstallSnapshotReply(InstallSnapshotReply { last, received, done, term: _ }) => {
             tag(7);
             write_id(out, *last);
             out.number(*received);
             out.byte((*done).into());
         }
-        Message::TimeoutNow(_) => tag(8),
-        Message::ReadIndex(ReadIndex { round, follower, .. }) => {
+        Message::TimeoutNow(TimeoutNow { term: _ }) => tag(8),
+        Message::ReadIndex(ReadIndex { round, follower, term: _ }) => {
             tag(if *follower { 12 } else { 9 });
             out.number(*round);
         }
-        Message::ReadIndexReply(ReadIndexReply { round, commit, .. }) => {
+        Message::ReadIndexReply(ReadIndexReply { round, commit, term: _ }) => {
             tag(if commit.is_some() { 13 } else { 10 });
             out.number(*round);
             commit.iter().for_each(|index| out.number(*index));
