@@ -77,11 +77,15 @@ fn state_from_options(options: &UrlOptions) -> AppState {
     AppState::new(Settings { seed, ..settings }).expect("the settings are valid")
 }
 
-/// Returns the panel that the URL requests: `?props`, `?exam` or `?experiment`.
+/// Returns the panel that the URL requests: `?print` (or `?props`), `?exam` or `?experiment`.
 fn requested_panel() -> Option<Panel> {
     let query = query()?;
-    let panels =
-        [("props", Panel::Props), ("exam", Panel::Exam), ("experiment", Panel::Experiment)];
+    let panels = [
+        ("print", Panel::Props),
+        ("props", Panel::Props),
+        ("exam", Panel::Exam),
+        ("experiment", Panel::Experiment),
+    ];
     panels.into_iter().find(|(name, _)| query.has(name)).map(|(_, panel)| panel)
 }
 

@@ -54,8 +54,8 @@ pub struct ServeArguments {
     #[arg(long, value_name = "URL", conflicts_with = "rooms")]
     nats: Option<String>,
     /// Delete a room after it has been empty for this many hours
-    #[arg(long, value_name = "HOURS", default_value_t = 24, value_parser = clap::value_parser!(u32).range(1..=8760))]
-    keep: u32,
+    #[arg(long, alias = "keep", value_name = "HOURS", default_value_t = 24, value_parser = clap::value_parser!(u32).range(1..=8760))]
+    retention_hours: u32,
     /// Serve HTTPS with this certificate chain (PEM)
     #[arg(long, value_name = "FILE", requires = "key")]
     cert: Option<PathBuf>,
@@ -120,7 +120,9 @@ async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
     let link_url = public_url.clone().filter(|_| arguments.address.is_some() || !has_host_name);
     let (store, store_name) = open_store(arguments).await?;
     let address = link_url.clone().unwrap_or_default();
-    let host = HostHandle::start(store, HostFacts { address, kept_hours: arguments.keep }).await?;
+    let host =
+        HostHandle::start(store, HostFacts { address, kept_hours: arguments.retention_hours })
+            .await?;
     let local_url = format!("{scheme}://127.0.0.1:{port}/");
     let mut banner = banner(arguments, &local_url, public_url.as_deref(), site.has_page());
     banner.push(format!("Rooms are stored in {store_name}."));

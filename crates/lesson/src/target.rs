@@ -24,7 +24,7 @@ pub enum Target {
     Button(Control),
     /// The indicator for a safety property: `#election-safety`.
     Lamp(Property),
-    /// An area of the UI, such as the timeline: `#tape`.
+    /// An area of the UI, such as the timeline: `#timeline`.
     Place(Landmark),
 }
 
@@ -108,12 +108,13 @@ pub enum Landmark {
     Roles,
 }
 
-const CARD_PARTS: [(&str, SheetPart); 14] = [
+const CARD_PARTS: [(&str, SheetPart); 15] = [
     ("role", SheetPart::Role),
     ("term", SheetPart::Term),
     ("vote", SheetPart::Vote),
     ("log", SheetPart::Log),
     ("head", SheetPart::Head),
+    ("volatile", SheetPart::Head),
     ("timer", SheetPart::Timer),
     ("crash", SheetPart::Crash),
     ("restart", SheetPart::Restart),
@@ -138,7 +139,8 @@ const COMMAND_BUTTONS: [(Key, Control); 8] = [
     (key!("button-rules"), Control::Rules),
 ];
 
-const LANDMARKS: [(&str, Landmark); 8] = [
+/// The areas with their link names. Where an area has two, the first is the one that we print.
+const LANDMARKS: [(&str, Landmark); 12] = [
     ("tape", Landmark::Tape),
     ("why", Landmark::Why),
     ("lamps", Landmark::Lamps),
@@ -147,11 +149,14 @@ const LANDMARKS: [(&str, Landmark); 8] = [
     ("diagram", Landmark::Diagram),
     ("logs", Landmark::Logs),
     ("roles", Landmark::Roles),
+    ("timeline", Landmark::Tape),
+    ("inspector", Landmark::Why),
+    ("properties", Landmark::Lamps),
+    ("messages", Landmark::Notes),
 ];
 
 impl Control {
-    /// All buttons with their link names. A link name is the translation key of the button's label
-    /// without the `button-` prefix.
+    /// All buttons with their link names. `#button-branches` is accepted for `futures` too.
     pub const ALL: [(&'static str, Self); 17] = [
         ("play", Self::Play),
         ("step", Self::Step),
@@ -234,6 +239,7 @@ impl Target {
             return Some(Self::Leader);
         }
         if let Some(button) = name.strip_prefix("button-") {
+            let button = if button == "branches" { "futures" } else { button };
             return find_by_name(&Control::ALL, button).map(Self::Button);
         }
         if let Some(landmark) = find_by_name(&LANDMARKS, name) {

@@ -1,7 +1,7 @@
 //! A small Raft implementation that writes a trace of its steps. You can switch on one of several
 //! classic bugs from the command line.
 //!
-//!     cargo run -p lab -- --mistake old-votes-count --seed 594 > run.jsonl
+//!     cargo run -p lab -- --bug old-votes-count --seed 594 > run.jsonl
 //!     raft-workshop check run.jsonl
 //!
 //! Search `raft.rs` for the name of a bug to see the faulty code.
@@ -37,7 +37,7 @@ const BUGS: [&str; 13] = [
     "old-term-committed",
 ];
 
-const USAGE: &str = "usage: lab [--mistake NAME] [--seed NUMBER] [--lines NUMBER]";
+const USAGE: &str = "usage: lab [--bug NAME] [--seed NUMBER] [--lines NUMBER]";
 
 /// The settings of a run.
 #[derive(Debug)]
@@ -57,7 +57,7 @@ struct Run {
 
 fn main() -> ExitCode {
     let Some(settings) = parse_arguments(std::env::args().skip(1)) else {
-        eprintln!("{USAGE}\nmistakes: {}", BUGS.join(", "));
+        eprintln!("{USAGE}\nbugs: {}", BUGS.join(", "));
         return ExitCode::from(2);
     };
     let run = run(&settings);
@@ -75,7 +75,7 @@ fn parse_arguments(mut arguments: impl Iterator<Item = String>) -> Option<Settin
     while let Some(name) = arguments.next() {
         let value = arguments.next()?;
         match name.as_str() {
-            "--mistake" => settings.bug = BUGS.into_iter().find(|it| *it == value)?,
+            "--bug" | "--mistake" => settings.bug = BUGS.into_iter().find(|it| *it == value)?,
             "--seed" => settings.seed = value.parse().ok()?,
             "--lines" => settings.lines = value.parse().ok()?,
             _ => return None,

@@ -32,7 +32,10 @@ use crate::ui::link_address::{use_link_address, warning_key};
 const STORAGE_KEY: &str = "raft-workshop-words";
 
 /// The query parameter that holds the patterns in a shared link.
-const PATTERNS_PARAM: &str = "words";
+const PATTERNS_PARAM: &str = "patterns";
+
+/// The name of that parameter in the links of earlier releases.
+const OLD_PATTERNS_PARAM: &str = "words";
 
 /// The default name of a saved pattern file.
 const FILE_NAME: &str = "patterns.txt";
@@ -139,7 +142,8 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
     let name = files.iter().map(File::name).collect::<Vec<_>>().join(", ");
     let text = use_state_eq(|| {
         let stored = || local_storage()?.get_item(STORAGE_KEY).ok()?;
-        query_param(PATTERNS_PARAM).or_else(stored).unwrap_or_default()
+        let in_link = query_param(PATTERNS_PARAM).or_else(|| query_param(OLD_PATTERNS_PARAM));
+        in_link.or_else(stored).unwrap_or_default()
     });
     let run = use_state_eq(|| is_known(&log).then(|| SharedRun::of_files(&files, None)));
     if let Some(open) = &*run {
@@ -174,6 +178,7 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
             // Remove the patterns from the URL. They are in local storage now, and the copy in the
             // URL would override later edits.
             set_query_param(PATTERNS_PARAM, None);
+            set_query_param(OLD_PATTERNS_PARAM, None);
             run.set(Some(SharedRun::of_files(&files, Some(text.as_str().into()))));
             set_text.set(text);
         })

@@ -29,7 +29,7 @@ impl Glossary {
         Self { entries }
     }
 
-    /// Parses a glossary. Each entry is a `## Term {#id}` heading, an optional `also: a, b` line
+    /// Parses a glossary. Each entry is a `## Term {#id}` heading, an optional `synonyms: a, b` line
     /// and the definition. Text before the first entry is ignored.
     ///
     /// # Errors
@@ -74,7 +74,7 @@ fn read_entry(
         .ok_or(LessonError { line, mistake: Mistake::Missing("{#id}") })?;
     let (mut also, mut text) = (Vec::new(), String::new());
     for (_, line) in rest {
-        match line.strip_prefix("also:") {
+        match line.strip_prefix("synonyms:").or_else(|| line.strip_prefix("also:")) {
             Some(synonyms) => also.extend(split_list(synonyms)),
             // Within the glossary, `#id` is a link to another entry.
             None => text.push_str(&line.replace("](#", "](glossary.md#")),

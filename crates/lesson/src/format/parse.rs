@@ -107,7 +107,7 @@ impl FrontMatter {
             "summary" => &mut self.summary,
             "chapter" => &mut self.chapter,
             "paper" => &mut self.paper,
-            "words" => &mut self.keywords,
+            "keywords" | "words" => &mut self.keywords,
             "story" => return set_once(&mut self.story, key, parse_yes_no(key, value)?),
             "minutes" => return set_once(&mut self.minutes, key, parse_integer(value)?),
             "order" => return set_once(&mut self.order, key, parse_integer(value)?),

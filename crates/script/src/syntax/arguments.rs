@@ -17,7 +17,9 @@ use crate::language::condition::{Condition, Conditions, Fact};
 use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
 use crate::language::notation::{Comparison, Field, NoteFilter, Number};
 use crate::sentence::Sentence;
-use crate::syntax::cursor::{AND, Cursor, ENTRY_DESCRIPTION, out_of_range, unknown};
+use crate::syntax::cursor::{
+    AND, Cursor, ENTRY_DESCRIPTION, documented, keyword, out_of_range, unknown,
+};
 
 /// Parses one or more servers into a set.
 pub(crate) fn server_set(cursor: &mut Cursor<'_>) -> Result<ServerSet, Sentence> {
@@ -294,16 +296,18 @@ const FIELDS: [(&str, FieldParser); 20] = [
 ];
 
 fn field(cursor: &mut Cursor<'_>, kind: MessageKind) -> Result<Field, Sentence> {
-    let known = Field::names_of(kind);
+    let known: Vec<&str> = Field::names_of(kind).iter().copied().map(documented).collect();
     let name = cursor.peek();
     if name.is_empty() {
         let known = [("known", known.join(", ").into())];
         return Err(cursor.expected_with(Sentence::with(key!("error-what-one-of"), known)));
     }
-    let field = FIELDS.iter().find(|(field, _)| *field == name && known.contains(field));
-    let Some((name, parse)) = field else {
+    let field = FIELDS
+        .iter()
+        .find(|(field, _)| *field == keyword(name) && known.contains(&documented(field)));
+    let Some((_, parse)) = field else {
         let what = Sentence::with(key!("error-what-field"), [("kind", kind.name().into())]);
-        return Err(unknown(what, name, known));
+        return Err(unknown(what, name, &known));
     };
     cursor.skip(name);
     parse(cursor)

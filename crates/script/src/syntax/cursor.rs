@@ -126,10 +126,10 @@ impl<'a> Cursor<'a> {
         known: &[(&'static str, T)],
     ) -> Result<T, Sentence> {
         let word = self.peek();
-        let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
-        match known.iter().find(|(name, _)| *name == word) {
-            Some((name, value)) => {
-                self.skip(name);
+        let names: Vec<&str> = known.iter().map(|(name, _)| documented(name)).collect();
+        match known.iter().find(|(name, _)| *name == keyword(word)) {
+            Some((_, value)) => {
+                self.skip(word);
                 Ok(*value)
             }
             None if word.is_empty() => {
@@ -374,8 +374,30 @@ pub(crate) fn unknown(what: Sentence, word: &str, known: &[&str]) -> Sentence {
     Sentence::with(key!("error-unknown"), parts)
 }
 
+/// The spellings that the docs use, each with the keyword that it stands for. Both are accepted.
+/// Printed scripts use the keyword, because earlier releases know only that.
+const SPELLINGS: [(&str, &str); 7] = [
+    ("message", "note"),
+    ("messages", "notes"),
+    ("restore", "mend"),
+    ("faults", "trouble"),
+    ("partition", "split"),
+    ("rejected", "refused"),
+    ("denied", "refused"),
+];
+
+/// Returns the keyword that `word` is a spelling of.
+pub(crate) fn keyword(word: &str) -> &str {
+    SPELLINGS.iter().find(|(spelling, _)| *spelling == word).map_or(word, |(_, keyword)| keyword)
+}
+
+/// Returns the spelling of a keyword that the docs use.
+pub(crate) fn documented(keyword: &'static str) -> &'static str {
+    SPELLINGS.iter().find(|(_, known)| *known == keyword).map_or(keyword, |(spelling, _)| spelling)
+}
+
 /// Words that other tools use, each with the keyword that has the same meaning here.
-const SYNONYMS: [(&str, &str); 28] = [
+const SYNONYMS: [(&str, &str); 27] = [
     ("kill", "crash"),
     ("stop", "crash"),
     ("fail", "crash"),
@@ -384,8 +406,7 @@ const SYNONYMS: [(&str, &str); 28] = [
     ("recover", "restart"),
     ("freeze", "pause"),
     ("unpause", "resume"),
-    ("partition", "split"),
-    ("isolate", "split"),
+    ("isolate", "partition"),
     ("disconnect", "cut"),
     ("connect", "heal"),
     ("reconnect", "heal"),
@@ -400,7 +421,7 @@ const SYNONYMS: [(&str, &str); 28] = [
     ("tick", "run"),
     ("assert", "expect"),
     ("disable", "break"),
-    ("enable", "mend"),
+    ("enable", "restore"),
     ("compact", "snapshot"),
     ("servers", "cluster"),
     ("nodes", "cluster"),

@@ -126,7 +126,7 @@ const LINES: &[&str] = &[
     "request S1 'x=2'",
     "request s1 \"x\"",
     "kill S1",
-    "you partition S1 | S2",
+    "you isolate S1 | S2",
     "expect kill",
 ];
 
