@@ -1,6 +1,7 @@
 //! A browser window that is controlled with standard WebDriver commands only.
 
 use std::path::Path;
+use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
@@ -16,6 +17,9 @@ pub const PROJECTOR: (u32, u32) = (1280, 720);
 
 /// The size of Safari's viewport on an iPhone.
 pub const PHONE: (u32, u32) = (393, 659);
+
+/// The time after which a click that has not arrived counts as lost.
+const CLICK_DEADLINE: Duration = Duration::from_secs(10);
 
 /// A script that defines `find(selector, label)`. It returns the first visible element that matches
 /// the selector and whose label starts with `label`, if one is given.
@@ -109,6 +113,7 @@ impl Window {
         self.script::<bool>("return window.isPrevious = true;");
         self.command("url", json!({ "url": url }));
         self.until("!window.isPrevious && document.readyState === 'complete'");
+        self.try_script("errors = []; addEventListener('error', (it) => errors.push(it.message));");
     }
 
     /// Opens the app and waits until all of its code has loaded.
@@ -167,20 +172,39 @@ impl Window {
     }
 
     /// Clicks the first element that matches the selector and whose label starts with `label`.
-    /// Retries while the element is missing, disabled or being replaced.
+    /// Retries while the element is missing, disabled or being replaced, and returns only once it
+    /// has received the click.
     #[track_caller]
     pub fn click(&self, selector: &str, label: &str) {
         // Scroll the element into view, because WebKit's driver does not scroll panels by itself.
         let script = format!(
-            "const it = find({:?}, {label:?}); it.scrollIntoView({{ block: 'nearest' }}); return it;",
+            "const it = find({:?}, {label:?}); it.scrollIntoView({{ block: 'nearest' }});
+             window.awaitsClick = true;
+             it.addEventListener('click', () => window.awaitsClick = false, {{ once: true }});
+             return it;",
             format!("{selector}:enabled")
         );
         eventually(&format!("{selector} {label} accepts a click"), || {
             let element = ElementId::from_json(&self.try_script(&script)?)?;
             let result = self.browser.post(&format!("element/{element}/click"), &json!({}));
             // The test harness shows this only on failure.
-            result.inspect_err(|error| println!("{error}")).ok()
+            result.inspect_err(|error| println!("{error}")).ok()?;
+            self.click_arrives().then_some(())
         });
+    }
+
+    /// Returns whether the element received the click. A driver reports success once it has sent
+    /// the mouse events, whatever they hit.
+    fn click_arrives(&self) -> bool {
+        let start = Instant::now();
+        let arrived = eventually("the click arrives or is lost", || {
+            let is_awaited = self.try_script("return !!window.awaitsClick;") == Some(true.into());
+            (!is_awaited || start.elapsed() > CLICK_DEADLINE).then_some(!is_awaited)
+        });
+        if !arrived {
+            println!("the element did not receive the click");
+        }
+        arrived
     }
 
     /// Clicks a point of the top-level document.
@@ -236,6 +260,9 @@ impl Window {
 impl Drop for Window {
     fn drop(&mut self) {
         if thread::panicking() {
+            let state = "const app = find('.app');
+                return JSON.stringify([app.dataset, app.innerText, window.errors]);";
+            eprintln!("the page's state: {:?}", self.try_script(state));
             let test = thread::current().name().unwrap_or("test").replace("::", "-");
             // A test may have two windows, so add the profile's name to keep the file names
             // distinct.
