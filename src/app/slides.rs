@@ -1,7 +1,7 @@
 //! The behavior of a page that is embedded in a slide: the simulation runs only while the slide is
 //! visible, and the presenter's clicker keeps controlling the slide deck.
 
-use app_state::{AppState, ClockAction, TravelAction};
+use app_state::{Action, AppState, ClockAction, LessonAction, TravelAction};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use js_sys::Array;
 use wasm_bindgen::prelude::*;
@@ -13,6 +13,9 @@ use crate::ui::shared::Shared;
 
 /// A CSS selector for the controls that need the keyboard focus in order to work.
 const FIELDS: &str = "input, select, textarea, label";
+
+/// The URL parameter that starts a linked run when its slide first appears.
+const PLAY_PARAM: &str = "play";
 
 /// The keys that a clicker sends, and the reveal.js commands that they map to.
 const CLICKER_KEYS: [(&str, &str); 2] =
@@ -44,8 +47,9 @@ pub(super) fn use_slide(shared: &Shared, state: &AppState, embedded: bool) {
         move || drop(slide)
     });
     let playback = use_mut_ref(Playback::default);
-    let (shared, has_lesson) = (shared.clone(), state.lessons().is_open());
     let is_visible = is_in_view.map(|is_in_view| is_in_view && *is_current);
+    use_start(shared, state, is_visible == Some(true));
+    let (shared, has_lesson) = (shared.clone(), state.lessons().is_open());
     use_effect_with((is_visible, state.is_playing()), move |&(is_visible, is_playing)| {
         let change = is_visible.and_then(|it| playback.borrow_mut().update(it, is_playing));
         if change.is_some() {
@@ -55,6 +59,30 @@ pub(super) fn use_slide(shared: &Shared, state: &AppState, embedded: bool) {
             shared.dispatch(TravelAction::Seek(0));
         }
     });
+}
+
+/// Starts the simulation the first time that `is_visible` is true, if the URL asks for it.
+#[hook]
+fn use_start(shared: &Shared, state: &AppState, is_visible: bool) {
+    let has_started = use_mut_ref(|| false);
+    let is_ready = is_visible && state.lessons().lesson_to_resume().is_none();
+    let (shared, start) = (shared.clone(), start_action(state));
+    use_effect_with(is_ready, move |&is_ready| {
+        let is_requested = || browser::query_param(PLAY_PARAM).is_some();
+        if is_ready && !has_started.replace(true) && is_requested() {
+            start.into_iter().for_each(|action| shared.dispatch(action));
+        }
+    });
+}
+
+/// Returns the action that starts a paused state. A lesson waits for its reader instead, unless it
+/// is a story, which advances by itself.
+fn start_action(state: &AppState) -> Option<Action> {
+    match state.lessons().story_autoplays() {
+        Some(autoplays) => (!autoplays).then(|| LessonAction::PauseStory.into()),
+        None if state.lessons().is_open() || state.is_playing() => None,
+        None => Some(ClockAction::PlayPause.into()),
+    }
 }
 
 /// A change to the simulation's playback.

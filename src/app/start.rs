@@ -21,16 +21,10 @@ pub(crate) fn has_requested_run() -> bool {
 /// the URL's fragment.
 pub(crate) fn requested_run() -> Option<Result<AppState, Notice>> {
     let saved = if is_embedded() { None } else { autosave::restore_tab_session() };
-    saved.or_else(|| links::linked_run().map(|opened| state_of(&opened?)))
-}
-
-fn state_of(opened: &share::Opened) -> Result<AppState, Notice> {
-    let state = AppState::opened(&opened.saved).map_err(Notice::Run)?;
-    Ok(match opened.notice() {
-        Some(warning) => {
-            state.after(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }))
-        }
-        None => state,
+    saved.or_else(|| {
+        let open =
+            |(opened, attached)| AppState::opened_with(&opened, &attached).map_err(Notice::Run);
+        Some(links::linked_run()?.and_then(open))
     })
 }
 

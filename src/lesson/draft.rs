@@ -7,10 +7,11 @@ use std::rc::Rc;
 use app_state::Reading;
 use lesson::{FROM_A_FILE, Lesson};
 
+use super::custom;
+
 /// A lesson file that was opened in this tab.
 struct Draft {
     file_name: String,
-    text: Rc<str>,
     lesson: Rc<Lesson>,
 }
 
@@ -31,8 +32,8 @@ pub(super) fn record_page(reading: &Reading) {
 
 /// Records that `lesson` was read from a file, and returns the page at which to open it. A lesson
 /// with the same title or file name as the previous one is an edit, and keeps its page.
-pub(crate) fn record_file(file_name: String, text: &str, lesson: &Rc<Lesson>) -> usize {
-    let draft = Draft { file_name: file_name.clone(), text: text.into(), lesson: lesson.clone() };
+pub(crate) fn record_file(file_name: String, lesson: &Rc<Lesson>) -> usize {
+    let draft = Draft { file_name: file_name.clone(), lesson: lesson.clone() };
     let is_same_file = DRAFT.replace(Some(draft)).is_some_and(|it| it.file_name == file_name);
     let edited = SHOWN.take().filter(|(shown, _)| is_same_file || shown.title == lesson.title);
     edited.map_or(0, |(_, page)| page.min(lesson.pages.len() - 1))
@@ -40,7 +41,6 @@ pub(crate) fn record_file(file_name: String, text: &str, lesson: &Rc<Lesson>) ->
 
 /// Returns the text of the file that `lesson` was read from, if that happened in this tab.
 pub(super) fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
-    DRAFT.with_borrow(|draft| {
-        draft.as_ref().filter(|it| Rc::ptr_eq(&it.lesson, lesson)).map(|it| it.text.clone())
-    })
+    let is_draft = |draft: &Draft| Rc::ptr_eq(&draft.lesson, lesson);
+    custom::source_of(lesson).filter(|_| DRAFT.with_borrow(|it| it.as_ref().is_some_and(is_draft)))
 }

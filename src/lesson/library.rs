@@ -3,21 +3,19 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use app_state::{Action, AppState, LessonAction, Notice, Panel, UiAction, parse_page_parameter};
+use app_state::{AppState, LessonAction, Notice, Panel, UiAction, parse_page_parameter};
 pub use lesson::FROM_A_FILE;
 use lesson::{Catalog, Lesson, PackError, ReadLessons};
-use text::Language;
+use script::Sentence;
+use text::{Language, key};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::completed::use_completed_lessons;
-use crate::ui::browser::{query_param, session_storage};
+use super::custom;
+use crate::ui::browser::query_param;
 use crate::ui::language;
 use crate::ui::shared::Shared;
-
-/// The storage key for a lesson that the user opened from a file. The lesson is stored in packed
-/// (serialized) form.
-const FILE_LESSON_KEY: &str = "raft-workshop-packed-lesson";
 
 /// The context that gives access to the lessons.
 #[derive(Clone, PartialEq, Default)]
@@ -51,6 +49,9 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
     let is_list_open = matches!(state.ui().panel(), Some(Panel::Lessons | Panel::Plan));
     let is_wanted = is_list_open || requested.is_some() || is_reading || room_has_lesson;
     let catalog = use_catalog(shared, is_wanted);
+    let source = state.lessons().source_to_resume().cloned();
+    let to_resume = to_resume.filter(|_| source.is_none());
+    custom::use_resume(shared, source);
     {
         let (shared, state) = (shared.clone(), state.clone());
         use_effect_with((catalog.clone(), to_resume), move |(catalog, to_resume)| {
@@ -76,9 +77,7 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
                 match (find(slug, catalog), catalog.replacement(slug)) {
                     (Some(lesson), _) => open(&shared, lesson, page),
                     (None, Some((lesson, page))) => open(&shared, lesson.clone(), &Ok(page)),
-                    (None, None) => {
-                        shared.dispatch(UiAction::Notify(Notice::NoSuchLesson(slug.clone())))
-                    }
+                    (None, None) => shared.dispatch(UiAction::Notify(missing_lesson(slug))),
                 }
                 requested.set(None);
             }
@@ -91,6 +90,16 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
         catalog.as_ref().map_or_else(|| ReadLessons::clone(done), |it| done.redirected(it))
     });
     Library { catalog, open, done }
+}
+
+/// Returns the notice for a URL that names an unknown lesson. The URL of a custom lesson does not
+/// contain the lesson, so it works only in the tab that loaded it.
+fn missing_lesson(slug: &str) -> Notice {
+    if slug != FROM_A_FILE {
+        return Notice::NoSuchLesson(slug.to_owned());
+    }
+    let warning = Sentence::of(key!("lesson-custom-missing"));
+    Notice::Replay { warning, skipped_branches: 0 }
 }
 
 /// Opens a lesson at the given page. If the page came from the URL and is invalid, we open the
@@ -135,10 +144,10 @@ fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
     current
 }
 
-/// Returns the lesson with this ID, which is either a built-in lesson or the one that the user
-/// opened from a file.
+/// Returns the lesson with this ID, which is either a built-in lesson or the tab's latest custom
+/// lesson.
 fn find(slug: &str, lessons: &Catalog) -> Option<Rc<Lesson>> {
-    lessons.get(slug).cloned().or_else(|| file_lesson(slug))
+    lessons.get(slug).cloned().or_else(|| (slug == FROM_A_FILE).then(custom::latest)?)
 }
 
 /// Fetches and unpacks the lessons in the given language.
@@ -154,24 +163,4 @@ pub(crate) async fn load(
 /// Returns the lesson and page that the URL asks for, as in `?lesson=terms&page=3`.
 fn lesson_in_url() -> Option<LessonRequest> {
     Some((query_param("lesson")?, query_param("page").map_or(Ok(0), Err)))
-}
-
-/// Saves a lesson that came from a file to session storage, so that it survives a reload. Returns
-/// the action that opens the lesson at `page`.
-pub fn open_file_lesson(lesson: Rc<Lesson>, page: usize) -> Action {
-    if let Some(storage) = session_storage() {
-        // If storage is full, the lesson is lost on reload.
-        let _ = storage.set_item(FILE_LESSON_KEY, &lesson::pack([&*lesson]));
-    }
-    Action::Lesson(LessonAction::Open(lesson, page))
-}
-
-fn file_lesson(slug: &str) -> Option<Rc<Lesson>> {
-    let packed = packed_file().filter(|_| slug == FROM_A_FILE)?;
-    lesson::unpack(&packed).ok()?.into_iter().next().map(Rc::new)
-}
-
-/// Returns the saved, packed form of the lesson that the user opened from a file.
-pub(crate) fn packed_file() -> Option<String> {
-    session_storage()?.get_item(FILE_LESSON_KEY).ok()?
 }

@@ -6,6 +6,7 @@
 mod completed;
 mod control_link;
 pub(crate) mod course;
+pub mod custom;
 pub(crate) mod draft;
 pub(crate) mod duration;
 mod glossary;
@@ -140,6 +141,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
     html! {
         <section class={classes!("lesson", reading.is_free_play().then_some("free-play"))} aria-labelledby="lesson-title">
             { title_bar(&shared, props) }
+            { custom::label(&shared.texts, &reading.lesson().slug) }
             if let Some(progress) = props.progress {
                 <button type="button" class="lesson-link lesson-plan"
                     onclick={shared.callback(UiAction::TogglePanel(Panel::Plan))}>

@@ -8,6 +8,7 @@ pub mod keys;
 mod links;
 mod members;
 mod new_cluster;
+mod picture;
 mod rules;
 mod server;
 mod settings;
@@ -95,9 +96,7 @@ impl PanelContent {
                 let disabled = cluster.settings().raft.broken;
                 Self::Rules(RulesProps { disabled, leases: LeaseClocks::of(cluster) })
             }
-            OpenPanel::Share => {
-                Self::Share(ShareProps { saved: (!state.is_playing()).then(|| state.saved()) })
-            }
+            OpenPanel::Share => Self::Share(ShareProps::of(state)),
             OpenPanel::Branches => Self::Branches(BranchesProps {
                 history: state.history().clone(),
                 undo_redo: state.can_undo_redo(),

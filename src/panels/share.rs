@@ -1,16 +1,22 @@
-//! The Share panel, which exports the simulation run as a link, QR code, file, script or embedded
-//! frame. It also imports runs from files and scripts.
+//! The Share panel, which exports the simulation run as a link, QR code, file, script, image or
+//! embedded frame. It also imports runs from files and scripts.
 
-use app_state::{Action, Notice, UiAction};
+use std::rc::Rc;
+
+use app_state::{Action, AppState, Notice, UiAction};
+use cluster::Cluster;
 use layout::qr::{Code, MAX_QR_CHARS};
+use lesson::FROM_A_FILE;
 use script::Sentence;
-use share::file::{FileError, to_json};
-use share::link::{LinkError, to_fragment};
-use share::{Saved, to_script};
+use share::file::{FileError, to_json_with_attachments};
+use share::link::{LinkError, to_fragment_with_attachments};
+use share::{Attachments, Saved, to_script};
 use text::{Key, key};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::picture::PictureExport;
+use crate::lesson::custom;
 use crate::status::notice;
 use crate::storage::files;
 use crate::ui::button::Button;
@@ -29,23 +35,53 @@ const SAFE_LINK_CHARS: usize = 2_000;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ShareProps {
-    /// The run and the user's current position in it, or `None` while the clock is running.
-    pub(super) saved: Option<Saved>,
+    /// What there is to share, or `None` while the clock is running.
+    contents: Option<Rc<Contents>>,
+}
+
+/// The run, the user's current position in it, and the loaded script or lesson.
+#[derive(PartialEq)]
+struct Contents {
+    saved: Saved,
+    attachments: Attachments,
+    /// The lines of the loaded script that have not run yet.
+    remaining_script: String,
+    /// Whether a custom lesson is open whose source an earlier release did not keep.
+    lacks_lesson: bool,
+    cluster: Rc<Cluster>,
+}
+
+impl ShareProps {
+    pub(super) fn of(state: &AppState) -> Self {
+        let contents = || {
+            let (saved, attachments) = state.shareable(&custom::source_of);
+            let reading = state.lessons().open_reading();
+            let is_custom = reading.is_some_and(|it| it.lesson().slug == FROM_A_FILE);
+            Rc::new(Contents {
+                saved,
+                lacks_lesson: is_custom && attachments.lesson.is_none(),
+                attachments,
+                remaining_script: state.timeline().remaining_script(),
+                cluster: state.cluster().clone(),
+            })
+        };
+        Self { contents: (!state.is_playing()).then(contents) }
+    }
 }
 
 /// Renders the Share panel.
 #[component]
 pub(super) fn ShareForm(props: &ShareProps) -> Html {
     let shared = use_shared();
-    match &props.saved {
-        Some(saved) => html! { <ShareOptions saved={saved.clone()} /> },
+    match &props.contents {
+        Some(contents) => html! { <ShareOptions contents={contents.clone()} /> },
         None => html! { <p>{ shared.text(key!("share-playing")) }</p> },
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct ShareOptionsProps {
-    saved: Saved,
+    contents: Rc<Contents>,
 }
 
 /// Renders the export and import options.
@@ -54,9 +90,11 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let shared = use_shared();
     let (status, last_text) = (use_state_eq(|| None::<Key>), use_state_eq(String::new));
     let address = use_link_address();
-    let fragment = use_memo(props.saved.clone(), to_fragment);
+    let fragment = use_memo(props.contents.clone(), |it| {
+        to_fragment_with_attachments(&it.saved, &it.attachments)
+    });
     let link = fragment.as_ref().as_ref().map(|fragment| format!("{address}{fragment}"));
-    let saved = &props.saved;
+    let contents = &props.contents;
     let on_copy = {
         let (status, last_text) = (status.setter(), last_text.setter());
         Callback::from(move |text: String| {
@@ -64,29 +102,46 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
             copy(status.clone(), text, key!("share-not-copied"));
         })
     };
-    let copy = |text: String| on_copy.reform(move |_: MouseEvent| text.clone());
     html! {
         <div class="share">
             { match &link {
-                Ok(link) => html! { <LinkRow link={link.clone()} copy={copy(link.clone())}
-                    copy_frame={copy(iframe_markup(link))} /> },
+                Ok(link) => html! { <LinkRow link={link.clone()} oncopy={on_copy.clone()} /> },
                 Err(error) => html! { <p class="mistake">{ link_error(&shared, **error) }</p> },
             } }
+            { attachment_notes(&shared, contents) }
             <div class="panel-row">
                 <Button name={shared.text(key!("share-save"))}
-                    onclick={save_callback(&shared, saved)} />
+                    onclick={save_callback(&shared, contents)} />
                 <FileButton />
                 <Button name={shared.text(key!("share-copy-script"))}
-                    onclick={copy_script_callback(&shared, on_copy.clone(), saved)} />
+                    onclick={copy_script_callback(&shared, on_copy.clone(), contents)} />
             </div>
             <p class="share-status" role="status">{ status.map(|key| shared.text(key)) }</p>
             if *status == Some(key!("share-not-copied")) {
                 <textarea class="script" rows="4" readonly=true value={(*last_text).clone()}
                     aria-label={shared.text(key!("share-text-to-copy"))} />
             }
+            <PictureExport cluster={contents.cluster.clone()} />
             <ScriptField />
             <p class="panel-reason">{ shared.text(key!("share-help")) }</p>
         </div>
+    }
+}
+
+/// Renders what a link or a file contains besides the run.
+fn attachment_notes(shared: &Shared, contents: &Contents) -> Html {
+    html! {
+        <>
+            if !contents.attachments.scripts.is_empty() {
+                <p class="panel-reason">{ shared.text(key!("share-with-script")) }</p>
+            }
+            if contents.attachments.lesson.is_some() {
+                <p class="panel-reason">{ shared.text(key!("share-with-lesson")) }</p>
+            }
+            if contents.lacks_lesson {
+                <p class="share-warning">{ shared.text(key!("share-without-lesson")) }</p>
+            }
+        </>
     }
 }
 
@@ -96,8 +151,8 @@ fn link_error(shared: &Shared, error: LinkError) -> String {
 }
 
 /// Returns the `<iframe>` markup that embeds the drawing of the cluster in slides.
-fn iframe_markup(link: &str) -> String {
-    let address = link.replacen('#', "?embed#", 1);
+fn iframe_markup(link: &str, starts_paused: bool) -> String {
+    let address = link.replacen('#', if starts_paused { "?embed#" } else { "?embed&amp;play#" }, 1);
     let (width, height) = IFRAME_SIZE;
     format!("<iframe src=\"{address}\" width=\"{width}\" height=\"{height}\"></iframe>")
 }
@@ -105,8 +160,7 @@ fn iframe_markup(link: &str) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct LinkRowProps {
     link: String,
-    copy: Callback<MouseEvent>,
-    copy_frame: Callback<MouseEvent>,
+    oncopy: Callback<String>,
 }
 
 /// Renders the link with its copy buttons and QR code.
@@ -114,6 +168,12 @@ struct LinkRowProps {
 fn LinkRow(props: &LinkRowProps) -> Html {
     let shared = use_shared();
     let shows_code = use_state_eq(|| false);
+    let starts_paused = use_state_eq(|| false);
+    let toggle_paused = {
+        let starts_paused = starts_paused.clone();
+        Callback::from(move |_: MouseEvent| starts_paused.set(!*starts_paused))
+    };
+    let copy = |text: String| props.oncopy.reform(move |_: MouseEvent| text.clone());
     let code = use_memo(props.link.clone(), |link| Code::new(link));
     let toggle = {
         let shows_code = shows_code.clone();
@@ -134,10 +194,15 @@ fn LinkRow(props: &LinkRowProps) -> Html {
                 <p class="share-warning">{ shared.text(key!("share-long")) }</p>
             }
             <div class="panel-row">
-                <Button class="main" name={shared.text(key!("share-copy"))} onclick={props.copy.clone()} />
+                <Button class="main" name={shared.text(key!("share-copy"))} onclick={copy(props.link.clone())} />
                 <Button name={shared.text(key!("share-qr"))} reason={too_long} pressed={*shows_code}
                     onclick={toggle.clone()} />
-                <Button name={shared.text(key!("share-copy-frame"))} onclick={props.copy_frame.clone()} />
+            </div>
+            <div class="panel-row">
+                <Button name={shared.text(key!("share-copy-frame"))}
+                    onclick={copy(iframe_markup(&props.link, *starts_paused))} />
+                <Button name={shared.text(key!("share-start-paused"))} pressed={*starts_paused}
+                    onclick={toggle_paused} />
             </div>
             if let Some(code) = code.as_ref().as_ref().filter(|_| *shows_code) {
                 <section class="qr" role="dialog" aria-label={shared.text(key!("share-qr"))}>
@@ -154,19 +219,20 @@ fn LinkRow(props: &LinkRowProps) -> Html {
 fn copy_script_callback(
     shared: &Shared,
     copy: Callback<String>,
-    saved: &Saved,
+    contents: &Rc<Contents>,
 ) -> Callback<MouseEvent> {
-    let (shared, run) = (shared.clone(), saved.run.clone());
-    Callback::from(move |_| match to_script(&run) {
-        Ok(script) => copy.emit(script),
+    let (shared, contents) = (shared.clone(), contents.clone());
+    Callback::from(move |_| match to_script(&contents.saved.run) {
+        Ok(script) => copy.emit(script + &contents.remaining_script),
         Err(error) => shared.dispatch(UiAction::Notify(Notice::Script(error))),
     })
 }
 
-fn save_callback(shared: &Shared, saved: &Saved) -> Callback<MouseEvent> {
-    let (shared, saved) = (shared.clone(), saved.clone());
+fn save_callback(shared: &Shared, contents: &Rc<Contents>) -> Callback<MouseEvent> {
+    let (shared, contents) = (shared.clone(), contents.clone());
     Callback::from(move |_| {
-        let result = to_json(&saved).and_then(|json| {
+        let Contents { saved, attachments, .. } = &*contents;
+        let result = to_json_with_attachments(saved, attachments).and_then(|json| {
             let name = format!("raft-run-{}.json", saved.run.moments);
             download::save_text(&json, "application/json", &name).map_err(|_| {
                 let sentence = Sentence::of(key!("share-not-saved"));

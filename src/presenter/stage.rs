@@ -20,8 +20,9 @@ use web_sys::{KeyboardEvent, Window};
 use yew::prelude::*;
 
 use super::channel::Channel;
+use crate::lesson::custom;
 use crate::lesson::forward_label;
-use crate::lesson::library::{FROM_A_FILE, Library, packed_file};
+use crate::lesson::library::{FROM_A_FILE, Library};
 use crate::stage::card::{status, symbol};
 use crate::status::notice;
 use crate::ui::presenter::PresenterState;
@@ -412,7 +413,7 @@ impl StageLink {
         report.is_blank = self.screen.is_blank;
         report.is_revealed = report.position.as_ref().is_some_and(|it| self.screen.reveals(it));
         if report.position.as_ref().is_some_and(|position| position.slug == FROM_A_FILE) {
-            let text = packed_file();
+            let text = custom::latest_packed();
             if self.last_sent != text {
                 report.text.clone_from(&text);
                 self.last_sent = text;

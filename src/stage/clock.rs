@@ -24,6 +24,10 @@ const STEP_MS: (f64, f64) = (150.0, 1200.0);
 /// The duration of the animation that delivers a message, in real milliseconds.
 const DELIVERY_MS: f64 = 550.0;
 
+/// The pause before each command of a playing script, in virtual milliseconds. It is about as long
+/// as a message is in flight, so it follows the speed in the same way.
+const BEAT_MS: f64 = 10.0;
+
 /// Runs the animation frame loop and returns the [`Painter`] that positions the moving elements in
 /// each frame.
 #[hook]
@@ -114,7 +118,7 @@ impl FrameClock {
         let mut time = start + elapsed_ms * 1000.0 / f64::from(pace.slowdown);
         if pace.is_fast_forward {
             // Do not fast-forward past the next event, which may be worth watching.
-            time = time.min(due.max(start));
+            time = time.min(due.max(start + 1.0));
         }
         // In a shared room, a participant's clock must not run ahead of the presenter's.
         let time =
@@ -142,15 +146,17 @@ impl FrameClock {
         };
         self.animation = Some((animation.number, started_at));
         let message = animation.message.or_else(|| match state.cluster().next()? {
-            (at, Next::Envelope(message)) if at == animation.until => Some(message),
+            (at, Next::Envelope(message)) if at == animation.until && !animation.is_beat() => {
+                Some(message)
+            }
             _ => None,
         });
         let span = animation.until as f64 - now;
+        let slowdown = f64::from(state.playback().slowdown());
         let duration_ms = match message {
+            _ if animation.is_beat() => BEAT_MS * slowdown,
             Some(_) => DELIVERY_MS,
-            None => {
-                (span / 1000.0 * f64::from(state.playback().slowdown())).clamp(STEP_MS.0, STEP_MS.1)
-            }
+            None => (span / 1000.0 * slowdown).clamp(STEP_MS.0, STEP_MS.1),
         };
         let progress = ((at - started_at) / duration_ms).min(1.0);
         if progress >= 1.0 {

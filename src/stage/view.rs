@@ -134,7 +134,8 @@ pub fn stage(
     let props = StageProps {
         cluster: state.cluster().clone(),
         past: state.past().clone(),
-        is_playing: state.is_playing(),
+        // A script can play while messages are held. The clock is then stopped.
+        is_playing: state.is_playing() && !state.timeline().is_holding(),
         animates: state.playback().animates(),
         is_scrubbing,
         highlights_latest,

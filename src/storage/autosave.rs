@@ -14,6 +14,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{NavigationType, PerformanceNavigationTiming, Storage};
 use yew::prelude::*;
 
+use crate::lesson::custom;
 use crate::ui::browser::{local_storage, session_storage};
 use crate::ui::shared::Shared;
 
@@ -70,10 +71,15 @@ fn restore(text: &str) -> Result<AppState, Notice> {
         back_up();
         Notice::Storage(StorageError::Unreadable(sentence))
     };
-    let opened = share::store::open(text).map_err(|error| on_restore_error(error.sentence()))?;
+    let opened = share::store::open_with_attachments(text);
+    let (opened, attachments) = opened.map_err(|error| on_restore_error(error.sentence()))?;
     let restored =
         AppState::restored(&opened.stored).map_err(|error| on_restore_error(error.into()))?;
     let (state, left_out) = restored;
+    let state = state.with_stored_attachments(&attachments);
+    if state.ui().notice().is_some() {
+        back_up();
+    }
     let notice = match opened.notice() {
         Some(warning) => {
             back_up();
@@ -116,8 +122,11 @@ impl Autosave {
         self.saved_at_ms = now_ms();
         let stored = state.stored();
         let to_save_error = |error: StoreError| StorageError::NotSaved(error.sentence());
-        let checked = stored.to_checked_text(state.history()).map_err(to_save_error)?;
-        let (text, error) = (&checked.text, checked.trouble(stored.here));
+        let attachments = state.stored_attachments(&custom::source_of);
+        let encoded = stored.to_text_with_attachments(state.history(), &attachments);
+        let (checked, all_fit) = encoded.map_err(to_save_error)?;
+        let left_out = || (!all_fit).then(|| Sentence::of(key!("share-not-stored")));
+        let (text, error) = (&checked.text, checked.trouble(stored.here).or_else(left_out));
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
         };

@@ -1,6 +1,6 @@
 //! Opens files that the user picks or drops.
 
-use app_state::{Action, Notice, RunAction, UiAction};
+use app_state::{Action, LessonAction, Notice, UiAction};
 use js_sys::{Array, Uint8Array};
 use lesson::{LessonError, Mistake};
 use script::Sentence;
@@ -10,8 +10,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, FileList};
 
 use crate::lesson::course::load_scenario;
-use crate::lesson::library::{FROM_A_FILE, open_file_lesson};
-use crate::lesson::{draft, reader};
+use crate::lesson::{custom, draft};
 use crate::trace::open as trace;
 use crate::ui::shared::Shared;
 
@@ -56,14 +55,14 @@ async fn read(file: File) -> Result<Action, (String, Sentence)> {
     if !text.trim_start().starts_with('{') {
         return Ok(Action::play_script(&text));
     }
-    let opened =
-        share::file::open(text.as_bytes()).map_err(|error| (error.place, error.sentence))?;
-    Ok(Action::Run(RunAction::from(opened)))
+    let opened = share::file::open_with_attachments(text.as_bytes());
+    let (opened, attachments) = opened.map_err(|error| (error.place, error.sentence))?;
+    Ok(Action::open(opened, attachments))
 }
 
 /// Returns the action that opens a lesson, provided that its script runs from start to finish.
 async fn open_lesson(file_name: String, text: &str) -> Action {
-    let checked = reader::read(FROM_A_FILE, text).await.and_then(|lesson| {
+    let checked = custom::read(text.into()).await.and_then(|lesson| {
         let to_lesson_error = |error: script::Error| LessonError {
             line: error.line,
             mistake: Mistake::Script(error.sentence),
@@ -72,9 +71,9 @@ async fn open_lesson(file_name: String, text: &str) -> Action {
     });
     match checked {
         Ok(lesson) => {
-            let lesson = lesson.into();
-            let page = draft::record_file(file_name, text, &lesson);
-            open_file_lesson(lesson, page)
+            custom::remember(&lesson);
+            let page = draft::record_file(file_name, &lesson);
+            LessonAction::Open(lesson, page).into()
         }
         Err(error) => Action::Ui(UiAction::Notify(Notice::Lesson(error))),
     }

@@ -1,9 +1,8 @@
 //! Opens a shared link: a simulation run that is encoded in the URL's fragment.
 
-use app_state::{Notice, RunAction, UiAction};
+use app_state::{Action, Notice, UiAction};
 use gloo_events::EventListener;
-use share::Opened;
-use share::link;
+use share::{Attachments, Opened, link};
 use yew::prelude::*;
 
 use crate::ui::shared::Shared;
@@ -22,12 +21,12 @@ fn fragment() -> Option<String> {
     web_sys::window()?.location().hash().ok().filter(is_run)
 }
 
-/// Returns the run in the URL, if there is one.
+/// Returns the run in the URL with its script or lesson, if there is one.
 ///
 /// # Errors
 /// Returns a notice that explains why the link is invalid.
-pub fn linked_run() -> Option<Result<Opened, Notice>> {
-    Some(link::open(&fragment()?).map_err(Notice::Link))
+pub fn linked_run() -> Option<Result<(Opened, Attachments), Notice>> {
+    Some(link::open_with_attachments(&fragment()?).map_err(Notice::Link))
 }
 
 /// Opens links that are pasted into the address bar while the page is running.
@@ -37,7 +36,7 @@ pub fn use_links(shared: &Shared) {
     use_effect_with((), move |()| {
         let listener = web_sys::window().map(|window| {
             EventListener::new(&window, "hashchange", move |_| match linked_run() {
-                Some(Ok(opened)) => shared.dispatch(RunAction::from(opened)),
+                Some(Ok((opened, attached))) => shared.dispatch(Action::open(opened, attached)),
                 Some(Err(notice)) => shared.dispatch(UiAction::Notify(notice)),
                 None => {}
             })

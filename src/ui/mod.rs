@@ -10,6 +10,7 @@ pub mod entry;
 pub mod file_drop;
 pub(crate) mod focus;
 pub mod icon;
+pub mod image;
 pub(crate) mod keyboard;
 pub mod language;
 pub mod language_picker;

@@ -5,6 +5,7 @@
 //! *position* is the number of moments since the run began. A *story* is a lesson that advances by
 //! itself. In a *room*, the presenter's browser tab shares its run with the participants' tabs.
 
+use std::fmt;
 use std::rc::Rc;
 
 use ::lesson::seat::Answer;
@@ -16,7 +17,7 @@ use script::Script;
 use script::switches::Switch;
 use share::{Saved, View};
 
-use crate::history::{Goal, Preset, Program};
+use crate::history::{Goal, Preset};
 use crate::lesson::StepRecognizer;
 use crate::notice::Notice;
 use crate::state::AppState;
@@ -66,40 +67,12 @@ impl_from_groups! {
 }
 
 impl Action {
-    /// Returns the action that starts a script, or an action that reports the script's syntax
-    /// error.
-    #[must_use]
-    pub fn play_script(text: &str) -> Self {
-        Self::with_program(text, RunAction::PlayScript)
-    }
-
-    /// Returns the action that runs only the setup lines of a script, or an action that reports the
-    /// script's syntax error.
-    #[must_use]
-    pub fn load_scenario(text: &str) -> Self {
-        Self::with_program(text, RunAction::LoadScenario)
-    }
-
-    /// Returns the action that continues from `position` with a script, or an action that reports
-    /// the script's syntax error.
-    #[must_use]
-    pub fn continue_with_script(position: u64, text: &str) -> Self {
-        Self::with_program(text, |program| RunAction::ContinueWithScript(position, program))
-    }
-
     /// Returns the action that runs script lines on the current cluster, or an action that reports
     /// their syntax error.
     #[must_use]
     pub fn play_lines(text: &str) -> Self {
         match script::parse(text) {
             Ok(script) => Self::Cluster(ClusterAction::PlayLines(script.into())),
-            Err(error) => Self::Ui(UiAction::Notify(Notice::Script(error))),
-        }
-    }
-
-    fn with_program(text: &str, action: impl FnOnce(Box<Program>) -> RunAction) -> Self {
-        match Program::new(text) {
-            Ok(program) => Self::Run(action(program.into())),
             Err(error) => Self::Ui(UiAction::Notify(Notice::Script(error))),
         }
     }
@@ -113,6 +86,7 @@ impl Action {
                     LessonAction::InstallCurriculum(..)
                         | LessonAction::InstallTrack(..)
                         | LessonAction::SetPresented(_)
+                        | LessonAction::Resume(_)
                 )
                 | Self::Ui(UiAction::Scrub(_))
         )
@@ -124,11 +98,7 @@ impl Action {
             && !matches!(
                 self,
                 Self::Clock(ClockAction::FinishStep(_) | ClockAction::Animate(_))
-                    | Self::Lesson(
-                        LessonAction::Translate(_)
-                            | LessonAction::Resume(_)
-                            | LessonAction::ResumeAt(..)
-                    )
+                    | Self::Lesson(LessonAction::Translate(_) | LessonAction::ResumeAt(..))
                     | Self::Ui(UiAction::Notify(_) | UiAction::OfferStory)
             )
     }
@@ -375,18 +345,12 @@ pub enum RunAction {
     NewCluster(Settings),
     /// Starts a new run whose initial state is the current cluster.
     FromHere,
-    /// Starts a new run from a script. Each step then executes one line of the script.
-    PlayScript(Box<Program>),
-    /// Starts a new run from a script's setup and discards the rest of the script.
-    LoadScenario(Box<Program>),
-    /// Goes to a position and continues from there with a script.
-    ContinueWithScript(u64, Box<Program>),
+    /// Loads a script, a link or a file. See [`Action::play_script`] and [`Action::open`].
+    Load(Loader),
     /// Discards the script and continues the run without it.
     LeaveScript,
-    /// Opens a run from a link or a file.
+    /// Opens a run that has no script or lesson.
     Open(Rc<Saved>),
-    /// Opens a saved run and shows a warning that its replay may differ from the recording.
-    OpenWithWarning(Rc<Saved>, script::Sentence),
     /// Switches to a state that was restored from browser storage.
     Restore(Rc<AppState>),
     /// Replaces the whole state with one that mirrors what the room's presenter is showing.
@@ -433,11 +397,29 @@ pub enum LinkDirections {
     Both,
 }
 
-impl From<share::Opened> for RunAction {
-    fn from(opened: share::Opened) -> Self {
-        match opened.notice() {
-            Some(warning) => Self::OpenWithWarning(opened.saved.into(), warning),
-            None => Self::Open(opened.saved.into()),
-        }
+/// The handler of a [`RunAction::Load`]. Because the action carries its handler, that code stays out
+/// of the page's initial download.
+#[derive(Clone)]
+pub struct Loader(pub(crate) Rc<Load>);
+
+type Load = dyn Fn(&mut AppState) -> Result<(), Notice>;
+
+impl PartialEq for Loader {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Eq for Loader {}
+
+impl fmt::Debug for Loader {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Loader")
+    }
+}
+
+impl RunAction {
+    pub(crate) fn load(load: impl Fn(&mut AppState) -> Result<(), Notice> + 'static) -> Self {
+        Self::Load(Loader(Rc::new(load)))
     }
 }

@@ -19,6 +19,7 @@
 //! browser tabs that share a simulation in a *room*.
 
 mod action;
+mod attachments;
 mod diagnostics;
 mod history;
 mod lesson;
@@ -39,9 +40,10 @@ mod update;
 mod url_parameters;
 
 pub use self::action::{
-    Action, BranchAction, ClockAction, ClusterAction, LessonAction, LinkDirections, RunAction,
-    SeatAction, TravelAction, UiAction,
+    Action, BranchAction, ClockAction, ClusterAction, LessonAction, LinkDirections, Loader,
+    RunAction, SeatAction, TravelAction, UiAction,
 };
+pub use self::attachments::SourceOf;
 pub use self::diagnostics::install_diagnostics;
 pub use self::history::{
     DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_MOMENTS, Preset, Program, RECENT_MOMENTS,

@@ -18,10 +18,14 @@ impl AppState {
     /// screen.
     #[must_use]
     pub fn saved(&self) -> Saved {
-        let branch = self.history().branch();
+        self.saved_at(self.timeline.branch_id(), &self.timeline.cursor())
+    }
+
+    pub(crate) fn saved_at(&self, branch: BranchId, cursor: &Cursor) -> Saved {
+        let branch = self.history().get(branch).unwrap_or(self.history().branch());
         Saved {
             run: branch.run(),
-            shown: self.viewpoint_at(&self.timeline.cursor()),
+            shown: self.viewpoint_at(cursor),
             bookmarks: branch.bookmarks().to_vec(),
             name: branch.name().map(Rc::from),
         }
@@ -87,10 +91,11 @@ impl AppState {
 
     /// Returns the cursor to resume from after a reload, or `None` to resume from the position on
     /// screen. If the user is partway through a line of the lesson's script, that line starts over.
-    /// The same goes for the review of missed questions at the end of a lesson.
-    fn cursor_after_reload(&self) -> Option<&Cursor> {
+    /// The same goes for the review of missed questions at the end of a lesson. A step that is only
+    /// being animated is skipped to its end.
+    pub(crate) fn cursor_after_reload(&self) -> Option<&Cursor> {
         let reading = self.lessons.reading()?;
-        let is_mid_line = reading.is_replaying_up_to_prompt() || self.is_within_lesson_line();
+        let is_mid_line = reading.is_replaying() || self.is_within_lesson_line();
         if is_mid_line && reading.cursor().branch == self.timeline.branch_id() {
             return Some(reading.cursor());
         }

@@ -10,12 +10,13 @@ use std::rc::Rc;
 
 use cluster::history::{History, Moment};
 use cluster::{Cluster, Settings, SettingsError};
-use raft::ServerId;
+use raft::{Micros, ServerId};
 
 use crate::action::Action;
 use crate::history::Timeline;
 use crate::lesson::{Forward, Lessons, Reading};
 use crate::line::LineReplay;
+use crate::notice::Notice;
 use crate::playback::Playback;
 use crate::room::RoomRole;
 use crate::seat::Seats;
@@ -36,6 +37,36 @@ pub struct AppState {
     pub(crate) room: RoomRole<Action>,
     pub(crate) ui: Ui,
     pub(crate) undo: UndoStack<Self>,
+    pub(crate) script_player: ScriptPlayer,
+}
+
+/// The handler of [`ScriptEvent`]s, which is set when the first script is loaded.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ScriptPlayer(pub(crate) Option<HandleScriptEvent>);
+
+type HandleScriptEvent = fn(&mut AppState, ScriptEvent) -> Result<(), Notice>;
+
+impl PartialEq for ScriptPlayer {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for ScriptPlayer {}
+
+/// An event that a loaded script reacts to.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum ScriptEvent {
+    /// The user stepped, and there is no recorded moment to replay.
+    Step,
+    /// The user stepped through recorded moments.
+    Replayed,
+    /// The user went back by a whole line.
+    WentBack,
+    PlayPause,
+    Tick(Micros),
+    /// The pause between two commands has ended.
+    Beat,
 }
 
 impl AppState {
@@ -54,6 +85,7 @@ impl AppState {
             room: RoomRole::default(),
             ui: Ui::new(settings.servers),
             undo: UndoStack::default(),
+            script_player: ScriptPlayer::default(),
         })
     }
 
@@ -254,6 +286,12 @@ impl AppState {
         let must_wait =
             is_stage_covered || self.playback.animation().is_some() || self.has_diverged();
         (!must_wait).then_some(delay)
+    }
+
+    /// Returns whether the clock is driven by a script that has not ended. A tab that follows a
+    /// room's presenter only replays.
+    pub(crate) fn has_script_to_play(&self) -> bool {
+        self.timeline.script_continues_at().is_some() && self.room.presenter_time().is_none()
     }
 
     /// Returns whether a lesson is open and the run has not diverged from it.

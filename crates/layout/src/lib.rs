@@ -7,6 +7,7 @@
 pub mod diagram;
 mod geometry;
 mod logs;
+pub mod picture;
 pub mod props;
 pub mod qr;
 mod roles;

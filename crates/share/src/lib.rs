@@ -16,6 +16,9 @@
 //! - [`lines`]: one line per action, for streaming a run to the participants in a workshop room.
 //! - [`to_script`]: the script language.
 //!
+//! Links, files and browser storage can also hold [`Attachments`]: the scripts and the custom lesson
+//! that were loaded. The functions without that word in their name ignore them.
+//!
 //! All input is untrusted. Every decoder uses bounded time and memory, and returns either a value
 //! or an error that can be translated for the user. Every format is versioned, and old versions
 //! must stay readable. For that reason, no encoding depends on the order of an enum's variants or
@@ -31,15 +34,18 @@
 //! assert_eq!(share::link::open(&fragment), Ok(opened));
 //! ```
 
+mod attachments;
 mod codec;
 mod export;
 pub mod file;
 pub mod lines;
 pub mod link;
+mod progress;
 mod replay;
 mod saved;
 pub mod store;
 
+pub use attachments::{AttachedLesson, AttachedScript, Attachments, ScriptStep};
 pub use export::to_script;
 pub use replay::{
     Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, SkippedCommand, outcome_checksum,

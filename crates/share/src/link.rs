@@ -9,15 +9,21 @@
 //! optional cluster state to start from. Version 3 added the *stamp*, which consists of the version
 //! of the simulator's rules and a checksum of the final state. A later release uses the stamp to
 //! detect whether the run now replays differently.
+//!
+//! Version 4 appends the [`Attachments`], compressed with DEFLATE. A run without attachments is
+//! still written as version 3.
 
 #[cfg(feature = "english")]
 use std::fmt;
 
 use cluster::Cluster;
 use cluster::history::{Run, RunError};
+use miniz_oxide::deflate::compress_to_vec;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use script::Sentence;
 use text::key;
 
+use crate::attachments::Attachments;
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
 use crate::codec::run::{self as codec, StartSupport};
 use crate::replay::{self, Opened, ReplayError, Stamp};
@@ -27,7 +33,17 @@ use crate::saved::Saved;
 const KIND: char = 'r';
 
 /// The current format version.
-const VERSION: u64 = 3;
+const VERSION: u64 = 4;
+
+/// The last format version that has no attachments.
+const LAST_VERSION_WITHOUT_ATTACHMENTS: u64 = 3;
+
+/// The maximum size of the attachments after decompression. It has room for a script and a lesson
+/// of the maximum size.
+const MAX_ATTACHMENT_BYTES: usize = 3 << 19;
+
+/// The DEFLATE level that gives the shortest links.
+const COMPRESSION_LEVEL: u8 = 9;
 
 /// The last format version that has no stamp.
 const LAST_VERSION_WITHOUT_STAMP: u64 = 2;
@@ -135,7 +151,27 @@ impl From<FrameError> for LinkError {
 /// Fails if the run exceeds a limit, cannot be replayed, or has an action that links cannot encode.
 pub fn to_fragment(saved: &Saved) -> Result<String, LinkError> {
     let end = validate(&saved.run)?;
-    encode(saved, VERSION, Some(&end))
+    frame(LAST_VERSION_WITHOUT_ATTACHMENTS, body(saved, VERSION, Some(&end))?)
+}
+
+/// Works like [`to_fragment`], and includes the attachments.
+///
+/// # Errors
+/// Fails in the same cases as [`to_fragment`]. Attachments that do not fit are never left out.
+pub fn to_fragment_with_attachments(
+    saved: &Saved,
+    attachments: &Attachments,
+) -> Result<String, LinkError> {
+    if attachments.is_empty() {
+        return to_fragment(saved);
+    }
+    let attached = attachments.to_bytes();
+    if attached.len() > MAX_ATTACHMENT_BYTES {
+        return Err(LinkError::TooLong);
+    }
+    let mut out = body(saved, VERSION, Some(&validate(&saved.run)?))?;
+    out.bytes(&compress_to_vec(&attached, COMPRESSION_LEVEL));
+    frame(VERSION, out)
 }
 
 /// Encodes a run in the oldest format version that can hold it, as version 1 of the room protocol
@@ -147,10 +183,11 @@ pub(crate) fn to_unstamped_fragment(saved: &Saved) -> Result<String, LinkError> 
     } else {
         LAST_VERSION_WITHOUT_START
     };
-    encode(saved, version, None)
+    frame(version, body(saved, version, None)?)
 }
 
-fn encode(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<String, LinkError> {
+/// Encodes everything except the attachments.
+fn body(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<ByteWriter, LinkError> {
     let mut out = ByteWriter::default();
     codec::write_run(&mut out, &saved.run, start_support(version)).map_err(LinkError::Unsayable)?;
     codec::write_display_state(&mut out, &saved.shown);
@@ -159,7 +196,11 @@ fn encode(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<String, 
     if version > LAST_VERSION_WITHOUT_STAMP {
         Stamp::write(&mut out, end);
     }
-    let fragment = format!("#{}", encode_frame(KIND, version, &out.into_bytes()));
+    Ok(out)
+}
+
+fn frame(version: u64, body: ByteWriter) -> Result<String, LinkError> {
+    let fragment = format!("#{}", encode_frame(KIND, version, &body.into_bytes()));
     if fragment.len() > MAX_LINK_CHARS { Err(LinkError::TooLong) } else { Ok(fragment) }
 }
 
@@ -170,15 +211,42 @@ fn encode(saved: &Saved, version: u64, end: Option<&Cluster>) -> Result<String, 
 /// Fails if the link is damaged, exceeds a limit, or holds a run that no release could have
 /// recorded.
 pub fn open(fragment: &str) -> Result<Opened, LinkError> {
+    decode(fragment).map(|(opened, _)| opened)
+}
+
+/// Works like [`open`], and also returns the attachments.
+///
+/// # Errors
+/// Fails in the same cases as [`open`], and also if the attachments are damaged or too large.
+pub fn open_with_attachments(fragment: &str) -> Result<(Opened, Attachments), LinkError> {
+    let (opened, compressed) = decode(fragment)?;
+    let Some(compressed) = compressed else {
+        return Ok((opened, Attachments::default()));
+    };
+    let attached = decompress_to_vec_with_limit(&compressed, MAX_ATTACHMENT_BYTES);
+    let attached = attached.map_err(|error| match error.status {
+        TINFLStatus::HasMoreOutput => LinkError::TooLong,
+        _ => LinkError::Altered,
+    })?;
+    Ok((opened, Attachments::from_bytes(&attached).ok_or(LinkError::Altered)?))
+}
+
+/// Opens the run, and returns it with the compressed attachments.
+fn decode(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
     let fragment = fragment.trim();
     if fragment.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong);
     }
     let frame = fragment.strip_prefix('#').unwrap_or(fragment);
     let (version, body) = decode_frame(KIND, VERSION, frame)?;
-    let (saved, stamp) = read(version, &mut ByteReader::new(&body)).ok_or(LinkError::Altered)?;
+    let mut bytes = ByteReader::new(&body);
+    let (saved, stamp) = read(version, &mut bytes).ok_or(LinkError::Altered)?;
+    let has_attachments = version > LAST_VERSION_WITHOUT_ATTACHMENTS;
+    let compressed = has_attachments.then(|| bytes.bytes(MAX_LINK_CHARS).ok_or(LinkError::Altered));
+    let compressed = compressed.transpose()?.map(<[u8]>::to_vec);
+    bytes.end().ok_or(LinkError::Altered)?;
     check_length(&saved.run)?;
-    Ok(replay::open(saved, stamp, MAX_LINK_WORK)?)
+    Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, compressed))
 }
 
 /// Works like [`open`], but discards the warning.
@@ -208,7 +276,6 @@ fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Saved, Stamp)> {
         LAST_VERSION_WITHOUT_STAMP => Stamp::RULES_2,
         _ => Stamp::read(bytes)?,
     };
-    bytes.end()?;
     Some((Saved { run, shown, bookmarks, name }, stamp))
 }
 

@@ -20,6 +20,19 @@ share-qr-label = QR code of the link
 share-qr-close = Close QR code
 share-qr-too-long = The link is too long for a QR code, which holds at most { $most } characters.
 share-copy-frame = Copy embed code
+share-start-paused = Start paused
+share-with-script = Links and files include the loaded script and your position in it.
+share-with-lesson = Links and files include this lesson, with its answers and speaker notes, and your position in it.
+share-without-lesson = Links and files will not include this lesson until you open its file again.
+share-not-stored = the browser’s storage has no room for a loaded script or lesson
+share-source-too-long = the text can be at most { $most } bytes long
+share-no-steps = expected at least one step, for the script’s setup
+share-picture-part = Contents of the image
+share-picture-both = Cluster and logs
+share-picture-cluster = Cluster
+share-picture-logs = Logs
+share-picture-title = Raft cluster at { $time }
+share-picture-earlier = Earlier entries not shown: { $count }
 
 ## Files and scripts
 

@@ -27,6 +27,19 @@ share-qr-too-long = { $most ->
    *[other] Ссылка слишком длинная для QR-кода: в него помещается не больше { $most } символов.
 }
 share-copy-frame = Скопировать код для вставки
+share-start-paused = Начать с паузы
+share-with-script = В ссылку и файл войдут загруженный скрипт и ваше место в нём.
+share-with-lesson = В ссылку и файл войдут этот урок с ответами и заметками докладчика и ваше место в нём.
+share-without-lesson = Этот урок не войдёт в ссылку и файл, пока вы не откроете его файл заново.
+share-not-stored = в хранилище браузера нет места для загруженного скрипта или урока
+share-source-too-long = размер текста в байтах не может превышать { $most }
+share-no-steps = нужен хотя бы один шаг: начальная настройка скрипта
+share-picture-part = Содержимое изображения
+share-picture-both = Кластер и журналы
+share-picture-cluster = Кластер
+share-picture-logs = Журналы
+share-picture-title = Кластер Raft в момент { $time }
+share-picture-earlier = Не показано более ранних записей: { $count }
 
 ## Files and scripts
 

@@ -20,6 +20,19 @@ share-qr-label = 链接的二维码
 share-qr-close = 关闭二维码
 share-qr-too-long = 链接过长，二维码最多容纳 { $most } 个字符。
 share-copy-frame = 复制嵌入代码
+share-start-paused = 以暂停状态开始
+share-with-script = 链接和文件会包含已加载的脚本及当前进度。
+share-with-lesson = 链接和文件会包含本课（含答案和演讲者备注）及当前进度。
+share-without-lesson = 重新打开本课的文件后，链接和文件才会包含本课。
+share-not-stored = 浏览器存储空间不足，无法保存已加载的脚本或课程
+share-source-too-long = 文本最多为 { $most } 字节
+share-no-steps = 至少需要一个步骤，即脚本的初始设置
+share-picture-part = 图片内容
+share-picture-both = 集群和日志
+share-picture-cluster = 集群
+share-picture-logs = 日志
+share-picture-title = { $time } 时的 Raft 集群
+share-picture-earlier = 未显示的较早条目：{ $count }
 
 ## Files and scripts
 

@@ -2,13 +2,15 @@
 //! screen.
 
 mod partition;
+mod played;
 mod program;
+mod scripted;
 mod time;
 mod timeline;
 mod what_if;
 
 pub use self::partition::{Preset, elects_in_first_term};
-pub(crate) use self::program::PlayedScript;
+pub(crate) use self::played::PlayedScript;
 pub use self::program::Program;
 pub(crate) use self::time::time_of;
 pub(crate) use self::timeline::{Cursor, clean_name};

@@ -18,7 +18,8 @@ use raft::{Micros, ServerId};
 use share::Saved;
 use share::store::StoredBranch;
 
-use super::program::{PlayedScript, Program, Programs};
+use super::played::{PlayedScript, Programs};
+use super::program::Program;
 use super::time::{at_time, in_mode, skip_to_first_event, time_of};
 use crate::notice::{Notice, RunLimit};
 
@@ -91,11 +92,11 @@ impl PartialEq for DeviatingReply {
 /// mode may differ. `past` holds the moments just before `position`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Timeline {
-    history: Rc<History>,
-    cluster: Rc<Cluster>,
-    position: u64,
-    past: Rc<VecDeque<Rc<Moment>>>,
-    programs: Programs,
+    pub(super) history: Rc<History>,
+    pub(super) cluster: Rc<Cluster>,
+    pub(super) position: u64,
+    pub(super) past: Rc<VecDeque<Rc<Moment>>>,
+    pub(super) programs: Programs,
     is_scrubbing: bool,
     /// The distance of the last seek, in moments. While the user is scrubbing, the value is
     /// smoothed: it drops by at most half from one seek to the next.
@@ -156,12 +157,45 @@ impl Timeline {
     /// Returns the script that is being run.
     #[must_use]
     pub fn program(&self) -> Option<&Program> {
-        self.programs.at(self.branch_id(), self.position).map(|program| &**program)
+        self.programs.at(self.branch_id(), self.position).map(|line| &*line.program)
+    }
+
+    /// Returns the virtual time at which the running clock next changes the state: that of the next
+    /// event, or the time at which the script continues.
+    #[must_use]
+    pub fn due(&self) -> Option<Micros> {
+        let waits_for_script =
+            || self.line_idles_until().is_some() || self.recorded_next().is_none();
+        self.script_continues_at().filter(|_| waits_for_script()).or_else(|| self.next_event_at())
+    }
+
+    /// Returns the earliest time at which the script can continue, or `None` if it has ended.
+    pub(crate) fn script_continues_at(&self) -> Option<Micros> {
+        let next_line = || self.program()?.next_line().map(|_| self.cluster.now() + 1);
+        self.line_idles_until().or_else(next_line)
+    }
+
+    /// Returns the end time of a script line whose last moment is on screen, if the clock has not
+    /// reached it yet and nothing else happens first.
+    pub(crate) fn line_idles_until(&self) -> Option<Micros> {
+        let line = self.programs.at(self.branch_id(), self.position)?;
+        let is_idle = line.to == self.position
+            && self.cluster.now() < line.at
+            && at_time(&self.cluster, line.at).now() == line.at
+            && !self.has_command_before(line.at);
+        is_idle.then_some(line.at)
+    }
+
+    /// Returns whether a command is recorded at the current position, earlier than `at`.
+    pub(super) fn has_command_before(&self, at: Micros) -> bool {
+        let acts = self.history.branch().acts();
+        let here = &acts[acts.partition_point(|act| act.after < self.position)..];
+        let next = here.iter().find(|act| act.is_moment());
+        next.is_some_and(|act| act.after == self.position && act.at < at)
     }
 
     /// Returns the virtual time of the next event, if there is one.
-    #[must_use]
-    pub fn due(&self) -> Option<Micros> {
+    pub(crate) fn next_event_at(&self) -> Option<Micros> {
         match self.recorded_next() {
             Some((before_step, command)) => time_of(&before_step, &command),
             None => self.cluster.next().map(|(at, _)| at),
@@ -241,12 +275,10 @@ impl Timeline {
         self.history.branch().follow(self.position, &self.cluster)
     }
 
-    /// Returns the position that the Back button goes to. If a script line ends at the current
-    /// position, the button goes to the start of that line. Otherwise, it goes back one moment.
-    pub(crate) fn back_target(&self) -> Option<u64> {
-        self.programs
-            .line_start(self.branch_id(), self.position)
-            .or_else(|| self.position.checked_sub(1))
+    /// Returns the start of the script line that ends at the current position, which is where the
+    /// Back button goes.
+    pub(crate) fn line_start(&self) -> Option<u64> {
+        self.programs.line_start(self.branch_id(), self.position)
     }
 
     /// Returns the position that the Step button goes to when it replays recorded history. If a
@@ -325,9 +357,11 @@ impl Timeline {
     /// Applies `change` to the history at the current position. If that creates a fork, the new
     /// branch inherits the script.
     fn change_history<T>(&mut self, change: impl FnOnce(&mut History, u64) -> T) -> T {
-        let from = self.branch_id();
+        let (from, fork) = (self.branch_id(), self.history.branch().fork());
         let result = change(Rc::make_mut(&mut self.history), self.position);
-        self.programs.fork(from, self.branch_id(), self.position);
+        if self.history.branch().fork() != fork {
+            self.programs.fork(from, self.branch_id(), self.position);
+        }
         result
     }
 
@@ -483,6 +517,22 @@ impl Timeline {
         self.history_mut().open(run, name.clone(), bookmarks.clone()).map(drop)
     }
 
+    /// Replays runs into new branches without leaving the current one. Returns the current branch,
+    /// followed by the new ones up to the first run that fails.
+    pub(crate) fn add_runs(&mut self, runs: &[Run]) -> Vec<BranchId> {
+        let current = self.branch_id();
+        let mut ids = vec![current];
+        for run in runs {
+            if self.history_mut().open(run, None, Vec::new()).is_err() {
+                break;
+            }
+            ids.push(self.branch_id());
+            // Using the current branch keeps it from being evicted.
+            self.switch_to(current);
+        }
+        ids
+    }
+
     /// Replays the `current` branch, and as many of the others as the budget allows, newest
     /// first. Also returns the number of branches that were left out.
     pub(crate) fn restored(
@@ -522,8 +572,14 @@ impl Timeline {
     /// of moments that stayed the same. If `keep_old` is set, the replaced run remains as a
     /// separate branch, so that a lesson can return to it.
     pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
+        let (branch, len) = (self.branch_id(), self.history.branch().len());
         let history = self.history_mut();
-        if keep_old { history.follow_beside(run) } else { history.follow(run) }
+        let kept = if keep_old { history.follow_beside(run) } else { history.follow(run) }?;
+        // Another tab has changed the run, so this tab's script no longer describes it.
+        if self.branch_id() == branch && (kept, run.moments) != (len, len) {
+            self.programs.swap(branch, None);
+        }
+        Ok(kept)
     }
 
     /// Adds the branches of `other`.
@@ -566,12 +622,6 @@ impl Timeline {
         bookmark: Option<Bookmark>,
     ) -> Option<Option<Bookmark>> {
         self.history_mut().bookmark(branch, position, bookmark)
-    }
-
-    /// Records that a script line ran from `start` to the current position. `program` is the state
-    /// of the script afterwards.
-    pub(crate) fn record_line(&mut self, start: u64, program: Program) {
-        self.programs.record(self.branch_id(), (start, self.position), program);
     }
 
     /// Sets or removes a branch's script and returns the old one.

@@ -83,6 +83,8 @@ pub struct Lessons {
     recognizer: Option<&'static StepRecognizer>,
     /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
     progress_to_resume: Option<Rc<StoredReading>>,
+    /// The Markdown of that lesson, if it is a custom one.
+    source_to_resume: Option<Rc<str>>,
     /// Whether a story advances by itself.
     autoplays: bool,
     /// Whether the user has completed a task on this page. If so, the page's remaining steps play
@@ -143,6 +145,12 @@ impl Lessons {
     #[must_use]
     pub fn lesson_to_resume(&self) -> Option<&Rc<str>> {
         self.progress_to_resume.as_ref().map(|reading| &reading.slug)
+    }
+
+    /// Returns the Markdown of the lesson to resume, if it is a custom one.
+    #[must_use]
+    pub fn source_to_resume(&self) -> Option<&Rc<str>> {
+        self.progress_to_resume.as_ref().and(self.source_to_resume.as_ref())
     }
 
     /// Returns whether the open story advances by itself, or `None` if no story is open.
@@ -380,6 +388,10 @@ impl Lessons {
 
     pub(crate) fn set_progress_to_resume(&mut self, progress: Option<StoredReading>) {
         self.progress_to_resume = progress.map(Rc::new);
+    }
+
+    pub(crate) fn set_source_to_resume(&mut self, source: Option<Rc<str>>) {
+        self.source_to_resume = source;
     }
 
     pub(crate) fn take_progress_to_resume(&mut self) -> Option<Rc<StoredReading>> {

@@ -279,10 +279,6 @@ impl Reading {
         self.replay.as_ref()
     }
 
-    pub(crate) fn is_replaying_up_to_prompt(&self) -> bool {
-        self.replay().is_some_and(|replay| replay.line.is_some())
-    }
-
     pub(crate) fn next_line(&self) -> Option<&Statement> {
         if self.current.is_repeated {
             return None;

@@ -9,7 +9,7 @@ use script::{Instruction, NoteAct, Played, Runner};
 
 use super::reading::{Checkpoint, Reading, Replay};
 use crate::history::{Cursor, Timeline};
-use crate::line::{CompletedLine, LineReplay, LineSource, PageProgress, count_steps};
+use crate::line::{CompletedLine, LineReplay, LineSource, PageProgress, count_steps, takes_time};
 use crate::seat::Verdict;
 
 impl Reading {
@@ -176,9 +176,4 @@ impl Reading {
         runner.adopt(cluster.clone());
         runner
     }
-}
-
-/// Returns whether an instruction lets the clock run.
-fn takes_time(command: &Instruction) -> bool {
-    matches!(command, Instruction::Until(_) | Instruction::Run(_) | Instruction::SplitVote)
 }

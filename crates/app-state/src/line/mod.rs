@@ -8,7 +8,7 @@ mod progress;
 use std::rc::Rc;
 
 use raft::ServerSet;
-use script::{Played, Runner};
+use script::{Instruction, Played, Runner};
 
 pub(crate) use self::progress::{PageProgress, count_steps};
 use crate::history::{Cursor, Program};
@@ -116,4 +116,9 @@ impl LineReplay {
 pub(crate) fn since_last_reset(played: &[Played]) -> &[Played] {
     let last = played.iter().rposition(|played| matches!(played, Played::Fresh(..)));
     &played[last.unwrap_or(0)..]
+}
+
+/// Returns whether an instruction lets the clock run.
+pub(crate) fn takes_time(command: &Instruction) -> bool {
+    matches!(command, Instruction::Until(_) | Instruction::Run(_) | Instruction::SplitVote)
 }

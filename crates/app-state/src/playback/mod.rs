@@ -78,6 +78,14 @@ pub struct StepAnimation {
     pub message: Option<EnvelopeId>,
 }
 
+impl StepAnimation {
+    /// Returns whether this is the pause between two commands of a script that is playing.
+    #[must_use]
+    pub fn is_beat(&self) -> bool {
+        matches!(self.step, PendingStep::Beat)
+    }
+}
+
 /// A step that has been requested but not executed yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum PendingStep {
@@ -85,6 +93,9 @@ pub enum PendingStep {
     Command(Command),
     /// The next line of the script.
     Line,
+    /// The next command of a script that is playing. The animation is the pause before it, so
+    /// interrupting the animation does not execute the command.
+    Beat,
     /// The next recorded step.
     Recorded,
     /// The next line of the lesson.
@@ -155,9 +166,11 @@ impl Playback {
     }
 
     pub(crate) fn is_playing(&self, cluster: &Cluster) -> bool {
-        match self.activity {
+        match &self.activity {
             Activity::Playing => true,
-            Activity::Stepping { resumes, .. } => resumes && cluster.mode() != Mode::Hold,
+            Activity::Stepping { animation, resumes } => {
+                *resumes && (cluster.mode() != Mode::Hold || animation.is_beat())
+            }
             Activity::Paused { .. } | Activity::Sharing | Activity::Prompting { .. } => false,
         }
     }

@@ -16,7 +16,7 @@ use crate::line::{LineReplay, since_last_reset};
 use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::seat::Prompt;
-use crate::state::AppState;
+use crate::state::{AppState, ScriptEvent};
 use crate::undo_label::UndoLabel;
 
 /// The result of an action handler. An error is shown to the user as a notice.
@@ -24,6 +24,11 @@ pub(crate) type Outcome = Result<(), Notice>;
 
 pub(super) fn resume_if(state: &mut AppState, resumes: bool) {
     state.playback.resume_if(resumes, state.timeline.cluster());
+}
+
+/// Lets the loaded script react to an event. Does nothing if no script has been loaded.
+pub(super) fn notify_script(state: &mut AppState, event: ScriptEvent) -> Outcome {
+    state.script_player.0.map_or(Ok(()), |handle| handle(state, event))
 }
 
 /// Ends the animation without executing its step, and returns that step.
@@ -103,7 +108,7 @@ pub(super) fn replay_step(state: &mut AppState) -> Outcome {
     while state.position() < end {
         advance(state)?;
     }
-    Ok(())
+    notify_script(state, ScriptEvent::Replayed)
 }
 
 /// Animates the next recorded step, or replays it immediately if there is nothing to animate.

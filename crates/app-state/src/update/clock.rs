@@ -3,18 +3,18 @@
 use cluster::{Command, Mode, next_trouble_at};
 use raft::Micros;
 
-use super::base::{Outcome, advance, execute, execute_undoable, resume_if};
+use super::base::{Outcome, advance, execute, execute_undoable, notify_script, resume_if};
 use super::step::{self, finish_animation};
 use super::{lesson, line, navigation, seat};
 use crate::action::ClockAction;
 use crate::lesson::Reading;
 use crate::notice::{Notice, RunLimit};
-use crate::state::AppState;
+use crate::state::{AppState, ScriptEvent};
 use crate::ui::Panel;
 
 /// The maximum number of events that we run in one animation frame. Any others wait for the next
 /// frame.
-const MAX_EVENTS_PER_FRAME: usize = 500;
+pub(super) const MAX_EVENTS_PER_FRAME: usize = 500;
 
 pub(super) fn handle(state: &mut AppState, action: ClockAction) -> Outcome {
     match action {
@@ -44,12 +44,15 @@ fn tick(state: &mut AppState, now: Micros) -> Outcome {
         line::tick_replay(state, now);
         return Ok(());
     }
+    if state.has_script_to_play() {
+        return notify_script(state, ScriptEvent::Tick(now));
+    }
     catch_up(state, now).inspect_err(|_| state.playback.pause())
 }
 
 fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
     for _ in 0..MAX_EVENTS_PER_FRAME {
-        let due = state.timeline.due();
+        let due = state.timeline.next_event_at();
         let fault = next_fault_at(state).filter(|at| due.is_none_or(|due| due > *at));
         if let Some(at) = fault.filter(|at| *at <= now) {
             inject_fault(state, at)?;
@@ -83,6 +86,9 @@ fn play_pause(state: &mut AppState) -> Outcome {
         && !state.is_playing()
     {
         return navigation::forward(state);
+    }
+    if state.has_script_to_play() {
+        return notify_script(state, ScriptEvent::PlayPause);
     }
     seat::finish_prompt(state)?;
     finish_animation(state);
@@ -122,8 +128,8 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
     Ok(())
 }
 
-/// Returns the next time at which a fault may be injected. We never inject faults during a lesson
-/// or while replaying recorded history.
+/// Returns the next time at which a fault may be injected. We never inject faults during a lesson,
+/// while a script plays or while replaying recorded history.
 fn next_fault_at(state: &AppState) -> Option<Micros> {
     let is_enabled = state.playback.fault_percent().is_some()
         && state.timeline.is_at_end()

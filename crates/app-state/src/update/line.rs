@@ -225,7 +225,9 @@ pub(super) fn tick_replay(state: &mut AppState, now: Micros) {
     let Some(end) = replay.filter(|it| it.uses_clock).map(|it| it.end.clone()) else {
         return;
     };
-    while state.position() < end.position && state.timeline.due().is_some_and(|at| at <= now) {
+    while state.position() < end.position
+        && state.timeline.next_event_at().is_some_and(|at| at <= now)
+    {
         if advance(state).is_err() || !state.is_playing() {
             return finish_replay(state);
         }

@@ -3,7 +3,7 @@
 //! The functions here coordinate the parts of the state (the timeline, the clock, the lesson and so
 //! on) by calling each part's methods. The modules are layered, and each calls only those listed
 //! before it: `base`, `line`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
-//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
+//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs`, `ui` and `script`.
 
 mod base;
 mod branches;
@@ -15,6 +15,7 @@ mod lesson_steps;
 mod line;
 mod navigation;
 mod runs;
+mod script;
 mod seat;
 mod step;
 mod travel;
@@ -24,5 +25,6 @@ mod undo;
 pub(crate) use self::base::{cancel_prompt, prompt_before, reset, seek, step_recorded};
 pub(crate) use self::lesson::open_lesson;
 pub(crate) use self::line::set_seats;
-pub(crate) use self::runs::show_saved_moment;
+pub(crate) use self::runs::{open_saved, show_saved_moment};
+pub(crate) use self::script::install_player;
 pub(crate) use self::step::finish_animation;

@@ -3,13 +3,10 @@
 
 use share::{Saved, Shown};
 
-use super::base::{
-    Outcome, cancel_animation, execute, execute_all, reset, resume_if, seek, start_run,
-};
+use super::base::{Outcome, cancel_animation, execute, reset, resume_if, seek, start_run};
 use super::step::finish_animation;
 use super::undo::swap_state;
 use crate::action::RunAction;
-use crate::history::Program;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::state::AppState;
@@ -24,53 +21,23 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
             state.undo.record_move(cursor, UndoLabel::NewCluster);
         }
         RunAction::FromHere => start_from_here(state)?,
-        RunAction::PlayScript(program) => load_script(state, *program)?,
-        RunAction::ContinueWithScript(position, program) => {
-            continue_with(state, position, *program)?
-        }
-        RunAction::LoadScenario(program) => {
-            load_script(state, *program)?;
-            leave_script(state);
-        }
+        RunAction::Load(loader) => loader.0(state)?,
         RunAction::LeaveScript => leave_script(state),
         RunAction::Open(saved) => open_saved(state, &saved)?,
-        RunAction::OpenWithWarning(saved, warning) => {
-            open_saved(state, &saved)?;
-            return Err(Notice::Replay { warning, skipped_branches: 0 });
-        }
         RunAction::Restore(other) => restore(state, &other)?,
         RunAction::Mirror(mirrored) => *state = AppState::clone(&mirrored),
     }
     Ok(())
 }
 
-/// Runs a script's setup and pauses, so that the user can step through the rest.
-fn load_script(state: &mut AppState, mut program: Program) -> Outcome {
-    let setup = program.run_setup().map_err(Notice::Script)?;
-    let cursor = state.timeline.cursor();
-    execute_all(state, &setup)?;
-    state.timeline.record_line(0, program);
-    state.undo.record_move(cursor, UndoLabel::Script);
-    state.playback.pause();
-    Ok(())
-}
-
-fn continue_with(state: &mut AppState, position: u64, mut program: Program) -> Outcome {
-    finish_animation(state);
-    let cursor = state.timeline.cursor();
-    seek(state, position);
-    state.timeline.fork();
-    let setup = program.run_setup_on(state.cluster()).map_err(Notice::Script)?;
-    execute_all(state, &setup)?;
-    state.timeline.record_line(state.position(), program);
-    state.undo.record_move(cursor, UndoLabel::Script);
-    Ok(())
-}
-
-fn leave_script(state: &mut AppState) {
+pub(super) fn leave_script(state: &mut AppState) {
     // A script line runs only when its animation ends. Cancel the animation, so that the line does
     // not run after the script has been closed.
-    if state.playback.animation().is_some_and(|it| matches!(it.step, PendingStep::Line)) {
+    if state
+        .playback
+        .animation()
+        .is_some_and(|it| matches!(it.step, PendingStep::Line | PendingStep::Beat))
+    {
         cancel_animation(state);
     }
     let branch = state.timeline.branch_id();
@@ -97,7 +64,7 @@ fn start_from_here(state: &mut AppState) -> Outcome {
 }
 
 /// Opens a run from a link or a file at the position where it was saved.
-fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
+pub(crate) fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
     let cursor = state.timeline.cursor();
     state.timeline.open(saved).map_err(Notice::Run)?;
     reset(state, saved.run.settings)?;

@@ -5,13 +5,12 @@ use cluster::{Command, EnvelopeId};
 use raft::Micros;
 
 use super::base::{
-    Outcome, animate, cancel_animation, execute, execute_undoable, prompt_before, replay_step,
-    without_animation,
+    Outcome, animate, cancel_animation, execute, execute_undoable, notify_script, prompt_before,
+    replay_step, without_animation,
 };
 use super::{lesson_steps, line};
-use crate::line::{LineReplay, LineSource};
 use crate::playback::PendingStep;
-use crate::state::AppState;
+use crate::state::{AppState, ScriptEvent};
 
 /// Animates a step, or executes it immediately if there is nothing to animate.
 pub(super) fn start(
@@ -28,22 +27,12 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
         PendingStep::Command(command) if prompt_before(state, command, false) => Ok(()),
         PendingStep::Command(Command::Step) => execute(state, &Command::Step),
         PendingStep::Command(command) => execute_undoable(state, command),
-        PendingStep::Line => play_script_line(state),
+        PendingStep::Line => notify_script(state, ScriptEvent::Step),
+        PendingStep::Beat => notify_script(state, ScriptEvent::Beat),
         PendingStep::Recorded => replay_step(state),
         // The delivery has just been animated, so don't animate it again.
         PendingStep::Lesson => without_animation(state, lesson_steps::play_next),
     }
-}
-
-/// Runs the script's next line. If the line fails partway through, the commands that it has already
-/// executed are not rolled back.
-fn play_script_line(state: &mut AppState) -> Outcome {
-    let Some(mut program) = state.timeline.program().cloned() else {
-        return Ok(());
-    };
-    let (played, result) = program.play(state.cluster());
-    let source = LineSource::Script(Box::new(program), result);
-    line::play(state, LineReplay::new(played, state.timeline.cursor(), source))
 }
 
 /// Executes the step whose animation has ended. Does nothing if `number` does not identify the
@@ -57,9 +46,14 @@ pub(super) fn animation_ended(state: &mut AppState, number: u64) -> Outcome {
     outcome
 }
 
+/// Ends the animation without executing its step. Returns that step if the user had asked for it.
+pub(super) fn cancel_step(state: &mut AppState) -> Option<PendingStep> {
+    cancel_animation(state).filter(|step| !matches!(step, PendingStep::Beat))
+}
+
 /// Skips to the end of any animation or replay in progress.
 pub(crate) fn finish_animation(state: &mut AppState) {
-    if let Some(step) = cancel_animation(state) {
+    if let Some(step) = cancel_step(state) {
         let position = state.position();
         // The step was valid when its animation started, and nothing has happened since.
         let _ = perform(state, &step);

@@ -6,13 +6,13 @@ use cluster::{Command, Refusal};
 use raft::{BreakableRule, Micros};
 
 use super::base::{
-    Outcome, cancel_animation, execute, next_held_message, seek, seek_in_branch, step_recorded,
+    Outcome, execute, next_held_message, notify_script, seek, seek_in_branch, step_recorded,
 };
 use super::{seat, step};
 use crate::history::toggle_command;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
-use crate::state::AppState;
+use crate::state::{AppState, ScriptEvent};
 use crate::undo_label::UndoLabel;
 
 /// Pauses and takes one step. If playback was already paused and a deliverable message is selected,
@@ -42,17 +42,18 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     step::start(state, &PendingStep::Command(Command::Step), until, message)
 }
 
-/// Pauses and goes back by one recorded step or one script line. If the cluster is in hold mode,
-/// where messages wait to be delivered manually, it stays in that mode.
+/// Pauses and goes back by one recorded step or one script line. A recorded step leaves the
+/// cluster's mode as it is. A script line restores the mode in which the line started.
 pub(super) fn step_back(state: &mut AppState) -> Outcome {
     state.playback.pause();
-    if cancel_animation(state).is_some() || seat::back(state) {
+    if step::cancel_step(state).is_some() || seat::back(state) {
         return Ok(());
     }
-    let target = state.timeline.back_target().ok_or(Notice::NothingBefore)?;
+    let line_start = state.timeline.line_start();
+    let target = line_start.or(state.position().checked_sub(1)).ok_or(Notice::NothingBefore)?;
     while state.position() > target && state.timeline.step_back() {}
     state.ui.select_message(None);
-    Ok(())
+    line_start.map_or(Ok(()), |_| notify_script(state, ScriptEvent::WentBack))
 }
 
 pub(super) fn seek_time(state: &mut AppState, time: Micros) {

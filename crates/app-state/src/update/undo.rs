@@ -8,7 +8,7 @@ use cluster::Command;
 use super::base::{Outcome, cancel_animation, return_to};
 use super::lesson;
 use super::line::focus_mentioned_server;
-use super::step::finish_animation;
+use super::step::{cancel_step, finish_animation};
 use crate::lesson::Reading;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
@@ -18,7 +18,7 @@ use crate::undo_label::UndoLabel;
 
 pub(super) fn undo(state: &mut AppState) -> Outcome {
     if !state.lessons.is_replaying()
-        && let Some(step) = cancel_animation(state)
+        && let Some(step) = cancel_step(state)
     {
         state.playback.pause();
         state.ui.take_notice();

@@ -30,6 +30,8 @@ pub use geometry::{Extent, Geometry, MAX_CONTENT_PX};
 pub use legend::{Sample, sample};
 pub use row::{REACH, Row};
 pub use shape::{Color, DARK, LIGHT, PAGE, Palette, Shape, Side, Stroke};
+pub(crate) use shape::{escape, px};
+pub(crate) use svg::FONTS;
 pub use svg::{Heading, MAX_PICTURE_ROWS, picture, strip};
 pub use symbol::{LaneSymbol, lane_symbols};
 pub use trace::{TraceDrawing, draw_trace, trace_strip};

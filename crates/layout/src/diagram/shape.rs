@@ -98,11 +98,11 @@ pub struct Stroke {
 }
 
 impl Stroke {
-    pub(super) fn new(color: Color, width: f64) -> Self {
+    pub(crate) fn new(color: Color, width: f64) -> Self {
         Self { color, width, dash: None, opacity: 1.0 }
     }
 
-    pub(super) fn dashed(self, dash: f64, gap: f64) -> Self {
+    pub(crate) fn dashed(self, dash: f64, gap: f64) -> Self {
         Self { dash: Some((dash, gap)), ..self }
     }
 
@@ -153,7 +153,7 @@ pub enum Shape {
 
 impl Shape {
     /// Appends the shape's markup to `svg`.
-    pub(super) fn write(&self, svg: &mut String, palette: &Palette) {
+    pub(crate) fn write(&self, svg: &mut String, palette: &Palette) {
         match self {
             Self::Line(points, stroke) => {
                 svg.push_str("<polyline fill=\"none\"");
@@ -230,7 +230,7 @@ impl Shape {
 }
 
 impl Stroke {
-    fn write(&self, svg: &mut String, palette: &Palette) {
+    pub(crate) fn write(&self, svg: &mut String, palette: &Palette) {
         if self.width <= 0.0 {
             return;
         }
@@ -255,13 +255,13 @@ fn write_points(svg: &mut String, points: &[Point]) {
 }
 
 /// Rounds to a tenth of a pixel, which is precise enough and keeps the output short.
-pub(super) fn px(length: f64) -> f64 {
+pub(crate) fn px(length: f64) -> f64 {
     (length * 10.0).round() / 10.0
 }
 
 /// Appends `text` to `svg` with XML escaping. Drops control characters and any other characters
 /// that XML does not allow.
-pub(super) fn escape(svg: &mut String, text: &str) {
+pub(crate) fn escape(svg: &mut String, text: &str) {
     for character in text.chars() {
         match character {
             '&' => svg.push_str("&amp;"),

@@ -11,7 +11,8 @@ use super::{Geometry, PAGE};
 pub const MAX_PICTURE_ROWS: u64 = 500;
 
 /// The font of a standalone picture, with fallbacks.
-const FONTS: &str = "'Source Sans 3', system-ui, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
+pub(crate) const FONTS: &str =
+    "'Source Sans 3', system-ui, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 
 /// The title and the column labels above a picture.
 #[derive(Clone, PartialEq, Eq, Debug)]

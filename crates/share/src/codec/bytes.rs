@@ -141,6 +141,11 @@ impl<'a> ByteReader<'a> {
         Some((1..=9).filter(is_member).filter_map(ServerId::new).collect())
     }
 
+    /// Returns the bytes that have not been read.
+    pub(crate) fn rest(self) -> &'a [u8] {
+        self.0
+    }
+
     /// Checks that all bytes have been read.
     pub(crate) fn end(&self) -> Option<()> {
         self.0.is_empty().then_some(())

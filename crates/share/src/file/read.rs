@@ -9,16 +9,18 @@ use std::rc::Rc;
 
 use cluster::history::{Act, Bookmark, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS, Run};
 use cluster::{MAX_TIME_US, Mode, Settings, StartingState};
+use lesson::MAX_LESSON_BYTES;
 use raft::{BreakableRule, Config, MAX_SERVERS};
-use script::{Instruction, Sentence, Setting, parse_line};
+use script::{Instruction, MAX_LINES, MAX_SCRIPT_BYTES, Sentence, Setting, parse_line};
 use serde_json::{Map, Value};
 use text::{Key, key};
 
 use super::error::FileError;
 use super::schema::{
-    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND,
-    START_VERSION, VERSION,
+    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PROGRESS_KIND,
+    PROGRESS_VERSION, START_KIND, START_VERSION, VERSION,
 };
+use crate::attachments::{AttachedLesson, AttachedScript, Attachments, ScriptStep};
 use crate::codec::bytes::{ByteReader, decode_frame};
 use crate::codec::script_line;
 use crate::codec::settings::{baseline_settings, settings_after};
@@ -62,14 +64,28 @@ fn is_wrapped_run(text: &str) -> bool {
 /// # Errors Returns the first error in the file, with its JSON path. Also fails if no release of
 /// this program could have recorded the run.
 pub fn open(bytes: &[u8]) -> Result<Opened, FileError> {
+    JsonNode { path: String::new(), value: &parse(bytes)? }.opened()
+}
+
+/// Works like [`open`], and also returns the attachments.
+///
+/// # Errors
+/// Fails in the same cases as [`open`], and also if an attachment is invalid or too large.
+pub fn open_with_attachments(bytes: &[u8]) -> Result<(Opened, Attachments), FileError> {
+    let json = parse(bytes)?;
+    let file = JsonNode { path: String::new(), value: &json };
+    let opened = file.opened()?;
+    // Earlier releases ignored this field, so a file may use it for something else.
+    let attachments = file.field("attachments")?.filter(|it| it.value.is_object());
+    Ok((opened, attachments.map(|it| it.attachments()).transpose()?.unwrap_or_default()))
+}
+
+fn parse(bytes: &[u8]) -> Result<Value, FileError> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(FileError::too_large());
     }
     let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-    let json: Value =
-        serde_json::from_slice(bytes).map_err(|error| FileError::new("", invalid_json(&error)))?;
-    let file = JsonNode { path: String::new(), value: &json };
-    Ok(replay::open(file.saved()?, file.stamp()?, MAX_FILE_WORK)?)
+    serde_json::from_slice(bytes).map_err(|error| FileError::new("", invalid_json(&error)))
 }
 
 /// Works like [`open`], but discards the warning.
@@ -162,6 +178,10 @@ impl<'a> JsonNode<'a> {
 
 /// Readers for the parts of a run.
 impl JsonNode<'_> {
+    fn opened(&self) -> Result<Opened, FileError> {
+        Ok(replay::open(self.saved()?, self.stamp()?, MAX_FILE_WORK)?)
+    }
+
     fn saved(&self) -> Result<Saved, FileError> {
         let version = self.check_format()?;
         let settings = self.required("settings")?.settings()?;
@@ -322,5 +342,58 @@ impl JsonNode<'_> {
         };
         let items = self.items(MAX_BOOKMARKS)?.into_iter();
         items.map(bookmark).collect::<Result<_, _>>().map(sort_bookmarks)
+    }
+}
+
+/// Readers for the attachments.
+impl JsonNode<'_> {
+    fn attachments(&self) -> Result<Attachments, FileError> {
+        let scripts = self.field("scripts")?.map(|it| it.items(MAX_ACTS)).transpose()?;
+        Ok(Attachments {
+            scripts: scripts.iter().flatten().map(Self::script).collect::<Result<_, _>>()?,
+            lesson: self.field("lesson")?.map(|it| it.lesson()).transpose()?,
+        })
+    }
+
+    fn source(&self, max: usize) -> Result<Rc<str>, FileError> {
+        let source = self.required("source")?;
+        let too_long = || Sentence::with(key!("share-source-too-long"), [("most", max.into())]);
+        let text = Some(source.text()?).filter(|text| text.len() <= max);
+        text.map(Into::into).ok_or_else(|| source.error(too_long()))
+    }
+
+    fn script(&self) -> Result<AttachedScript, FileError> {
+        let steps = self.required("steps")?;
+        let items = steps.items(MAX_MOMENTS as usize)?;
+        if items.is_empty() {
+            return Err(steps.invalid(key!("share-no-steps")));
+        }
+        let steps = items.iter().map(Self::script_step).collect::<Result<_, _>>()?;
+        Ok(AttachedScript { source: self.source(MAX_SCRIPT_BYTES)?, steps })
+    }
+
+    fn script_step(&self) -> Result<ScriptStep, FileError> {
+        let to = self.required("to")?.number(MAX_MOMENTS)?;
+        Ok(ScriptStep {
+            branch: Attachments::SAVED_RUN,
+            from: self.required("from")?.number(to)?,
+            to,
+            commands_run: self.required("commands")?.number(MAX_LINES as u64)? as usize,
+            at: self.required("at_us")?.number(MAX_TIME_US)?,
+            mode: self.required("mode")?.one_of(&MODES)?,
+        })
+    }
+
+    fn lesson(&self) -> Result<AttachedLesson, FileError> {
+        let lesson = AttachedLesson::new(self.source(MAX_LESSON_BYTES)?);
+        let Some(progress) = self.field("progress")? else {
+            return Ok(lesson);
+        };
+        let frame = decode_frame(PROGRESS_KIND, PROGRESS_VERSION, progress.text()?);
+        let read = |(_, body): (u64, Vec<u8>)| {
+            let mut bytes = ByteReader::new(&body);
+            lesson.read_progress(&mut bytes).filter(|_| bytes.end().is_some())
+        };
+        frame.ok().and_then(read).ok_or_else(|| progress.invalid(key!("store-damaged")))
     }
 }

@@ -18,6 +18,12 @@ pub(super) const START_KIND: char = 'b';
 /// The version of the encoding used in the `start` field. It comes right after [`START_KIND`].
 pub(super) const START_VERSION: u64 = 1;
 
+/// The letter at the beginning of a lesson's `progress` field.
+pub(super) const PROGRESS_KIND: char = 'p';
+
+/// The version of the encoding used in that field.
+pub(super) const PROGRESS_VERSION: u64 = 1;
+
 /// The maximum size of a file.
 pub const MAX_FILE_BYTES: usize = 4 << 20;
 

@@ -1,17 +1,18 @@
 //! Writes run files. A *run file* is a recorded simulation (a *run*) saved as JSON. See
 //! `docs/run-format.md` for the format.
 
-use cluster::Settings;
 use cluster::history::{Bookmark, MAX_BOOKMARKS, Run};
+use cluster::{Mode, Settings};
 use script::{Sentence, Setting};
 use serde_json::Value;
 use text::key;
 
 use super::error::FileError;
 use super::schema::{
-    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, START_KIND,
-    START_VERSION, VERSION,
+    FORMAT, LAST_VERSION_WITHOUT_START, MAX_FILE_BYTES, MAX_FILE_WORK, MODES, PROGRESS_KIND,
+    PROGRESS_VERSION, START_KIND, START_VERSION, VERSION,
 };
+use crate::attachments::{AttachedScript, Attachments, ScriptStep};
 use crate::codec::bytes::{ByteWriter, encode_frame};
 use crate::codec::script_line;
 use crate::codec::settings::settings_after;
@@ -26,6 +27,17 @@ use crate::saved::{Saved, Shown, truncate_name};
 /// Fails if the file would be too large, or if the script language cannot express one of the run's
 /// commands.
 pub fn to_json(saved: &Saved) -> Result<String, FileError> {
+    to_json_with_attachments(saved, &Attachments::default())
+}
+
+/// Works like [`to_json`], and includes the attachments.
+///
+/// # Errors
+/// Fails in the same cases as [`to_json`]. Attachments that do not fit are never left out.
+pub fn to_json_with_attachments(
+    saved: &Saved,
+    attachments: &Attachments,
+) -> Result<String, FileError> {
     let Saved { run, shown, bookmarks, name } = saved;
     let mut fields = vec![
         format!("\"format\": {}", quoted(FORMAT)),
@@ -54,6 +66,10 @@ pub fn to_json(saved: &Saved) -> Result<String, FileError> {
     fields.push(format!("\"rules_version\": {RULES_VERSION}"));
     if let Ok(end) = replay::play(run, MAX_FILE_WORK) {
         fields.push(format!("\"outcome_checksum\": \"{:08x}\"", outcome_checksum(&end)));
+    }
+    if !attachments.is_empty() {
+        let attached = attachment_fields(attachments).join(",\n    ");
+        fields.push(format!("\"attachments\": {{\n    {attached}\n  }}"));
     }
     let text = format!("{{\n  {}\n}}\n", fields.join(",\n  "));
     if text.len() > MAX_FILE_BYTES { Err(FileError::too_large()) } else { Ok(text) }
@@ -117,8 +133,7 @@ fn action_fields(run: &Run) -> Result<Vec<String>, FileError> {
 
 fn display_state_fields(shown: &Shown) -> String {
     let Shown { place: position, at, mode, view } = shown;
-    let mode = MODES.iter().find(|(_, known)| known == mode).map_or("flow", |(name, _)| name);
-    let view = view.name();
+    let (mode, view) = (mode_name(*mode), view.name());
     format!(
         "{{\"event\": {position}, \"at_us\": {at}, \"mode\": \"{mode}\", \"view\": \"{view}\"}}"
     )
@@ -130,4 +145,36 @@ fn bookmark_fields(bookmark: &Bookmark) -> String {
         "{{\"event\": {position}, \"at_us\": {at}, \"name\": {}}}",
         quoted(&truncate_name(name))
     )
+}
+
+fn mode_name(mode: Mode) -> &'static str {
+    MODES.iter().find(|(_, known)| *known == mode).map_or("flow", |(name, _)| name)
+}
+
+fn attachment_fields(attachments: &Attachments) -> Vec<String> {
+    let mut fields = Vec::new();
+    if !attachments.scripts.is_empty() {
+        let scripts: Vec<String> = attachments.scripts.iter().map(script_fields).collect();
+        fields.push(format!("\"scripts\": [{}]", scripts.join(", ")));
+    }
+    if let Some(lesson) = &attachments.lesson {
+        let mut progress = ByteWriter::default();
+        lesson.write_progress(&mut progress);
+        let progress = encode_frame(PROGRESS_KIND, PROGRESS_VERSION, &progress.into_bytes());
+        let (source, progress) = (quoted(&lesson.source), quoted(&progress));
+        fields.push(format!("\"lesson\": {{\"source\": {source}, \"progress\": {progress}}}"));
+    }
+    fields
+}
+
+fn script_fields(script: &AttachedScript) -> String {
+    let step = |&ScriptStep { from, to, commands_run, at, mode, .. }: &ScriptStep| {
+        format!(
+            "\n      {{\"from\": {from}, \"to\": {to}, \"commands\": {commands_run}, \
+             \"at_us\": {at}, \"mode\": \"{}\"}}",
+            mode_name(mode)
+        )
+    };
+    let steps: Vec<String> = script.steps.iter().map(step).collect();
+    format!("{{\"source\": {}, \"steps\": [{}\n    ]}}", quoted(&script.source), steps.join(","))
 }

@@ -7,7 +7,6 @@
 //!
 //! The page saves often, so the encoding is compact and saving never replays a run.
 
-mod progress;
 mod seats;
 
 #[cfg(feature = "english")]
@@ -19,10 +18,11 @@ use cluster::{Cluster, Mode};
 use script::Sentence;
 use text::key;
 
-pub use self::progress::{StoredReading, StoredTurn};
 pub use self::seats::StoredSeats;
+use crate::attachments::Attachments;
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
 use crate::codec::run::{self as codec, StartSupport};
+pub use crate::progress::{StoredReading, StoredTurn};
 use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
 use crate::saved::Shown;
 
@@ -30,7 +30,10 @@ use crate::saved::Shown;
 const KIND: char = 's';
 
 /// The current format version.
-const VERSION: u64 = 5;
+const VERSION: u64 = 6;
+
+/// The last version without attachments. A session that has none is still written in this version.
+const LAST_VERSION_WITHOUT_ATTACHMENTS: u64 = 5;
 
 /// The last version without rules versions and outcome checksums.
 const LAST_VERSION_WITHOUT_STAMP: u64 = 4;
@@ -48,6 +51,9 @@ const LAST_VERSION_WITHOUT_SEATS: u64 = 1;
 /// The maximum size of the encoded session. It is less than half of the storage quota that browsers
 /// usually give a site.
 pub const MAX_STORE_BYTES: usize = 2_000_000;
+
+/// The space available for the whole session, after allowing for base64 overhead and the frame.
+const MAX_BODY_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 32;
 
 /// The space available for branches, after allowing for base64 overhead and the other fields.
 const MAX_BRANCHES_BYTES: usize = MAX_STORE_BYTES / 4 * 3 - 80_000;
@@ -219,7 +225,15 @@ impl OpenedStore {
 /// # Errors
 /// Fails if the text is too large, damaged or from a newer release.
 pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
-    let (mut stored, stamps) = Stored::decode(text)?;
+    open_with_attachments(text).map(|(opened, _)| opened)
+}
+
+/// Works like [`open`], and also returns the attachments.
+///
+/// # Errors
+/// See [`open`].
+pub fn open_with_attachments(text: &str) -> Result<(OpenedStore, Attachments), StoreError> {
+    let (mut stored, stamps, attachments) = Stored::decode(text)?;
     let (mut warnings, mut moments_left) = (Vec::new(), MAX_OTHER_BRANCH_MOMENTS);
     // Newest first, which is the order in which the page restores them.
     for (branch, stamp) in stored.branches.iter_mut().zip(stamps).rev() {
@@ -244,7 +258,7 @@ pub fn open(text: &str) -> Result<OpenedStore, StoreError> {
             warnings.insert(if is_current { 0 } else { warnings.len() }, (*id, warning));
         }
     }
-    Ok(OpenedStore { stored, warnings })
+    Ok((OpenedStore { stored, warnings }, attachments))
 }
 
 impl Stored {
@@ -259,7 +273,21 @@ impl Stored {
     /// # Errors
     /// Fails if no branch fits, or if an action cannot be encoded.
     pub fn to_checked_text(&self, history: &History) -> Result<StoreText, StoreError> {
-        self.encode(Some(history))
+        self.encode(Some(history), Attachments::default()).map(|(text, _)| text)
+    }
+
+    /// Works like [`Stored::to_checked_text`], and includes the attachments. They get the space that
+    /// the branches leave, and the last script is left out first. Also returns whether all of them
+    /// fit.
+    ///
+    /// # Errors
+    /// See [`Stored::to_checked_text`].
+    pub fn to_text_with_attachments(
+        &self,
+        history: &History,
+        attachments: &Attachments,
+    ) -> Result<(StoreText, bool), StoreError> {
+        self.encode(Some(history), attachments.clone())
     }
 
     /// Works like [`Stored::to_checked_text`], but records only the rules version and no outcome
@@ -268,10 +296,14 @@ impl Stored {
     /// # Errors
     /// See [`Stored::to_checked_text`].
     pub fn to_text(&self) -> Result<StoreText, StoreError> {
-        self.encode(None)
+        self.encode(None, Attachments::default()).map(|(text, _)| text)
     }
 
-    fn encode(&self, history: Option<&History>) -> Result<StoreText, StoreError> {
+    fn encode(
+        &self,
+        history: Option<&History>,
+        mut attachments: Attachments,
+    ) -> Result<(StoreText, bool), StoreError> {
         let (mut branches, mut omitted) = (Vec::new(), Vec::new());
         for branch in &self.branches {
             let live = history.and_then(|history| history.get(branch.id));
@@ -298,7 +330,21 @@ impl Stored {
         branches.iter().for_each(|(_, bytes)| out.bytes(bytes));
         seats.write(&mut out);
         StoredReading::write(self.reading.as_ref(), &mut out);
-        Ok(StoreText { text: encode_frame(KIND, VERSION, &out.into_bytes()), left_out: omitted })
+        let (mut body, mut version) = (out.into_bytes(), LAST_VERSION_WITHOUT_ATTACHMENTS);
+        let mut all_fit = true;
+        while !attachments.is_empty() {
+            let attached = attachments.to_bytes();
+            if body.len() + attached.len() <= MAX_BODY_BYTES {
+                body.extend(attached);
+                version = VERSION;
+                break;
+            }
+            all_fit = false;
+            if attachments.scripts.pop().is_none() {
+                attachments.lesson = None;
+            }
+        }
+        Ok((StoreText { text: encode_frame(KIND, version, &body), left_out: omitted }, all_fit))
     }
 
     /// Chooses the branch and position at which the session will reopen, given the branches that
@@ -339,17 +385,23 @@ impl Stored {
     /// # Errors
     /// Fails if the text is too large, damaged or from a newer release.
     pub fn from_text(text: &str) -> Result<Self, StoreError> {
-        Self::decode(text).map(|(stored, _)| stored)
+        Self::decode(text).map(|(stored, ..)| stored)
     }
 
     /// Decodes the session. Also returns each branch's stamp, which holds its rules version and
-    /// outcome checksum.
-    fn decode(text: &str) -> Result<(Self, Vec<Stamp>), StoreError> {
+    /// outcome checksum, and the attachments.
+    fn decode(text: &str) -> Result<(Self, Vec<Stamp>, Attachments), StoreError> {
         if text.len() > MAX_STORE_BYTES {
             return Err(StoreError::TooLarge);
         }
         let (version, body) = decode_frame(KIND, VERSION, text)?;
-        Self::read(version, &mut ByteReader::new(&body)).ok_or(StoreError::Damaged)
+        let mut bytes = ByteReader::new(&body);
+        let (stored, stamps) = Self::read(version, &mut bytes).ok_or(StoreError::Damaged)?;
+        let attachments = match version {
+            ..=LAST_VERSION_WITHOUT_ATTACHMENTS => bytes.end().map(|()| Attachments::default()),
+            _ => Attachments::from_bytes(bytes.rest()),
+        };
+        Ok((stored, stamps, attachments.ok_or(StoreError::Damaged)?))
     }
 
     fn read(version: u64, bytes: &mut ByteReader<'_>) -> Option<(Self, Vec<Stamp>)> {
@@ -380,7 +432,6 @@ impl Stored {
                 (seats, StoredReading::read(bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
             }
         };
-        bytes.end()?;
         let mut ids = branches.iter().map(|branch| branch.id).enumerate();
         let is_first = |(at, id)| branches.iter().position(|branch| branch.id == id) == Some(at);
         let current = branches.iter().find(|branch| branch.id == current_id)?;

@@ -1,4 +1,4 @@
-//! The learner's progress through a lesson, as saved in browser storage.
+//! The learner's progress through a lesson, as saved in browser storage, links and files.
 
 use std::rc::Rc;
 
@@ -60,7 +60,7 @@ impl StoredReading {
 
     /// Writes the progress. If it exceeds the format's limits, records that there is no progress
     /// instead.
-    pub(super) fn write(progress: Option<&Self>, out: &mut ByteWriter) {
+    pub(crate) fn write(progress: Option<&Self>, out: &mut ByteWriter) {
         let progress = progress.filter(|progress| progress.is_within_limits());
         out.byte(progress.is_some().into());
         if let Some(Self { slug, shut: is_closed, turns, answers }) = progress {
@@ -75,7 +75,7 @@ impl StoredReading {
 
     /// Reads the progress. `has_answers` is false for storage versions before 4, which did not save
     /// answers.
-    pub(super) fn read(bytes: &mut ByteReader<'_>, has_answers: bool) -> Option<Option<Self>> {
+    pub(crate) fn read(bytes: &mut ByteReader<'_>, has_answers: bool) -> Option<Option<Self>> {
         if bytes.byte()? == 0 {
             return Some(None);
         }

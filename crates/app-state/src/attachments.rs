@@ -1,0 +1,186 @@
+//! Saves and restores the loaded scripts and the custom lesson, which travel with a run as
+//! [`Attachments`].
+//!
+//! A lesson arrives as Markdown, which only the page can parse. Its progress and source wait in
+//! [`Lessons`](crate::Lessons) until the page resumes it, just as they do after a reload.
+
+use std::iter;
+use std::rc::Rc;
+
+use cluster::history::{BranchId, RunError};
+use lesson::{Answers, FROM_A_FILE, Lesson};
+use share::store::{StoredReading, StoredTurn};
+use share::{AttachedLesson, Attachments, Opened, Saved};
+
+use crate::action::{Action, RunAction, UiAction};
+use crate::history::Cursor;
+use crate::notice::Notice;
+use crate::state::AppState;
+use crate::update::{install_player, open_saved};
+
+/// A function that returns the Markdown of a custom lesson.
+pub type SourceOf<'a> = &'a dyn Fn(&Rc<Lesson>) -> Option<Rc<str>>;
+
+impl Action {
+    /// Returns the action that opens a link or a file as a new branch.
+    #[must_use]
+    pub fn open(opened: Opened, attachments: Attachments) -> Self {
+        let open = move |state: &mut AppState| {
+            open_saved(state, &opened.saved)?;
+            state.attach_to_opened(&opened, &attachments)
+        };
+        RunAction::load(open).into()
+    }
+}
+
+impl AppState {
+    /// Returns the contents of a link or a file: the current branch, its scripts, and the open
+    /// lesson if it is a custom one.
+    #[must_use]
+    pub fn shareable(&self, source_of: SourceOf<'_>) -> (Saved, Attachments) {
+        let mut attachments = Attachments::default();
+        let open = self.custom_lesson(source_of).filter(|(_, progress)| !progress.shut);
+        let resumed_at = self.cursor_after_reload().filter(|_| open.is_some());
+        let (branch, cursor) = match resumed_at {
+            Some(cursor) => (cursor.branch, cursor.clone()),
+            None => (self.timeline.branch_id(), self.timeline.cursor()),
+        };
+        attachments.scripts = self.timeline.attached_scripts(&[(branch, Attachments::SAVED_RUN)]);
+        attachments.lesson =
+            open.map(|(source, progress)| self.attached_lesson(source, progress, branch, &cursor));
+        (self.saved_at(branch, &cursor), attachments)
+    }
+
+    /// Returns what browser storage keeps besides [`stored`](Self::stored): the scripts of all
+    /// branches, and the source of the current lesson if it is a custom one.
+    #[must_use]
+    pub fn stored_attachments(&self, source_of: SourceOf<'_>) -> Attachments {
+        let current = self.timeline.branch_id();
+        let newest_first = self.history().branches().into_iter().rev().map(|branch| branch.id());
+        let ids = iter::once(current).chain(newest_first.filter(|id| *id != current));
+        let mut attachments = Attachments::default();
+        attachments.scripts =
+            self.timeline.attached_scripts(&ids.map(|id| (id, id)).collect::<Vec<_>>());
+        attachments.lesson =
+            self.custom_lesson(source_of).map(|(source, _)| AttachedLesson::new(source));
+        attachments
+    }
+
+    /// Adds the attachments from browser storage to a [`restored`](Self::restored) state. A script
+    /// that no longer parses is reported in a notice.
+    #[must_use]
+    pub fn with_stored_attachments(mut self, attachments: &Attachments) -> Self {
+        self.lessons.set_source_to_resume(attachments.lesson.as_ref().map(|it| it.source.clone()));
+        let outcome = self.attach_scripts(attachments, &Some);
+        self.notified(outcome)
+    }
+
+    /// Creates a state that contains only a link or a file. Warnings are reported in a notice.
+    ///
+    /// # Errors
+    /// Fails if the run cannot be replayed.
+    pub fn opened_with(opened: &Opened, attachments: &Attachments) -> Result<Self, RunError> {
+        let mut state = Self::opened(&opened.saved)?;
+        let outcome = state.attach_to_opened(opened, attachments);
+        Ok(state.notified(outcome))
+    }
+
+    fn notified(self, outcome: Result<(), Notice>) -> Self {
+        match outcome {
+            Ok(()) => self,
+            Err(notice) => self.after(UiAction::Notify(notice)),
+        }
+    }
+
+    /// Returns the source and the progress of the current lesson, if it is a custom one.
+    fn custom_lesson(&self, source_of: SourceOf<'_>) -> Option<(Rc<str>, StoredReading)> {
+        let source = match self.lessons.reading() {
+            Some(reading) => source_of(reading.lesson()),
+            None => self.lessons.source_to_resume().cloned(),
+        };
+        Some((source?, self.lessons.stored()?))
+    }
+
+    /// Renumbers the branches in a lesson's progress for a link or a file that holds `saved_branch`
+    /// at `cursor`, and collects the other runs, latest first.
+    fn attached_lesson(
+        &self,
+        source: Rc<str>,
+        mut progress: StoredReading,
+        saved_branch: BranchId,
+        cursor: &Cursor,
+    ) -> AttachedLesson {
+        let mut lesson = AttachedLesson::new(source);
+        let mut others = Vec::new();
+        progress.turns.retain(|turn| self.history().get(turn.branch).is_some());
+        for turn in progress.turns.iter_mut().rev() {
+            // The cursor of a fork without moments of its own refers to the parent.
+            let is_inherited = turn.branch == cursor.branch && turn.place <= cursor.position;
+            if turn.branch == saved_branch || is_inherited {
+                turn.branch = Attachments::SAVED_RUN;
+                continue;
+            }
+            if !others.contains(&turn.branch) {
+                others.push(turn.branch);
+                lesson.other_runs.extend(self.history().get(turn.branch).map(|it| it.run()));
+            }
+            turn.branch =
+                BranchId(1 + others.iter().take_while(|id| **id != turn.branch).count() as u32);
+        }
+        lesson.progress = Some(progress);
+        lesson
+    }
+
+    /// Adds the attachments to the run that has just been opened. Returns the notice to show.
+    fn attach_to_opened(
+        &mut self,
+        opened: &Opened,
+        attachments: &Attachments,
+    ) -> Result<(), Notice> {
+        let other_runs = attachments.lesson.as_ref().map(|lesson| &lesson.other_runs[..]);
+        let ids = self.timeline.add_runs(other_runs.unwrap_or_default());
+        let branch_of = |saved: BranchId| ids.get(saved.0 as usize).copied();
+        if let Some(lesson) = &attachments.lesson {
+            let progress = resumable(lesson.progress.as_ref(), &branch_of, &self.timeline.cursor());
+            self.lessons.set_reading(None);
+            self.lessons.set_progress_to_resume(Some(progress));
+            self.lessons.set_source_to_resume(Some(lesson.source.clone()));
+        }
+        self.attach_scripts(attachments, &branch_of)?;
+        let warning = opened.notice();
+        warning.map_or(Ok(()), |warning| Err(Notice::Replay { warning, skipped_branches: 0 }))
+    }
+
+    fn attach_scripts(
+        &mut self,
+        attachments: &Attachments,
+        branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
+    ) -> Result<(), Notice> {
+        let mut outcome = Ok(());
+        for script in &attachments.scripts {
+            install_player(self);
+            outcome = outcome.and(self.timeline.attach_script(script, branch_of));
+        }
+        outcome.map_err(Notice::Script)
+    }
+}
+
+/// Translates the branches in the progress of a link or a file. Checkpoints whose run is missing
+/// are dropped. If that is the case for the last one, the lesson restarts at the same page.
+fn resumable(
+    saved: Option<&StoredReading>,
+    branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
+    &Cursor { branch, position, at, mode }: &Cursor,
+) -> StoredReading {
+    let saved_turns = saved.map(|it| &it.turns[..]).unwrap_or_default();
+    let translate = |it: &StoredTurn| Some(StoredTurn { branch: branch_of(it.branch)?, ..*it });
+    let turns = if saved_turns.last().and_then(translate).is_some() {
+        saved_turns.iter().filter_map(translate).collect()
+    } else {
+        // No page has this many lines, and progress that does not fit restarts its page.
+        let (page, line) = (saved_turns.last().map_or(0, |turn| turn.page), u32::MAX as usize);
+        vec![StoredTurn { page, line, branch, place: position, at, mode }]
+    };
+    let answers = saved.map_or_else(Answers::default, |it| it.answers.clone());
+    StoredReading { slug: FROM_A_FILE.into(), shut: false, turns, answers }
+}

@@ -1,0 +1,146 @@
+//! Remembers which part of the history each line of a script produced.
+//!
+//! A *position* is an index into one branch of the recorded history.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use cluster::Mode;
+use cluster::history::{BranchId, History};
+use raft::Micros;
+use script::Error;
+use share::{AttachedScript, ScriptStep};
+
+use super::program::Program;
+
+/// A script line that has run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct PlayedLine {
+    /// The position where the line started.
+    pub(super) from: u64,
+    /// The position where it ended.
+    pub(super) to: u64,
+    /// The time at which it ended, which may be later than its last moment.
+    pub(super) at: Micros,
+    /// The mode in which it left the cluster.
+    pub(super) mode: Mode,
+    /// The state of the script afterward.
+    pub(super) program: Rc<Program>,
+    /// The error that cut the line short, until playback reaches it.
+    pub(super) error: Option<Rc<Error>>,
+}
+
+/// The script lines that have run on one branch.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PlayedScript(Vec<PlayedLine>);
+
+/// The script lines that have run, grouped by branch and sorted by where they end.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Programs(Rc<BTreeMap<BranchId, Vec<PlayedLine>>>);
+
+impl Programs {
+    /// Returns the last line that had ended by `position`.
+    pub(super) fn at(&self, branch: BranchId, position: u64) -> Option<&PlayedLine> {
+        self.0.get(&branch)?.iter().rev().find(|line| line.to <= position)
+    }
+
+    pub(super) fn at_mut(&mut self, branch: BranchId, position: u64) -> Option<&mut PlayedLine> {
+        let lines = Rc::make_mut(&mut self.0).get_mut(&branch)?;
+        lines.iter_mut().rev().find(|line| line.to <= position)
+    }
+
+    /// Returns the start position of the line that ended at `position`.
+    pub(super) fn line_start(&self, branch: BranchId, position: u64) -> Option<u64> {
+        let lines = self.0.get(&branch)?;
+        lines
+            .iter()
+            .rev()
+            .find(|line| line.to == position && line.from < position)
+            .map(|line| line.from)
+    }
+
+    /// Returns the end position of the line that started at `position`.
+    pub(super) fn line_end(&self, branch: BranchId, position: u64) -> Option<u64> {
+        let lines = self.0.get(&branch)?;
+        lines.iter().find(|line| line.from == position && line.to > position).map(|line| line.to)
+    }
+
+    /// Records a line, replacing an earlier record with the same positions.
+    pub(super) fn record(&mut self, branch: BranchId, line: PlayedLine) {
+        let lines = Rc::make_mut(&mut self.0).entry(branch).or_default();
+        match lines.binary_search_by_key(&(line.to, line.from), |it| (it.to, it.from)) {
+            Ok(index) => lines[index] = line,
+            Err(index) => lines.insert(index, line),
+        }
+    }
+
+    /// Records that the run moved from branch `from` to branch `to` at `position`, or that the fork
+    /// point of `from` moved there. `to` inherits the lines that had run by then. If it is a parent
+    /// that ran the same script, it keeps its own lines, which match its recorded future.
+    pub(super) fn fork(&mut self, from: BranchId, to: BranchId, position: u64) {
+        let program = |branch| self.at(branch, position).map(|line| &line.program);
+        let is_same = from != to && program(from) == program(to);
+        if let Some(lines) = self.0.get(&from).filter(|_| !is_same) {
+            let shared = lines.iter().filter(|line| line.to <= position).cloned().collect();
+            Rc::make_mut(&mut self.0).insert(to, shared);
+        }
+    }
+
+    /// Sets or removes a branch's script and returns the old one.
+    pub(super) fn swap(
+        &mut self,
+        branch: BranchId,
+        script: Option<PlayedScript>,
+    ) -> Option<PlayedScript> {
+        let programs = Rc::make_mut(&mut self.0);
+        let before = match script {
+            Some(PlayedScript(lines)) => programs.insert(branch, lines),
+            None => programs.remove(&branch),
+        };
+        before.map(PlayedScript)
+    }
+
+    /// Returns the scripts of these branches, in the order of their first use. Each pair holds a
+    /// branch and the ID to save it under.
+    pub(super) fn attached(&self, branches: &[(BranchId, BranchId)]) -> Vec<AttachedScript> {
+        let mut scripts: Vec<AttachedScript> = Vec::new();
+        for (branch, saved_as) in branches {
+            for PlayedLine { from, to, at, mode, program, .. } in
+                self.0.get(branch).into_iter().flatten()
+            {
+                let known = scripts.iter().position(|it| it.source == *program.source());
+                let index = known.unwrap_or_else(|| {
+                    scripts.push(AttachedScript::new(program.source().clone()));
+                    scripts.len() - 1
+                });
+                let (commands_run, _) = program.progress();
+                let step = ScriptStep::new(*saved_as, (*from, *to), commands_run, (*at, *mode));
+                scripts[index].steps.push(step);
+            }
+        }
+        scripts
+    }
+
+    /// Adds a saved script. `branch_of` translates the saved branch IDs. Steps that lie outside the
+    /// history or the script are ignored.
+    pub(super) fn attach(
+        &mut self,
+        script: &AttachedScript,
+        history: &History,
+        branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
+    ) -> Result<(), Error> {
+        let program = Program::new(&script.source)?;
+        let mut steps = script.steps.clone();
+        // In this order, each line is appended to its branch.
+        steps.sort_by_key(|step| (step.to, step.from));
+        for ScriptStep { branch, from, to, commands_run, at, mode, .. } in steps {
+            let branch = branch_of(branch).and_then(|id| history.get(id));
+            let branch = branch.filter(|branch| from <= to && to <= branch.len());
+            if let Some((branch, program)) = branch.zip(program.resumed_after(commands_run)) {
+                let program = Rc::new(program);
+                self.record(branch.id(), PlayedLine { from, to, at, mode, program, error: None });
+            }
+        }
+        Ok(())
+    }
+}

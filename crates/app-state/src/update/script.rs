@@ -1,0 +1,273 @@
+//! Loads scripts, steps through them and plays them.
+//!
+//! Play records a line in full, exactly as Step does, then returns to the line's start and replays
+//! the recording. Playing and stepping therefore produce the same run, and a script that is paused
+//! in the middle of a line needs no state besides the history. Commands that take no virtual time
+//! are separated by a *beat*: an animation whose length depends on the speed.
+//!
+//! The other handlers reach this module only through [`ScriptPlayer`], which keeps it out of the
+//! page's initial download.
+
+use std::rc::Rc;
+
+use cluster::{Cluster, Command, EnvelopeId, Mode};
+use raft::Micros;
+
+use super::base::{Outcome, execute, execute_all, next_held_message, seek};
+use super::clock::MAX_EVENTS_PER_FRAME;
+use super::runs::leave_script;
+use super::step::finish_animation;
+use super::{line, seat};
+use crate::action::{Action, RunAction, UiAction};
+use crate::history::{Program, time_of};
+use crate::line::{LineReplay, LineSource, takes_time};
+use crate::notice::Notice;
+use crate::playback::PendingStep;
+use crate::state::{AppState, ScriptEvent, ScriptPlayer};
+use crate::undo_label::UndoLabel;
+
+impl Action {
+    /// Returns the action that starts a new run from a script, or an action that reports the
+    /// script's syntax error.
+    #[must_use]
+    pub fn play_script(text: &str) -> Self {
+        with_program(text, load)
+    }
+
+    /// Returns the action that runs only the setup lines of a script, or an action that reports the
+    /// script's syntax error.
+    #[must_use]
+    pub fn load_scenario(text: &str) -> Self {
+        with_program(text, |state, program| load(state, program).map(|()| leave_script(state)))
+    }
+
+    /// Returns the action that continues from `position` with a script, or an action that reports
+    /// the script's syntax error.
+    #[must_use]
+    pub fn continue_with_script(position: u64, text: &str) -> Self {
+        with_program(text, move |state, program| continue_with(state, position, program))
+    }
+}
+
+fn with_program(text: &str, start: impl Fn(&mut AppState, Program) -> Outcome + 'static) -> Action {
+    match Program::new(text) {
+        Ok(program) => RunAction::load(move |state| {
+            install_player(state);
+            start(state, program.clone())
+        })
+        .into(),
+        Err(error) => UiAction::Notify(Notice::Script(error)).into(),
+    }
+}
+
+/// Lets the other handlers run scripts. Call this before adding a script to the timeline.
+pub(crate) fn install_player(state: &mut AppState) {
+    state.script_player = ScriptPlayer(Some(|state, event| {
+        handle(state, event).inspect_err(|_| state.playback.pause())
+    }));
+}
+
+fn handle(state: &mut AppState, event: ScriptEvent) -> Outcome {
+    match event {
+        ScriptEvent::Step => {
+            let outcome = next_line(state).map_or(Ok(()), |it| line::play(state, it));
+            // A line that creates a cluster starts the clock.
+            state.playback.pause();
+            outcome
+        }
+        ScriptEvent::Replayed => finish_line(state),
+        ScriptEvent::WentBack => {
+            state.timeline.show_line_end();
+            Ok(())
+        }
+        ScriptEvent::PlayPause => play_pause(state),
+        ScriptEvent::Tick(now) => tick(state, now),
+        ScriptEvent::Beat => end_beat(state),
+    }
+}
+
+/// Runs a script's setup and pauses.
+fn load(state: &mut AppState, mut program: Program) -> Outcome {
+    let setup = program.run_setup().map_err(Notice::Script)?;
+    let cursor = state.timeline.cursor();
+    execute_all(state, &setup)?;
+    state.timeline.record_line(0, program);
+    state.undo.record_move(cursor, UndoLabel::Script);
+    state.playback.pause();
+    Ok(())
+}
+
+fn continue_with(state: &mut AppState, position: u64, mut program: Program) -> Outcome {
+    finish_animation(state);
+    let cursor = state.timeline.cursor();
+    seek(state, position);
+    state.timeline.fork();
+    let setup = program.run_setup_on(state.cluster()).map_err(Notice::Script)?;
+    execute_all(state, &setup)?;
+    state.timeline.record_line(state.position(), program);
+    state.undo.record_move(cursor, UndoLabel::Script);
+    Ok(())
+}
+
+/// Computes the commands of the script's next line. If the line fails partway through, they are the
+/// commands before the failure.
+fn next_line(state: &mut AppState) -> Option<LineReplay> {
+    let mut program = state.timeline.program()?.clone();
+    if state.timeline.line_idles_until().is_some() {
+        state.timeline.show_line_end();
+    }
+    let (played, result) = program.play(state.cluster());
+    let source = LineSource::Script(Box::new(program), result);
+    Some(LineReplay::new(played, state.timeline.cursor(), source))
+}
+
+/// Completes the replay of the line that ends at the current position, if there is one, and reports
+/// the error that cut it short.
+fn finish_line(state: &mut AppState) -> Outcome {
+    state.timeline.show_line_end();
+    state.timeline.swap_line_error(None).map_or(Ok(()), |error| Err(Notice::Script(error)))
+}
+
+fn play_pause(state: &mut AppState) -> Outcome {
+    if state.is_playing() {
+        finish_animation(state);
+        state.playback.pause();
+        return Ok(());
+    }
+    // A prompt or a verdict may have suspended a line, which has to finish first.
+    let had_prompt = state.playback.prompt().is_some();
+    seat::step(state)?;
+    if had_prompt || state.playback.prompt().is_some() {
+        return Ok(());
+    }
+    if let Some(reason) = state.timeline.stop_reason() {
+        return Err(Notice::Rejected(reason));
+    }
+    state.playback.play();
+    schedule(state)
+}
+
+/// Advances the clock to `now`, or until the script needs a beat or stops.
+fn tick(state: &mut AppState, now: Micros) -> Outcome {
+    for _ in 0..MAX_EVENTS_PER_FRAME {
+        schedule(state)?;
+        if !state.playback.accepts_ticks() {
+            return Ok(());
+        }
+        match (state.timeline.line_idles_until(), state.timeline.recorded_next()) {
+            (Some(end), _) if end <= now => finish_line(state)?,
+            (None, Some((before, command))) if time_of(&before, &command) <= Some(now) => {
+                replay(state, before, &command)?;
+            }
+            _ => return state.timeline.run_to(now),
+        }
+    }
+    schedule(state)
+}
+
+/// Does what the beat was waiting for: the next recorded moment, or the start of the next line.
+fn end_beat(state: &mut AppState) -> Outcome {
+    if !state.playback.resumes() {
+        return Ok(());
+    }
+    state.playback.play();
+    let mut next = state.timeline.scripted_next();
+    if next.is_none() {
+        let animated = state.timeline.program().and_then(|it| it.next_delivery(state.cluster()));
+        record_line(state)?;
+        // Any other first moment has not been shown yet, and gets its own beat.
+        next = state.timeline.scripted_next().filter(|(before, command)| {
+            !uses_clock(state, before, command) && message_of(before, command) == animated
+        });
+    }
+    if let Some((before, command)) = next {
+        replay(state, before, &command)?;
+    }
+    schedule(state)
+}
+
+/// Decides how a playing script continues. Afterward, either the clock runs toward a recorded
+/// moment or the end of a line, or a beat has started, or playback is paused.
+fn schedule(state: &mut AppState) -> Outcome {
+    while state.playback.accepts_ticks() {
+        if state.timeline.line_idles_until().is_some() {
+            state.timeline.set_mode(Mode::Flow);
+            break;
+        }
+        if let Some(error) = state.timeline.swap_line_error(None) {
+            return Err(Notice::Script(error));
+        }
+        let Some((program, line)) =
+            state.timeline.program().and_then(|it| Some((it, it.next_line()?)))
+        else {
+            state.playback.pause();
+            break;
+        };
+        match state.timeline.scripted_next() {
+            Some((before, command)) if uses_clock(state, &before, &command) => {
+                state.timeline.set_mode(Mode::Flow);
+                break;
+            }
+            Some((before, command)) => {
+                let until = time_of(&before, &command).unwrap_or(before.now());
+                start_beat(state, until, message_of(&before, &command));
+            }
+            None if takes_time(&line.command) => record_line(state)?,
+            None => {
+                let message = program.next_delivery(state.cluster());
+                start_beat(state, state.cluster().now(), message);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether the running clock leads to a recorded moment, so that it needs no beat.
+fn uses_clock(state: &AppState, before: &Cluster, command: &Command) -> bool {
+    let is_timed = *command == Command::Step || before.now() > state.cluster().now();
+    is_timed && before.mode() == Mode::Flow && state.timeline.is_recorded_in_flow()
+}
+
+fn message_of(before: &Cluster, command: &Command) -> Option<EnvelopeId> {
+    match command {
+        Command::Deliver(message) => Some(*message),
+        Command::Step => next_held_message(before),
+        _ => None,
+    }
+}
+
+/// Starts a beat. With animations off, the beat still takes time, but nothing moves.
+fn start_beat(state: &mut AppState, until: Micros, message: Option<EnvelopeId>) {
+    let (now, animates) = (state.cluster().now(), state.playback.animates());
+    let until = if animates { until.max(now) } else { now };
+    state.playback.start_animation(PendingStep::Beat, until, message.filter(|_| animates));
+}
+
+/// Records the next line and returns to its start. A line that opens a prompt pauses there instead.
+fn record_line(state: &mut AppState) -> Outcome {
+    let Some(line) = next_line(state) else {
+        return Ok(());
+    };
+    let start = (!line.starts_new_run()).then(|| state.timeline.viewpoint());
+    let error = match line::play(state, line) {
+        Err(Notice::Script(error)) => Some(error),
+        outcome => outcome.map(|()| None)?,
+    };
+    if state.playback.prompt().is_some() {
+        state.playback.pause();
+        return Ok(());
+    }
+    state.timeline.swap_line_error(error);
+    if let Some(start) = start {
+        state.timeline.return_to_viewpoint(start);
+    }
+    state.playback.play();
+    Ok(())
+}
+
+/// Replays a recorded moment, and completes the line if nothing else is left of it.
+fn replay(state: &mut AppState, before: Cluster, command: &Command) -> Outcome {
+    state.timeline.show_cluster(Rc::new(before));
+    execute(state, command)?;
+    if state.timeline.line_idles_until().is_none() { finish_line(state) } else { Ok(()) }
+}

@@ -1,0 +1,20 @@
+//! What an image shows.
+
+use cluster::Cluster;
+use raft::Payload;
+use text::Texts;
+
+use crate::stage::server::ServerView;
+
+/// The subject of an image, and the functions that word it as the page does.
+#[derive(Clone, Copy)]
+pub struct Subject<'a> {
+    /// The cluster.
+    pub cluster: &'a Cluster,
+    /// The localized strings.
+    pub texts: &'a Texts,
+    /// The function that returns a server's role or status.
+    pub status: fn(&Texts, &ServerView) -> String,
+    /// The function that returns the short form of a log entry's value.
+    pub value: fn(&Payload) -> String,
+}

@@ -1,0 +1,215 @@
+//! Custom lessons: those that come from a file, a link or a room rather than from the course.
+//!
+//! The page keeps the Markdown source of each one, so that it can pass the lesson on. Every custom
+//! lesson is untrusted, whatever its origin. Its size is limited, its text never becomes markup, it
+//! is labeled as not being part of the course, and its web links show where they lead.
+
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+
+use app_state::{LessonAction, Notice, UiAction};
+use lesson::{Block, FROM_A_FILE, Inline, Lesson, LessonError, Link, Mistake};
+use text::{Texts, key};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Url;
+use yew::prelude::*;
+
+use super::reader;
+use crate::ui::browser::{is_embedded, session_storage};
+use crate::ui::shared::Shared;
+
+/// The storage key for the tab's latest custom lesson, in packed (serialized) form.
+const PACKED_KEY: &str = "raft-workshop-packed-lesson";
+
+/// The storage key for the source of that lesson.
+const SOURCE_KEY: &str = "raft-workshop-lesson-source";
+
+/// The address of the Raft paper, to which references such as "§5.2" link.
+const PAPER: &str = "https://raft.github.io/raft.pdf";
+
+// This is not part of the app state, because all code that handles the app state is in the initial
+// download.
+thread_local! {
+    /// The source of every custom lesson that is still in use. Undo can bring back an earlier one.
+    static SOURCES: RefCell<Vec<(Weak<Lesson>, Rc<str>)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Returns the Markdown that `lesson` was read from, or `None` for a lesson of the course.
+#[must_use]
+pub fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
+    SOURCES.with_borrow(|sources| {
+        let found = sources.iter().find(|(known, _)| known.as_ptr() == Rc::as_ptr(lesson));
+        found.map(|(_, source)| source.clone())
+    })
+}
+
+/// Records `source` as the Markdown of `lesson`.
+#[must_use]
+pub fn with_source(lesson: Lesson, source: Rc<str>) -> Rc<Lesson> {
+    let lesson = Rc::new(lesson);
+    SOURCES.with_borrow_mut(|sources| {
+        sources.retain(|(known, _)| known.strong_count() > 0);
+        sources.push((Rc::downgrade(&lesson), source));
+    });
+    lesson
+}
+
+/// Parses an untrusted lesson without running or opening it. Its ID is [`FROM_A_FILE`].
+///
+/// # Errors
+/// Fails if the lesson is invalid or too large, or if the Markdown parser fails to load.
+pub async fn read(source: Rc<str>) -> Result<Rc<Lesson>, LessonError> {
+    let mut lesson = reader::read(FROM_A_FILE, &source).await?;
+    let host_of = |address: &str| Url::new(address).ok().map(|url| url.host());
+    for page in &mut lesson.pages {
+        label_blocks(&mut page.body, &host_of);
+        label_blocks(&mut page.notes, &host_of);
+    }
+    Ok(with_source(lesson, source))
+}
+
+/// Opens an untrusted lesson at the page with this zero-based index, or shows why it is invalid.
+pub fn open(shared: &Shared, source: Rc<str>, page: usize) {
+    let shared = shared.clone();
+    spawn_local(async move {
+        match read(source).await {
+            Ok(lesson) => {
+                remember(&lesson);
+                shared.dispatch(LessonAction::Open(lesson, page));
+            }
+            Err(error) => shared.dispatch(UiAction::Notify(Notice::Lesson(error))),
+        }
+    });
+}
+
+/// Resumes the custom lesson that came with a link, a file or a stored session, once `source` has
+/// been parsed.
+#[hook]
+pub(super) fn use_resume(shared: &Shared, source: Option<Rc<str>>) {
+    let shared = shared.clone();
+    use_effect_with(source, move |source| {
+        let is_stale = Rc::new(Cell::new(false));
+        if let Some(source) = source.clone() {
+            let is_stale = is_stale.clone();
+            spawn_local(async move {
+                match read(source).await {
+                    _ if is_stale.get() => {}
+                    Ok(lesson) => {
+                        remember(&lesson);
+                        shared.dispatch(LessonAction::Resume(Some(lesson)));
+                    }
+                    Err(error) => {
+                        // If only the download failed, keep the lesson for the next reload.
+                        if error.mistake != Mistake::NoReader {
+                            shared.dispatch(LessonAction::Resume(None));
+                        }
+                        shared.dispatch(UiAction::Notify(Notice::Lesson(error)));
+                    }
+                }
+            });
+        }
+        move || is_stale.set(true)
+    });
+}
+
+/// Renders the label that sets a custom lesson apart from the course. Renders nothing for any other
+/// lesson.
+pub fn label(texts: &Texts, slug: &str) -> Html {
+    html! {
+        if slug == FROM_A_FILE {
+            <p class="lesson-custom">{ texts.get(key!("lesson-custom")) }</p>
+        }
+    }
+}
+
+/// Saves `lesson` as the tab's latest custom lesson, for the presenter window and the browser's
+/// Back button. An embedded page saves nothing, because it shares its storage with other frames.
+pub(crate) fn remember(lesson: &Rc<Lesson>) {
+    let Some((storage, source)) = session_storage().zip(source_of(lesson)) else { return };
+    if !is_embedded() {
+        // If storage is full, the lesson must not be paired with the source of an earlier one.
+        let _ = storage.remove_item(SOURCE_KEY);
+        let saved = storage.set_item(PACKED_KEY, &lesson::pack([&**lesson]));
+        let _ = saved.and_then(|()| storage.set_item(SOURCE_KEY, &source));
+    }
+}
+
+/// Returns the tab's latest custom lesson. It has no source if an earlier release saved it.
+pub(super) fn latest() -> Option<Rc<Lesson>> {
+    let lesson = lesson::unpack(&latest_packed()?).ok()?.into_iter().next()?;
+    Some(match session_storage()?.get_item(SOURCE_KEY).ok()? {
+        Some(source) => with_source(lesson, source.into()),
+        None => Rc::new(lesson),
+    })
+}
+
+/// Returns the packed form of the tab's latest custom lesson.
+pub(crate) fn latest_packed() -> Option<String> {
+    session_storage()?.get_item(PACKED_KEY).ok()?
+}
+
+/// A function that returns the host of a URL, or `None` if the URL is invalid.
+type HostOf<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+fn label_blocks(blocks: &mut [Block], host_of: HostOf<'_>) {
+    for block in blocks {
+        match block {
+            Block::Heading(text) | Block::Paragraph(text) => label_links(text, host_of),
+            Block::List(_, items) => items.iter_mut().for_each(|it| label_blocks(it, host_of)),
+            Block::Quote(inner) => label_blocks(inner, host_of),
+            Block::Choices(choices) => choices.iter_mut().for_each(|choice| {
+                label_links(&mut choice.answer, host_of);
+                label_links(&mut choice.why, host_of);
+            }),
+            Block::Code(_) => {}
+        }
+    }
+}
+
+/// Appends the host to the text of each web link, except for links to the Raft paper.
+fn label_links(text: &mut [Inline], host_of: HostOf<'_>) {
+    for inline in text {
+        match inline {
+            Inline::Link(link, inner) => {
+                label_links(inner, host_of);
+                if let Link::Web(to) = link
+                    && to.split('#').next() != Some(PAPER)
+                {
+                    let host = host_of(to).unwrap_or_else(|| "?".to_owned());
+                    // The isolate keeps a direction override in the text from reversing the host.
+                    inner.push(Inline::Text(format!(" \u{2066}({host})\u{2069}")));
+                }
+            }
+            Inline::Strong(inner) | Inline::Emphasis(inner) => label_links(inner, host_of),
+            Inline::Text(_) | Inline::Code(_) | Inline::Break => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn lesson(text: &str) -> Lesson {
+        let source = format!("---\ntitle: T\nsummary: S\nminutes: 1\norder: 1\n---\n\n{text}\n");
+        lesson::read(FROM_A_FILE, &source).expect("the lesson is valid")
+    }
+
+    #[test]
+    fn every_web_link_but_the_paper_gets_its_host() {
+        let link = "[a](https://example.org/a)";
+        let text = format!("# {link}\n\n**{link}** §5.2\n\n> 1. {link}\n\n- [x] {link}\n- [ ] b\n");
+        let mut body = lesson(&text).pages.remove(0).body;
+        label_blocks(&mut body, &|_| Some("HOST".to_owned()));
+        assert_eq!(format!("{body:?}").matches("(HOST)").count(), 4, "{body:?}");
+    }
+
+    #[test]
+    fn each_lesson_keeps_its_own_source() {
+        let first = with_source(lesson("a"), "first".into());
+        let second = with_source(lesson("a"), "second".into());
+        assert_eq!(source_of(&first).as_deref(), Some("first"));
+        assert_eq!(source_of(&second).as_deref(), Some("second"));
+        assert_eq!(source_of(&Rc::new(lesson("a"))), None);
+    }
+}
