@@ -198,7 +198,9 @@ mod tests {
     #[test]
     fn every_web_link_but_the_paper_gets_its_host() {
         let link = "[a](https://example.org/a)";
-        let text = format!("# {link}\n\n**{link}** §5.2\n\n> 1. {link}\n\n- [x] {link}\n- [ ] b\n");
+        let text = format!(
+            "# {link}\n\n**{link}** §5.2\n\n> 1. {link}\n\n- [x] {link}\n  c\n- [ ] b\n  d\n"
+        );
         let mut body = lesson(&text).pages.remove(0).body;
         label_blocks(&mut body, &|_| Some("HOST".to_owned()));
         assert_eq!(format!("{body:?}").matches("(HOST)").count(), 4, "{body:?}");

@@ -48,6 +48,8 @@ struct Contents {
     remaining_script: String,
     /// Whether a custom lesson is open whose source an earlier release did not keep.
     lacks_lesson: bool,
+    /// Whether that lesson resumes before a step that the user did out of order.
+    resumes_earlier: bool,
     cluster: Rc<Cluster>,
 }
 
@@ -60,6 +62,7 @@ impl ShareProps {
             Rc::new(Contents {
                 saved,
                 lacks_lesson: is_custom && attachments.lesson.is_none(),
+                resumes_earlier: is_custom && reading.is_some_and(|it| it.is_out_of_order()),
                 attachments,
                 remaining_script: state.timeline().remaining_script(),
                 cluster: state.cluster().clone(),
@@ -137,6 +140,9 @@ fn attachment_notes(shared: &Shared, contents: &Contents) -> Html {
             }
             if contents.attachments.lesson.is_some() {
                 <p class="panel-reason">{ shared.text(key!("share-with-lesson")) }</p>
+            }
+            if contents.resumes_earlier {
+                <p class="share-warning">{ shared.text(key!("share-resumes-earlier")) }</p>
             }
             if contents.lacks_lesson {
                 <p class="share-warning">{ shared.text(key!("share-without-lesson")) }</p>

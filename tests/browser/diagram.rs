@@ -18,7 +18,7 @@ fn open() -> Page {
 }
 
 /// A script that captures downloads in `window.saved` instead of saving them.
-const CAPTURE_DOWNLOADS: &str = "
+pub const CAPTURE_DOWNLOADS: &str = "
     window.saved = [];
     const make = URL.createObjectURL;
     URL.createObjectURL = blob => {

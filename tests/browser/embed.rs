@@ -146,7 +146,7 @@ fn the_documented_iframe_shows_a_run() {
 }
 
 fn check_iframe(frame: &CodeBlock) {
-    let page = Page::open("seed=42&speed=5");
+    let page = Page::open("seed=42&servers=4&speed=5");
     page.wait_for_leader();
     let (state, fragment) = share(&page);
     let address: String = page.script("return location.origin + location.pathname;", &[]);
@@ -155,9 +155,9 @@ fn check_iframe(frame: &CodeBlock) {
     let slides = dir.0.join("slides.html");
     fs::write(&slides, format!("<!doctype html>{html}")).expect("the directory is writable");
     page.open_frame_in(&slides);
-    let shown = page.state();
-    assert_eq!((&shown.servers, shown.events), (&state.servers, state.events));
-    assert_eq!(buttons(&page), ["Back", "Play", "Step"]);
+    let shown = page.wait_until("the run continues", |now| now.events > state.events);
+    assert_eq!((shown.servers.len(), shown.leader()), (4, state.leader()));
+    assert_eq!(buttons(&page), ["Back", "Pause", "Step"]);
 }
 
 #[test]

@@ -50,6 +50,7 @@ mod seat;
 mod share;
 mod single_file;
 mod site_copy;
+mod speaker;
 mod speed;
 mod split_vote;
 mod startup;

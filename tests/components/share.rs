@@ -31,9 +31,11 @@ fn the_link_changes_with_each_step() {
             en!("share-copy"),
             en!("share-qr"),
             en!("share-copy-frame"),
+            en!("share-start-paused"),
             en!("share-save"),
             en!("share-open"),
             en!("share-copy-script"),
+            en!("diagram-save"),
             en!("share-play")
         ]
     );

@@ -112,10 +112,11 @@ impl AppState {
     ) -> AttachedLesson {
         let mut lesson = AttachedLesson::new(source);
         let mut others = Vec::new();
+        let saved_len = self.history().get(saved_branch).map_or(0, |branch| branch.len());
         progress.turns.retain(|turn| self.history().get(turn.branch).is_some());
         for turn in progress.turns.iter_mut().rev() {
             // The cursor of a fork without moments of its own refers to the parent.
-            let is_inherited = turn.branch == cursor.branch && turn.place <= cursor.position;
+            let is_inherited = turn.branch == cursor.branch && turn.place <= saved_len;
             if turn.branch == saved_branch || is_inherited {
                 turn.branch = Attachments::SAVED_RUN;
                 continue;

@@ -4,6 +4,7 @@ mod state {
     mod page;
 
     mod animation;
+    mod attachments;
     mod clock;
     mod cut_links;
     mod explanations;
@@ -22,6 +23,7 @@ mod state {
     mod requests;
     mod room;
     mod script;
+    mod script_playback;
     mod seat;
     mod start;
     mod steps;

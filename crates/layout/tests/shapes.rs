@@ -5,6 +5,7 @@ mod shapes {
     mod diagram;
     mod logs;
     mod palette;
+    mod picture;
     mod props;
     mod roles;
     mod selectors;

@@ -6,6 +6,7 @@
 mod share {
     mod runs;
 
+    mod attachments;
     mod compatibility;
     mod doc;
     mod file;

@@ -23,6 +23,7 @@ share-copy-frame = Copy embed code
 share-start-paused = Start paused
 share-with-script = Links and files include the loaded script and your position in it.
 share-with-lesson = Links and files include this lesson, with its answers and speaker notes, and your position in it.
+share-resumes-earlier = You departed from the lesson’s steps on this page. A link or a file shows this moment, but the lesson resumes where you departed from it.
 share-without-lesson = Links and files will not include this lesson until you open its file again.
 share-not-stored = the browser’s storage has no room for a loaded script or lesson
 share-source-too-long = the text can be at most { $most } bytes long

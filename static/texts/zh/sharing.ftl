@@ -23,6 +23,7 @@ share-copy-frame = 复制嵌入代码
 share-start-paused = 以暂停状态开始
 share-with-script = 链接和文件会包含已加载的脚本及当前进度。
 share-with-lesson = 链接和文件会包含本课（含答案和演讲者备注）及当前进度。
+share-resumes-earlier = 你在本页没有按课程的步骤操作。链接和文件会显示当前时刻，但课程将从偏离处继续。
 share-without-lesson = 重新打开本课的文件后，链接和文件才会包含本课。
 share-not-stored = 浏览器存储空间不足，无法保存已加载的脚本或课程
 share-source-too-long = 文本最多为 { $most } 字节

@@ -7,28 +7,31 @@
 
 mod launch;
 pub mod scenarios;
+pub mod speaker;
 mod window;
 
 pub use self::launch::Engine;
 
 /// Declares one test for each engine and scenario.
 macro_rules! in_each_engine {
-    ($($scenario:ident),* $(,)?) => {
+    ($($module:ident::$scenario:ident),* $(,)?) => {
         mod firefox {
-            $(#[test] fn $scenario() { super::scenarios::$scenario(super::Engine::Firefox) })*
+            $(#[test] fn $scenario() { super::$module::$scenario(super::Engine::Firefox) })*
         }
         mod webkit {
-            $(#[test] fn $scenario() { super::scenarios::$scenario(super::Engine::WebKit) })*
+            $(#[test] fn $scenario() { super::$module::$scenario(super::Engine::WebKit) })*
         }
     };
 }
 
 in_each_engine![
-    main_buttons_and_stepping,
-    menus_and_search,
-    a_lesson,
-    a_shared_link,
-    a_room_on_a_phone,
-    the_single_file,
-    slides,
+    scenarios::main_buttons_and_stepping,
+    scenarios::menus_and_search,
+    scenarios::a_lesson,
+    scenarios::a_shared_link,
+    scenarios::a_room_on_a_phone,
+    scenarios::the_single_file,
+    scenarios::slides,
+    speaker::a_custom_lesson_in_a_link_and_a_deck,
+    speaker::copied_embed_code_plays_a_script,
 ];

@@ -65,6 +65,11 @@ impl Programs {
         lines.iter().find(|line| line.from == position && line.to > position).map(|line| line.to)
     }
 
+    /// Returns whether a line produced the moment that follows `position`.
+    pub(super) fn covers(&self, branch: BranchId, position: u64) -> bool {
+        self.0.get(&branch).into_iter().flatten().any(|it| it.from <= position && position < it.to)
+    }
+
     /// Records a line, replacing an earlier record with the same positions.
     pub(super) fn record(&mut self, branch: BranchId, line: PlayedLine) {
         let lines = Rc::make_mut(&mut self.0).entry(branch).or_default();

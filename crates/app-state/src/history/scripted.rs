@@ -53,6 +53,11 @@ impl Timeline {
         self.programs.record(self.branch_id(), line);
     }
 
+    /// Returns whether a script line ends at the current position.
+    pub(crate) fn is_between_lines(&self) -> bool {
+        self.line_ending_here().is_some()
+    }
+
     fn line_ending_here(&self) -> Option<&PlayedLine> {
         self.programs.at(self.branch_id(), self.position).filter(|line| line.to == self.position)
     }

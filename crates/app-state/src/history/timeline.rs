@@ -281,6 +281,11 @@ impl Timeline {
         self.programs.line_start(self.branch_id(), self.position)
     }
 
+    /// Returns whether a script line produced the next recorded moment.
+    pub(crate) fn is_within_line(&self) -> bool {
+        self.programs.covers(self.branch_id(), self.position)
+    }
+
     /// Returns the position that the Step button goes to when it replays recorded history. If a
     /// script line starts at the current position, the button goes to the end of that line.
     /// Otherwise, it goes forward one moment.
@@ -406,8 +411,8 @@ impl Timeline {
         self.cluster = in_mode(&moment.before, self.cluster.mode());
         self.position = moment.place;
         // Stepping back over a user's command cancels that command. Fork here so that it is not
-        // replayed.
-        if self.history.branch().is_act(self.position) {
+        // replayed. A script's command is cancelled only together with its whole line.
+        if self.history.branch().is_act(self.position) && !self.is_within_line() {
             self.fork();
         }
         if self.past.len() * 2 < RECENT_MOMENTS && self.past.len() < self.position as usize {

@@ -16,6 +16,13 @@ use crate::history::Cursor;
 use crate::line::PageProgress;
 
 impl Reading {
+    /// Returns whether the user has done a step of this page out of order or after other commands.
+    /// Saved progress then resumes before that step.
+    #[must_use]
+    pub fn is_out_of_order(&self) -> bool {
+        self.current.progress.line_if_in_order().is_none()
+    }
+
     /// Returns the progress to save. Steps done out of order and repeated questions are omitted, so
     /// the lesson resumes just before them.
     pub(crate) fn to_stored(&self) -> StoredReading {

@@ -69,15 +69,10 @@ pub(crate) fn install_player(state: &mut AppState) {
 
 fn handle(state: &mut AppState, event: ScriptEvent) -> Outcome {
     match event {
-        ScriptEvent::Step => {
-            let outcome = next_line(state).map_or(Ok(()), |it| line::play(state, it));
-            // A line that creates a cluster starts the clock.
-            state.playback.pause();
-            outcome
-        }
+        ScriptEvent::Step => step(state),
         ScriptEvent::Replayed => finish_line(state),
         ScriptEvent::WentBack => {
-            state.timeline.show_line_end();
+            return_to_line_start(state);
             Ok(())
         }
         ScriptEvent::PlayPause => play_pause(state),
@@ -107,6 +102,29 @@ fn continue_with(state: &mut AppState, position: u64, mut program: Program) -> O
     state.timeline.record_line(state.position(), program);
     state.undo.record_move(cursor, UndoLabel::Script);
     Ok(())
+}
+
+/// Runs the next line, or replays the next moment of a line that playback has left unfinished.
+fn step(state: &mut AppState) -> Outcome {
+    let timeline = &state.timeline;
+    let is_unfinished = timeline.is_within_line() && !timeline.is_between_lines();
+    let outcome = match timeline.scripted_next().filter(|_| is_unfinished) {
+        Some((before, command)) => replay(state, before, &command),
+        None => next_line(state).map_or(Ok(()), |line| line::play(state, line)),
+    };
+    // A line that creates a cluster starts the clock.
+    state.playback.pause();
+    outcome
+}
+
+/// Completes going back by a line. If the line issued commands, the history forks, so that the line
+/// runs again instead of being replayed.
+fn return_to_line_start(state: &mut AppState) {
+    let branch = state.history().branch();
+    if (state.position()..state.timeline.step_target()).any(|position| branch.is_act(position)) {
+        state.timeline.fork();
+    }
+    state.timeline.show_line_end();
 }
 
 /// Computes the commands of the script's next line. If the line fails partway through, they are the

@@ -4,10 +4,14 @@ use cluster::history::{Act, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
 use cluster::{Command, Settings};
 use raft::ServerSet;
 use serde_json::Value;
-use share::file::{MAX_FILE_BYTES, from_json, open, to_json};
+use share::file::{
+    MAX_FILE_BYTES, from_json, open, open_with_attachments, to_json, to_json_with_attachments,
+};
 use share::link::{MAX_LINK_CHARS, MAX_LINK_MOMENTS};
-use share::{MAX_NAME_BYTES, Saved};
+use share::{Attachments, MAX_NAME_BYTES, Saved};
 use test_support::s;
+
+use super::attachments::attached;
 
 const PAGE: &str = include_str!("../../../../docs/run-format.md");
 
@@ -46,6 +50,10 @@ fn sorted(mut names: Vec<String>) -> Vec<String> {
     names
 }
 
+fn attachments() -> Attachments {
+    attached(&["crash S1"], Some("---"))
+}
+
 fn example() -> Saved {
     from_json(examples().next().expect("there is an example").as_bytes())
         .expect("the example opens")
@@ -76,7 +84,7 @@ fn the_documented_fields_are_exactly_the_written_ones() {
     saved.run.acts.truncate(1);
     saved.run.acts[0] = Act { after: 0, at: 0, command: Command::Crash(s(1)) };
     saved.run.settings.clocks = saved.run.settings.clocks.with(s(1), 10);
-    let text = to_json(&saved).expect("an opened run can be saved");
+    let text = to_json_with_attachments(&saved, &attachments()).expect("the run can be saved");
     let file: Value = serde_json::from_str(&text).expect("a file is JSON");
     let sections = [
         ("## Fields\n", &file),
@@ -84,6 +92,8 @@ fn the_documented_fields_are_exactly_the_written_ones() {
         ("### `acts`\n", &file["acts"][0]),
         ("### `shown`\n", &file["shown"]),
         ("### `bookmarks`\n", &file["bookmarks"][0]),
+        ("### `attachments`\n", &file["attachments"]),
+        ("### `steps`\n", &file["attachments"]["scripts"][0]["steps"][0]),
     ];
     for (heading, written) in sections {
         assert_eq!(sorted(names(heading)), keys(written), "{heading}");
@@ -92,13 +102,15 @@ fn the_documented_fields_are_exactly_the_written_ones() {
 
 #[test]
 fn exactly_the_required_fields_are_required() {
-    let text = to_json(&example()).expect("an opened run can be saved");
+    let text = to_json_with_attachments(&example(), &attachments()).expect("the run can be saved");
     let complete: Value = serde_json::from_str(&text).expect("a file is JSON");
     let sections = [
         ("## Fields\n", ""),
         ("### `acts`\n", "/acts/0"),
         ("### `shown`\n", "/shown"),
         ("### `bookmarks`\n", "/bookmarks/0"),
+        ("### `attachments`\n", "/attachments"),
+        ("### `steps`\n", "/attachments/scripts/0/steps/0"),
     ];
     for (heading, pointer) in sections {
         for row in rows(heading) {
@@ -106,7 +118,7 @@ fn exactly_the_required_fields_are_required() {
             let mut file = complete.clone();
             let parent = file.pointer_mut(pointer).and_then(Value::as_object_mut);
             parent.expect("the JSON pointer is valid").remove(name);
-            let opened = from_json(file.to_string().as_bytes());
+            let opened = open_with_attachments(file.to_string().as_bytes());
             assert_eq!(opened.is_err(), row[1] == "yes", "{heading}{name}: {opened:?}");
         }
     }

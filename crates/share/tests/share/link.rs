@@ -260,7 +260,7 @@ fn other_fragments_are_not_links() {
 
 #[test]
 fn a_newer_link_version_is_reported() {
-    assert_eq!(from_fragment("#r4.anything"), Err(LinkError::FromTheFuture(4)));
+    assert_eq!(from_fragment("#r5.anything"), Err(LinkError::FromTheFuture(5)));
     assert_eq!(key_of(&LinkError::FromTheFuture(4).sentence()), key!("link-from-the-future"));
 }
 

@@ -127,10 +127,10 @@ proptest! {
 
     #[test]
     fn arbitrary_bodies_are_handled(bytes in vec(any::<u8>(), 0..200)) {
-        for prefix in ["r1.", "r2.", "r3."] {
+        for prefix in ["r1.", "r2.", "r3.", "r4."] {
             check(from_fragment(&framed(prefix, &bytes)))?;
         }
-        for prefix in ["s1.", "s2.", "s3.", "s4.", "s5."] {
+        for prefix in ["s1.", "s2.", "s3.", "s4.", "s5.", "s6."] {
             let text = framed(prefix, &bytes);
             prop_assert_eq!(store::open(&text).err(), Stored::from_text(&text).err());
         }

@@ -1,0 +1,266 @@
+//! Tests that a link, a file and browser storage keep the loaded script or custom lesson, and the
+//! position in it.
+
+use std::rc::Rc;
+
+use app_state::{
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Notice, Preset, Reading,
+    STEP_RECOGNIZER, TravelAction,
+};
+use cluster::{Cluster, Command};
+use lesson::{FROM_A_FILE, Lesson};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use share::{AttachedLesson, AttachedScript, Attachments, Opened, file, link, store};
+use test_support::cases::cases;
+use test_support::s;
+
+use super::page::TestApp;
+use super::script_playback::{SCRIPTS, next_frame, until_stopped};
+
+/// A lesson with a task, a question and a second cluster.
+const LESSON: &str = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n\nOne.\n\n\
+    ```raft\ncluster 3\nhold\nyou timeout S1\ndeliver S1->S2\ndeliver S2->S1\n```\n\n---\n\n\
+    Who leads?\n\n- [x] S1\n  Yes.\n- [ ] S2\n  No.\n\n---\n\nThree.\n\n\
+    ```raft\ncluster 5\nflow\nuntil leader\nyou request \"a\"\nrun 80ms\n```\n\n---\n\nFour.\n";
+
+fn parsed(source: &str) -> Rc<Lesson> {
+    lesson::read(FROM_A_FILE, source).expect("the lesson is valid").into()
+}
+
+fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
+    (lesson.slug == FROM_A_FILE).then(|| LESSON.into())
+}
+
+/// Does what the page does once it has loaded: it installs the curriculum and resumes the lesson.
+fn resumed(state: AppState) -> AppState {
+    let lesson = state.lessons().source_to_resume().map(|source| parsed(source));
+    let state = state.after(LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER));
+    state.after(LessonAction::Resume(lesson))
+}
+
+fn reading(page: usize) -> AppState {
+    resumed(TestApp::new(5).0).after(LessonAction::Open(parsed(LESSON), page))
+}
+
+/// Returns the state as it arrives by link in a new tab, by file in a tab that is in use, and after
+/// a reload.
+fn round_trips(state: &AppState) -> [(&'static str, AppState); 3] {
+    let (saved, attached) = state.shareable(&source_of);
+    let fragment = link::to_fragment_with_attachments(&saved, &attached).expect("the run fits");
+    let (opened, linked) = link::open_with_attachments(&fragment).expect("the link opens");
+    let by_link = AppState::opened_with(&opened, &linked).expect("the run replays");
+
+    let json = file::to_json_with_attachments(&saved, &attached).expect("the run fits");
+    let (opened, filed) = file::open_with_attachments(json.as_bytes()).expect("the file opens");
+    assert_eq!((&linked, &filed), (&attached, &attached));
+    let in_use = TestApp::new(3).0.after(Action::play_script(SCRIPTS[0])).after(ClockAction::Step);
+    let by_file = in_use.after(Action::open(opened, filed));
+
+    let attached = state.stored_attachments(&source_of);
+    let encoded = state.stored().to_text_with_attachments(state.history(), &attached);
+    let (text, all_fit) = encoded.expect("the session fits");
+    assert!(all_fit);
+    let (opened, stored) = store::open_with_attachments(&text.text).expect("the session opens");
+    let (restored, _) = AppState::restored(&opened.stored).expect("the run replays");
+    let by_reload = restored.with_stored_attachments(&stored);
+
+    [("link", by_link), ("file", by_file), ("reload", by_reload)].map(|(name, state)| {
+        let state = resumed(state);
+        assert_eq!(state.ui().notice(), None, "{name}");
+        (name, state.after(ClockAction::Animate(false)))
+    })
+}
+
+/// The parts of the state that have to survive.
+#[derive(PartialEq, Debug)]
+struct Summary {
+    position: u64,
+    script: Option<(usize, usize)>,
+    /// The page, its steps, whether its question is open and whether the user has left the path.
+    lesson: Option<(usize, (usize, usize), bool, bool)>,
+    cluster: Rc<Cluster>,
+}
+
+fn summary(state: &AppState) -> Summary {
+    let lesson = state.lessons().open_reading();
+    Summary {
+        position: state.position(),
+        script: state.timeline().program().map(|program| program.progress()),
+        lesson: lesson
+            .map(|it| (it.page(), it.steps(), it.has_open_question(), state.has_diverged())),
+        cluster: state.cluster().clone(),
+    }
+}
+
+fn random_action(state: &AppState, (kind, argument): (u8, u8)) -> Option<Action> {
+    let server = s(usize::from(argument) % state.cluster().nodes().len() + 1);
+    let first_message = state.cluster().network().envelopes().first().map(|it| it.id);
+    Some(match kind {
+        0 | 1 => ClockAction::PlayPause.into(),
+        2..=6 => ClockAction::Step.into(),
+        7 => TravelAction::Back.into(),
+        8 => TravelAction::Undo.into(),
+        9 => TravelAction::Redo.into(),
+        10 => ClockAction::Tick(state.cluster().now() + u64::from(argument) * 500).into(),
+        11 => match argument % 7 {
+            0 => ClusterAction::Execute(Command::Crash(server)).into(),
+            1 => ClusterAction::Execute(Command::Restart(server)).into(),
+            2 => ClusterAction::Execute(Command::Drop(first_message?)).into(),
+            3 => ClusterAction::SplitPreset(Preset::Halves).into(),
+            4 => ClockAction::InjectFaults(Some(50)).into(),
+            5 => ClockAction::ToggleHold.into(),
+            _ => TravelAction::Seek(state.history().branch().len() * u64::from(argument) / 255)
+                .into(),
+        },
+        12 => LessonAction::Choose(usize::from(argument % 2)).into(),
+        _ => next_frame(state)?,
+    })
+}
+
+/// Stops playback, and lets a lesson's step finish, because that is where a copy opens.
+fn paused(mut state: AppState) -> AppState {
+    state = state.after(ClockAction::InjectFaults(None));
+    if state.lessons().reading().is_some_and(|it| it.is_replaying()) {
+        state = state.after(LessonAction::Forward);
+    }
+    if state.is_playing() {
+        state = state.after(ClockAction::PlayPause);
+    }
+    until_stopped(state).after(ClockAction::Animate(false))
+}
+
+proptest! {
+    #![proptest_config(cases(300))]
+
+    #[test]
+    fn every_copy_has_the_same_state_and_continues_in_the_same_way(
+        script in prop::option::weighted(0.6, prop::sample::select(&SCRIPTS[..])),
+        animates: bool,
+        choices in vec((0..17_u8, any::<u8>()), 0..40),
+    ) {
+        let mut state = match script {
+            Some(script) => TestApp::new(5).0.after(Action::play_script(script)),
+            None => reading(0),
+        };
+        state = state.after(ClockAction::Animate(animates));
+        let is_out_of_order = |it: &AppState| it.lessons().reading().is_some_and(Reading::is_out_of_order);
+        let mut was_out_of_order = false;
+        for choice in choices {
+            was_out_of_order |= is_out_of_order(&state);
+            state = random_action(&state, choice).into_iter().fold(state, AppState::after);
+        }
+        let state = paused(state);
+        for (name, mut copy) in round_trips(&state) {
+            let mut original = state.clone();
+            let page = |it: &AppState| it.lessons().open_reading().map(Reading::page);
+            prop_assert_eq!((copy.cluster(), page(&copy)), (state.cluster(), page(&state)), "{}", name);
+            // Saved progress omits the steps that were done out of order.
+            if is_out_of_order(&state) {
+                continue;
+            }
+            prop_assert_eq!(summary(&copy), summary(&original), "{}", name);
+            if was_out_of_order {
+                continue;
+            }
+            let (step, back) = (Action::from(ClockAction::Step), Action::from(TravelAction::Back));
+            for (nth, action) in [&step, &step, &back, &back, &back, &step].into_iter().enumerate() {
+                (original, copy) = (original.after(action.clone()), copy.after(action.clone()));
+                let (mut found, expected) = (summary(&copy), summary(&original));
+                if nth >= 2 {
+                    // Back shows the clock just before an event, and idle time is not recorded.
+                    prop_assert_eq!(found.cluster.nodes(), expected.cluster.nodes(), "{}", name);
+                    found.cluster = expected.cluster.clone();
+                }
+                prop_assert_eq!(found, expected, "{}, action {}", name, nth);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_copy_of_a_script_plays_to_the_same_end() {
+    for script in SCRIPTS {
+        let state = TestApp::new(5).0.after(Action::play_script(script)).after(ClockAction::Step);
+        let end = |state: AppState| summary(&until_stopped(state.after(ClockAction::PlayPause)));
+        for (name, copy) in round_trips(&state) {
+            assert_eq!(end(copy), end(state.clone()), "{name}: {script}");
+        }
+    }
+}
+
+#[test]
+fn a_run_without_a_script_or_a_custom_lesson_has_no_attachments() {
+    let built_in = Rc::new(lesson::read("terms", LESSON).expect("the lesson is valid"));
+    let plain = TestApp::with_leader(3).0.0;
+    for state in [plain.clone(), plain.after(LessonAction::Open(built_in, 1))] {
+        assert_eq!(state.shareable(&source_of), (state.saved(), Attachments::default()));
+        assert!(state.stored_attachments(&source_of).is_empty());
+    }
+    let closed = reading(1).after(LessonAction::Leave);
+    assert!(closed.shareable(&source_of).1.is_empty());
+    assert!(closed.stored_attachments(&source_of).lesson.is_some());
+}
+
+fn opened_with(state: &AppState, attachments: Attachments) -> AppState {
+    let opened = Opened { saved: state.saved(), warning: None };
+    TestApp::new(5).0.after(Action::open(opened, attachments))
+}
+
+#[test]
+fn a_lesson_that_is_still_loading_is_passed_on() {
+    let state = reading(2);
+    let loading = opened_with(&state, state.shareable(&source_of).1);
+    for (name, copy) in round_trips(&loading) {
+        assert_eq!(summary(&copy), summary(&state), "{name}");
+    }
+}
+
+#[test]
+fn a_lesson_without_usable_progress_restarts_its_page() {
+    let state = reading(1).after(LessonAction::Open(parsed(LESSON), 2));
+    let mut attachments = Attachments::default();
+    attachments.lesson = Some(AttachedLesson::new(LESSON.into()));
+    assert_eq!(summary(&resumed(opened_with(&state, attachments))), summary(&reading(0)));
+
+    let elsewhere = state.clone().after(Action::load_scenario("cluster 1"));
+    let (_, mut attachments) = elsewhere.shareable(&source_of);
+    attachments.lesson.iter_mut().for_each(|lesson| lesson.other_runs.clear());
+    assert_eq!(summary(&resumed(opened_with(&elsewhere, attachments))), summary(&state));
+}
+
+#[test]
+fn an_invalid_script_is_reported_and_the_run_still_opens() {
+    let state = TestApp::with_leader(3).0.0;
+    let mut attachments = Attachments::default();
+    attachments.scripts.push(AttachedScript::new("cluster 3\nfly".into()));
+    let opened = opened_with(&state, attachments);
+    assert!(matches!(opened.ui().notice(), Some(Notice::Script(error)) if error.line == 2));
+    assert_eq!(opened.cluster(), state.cluster());
+}
+
+/// Opens the data in `crates/share/tests/fixtures/attachments`.
+#[test]
+fn the_fixtures_open_at_their_position() {
+    let script = TestApp::new(5).0.after(Action::play_script(SCRIPTS[0]));
+    let script = script.after(ClockAction::Step).after(ClockAction::Step);
+    for (name, state) in [("script", script), ("lesson", reading(2))] {
+        let path = |kind| {
+            format!(
+                "{}/../share/tests/fixtures/attachments/{name}.{kind}",
+                env!("CARGO_MANIFEST_DIR")
+            )
+        };
+        let read = |kind| std::fs::read_to_string(path(kind)).expect("the fixture exists");
+        let linked = link::open_with_attachments(&read("link")).expect("the link opens");
+        let filed = file::open_with_attachments(read("json").as_bytes()).expect("the file opens");
+        for (opened, attached) in [linked, filed] {
+            let copy = AppState::opened_with(&opened, &attached).expect("the run replays");
+            assert_eq!(summary(&resumed(copy)), summary(&state), "{name}");
+        }
+        let stored = store::open_with_attachments(read("storage").trim());
+        let (opened, attached) = stored.expect("the session opens");
+        let (copy, _) = AppState::restored(&opened.stored).expect("the run replays");
+        assert_eq!(summary(&resumed(copy.with_stored_attachments(&attached))), summary(&state));
+    }
+}

@@ -1,0 +1,73 @@
+//! Tests the exported image of the cluster and its logs.
+
+use cluster::Cluster;
+use layout::diagram::{DARK, LIGHT};
+use layout::picture::{Parts, Subject, draw};
+use roxmltree::Document;
+use script::Runner;
+use text::{Texts, key};
+
+fn cluster(script: &str) -> Cluster {
+    let mut runner = Runner::new();
+    for line in script::parse(script).expect("the script parses").lines {
+        runner.run_line(&line, &mut Vec::new()).expect("the line runs");
+    }
+    runner.into_cluster()
+}
+
+fn subject<'a>(cluster: &'a Cluster, texts: &'a Texts) -> Subject<'a> {
+    Subject {
+        cluster,
+        texts,
+        status: |_, server| server.role.name().to_owned(),
+        value: |payload| payload.value().map(|value| value.to_string()).unwrap_or_default(),
+    }
+}
+
+/// Returns the texts of an image, after checking that it is well-formed and self-contained.
+fn texts_of(cluster: &Cluster, parts: Parts) -> Vec<String> {
+    let svg = draw(subject(cluster, &Texts::english()), parts, &LIGHT);
+    assert!(!["var(", "href", "NaN"].iter().any(|it| svg.contains(it)), "{svg}");
+    let document = Document::parse(&svg).expect("the image is well-formed");
+    let texts = document.descendants().filter(|node| node.has_tag_name("text"));
+    texts.filter_map(|node| node.text()).map(str::to_owned).collect()
+}
+
+fn count(texts: &[String], text: &str) -> usize {
+    texts.iter().filter(|it| *it == text).count()
+}
+
+#[test]
+fn each_part_shows_its_share_of_the_cluster() {
+    let cluster = cluster("cluster 3\nhold\ntimeout S1\nsettle\nrequest \"<b>&\"\ndeliver S1->S2");
+    let texts = Texts::english();
+    let message = explain::message_label(&texts, &cluster.network().envelopes()[0]).title;
+    for (parts, names, values, messages) in
+        [(Parts::Both, 2, 3, 1), (Parts::Cluster, 1, 1, 1), (Parts::Logs, 1, 2, 0)]
+    {
+        let shown = texts_of(&cluster, parts);
+        let counts = ["S3", "leader", "<b>&", &message].map(|text| count(&shown, text));
+        assert_eq!(counts, [names, names, values, messages], "{parts:?}: {shown:?}");
+    }
+    let [light, dark] = [&LIGHT, &DARK].map(|it| draw(subject(&cluster, &texts), Parts::Both, it));
+    assert_ne!(light, dark);
+}
+
+#[test]
+fn a_long_log_says_how_many_entries_are_omitted() {
+    let cluster = cluster(&format!("cluster 1\nuntil leader\n{}", "request \"x\"\n".repeat(40)));
+    let shown = texts_of(&cluster, Parts::Logs);
+    let omitted = 40 - count(&shown, "x");
+    let note = Texts::english().with(key!("share-picture-earlier"), &[("count", omitted.into())]);
+    assert!(omitted > 0 && shown.contains(&note), "{shown:?}");
+}
+
+#[test]
+fn every_cluster_size_shows_all_servers_during_a_partition() {
+    for servers in 2..=9 {
+        let cluster =
+            cluster(&format!("cluster {servers}\nsplit S1 | S2\ncrash S2\nhold\ntimeout S1"));
+        let shown = texts_of(&cluster, Parts::Cluster);
+        assert!((1..=servers).all(|n| count(&shown, &format!("S{n}")) == 1), "{shown:?}");
+    }
+}
