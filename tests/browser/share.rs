@@ -210,7 +210,10 @@ fn copy_buttons_write_to_the_clipboard() {
     };
     assert_eq!(copied(t!("share-copy")), link(&page));
     let frame = copied(t!("share-copy-frame"));
-    assert!(frame.starts_with("<iframe src=\"") && frame.contains("?embed#r3."), "{frame}");
+    assert!(
+        frame.starts_with("<iframe src=\"") && frame.contains("?embed&amp;play#r3."),
+        "{frame}"
+    );
     let text = copied(t!("share-copy-script"));
     script::parse(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
 }

@@ -164,7 +164,10 @@ proptest! {
                 continue;
             }
             let (step, back) = (Action::from(ClockAction::Step), Action::from(TravelAction::Back));
-            for (nth, action) in [&step, &step, &back, &back, &back, &step].into_iter().enumerate() {
+            let actions = [&step, &step, &back, &back, &back, &step];
+            // Off a lesson's path, Back depends on the undo stack, which is not saved.
+            let count = if state.has_diverged() { 2 } else { actions.len() };
+            for (nth, action) in actions.into_iter().take(count).enumerate() {
                 (original, copy) = (original.after(action.clone()), copy.after(action.clone()));
                 let (mut found, expected) = (summary(&copy), summary(&original));
                 if nth >= 2 {
