@@ -32,7 +32,8 @@ pub use model::action::{
     Answering, ParticipantId, Poll, RoomAct, RoomEntry, RoomQuestion, RoomSeat, SeatedTogether,
     ShownLesson, ShownTable,
 };
-pub use model::journal::{Journal, Post, ScoredQuestion};
+pub use model::journal::{Journal, ScoredQuestion};
+pub use model::post::Post;
 pub use model::rejection::RoomRefusal;
 pub use model::run_text::{RunEdit, RunText};
 pub use model::state::{Participant, Room, RoomTable, Wish};

@@ -39,6 +39,10 @@ pub const MAX_ACTS_IN_ROOM: u64 = 100_000;
 /// permanently.
 pub const MAX_ACTS_EACH: u64 = 5_000;
 
+/// The number of actions that every participant may take even if the room has reached
+/// [`MAX_ACTS_IN_ROOM`], so that a few people cannot silence the rest.
+pub(crate) const RESERVED_ACTS_EACH: u64 = 500;
+
 /// The maximum number of servers in a cluster.
 pub const MAX_SEATS: u8 = 9;
 
@@ -54,7 +58,8 @@ pub const MAX_RUN_BYTES: usize = 1 << 20;
 /// The maximum size of an answer that a participant gives on behalf of their server.
 pub const MAX_ANSWER_BYTES: usize = 400;
 
-/// The maximum number of pending requests from all the seated participants in a cluster.
+/// The maximum number of pending requests from all the seated participants in a cluster. An answer
+/// is accepted even beyond this limit, because each participant has at most one pending answer.
 pub const MAX_WISHES: usize = 500;
 
 /// The maximum number of pending requests from one seated participant.
@@ -70,12 +75,18 @@ pub const MAX_POST_BYTES: usize = 100;
 pub const MAX_PRESENTER_POST_BYTES: usize = 24 << 10;
 
 /// The limit on the total size of a room's posts. Participants cannot add a post that would exceed
-/// it.
+/// it. Each of the first rounds of a game raises the limit by the most that one round can use.
 pub const MAX_JOURNAL_BYTES: usize = 2 << 20;
 
 /// The slightly higher limit that applies instead of [`MAX_JOURNAL_BYTES`] when the presenter
 /// posts.
 pub const MAX_PRESENTER_JOURNAL_BYTES: usize = MAX_JOURNAL_BYTES + (256 << 10);
+
+/// The maximum total size of the participants' posts in one round of a game.
+pub(crate) const MAX_ROUND_BYTES: usize = 1 << 20;
+
+/// The number of rounds that raise [`MAX_JOURNAL_BYTES`] by [`MAX_ROUND_BYTES`].
+pub(crate) const MAX_RESERVED_ROUNDS: usize = 8;
 
 /// The maximum number of scored answers that a journal keeps, including both poll votes and answers
 /// given on behalf of a server. Answers that do not fit still count toward the participants'

@@ -155,6 +155,63 @@ fn posts_are_bounded() {
     assert_eq!((0..20).find_map(|_| network.post(0, &longest)), Some(RoomRefusal::Full));
 }
 
+/// Returns the post that starts a round with these players.
+fn start(players: impl IntoIterator<Item = u8>) -> String {
+    let players: Vec<u8> = players.into_iter().collect();
+    serde_json::json!({ "start": { "game": "election", "seed": 1, "players": players } })
+        .to_string()
+}
+
+#[test]
+fn participants_post_only_during_a_round() {
+    let mut network = Network::open();
+    network.join(1);
+    network.post(0, r#"{"cue":{"order":""}}"#);
+    assert_eq!(network.post(1, "early"), Some(RoomRefusal::TooLate));
+    network.post(0, &start([1]));
+    assert_eq!(network.post(1, r#""stop""#), None);
+    assert_eq!(network.post(1, "play"), None, "only the presenter ends a round");
+    network.post(0, r#""stop""#);
+    network.restart();
+    network.connect(1, Client::returning(token(1), &network.code(), Some(ParticipantId(1)), false));
+    assert_eq!(network.post(1, &start([1])), Some(RoomRefusal::TooLate));
+}
+
+#[test]
+fn a_full_journal_has_space_for_a_new_round() {
+    let mut network = Network::open();
+    network.join(1);
+    network.post(0, "");
+    // Earlier releases let participants fill the journal like this.
+    while network.post(1, "play").is_none() {
+        network.post(0, &"x".repeat(MAX_PRESENTER_POST_BYTES));
+    }
+    assert_eq!(network.post(0, &start([1])), None);
+    assert_eq!(network.post(1, "play"), None);
+}
+
+#[test]
+fn a_flood_is_reported_and_ends_with_its_round() {
+    let mut network = Network::open();
+    (1..=2).for_each(|page| network.join(page));
+    network.post(0, &start([1, 2]));
+    network.post(1, "play");
+    assert!(!network.pages[&0].journal().is_round_flooded());
+    let junk = "x".repeat(MAX_POST_BYTES);
+    let mut accepted = 0;
+    for page in 10..80 {
+        network.join(page);
+        accepted += (0..150).take_while(|_| network.post(page, &junk).is_none()).count();
+        network.pages.remove(&page);
+        network.host.forget(network.now_ms, PageId(page.into()));
+    }
+    assert!(accepted * junk.len() < 1 << 20, "{accepted} posts");
+    assert!(accepted < 70 * 150 && network.pages[&0].journal().is_round_flooded());
+    network.post(0, &start([1, 2]));
+    assert!(!network.pages[&0].journal().is_round_flooded());
+    assert_eq!(network.post(1, &junk), None);
+}
+
 #[test]
 fn names_may_contain_joiners_but_nothing_invisible() {
     let mut network = Network::open();

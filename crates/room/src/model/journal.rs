@@ -9,9 +9,13 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::action::{ParticipantId, RoomAct, RoomEntry, RoomQuestion};
+use super::post::{OpenRound, Post, count_rounds};
 use super::rejection::RoomRefusal;
 use super::state::Room;
-use crate::limits::{MAX_JOURNAL_BYTES, MAX_KEPT_ANSWERS, MAX_PRESENTER_JOURNAL_BYTES};
+use crate::limits::{
+    MAX_JOURNAL_BYTES, MAX_KEPT_ANSWERS, MAX_PRESENTER_JOURNAL_BYTES, MAX_RESERVED_ROUNDS,
+    MAX_ROUND_BYTES,
+};
 
 /// A room's posts and scored answers, which are kept separately from [`Room`]. The host and every
 /// page (browser tab) compute the journal from the log. The journal is append-only and cheap to
@@ -23,17 +27,6 @@ pub struct Journal {
     scored: Arc<Vec<ScoredQuestion>>,
     /// The approximate size of the posts.
     bytes: usize,
-}
-
-/// A string that a member appended to the journal with [`RoomAct::post`]. The host treats it as
-/// opaque; only pages interpret it.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Post {
-    /// The participant who posted it, or `None` if it came from a presenter page.
-    pub by: Option<ParticipantId>,
-    /// The content.
-    pub text: String,
 }
 
 /// A question and its scored answers. The question is either a poll or a *seat question*, which
@@ -49,9 +42,6 @@ pub struct ScoredQuestion {
     /// seat question.
     pub answers: Vec<(ParticipantId, BTreeSet<u8>, bool)>,
 }
-
-/// The size of a serialized post without its text.
-const POST_OVERHEAD: usize = 24;
 
 impl Journal {
     /// Returns the posts in log order.
@@ -77,8 +67,9 @@ impl Journal {
     pub fn record(&mut self, room: &Room, entry: &RoomEntry) {
         if let Some(text) = entry.act.as_post() {
             let by = entry.by.filter(|_| !room.is_led_by(entry.by));
-            self.bytes += text.len() + POST_OVERHEAD;
-            Arc::make_mut(&mut self.posts).push(Post { by, text: text.to_owned() });
+            let post = Post { by, text: text.to_owned() };
+            self.bytes += post.bytes();
+            Arc::make_mut(&mut self.posts).push(post);
         } else if let Some(scored) = scored_by(room, &entry.act) {
             let stored: usize = self.scored.iter().map(|it| it.answers.len()).sum();
             if !scored.answers.is_empty() && stored + scored.answers.len() <= MAX_KEPT_ANSWERS {
@@ -87,16 +78,31 @@ impl Journal {
         }
     }
 
-    /// Checks that the journal can accept a post. Any other action passes the check. The first post
-    /// must come from the presenter. The presenter also has a higher size limit than participants
-    /// do, and so can still stop a game that has filled the journal.
+    /// Checks that the journal can accept a post. Any other action passes the check.
+    ///
+    /// Participants can post only while a round is open, and only as much as one round may use. So
+    /// whatever happens in one round, the next one has space. The presenter has a higher size limit
+    /// than participants do, and so can always stop a game or start another.
     pub(crate) fn check(&self, is_presenter: bool, action: &RoomAct) -> Result<(), RoomRefusal> {
-        let limit = if is_presenter { MAX_PRESENTER_JOURNAL_BYTES } else { MAX_JOURNAL_BYTES };
-        match action.as_post() {
-            Some(_) if !is_presenter && self.posts.is_empty() => Err(RoomRefusal::TooLate),
-            Some(text) if self.bytes + text.len() > limit => Err(RoomRefusal::Full),
-            _ => Ok(()),
+        let Some(text) = action.as_post() else {
+            return Ok(());
+        };
+        if !is_presenter {
+            let round = OpenRound::of(&self.posts).ok_or(RoomRefusal::TooLate)?;
+            if round.bytes() + text.len() > MAX_ROUND_BYTES {
+                return Err(RoomRefusal::Full);
+            }
         }
+        let limit = if is_presenter { MAX_PRESENTER_JOURNAL_BYTES } else { MAX_JOURNAL_BYTES };
+        let reserved = || count_rounds(&self.posts).min(MAX_RESERVED_ROUNDS) * MAX_ROUND_BYTES;
+        let bytes = self.bytes + text.len();
+        if bytes <= limit || bytes <= limit + reserved() { Ok(()) } else { Err(RoomRefusal::Full) }
+    }
+
+    /// Returns whether the participants have posted far more in the open round than a game needs.
+    #[must_use]
+    pub fn is_round_flooded(&self) -> bool {
+        OpenRound::of(&self.posts).is_some_and(|round| round.bytes() > MAX_ROUND_BYTES * 2 / 5)
     }
 
     /// Returns a copy of the journal without the scored answers, for sending to participants.

@@ -3,6 +3,7 @@
 pub mod action;
 pub mod journal;
 mod name;
+pub mod post;
 pub mod rejection;
 pub mod run_text;
 pub mod state;

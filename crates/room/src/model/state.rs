@@ -17,7 +17,7 @@ use super::run_text::RunText;
 use crate::limits::{
     MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES, MAX_LEADING_PAGES,
     MAX_PARTICIPANTS, MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES, MAX_SEATS, MAX_TABLES, MAX_WISHES,
-    MAX_WISHES_EACH,
+    MAX_WISHES_EACH, RESERVED_ACTS_EACH,
 };
 
 /// The state of a room after applying its log up to some entry.
@@ -175,7 +175,10 @@ impl Room {
         // The action limit does not apply to the presenter, who must be able to run and end the
         // room.
         let is_presenter = self.is_led_by(by);
-        if !is_presenter && self.acts >= MAX_ACTS_IN_ROOM {
+        let participant = by.and_then(|id| self.participants.get(&id));
+        let is_reserved =
+            participant.is_some_and(|it| it.acts < RESERVED_ACTS_EACH || *action == RoomAct::Leave);
+        if !is_presenter && !is_reserved && self.acts >= MAX_ACTS_IN_ROOM {
             return Err(RoomRefusal::Full);
         }
         if let Some(text) = action.as_post() {
@@ -293,7 +296,7 @@ impl Room {
                 let cluster = cluster()?;
                 let is_pending =
                     cluster.shown.place == *position && !cluster.shown.waits.is_empty();
-                if is_pending { cluster.check_request_limit(id) } else { Err(RoomRefusal::TooLate) }
+                if is_pending { Ok(()) } else { Err(RoomRefusal::TooLate) }
             }
             RoomAct::Hand { .. } => cluster()?.check_request_limit(id),
             RoomAct::Vote { .. } if self.revealed => Err(RoomRefusal::Revealed),

@@ -153,7 +153,13 @@ fn the_presenter_can_end_a_room_at_its_action_limit() {
         submit(&mut sim, &presenter, id, RoomAct::Lock(true))
             .expect("the limit is not reached yet");
     }
-    assert_eq!(submit(&mut sim, &anna, 1, rename("Ann")), Err(RoomRefusal::Full));
+    // Anna has a reserve that nobody else can use up, and she can always leave.
+    let refusal = (1..MAX_ACTS_EACH).find_map(|id| {
+        sim.wait(50);
+        Some((id, submit(&mut sim, &anna, id, rename("Ann")).err()?))
+    });
+    assert_eq!(refusal, Some((500, RoomRefusal::Full)));
+    submit(&mut sim, &anna, 501, RoomAct::Leave).expect("leaving is accepted");
     submit(&mut sim, &presenter, MAX_ACTS_IN_ROOM, RoomAct::End)
         .expect("the presenter can end the room");
 }
@@ -305,6 +311,11 @@ fn seat_requests_are_limited() {
     let answers = "a".repeat(MAX_ANSWER_BYTES + 1);
     let outcome = submit(&mut sim, &anna, 51, RoomAct::Answer { place: 0, answers });
     assert_eq!(outcome, Err(RoomRefusal::TooLong));
+    // Pending deliveries never keep out the answer that the whole group is waiting for.
+    let waiting = ShownTable { waits: "S1 step".to_owned(), ..ShownTable::default() };
+    submit(&mut sim, &presenter, 3, RoomAct::Show(waiting)).expect("the question is published");
+    let answer = RoomAct::Answer { place: 0, answers: "yes".to_owned() };
+    submit(&mut sim, &anna, 52, answer).expect("the answer is accepted");
 }
 
 #[test]
