@@ -249,7 +249,7 @@ fn main_section(
             if state.ui().panel() == Some(OpenPanel::Exam) { { part(Part::Exam) } }
             if state.ui().panel() == Some(OpenPanel::Experiment) { { part(Part::Experiment) } }
             if state.ui().panel() == Some(OpenPanel::Room) {
-                { part(Part::Lobby(LobbyProps { cluster: cluster.clone() })) }
+                { part(Part::Lobby(LobbyProps { cluster: cluster.clone(), forward: state.forward() })) }
             }
             if state.ui().panel() == Some(OpenPanel::Lessons) {
                 { part(Part::LessonList(LessonListProps {

@@ -177,8 +177,8 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
 /// Returns whether a shortcut applies while the panel `covered_by` hides the cluster.
 ///
 /// The print view accepts only the shortcuts that close it. Other panels accept shortcuts that
-/// affect only the user interface. In addition, the overview of the lesson plan accepts the keys
-/// that navigate a lesson, and the exam accepts Page Down. The lesson list leaves Page Up and Page
+/// affect only the user interface. In addition, the overview of the lesson plan and the Room panel
+/// accept the keys that navigate a lesson, and the exam accepts Page Down. The lesson list leaves Page Up and Page
 /// Down to the browser, for scrolling.
 fn applies_while_covered(covered_by: Panel, shortcut: &Shortcut) -> bool {
     let close_actions =
@@ -190,11 +190,12 @@ fn applies_while_covered(covered_by: Panel, shortcut: &Shortcut) -> bool {
         Shortcut::Dispatch(Action::Lesson(LessonAction::Forward)) if covered_by == Panel::Exam => {
             true
         }
+        Shortcut::Dispatch(Action::Clock(ClockAction::PlayPause)) => covered_by == Panel::Plan,
         Shortcut::Dispatch(
             Action::Lesson(_)
-            | Action::Clock(ClockAction::Step | ClockAction::PlayPause)
+            | Action::Clock(ClockAction::Step)
             | Action::Travel(TravelAction::Back),
-        ) => covered_by == Panel::Plan,
+        ) => matches!(covered_by, Panel::Plan | Panel::Room),
         Shortcut::Dispatch(_) | Shortcut::Digit(_) | Shortcut::Click(_) => false,
     }
 }

@@ -31,7 +31,7 @@ mod warnings;
 
 use std::rc::Rc;
 
-use app_state::{Action, AppState, Forward, LessonAction, Panel, Reading, UiAction};
+use app_state::{Action, AppState, Forward, LessonAction, Panel, Reading, RoomStep, UiAction};
 use gloo_timers::callback::Timeout;
 use lesson::{Page, PlanProgress, Target};
 use script::{ActCounts, Instruction};
@@ -44,7 +44,7 @@ use self::highlights::Highlights;
 pub use self::library::Library;
 pub use self::list::{LessonList, LessonListProps};
 use self::navigation::Navigation;
-pub(crate) use self::navigation::forward_label;
+pub(crate) use self::navigation::{ForwardButton, forward_label};
 use self::page_text::PageText;
 pub(crate) use self::plan_overview::plan_overview;
 pub use self::planning::Planning;
@@ -168,10 +168,11 @@ pub fn Lesson(props: &LessonProps) -> Html {
 }
 
 /// Returns the label and action of the button that leaves the lesson without retrying the missed
-/// questions, or `None` if the forward button does not lead through those questions.
+/// questions or playing its game, or `None` if the forward button leads to neither.
 fn skip_review(props: &LessonProps) -> Option<(Key, Action)> {
     let is_reviewing = match props.forward {
         Some(Forward::Reveal) => props.reading.is_repeated(),
+        Some(Forward::Room(RoomStep::Play(_))) => true,
         ref forward => *forward == Some(Forward::Repeat),
     };
     let next = |next| (key!("lesson-open-next"), LessonAction::Open(next, 0).into());

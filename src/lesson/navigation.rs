@@ -1,7 +1,7 @@
 //! A lesson's navigation buttons. The forward button does different things in different situations,
 //! such as revealing an answer or turning the page, and its label says which.
 
-use app_state::{Action, Forward, LessonAction};
+use app_state::{Action, Forward, LessonAction, RoomStep};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -25,27 +25,36 @@ pub(crate) fn forward_label(forward: &Forward) -> Option<Key> {
         Forward::Turn => key!("lesson-turn"),
         Forward::NextLesson(_) => key!("lesson-open-next"),
         Forward::EndPlan => key!("plan-finish"),
-        Forward::End => return None,
+        Forward::Room(RoomStep::StartPlan) => key!("plan-start"),
+        Forward::Room(RoomStep::Play(_)) => key!("game-play-on-phones"),
+        Forward::Room(RoomStep::Discuss) => key!("game-discuss"),
+        Forward::Room(RoomStep::NextLesson) => key!("lesson-open-next"),
+        Forward::Room(RoomStep::Summarize) => key!("room-results"),
+        Forward::Room(RoomStep::Stage | RoomStep::Exam) => key!("room-continue"),
+        Forward::Room(RoomStep::Confirm | RoomStep::Cancel) => key!("game-move-on"),
+        Forward::Room(RoomStep::Stay) | Forward::End => return None,
     })
 }
 
 /// Properties of [`ForwardButton`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct ForwardProps {
+pub(crate) struct ForwardProps {
     /// The action that the button performs.
-    pub(super) forward: Option<Forward>,
+    pub(crate) forward: Option<Forward>,
     /// Whether the lesson is a story, which plays automatically. In a story, the button is labelled
     /// "Next" for every step.
     #[prop_or_default]
-    pub(super) is_story: bool,
+    pub(crate) is_story: bool,
 }
 
 /// Renders the forward button, or a closing message at the end of the course.
 #[component]
-pub(super) fn ForwardButton(props: &ForwardProps) -> Html {
+pub(crate) fn ForwardButton(props: &ForwardProps) -> Html {
     let shared = use_shared();
-    let shows_key =
-        matches!(props.forward, Some(Forward::Undo | Forward::Return | Forward::StartPlan(_)));
+    let shows_key = matches!(
+        props.forward,
+        Some(Forward::Undo | Forward::Return | Forward::StartPlan(_) | Forward::Room(_))
+    );
     let name = match &props.forward {
         Some(Forward::Skip | Forward::Step | Forward::Turn) if props.is_story => {
             Some(key!("story-next"))

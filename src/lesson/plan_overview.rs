@@ -27,13 +27,15 @@ pub struct PlanOverviewProps {
     pub progress: Option<PlanProgress>,
     /// The action that the forward button performs.
     pub forward: Option<Forward>,
+    /// The offer to open a room.
+    pub room_offer: Html,
 }
 
 /// Renders [`PlanOverview`] with properties taken from the app state.
-pub fn plan_overview(state: &AppState) -> Html {
+pub fn plan_overview(state: &AppState, room_offer: Html) -> Html {
     html! {
         <PlanOverview curriculum={state.lessons().curriculum().clone()} progress={state.lessons().plan_progress()}
-            forward={state.forward()} />
+            forward={state.forward()} {room_offer} />
     }
 }
 
@@ -41,7 +43,7 @@ pub fn plan_overview(state: &AppState) -> Html {
 #[component]
 pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
     let shared = use_shared();
-    let PlanOverviewProps { curriculum, progress, forward } = props;
+    let PlanOverviewProps { curriculum, progress, forward, room_offer } = props;
     let planning = use_context::<Planning>().unwrap_or_default();
     let track = planning.track;
     let lessons = curriculum.plan.lessons(&curriculum.catalog);
@@ -85,6 +87,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
                 if !lessons.is_empty() {
                     <ForwardButton forward={forward.clone()} />
                 }
+                { room_offer.clone() }
                 if let Some(progress) = progress.filter(|_| !is_over) {
                     <span>{ progress_text(&shared.texts, progress) }</span>
                 }

@@ -45,6 +45,11 @@ pub struct Planning {
     pub follow: Callback<bool>,
     /// The callback that activates a track and deactivates the plan.
     pub follow_track: Callback<Track>,
+    /// The active track or plan as a URL query, such as `track=workshop`. It is empty if neither is
+    /// active.
+    pub order: Rc<str>,
+    /// The callback that activates another tab's `order`. It does not save the plan.
+    pub adopt: Callback<Rc<str>>,
 }
 
 /// The source of the lesson order.
@@ -60,6 +65,14 @@ impl Order {
     fn write_to_url(self, plan: &str) {
         browser::set_query_param(PLAN_PARAM, (self == Self::Plan).then(|| plan.to_owned()));
         browser::set_query_param(TRACK_PARAM, self.track().map(|track| track.id().to_owned()));
+    }
+
+    fn to_query(self, plan: &str) -> Rc<str> {
+        match self {
+            Self::Course => Rc::default(),
+            Self::Plan => format!("{PLAN_PARAM}={plan}").into(),
+            Self::Track(track) => format!("{TRACK_PARAM}={}", track.id()).into(),
+        }
     }
 
     fn track(self) -> Option<Track> {
@@ -110,6 +123,16 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
     });
     let follow_track =
         use_callback(set_order, |track, set_order| set_order.emit(Order::Track(track)));
+    let adopt = use_callback((text.setter(), order.setter()), |query: Rc<str>, (text, setter)| {
+        let (name, value) = query.split_once('=').unwrap_or_default();
+        let track = Track::from_id(value).map_or(Order::Course, Order::Track);
+        let order = if name == PLAN_PARAM { Order::Plan } else { track };
+        order.write_to_url(value);
+        if order == Order::Plan {
+            text.set(value.into());
+        }
+        setter.set(order);
+    });
     let parsed = use_memo(((*text).clone(), library.catalog.clone()), |(text, catalog)| {
         let parsed = catalog.as_ref().map(|catalog| Plan::read(text, catalog));
         let (plan, omitted) = parsed.unwrap_or_default();
@@ -119,7 +142,8 @@ pub fn use_plan(shared: &Shared, state: &AppState, library: &Library, embedded: 
     let active = if *order == Order::Plan { Plan::clone(&plan) } else { Plan::default() };
     use_curriculum(shared, library.catalog.clone(), active, order.track());
     let (is_active, track) = (*order == Order::Plan, order.track());
-    Planning { plan, omitted, is_active, track, change, follow, follow_track }
+    let order = order.to_query(&text);
+    Planning { plan, omitted, is_active, track, change, follow, follow_track, order, adopt }
 }
 
 /// Sends the lessons and their order to the app state whenever either one changes.

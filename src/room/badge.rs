@@ -1,13 +1,14 @@
 //! A small badge on the presenter's screen. It shows the room's code, so that latecomers can join,
 //! and lists the players who have yet to answer.
 
+use app_state::sync::Activity;
 use app_state::{AppState, Panel, UiAction};
 use room::Client;
 use text::key;
 use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
-use super::game_labels::group_status;
+use super::game_labels::{group_status, title};
 use super::labels::{group_name, group_waiting_text};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -50,8 +51,8 @@ pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
 }
 
 /// Returns the badge's status lines. If the presenter is watching a group's role-play game, they
-/// describe that group. Otherwise they describe the groups that are waiting for an answer in a
-/// lesson. If any participants are disconnected, an extra line says how many.
+/// describe that group. Otherwise they name the activity if the stage does not show it, or the
+/// groups that are waiting for an answer in a lesson. If any participants are disconnected, an extra line says how many.
 fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
     let line = |nth: usize, status: String| format!("{} · {status}", group_name(shared, nth));
     let mut lines: Vec<String> = match room.watched() {
@@ -63,6 +64,19 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
             .take(MAX_LINES)
             .collect(),
     };
+    let play = room.play();
+    let on_phones = match (room.activity(), play.rounds().last()) {
+        (Some(Activity::Game(_)), Some(round)) => Some(title(shared, round.game)),
+        (Some(Activity::Discussion(_)), Some(round)) => {
+            let game = [("game", title(shared, round.game).into())];
+            Some(shared.texts.with(key!("room-discussion"), &game))
+        }
+        (Some(Activity::Summary), _) => Some(shared.texts.get(key!("room-results"))),
+        _ => None,
+    };
+    if let Some(activity) = on_phones.filter(|_| room.watched().is_none()) {
+        lines = vec![shared.texts.with(key!("room-on-phones"), &[("activity", activity.into())])];
+    }
     let offline =
         client.room().participants.keys().filter(|id| !client.here().contains(id)).count();
     if offline > 0 {
@@ -83,7 +97,7 @@ pub(super) fn Resume() -> Html {
     let onresume = {
         let (shared, room) = (shared.clone(), room.clone());
         Callback::from(move |_: MouseEvent| {
-            shared.dispatch(UiAction::Open(Panel::Room));
+            shared.dispatch(UiAction::Close);
             room.resume();
         })
     };

@@ -168,7 +168,8 @@ fn close_code(event: &Event) -> Option<u16> {
     Some(js_sys::Reflect::get(event, &"code".into()).ok()?.as_f64()? as u16)
 }
 
-fn now_ms() -> u64 {
+/// Returns the wall-clock time in milliseconds.
+pub(super) fn now_ms() -> u64 {
     js_sys::Date::now() as u64
 }
 

@@ -5,8 +5,9 @@ use room::{ParticipantId, RoomAct, RoomToken};
 use text::{Key, key};
 use yew::prelude::*;
 
-use super::controller::{RoomState, random_token};
+use super::controller::RoomState;
 use super::membership::presenter_link;
+use super::tab::random_token;
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all};
 use crate::ui::icon::Icon;

@@ -1,6 +1,7 @@
 //! The presenter's view of the role-play games, in which participants act as Raft servers. It has
 //! the controls for the round and a card for each group of players.
 
+use app_state::RoomStep;
 use cluster::{Cluster, Node};
 use role_play::{Fault, Game, Group, Input, Move, Round, Seat};
 use room::Client;
@@ -12,69 +13,41 @@ use super::controller::RoomState;
 use super::game_labels::{goal, group_status, outcome_name, title};
 use super::labels::{group_name, name_by_id};
 use crate::seat::entry_text;
-use crate::ui::browser::fresh_seed;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::names::role_symbol;
 use crate::ui::shared::{Shared, use_shared};
-
-/// Starts `game` with everyone who is connected. If `game` is `None`, ends the current game.
-fn switch_game(room: &RoomState, game: Option<Game>) {
-    let start = |game| {
-        let client = room.client()?;
-        let everyone = client.room().participants.keys().copied();
-        let (connected, offline): (Vec<_>, Vec<_>) =
-            everyone.partition(|id| client.here().contains(id));
-        let players = if connected.is_empty() { offline } else { connected };
-        let uncorrected = client.room().answering.happens;
-        Some(Move::Start { game, seed: fresh_seed() as u32, players, uncorrected })
-    };
-    let next = game.and_then(start).unwrap_or(Move::Stop);
-    room.ask(next.into());
-}
 
 /// Renders the buttons that start the games, and a card for each group in the current game.
 #[component]
 pub(super) fn Games() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    // While we wait for the presenter to confirm a switch, this holds the argument for
-    // `switch_game`.
-    let pending = use_state_eq(|| None::<Option<Game>>);
     let (Some(client), play) = (room.client(), room.play()) else {
         return html! {};
     };
     let current = play.current();
     let unfinished = current.iter().flat_map(|round| round.unfinished());
     let unfinished: Vec<String> = unfinished.map(|nth| (nth + 1).to_string()).collect();
-    let request = |game: Option<Game>| {
-        let (room, pending, must_confirm) =
-            (room.clone(), pending.setter(), !unfinished.is_empty());
-        Callback::from(move |_: MouseEvent| {
-            pending.set(must_confirm.then_some(game));
-            if !must_confirm {
-                switch_game(&room, game)
-            }
-        })
-    };
     let reason = match client.room().participants.is_empty() {
         true => Some(shared.text(key!("room-nobody"))),
         false => (!play.can_start()).then(|| shared.text(key!("game-too-many"))),
     };
     let start = |game: Game| {
         html! {
-            <Button name={title(&shared, game)} reason={reason.clone()} onclick={request(Some(game))}
+            <Button name={title(&shared, game)} reason={reason.clone()} onclick={room.step(RoomStep::Play(game))}
                 pressed={current.is_some_and(|round| round.game == game)} />
         }
     };
-    let confirmation = pending.filter(|_| !unfinished.is_empty()).map(|game| {
-        let (room, pending) = (room.clone(), pending.setter());
-        let onanswer = Callback::from(move |is_confirmed| {
-            pending.set(None);
-            if is_confirmed {
-                switch_game(&room, game)
-            }
-        });
+    let is_confirming = room.session().is_some_and(|session| session.is_confirming());
+    let confirmation = is_confirming.then(|| {
+        let (confirm, cancel) = (room.step(RoomStep::Confirm), room.step(RoomStep::Cancel));
+        let onanswer =
+            Callback::from(
+                move |is_confirmed| {
+                    if is_confirmed { confirm.emit(()) } else { cancel.emit(()) }
+                },
+            );
         let question =
             shared.texts.with(key!("game-unfinished"), &[("groups", unfinished.join(", ").into())]);
         html! { <Confirm {question} action={shared.text(key!("game-move-on"))} {onanswer} /> }
@@ -83,8 +56,11 @@ pub(super) fn Games() -> Html {
         <section class="games" aria-labelledby="games-title">
             <h3 id="games-title">{ shared.text(key!("game-games")) }</h3>
             <div class="panel-row">{ for Game::ALL.map(start) }</div>
-            if let Some(round) = current { { controls(&shared, &room, round, request(None)) } }
+            if let Some(round) = current { { controls(&shared, &room, round) } }
             { confirmation }
+            if client.journal().is_round_flooded() {
+                <p class="mistake" role="alert">{ shared.text(key!("game-flooded")) }</p>
+            }
             if let Some(round) = current {
                 <ul class="game-groups">
                     { for (0..round.groups.len()).map(|nth| card(&shared, &room, &client, round, nth)) }
@@ -95,12 +71,7 @@ pub(super) fn Games() -> Html {
 }
 
 /// Renders the goal and the buttons that pause and end the round.
-fn controls(
-    shared: &Shared,
-    room: &RoomState,
-    round: &Round,
-    onstop: Callback<MouseEvent>,
-) -> Html {
+fn controls(shared: &Shared, room: &RoomState, round: &Round) -> Html {
     let (name, icon) = match round.is_paused {
         true => (key!("game-resume"), Icon::Play),
         false => (key!("game-pause"), Icon::Pause),
@@ -109,7 +80,7 @@ fn controls(
         <div class="game-controls">
             <p>{ goal(shared, round.game) }</p>
             <Button name={shared.text(name)} {icon} onclick={room.submit(Move::Pause(!round.is_paused))} />
-            <Button name={shared.text(key!("game-stop"))} onclick={onstop} />
+            <Button name={shared.text(key!("game-stop"))} onclick={room.step(RoomStep::Stage)} />
         </div>
     }
 }

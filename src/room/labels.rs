@@ -1,9 +1,9 @@
 //! The localized text for participants' names, "Waiting for" notices and room errors.
 
+use app_state::sync::RoomError;
 use room::{Client, HostTrouble, Participant, ParticipantId, Room, RoomRefusal, RoomSeat};
 use text::{Key, key};
 
-use super::controller::RoomError;
 use crate::ui::shared::Shared;
 
 /// Returns a participant's name, or a numbered placeholder if they gave none.

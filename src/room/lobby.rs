@@ -5,7 +5,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use app_state::UiAction;
+use app_state::sync::{Activity, RoomError, Session};
+use app_state::{Forward, RoomStep, UiAction};
 use cluster::Cluster;
 use layout::qr::Code;
 use raft::{ServerId, ServerSet};
@@ -20,12 +21,15 @@ use yew::prelude::*;
 
 use super::badge::Resume;
 use super::confirm::Confirm;
-use super::controller::{RoomError, RoomRole, RoomState};
+use super::controller::{RoomRole, RoomState};
 use super::devices::Devices;
+use super::discussion::discussion;
+use super::game_labels::title;
 use super::games::Games;
 use super::groups::Groups;
 use super::labels::{error_text, name_of, rejection_text, retention_notice};
 use super::results::Results;
+use crate::lesson::ForwardButton;
 use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
@@ -41,9 +45,11 @@ const LIMITS_S: [u16; 4] = [0, 30, 60, 120];
 pub struct LobbyProps {
     /// The cluster that the presenter is currently showing.
     pub cluster: Rc<Cluster>,
+    /// The effect of the forward key.
+    pub forward: Option<Forward>,
 }
 
-/// The part of an open room's lobby that is shown.
+/// The part of an open room's lobby that is shown, unless the activity has a screen of its own.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Screen {
     Room,
@@ -60,21 +66,48 @@ pub fn Lobby(props: &LobbyProps) -> Html {
     let room = use_context::<RoomState>().unwrap_or_default();
     let screen = use_state_eq(|| Screen::Room);
     let is_open = room.role() == Some(RoomRole::Presenter);
-    let (title, content) = match room.client().filter(|_| is_open) {
-        None => (key!("room-title"), no_room(&shared, &room)),
-        Some(_) if room.is_over() || *screen == Screen::Results => {
-            (key!("room-results"), results(&shared, &room, &screen))
+    // The room's controls are needed again as soon as another activity starts.
+    {
+        let screen = screen.setter();
+        use_effect_with(room.activity().filter(|it| it.panel().is_some()), move |_| {
+            screen.set(Screen::Room)
+        });
+    }
+    let (heading, content) = match (room.client().filter(|_| is_open), room.activity()) {
+        (None, _) => (shared.text(key!("room-title")), no_room(&shared, &room)),
+        (_, activity) if activity == Some(Activity::Summary) || *screen == Screen::Results => {
+            (shared.text(key!("room-results")), results(&shared, &room, &screen))
         }
-        Some(client) => {
-            (key!("room-title-open"), open_room(&shared, &room, &client, &props.cluster, &screen))
+        (_, Some(Activity::Discussion(nth))) => {
+            let round = room.play().rounds()[nth].clone();
+            let game = [("game", title(&shared, round.game).into())];
+            (
+                shared.texts.with(key!("room-discussion"), &game).into(),
+                discussion(&shared, &room, &round),
+            )
         }
+        (Some(client), _) => {
+            let content = open_room(&shared, &room, &client, &props.cluster, &screen);
+            (shared.text(key!("room-title-open")), content)
+        }
+    };
+    let has_step = matches!(props.forward, Some(Forward::Room(step)) if step != RoomStep::Confirm);
+    // Closing the panel would leave the phones on a discussion that the projector no longer shows.
+    let onclose = match room.activity() {
+        Some(Activity::Discussion(_) | Activity::Summary)
+            if room.is_presented() && !room.is_disconnected() =>
+        {
+            room.step(RoomStep::Stage)
+        }
+        _ => shared.callback(UiAction::Close),
     };
     html! {
         <section class="lobby" aria-labelledby="lobby-title">
             <div class="panel-top">
-                <h2 id="lobby-title">{ shared.text(title) }</h2>
+                <h2 id="lobby-title">{ heading }</h2>
+                if has_step { <ForwardButton forward={props.forward.clone()} /> }
                 <Button name={shared.text(if is_open { key!("room-to-table") } else { key!("button-close") })}
-                    icon={Icon::Cross} onclick={shared.callback(UiAction::Close)} />
+                    icon={Icon::Cross} onclick={onclose} />
             </div>
             { content }
             <p class="mistake" role="status">
@@ -85,32 +118,42 @@ pub fn Lobby(props: &LobbyProps) -> Html {
     }
 }
 
-/// Renders the results and a button. While the room is open, the button goes back to the room's
-/// controls. Once the room has ended, the button leaves the room.
+/// Renders the results and a button. The button goes back to the room's controls if the presenter
+/// came from there. In the summary it ends the room, and after that it leaves the room.
 fn results(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
-    let (name, next) = match room.is_over() {
-        true => (shared.text(key!("room-results-close")), Screen::Confirming),
-        false => (shared.text(key!("room-results-back")), Screen::Room),
-    };
-    let onanswer = {
-        let (room, screen) = (room.clone(), screen.setter());
-        Callback::from(move |is_confirmed| {
-            screen.set(Screen::Room);
-            if is_confirmed {
-                room.leave();
-            }
-        })
+    let (name, next) = match room.activity() {
+        _ if room.is_over() => (key!("room-results-close"), Screen::Confirming),
+        Some(Activity::Summary) => (key!("room-end"), Screen::Confirming),
+        _ => (key!("room-results-back"), Screen::Room),
     };
     let setter = screen.setter();
     html! {
         <Results>
             if **screen == Screen::Confirming {
-                <Confirm question={name} action={shared.text(key!("room-leave"))} {onanswer} />
+                { end_confirmation(shared, room, screen) }
             } else {
-                <Button {name} onclick={move |_| setter.set(next)} />
+                <Button name={shared.text(name)} onclick={move |_| setter.set(next)} />
             }
         </Results>
     }
+}
+
+/// Renders the question whether to end the room or, once it has ended, to discard its results.
+fn end_confirmation(shared: &Shared, room: &RoomState, screen: &UseStateHandle<Screen>) -> Html {
+    let (question, action) = match room.is_over() {
+        true => (key!("room-results-close"), key!("room-leave")),
+        false => (key!("room-end-question"), key!("room-end-confirm")),
+    };
+    let (room, screen) = (room.clone(), screen.setter());
+    let onanswer = Callback::from(move |is_confirmed| {
+        screen.set(Screen::Room);
+        match is_confirmed {
+            true if room.is_over() => room.leave(),
+            true => room.ask(RoomAct::End),
+            false => {}
+        }
+    });
+    html! { <Confirm question={shared.text(question)} action={shared.text(action)} {onanswer} /> }
 }
 
 /// Renders the options to open a room or join one.
@@ -219,14 +262,11 @@ fn room_controls(
         let screen = screen.setter();
         Callback::from(move |_: MouseEvent| screen.set(next))
     };
-    let onanswer = {
-        let (state, screen) = (state.clone(), screen.setter());
-        Callback::from(move |is_confirmed| {
-            screen.set(Screen::Room);
-            if is_confirmed {
-                state.ask(RoomAct::End);
-            }
-        })
+    let has_offline =
+        state.client().is_some_and(|it| room.participants.keys().any(|id| !it.here().contains(id)));
+    let remove_offline = {
+        let state = state.clone();
+        Callback::from(move |_: MouseEvent| state.change(Session::remove_offline))
     };
     html! {
         <div class="lobby-controls">
@@ -237,14 +277,14 @@ fn room_controls(
                     onclick={changed(Answering { hides_scores: !current.hides_scores, ..current.clone() })} />
                 <Button name={shared.text(key!("room-lock"))} pressed={room.locked}
                     onclick={state.submit(RoomAct::Lock(!room.locked))} />
+                if room.locked && has_offline {
+                    <Button name={shared.text(key!("room-remove-offline"))} onclick={remove_offline} />
+                }
                 <Button name={shared.text(key!("room-results"))} onclick={show(Screen::Results)} />
                 <Button class="danger" name={shared.text(key!("room-end"))} onclick={show(Screen::Confirming)} />
             </div>
             <Devices />
-            if **screen == Screen::Confirming {
-                <Confirm question={shared.text(key!("room-end-question"))}
-                    action={shared.text(key!("room-end-confirm"))} {onanswer} />
-            }
+            if **screen == Screen::Confirming { { end_confirmation(shared, state, screen) } }
         </div>
     }
 }

@@ -25,10 +25,6 @@ const ENDED_KEY: &str = "raft-workshop-room-ended";
 /// The query parameter that holds a room's code: `?room=KFRM4T`.
 pub(super) const ROOM_PARAM: &str = "room";
 
-/// The query parameters, besides [`ROOM_PARAM`], that [`presenter_link`] copies from this tab's
-/// URL.
-const COPIED_PARAMS: [&str; 2] = ["lang", "plan"];
-
 /// A stored membership: the room's code, the tab's token, its participant ID, whether it belongs to
 /// the presenter, and the index of the displayed group.
 ///
@@ -151,17 +147,11 @@ pub(super) fn saved_membership() -> Option<(Client, Option<usize>)> {
 pub(super) fn presenter_link(client: &Client, secret: RoomToken) -> String {
     let page_address = address();
     let address = if client.address().is_empty() { &page_address } else { client.address() };
-    // Commas need no escaping, and a shorter link makes a simpler QR code.
-    let escape =
-        |value: String| String::from(js_sys::encode_uri_component(&value)).replace("%2C", ",");
-    let params = COPIED_PARAMS
-        .iter()
-        .filter_map(|name| Some(format!("&{name}={}", escape(query_param(name)?))));
-    let (code, secret) = (client.code(), String::from(secret));
-    format!(
-        "{address}?{ROOM_PARAM}={code}{}{PRESENTER_FRAGMENT}{secret}",
-        params.collect::<String>()
-    )
+    let language =
+        query_param("lang").map(|it| format!("&lang={}", js_sys::encode_uri_component(&it)));
+    let (code, secret, language) =
+        (client.code(), String::from(secret), language.unwrap_or_default());
+    format!("{address}?{ROOM_PARAM}={code}{language}{PRESENTER_FRAGMENT}{secret}")
 }
 
 /// Returns a presenter's client if the page was opened with a [`presenter_link`]. Removes the

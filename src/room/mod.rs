@@ -1,7 +1,7 @@
 //! Rooms: live sessions that a presenter opens and an audience joins from their phones.
 //!
 //! In lessons and free play, the presenter's browser runs the simulation and the participants'
-//! browsers mirror it. `presenting` and `following` synchronize the app state with the room. The
+//! browsers mirror it. [`app_state::sync::Session`] synchronizes the app state with the room. The
 //! role-play games do not use the app state. Instead, each browser computes the state of the games
 //! from the moves recorded in the room's journal. `watch` copies one group's game to the
 //! presenter's cluster view.
@@ -10,9 +10,9 @@
 //! several browser tabs. Only one of them, the *conductor*, runs the simulation. The others are on
 //! standby and mirror it.
 //!
-//! `controller` holds the connection and this tab's identity in the room. `phone` is the
-//! participant's full-screen view, and `lobby`, `games`, `results` and `badge` are the presenter's
-//! views.
+//! `tab` connects the session to the browser, and `controller` offers it to the components. `phone`
+//! is the participant's full-screen view, and `lobby`, `games`, `discussion`, `results` and `badge`
+//! are the presenter's views. All of them derive their screen from the room's current activity.
 
 mod absence;
 mod badge;
@@ -20,9 +20,9 @@ mod confirm;
 mod connection;
 mod controller;
 mod devices;
+mod discussion;
 mod exam;
 mod export;
-mod following;
 mod game_labels;
 mod games;
 mod groups;
@@ -31,9 +31,10 @@ mod lobby;
 mod membership;
 mod participant;
 mod phone;
-mod presenting;
+mod plan;
 mod question;
 mod results;
+mod tab;
 mod watch;
 
 pub use self::badge::RoomBadge;
@@ -41,4 +42,5 @@ pub use self::controller::{RoomRole, RoomState, use_room};
 pub use self::exam::ExamSheet;
 pub use self::lobby::{Lobby, LobbyProps};
 pub use self::participant::{ParticipantView, ParticipantViewProps};
+pub use self::plan::{room_offer, use_room_plan};
 pub use self::question::poll_slots;

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use app_state::LessonAction;
-use lesson::{Block, Catalog, Page, PageChoice, choice_order};
+use lesson::{Block, Lesson, PageChoice, choice_order};
 use room::{Client, Poll, RoomAct, RoomQuestion, ShownLesson};
 use text::key;
 use yew::prelude::*;
@@ -19,13 +19,19 @@ use crate::lesson::{Library, PollSlots, markdown};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
-/// Returns the lesson title and the page that a question refers to.
-fn find<'a>(catalog: &'a Catalog, question: &RoomQuestion) -> Option<(&'a str, &'a Page)> {
-    let RoomQuestion::Page { lesson, page } = question else {
+/// Returns the lesson that a question refers to, and the index of its page. The lesson is either
+/// part of the course or the room's custom lesson.
+fn find(
+    library: &Library,
+    room: &RoomState,
+    question: &RoomQuestion,
+) -> Option<(Rc<Lesson>, usize)> {
+    let RoomQuestion::Page { lesson: slug, page } = question else {
         return None;
     };
-    let lesson: &Rc<_> = catalog.get(lesson)?;
-    Some((&lesson.title, lesson.pages.get(*page)?))
+    let custom = room.session()?.custom_lesson().filter(|it| it.slug == *slug).cloned();
+    let lesson = custom.or_else(|| library.catalog.as_ref()?.get(slug).cloned())?;
+    (*page < lesson.pages.len()).then_some((lesson, *page))
 }
 
 /// Returns a poll's choices in display order. Each item is a pair: the number shown on screen, and
@@ -60,12 +66,11 @@ pub(super) fn SharedPage() -> Html {
     let shown = room.tables.get(usize::from(room.stage)).and_then(|it| it.shown.lesson.as_deref());
     let page_question = shown.map(ShownLesson::question);
     let question = room.poll.as_ref().map(|poll| poll.question.clone()).or(page_question);
-    let page = library.catalog.as_ref().and_then(|catalog| find(catalog, question.as_ref()?));
-    let Some((title, page)) = page else {
-        // Only the presenter's browser has this lesson, so show the choices as numbers without
-        // text.
+    let Some((lesson, index)) = question.as_ref().and_then(|it| find(&library, &state, it)) else {
+        // This browser does not have the lesson yet, so show the choices as numbers without text.
         return html! { if room.poll.is_some() { { choices(&shared, &state, &client, &[]) } } };
     };
+    let (title, page) = (&lesson.title, &lesson.pages[index]);
     let is_explained = |shown: &ShownLesson| {
         Some(shown.question()) == question
             && shown.line >= page.lines.len()
@@ -80,7 +85,7 @@ pub(super) fn SharedPage() -> Html {
         return html! {};
     }
     let challenge = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
-    let challenge = challenge.and_then(|_| challenge_button(&shared, &library, &client));
+    let challenge = challenge.map(|_| challenge_button(&shared, &client, &lesson, index));
     let block = |block: &Block| match block {
         Block::Choices(all) if room.poll.is_some() => choices(&shared, &state, &client, all),
         // Hide the choices until the poll opens.
@@ -103,16 +108,12 @@ pub(super) fn SharedPage() -> Html {
 
 /// Renders the button that opens the challenge in this participant's browser. Once they have solved
 /// the challenge, renders a confirmation instead.
-fn challenge_button(shared: &Shared, library: &Library, client: &Client) -> Option<Html> {
-    let RoomQuestion::Page { lesson, page } = &client.room().poll.as_ref()?.question else {
-        return None;
-    };
+fn challenge_button(shared: &Shared, client: &Client, lesson: &Rc<Lesson>, page: usize) -> Html {
     if own_vote(client).is_some() {
-        return Some(html! { <p role="status">{ shared.text(key!("room-done")) }</p> });
+        return html! { <p role="status">{ shared.text(key!("room-done")) }</p> };
     }
-    let lesson = library.catalog.as_ref()?.get(lesson)?.clone();
-    let onclick = shared.callback(LessonAction::Open(lesson, *page));
-    Some(html! { <Button class="main" name={shared.text(key!("room-try"))} {onclick} /> })
+    let onclick = shared.callback(LessonAction::Open(lesson.clone(), page));
+    html! { <Button class="main" name={shared.text(key!("room-try"))} {onclick} /> }
 }
 
 /// Renders the poll's choices. A participant can change their vote until the answer is revealed.

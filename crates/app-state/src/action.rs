@@ -19,6 +19,7 @@ use share::{Saved, View};
 use crate::history::{Goal, Preset, Program};
 use crate::lesson::StepRecognizer;
 use crate::notice::Notice;
+use crate::room::RoomKeys;
 use crate::state::AppState;
 use crate::ui::Panel;
 
@@ -114,7 +115,7 @@ impl Action {
                         | LessonAction::InstallTrack(..)
                         | LessonAction::SetPresented(_)
                 )
-                | Self::Ui(UiAction::Scrub(_))
+                | Self::Ui(UiAction::Scrub(_) | UiAction::SetRoomKeys(_))
         )
     }
 
@@ -422,6 +423,8 @@ pub enum UiAction {
     NextSide(ServerId),
     /// Reports that the user has started or stopped dragging along the timeline.
     Scrub(bool),
+    /// Sets what the forward and back keys do in a room.
+    SetRoomKeys(RoomKeys),
 }
 
 /// Whether an action applies to one direction of a link or to both.

@@ -52,7 +52,7 @@ pub use self::lesson::{
 };
 pub use self::notice::{Notice, RunLimit, StorageError, UrlParameterError};
 pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, StepAnimation};
-pub use self::room::RoomRole;
+pub use self::room::{RoomKeys, RoomRole, RoomStep};
 pub use self::seat::{Prompt, Seats, Verdict};
 pub use self::spotlight::{READING_MS, ReadingTimer};
 pub use self::state::AppState;

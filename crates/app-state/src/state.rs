@@ -199,6 +199,11 @@ impl AppState {
     /// open, in which case the key steps the cluster.
     #[must_use]
     pub fn forward(&self) -> Option<Forward> {
+        self.room.keys.forward.map(Forward::Room).or_else(|| self.forward_without_room())
+    }
+
+    /// Returns the effect that the forward key has unless a room takes it over.
+    pub(crate) fn forward_without_room(&self) -> Option<Forward> {
         if self.ui.is_open(Panel::Plan) {
             return Some(self.lessons.forward_from_plan());
         }

@@ -1,8 +1,10 @@
 //! Tests of the app state and of every action that changes it, without a browser.
 
 mod state {
+    mod class;
     mod page;
 
+    mod activities;
     mod animation;
     mod clock;
     mod cut_links;
@@ -23,6 +25,7 @@ mod state {
     mod room;
     mod script;
     mod seat;
+    mod session;
     mod start;
     mod steps;
     mod story;

@@ -13,7 +13,7 @@ use crate::lesson::planning::use_plan;
 use crate::lesson::url::use_lesson_url;
 use crate::lesson::{Library, Planning};
 use crate::presenter::use_stage;
-use crate::room::{RoomBadge, RoomState, use_room};
+use crate::room::{RoomBadge, RoomState, use_room, use_room_plan};
 use crate::storage::autosave::{use_autosave, use_story_offer};
 use crate::storage::files;
 use crate::storage::links::use_links;
@@ -83,6 +83,7 @@ pub fn Background(props: &BackgroundProps) -> Html {
     let library = use_library(&shared, state, room.has_active_lesson());
     use_lesson_url(&shared, state, &library, embedded);
     let planning = use_plan(&shared, state, &library, embedded);
+    use_room_plan(&room, &planning);
     let presenter = use_stage(&shared, state, &library, embedded, room.is_presented());
     let open_file = {
         let shared = shared.clone();

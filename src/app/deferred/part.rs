@@ -19,7 +19,7 @@ use crate::narration::narration;
 use crate::panels::panel;
 use crate::props::{PrintView, PrintViewProps};
 use crate::room::{
-    ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, poll_slots,
+    ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, poll_slots, room_offer,
 };
 use crate::seat::{seat_bar, seat_panel};
 use crate::stage::overlay::{Overlay, OverlayProps};
@@ -114,7 +114,7 @@ impl Part {
             Self::Experiment => html! { <ExperimentView /> },
             Self::Lobby(props) => html! { <Lobby ..props /> },
             Self::Participant(props) => html! { <ParticipantView ..*props /> },
-            Self::PlanOverview(state) => plan_overview(&state),
+            Self::PlanOverview(state) => plan_overview(&state, room_offer(&state)),
             Self::StoryOffer => html! { <StoryOffer /> },
             Self::Lesson(state) => lesson_page(&state, poll_slots()),
             Self::Roles(state) => role_strip(&state),

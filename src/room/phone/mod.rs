@@ -7,8 +7,8 @@ mod game;
 mod server;
 mod task;
 
+use app_state::sync::Activity;
 use role_play::results::{Tally, ranking};
-use room::{Poll, RoomQuestion};
 use text::{Language, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -18,6 +18,7 @@ use self::frame::{Frame, LanguageChoice};
 pub(super) use self::frame::{Identity, lesson_seat, notice};
 use self::game::GameScreen;
 use super::controller::RoomState;
+use super::discussion::{decisions, missed_rules};
 use super::game_labels::{tally_text, title};
 use super::question::{SharedPage, own_vote};
 use crate::ui::button::Button;
@@ -30,18 +31,14 @@ pub(super) fn full_screen(
     is_prompted: bool,
     onlanguage: &Callback<Language>,
 ) -> Option<Html> {
-    let is_vote =
-        |poll: &Poll| matches!(poll.question, RoomQuestion::Page { .. }) && !poll.is_challenge();
-    let screen = match (room.client().filter(|client| client.is_member()), room.play().current()) {
-        (None, _) => html! { <JoinScreen /> },
-        _ if room.is_over() => html! { <ResultScreen /> },
-        (_, Some(round)) => html! { <GameScreen key={round.index} /> },
-        (Some(client), None) => {
-            // After the answer is revealed, keep showing the poll to those who voted, so that they
-            // see the solution.
-            let is_shown = client.room().poll.as_ref().is_some_and(is_vote)
-                && (!client.room().revealed || own_vote(&client).is_some());
-            (is_shown && !is_prompted).then(|| html! { <VoteScreen /> })?
+    let screen = match room.activity() {
+        None => html! { <JoinScreen /> },
+        Some(Activity::Summary) => html! { <ResultScreen /> },
+        Some(Activity::Game(round)) => html! { <GameScreen key={round} /> },
+        Some(Activity::Discussion(_)) => html! { <DiscussionScreen /> },
+        Some(Activity::Vote) if !is_prompted => html! { <VoteScreen /> },
+        Some(Activity::Stage | Activity::Vote | Activity::Challenge | Activity::Exam(_)) => {
+            return None;
         }
     };
     Some(html! {
@@ -86,7 +83,7 @@ fn JoinScreen() -> Html {
 fn VoteScreen() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    let is_turn = room.client().is_some_and(|client| own_vote(&client).is_none());
+    let is_turn = room.client().is_some_and(|it| own_vote(&it).is_none() && !it.room().revealed);
     use_vibration(is_turn.then_some(0));
     let is_correct = room
         .client()
@@ -105,7 +102,33 @@ fn VoteScreen() -> Html {
     }
 }
 
-/// Renders the participant's own result after the room's session has ended.
+/// Renders the participant's own mistakes in the game that the class is discussing.
+#[component]
+fn DiscussionScreen() -> Html {
+    let shared = use_shared();
+    let room = use_context::<RoomState>().unwrap_or_default();
+    let (you, play) = (room.client().and_then(|client| client.you()), room.play());
+    let Some(round) = play.rounds().last() else {
+        return html! {};
+    };
+    let own = decisions(round).filter(|it| Some(it.player) == you);
+    let tally = Tally::of(own.clone());
+    html! {
+        <Frame screen="discussion" status={shared.text(key!("room-follow-discussion"))}>
+            <div class="phone-center">
+                <h2>{ title(&shared, round.game) }</h2>
+                if tally.answered == 0 {
+                    <p>{ shared.text(key!("room-own-empty")) }</p>
+                } else {
+                    <p>{ tally_text(&shared, tally) }</p>
+                    { missed_rules(&shared, own) }
+                }
+            </div>
+        </Frame>
+    }
+}
+
+/// Renders the participant's own result, in the summary and after the room has ended.
 #[component]
 fn ResultScreen() -> Html {
     let shared = use_shared();
@@ -126,8 +149,9 @@ fn ResultScreen() -> Html {
         let room = room.clone();
         Callback::from(move |_: MouseEvent| room.leave())
     };
+    let status = if room.is_over() { key!("room-over") } else { key!("room-results") };
     html! {
-        <Frame screen="result" status={shared.text(key!("room-over"))}>
+        <Frame screen="result" status={shared.text(status)}>
             <div class="phone-center">
                 if let Some(standing) = standing {
                     <p class="phone-big">{ format!("{}%", standing.tally.percent()) }</p>
@@ -143,7 +167,9 @@ fn ResultScreen() -> Html {
                 }
             </div>
             <ul class="phone-games">{ for games }</ul>
-            <Button class="phone-main" name={shared.text(key!("room-leave"))} {onclick} />
+            if room.is_over() {
+                <Button class="phone-main" name={shared.text(key!("room-leave"))} {onclick} />
+            }
         </Frame>
     }
 }

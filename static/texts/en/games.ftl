@@ -16,6 +16,9 @@ game-goal-membership = Add S4 and S5. First commit the joint configuration C-old
 
 ## The presenter
 
+game-play-on-phones = Play on the phones
+game-discuss = Discuss the game
+game-flooded = Someone is flooding this game with moves. Lock the room, remove the participants you do not know and start the game again.
 game-games = Role-play games
 game-too-many = This room has reached its limit on games. Open a new room.
 game-pause = Pause game

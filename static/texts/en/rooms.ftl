@@ -103,6 +103,14 @@ room-too-fast = Too many actions at once. Wait a moment.
 
 ## The badge on the presenter's stage
 
+room-continue = Continue
+room-discussion = Discussion · { $game }
+room-follow-discussion = Follow the discussion on the projector
+room-no-wrong-answers = There were no wrong answers.
+room-on-phones = On the phones: { $activity }
+room-remove-offline = Remove everyone who is offline
+room-lesson-not-sent = The phones cannot show this lesson, because the room has no space for it.
+plan-open-room = Open a room for the phones
 room-badge = Room { $code }
 room-resume = Resume room { $code }
 room-resume-dismiss = Forget this room

@@ -105,6 +105,14 @@ room-too-fast = Слишком много действий подряд. Под�
 
 ## The badge on the presenter's stage
 
+room-continue = Продолжить
+room-discussion = Обсуждение · { $game }
+room-follow-discussion = Следите за обсуждением на экране
+room-no-wrong-answers = Неверных ответов не было.
+room-on-phones = На телефонах: { $activity }
+room-remove-offline = Удалить всех, кто не в сети
+room-lesson-not-sent = Телефоны не могут показать этот урок: в комнате для него нет места.
+plan-open-room = Открыть комнату для телефонов
 room-badge = Комната { $code }
 room-resume = Вернуться в комнату { $code }
 room-resume-dismiss = Забыть эту комнату

@@ -16,6 +16,9 @@ game-goal-membership = 加入 S4 和 S5。先提交联合配置 C-old,new，此�
 
 ## The presenter
 
+game-play-on-phones = 在手机上玩
+game-discuss = 讨论这局游戏
+game-flooded = 有人在向本局游戏大量发送操作。请锁定房间，移除不认识的参与者，然后重新开始游戏。
 game-games = 角色扮演游戏
 game-too-many = 此房间的游戏次数已达上限，请新建房间。
 game-pause = 暂停游戏

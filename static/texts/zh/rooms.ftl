@@ -98,6 +98,14 @@ room-too-fast = 操作过于频繁，请稍候。
 
 ## The badge on the presenter's stage
 
+room-continue = 继续
+room-discussion = 讨论 · { $game }
+room-follow-discussion = 请看投影，参与讨论
+room-no-wrong-answers = 没有答错的题。
+room-on-phones = 手机上正在进行：{ $activity }
+room-remove-offline = 移除所有离线的参与者
+room-lesson-not-sent = 房间空间不足，手机无法显示这节课。
+plan-open-room = 为手机创建房间
 room-badge = 房间 { $code }
 room-resume = 恢复房间 { $code }
 room-resume-dismiss = 不再提示此房间

@@ -26,6 +26,7 @@ pub(crate) use self::reading::{LessonPosition, Replay};
 pub use self::recognize::{STEP_RECOGNIZER, StepRecognizer};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;
+use crate::room::RoomStep;
 
 /// The extra time, in milliseconds, that a story page stays on screen on top of the time needed to
 /// read it.
@@ -70,6 +71,8 @@ pub enum Forward {
     NextLesson(Rc<Lesson>),
     /// Shows the completed plan.
     EndPlan,
+    /// Takes a step in the room that this tab presents.
+    Room(RoomStep),
     /// Does nothing, because the course is over.
     End,
 }
@@ -199,6 +202,10 @@ impl Lessons {
             !it.lesson().is_story && !has_task && !it.has_open_question()
         };
         self.has_acted && !self.is_presented && self.open_reading().is_some_and(needs_no_input)
+    }
+
+    pub(crate) fn is_track(&self) -> bool {
+        self.is_track
     }
 
     pub(crate) fn set_acted(&mut self, has_acted: bool) {

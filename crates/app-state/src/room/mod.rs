@@ -6,9 +6,13 @@
 //! and queues the user's actions until it takes over. The protocol between the tabs is in
 //! [`sync`](crate::sync).
 
+mod keys;
+
 use std::rc::Rc;
 
 use raft::Micros;
+
+pub use self::keys::{RoomKeys, RoomStep};
 
 /// The maximum number of queued actions. Without a limit, a presenter who keeps clicking while
 /// disconnected would flood the room after reconnecting.
@@ -20,6 +24,7 @@ const MAX_QUEUED: usize = 50;
 pub struct RoomRole<A> {
     presenter_time: Option<Micros>,
     standby: Option<Rc<Standby<A>>>,
+    pub(crate) keys: RoomKeys,
 }
 
 /// The state that a presenter's tab keeps while another tab conducts the room.
@@ -42,7 +47,7 @@ impl<A> Eq for Standby<A> {}
 
 impl<A> Default for RoomRole<A> {
     fn default() -> Self {
-        Self { presenter_time: None, standby: None }
+        Self { presenter_time: None, standby: None, keys: RoomKeys::default() }
     }
 }
 

@@ -276,7 +276,7 @@ fn is_behind(state: &AppState, published: &ShownTable) -> bool {
 fn caught_up_with(state: &AppState, published: &ShownTable) -> Option<AppState> {
     let lesson =
         published.lesson.as_deref().filter(|it| !it.is_left && is_behind(state, published))?;
-    let unanimated = state.clone().after(ClockAction::Animate(false));
+    let unanimated = state.off_screen().after(ClockAction::Animate(false));
     let states = std::iter::successors(Some(unanimated), |candidate| {
         Some(candidate.clone().after(LessonAction::Forward))
     });

@@ -6,8 +6,11 @@
 //! *seat* is a server that a participant plays, and a *prompt* asks how that server handles an
 //! input.
 
+use std::rc::Rc;
+
 use cluster::Command;
 use cluster::history::{MAX_ACTS, Run, RunError};
+use lesson::Lesson;
 use raft::{MAX_SERVERS, ServerId, ServerSet};
 use room::{Room, RoomTable, RunText, ShownTable};
 use script::Sentence;
@@ -29,6 +32,8 @@ pub struct RunMirror {
     /// answer.
     answered: Option<PromptId>,
     divergence: Option<Divergence>,
+    /// The room's custom lesson.
+    pub(super) custom_lesson: Option<Rc<Lesson>>,
 }
 
 /// The identity of a prompt: its table, its position, and the command that is waiting for an
@@ -122,7 +127,7 @@ impl RunMirror {
         let seats = prompted.into_iter().fold(seats_at(room, number), ServerSet::with);
         let command = pending_command(&run, &published.waits, seats)?;
         state.playback.set_resumes(published.resumes);
-        mirror_lesson(&mut state, published.lesson.as_deref());
+        mirror_lesson(&mut state, published.lesson.as_deref(), self.custom_lesson.as_ref());
         mirror_seats(&mut state, seats, command.as_ref());
         Ok(state)
     }

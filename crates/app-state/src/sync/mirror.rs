@@ -121,19 +121,27 @@ pub(super) fn mirror_seats(state: &mut AppState, seats: ServerSet, pending: Opti
 }
 
 /// Opens, advances or closes the lesson to match the presenter's tab. The caller must mirror the
-/// run first.
-pub(super) fn mirror_lesson(state: &mut AppState, published: Option<&ShownLesson>) {
+/// run first. `custom` is the room's custom lesson, if it has one.
+pub(super) fn mirror_lesson(
+    state: &mut AppState,
+    published: Option<&ShownLesson>,
+    custom: Option<&Rc<Lesson>>,
+) {
     state.lessons.set_progress_to_resume(None);
     state.lessons.set_autoplays(false);
     let Some(published) = published else {
         return state.lessons.set_closed(true);
     };
     state.room.set_conductor_left_lesson(published.is_left);
-    let current =
-        state.lessons.shared_reading().filter(|it| it.lesson().slug == published.name).cloned();
+    // All custom lessons have the same ID.
+    let custom = custom.filter(|lesson| lesson.slug == published.name);
+    let is_same =
+        |it: &Rc<Lesson>| it.slug == published.name && custom.is_none_or(|custom| custom == it);
+    let current = state.lessons.shared_reading().filter(|it| is_same(it.lesson())).cloned();
     // The lesson is missing from the catalog while the lessons are still loading.
     let Some(known) = current.clone().or_else(|| {
-        let lesson = state.lessons.curriculum().catalog.get(&published.name)?.clone();
+        let lesson =
+            custom.or_else(|| state.lessons.curriculum().catalog.get(&published.name))?.clone();
         play_lesson_up_to(state, &lesson, published.page)
     }) else {
         return;

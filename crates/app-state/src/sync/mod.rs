@@ -2,17 +2,31 @@
 //! publishes its simulation run, and the other tabs mirror it.
 //!
 //! Every tab replays the run in its own simulator, so only commands cross the network.
+//! [`Session`] is a tab's whole side of a room, and the other types are its parts.
 
+mod activity;
+mod clicker;
 mod conductor;
+mod cue;
+mod director;
 mod follower;
+mod following;
+mod lesson_source;
 mod mirror;
+mod presenting;
 mod ranking;
+mod session;
 mod side_tables;
 mod standby;
 mod writer;
 
+pub use self::activity::Activity;
+pub use self::clicker::leads_to_games;
 pub use self::conductor::{Conductor, ConductorStep};
 pub use self::follower::{Divergence, MirrorError, RunMirror};
+pub use self::following::is_attempting_challenge;
+pub use self::presenting::Now;
 pub use self::ranking::most_advanced;
+pub use self::session::{Effect, RoomError, Session, SessionEvent};
 pub use self::side_tables::next_side_table_action;
 pub use self::writer::{PublishError, RunWriter, checksum};

@@ -2,6 +2,7 @@
 //! conductor. The *conductor* is the browser tab that drives the simulation. The presenter's other
 //! tabs are on *standby* and queue their actions.
 
+use crate::room::RoomKeys;
 use crate::state::AppState;
 use crate::undo::UndoStack;
 use crate::update::cancel_prompt;
@@ -35,6 +36,14 @@ impl AppState {
     pub fn without_queued_actions(mut self) -> Self {
         self.room.clear_queue();
         self
+    }
+
+    /// Returns a copy of this state for a simulation that runs off screen. The copy has no queued
+    /// actions, and its forward key always advances the lesson.
+    pub(super) fn off_screen(&self) -> Self {
+        let mut copy = self.clone().without_queued_actions();
+        copy.room.keys = RoomKeys::default();
+        copy
     }
 
     /// Takes this tab off standby and applies the queued actions. The undo history is cleared

@@ -14,7 +14,7 @@ use crate::ui::Panel;
 
 pub(super) fn handle_travel(state: &mut AppState, action: TravelAction) -> Outcome {
     match action {
-        TravelAction::Back if state.is_following_lesson() || state.ui.is_open(Panel::Plan) => {
+        TravelAction::Back if state.is_following_lesson() || is_overview_open(state) => {
             return backward(state);
         }
         TravelAction::Back => return travel::step_back(state),
@@ -75,16 +75,25 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
     Ok(())
 }
 
-/// Handles the Step button. If the lesson plan is open, or the user is following a lesson that has
-/// not ended, the button acts like the forward key. Otherwise, it steps the simulation.
+fn is_overview_open(state: &AppState) -> bool {
+    matches!(state.ui.panel(), Some(Panel::Plan | Panel::Room))
+}
+
+/// Handles the Step button. If the lesson plan or the Room panel is open, or the user is following
+/// a lesson that has not ended, the button acts like the forward key. Otherwise, it steps the
+/// simulation.
 pub(super) fn step(state: &mut AppState) -> Outcome {
-    let is_guided = state.ui.is_open(Panel::Plan)
+    let is_guided = is_overview_open(state)
         || (state.is_following_lesson() && state.forward() != Some(Forward::End));
     if is_guided { forward(state) } else { travel::step_forward(state) }
 }
 
 /// Performs the action that [`AppState::forward`] returns.
 pub(super) fn forward(state: &mut AppState) -> Outcome {
+    if state.room.keys.forward.is_none() && state.ui.is_open(Panel::Room) {
+        state.ui.set_panel(None);
+        return Ok(());
+    }
     let Some(forward) = state.forward() else {
         return travel::step_forward(state);
     };
@@ -102,6 +111,7 @@ pub(super) fn forward(state: &mut AppState) -> Outcome {
         Forward::Reveal => state.lessons.reveal_answer(),
         Forward::Repeat => lesson::repeat_missed(state),
         Forward::EndPlan => state.ui.set_panel(Some(Panel::Plan)),
+        Forward::Room(step) => state.room.keys.pressed = Some(step),
         Forward::End => {}
     }
     Ok(())
@@ -109,7 +119,11 @@ pub(super) fn forward(state: &mut AppState) -> Outcome {
 
 /// Reverses the last [`forward`].
 fn backward(state: &mut AppState) -> Outcome {
-    if state.ui.is_open(Panel::Plan) {
+    if state.room.keys.backward.is_some() {
+        state.room.keys.pressed = state.room.keys.backward;
+    } else if state.ui.is_open(Panel::Room) {
+        state.ui.set_panel(None);
+    } else if state.ui.is_open(Panel::Plan) {
         if state.has_backward() {
             state.ui.set_panel(None);
         }

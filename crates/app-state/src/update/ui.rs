@@ -25,6 +25,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::ToggleMember(server) => state.ui.toggle_member(server, state.timeline.cluster()),
         UiAction::NextSide(server) => state.ui.move_to_next_side(server),
         UiAction::Scrub(is_scrubbing) => state.timeline.set_scrubbing(is_scrubbing),
+        UiAction::SetRoomKeys(keys) => state.room.keys = keys,
     }
     Ok(())
 }

@@ -10,21 +10,55 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use app_state::sync::{Conductor, Divergence, RunMirror, next_side_table_action};
-use app_state::{
-    Action, AppState, ClockAction, Notice, Panel, Reading, RunAction, SeatAction, UiAction,
-};
 use cluster::Cluster;
-use room::{Poll, Room, RoomAct, RoomQuestion};
+use lesson::{FROM_A_FILE, Lesson};
+use raft::Micros;
+use room::{Client, Poll, Room, RoomAct, RoomQuestion};
 use script::Sentence;
 use text::key;
 
-use super::controller::RoomController;
-use crate::ui::shared::Shared;
+use super::activity::Activity;
+use super::conductor::Conductor;
+use super::follower::{Divergence, RunMirror};
+use super::side_tables::next_side_table_action;
+use crate::{
+    Action, AppState, ClockAction, Notice, Panel, Reading, RunAction, SeatAction, UiAction,
+};
 
 /// The interval between automatic message deliveries in a hidden group, in milliseconds. A message
 /// is delivered automatically only if no participant is playing the server that sent it.
 const DELIVERY_INTERVAL_MS: u64 = 1_500;
+
+/// The values that a tab reads from its environment each time it synchronizes with the room.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Now {
+    /// The wall-clock time in milliseconds.
+    pub ms: u64,
+    /// The virtual time on the stage.
+    pub virtual_time: Micros,
+    /// A random number, which seeds a game if one starts.
+    pub random: u32,
+}
+
+/// This tab's copy of the room's custom lesson.
+#[derive(Clone, PartialEq, Default)]
+pub(super) enum CustomLesson {
+    /// The room has no custom lesson, or it is invalid.
+    #[default]
+    None,
+    /// The tab has yet to parse the lesson.
+    Pending,
+    Parsed(Rc<Lesson>),
+}
+
+impl CustomLesson {
+    pub(super) fn get(&self) -> Option<&Rc<Lesson>> {
+        match self {
+            Self::Parsed(lesson) => Some(lesson),
+            Self::None | Self::Pending => None,
+        }
+    }
+}
 
 /// The state of all groups.
 #[derive(Default)]
@@ -37,9 +71,9 @@ pub(super) struct Presenting {
     conducts: bool,
     /// The index of the group that the user has asked to see.
     requested: Option<usize>,
-    /// The arguments of the previous call to `exam_step`: the open panel, and whether the room had
-    /// an exam question.
-    previous_exam_state: (Option<Panel>, bool),
+    /// Whether the lessons have failed to load, in which case a takeover does not wait for them.
+    lacks_lessons: bool,
+    custom_lesson: CustomLesson,
 }
 
 /// The state that this tab keeps for one group.
@@ -55,16 +89,6 @@ struct PresentedGroup {
     last_seen: Option<SeenUpdate>,
     /// Whether that update could not be replayed.
     replay_failed: bool,
-}
-
-/// A step that makes this tab's exam panel consistent with the room's exam question.
-enum ExamStep {
-    /// Open the exam panel in this tab.
-    Open,
-    /// Close the exam panel in this tab.
-    Close,
-    /// Withdraw the question from the room.
-    Withdraw,
 }
 
 /// The sequence number of the last update that this tab saw for a group, and whether the lessons
@@ -88,77 +112,91 @@ impl Presenting {
         self.conducts.then_some(self.shown)
     }
 
+    pub(super) fn custom_lesson(&self) -> &CustomLesson {
+        &self.custom_lesson
+    }
+
+    pub(super) fn set_custom_lesson(&mut self, lesson: CustomLesson) {
+        self.custom_lesson = lesson;
+        self.groups.iter_mut().for_each(|group| group.last_seen = None);
+    }
+
     /// Requests that the stage show the group with this index.
     pub(super) fn request(&mut self, number: usize) {
         self.requested = Some(number);
     }
 
-    /// Advances the groups if this tab is the conductor, and mirrors the conductor otherwise. A
-    /// standby tab takes over when the presenter acts in that tab or when the conductor disappears.
-    pub(super) fn sync(controller: &mut RoomController, shared: &Shared, state: &AppState) {
-        let Some(client) = &mut controller.client else {
-            return;
-        };
-        if client.is_idle() {
-            let has_question = client.room().exam_number().is_some();
-            match controller.presenting.exam_step(state.ui().panel(), has_question) {
-                Some(ExamStep::Open) => shared.dispatch(UiAction::Open(Panel::Exam)),
-                Some(ExamStep::Close) => shared.dispatch(UiAction::Close),
-                Some(ExamStep::Withdraw) => return controller.conduct(RoomAct::PutAway),
-                None => {}
-            }
-        }
-        let conducts = client.conducts();
-        if conducts && controller.presenting.conducts {
-            return Self::conduct(controller, shared, state);
-        }
-        let is_conductor_gone = client.is_conductor_gone(js_sys::Date::now() as u64);
-        let has_user_acted =
-            state.room().wants_to_conduct() || controller.presenting.requested.is_some();
-        let requests_control =
-            !conducts && client.is_idle() && (has_user_acted || is_conductor_gone);
-        controller.presenting.stand_by(client.room(), shared, state, conducts);
-        if requests_control {
-            controller.ask(RoomAct::Conduct);
-        }
+    /// Returns whether this tab is the conductor and has opened a lesson page that the room does
+    /// not know about yet.
+    pub(super) fn has_unpublished_page(&self, client: &Client, state: &AppState) -> bool {
+        let shown = client.room().tables.get(self.shown).and_then(|it| it.shown.lesson.as_ref());
+        let is_new = |it: &Reading| shown.is_none_or(|shown| shown.question() != question_id(it));
+        self.conducts
+            && client.conducts()
+            && !self.has_sync_error()
+            && state.lessons().open_reading().is_some_and(is_new)
     }
 
-    /// Returns the step that keeps the exam panel in sync across the presenter's tabs.
-    /// `has_question` is `true` if the room has an exam question. A presenter who opens the Room
-    /// panel during the exam returns to the exam when that panel closes.
-    fn exam_step(&mut self, panel: Option<Panel>, has_question: bool) -> Option<ExamStep> {
-        let (previous_panel, had_question) =
-            std::mem::replace(&mut self.previous_exam_state, (panel, has_question));
-        match (previous_panel, panel) {
-            (_, Some(Panel::Exam)) => (had_question && !has_question).then_some(ExamStep::Close),
-            _ if !has_question => None,
-            (Some(Panel::Room), None) => Some(ExamStep::Open),
-            _ if !had_question => Some(ExamStep::Open),
-            (Some(_), None) => Some(ExamStep::Withdraw),
-            _ => None,
+    /// Advances the groups if this tab is the conductor, and mirrors the conductor otherwise. A
+    /// standby tab takes over when the presenter acts in that tab or when the conductor disappears.
+    /// Returns the actions to apply to `state`.
+    pub(super) fn sync(
+        &mut self,
+        client: &mut Client,
+        activity: Activity,
+        state: &AppState,
+        now: Now,
+    ) -> Vec<Action> {
+        let conducts = client.conducts();
+        if conducts && self.conducts {
+            return self.conduct(client, activity, state, now);
         }
+        let is_conductor_gone = client.is_conductor_gone(now.ms);
+        let has_user_acted = state.room().wants_to_conduct() || self.requested.is_some();
+        if !conducts && client.is_idle() && (has_user_acted || is_conductor_gone) {
+            client.ask(RoomAct::Conduct);
+        }
+        let takes_over = conducts && !self.awaits_lessons(client.room(), state);
+        self.stand_by(client.room(), state, takes_over, now.ms)
+    }
+
+    /// Returns whether the room has a lesson open that this tab is still loading. Taking over now
+    /// would close that lesson and withdraw its poll.
+    fn awaits_lessons(&mut self, room: &Room, state: &AppState) -> bool {
+        self.lacks_lessons |= matches!(state.ui().notice(), Some(Notice::NoLessons));
+        let mut lessons = room.tables.iter().filter_map(|group| group.shown.lesson.as_ref());
+        lessons.any(|lesson| match lesson.name.as_str() {
+            FROM_A_FILE => self.custom_lesson == CustomLesson::Pending,
+            _ => !has_lessons(state) && !self.lacks_lessons,
+        })
     }
 
     /// Advances each group and publishes the results.
-    fn conduct(controller: &mut RoomController, shared: &Shared, state: &AppState) {
-        if let Some(number) = controller.presenting.requested.take() {
-            return controller.presenting.show(number, shared, state);
+    fn conduct(
+        &mut self,
+        client: &mut Client,
+        activity: Activity,
+        state: &AppState,
+        now: Now,
+    ) -> Vec<Action> {
+        if let Some(number) = self.requested.take() {
+            return self.show(number, state).into_iter().collect();
         }
-        let Some(client) = controller.client.as_ref().filter(|client| client.is_idle()) else {
-            return;
-        };
-        let (room, connected) = (client.room(), client.here());
-        let shown = u8::try_from(controller.presenting.shown).unwrap_or(u8::MAX);
+        if !client.is_idle() {
+            return Vec::new();
+        }
+        let (room, connected, now_ms) = (client.room(), client.here(), now.ms);
+        let shown = u8::try_from(self.shown).unwrap_or(u8::MAX);
         let switch = (room.stage != shown).then_some(RoomAct::Stage(shown));
-        if let Some(action) = switch.or_else(|| poll_action(state, room)) {
-            return controller.ask(action);
+        if let Some(action) = switch.or_else(|| poll_action(state, room, activity)) {
+            client.ask(action);
+            return Vec::new();
         }
-        controller.presenting.create_groups(room, state);
-        let now_ms = js_sys::Date::now() as u64;
-        let mut actions = Vec::new();
-        for group in &mut controller.presenting.groups {
+        self.create_groups(room, state, now_ms);
+        let (mut actions, mut room_actions) = (Vec::new(), Vec::new());
+        for group in &mut self.groups {
             let step = match &mut group.hidden {
-                None => group.conductor.next(state, room, connected, (shared.now(), now_ms)),
+                None => group.conductor.next(state, room, connected, (now.virtual_time, now_ms)),
                 Some(hidden) => {
                     // Pace the deliveries, so that spectators can follow them one by one.
                     let is_delivery_due =
@@ -176,33 +214,41 @@ impl Presenting {
             };
             for action in step.actions {
                 match &mut group.hidden {
-                    None => shared.dispatch(action),
+                    None => actions.push(action),
                     Some(hidden) => *hidden = hidden.clone().after(action),
                 }
             }
-            actions.extend(step.room_action);
+            room_actions.extend(step.room_action);
         }
-        for action in actions {
-            controller.ask(action);
+        for action in room_actions {
+            client.ask(action);
         }
+        actions
     }
 
     /// Mirrors all groups from the conductor. If `takes_over` is set, this tab then becomes the
     /// conductor.
-    fn stand_by(&mut self, room: &Room, shared: &Shared, state: &AppState, takes_over: bool) {
+    fn stand_by(
+        &mut self,
+        room: &Room,
+        state: &AppState,
+        takes_over: bool,
+        now_ms: u64,
+    ) -> Vec<Action> {
         self.conducts = false;
-        self.create_groups(room, state);
+        self.create_groups(room, state, now_ms);
         if self.shown != usize::from(room.stage) {
-            return self.show(room.stage.into(), shared, state);
+            return self.show(room.stage.into(), state).into_iter().collect();
         }
         self.conducts = takes_over;
-        let has_lessons = !state.lessons().curriculum().catalog.lessons().is_empty();
+        let mut actions = Vec::new();
         for (number, group) in (0..).zip(&mut self.groups) {
             let last = room.tables.get(usize::from(number)).map_or(0, |group| group.number);
-            let update = Some((last, has_lessons));
+            let update = Some((last, has_lessons(state)));
             if !takes_over && std::mem::replace(&mut group.last_seen, update) == update {
                 continue;
             }
+            group.follower.custom_lesson = self.custom_lesson.get().cloned();
             let hidden = group.hidden.take().map(|hidden| hidden.with_ui_of(state));
             let group_state = hidden.as_ref().unwrap_or(state);
             let next = match takes_over {
@@ -211,10 +257,17 @@ impl Presenting {
             };
             group.replay_failed = next.is_err();
             self.conducts &= next.is_ok();
-            (group.conductor, group.last_tick_ms) =
-                (Conductor::new(number), js_sys::Date::now() as u64);
+            (group.conductor, group.last_tick_ms) = (Conductor::new(number), now_ms);
             match (hidden, next) {
-                (None, Ok(mirrored)) => shared.dispatch(RunAction::Mirror(mirrored.into())),
+                (None, Ok(mut mirrored)) => {
+                    // A new run closes every panel, but these two belong to the room's activity.
+                    if let panel @ Some(Panel::Room | Panel::Exam) = state.ui().panel()
+                        && !(takes_over && state.room().wants_to_conduct())
+                    {
+                        mirrored.ui.set_panel(panel);
+                    }
+                    actions.push(RunAction::Mirror(mirrored.into()).into());
+                }
                 (None, Err(_)) => {}
                 (Some(_), Ok(mirrored)) => {
                     let now = mirrored
@@ -230,22 +283,22 @@ impl Presenting {
         // this tab's runs are authoritative, so the mismatch would never be detected again.
         if self.conducts && self.has_mismatch() {
             let warning = Sentence::of(key!("room-replay-differs"));
-            shared.dispatch(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }));
+            actions.push(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }).into());
         }
+        actions
     }
 
     /// Creates the state for every group that has players. A new group starts as a copy of the
     /// group on the stage. A group that already exists in the room continues from its published
     /// state.
-    fn create_groups(&mut self, room: &Room, state: &AppState) {
+    fn create_groups(&mut self, room: &Room, state: &AppState, now_ms: u64) {
         let groups = room.participants.values().filter_map(|it| it.seat).map(|seat| seat.table);
         let last = groups.chain([room.stage]).max().map_or(0, usize::from).max(self.shown);
         while self.groups.len() <= last {
             let number = self.groups.len();
             let nth = u8::try_from(number).unwrap_or(u8::MAX);
             let hidden = (number != self.shown).then(|| {
-                let copy =
-                    state.clone().without_queued_actions().after(ClockAction::Animate(false));
+                let copy = state.off_screen().after(ClockAction::Animate(false));
                 let published = RunMirror::default().take_over(&copy, room, nth);
                 published.unwrap_or_else(|_| copy.into_conductor())
             });
@@ -253,19 +306,16 @@ impl Presenting {
                 conductor: Conductor::new(nth),
                 follower: RunMirror::default(),
                 hidden,
-                last_tick_ms: js_sys::Date::now() as u64,
+                last_tick_ms: now_ms,
                 last_seen: None,
                 replay_failed: false,
             });
         }
     }
 
-    /// Puts another group on the stage.
-    fn show(&mut self, number: usize, shared: &Shared, state: &AppState) {
-        let next = self.groups.get_mut(number).and_then(|group| group.hidden.take());
-        let Some(next) = next else {
-            return;
-        };
+    /// Returns the action that puts another group on the stage.
+    fn show(&mut self, number: usize, state: &AppState) -> Option<Action> {
+        let next = self.groups.get_mut(number)?.hidden.take()?;
         if let Some(group) = self.groups.get_mut(self.shown) {
             // Finish any step that is still being animated, because hidden groups have no
             // animations.
@@ -273,13 +323,13 @@ impl Presenting {
                 .playback()
                 .animation()
                 .map(|animation| ClockAction::FinishStep(animation.number));
-            let copy = state.clone().without_queued_actions();
+            let copy = state.off_screen();
             let settled = step.into_iter().fold(copy, AppState::after);
             group.hidden = Some(settled.after(ClockAction::Animate(false)));
         }
         self.shown = number;
         let next = next.with_ui_of(state).after(ClockAction::Animate(state.playback().animates()));
-        shared.dispatch(RunAction::Mirror(next.into()));
+        Some(RunAction::Mirror(next.into()).into())
     }
 
     /// Returns whether some group's run cannot be published or replayed.
@@ -311,6 +361,10 @@ impl Presenting {
     }
 }
 
+fn has_lessons(state: &AppState) -> bool {
+    !state.lessons().curriculum().catalog.lessons().is_empty()
+}
+
 /// Advances a hidden group at the same speed as the group on the stage. If the stage holds messages
 /// for manual delivery, so does the hidden group. Otherwise, the hidden group's clock runs unless
 /// the presenter has paused the simulation.
@@ -337,20 +391,30 @@ fn advance_hidden(hidden: &mut AppState, shown: &AppState, elapsed_ms: u64) {
 
 /// Returns the action, if any, that makes the room's poll match the current lesson page. The action
 /// opens, reveals or withdraws the poll.
-fn poll_action(state: &AppState, room: &Room) -> Option<RoomAct> {
+fn poll_action(state: &AppState, room: &Room, activity: Activity) -> Option<RoomAct> {
+    let withdraw = room.poll.is_some().then_some(RoomAct::PutAway);
+    if activity.replaces_stage() {
+        return withdraw;
+    }
     // Leave the poll alone during an exam, which takes precedence over a lesson. Also leave it
     // alone while a lesson is still being restored after a reload. No lesson is open at that point,
     // so we would withdraw the poll by mistake.
     if room.exam_number().is_some() || state.lessons().lesson_to_resume().is_some() {
         return None;
     }
-    let Some((poll, is_shown, right)) = state.lessons().open_reading().and_then(poll_of) else {
-        return room.poll.is_some().then_some(RoomAct::PutAway);
+    let reading = state.lessons().open_reading();
+    let Some((poll, is_shown, right)) = reading.and_then(poll_of) else {
+        return withdraw;
     };
     if room.poll.as_ref() != Some(&poll) {
-        return (!is_shown).then_some(RoomAct::Ask(poll));
+        return if is_shown { withdraw } else { Some(RoomAct::Ask(poll)) };
     }
-    (is_shown && !room.revealed).then_some(RoomAct::Reveal { right })
+    if !room.revealed {
+        return is_shown.then_some(RoomAct::Reveal { right });
+    }
+    // A vote ends when the page starts to play its answer, so that the phones show the stage.
+    let is_playing_answer = is_shown && reading.is_some_and(|it| it.steps().0 > 0);
+    withdraw.filter(|_| is_playing_answer && !poll.is_challenge())
 }
 
 /// Returns the current lesson page's poll, whether its answer is revealed, and the correct choices.

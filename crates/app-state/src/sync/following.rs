@@ -7,14 +7,12 @@
 
 use std::rc::Rc;
 
-use app_state::sync::{Divergence, MirrorError, RunMirror};
-use app_state::{AppState, LessonAction, Reading, RunAction, Verdict};
 use raft::ServerId;
-use room::{ParticipantId, Room, RoomAct, RoomSeat};
+use room::{Client, ParticipantId, Room, RoomAct, RoomSeat};
 
-use super::controller::RoomController;
+use super::follower::{Divergence, MirrorError, RunMirror};
 use super::presenting::question_id;
-use crate::ui::shared::Shared;
+use crate::{Action, AppState, LessonAction, Reading, RunAction, Verdict};
 
 /// The participant's synchronization state.
 #[derive(Default)]
@@ -55,64 +53,53 @@ impl Following {
     }
 
     /// Submits the participant's new answer if there is one, and otherwise mirrors the latest
-    /// update.
-    pub(super) fn sync(controller: &mut RoomController, shared: &Shared, state: &AppState) {
-        let (Some(you), Some(client)) = (controller.you(), &controller.client) else {
-            return;
-        };
-        let room = client.room();
-        let following = &mut controller.following;
+    /// update. Returns the action to apply to `state`.
+    pub(super) fn sync(&mut self, client: &mut Client, state: &AppState) -> Option<Action> {
+        let (you, room) = (client.you()?, client.room());
         let is_attempting = is_attempting_challenge(room, state);
-        if std::mem::replace(&mut following.is_attempting_challenge, is_attempting)
-            && !is_attempting
-        {
-            following.go_live();
-            return shared.dispatch(LessonAction::Leave);
+        if std::mem::replace(&mut self.is_attempting_challenge, is_attempting) && !is_attempting {
+            self.go_live();
+            return Some(LessonAction::Leave.into());
         }
         if is_attempting {
-            let action = solved_vote(room, you, state).filter(|_| client.is_idle());
-            return action.into_iter().for_each(|action| controller.ask(action));
+            client.ask(solved_vote(room, you, state).filter(|_| client.is_idle())?);
+            return None;
         }
         let seat = room.seat_of(you);
-        let group = seat.map_or(room.stage, |seat| seat.table);
-        let Some(group) = room.tables.get(usize::from(group)) else {
-            return;
-        };
+        let group = room.tables.get(usize::from(seat.map_or(room.stage, |seat| seat.table)))?;
         // A participant who has stopped following the presenter is exploring on their own, and
         // their answers are not sent to the room.
         let is_prompted = seat.is_some() && state.room().presenter_time().is_some();
         if let Some(verdict) = state.seats().verdict().filter(|_| is_prompted)
-            && !following.sent.as_ref().is_some_and(|sent| Rc::ptr_eq(sent, verdict))
+            && !self.sent.as_ref().is_some_and(|sent| Rc::ptr_eq(sent, verdict))
         {
-            following.sent = Some(verdict.clone());
+            self.sent = Some(verdict.clone());
             let place = group.shown.place;
-            following.follower.mark_answered(&group.shown);
-            return controller.ask(RoomAct::Answer { place, answers: serialize_answers(verdict) });
+            self.follower.mark_answered(&group.shown);
+            client.ask(RoomAct::Answer { place, answers: serialize_answers(verdict) });
+            return None;
         }
         let update = Some((group.number, seat));
-        let is_exploring = following.mirrored.is_some() && state.room().presenter_time().is_none();
-        if is_exploring || following.mirrored == update {
-            return;
+        let is_exploring = self.mirrored.is_some() && state.room().presenter_time().is_none();
+        if is_exploring || self.mirrored == update {
+            return None;
         }
-        following.mirrored = update;
+        self.mirrored = update;
         let server = seat.and_then(|seat| ServerId::new(seat.server.into()));
-        let had_diverged = following.divergence().is_some();
-        match following.follower.follow(state, group, server) {
-            Ok(mirrored) => {
-                following.error = None;
-                shared.dispatch(RunAction::Mirror(mirrored.into()));
-            }
-            Err(error) => following.error = Some(error),
+        let had_diverged = self.divergence().is_some();
+        let mirrored = self.follower.follow(state, group, server);
+        self.error = mirrored.as_ref().err().cloned();
+        if self.divergence().is_some() && !had_diverged {
+            client.ask(RoomAct::Differ);
         }
-        if following.divergence().is_some() && !had_diverged {
-            controller.ask(RoomAct::Differ);
-        }
+        Some(RunAction::Mirror(mirrored.ok()?.into()).into())
     }
 }
 
 /// Returns whether the participant is attempting the room's challenge. That is the case if they
 /// have the challenge's lesson page open and the presenter has not revealed the solution.
-pub(super) fn is_attempting_challenge(room: &Room, state: &AppState) -> bool {
+#[must_use]
+pub fn is_attempting_challenge(room: &Room, state: &AppState) -> bool {
     let asked = room.poll.as_ref().filter(|poll| poll.is_challenge() && !room.revealed);
     let open_question = state.lessons().open_reading().map(question_id);
     asked.is_some_and(|poll| Some(&poll.question) == open_question.as_ref())

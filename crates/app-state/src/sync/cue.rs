@@ -1,0 +1,75 @@
+//! Cues: the parts of a workshop's state that a room stores as posts in its journal.
+//!
+//! Only a presenter can post a cue. Older clients ignore cues, because they are not game moves.
+
+use std::rc::Rc;
+
+use room::{Journal, RoomAct};
+use serde::{Deserialize, Serialize};
+
+use super::lesson_source::{LessonPart, LessonSource};
+
+/// A change to the workshop's state.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Cue {
+    /// Selects the screen that is shown until the next game starts. `rounds` is the number of games
+    /// that have been started so far.
+    Show { screen: Screen, rounds: usize },
+    /// Selects the order of the lessons, written as a URL query such as `track=workshop`.
+    Order(String),
+    /// Carries a part of a custom lesson.
+    Lesson(LessonPart),
+}
+
+/// What a room shows when it has neither a game nor a poll.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Screen {
+    #[default]
+    Stage,
+    Discussion,
+    Summary,
+}
+
+#[derive(Serialize, Deserialize)]
+struct CuePost {
+    cue: Cue,
+}
+
+impl From<Cue> for RoomAct {
+    fn from(cue: Cue) -> Self {
+        // Serialization fails only for maps with non-string keys, and a cue has none.
+        Self::post(serde_json::to_string(&CuePost { cue }).unwrap_or_default())
+    }
+}
+
+/// The state that results from a room's cues.
+#[derive(Default)]
+pub(super) struct Cues {
+    /// The number of posts read so far.
+    applied: usize,
+    screen: (Screen, usize),
+    pub(super) order: Option<Rc<str>>,
+    pub(super) lesson: LessonSource,
+}
+
+impl Cues {
+    /// Applies the journal's new cues.
+    pub(super) fn catch_up(&mut self, journal: &Journal) {
+        let new = journal.posts().iter().skip(self.applied).filter(|post| post.by.is_none());
+        for CuePost { cue } in new.filter_map(|post| serde_json::from_str(&post.text).ok()) {
+            match cue {
+                Cue::Show { screen, rounds } => self.screen = (screen, rounds),
+                Cue::Order(order) => self.order = Some(order.into()),
+                Cue::Lesson(part) => self.lesson.append(&part),
+            }
+        }
+        self.applied = journal.posts().len();
+    }
+
+    /// Returns the screen of a room in which this many games have been started.
+    pub(super) fn screen(&self, rounds: usize) -> Screen {
+        if self.screen.1 == rounds { self.screen.0 } else { Screen::Stage }
+    }
+}

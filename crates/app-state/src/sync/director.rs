@@ -1,0 +1,187 @@
+//! Switches a room from one activity to the next, and keeps the presenter's screen on the current
+//! one.
+
+use role_play::{Game, Move, RolePlay};
+use room::{Client, RoomAct};
+
+use super::activity::Activity;
+use super::clicker;
+use super::cue::{Cue, Cues, Screen};
+use crate::{Action, AppState, LessonAction, Panel, RoomKeys, RoomStep, UiAction};
+
+/// What the director reads in order to decide.
+#[derive(Clone, Copy)]
+pub(super) struct Scene<'a> {
+    pub(super) state: &'a AppState,
+    pub(super) play: &'a RolePlay,
+    pub(super) cues: &'a Cues,
+    /// Whether the presenter has opened a lesson page that the room does not know about yet.
+    pub(super) has_new_page: bool,
+    /// The seed for a game that starts now.
+    pub(super) seed: u32,
+}
+
+/// The state of a presenter's tab that concerns the room's activities.
+#[derive(Default)]
+pub(super) struct Director {
+    /// The activity that this tab's screen was last brought in line with.
+    shown: Option<Activity>,
+    /// The panel that was open at that time.
+    panel: Option<Panel>,
+    /// The step to take once the host has answered all earlier actions.
+    requested: Option<RoomStep>,
+    /// The step that waits for confirmation, because groups are still playing.
+    unconfirmed: Option<RoomStep>,
+}
+
+impl Director {
+    pub(super) fn request(&mut self, step: RoomStep) {
+        self.requested = Some(step);
+    }
+
+    pub(super) fn is_confirming(&self) -> bool {
+        self.unconfirmed.is_some()
+    }
+
+    /// Returns the steps that the forward and back keys should take.
+    pub(super) fn keys(&self, client: &Client, state: &AppState, play: &RolePlay) -> RoomKeys {
+        // Without a connection, the keys must still move through the lessons.
+        match self.shown.filter(|_| client.knows_room()) {
+            None => RoomKeys::default(),
+            Some(_) if self.is_confirming() => RoomKeys {
+                forward: Some(RoomStep::Confirm),
+                backward: Some(RoomStep::Cancel),
+                pressed: None,
+            },
+            Some(activity) => clicker::keys(state, client.room(), play, activity),
+        }
+    }
+
+    /// Reacts to a change of activity, or to the presenter. Returns the actions to apply to the
+    /// state. The client must be idle, so that this tab's own switches are complete.
+    pub(super) fn sync(&mut self, client: &mut Client, scene: Scene<'_>) -> Vec<Action> {
+        let Scene { state, play, cues, .. } = scene;
+        let (activity, panel) = (Activity::of(client.room(), play, cues), state.ui.panel());
+        let previous_panel = std::mem::replace(&mut self.panel, panel);
+        let previous = self.shown.replace(activity);
+        if previous != Some(activity) {
+            // A key that was pressed during the switch was meant for the previous activity.
+            if activity.replaces_stage() || previous.is_some_and(Activity::replaces_stage) {
+                (self.requested, self.unconfirmed) = (None, None);
+            }
+            return show(client, state, previous, activity).into_iter().map(Into::into).collect();
+        }
+        if !is_playing(play) || (panel != previous_panel && panel != Some(Panel::Room)) {
+            self.unconfirmed = None;
+        }
+        let opened = (panel != previous_panel).then_some(panel);
+        let step = match (activity, opened) {
+            // A presenter who looked at the Room panel returns to the exam.
+            (Activity::Exam(_), Some(None)) if previous_panel == Some(Panel::Room) => {
+                return vec![UiAction::Open(Panel::Exam).into()];
+            }
+            (Activity::Exam(_), Some(Some(Panel::Exam | Panel::Room)) | None) => {
+                self.requested.take()
+            }
+            (Activity::Exam(_), Some(_)) => Some(RoomStep::Stage),
+            (_, Some(Some(Panel::Exam))) if activity.replaces_stage() => Some(RoomStep::Exam),
+            _ if scene.has_new_page => {
+                (activity.replaces_stage() && !self.is_confirming()).then_some(RoomStep::Stage)
+            }
+            _ => self.requested.take(),
+        };
+        let rounds = play.rounds().len();
+        if step.is_none()
+            && client.conducts()
+            && !activity.replaces_stage()
+            && cues.screen(rounds) != Screen::Stage
+        {
+            // A poll has replaced the discussion or the summary, which must not return after it.
+            client.ask(Cue::Show { screen: Screen::Stage, rounds }.into());
+        }
+        step.map(|step| self.take(step, client, scene)).unwrap_or_default()
+    }
+
+    /// Takes a step, unless it first needs to be confirmed.
+    fn take(&mut self, step: RoomStep, client: &mut Client, scene: Scene<'_>) -> Vec<Action> {
+        let Scene { state, play, .. } = scene;
+        let step = match (step, self.unconfirmed.take()) {
+            (RoomStep::Confirm, Some(step)) => step,
+            (RoomStep::Confirm | RoomStep::Cancel | RoomStep::Stay, _) => return Vec::new(),
+            _ if is_playing(play) => {
+                self.unconfirmed = Some(step);
+                return vec![UiAction::Open(Panel::Room).into()];
+            }
+            _ => step,
+        };
+        let (screen, panel) = match step {
+            RoomStep::StartPlan => {
+                let keys = UiAction::SetRoomKeys(RoomKeys::default());
+                let plan = UiAction::Open(Panel::Plan);
+                return vec![keys.into(), plan.into(), LessonAction::Forward.into()];
+            }
+            RoomStep::Play(game) => {
+                let start = start(client, game, scene.seed);
+                submit(client, [Some(start.into()), withdraw_poll(client)]);
+                return vec![UiAction::Open(Panel::Room).into()];
+            }
+            RoomStep::Discuss => (Screen::Discussion, Some(Panel::Room)),
+            RoomStep::Summarize => (Screen::Summary, Some(Panel::Room)),
+            RoomStep::Exam => (Screen::Stage, Some(Panel::Exam)),
+            _ => (Screen::Stage, None),
+        };
+        // The cue comes first. It has no effect until the rest has ended, so no phone shows a
+        // screen in between.
+        let rounds = play.rounds().len();
+        let cue =
+            (scene.cues.screen(rounds) != screen).then(|| Cue::Show { screen, rounds }.into());
+        let withdraw = withdraw_poll(client).filter(|_| step != RoomStep::Exam);
+        submit(client, [cue, withdraw, play.current().map(|_| Move::Stop.into())]);
+        let next = (step == RoomStep::NextLesson).then(|| clicker::lesson_after_game(state, play));
+        let open = next.flatten().map(|lesson| LessonAction::Open(lesson, 0).into());
+        panel.map(|panel| UiAction::Open(panel).into()).into_iter().chain(open).collect()
+    }
+}
+
+/// Returns whether some group has not finished the current game.
+fn is_playing(play: &RolePlay) -> bool {
+    play.current().is_some_and(|round| round.unfinished().next().is_some())
+}
+
+/// Returns the action that changes the screen from the `previous` activity to `activity`. There is
+/// no previous activity if this tab has just entered the room.
+fn show(
+    client: &Client,
+    state: &AppState,
+    previous: Option<Activity>,
+    activity: Activity,
+) -> Option<UiAction> {
+    if let Some(panel) = activity.panel() {
+        return (!state.ui.is_open(panel)).then_some(UiAction::Open(panel));
+    }
+    // A plan in the URL opens its overview, which would hide the room's lesson.
+    let has_lesson = client.room().tables.iter().any(|group| group.shown.lesson.is_some());
+    let outdated = previous.map_or(has_lesson.then_some(Panel::Plan), Activity::panel)?;
+    state.ui.is_open(outdated).then_some(UiAction::Close)
+}
+
+/// Returns the move that starts a game with everyone who is connected.
+fn start(client: &Client, game: Game, seed: u32) -> Move {
+    let everyone = client.room().participants.keys().copied();
+    let (connected, offline): (Vec<_>, Vec<_>) =
+        everyone.partition(|id| client.here().contains(id));
+    let players = if connected.is_empty() { offline } else { connected };
+    Move::Start { game, seed, players, uncorrected: client.room().answering.happens }
+}
+
+fn withdraw_poll(client: &Client) -> Option<RoomAct> {
+    client.room().poll.is_some().then_some(RoomAct::PutAway)
+}
+
+/// Queues actions as the conductor. If this tab is not the conductor, it first asks to take over.
+pub(super) fn submit<const N: usize>(client: &mut Client, actions: [Option<RoomAct>; N]) {
+    let take_over = (!client.conducts()).then_some(RoomAct::Conduct);
+    for action in take_over.into_iter().chain(actions.into_iter().flatten()) {
+        client.ask(action);
+    }
+}

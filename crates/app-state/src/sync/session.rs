@@ -1,0 +1,450 @@
+//! A browser tab's side of a room, without any I/O.
+//!
+//! The tab reports what happens on its connection to [`Session::receive`], and calls
+//! [`Session::sync`] after every change and on a timer. Both return the [`Effect`]s to perform.
+
+use std::rc::Rc;
+
+use cluster::Cluster;
+use lesson::{FROM_A_FILE, Lesson};
+use role_play::RolePlay;
+use room::{Client, HostTrouble, ParticipantId, Reception, RoomAct, RoomRefusal, ToHost};
+
+use super::activity::Activity;
+use super::cue::{Cue, Cues};
+use super::director::{Director, Scene, submit};
+use super::follower::{Divergence, MirrorError};
+use super::following::Following;
+use super::presenting::{CustomLesson, Now, Presenting};
+use crate::{Action, AppState, RoomKeys, RoomStep, RunAction, UiAction};
+
+/// How long to show the warning that an action came too late, in milliseconds. The host rejects an
+/// action as too late if another of the presenter's tabs has become the conductor. The warning is
+/// brief because the audience may see it too.
+const LATE_WARNING_MS: u64 = 8_000;
+
+/// The number of participants to remove at a time, and the pause between two such batches in
+/// milliseconds. Together they stay below the host's rate limit.
+const REMOVALS: (usize, u64) = (15, 200);
+
+/// An event on the connection to the host.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SessionEvent<'a> {
+    /// The connection has opened.
+    Open,
+    /// The host sent this message.
+    Message(&'a str),
+    /// The connection closed, timed out or could not be established.
+    Closed {
+        /// Whether the host reported that its store has failed.
+        is_outage: bool,
+    },
+}
+
+/// Something that a [`Session`] asks its tab to do.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Effect {
+    /// Sends a message. If that fails, the tab must call [`Session::mark_disconnected`].
+    Send(ToHost),
+    /// Applies an action to the app state.
+    Dispatch(Action),
+    /// Closes the connection and opens a new one after a delay.
+    RetryLater,
+    /// Records that the connection works, and saves the membership for a reload.
+    Admitted,
+    /// Saves the results of the room, which has ended.
+    Ended,
+    /// Parses the source of the room's custom lesson as untrusted input. The tab must pass the
+    /// result to [`Session::set_parsed_lesson`].
+    ParseLesson(Rc<str>),
+    /// Discards the session.
+    Leave(RoomError),
+    /// Renders the room again.
+    Render,
+}
+
+/// The reason why a tab is not in a room.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RoomError {
+    /// The web server that served the app does not host rooms.
+    NoHost,
+    /// The host reported an error.
+    Host(HostTrouble),
+}
+
+/// The state of a tab that is in a room or joining one.
+pub struct Session {
+    client: Client,
+    /// The role-play games, computed from the client's journal.
+    play: RolePlay,
+    cues: Cues,
+    director: Director,
+    presenting: Presenting,
+    following: Following,
+    /// The source of the custom lesson that this tab was last asked to parse.
+    parsed_source: Option<Rc<str>>,
+    /// The source of the lesson that is open in this tab, if it is a custom lesson.
+    open_source: Option<Rc<str>>,
+    /// Whether the room cannot carry the custom lesson that is open in this tab.
+    is_lesson_unsent: bool,
+    /// The reason why the last action was rejected, and the time at which to forget it.
+    rejection: Option<(RoomRefusal, u64)>,
+    /// The participants who are still to be removed, and the earliest time for the next batch.
+    removals: (Vec<ParticipantId>, u64),
+}
+
+impl Session {
+    /// Creates a session. `conducted` is set if this tab is the conductor and has the authoritative
+    /// runs. It is the index of the group on the stage.
+    #[must_use]
+    pub fn new(client: Client, conducted: Option<usize>) -> Self {
+        let mut session = Self {
+            client,
+            play: RolePlay::default(),
+            cues: Cues::default(),
+            director: Director::default(),
+            presenting: conducted.map(Presenting::conducting).unwrap_or_default(),
+            following: Following::default(),
+            parsed_source: None,
+            open_source: None,
+            is_lesson_unsent: false,
+            rejection: None,
+            removals: (Vec::new(), 0),
+        };
+        session.read_journal();
+        session
+    }
+
+    /// Handles an event on the connection.
+    pub fn receive(&mut self, event: SessionEvent<'_>, now_ms: u64) -> Vec<Effect> {
+        if self.client.room().over {
+            return Vec::new();
+        }
+        let reception = match event {
+            SessionEvent::Open => return vec![Effect::Send(self.client.greeting())],
+            SessionEvent::Message(text) => self.client.receive(text),
+            SessionEvent::Closed { is_outage: false }
+                if !self.client.is_member() && self.client.code().is_empty() =>
+            {
+                return vec![Effect::Leave(RoomError::NoHost)];
+            }
+            SessionEvent::Closed { .. } => Reception::Gap,
+        };
+        self.read_journal();
+        let effect = match reception {
+            Reception::News if self.client.room().over => Some(Effect::Ended),
+            Reception::News => self.client.is_in().then_some(Effect::Admitted),
+            Reception::Refused(action, reason) => {
+                self.reject(action, reason, now_ms);
+                None
+            }
+            Reception::Gap => {
+                self.client.mark_disconnected();
+                Some(Effect::RetryLater)
+            }
+            Reception::Trouble(error) => return vec![Effect::Leave(RoomError::Host(error))],
+        };
+        effect
+            .into_iter()
+            .chain(self.parse_new_lesson())
+            .chain(self.send())
+            .chain([Effect::Render])
+            .collect()
+    }
+
+    fn read_journal(&mut self) {
+        self.play.catch_up(self.client.journal());
+        self.cues.catch_up(self.client.journal());
+    }
+
+    fn parse_new_lesson(&mut self) -> Option<Effect> {
+        let source = self.cues.lesson.get();
+        if source == self.parsed_source.as_ref() {
+            return None;
+        }
+        self.parsed_source = source.cloned();
+        self.presenting
+            .set_custom_lesson(source.map_or(CustomLesson::None, |_| CustomLesson::Pending));
+        source.cloned().map(Effect::ParseLesson)
+    }
+
+    /// Completes an [`Effect::ParseLesson`]. `lesson` is `None` if the source is invalid.
+    pub fn set_parsed_lesson(&mut self, source: &Rc<str>, lesson: Option<Rc<Lesson>>) {
+        if self.parsed_source.as_ref() == Some(source) {
+            self.presenting
+                .set_custom_lesson(lesson.map_or(CustomLesson::None, CustomLesson::Parsed));
+        }
+    }
+
+    /// Reports the source of the open lesson before a [`sync`](Self::sync). Only a custom lesson
+    /// has one.
+    pub fn set_open_source(&mut self, source: Option<Rc<str>>) {
+        self.open_source = source;
+    }
+
+    /// Sends the next part of the custom lesson that the conductor has open, if the room lacks it.
+    fn send_lesson(&mut self, state: &AppState) {
+        let is_custom =
+            state.lessons.open_reading().is_some_and(|it| it.lesson().slug == FROM_A_FILE);
+        self.is_lesson_unsent = false;
+        if !is_custom || !self.client.conducts() || !self.presenting.conducts() {
+            return;
+        }
+        let (stored, source) = (&self.cues.lesson, self.open_source.as_ref());
+        // If the journal is full, retrying would only flood the host.
+        let Some(part) =
+            stored.next_part(source).filter(|_| self.rejection() != Some(RoomRefusal::Full))
+        else {
+            self.is_lesson_unsent = source.is_none_or(|source| !stored.holds(source));
+            return;
+        };
+        // The votes so far were for the previous lesson's question, which has the same ID.
+        if matches!(self.activity(), Activity::Vote | Activity::Challenge) {
+            self.client.ask(RoomAct::PutAway);
+        }
+        self.client.ask(Cue::Lesson(part).into());
+    }
+
+    fn reject(&mut self, action: RoomAct, reason: RoomRefusal, now_ms: u64) {
+        if matches!(action, RoomAct::Answer { .. }) && action.as_post().is_none() {
+            self.following.discard_answer();
+        }
+        match action {
+            // The next update will resend the cluster's state anyway. So we report a rejected
+            // update only if it contained new commands, which are now lost.
+            RoomAct::Show(shown) => {
+                let has_commands = shown.edit.is_some_and(|edit| !edit.acts.is_empty());
+                if reason == RoomRefusal::NotConducting && has_commands {
+                    self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
+                }
+            }
+            _ => self.rejection = Some((reason, u64::MAX)),
+        }
+    }
+
+    fn send(&mut self) -> Option<Effect> {
+        self.client.next_message().map(Effect::Send)
+    }
+
+    /// Synchronizes the app state and the room in both directions. `is_reconnecting` is `true` if
+    /// the connection has failed and is being retried.
+    pub fn sync(&mut self, state: &AppState, now: Now, is_reconnecting: bool) -> Vec<Effect> {
+        if self.client.room().over {
+            return Self::sync_without_room(state);
+        }
+        let before = (self.is_confirming(), self.is_lesson_unsent);
+        let has_expired = self.rejection.take_if(|(_, until_ms)| now.ms >= *until_ms).is_some();
+        let mut actions = match (self.client.knows_room(), self.client.is_presenter()) {
+            _ if state.room.keys.pressed.is_some() => {
+                state.room.keys.pressed.into_iter().for_each(|step| self.director.request(step));
+                Vec::new()
+            }
+            (false, _) => self.await_room(state, is_reconnecting).into_iter().collect(),
+            (true, true) => self.present(state, now),
+            (true, false) if self.activity().replaces_stage() => Vec::new(),
+            (true, false) => self.following.sync(&mut self.client, state).into_iter().collect(),
+        };
+        // The keys depend on the state, so update them once the other actions have been applied.
+        let keys = self.director.keys(&self.client, state, &self.play);
+        if actions.is_empty() && keys != state.room.keys {
+            actions.push(UiAction::SetRoomKeys(keys).into());
+        }
+        let has_changed = has_expired || before != (self.is_confirming(), self.is_lesson_unsent);
+        let effects = actions.into_iter().map(Effect::Dispatch).chain(self.send());
+        effects.chain(has_changed.then_some(Effect::Render)).collect()
+    }
+
+    /// Returns the effects that release the state of a tab that is no longer in a room.
+    #[must_use]
+    pub fn sync_without_room(state: &AppState) -> Vec<Effect> {
+        let action: Action = if state.room.keys != RoomKeys::default() {
+            UiAction::SetRoomKeys(RoomKeys::default()).into()
+        } else if state.room.is_standby() {
+            RunAction::Mirror(state.clone().into_conductor().into()).into()
+        } else {
+            return Vec::new();
+        };
+        vec![Effect::Dispatch(action)]
+    }
+
+    /// Returns the action for a tab that has not caught up with the room.
+    fn await_room(&self, state: &AppState, is_reconnecting: bool) -> Option<Action> {
+        let is_presenter = self.client.is_presenter();
+        let is_new = match is_presenter {
+            true => !self.presenting.conducts() && !state.room.is_standby(),
+            false => self.following.is_new() && state.playback.prompt().is_some(),
+        };
+        // While another tab is the conductor, the user's actions in this tab are queued until this
+        // tab takes over. Drop the queued actions once the user has been told that the connection
+        // is lost.
+        let next = match state.room.wants_to_conduct() && is_reconnecting {
+            true => state.clone().without_queued_actions(),
+            false => is_new.then(|| state.clone().joining_room(is_presenter))?,
+        };
+        Some(RunAction::Mirror(next.into()).into())
+    }
+
+    fn present(&mut self, state: &AppState, now: Now) -> Vec<Action> {
+        if self.client.is_idle() {
+            let has_new_page = self.presenting.has_unpublished_page(&self.client, state);
+            let (play, cues) = (&self.play, &self.cues);
+            let scene = Scene { state, play, cues, has_new_page, seed: now.random };
+            let actions = self.director.sync(&mut self.client, scene);
+            if !actions.is_empty() {
+                return actions;
+            }
+            self.remove_next(now.ms);
+            self.send_lesson(state);
+        }
+        let activity = self.activity();
+        self.presenting.sync(&mut self.client, activity, state, now)
+    }
+
+    fn remove_next(&mut self, now_ms: u64) {
+        let (remaining, not_before_ms) = &mut self.removals;
+        if !remaining.is_empty() && now_ms >= *not_before_ms {
+            *not_before_ms = now_ms + REMOVALS.1;
+            for id in remaining.split_off(remaining.len().saturating_sub(REMOVALS.0)) {
+                self.client.ask(RoomAct::Remove(id));
+            }
+        }
+    }
+
+    /// Submits an action. During a long disconnection, the queue can fill up. Further actions are
+    /// then dropped.
+    pub fn ask(&mut self, action: RoomAct) -> Vec<Effect> {
+        self.rejection = None;
+        self.client.ask(action);
+        self.send().into_iter().chain([Effect::Render]).collect()
+    }
+
+    /// Submits an action that only the conductor may take. If this tab is not the conductor, it
+    /// first asks to take over.
+    pub fn conduct(&mut self, action: RoomAct) -> Vec<Effect> {
+        submit(&mut self.client, [Some(action)]);
+        self.send().into_iter().chain([Effect::Render]).collect()
+    }
+
+    /// Stores the order of the lessons in the room, for the presenter's other tabs.
+    pub fn store_lesson_order(&mut self, order: &str) -> Vec<Effect> {
+        self.ask(Cue::Order(order.to_owned()).into())
+    }
+
+    /// Requests a step, which a later [`sync`](Self::sync) takes.
+    pub fn request(&mut self, step: RoomStep) {
+        self.rejection = None;
+        self.director.request(step);
+    }
+
+    /// Starts to remove all participants who are disconnected.
+    pub fn remove_offline(&mut self) {
+        let everyone = self.client.room().participants.keys().copied();
+        self.removals.0 = everyone.filter(|id| !self.client.here().contains(id)).collect();
+    }
+
+    /// Requests that the stage show the group with this index.
+    pub fn show_group(&mut self, number: usize) {
+        self.presenting.request(number);
+    }
+
+    /// Resumes following the presenter.
+    pub fn go_live(&mut self) {
+        self.following.go_live();
+    }
+
+    /// Records that a message could not be sent.
+    pub fn mark_disconnected(&mut self) {
+        self.client.mark_disconnected();
+    }
+
+    /// Returns the protocol client.
+    #[must_use]
+    pub fn client(&self) -> &Client {
+        &self.client
+    }
+
+    /// Returns the room's role-play games.
+    #[must_use]
+    pub fn play(&self) -> &RolePlay {
+        &self.play
+    }
+
+    /// Returns the room's current activity.
+    #[must_use]
+    pub fn activity(&self) -> Activity {
+        Activity::of(self.client.room(), &self.play, &self.cues)
+    }
+
+    /// Returns the order of the lessons that is stored in the room.
+    #[must_use]
+    pub fn lesson_order(&self) -> Option<&Rc<str>> {
+        self.cues.order.as_ref()
+    }
+
+    /// Returns the room's custom lesson, once this tab has parsed it.
+    #[must_use]
+    pub fn custom_lesson(&self) -> Option<&Rc<Lesson>> {
+        self.presenting.custom_lesson().get()
+    }
+
+    /// Returns whether the room cannot carry the custom lesson that the presenter has open.
+    #[must_use]
+    pub fn is_lesson_unsent(&self) -> bool {
+        self.is_lesson_unsent
+    }
+
+    /// Returns whether the presenter has to confirm a step that interrupts a game.
+    #[must_use]
+    pub fn is_confirming(&self) -> bool {
+        self.director.is_confirming()
+    }
+
+    /// Returns the reason why the last action was rejected.
+    #[must_use]
+    pub fn rejection(&self) -> Option<RoomRefusal> {
+        self.rejection.map(|(reason, _)| reason)
+    }
+
+    /// Returns the index of the group on the presenter's stage.
+    #[must_use]
+    pub fn shown_group(&self) -> usize {
+        self.presenting.shown()
+    }
+
+    /// Returns the index of the group on the stage, or `None` if this tab is not the conductor.
+    #[must_use]
+    pub fn conducted(&self) -> Option<usize> {
+        self.presenting.conducted()
+    }
+
+    /// Returns the cluster of each group, with `None` for the one on the stage.
+    #[must_use]
+    pub fn clusters(&self) -> Vec<Option<Rc<Cluster>>> {
+        self.presenting.clusters()
+    }
+
+    /// Returns whether some group's run cannot be published or replayed in a presenter's tab.
+    #[must_use]
+    pub fn has_sync_error(&self) -> bool {
+        self.presenting.has_sync_error()
+    }
+
+    /// Returns whether this is a presenter's tab whose replay keeps diverging from the conductor's.
+    #[must_use]
+    pub fn has_diverged(&self) -> bool {
+        self.presenting.has_diverged()
+    }
+
+    /// Returns the reason why a participant's tab cannot replay the presenter's simulation.
+    #[must_use]
+    pub fn replay_error(&self) -> Option<&MirrorError> {
+        self.following.error.as_ref()
+    }
+
+    /// Returns the outcome of the last mismatch between a participant's checksum and the
+    /// presenter's, if there was one.
+    #[must_use]
+    pub fn divergence(&self) -> Option<Divergence> {
+        self.following.divergence()
+    }
+}

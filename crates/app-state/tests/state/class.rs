@@ -1,0 +1,317 @@
+//! A class in a room, without browsers or sockets: a real host, and a session and an app state for
+//! each tab.
+
+use std::collections::BTreeMap;
+use std::net::Ipv4Addr;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use app_state::sync::{Activity, Effect, Now, Session, SessionEvent};
+use app_state::{Action, AppState, ClockAction, LessonAction, Panel, STEP_RECOGNIZER};
+use cluster::Settings;
+use lesson::{Catalog, Curriculum, FROM_A_FILE, Lesson, Track};
+use role_play::Move;
+use room::{
+    Client, PageId, PageMessage, PageQueues, Poll, RoomAct, RoomHost, RoomQuestion, RoomToken,
+    ToHost, ToKeep,
+};
+
+thread_local! {
+    static CATALOG: Rc<Catalog> = super::plan::catalog("en");
+}
+
+/// Returns a lesson of the course.
+pub fn lesson(slug: &str) -> Rc<Lesson> {
+    CATALOG.with(|catalog| catalog.get(slug).expect("the lesson exists").clone())
+}
+
+#[derive(Default)]
+struct Queues(BTreeMap<PageId, Vec<Arc<str>>>);
+
+impl PageQueues for Queues {
+    fn space(&self, _: PageId) -> usize {
+        usize::MAX
+    }
+
+    fn push(&mut self, page: PageId, text: Arc<str>) {
+        self.0.entry(page).or_default().push(text);
+    }
+
+    fn close(&mut self, _: PageId) {}
+
+    fn wants_journal(&self, _: PageId) -> bool {
+        true
+    }
+}
+
+/// One browser tab.
+pub struct Tab {
+    pub session: Session,
+    pub state: AppState,
+    /// The source of the latest custom lesson that this tab has parsed.
+    pub source: Option<Rc<str>>,
+    page: PageId,
+    was_exam_open: bool,
+}
+
+impl Tab {
+    fn apply(&mut self, action: impl Into<Action>) {
+        self.state = self.state.clone().after(action);
+    }
+
+    /// Asks a question if the exam has just been opened, as the exam panel does.
+    fn start_exam(&mut self) -> Vec<Effect> {
+        let is_open = self.state.ui().panel() == Some(Panel::Exam);
+        let is_new = !std::mem::replace(&mut self.was_exam_open, is_open) && is_open;
+        if !is_new || self.session.client().room().exam_number().is_some() {
+            return Vec::new();
+        }
+        let question = RoomQuestion::Exam(1);
+        self.session.conduct(RoomAct::Ask(Poll { question, choices: 2, several: false }))
+    }
+
+    /// Returns the ID of the open lesson and the index of its page.
+    pub fn lesson_page(&self) -> Option<(String, usize)> {
+        self.state.lessons().open_reading().map(|it| (it.lesson().slug.clone(), it.page()))
+    }
+}
+
+/// A host and the tabs in its room. Tab 0 opened the room.
+#[derive(Default)]
+pub struct Class {
+    pub tabs: Vec<Tab>,
+    host: RoomHost,
+    disk: Vec<ToKeep>,
+    track: Option<Track>,
+    now_ms: u64,
+    connections: u64,
+}
+
+fn token(nth: usize) -> RoomToken {
+    RoomToken::new([nth as u8; 16])
+}
+
+fn new_state() -> AppState {
+    AppState::new(Settings::default()).expect("the settings are valid")
+}
+
+impl Class {
+    /// Opens a room whose presenter follows `track`. The phones are tabs 1 and up.
+    pub fn new(track: Track, phones: usize) -> Self {
+        let mut class = Self { track: Some(track), ..Self::default() };
+        class.open_tab(0, Client::presenter(token(0)), Some(0), new_state());
+        for nth in 1..=phones {
+            let client = Client::newcomer(token(nth), &class.code(), "");
+            class.open_tab(nth, client, None, new_state());
+        }
+        class
+    }
+
+    fn code(&self) -> String {
+        self.tabs[0].session.client().code().to_owned()
+    }
+
+    /// Opens a tab. As in a browser, it hears from the room before its lessons have loaded.
+    fn open_tab(&mut self, nth: usize, client: Client, conducted: Option<usize>, state: AppState) {
+        let is_presenter = client.is_presenter();
+        let state = state.after(ClockAction::Animate(false));
+        let state = state.after(LessonAction::SetPresented(is_presenter));
+        let tab = Tab {
+            session: Session::new(client, conducted),
+            state,
+            source: None,
+            page: PageId(0),
+            was_exam_open: false,
+        };
+        match self.tabs.get_mut(nth) {
+            Some(closed) => self.host.forget(self.now_ms, std::mem::replace(closed, tab).page),
+            None => self.tabs.push(tab),
+        }
+        self.connect(nth);
+        self.settle();
+        let catalog = CATALOG.with(Rc::clone);
+        let plan = self.track.map(|track| track.plan(&catalog)).unwrap_or_default();
+        let tab = &mut self.tabs[nth];
+        tab.apply(LessonAction::InstallTrack(
+            Curriculum { catalog, plan }.into(),
+            &STEP_RECOGNIZER,
+        ));
+        if let Some(slug) = tab.state.lessons().lesson_to_resume().cloned() {
+            tab.apply(LessonAction::Resume(Some(lesson(&slug))));
+        }
+        self.settle();
+    }
+
+    fn connect(&mut self, nth: usize) {
+        self.connections += 1;
+        self.tabs[nth].page = PageId(self.connections);
+        self.receive(nth, SessionEvent::Open);
+    }
+
+    fn receive(&mut self, nth: usize, event: SessionEvent<'_>) {
+        let effects = self.tabs[nth].session.receive(event, self.now_ms);
+        self.perform(nth, effects);
+    }
+
+    fn perform(&mut self, nth: usize, effects: Vec<Effect>) {
+        for effect in effects {
+            let tab = &mut self.tabs[nth];
+            match effect {
+                Effect::Send(message) => {
+                    let text = serde_json::to_string(&message).expect("the message serializes");
+                    let (from, message) = (Ipv4Addr::LOCALHOST.into(), ToHost::read(&text));
+                    let (now_ms, page) = (self.now_ms, tab.page);
+                    self.host.hear(PageMessage { now_ms, page, from, message, chance: 1 });
+                }
+                Effect::Dispatch(action) => tab.apply(action),
+                Effect::ParseLesson(source) => {
+                    let lesson = lesson::read(FROM_A_FILE, &source).ok().map(Rc::new);
+                    tab.session.set_parsed_lesson(&source, lesson);
+                    tab.source.get_or_insert(source);
+                }
+                Effect::Leave(error) => panic!("tab {nth} had to leave: {error:?}"),
+                Effect::RetryLater | Effect::Admitted | Effect::Ended | Effect::Render => {}
+            }
+        }
+    }
+
+    /// Lets every tab synchronize once, and delivers the host's messages. Returns whether anything
+    /// happened.
+    pub fn step(&mut self) -> bool {
+        self.now_ms += 100;
+        let mut is_busy = false;
+        for nth in 0..self.tabs.len() {
+            let tab = &mut self.tabs[nth];
+            let now = Now { ms: self.now_ms, virtual_time: tab.state.cluster().now(), random: 7 };
+            tab.session.set_open_source(tab.source.clone());
+            let mut effects = tab.start_exam();
+            effects.extend(tab.session.sync(&tab.state, now, false));
+            is_busy |= !effects.is_empty();
+            self.perform(nth, effects);
+        }
+        self.host.tick(self.now_ms);
+        self.disk.extend(self.host.take_unsaved());
+        let mut queues = Queues::default();
+        self.host.tell(&mut queues);
+        for nth in 0..self.tabs.len() {
+            for text in queues.0.remove(&self.tabs[nth].page).unwrap_or_default() {
+                is_busy = true;
+                self.receive(nth, SessionEvent::Message(&text));
+            }
+        }
+        is_busy
+    }
+
+    /// Runs until no tab has anything left to do.
+    pub fn settle(&mut self) {
+        assert!((0..500).any(|_| !self.step() && !self.step()), "the room never comes to rest");
+    }
+
+    /// Applies an action in a tab without waiting for the room.
+    pub fn press(&mut self, nth: usize, action: impl Into<Action>) {
+        self.tabs[nth].apply(action);
+    }
+
+    /// Applies an action in a tab and lets the room react.
+    pub fn apply(&mut self, nth: usize, action: impl Into<Action>) {
+        self.press(nth, action);
+        self.settle();
+    }
+
+    /// Calls a method of a tab's session and lets the room react.
+    pub fn with_session(&mut self, nth: usize, call: impl FnOnce(&mut Session) -> Vec<Effect>) {
+        let effects = call(&mut self.tabs[nth].session);
+        self.perform(nth, effects);
+        self.settle();
+    }
+
+    /// Submits an action from a tab.
+    pub fn ask(&mut self, nth: usize, action: impl Into<RoomAct>) {
+        self.with_session(nth, |session| session.ask(action.into()));
+    }
+
+    /// Adds another device of the presenter, and returns the index of its tab.
+    pub fn add_device(&mut self) -> usize {
+        let nth = self.tabs.len();
+        self.ask(0, RoomAct::Invite(Some(token(100 + nth))));
+        let client = Client::invited(token(nth), &self.code(), token(100 + nth));
+        self.open_tab(nth, client, None, new_state());
+        nth
+    }
+
+    fn returning(&self, nth: usize) -> Client {
+        let client = self.tabs[nth].session.client();
+        Client::returning(client.token(), client.code(), client.you(), client.is_presenter())
+    }
+
+    /// Reloads a tab, which keeps what it has saved.
+    pub fn reload(&mut self, nth: usize) {
+        let tab = &self.tabs[nth];
+        let (state, _) = AppState::restored(&tab.state.stored()).expect("the saved state is valid");
+        self.open_tab(nth, self.returning(nth), tab.session.conducted(), state);
+    }
+
+    /// Replaces a tab with one that has only its membership, as **Resume room** does.
+    pub fn resume(&mut self, nth: usize) {
+        self.open_tab(nth, self.returning(nth), None, new_state());
+    }
+
+    /// Tells a tab that its connection is lost.
+    pub fn disconnect(&mut self, nth: usize) {
+        self.host.forget(self.now_ms, self.tabs[nth].page);
+        self.receive(nth, SessionEvent::Closed { is_outage: false });
+    }
+
+    /// Replaces the host with one that has only the stored records.
+    pub fn restart_host(&mut self) {
+        let (mut snapshot, mut entries) = ("", Vec::new());
+        for record in &self.disk {
+            match record {
+                ToKeep::Room { text, .. } => (snapshot, entries) = (text, Vec::new()),
+                ToKeep::Entry { text, .. } => entries.push(text.as_str()),
+                ToKeep::Gone { .. } => panic!("the room was deleted"),
+            }
+        }
+        let mut host = RoomHost::default();
+        host.restore(self.now_ms, &self.code(), snapshot, entries).expect("the records are valid");
+        (0..self.tabs.len()).for_each(|nth| self.disconnect(nth));
+        self.host = host;
+        self.settle();
+        (0..self.tabs.len()).for_each(|nth| self.connect(nth));
+        self.settle();
+    }
+
+    /// Returns the activity, which must be the same in every tab.
+    #[track_caller]
+    pub fn activity(&self) -> Activity {
+        let all: Vec<_> = self.tabs.iter().map(|tab| tab.session.activity()).collect();
+        assert!(all.iter().all(|it| *it == all[0]), "{all:?}");
+        all[0]
+    }
+
+    /// Lets the player of one pending task answer. Returns `false` if the game has no such task.
+    pub fn play_turn(&mut self) -> bool {
+        let Some(round) = self.tabs[0].session.play().current().cloned() else { return false };
+        let seats = round.unfinished().flat_map(|nth| round.groups[nth].seats());
+        let Some(task) = seats.filter_map(|it| it.task.clone()).min_by_key(|it| it.delay_ms) else {
+            return false;
+        };
+        let is_player = |tab: &Tab| tab.session.client().you() == Some(task.player);
+        let phone = self.tabs.iter().position(is_player).expect("the player has a tab");
+        let answers = vec![0; task.questions.len()];
+        self.ask(phone, Move::Play { round: round.index, task: task.id, answers });
+        true
+    }
+
+    /// Plays the current game to its end.
+    pub fn finish_game(&mut self) {
+        assert!((0..1_000).any(|_| !self.play_turn()), "the game never ends");
+    }
+
+    /// Votes for the first choice from a phone, if a poll is open.
+    pub fn vote(&mut self, phone: usize) {
+        if let Some(poll) = self.tabs[phone].session.client().room().poll.clone() {
+            self.ask(phone, RoomAct::Vote { question: poll.question, chosen: [0].into() });
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! Runs this browser tab's [`Session`]: reports the connection's events to it and performs its
+//! effects on the socket, the storage and the app state.
+
+use std::cell::{Ref, RefCell, RefMut};
+use std::rc::Rc;
+
+use app_state::AppState;
+use app_state::sync::{Effect, Now, RoomError, Session, SessionEvent};
+use role_play::Move;
+use room::{Client, HostTrouble, RoomRefusal, RoomToken};
+use yew::prelude::*;
+
+use super::absence::Absences;
+use super::connection::{Connection, ConnectionEvent, now_ms};
+use super::membership::{
+    ROOM_PARAM, client_from_presenter_link, ended_room, resumable, save_ended_room,
+    save_membership, saved_membership,
+};
+use super::watch::Watch;
+use crate::ui::browser::{fresh_seed, query_param};
+use crate::ui::shared::Shared;
+
+/// A shared handle to this tab's [`TabState`].
+#[derive(Clone, Default)]
+pub(super) struct Tab(Rc<RefCell<TabState>>);
+
+impl PartialEq for Tab {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// What this tab knows about rooms.
+#[derive(Default)]
+pub(super) struct TabState {
+    /// The session. It is set only while this tab is in a room or joining one.
+    pub(super) session: Option<Session>,
+    pub(super) connection: Connection,
+    pub(super) watch: Option<Watch>,
+    absences: Absences,
+    /// The code of a room that the user can resume, because they closed the tab that was presenting
+    /// it.
+    pub(super) resumable: Option<String>,
+    pub(super) error: Option<RoomError>,
+    /// The code of the room to join. It comes from the URL, or the user typed it in.
+    pub(super) invited: Option<String>,
+    version: u64,
+    changed: Option<UseStateSetter<u64>>,
+}
+
+impl Tab {
+    pub(super) fn get(&self) -> Ref<'_, TabState> {
+        self.0.borrow()
+    }
+
+    pub(super) fn get_mut(&self) -> RefMut<'_, TabState> {
+        self.0.borrow_mut()
+    }
+
+    /// Calls `change` on the session, if there is one, and performs the effects that it returns.
+    pub(super) fn update(&self, change: impl FnOnce(&mut Session) -> Vec<Effect>) {
+        let effects = self.get_mut().session.as_mut().map(change);
+        effects.into_iter().flatten().for_each(|effect| self.perform(effect, None));
+    }
+
+    /// Performs an effect. Only [`Session::sync`] dispatches actions, so only its effects need
+    /// `shared`.
+    fn perform(&self, effect: Effect, shared: Option<&Shared>) {
+        match effect {
+            Effect::Send(message) => {
+                let TabState { session, connection, .. } = &mut *self.get_mut();
+                if !connection.send(&message) {
+                    session.iter_mut().for_each(Session::mark_disconnected);
+                }
+            }
+            Effect::Dispatch(action) => {
+                shared.into_iter().for_each(|it| it.dispatch(action.clone()))
+            }
+            Effect::RetryLater => self.get_mut().connection.retry_later(&self.on_event()),
+            Effect::Admitted => {
+                let TabState { session, connection, .. } = &mut *self.get_mut();
+                connection.mark_recovered();
+                save_membership(session.as_ref().map(|it| (it.client(), it.conducted())));
+            }
+            Effect::Ended => {
+                let TabState { session, connection, .. } = &mut *self.get_mut();
+                let client = session.as_ref().map(Session::client);
+                save_membership(None);
+                save_ended_room(client);
+                // The presenter stays connected so that the host keeps the room. That way, phones
+                // that wake up later can still fetch the results.
+                if !client.is_some_and(Client::is_presenter) {
+                    connection.close();
+                }
+            }
+            Effect::ParseLesson(_) => {}
+            Effect::Leave(error) => self.leave(Some(error)),
+            Effect::Render => self.render(),
+        }
+    }
+
+    /// Connects to the host to join or open a room.
+    pub(super) fn enter(&self, session: Session) {
+        save_ended_room(None);
+        let TabState { changed, version, .. } = self.0.take();
+        self.0.replace(TabState {
+            session: Some(session),
+            changed,
+            version,
+            ..TabState::default()
+        });
+        self.get_mut().connection.connect(&self.on_event());
+        self.render();
+    }
+
+    /// Disconnects from the room and records the reason.
+    pub(super) fn leave(&self, error: Option<RoomError>) {
+        self.get_mut().leave(error);
+        // After a version mismatch, keep the membership so that a reload rejoins the room.
+        if error != Some(RoomError::Host(HostTrouble::Version)) {
+            save_membership(None);
+        }
+        self.render();
+    }
+
+    /// Triggers a re-render.
+    pub(super) fn render(&self) {
+        self.get_mut().version += 1;
+        let (changed, version) = (self.get().changed.clone(), self.get().version);
+        changed.iter().for_each(|changed| changed.set(version));
+    }
+
+    /// Sets the setter through which [`Self::render`] reports each new version.
+    pub(super) fn subscribe(&self, changed: UseStateSetter<u64>) {
+        self.get_mut().changed = Some(changed);
+    }
+
+    /// Returns the callback for the connection's events.
+    pub(super) fn on_event(&self) -> Callback<ConnectionEvent> {
+        let state = Rc::downgrade(&self.0);
+        Callback::from(move |event| {
+            state.upgrade().into_iter().for_each(|it| Self(it).receive(&event))
+        })
+    }
+
+    fn receive(&self, event: &ConnectionEvent) {
+        let event = match event {
+            ConnectionEvent::Open => SessionEvent::Open,
+            ConnectionEvent::Message(text) => SessionEvent::Message(text),
+            ConnectionEvent::Closed => {
+                SessionEvent::Closed { is_outage: self.get().connection.outage().is_some() }
+            }
+            ConnectionEvent::Reconnect => {
+                if self.get().session.as_ref().is_some_and(|it| !it.client().room().over) {
+                    self.get_mut().connection.connect(&self.on_event());
+                }
+                return;
+            }
+        };
+        self.update(|session| session.receive(event, now_ms()));
+    }
+
+    /// Rejoins the room that is named in the URL or saved in the tab's storage, if any.
+    pub(super) fn restore(&self) {
+        if let Some(client) = client_from_presenter_link(random_token()) {
+            self.enter(Session::new(client, None));
+        } else if let Some(client) = ended_room() {
+            self.get_mut().session = Some(Session::new(client, None));
+        } else if let Some((client, group)) = saved_membership() {
+            self.enter(Session::new(client, group));
+        } else {
+            self.get_mut().resumable = resumable();
+        }
+        self.get_mut().invited = query_param(ROOM_PARAM).filter(|code| !code.is_empty());
+        self.render();
+    }
+
+    /// Synchronizes the app state and the room in both directions.
+    pub(super) fn sync(&self, shared: &Shared, state: &AppState) {
+        let effects = self.get_mut().sync(shared, state);
+        effects.into_iter().for_each(|effect| self.perform(effect, Some(shared)));
+    }
+}
+
+impl TabState {
+    fn leave(&mut self, error: Option<RoomError>) {
+        self.connection.close();
+        (self.watch, self.error) = (None, error);
+        // If the user followed a link for joining as a presenter and the link is invalid, they can
+        // still join as a participant.
+        if let Some(client) = self.session.take().as_ref().map(Session::client)
+            && matches!(error, Some(RoomError::Host(_)))
+            && client.is_presenter()
+            && !client.is_member()
+            && !client.code().is_empty()
+        {
+            self.invited.get_or_insert_with(|| client.code().to_owned());
+        }
+    }
+
+    fn sync(&mut self, shared: &Shared, state: &AppState) -> Vec<Effect> {
+        let Some(session) = &mut self.session else {
+            return Session::sync_without_room(state);
+        };
+        // Copy the watched group's new moves to the stage, until the stage shows something else.
+        self.watch.take_if(|watch| !watch.follow(session.play(), shared, state));
+        let now = Now { ms: now_ms(), virtual_time: shared.now(), random: fresh_seed() as u32 };
+        let client = session.client();
+        // Let the simulator stand in for a player who has left.
+        if let Some(round) = session.play().current()
+            && client.conducts()
+            && client.knows_room()
+            && client.is_idle()
+            && !client.room().over
+            && let Some(player) = self.absences.overdue(client, round, now.ms)
+            // If the journal is full, retrying would only flood the host.
+            && session.rejection() != Some(RoomRefusal::Full)
+        {
+            return session.ask(Move::Away(player).into());
+        }
+        session.sync(state, now, self.connection.is_reconnecting())
+    }
+}
+
+/// Returns a random token. The host uses tokens to recognize a tab that reconnects or that follows
+/// an invitation link.
+pub(super) fn random_token() -> RoomToken {
+    let mut random = [0; 16];
+    // We can ignore the error, because a browser without a source of randomness cannot run the app
+    // at all.
+    let _ = getrandom::fill(&mut random);
+    RoomToken::new(random)
+}
