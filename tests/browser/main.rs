@@ -60,3 +60,4 @@ mod timeline;
 mod trace;
 mod url;
 mod web_server;
+mod workshop;

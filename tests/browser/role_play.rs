@@ -1,22 +1,15 @@
 //! Tests the role-play games in a *room*, a session that a presenter shares with phones. The
 //! players are split into groups, each phone plays one server, and all phones act at the same time.
 
-use std::fs;
-
-use serde_json::json;
-use test_support::programs::TempDir;
-
 use crate::catalog::t;
-use crate::host::{Relay, RoomHost};
-use crate::page::{PHONE, Page};
-use crate::room::{
-    WAKE_UP, enter_room, expect_only_connection_errors, join, open_room, room_status,
-    wait_for_participants,
-};
+use crate::host::RoomHost;
+use crate::page::Page;
+use crate::room::{join, open_room, room_status, wait_for_participants};
 
-/// A script that plays on a phone by always picking the first choice, which is often wrong. It
-/// records the screens that it sees.
-const PLAY: &str = "
+/// A script that plays on a phone by picking whichever choice comes first, which is often
+/// wrong. The game corrects wrong answers. The script records the screens that it sees, and does
+/// nothing else while `isAsleep` is set.
+pub const PLAY: &str = "
     window.screens = new Set();
     setInterval(() => {
         screens.add(document.querySelector('.phone')?.dataset.screen);
@@ -31,11 +24,11 @@ fn screen(phone: &Page) -> String {
     phone.script("return document.querySelector('.phone')?.dataset.screen ?? '';", &[])
 }
 
-fn wait_for_screen(phone: &Page, name: &str) {
+pub fn wait_for_screen(phone: &Page, name: &str) {
     phone.until(&format!("the phone shows the {name} screen"), |page| screen(page) == name);
 }
 
-fn titles() -> [&'static str; 5] {
+pub fn titles() -> [&'static str; 5] {
     [
         t!("game-title", number = 1, name = t!("game-replication")),
         t!("game-title", number = 2, name = t!("game-election")),
@@ -46,14 +39,14 @@ fn titles() -> [&'static str; 5] {
 }
 
 /// Starts a game from the presenter's page.
-fn start(presenter: &Page, title: &str) {
+pub fn start(presenter: &Page, title: &str) {
     presenter.click(title);
     presenter.until("the game has started", |page| page.button(title).is_pressed());
 }
 
 /// Returns the outcome and the displayed text of each group. The outcome is empty while the group
 /// is still playing.
-fn groups(presenter: &Page) -> Vec<(String, String)> {
+pub fn groups(presenter: &Page) -> Vec<(String, String)> {
     presenter.script(
         "return [...document.querySelectorAll('[data-group]')].map((it) => [it.dataset.outcome ?? '', it.textContent]);",
         &[],
@@ -62,7 +55,7 @@ fn groups(presenter: &Page) -> Vec<(String, String)> {
 
 /// Waits until this many groups have reached the goal. The time limit restarts whenever a group
 /// makes progress.
-fn wait_for_goals(presenter: &Page, count: usize) {
+pub fn wait_for_goals(presenter: &Page, count: usize) {
     loop {
         let before = groups(presenter);
         if before.iter().filter(|(outcome, _)| outcome == "reached").count() == count {
@@ -70,76 +63,6 @@ fn wait_for_goals(presenter: &Page, count: usize) {
         }
         presenter.until("a group makes progress", |page| groups(page) != before);
     }
-}
-
-/// Exports the results and returns the file's content.
-fn export(presenter: &Page, code: &str) -> String {
-    let dir = TempDir::new("results");
-    let file = dir.0.join(format!("raft-room-{code}.csv"));
-    presenter.set_download_dir(&dir.0);
-    presenter.click(t!("room-export"));
-    presenter.until("the file is saved", |_| fs::metadata(&file).is_ok_and(|it| it.len() > 0));
-    fs::read_to_string(file).expect("the file is UTF-8")
-}
-
-/// Starts a game while one phone is asleep and disconnected. Wakes the phone once the other group
-/// has finished. The phone's own group has to wait until then.
-fn sleep_through(presenter: &Page, title: &str, phone: &Page, relay: &Relay) {
-    phone.script::<()>("window.isAsleep = arguments[0];", &[json!(true)]);
-    start(presenter, title);
-    wait_for_screen(phone, "lots");
-    relay.stall();
-    wait_for_goals(presenter, 1);
-    relay.resume();
-    phone.script::<()>(WAKE_UP, &[]);
-    phone.script::<()>("window.isAsleep = arguments[0];", &[json!(false)]);
-}
-
-#[test]
-fn seven_phones_play_all_five_games_in_two_groups() {
-    let mut host = RoomHost::start();
-    let (presenter, code) = open_room(&host, "seed=7");
-    let relay = Relay::start(&host.address);
-    let names = ["Ann", "Борис", "李雷", "=1+1", "Eve", "Finn", "Gus"];
-    let mut phones =
-        vec![enter_room(Page::visit(&relay.url, PHONE, &format!("lang=en&room={code}")), names[0])];
-    phones.extend(names[1..].iter().map(|name| join(&host, &code, name)));
-    wait_for_participants(&presenter, names.len());
-    phones.iter().for_each(|phone| phone.script(PLAY, &[]));
-    for (number, title) in (1..).zip(titles()) {
-        presenter
-            .until("every phone is connected", |page| !page.body().contains(t!("room-offline")));
-        match number {
-            2 => sleep_through(&presenter, title, &phones[0], &relay),
-            _ => start(&presenter, title),
-        }
-        if number == 4 {
-            presenter.until("S1 has appended an entry", |page| page.body().contains("x₁"));
-            host.kill_and_restart();
-        }
-        wait_for_goals(&presenter, 2);
-        assert_eq!(groups(&presenter).len(), 2);
-    }
-    for screen in ["mistake", "turn with result"] {
-        let saw =
-            |phone: &Page| phone.script("return screens.has(arguments[0]);", &[json!(screen)]);
-        assert!(phones.iter().any(saw), "{screen}");
-    }
-
-    presenter.click(t!("room-end"));
-    presenter.click(t!("room-end-confirm"));
-    phones.iter().for_each(|phone| wait_for_screen(phone, "result"));
-    presenter.reload();
-    presenter.click(t!("room-results"));
-    let csv = export(&presenter, &code);
-    assert!(csv.starts_with('\u{FEFF}') && csv.contains(",\"'=1+1\","), "{csv}");
-    for title in titles() {
-        let count = |name| csv.matches(&format!("{name}\",\"{title}\"")).count();
-        let decisions = names.map(count);
-        println!("{title}: decisions per player {decisions:?}");
-        assert!(!decisions.contains(&0), "{csv}");
-    }
-    expect_only_connection_errors(&phones.iter().chain([&presenter]).collect::<Vec<_>>());
 }
 
 #[test]

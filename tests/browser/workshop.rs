@@ -1,0 +1,174 @@
+//! Runs the role-play workshop from its first page to the summary, with one presenter and five
+//! phones. Once the room is open, the presenter uses only the clicker.
+
+use serde::Deserialize;
+use serde_json::json;
+
+use crate::catalog::t;
+use crate::host::RoomHost;
+use crate::page::{LAPTOP, PHONE, Page};
+use crate::role_play::{PLAY, groups, titles, wait_for_screen};
+use crate::room::{enter_room, expect_only_connection_errors, room_status, wait_for_participants};
+
+/// An upper bound on the key presses, so that a workshop that goes in circles ends the test.
+const MAX_PRESSES: usize = 1_000;
+
+/// What the projector shows.
+#[derive(PartialEq, Debug, Deserialize)]
+struct Projector {
+    /// The label of the button that the forward key stands for.
+    next: String,
+    /// The content of the lesson's column, which changes with every step.
+    lesson: String,
+    events: u64,
+}
+
+fn projector(presenter: &Page) -> Projector {
+    presenter.script(
+        "const main = document.querySelector('.lobby .panel-top .main') ?? document.querySelector('.lesson-way .main');
+         return {
+             next: main?.querySelector('.button-name').textContent ?? '',
+             lesson: [...document.querySelectorAll('.lesson-top, .lesson-way, .seat-question')].map((it) => it.outerHTML).join(),
+             events: +document.querySelector('.app').dataset.events,
+         };",
+        &[],
+    )
+}
+
+fn wait_for_text(page: &Page, text: &str) {
+    page.until(text, |page| page.body().contains(text));
+}
+
+/// Waits until the projector says that the forward key does this, and presses it.
+fn press_for(presenter: &Page, label: &str) {
+    presenter.until(label, |page| projector(page).next == label);
+    presenter.press(&["PageDown"]);
+}
+
+fn set_asleep(phones: &[Page], is_asleep: bool) {
+    for phone in phones {
+        phone.script::<()>("window.isAsleep = arguments[0];", &[json!(is_asleep)]);
+    }
+}
+
+/// Votes on every phone and reveals the answer. If `closes_tab` is set, the presenter closes the
+/// tab in between, and resumes the room from a URL that names neither the plan nor the lesson.
+fn vote(presenter: &Page, phones: &[Page], code: &str, closes_tab: bool) {
+    for phone in phones {
+        wait_for_screen(phone, "vote");
+        phone.until("the phone has voted", |page| {
+            page.script(
+                "const choice = document.querySelector('.choice');
+                 if (choice?.ariaPressed === 'false' && !choice.wasClicked) choice.click();
+                 if (choice) choice.wasClicked = true;
+                 return choice?.ariaPressed === 'true';",
+                &[],
+            )
+        });
+    }
+    let answered = t!("room-answered", answered = phones.len(), people = 5);
+    wait_for_text(presenter, answered);
+    if closes_tab {
+        let position = presenter.lesson_position();
+        presenter.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
+        presenter.go_to("?lang=en&seed=3");
+        presenter.click(t!("room-resume", code = code));
+        presenter.until("the lesson is back", |page| page.lesson_position() == position);
+        presenter.until("the plan is back", |page| page.count(".lesson-plan") == 1);
+        wait_for_text(presenter, answered);
+    }
+    press_for(presenter, t!("presenter-reveal"));
+    for phone in phones {
+        phone.until("the phone shows the answer", |page| page.count(".phone .choices .right") == 1);
+    }
+}
+
+/// Waits until every group has reached the goal. Until then, each group's card must say what the
+/// group is waiting for.
+fn watch_game(presenter: &Page) {
+    loop {
+        let before = groups(presenter);
+        assert!(
+            !before.is_empty() && !presenter.texts(".game-group-status").contains(&String::new())
+        );
+        if before.iter().all(|(outcome, _)| outcome == "reached") {
+            return;
+        }
+        presenter.until("a group makes progress", |page| groups(page) != before);
+    }
+}
+
+/// Starts the game with this number, lets the phones play it, and goes through its discussion.
+fn play_game(presenter: &Page, phones: &mut Vec<Page>, number: usize) {
+    let title = titles()[number - 1];
+    set_asleep(phones, true);
+    presenter.press(&["PageDown"]);
+    phones.iter().for_each(|phone| wait_for_screen(phone, "lots"));
+    match number {
+        1 => {
+            press_for(presenter, t!("game-discuss"));
+            presenter.until("the presenter is warned", |page| page.count(".room-confirm") == 1);
+            presenter.press(&["PageUp"]);
+            presenter.until("the game goes on", |page| page.count(".room-confirm") == 0);
+        }
+        2 => presenter.reload(),
+        4 => drop(phones.pop()),
+        _ => {}
+    }
+    presenter.until("the projector shows the game", |page| !groups(page).is_empty());
+    assert!(presenter.button(title).is_pressed());
+    set_asleep(phones, false);
+    watch_game(presenter);
+    press_for(presenter, t!("game-discuss"));
+    wait_for_text(presenter, t!("room-discussion", game = title));
+    phones.iter().for_each(|phone| wait_for_screen(phone, "discussion"));
+    press_for(presenter, if number < 5 { t!("lesson-open-next") } else { t!("room-results") });
+    presenter.until("the discussion is over", |page| page.count(".room-discussion") == 0);
+}
+
+#[test]
+fn a_clicker_runs_the_workshop_with_five_phones() {
+    let host = RoomHost::start();
+    let presenter = Page::visit_with_reduced_motion(&host.url, LAPTOP, "lang=en&track=workshop");
+    presenter.click(t!("plan-open-room"));
+    presenter.until("the room is open", |page| room_status(page).0 == "presenter");
+    let code: String = presenter.script("return document.querySelector('.app').dataset.room;", &[]);
+    let query = format!("lang=en&room={code}");
+    let join = |name| enter_room(Page::visit_with_reduced_motion(&host.url, PHONE, &query), name);
+    let mut phones: Vec<Page> = ["Ann", "Борис", "李雷", "Dan", "Eve"].map(join).into();
+    wait_for_participants(&presenter, 5);
+    phones.iter().for_each(|phone| phone.script(PLAY, &[]));
+    press_for(&presenter, t!("plan-start"));
+
+    // The phones take part in the first vote after each game.
+    let (mut games, mut votes) = (0, Vec::new());
+    for _ in 0..MAX_PRESSES {
+        presenter.until("the projector says what comes next", |page| {
+            page.count(".lobby") == 0 && !projector(page).next.is_empty()
+        });
+        let before = projector(&presenter);
+        if before.next == t!("game-play-on-phones") {
+            games += 1;
+            play_game(&presenter, &mut phones, games);
+        } else if before.next == t!("presenter-reveal") && !votes.contains(&games) {
+            vote(&presenter, &phones, &code, games == 1);
+            votes.push(games);
+        } else {
+            presenter.press(&["PageDown"]);
+            presenter.until("the key press has an effect", |page| projector(page) != before);
+        }
+        if games == 5 {
+            break;
+        }
+    }
+    assert_eq!((games, votes), (5, vec![0, 1, 2, 3, 4]));
+    presenter.find("button", t!("room-export"));
+    titles().iter().for_each(|title| wait_for_text(&presenter, title));
+    phones.iter().for_each(|phone| wait_for_screen(phone, "result"));
+    for screen in ["mistake", "turn with result"] {
+        let saw =
+            |phone: &Page| phone.script("return screens.has(arguments[0]);", &[json!(screen)]);
+        assert!(phones.iter().any(saw), "{screen}");
+    }
+    expect_only_connection_errors(&phones.iter().chain([&presenter]).collect::<Vec<_>>());
+}
