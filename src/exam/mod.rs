@@ -27,7 +27,7 @@ use self::attempt::FixedExam;
 pub use self::paper::{ExamPaper, ExamPaperProps};
 pub use self::practice::{Practice, PracticeProps};
 pub use self::question::replay_actions;
-pub(crate) use self::question::{ExamPage, NextButtons, Verdict, question};
+pub(crate) use self::question::{ExamPage, NextButtons, Verdict, question, question_text};
 use self::setup::ExamSetup;
 use self::storage::PARAM;
 pub(crate) use self::storage::use_score;

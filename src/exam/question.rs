@@ -76,7 +76,7 @@ pub(crate) fn question(shared: &Shared, task: &Task, below: Html) -> Html {
 }
 
 /// Returns the wording of a question.
-pub(super) fn question_text(shared: &Shared, task: &Task) -> String {
+pub(crate) fn question_text(shared: &Shared, task: &Task) -> String {
     let args = [("servers", task.logs.len().into()), ("term", task.term.into())];
     let question = match task.question {
         ExamQuestion::CanArise => shared.texts.with(key!("exam-can-arise"), &args),

@@ -2,7 +2,7 @@
 //! the controls for the round and a card for each group of players.
 
 use cluster::{Cluster, Node};
-use role_play::{Fault, Game, Group, Input, Move, Round, Seat};
+use role_play::{Fault, Game, Group, Input, Move, Round, Rules, Seat};
 use room::Client;
 use text::key;
 use yew::prelude::*;
@@ -27,7 +27,13 @@ fn switch_game(room: &RoomState, game: Option<Game>) {
             everyone.partition(|id| client.here().contains(id));
         let players = if connected.is_empty() { offline } else { connected };
         let uncorrected = client.room().answering.happens;
-        Some(Move::Start { game, seed: fresh_seed() as u32, players, uncorrected })
+        Some(Move::Start {
+            game,
+            seed: fresh_seed() as u32,
+            players,
+            uncorrected,
+            rules: Rules::LATEST,
+        })
     };
     let next = game.and_then(start).unwrap_or(Move::Stop);
     room.ask(next.into());

@@ -31,6 +31,7 @@ mod lobby;
 mod membership;
 mod participant;
 mod phone;
+mod poll_labels;
 mod presenting;
 mod question;
 mod results;

@@ -6,10 +6,11 @@ use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
-use super::export::{poll_name, results_csv};
+use super::export::results_csv;
 use super::game_labels::{question_and_rule, tally_text, title};
 use super::games::watch;
 use super::labels::{group_name, name_by_id};
+use super::poll_labels::PollLabels;
 use crate::lesson::Library;
 use crate::ui::button::Button;
 use crate::ui::download::save_text;
@@ -52,9 +53,10 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
         })
     };
     let (standings, missed) = (ranking(client.room(), &play), most_missed(client.journal(), &play));
+    let minimum = standings.iter().find_map(|it| it.missed_minimum);
     let standing = |it: &Standing| {
         html! {
-            <tr>
+            <tr class={it.missed_minimum.map(|_| "room-few-answers")}>
                 <th scope="row">{ it.rank }</th>
                 <td><bdi>{ name_by_id(&shared, client.room(), it.player) }</bdi></td>
                 <td><b>{ format!("{}%", it.tally.percent()) }</b></td>
@@ -87,6 +89,9 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
                     <section>
                         <h3>{ shared.text(key!("room-ranking")) }</h3>
                         <table>{ for standings.iter().map(standing) }</table>
+                        if let Some(count) = minimum {
+                            <p class="room-few-answers">{ shared.texts.with(key!("room-ranking-minimum"), &[("count", count.into())]) }</p>
+                        }
                     </section>
                 }
             </div>
@@ -116,10 +121,25 @@ fn game(shared: &Shared, room: &RoomState, round: &Round) -> Html {
 }
 
 fn miss(shared: &Shared, library: &Library, (subject, tally): &(Subject, Tally)) -> Html {
-    let name = match subject {
-        Subject::Game(topic) => shared.texts.get(question_and_rule(*topic).0),
-        Subject::Poll(question) => poll_name(shared, library, question).join(", "),
+    let texts = &shared.texts;
+    let (question, answer) = match subject {
+        Subject::Game(topic) => {
+            let (question, rule) = question_and_rule(*topic);
+            (texts.get(question), texts.get(rule))
+        }
+        Subject::Poll(question, right) => {
+            let labels = PollLabels::new(shared, library, question);
+            let answer =
+                texts.with(key!("room-missed-answer"), &[("answer", labels.answer(right).into())]);
+            (format!("{}, {}", labels.activity, labels.question), answer)
+        }
     };
     let counts = [("wrong", tally.wrong().into()), ("answered", tally.answered.into())];
-    html! { <li><b>{ name }</b><p>{ shared.texts.with(key!("room-missed-count"), &counts) }</p></li> }
+    html! {
+        <li>
+            <b>{ question }</b>
+            <div>{ answer }</div>
+            <p>{ texts.with(key!("room-missed-count"), &counts) }</p>
+        </li>
+    }
 }

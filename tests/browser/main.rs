@@ -5,6 +5,7 @@
 //! and accessible name, and reads the cluster state from `data-*` attributes. Names and messages
 //! are looked up by key (see [`catalog`]), so rewording the page does not break a test.
 
+mod absence;
 mod accessibility;
 mod animation;
 mod branches;

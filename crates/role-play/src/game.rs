@@ -5,6 +5,8 @@ use cluster::{Command, Settings};
 use raft::{Config, Server, ServerId, ServerSet, Value};
 use serde::{Deserialize, Serialize};
 
+use crate::rules::Rules;
+
 /// A role-play game.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -15,8 +17,8 @@ pub enum Game {
     Election,
     /// Two candidates split the vote, and a later term resolves it.
     SplitVote,
-    /// A leader is cut off by a partition. When it reconnects, its uncommitted entries are
-    /// overwritten.
+    /// A leader is cut off by a partition, and a candidate with an outdated log is denied. The next
+    /// leader repairs both of their logs.
     Rollback,
     /// The cluster grows from three servers to five by joint consensus.
     Membership,
@@ -66,21 +68,50 @@ impl Game {
     /// Returns two lists of commands that set up the game. The caller executes the first list and
     /// delivers all the resulting messages. It then executes the second list, but leaves those
     /// messages in flight for the players to handle.
-    pub(crate) fn setup(self) -> (Vec<Command>, Vec<Command>) {
-        let leader = first_server();
-        let elect = Command::Timeout(leader);
-        let commit = vec![
-            elect.clone(),
-            Command::Request(Some(leader), value("a")),
-            Command::Heartbeat(leader),
-        ];
-        match self {
-            Self::Replication => (vec![elect], Vec::new()),
-            Self::Election => (Vec::new(), Vec::new()),
-            Self::SplitVote => (Vec::new(), vec![elect, Command::Timeout(server(2))]),
-            Self::Rollback => (commit, vec![Command::Split(vec![ServerSet::first(1)])]),
-            Self::Membership => (commit, Vec::new()),
+    pub(crate) fn setup(self, rules: Rules) -> (Vec<Command>, Vec<Command>) {
+        let [s1, s2, s3] = [1, 2, 3].map(server);
+        let request = |leader, command| Command::Request(Some(leader), value(command));
+        let elect_and_commit = |leader, command| {
+            vec![Command::Timeout(leader), request(leader, command), Command::Heartbeat(leader)]
+        };
+        // Cuts off each of the first `count` servers from all the others.
+        let isolate = |count| {
+            let alone = |id| ServerSet::default().with(id);
+            Command::Split(ServerSet::first(count).iter().map(alone).collect())
+        };
+        match (self, rules) {
+            (Self::Replication, _) => (vec![Command::Timeout(s1)], Vec::new()),
+            (Self::Election, _) => (Vec::new(), Vec::new()),
+            (Self::SplitVote, _) => (Vec::new(), [s1, s2].map(Command::Timeout).into()),
+            (Self::Rollback, Rules::V1) => (elect_and_commit(s1, "a"), vec![isolate(1)]),
+            // S2 leads term 2, but its entries never reach S3, so S3 cannot win (§5.4.1). Once S2
+            // is reelected, its `nextIndex` is two entries too high for both followers (§5.3).
+            (Self::Rollback, Rules::V2) => {
+                let mut completed = elect_and_commit(s1, "a");
+                completed.extend([isolate(1), Command::Timeout(s2), isolate(2)]);
+                completed.extend([request(s2, "b"), request(s2, "c"), isolate(1)]);
+                (completed, vec![Command::Timeout(s3)])
+            }
+            (Self::Membership, Rules::V1) => (elect_and_commit(s1, "a"), Vec::new()),
+            // S1 is elected with an entry in its log, so the new servers fail its first consistency
+            // check.
+            (Self::Membership, Rules::V2) => {
+                ([elect_and_commit(s2, "a"), elect_and_commit(s1, "b")].concat(), Vec::new())
+            }
         }
+    }
+
+    /// Returns the servers in the order in which they get a second player. The server whose player
+    /// has the most turns comes first.
+    pub(crate) fn busiest_first(self) -> impl Iterator<Item = ServerId> {
+        let numbers: &[usize] = match self {
+            Self::Replication => &[1, 2, 3],
+            Self::Election => &[1, 2, 3, 4, 5],
+            Self::SplitVote => &[3, 4, 1, 2],
+            Self::Rollback => &[2, 3, 1],
+            Self::Membership => &[4, 5, 1, 2, 3],
+        };
+        numbers.iter().copied().map(server)
     }
 
     /// Returns the server that `receiver` must hear from first in term 1, or `None` if the order

@@ -4,7 +4,8 @@
 //! The state of the games is computed deterministically from the room's [`Journal`](room::Journal),
 //! a replicated list of text posts. Each post is a [`Move`], and every member's browser applies the
 //! moves in order to its own [`RolePlay`]. The browsers ignore any move that is invalid or out of
-//! date, so the room's host does not need to know the rules.
+//! date, so the room's host does not need to know the rules. Stored rooms must replay to the same
+//! state in every release, so the [`Rules`] are versioned.
 //!
 //! A [`Round`] is one [`Game`], played by independent [`Group`]s. Each group has a real
 //! [`Cluster`](cluster::Cluster) whose messages are held until a player handles them. Each server
@@ -21,6 +22,7 @@ mod moves;
 mod question;
 pub mod results;
 mod round;
+mod rules;
 
 pub use game::Game;
 pub use group::{Feedback, Group, Outcome, Seat, Task};
@@ -28,3 +30,4 @@ pub use inputs::Input;
 pub use moves::{Fault, Move};
 pub use question::{Choice, Decision, Question, Topic};
 pub use round::{MAX_GROUPS, RolePlay, Round};
+pub use rules::Rules;

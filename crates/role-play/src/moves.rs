@@ -5,6 +5,7 @@ use room::{ParticipantId, RoomAct};
 use serde::{Deserialize, Serialize};
 
 use crate::game::Game;
+use crate::rules::Rules;
 
 /// A move by the presenter or a player. Rounds and groups are numbered from 0.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -22,6 +23,9 @@ pub enum Move {
         /// Whether a player's wrong RPC reply is actually sent, rather than replaced with the
         /// correct one.
         uncorrected: bool,
+        /// The version of the rules. A new round uses [`Rules::LATEST`].
+        #[serde(default)]
+        rules: Rules,
     },
     /// The presenter pauses or resumes the round.
     Pause(bool),
@@ -36,6 +40,15 @@ pub enum Move {
     },
     /// The presenter lets the simulator take over from a player until that player rejoins.
     Away(ParticipantId),
+    /// A player lets their group continue without another player, whose task is holding it up. The
+    /// effect is that of [`Move::Away`], but the presenter does not have to be connected.
+    Skip {
+        /// The round that the task belongs to.
+        round: usize,
+        /// The task's [id](crate::Task::id). The move is ignored if that task has been performed
+        /// in the meantime.
+        task: u32,
+    },
     /// A participant joins the current round and is assigned to a server. A returning player gets
     /// their old server back.
     Join,

@@ -62,7 +62,7 @@ pub struct Question {
     /// The subject.
     pub topic: Topic,
     /// The choices. There are at least two, and all are distinct. Their order is fixed, because a
-    /// move refers to them by index.
+    /// move refers to them by index. Players see them in [another order](crate::Task::display_order).
     pub choices: Vec<Choice>,
     /// The correct choice, which is what Raft does.
     pub right: Choice,
@@ -100,6 +100,13 @@ pub(crate) struct Situation {
     changes_term: bool,
     commits: bool,
     truncates: bool,
+}
+
+impl Situation {
+    /// Returns whether the server needs two majorities when the input arrives (§6).
+    pub(crate) fn is_joint(&self) -> bool {
+        self.configurations[0].is_joint()
+    }
 }
 
 /// Simulates an input on a copy of the cluster, and returns the questions to ask along with the

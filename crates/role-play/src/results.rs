@@ -1,12 +1,15 @@
 //! A room's results: the ranking, the most frequently missed questions, and the CSV export.
 
 use std::cmp::{Ordering, Reverse};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use room::{Journal, ParticipantId, Room, RoomQuestion};
 
 use crate::question::{Decision, Topic};
 use crate::round::RolePlay;
+
+/// The number of answers that is always enough to be ranked by accuracy.
+const ENOUGH_ANSWERS: usize = 10;
 
 /// A count of answers and of how many were correct.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -58,6 +61,9 @@ pub struct Standing {
     pub rank: usize,
     /// The participant's answers in games, polls and lessons.
     pub tally: Tally,
+    /// The number of answers that the participant needed, if they gave fewer. They then rank below
+    /// everyone who gave enough.
+    pub missed_minimum: Option<usize>,
 }
 
 fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
@@ -67,6 +73,9 @@ fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
 /// Ranks the participants by their proportion of correct answers. Ranking them by the number of
 /// correct answers would be unfair, because some servers get far more questions than others.
 /// Participants who have not answered anything are omitted.
+///
+/// One lucky answer must not win, so there is a minimum number of answers. It is half of the median
+/// number, which suits a short quiz too, and at most ten.
 #[must_use]
 pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
     let mut tallies: BTreeMap<ParticipantId, Tally> = BTreeMap::new();
@@ -77,10 +86,19 @@ pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
         tallies.entry(decision.player).and_modify(|tally| tally.add(decision.is_right()));
     }
     let mut tallies: Vec<_> = tallies.into_iter().filter(|(_, it)| it.answered > 0).collect();
-    tallies.sort_by(|(_, one), (_, other)| other.compare_accuracy(*one));
+    let mut counts: Vec<usize> = tallies.iter().map(|(_, it)| it.answered).collect();
+    counts.sort_unstable();
+    let median = counts.get(counts.len() / 2).copied().unwrap_or(0);
+    let minimum = median.div_ceil(2).min(ENOUGH_ANSWERS);
+    let is_short = |tally: Tally| tally.answered < minimum;
+    let best_first = |one: Tally, other: Tally| {
+        is_short(one).cmp(&is_short(other)).then(other.compare_accuracy(one))
+    };
+    tallies.sort_by(|(_, one), (_, other)| best_first(*one, *other));
     let standing = |&(player, tally): &(ParticipantId, Tally)| {
-        let ahead = tallies.partition_point(|(_, other)| other.compare_accuracy(tally).is_gt());
-        Standing { player, rank: ahead + 1, tally }
+        let ahead = tallies.partition_point(|(_, other)| best_first(*other, tally).is_lt());
+        let missed_minimum = is_short(tally).then_some(minimum);
+        Standing { player, rank: ahead + 1, tally, missed_minimum }
     };
     tallies.iter().map(standing).collect()
 }
@@ -90,8 +108,8 @@ pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
 pub enum Subject {
     /// A kind of question in the games.
     Game(Topic),
-    /// A question from a lesson or the exam.
-    Poll(RoomQuestion),
+    /// A question from a lesson or the exam, and its correct choices.
+    Poll(RoomQuestion, BTreeSet<u8>),
 }
 
 /// Returns every question that someone answered incorrectly, starting with the most frequently
@@ -105,7 +123,7 @@ pub fn most_missed(journal: &Journal, play: &RolePlay) -> Vec<(Subject, Tally)> 
     let polls = journal.scored().iter().filter_map(|scored| {
         let right = scored.answers.iter().filter(|(.., is_correct)| *is_correct).count();
         let tally = Tally { right, answered: scored.answers.len() };
-        Some((Subject::Poll(scored.question.clone()?), tally))
+        Some((Subject::Poll(scored.question.clone()?, scored.right.clone()), tally))
     });
     let all = topics.into_iter().map(|(topic, tally)| (Subject::Game(topic), tally)).chain(polls);
     let mut missed: Vec<_> = all.filter(|(_, tally)| tally.wrong() > 0).collect();

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use raft::ServerId;
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use room::limits::MAX_PARTICIPANTS;
@@ -11,6 +12,7 @@ use room::{Journal, ParticipantId};
 use crate::game::Game;
 use crate::group::{Group, Seat};
 use crate::moves::Move;
+use crate::rules::Rules;
 
 /// The maximum number of groups. In a larger class, several players share each server.
 pub const MAX_GROUPS: usize = 20;
@@ -39,6 +41,9 @@ pub struct Round {
     pub is_paused: bool,
     /// Whether the presenter has ended the round.
     pub is_stopped: bool,
+    rules: Rules,
+    /// The indexes of the groups, starting with the one that has gone longest without a move.
+    idlest_first: Vec<usize>,
 }
 
 impl RolePlay {
@@ -54,9 +59,10 @@ impl RolePlay {
 
     /// Applies a move. `by` is the participant who made it, or `None` for the presenter.
     pub fn apply(&mut self, by: Option<ParticipantId>, next: Move) {
-        if let (None, Move::Start { game, seed, players, uncorrected }) = (by, &next) {
+        if let (None, Move::Start { game, seed, players, uncorrected, rules }) = (by, &next) {
             if self.can_start() && (1..=MAX_PARTICIPANTS).contains(&players.len()) {
-                let round = Round::new(self.rounds.len(), *game, *seed, players, *uncorrected);
+                let round =
+                    Round::new(self.rounds.len(), *game, *rules, *seed, players, *uncorrected);
                 self.rounds.push(Rc::new(round));
             }
         } else if let Some(round) = self.rounds.last_mut().filter(|round| !round.is_stopped) {
@@ -90,6 +96,7 @@ impl Round {
     fn new(
         index: usize,
         game: Game,
+        rules: Rules,
         seed: u32,
         players: &[ParticipantId],
         uncorrected: bool,
@@ -102,10 +109,11 @@ impl Round {
         let count = (players.len() - 1).div_ceil(game.servers()).clamp(1, MAX_GROUPS);
         let group = |nth: usize| {
             let players: Vec<_> = players.iter().copied().skip(nth).step_by(count).collect();
-            Rc::new(Group::new(game, random.next_u32().into(), &players, uncorrected))
+            Rc::new(Group::new(game, rules, random.next_u32().into(), &players, uncorrected))
         };
         let groups = (0..count).map(group).collect();
-        Self { index, game, groups, is_paused: false, is_stopped: false }
+        let idlest_first = (0..count).collect();
+        Self { index, game, groups, is_paused: false, is_stopped: false, rules, idlest_first }
     }
 
     /// Returns the index of a player's group and the player's seat in that group.
@@ -117,6 +125,37 @@ impl Round {
     /// Iterates over the indexes of the groups that are still playing.
     pub fn unfinished(&self) -> impl Iterator<Item = usize> {
         (0..self.groups.len()).filter(|nth| self.groups[*nth].outcome().is_none())
+    }
+
+    /// Returns the group and the server that a latecomer would get, or `None` if every group has
+    /// finished. In order of preference, the seat is:
+    ///
+    /// 1. one whose players are all absent;
+    /// 2. one that has no player;
+    /// 3. the one that has held up its group the longest, because its only player may have left
+    ///    unnoticed;
+    /// 4. the busiest one in the smallest group.
+    #[must_use]
+    pub fn latecomer_seat(&self) -> Option<(usize, ServerId)> {
+        let size = |nth: &usize| -> usize {
+            self.groups[*nth].seats().iter().map(|seat| seat.players.len()).sum()
+        };
+        let next_seat = |nth: usize| (nth, self.groups[nth].next_seat());
+        let in_smallest = self.unfinished().min_by_key(size).map(next_seat);
+        if self.rules == Rules::V1 {
+            return in_smallest;
+        }
+        let abandoned = self.unfinished().find_map(|nth| {
+            Some((nth, self.groups[nth].seats().iter().find(|seat| seat.is_abandoned())?.server))
+        });
+        let has_space =
+            |nth: &usize| self.groups[*nth].seats().iter().any(|it| it.players.is_empty());
+        let free = self.unfinished().filter(has_space).min_by_key(size).map(next_seat);
+        let awaited = self.idlest_first.iter().find_map(|&nth| {
+            let seat = self.groups[nth].bottleneck().filter(|seat| seat.players.len() == 1)?;
+            Some((nth, seat.server))
+        });
+        abandoned.or(free).or(awaited).or(in_smallest)
     }
 
     fn group_mut(&mut self, nth: usize) -> Option<&mut Group> {
@@ -137,16 +176,22 @@ impl Round {
             (Some(player), Move::Join) => match self.group_of(player) {
                 Some(group) => group.set_away(player, false),
                 None => {
-                    let size = |nth: &usize| -> usize {
-                        self.groups[*nth].seats().iter().map(|seat| seat.players.len()).sum()
-                    };
-                    self.group_mut(self.unfinished().min_by_key(size)?)?.join(player);
+                    let (nth, server) = self.latecomer_seat()?;
+                    self.group_mut(nth)?.join(player, server);
                 }
             },
             (Some(player), Move::Play { round, task, answers })
                 if round == self.index && !self.is_paused =>
             {
-                self.group_of(player)?.play(player, task, &answers)?;
+                let (nth, _) = self.find_seat(player)?;
+                self.group_mut(nth)?.play(player, task, &answers)?;
+                self.idlest_first.retain(|other| *other != nth);
+                self.idlest_first.push(nth);
+            }
+            (Some(player), Move::Skip { round, task })
+                if round == self.index && !self.is_paused =>
+            {
+                self.group_of(player)?.skip(player, task)?;
             }
             _ => return None,
         }

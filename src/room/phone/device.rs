@@ -60,6 +60,12 @@ impl WakeLock {
         });
     }
 
+    /// Returns whether the page has a lock that the browser has not released.
+    fn is_held(&self) -> bool {
+        let is_released = |lock| get(lock, "released").is_some_and(|it| it.is_truthy());
+        self.held.borrow().as_ref().is_some_and(|lock| !is_released(lock))
+    }
+
     fn replace(&self, lock: Option<JsValue>) {
         if let Some(previous) = self.held.replace(lock) {
             call(&previous, "release", &JsValue::UNDEFINED);
@@ -73,14 +79,21 @@ pub fn use_wake_lock(is_wanted: bool) {
     use_effect_with(is_wanted, |&is_wanted| {
         let lock = Rc::new(WakeLock::default());
         let document = web_sys::window().and_then(|window| window.document()).filter(|_| is_wanted);
-        // The browser releases the lock whenever the page is hidden.
-        let listener = document.map(|document| {
-            let lock = lock.clone();
+        // The browser releases the lock whenever the page is hidden, and Safari denies it until a
+        // request follows a tap.
+        let listeners = document.map(|document| {
             lock.clone().acquire();
-            EventListener::new(&document, "visibilitychange", move |_| lock.clone().acquire())
+            ["visibilitychange", "click"].map(|event| {
+                let lock = lock.clone();
+                EventListener::new(&document, event, move |_| {
+                    if !lock.is_held() {
+                        lock.clone().acquire();
+                    }
+                })
+            })
         });
         move || {
-            drop(listener);
+            drop(listeners);
             lock.is_cancelled.set(true);
             lock.replace(None);
         }

@@ -22,6 +22,10 @@ use crate::room::labels::{group_name, name_by_id};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
+/// How long another player's task must be pending before we offer to continue without them, in
+/// milliseconds. Only the presenter is told who is connected, so the group has to decide.
+const PATIENCE_MS: u32 = 30_000;
+
 /// A player, together with their group and server in the current round.
 struct Player<'a> {
     shared: &'a Shared,
@@ -81,6 +85,8 @@ pub(super) fn GameScreen() -> Html {
         .filter(|it| !it.round.is_paused && !shows_assignment && correction_due.is_none());
     let task = task.and_then(|it| it.seat.task.as_ref().filter(|task| task.player == it.you));
     let is_due = use_is_due(task.map(|task| (task.id, task.delay_ms)));
+    let awaited = player.as_ref().and_then(Player::awaited);
+    let is_overdue = use_is_due(awaited.map(|(task, patience_ms)| (task.id, patience_ms)));
     use_vibration(if shows_assignment {
         Some(0)
     } else {
@@ -99,19 +105,26 @@ pub(super) fn GameScreen() -> Html {
         _ if shows_assignment => player.assignment(Callback::from(move |_| has_begun.set(true))),
         Some(task) if is_due => player.turn(task),
         Some(task) => player.timer(task),
-        None => player.waiting(),
+        None => {
+            player.waiting(awaited.filter(|_| is_overdue).map(|(task, _)| player.skip(&room, task)))
+        }
     }
 }
 
 /// Renders the screen for a participant who does not play a server in this round.
 fn spectator(shared: &Shared, room: &RoomState, round: &Round) -> Html {
-    let can_join = round.unfinished().next().is_some();
+    let offer = round.latecomer_seat().map(|(nth, server)| {
+        let args = [("server", server.into()), ("group", group_name(shared, nth).into())];
+        shared.texts.with(key!("game-join-as"), &args)
+    });
+    let can_join = offer.is_some();
     let status =
         if can_join { key!("game-in-progress") } else { key!("room-waiting-for-presenter") };
     html! {
         <Frame screen="late" status={shared.text(status)}>
             <div class="phone-center"><h2>{ title(shared, round.game) }</h2><p>{ goal(shared, round.game) }</p></div>
-            if can_join {
+            if let Some(offer) = offer {
+                <p>{ offer }</p>
                 <Button class="main phone-main" name={shared.text(key!("game-join"))} onclick={room.submit(Move::Join)} />
             }
         </Frame>
@@ -237,7 +250,29 @@ impl Player<'_> {
         })
     }
 
-    fn waiting(&self) -> Html {
+    /// Returns the oldest task of another player in the group, and how long to wait for it in
+    /// milliseconds. There is no point in waiting for a player who has left the room.
+    fn awaited(&self) -> Option<(&Task, u32)> {
+        let tasks = self.group.seats().iter().filter_map(|seat| seat.task.as_deref());
+        let has_left = |task: &Task| !self.client.room().participants.contains_key(&task.player);
+        let others = tasks.filter(|task| task.player != self.you && !self.round.is_paused);
+        let timed = others.map(|task| (task, if has_left(task) { 0 } else { PATIENCE_MS }));
+        timed.min_by_key(|(task, patience_ms)| (*patience_ms, task.id))
+    }
+
+    /// Renders the offer to continue without the player of a task.
+    fn skip(&self, room: &RoomState, task: &Task) -> Html {
+        let name = [("name", name_by_id(self.shared, self.client.room(), task.player).into())];
+        let onclick = room.submit(Move::Skip { round: self.round.index, task: task.id });
+        html! {
+            <div class="phone-skip">
+                <Button name={self.shared.texts.with(key!("game-skip"), &name)} {onclick} />
+                <p class="phone-label">{ self.shared.text(key!("game-skip-help")) }</p>
+            </div>
+        }
+    }
+
+    fn waiting(&self, skip: Option<Html>) -> Html {
         let Self { shared, round, group, seat, .. } = self;
         let status = match group.cluster().node(seat.server).is_some_and(Node::is_crashed) {
             true => shared.texts.get(key!("game-crashed")),
@@ -247,6 +282,7 @@ impl Player<'_> {
             <>
                 { self.state() }
                 { self.mailboxes() }
+                { skip }
                 { self.last_turn() }
                 { variables(shared) }
                 <div class="phone-goal"><h2>{ title(shared, round.game) }</h2><p>{ goal(shared, round.game) }</p></div>

@@ -82,13 +82,11 @@ fn role_details(
 ) -> Vec<(String, String)> {
     match server.role() {
         Role::Candidate(candidate) => {
-            let needed = Votes::of(cluster, server).and_then(|votes| votes.needed);
-            let args = [
-                ("servers", candidate.votes.to_string().into()),
-                ("count", needed.unwrap_or(0).into()),
-            ];
-            let tally = shared.texts.with(key!("game-votes-needed"), &args);
-            vec![(shared.texts.get(key!("game-votes")), tally)]
+            let name = shared.texts.get(key!("game-votes"));
+            match Votes::of(cluster, server).and_then(|votes| votes.needed) {
+                Some(needed) => vec![(name, count_text(shared, candidate.votes, needed))],
+                None => both_majorities(shared, cluster, server, &name, candidate.votes),
+            }
         }
         Role::Leader(leader) => {
             let followers = cluster.servers().without(server.id());
@@ -102,10 +100,48 @@ fn role_details(
                 }
                 _ => None,
             });
-            [("matchIndex".to_owned(), matched.join(", "))].into_iter().chain(next).collect()
+            let last = server.persistent().log.last_index();
+            let stores = |id: &ServerId| leader.progress[id.slot()].match_index == last;
+            let replicas = followers.iter().filter(stores).chain([server.id()]).collect();
+            let name = shared.texts.with(key!("game-replicas"), &[("index", last.into())]);
+            let majorities = both_majorities(shared, cluster, server, &name, replicas);
+            let matched = ("matchIndex".to_owned(), matched.join(", "));
+            [matched].into_iter().chain(next).chain(majorities).collect()
         }
         Role::Follower { .. } | Role::PreCandidate(_) => Vec::new(),
     }
+}
+
+/// Counts the `agreed` servers in C-old and in C-new separately, because joint consensus needs a
+/// majority of each (§6). Returns nothing if the server's configuration is not joint.
+fn both_majorities(
+    shared: &Shared,
+    cluster: &Cluster,
+    server: &Server,
+    name: &str,
+    agreed: ServerSet,
+) -> Vec<(String, String)> {
+    let configuration = server.configuration();
+    let Some(new) = configuration.new_members() else {
+        return Vec::new();
+    };
+    let tallies = configuration.tallies(agreed, cluster.settings().raft.broken);
+    let row = |(nth, set, voters): (usize, &str, ServerSet)| {
+        let count = count_text(shared, agreed.intersection(voters), tallies[nth].needed);
+        (format!("{set}: {name}"), count)
+    };
+    [(0, "C-old", configuration.old()), (1, "C-new", new)].map(row).into()
+}
+
+fn count_text(shared: &Shared, servers: ServerSet, needed: usize) -> String {
+    let servers = if servers.is_empty() {
+        shared.texts.get(key!("seat-nobody"))
+    } else {
+        servers.to_string()
+    };
+    shared
+        .texts
+        .with(key!("game-votes-needed"), &[("servers", servers.into()), ("count", needed.into())])
 }
 
 /// Renders the list of servers that `server` cannot reach because of a partition, if any.

@@ -115,7 +115,7 @@ pub(super) fn TaskForm(props: &TaskFormProps) -> Html {
     html! {
         <>
             { input_card(&shared, task) }
-            { for question.map(|question| choices(&shared, question, *is_joint, *selected, &onselect)) }
+            { for question.map(|question| choices(&shared, task, question, *is_joint, *selected, &onselect)) }
             { children.clone() }
             <Button class="main phone-main" {name} {reason} {onclick} />
         </>
@@ -124,6 +124,7 @@ pub(super) fn TaskForm(props: &TaskFormProps) -> Html {
 
 fn choices(
     shared: &Shared,
+    task: &Task,
     question: &Question,
     is_joint: bool,
     selected: Option<u8>,
@@ -131,7 +132,8 @@ fn choices(
 ) -> Html {
     let (prompt, rule) =
         (question_and_rule(question.topic).0, rule_text(shared, question.topic, is_joint));
-    let button = |(nth, choice): (u8, &Choice)| {
+    let button = |nth: u8| {
+        let choice = &question.choices[usize::from(nth)];
         let name = choice_text(shared, question.topic, choice);
         html! {
             <button type="button" class="button" aria-label={name.clone()} onclick={onselect.reform(move |_| nth)}
@@ -143,7 +145,7 @@ fn choices(
     html! {
         <div class="phone-question" key={question.topic as usize} role="group" aria-labelledby="phone-question">
             <h2 id="phone-question">{ shared.text(prompt) }</h2>
-            <div class="phone-choices">{ for (0..).zip(&question.choices).map(button) }</div>
+            <div class="phone-choices">{ for task.display_order(question).into_iter().map(button) }</div>
             <details><summary>{ shared.text(key!("game-hint")) }</summary>{ rule }</details>
         </div>
     }
@@ -153,7 +155,7 @@ fn choices(
 fn rule_text(shared: &Shared, topic: Topic, is_joint: bool) -> String {
     let rule = shared.texts.get(question_and_rule(topic).1);
     match topic {
-        Topic::AdvanceCommit if is_joint => {
+        Topic::AdvanceCommit | Topic::CountVotes if is_joint => {
             format!("{rule} {}", shared.texts.get(key!("game-rule-joint")))
         }
         _ => rule,

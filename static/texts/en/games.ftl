@@ -11,7 +11,7 @@ game-membership = Add two servers
 game-goal-replication = Commit the word RAFT on every server, one letter per log entry. S1 is the leader.
 game-goal-election = Elect a leader that every server follows. The first server whose election timer expires becomes a candidate.
 game-goal-split-vote = S1 and S2 became candidates at the same moment. Keep holding elections until one server wins a majority.
-game-goal-rollback = The leader S1 is cut off from the others. Elect a new leader, then repair the log of S1 when the network heals.
+game-goal-rollback = The leader S1 is cut off from the others, and S3 has started an election. Elect a leader that has an up-to-date log. It then repairs the other logs, including that of S1 when the network heals.
 game-goal-membership = Add S4 and S5. First commit the joint configuration C-old,new, in which both the old and the new members decide. The leader then appends C-new; commit that too.
 
 ## The presenter
@@ -61,6 +61,9 @@ game-shared = You take turns with { $names }.
 game-begin = Start
 game-in-progress = A game is in progress
 game-join = Join the game
+game-join-as = You will play { $server } ({ $group }).
+game-skip = Continue without { $name }
+game-skip-help = Use this if the player has left. They can take their server back with one tap.
 game-away = Your turns are being played for you
 game-return = Take my server back
 
@@ -80,11 +83,8 @@ game-routine = This is routine, so one tap applies the rules for you.
 game-inbox = Inbox: { $count }
 game-outbox = Outbox: { $messages }
 game-votes = votes
-game-votes-needed =
-    { $servers } ({ $count ->
-        [0] majorities of C-old and C-new
-       *[other] { $count }
-    } needed)
+game-votes-needed = { $servers } ({ $count } needed)
+game-replicas = have entry { $index }
 game-members = members
 game-hint = Show the rule
 game-last-turn = Your last turn

@@ -11,7 +11,7 @@ game-membership = 添加两台服务器
 game-goal-replication = 在所有服务器上提交单词 RAFT，每个日志条目一个字母。S1 是领导者。
 game-goal-election = 选出一位所有服务器都认可的领导者。最先选举超时的服务器成为候选人。
 game-goal-split-vote = S1 和 S2 同时成为候选人。持续选举，直到有服务器获得多数票。
-game-goal-rollback = 领导者 S1 与其他服务器失联。请选出新的领导者，并在网络恢复后修复 S1 的日志。
+game-goal-rollback = 领导者 S1 与其他服务器失联，S3 已发起选举。请选出日志足够新的领导者，由它修复其他服务器的日志，并在网络恢复后修复 S1 的日志。
 game-goal-membership = 加入 S4 和 S5。先提交联合配置 C-old,new，此时新旧成员共同决策。随后领导者会追加 C-new，再把它提交。
 
 ## The presenter
@@ -61,6 +61,9 @@ game-shared = 你与 { $names } 轮流操作。
 game-begin = 开始
 game-in-progress = 游戏正在进行
 game-join = 加入游戏
+game-join-as = 你将扮演 { $server }（{ $group }）。
+game-skip = 不等 { $name }，继续游戏
+game-skip-help = 如果该玩家已离开，请点此按钮。对方回来后点一下即可收回自己的服务器。
 game-away = 你的回合正由他人代为操作
 game-return = 回到游戏
 
@@ -80,11 +83,8 @@ game-routine = 这是常规情况，点一下即可按规则处理。
 game-inbox = 收件箱：{ $count }
 game-outbox = 发件箱：{ $messages }
 game-votes = 得票
-game-votes-needed =
-    { $servers }（需要 { $count ->
-        [0] C-old 和 C-new 各自的多数
-       *[other] { $count }{ " " }
-    }票）
+game-votes-needed = { $servers }（需要 { $count } 个）
+game-replicas = 已有条目 { $index }
 game-members = 成员
 game-hint = 查看规则
 game-last-turn = 你的上一步

@@ -1,10 +1,9 @@
 //! One group of players in a role-play game, and the cluster in which they act as the servers.
 //!
 //! Each server has a *seat*, which lists its players. A *task* is the server's next input, together
-//! with the questions that the player must answer about it. Once a player has shown that they can
-//! handle a kind of input correctly, they have *mastered* that situation. Their later tasks of the
-//! same kind are *routine* and have no questions.
+//! with the questions that the player must answer about it.
 
+mod quiz;
 mod recording;
 mod seat;
 
@@ -18,12 +17,14 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use room::ParticipantId;
 
+use self::quiz::Quiz;
 use self::recording::Recording;
 pub use self::seat::{Feedback, Seat, Task};
 use crate::game::{Game, first_server};
 use crate::inputs::{Input, inbox, is_caught_up, next_input, should_campaign};
 use crate::moves::Fault;
 use crate::question::{Choice, Decision, Question, Situation, find_reply, simulate_input};
+use crate::rules::Rules;
 
 /// The range of a player's election timeout, in milliseconds. The timeout is the first number plus
 /// a random delay of up to the second number.
@@ -48,6 +49,7 @@ pub enum Outcome {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Group {
     game: Game,
+    rules: Rules,
     /// Whether a player's wrong RPC reply is actually sent, rather than replaced with the correct
     /// one.
     uncorrected: bool,
@@ -56,11 +58,8 @@ pub struct Group {
     setup_len: usize,
     seats: Vec<Seat>,
     outcome: Option<Outcome>,
-    decisions: Vec<Decision>,
+    quiz: Quiz,
     feedback: BTreeMap<ParticipantId, Rc<Feedback>>,
-    /// The situations that players have handled correctly. The same pair appears once for each time
-    /// that the player got the situation right.
-    mastered: Vec<(ParticipantId, Situation)>,
     /// The ID of the latest task.
     last_task: u32,
     /// Whether the network partition that the game starts with is still in place.
@@ -71,27 +70,36 @@ pub struct Group {
 
 impl Group {
     /// Sets up a game and seats the players in order.
-    pub(crate) fn new(game: Game, seed: u64, players: &[ParticipantId], uncorrected: bool) -> Self {
+    pub(crate) fn new(
+        game: Game,
+        rules: Rules,
+        seed: u64,
+        players: &[ParticipantId],
+        uncorrected: bool,
+    ) -> Self {
         let mut recording = Recording::new(game.settings(seed));
-        let (completed, pending) = game.setup();
+        let (completed, pending) = game.setup(rules);
         completed.into_iter().for_each(|command| recording.execute_fully(command));
         pending.into_iter().for_each(|command| drop(recording.execute(command)));
         let mut group = Self {
             game,
+            rules,
             uncorrected,
             has_initial_partition: !recording.cluster.network().is_whole(),
             setup_len: recording.commands.len(),
             recording,
             seats: ServerSet::first(game.servers()).iter().map(Seat::new).collect(),
             outcome: None,
-            decisions: Vec::new(),
+            quiz: Quiz::new(game, rules),
             feedback: BTreeMap::new(),
-            mastered: Vec::new(),
             last_task: 0,
             stalled_heartbeats: 0,
             random: Pcg32::new(seed, 0),
         };
-        players.iter().for_each(|player| group.seat(*player));
+        for player in players {
+            let slot = group.next_seat().slot();
+            group.seats[slot].players.push(*player);
+        }
         group.advance();
         group
     }
@@ -141,7 +149,7 @@ impl Group {
     /// Returns every answer so far, in order.
     #[must_use]
     pub fn decisions(&self) -> &[Decision] {
-        &self.decisions
+        &self.quiz.decisions
     }
 
     /// Returns the result of a player's latest task.
@@ -168,17 +176,42 @@ impl Group {
         !self.has_initial_partition
     }
 
-    /// Gives a player the seat with the fewest players.
-    fn seat(&mut self, player: ParticipantId) {
-        if let Some(seat) = self.seats.iter_mut().min_by_key(|seat| seat.players.len()) {
-            seat.players.push(player);
-        }
+    /// Returns the server for one more player: the first one that has no player, or else the
+    /// busiest of those that have the fewest.
+    pub(crate) fn next_seat(&self) -> ServerId {
+        let player_count = |server: &ServerId| self.seats[server.slot()].players.len();
+        let emptiest = self.seats.iter().map(|seat| seat.server).min_by_key(player_count);
+        let server = match emptiest {
+            Some(it) if self.rules == Rules::V1 || player_count(&it) == 0 => emptiest,
+            _ => self.game.busiest_first().min_by_key(player_count),
+        };
+        server.unwrap_or_else(first_server)
     }
 
-    /// Seats a player who joins after the game has started.
-    pub(crate) fn join(&mut self, player: ParticipantId) {
-        self.seat(player);
+    /// Returns the seat that the whole group is waiting for, if only one seat has a task.
+    pub(crate) fn bottleneck(&self) -> Option<&Seat> {
+        let mut awaited = self.seats.iter().filter(|seat| seat.task.is_some());
+        awaited.next().filter(|_| awaited.next().is_none())
+    }
+
+    /// Seats a player who joins after the game has started. The next turn is theirs, in case the
+    /// server's other player has left.
+    pub(crate) fn join(&mut self, player: ParticipantId, server: ServerId) {
+        let seat = &mut self.seats[server.slot()];
+        if self.rules > Rules::V1 {
+            seat.turns = seat.players.len() - seat.away.len();
+        }
+        seat.players.push(player);
         self.advance();
+    }
+
+    /// Marks the player of task `id` as absent, at the request of another player. Returns `None`
+    /// and changes nothing if no other player has that task.
+    pub(crate) fn skip(&mut self, by: ParticipantId, id: u32) -> Option<()> {
+        let mut tasks = self.seats.iter().filter_map(|seat| seat.task.as_ref());
+        let absent = tasks.find(|task| task.id == id && task.player != by)?.player;
+        self.set_away(absent, true);
+        Some(())
     }
 
     /// Records that a player has left or returned.
@@ -242,12 +275,9 @@ impl Group {
             self.handle_routine_messages(server, player);
         } else {
             self.seats[server.slot()].turns += 1;
-            if decisions.iter().all(Decision::is_right) {
-                self.mastered.push((player, task.situation.clone()));
-            }
         }
         self.seats[server.slot()].task = None;
-        self.decisions.extend(decisions.iter().cloned());
+        self.quiz.record(&task.situation, &decisions);
         let feedback = Feedback {
             task: id,
             input: task.input.clone(),
@@ -296,20 +326,16 @@ impl Group {
         {}
     }
 
-    /// Returns the questions that a player has to answer about an input. There are none once the
-    /// player has mastered the situation. To master it, they must handle it correctly twice if the
-    /// input is an RPC request, and once otherwise.
+    /// Returns the questions that a player has to answer about an input.
     fn questions(
         &self,
         server: ServerId,
         player: ParticipantId,
         input: &Input,
     ) -> Option<(Vec<Question>, Situation)> {
-        let (questions, situation) = simulate_input(self.cluster(), server, input)?;
-        let is_request = matches!(input, Input::Message(it) if !it.message.kind().is_reply());
-        let successes = self.mastered.iter().filter(|it| it.0 == player && it.1 == situation);
-        let is_routine = successes.count() > usize::from(is_request);
-        Some((if is_routine { Vec::new() } else { questions }, situation))
+        let (mut questions, situation) = simulate_input(self.cluster(), server, input)?;
+        questions.retain(|question| self.quiz.asks(player, input, &situation, question));
+        Some((questions, situation))
     }
 
     /// Lets the simulator act for the servers that have no player, until those servers have nothing
@@ -370,7 +396,8 @@ impl Group {
         let timeout_ms = TIMEOUT_MS.0 + self.random.next_u32() % TIMEOUT_MS.1;
         let delay_ms = if input == Input::Timeout { timeout_ms } else { 0 };
         self.last_task += 1;
-        Some(Rc::new(Task { id: self.last_task, player, input, questions, delay_ms, situation }))
+        let (id, seed) = (self.last_task, self.cluster().settings().seed);
+        Some(Rc::new(Task { id, player, input, questions, delay_ms, situation, seed }))
     }
 
     /// Returns the outcome if the game is over. No game is won until all running servers have

@@ -5,6 +5,8 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Event};
 use raft::ServerId;
+use rand_pcg::Pcg32;
+use rand_pcg::rand_core::Rng;
 use room::ParticipantId;
 
 use crate::inputs::Input;
@@ -37,6 +39,12 @@ impl Seat {
         let present: Vec<_> = self.players.iter().filter(|id| !self.away.contains(id)).collect();
         Some(*present[self.turns.checked_rem(present.len())?])
     }
+
+    /// Returns whether the server has players, but all of them are absent.
+    #[must_use]
+    pub fn is_abandoned(&self) -> bool {
+        !self.players.is_empty() && self.player().is_none()
+    }
 }
 
 /// A server's next input, which one of its players must handle.
@@ -57,6 +65,20 @@ pub struct Task {
     /// and 0 for any other input.
     pub delay_ms: u32,
     pub(super) situation: Situation,
+    /// The group's random seed.
+    pub(super) seed: u64,
+}
+
+impl Task {
+    /// Returns the indexes of a question's choices in the order in which to show them. The order is
+    /// random, so that it does not give the answer away, and it survives a reload.
+    #[must_use]
+    pub fn display_order(&self, question: &Question) -> Vec<u8> {
+        let mut random = Pcg32::new(self.seed << 32 | u64::from(self.id), question.topic as u64);
+        let mut order: Vec<u8> = (0..).zip(&question.choices).map(|(nth, _)| nth).collect();
+        order.sort_by_cached_key(|_| random.next_u32());
+        order
+    }
 }
 
 /// The result of a player's latest task.

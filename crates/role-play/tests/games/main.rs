@@ -1,95 +1,18 @@
 //! Tests the role-play games by playing them with many concurrent players.
 
+mod absence;
+mod class;
+mod difficulty;
+mod stored;
+
 use cluster::{Command, Property};
-use rand_pcg::Pcg32;
-use rand_pcg::rand_core::Rng;
 use role_play::results::{self, Subject, Tally};
 use role_play::{
-    Choice, Fault, Game, Group, Input, Move, Outcome, Question, RolePlay, Round, Task, Topic,
+    Choice, Fault, Game, Input, Move, Outcome, Question, RolePlay, Rules, Task, Topic,
 };
-use room::{Journal, ParticipantId, Room, RoomAct, RoomEntry};
+use room::{ParticipantId, RoomAct};
 
-/// A simulated class in a room. Its moves pass through the room's journal, as they do in
-/// production.
-struct Class {
-    room: Room,
-    journal: Journal,
-    play: RolePlay,
-    random: Pcg32,
-}
-
-impl Class {
-    fn start(game: Game, player_count: u32, seed: u32, uncorrected: bool) -> Self {
-        let random = Pcg32::new(seed.into(), 1);
-        let (room, journal, play) = Default::default();
-        let mut class = Self { room, journal, play, random };
-        let players: Vec<_> = (1..=player_count).map(ParticipantId).collect();
-        players.iter().for_each(|id| class.post(Some(*id), RoomAct::Come { name: String::new() }));
-        class.post(None, Move::Start { game, seed, players, uncorrected });
-        class
-    }
-
-    fn post(&mut self, by: Option<ParticipantId>, action: impl Into<RoomAct>) {
-        let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, act: action.into() };
-        assert_eq!(self.room.check(by, &entry.act), Ok(()));
-        self.journal.record(&self.room, &entry);
-        self.room.apply(&entry);
-        self.play.catch_up(&self.journal);
-    }
-
-    fn round(&self) -> &Round {
-        self.play.rounds().last().expect("a game has started")
-    }
-
-    fn group(&self) -> &Group {
-        &self.round().groups[0]
-    }
-
-    fn tasks(&self) -> Vec<Task> {
-        let seats = self.round().groups.iter().flat_map(|group| group.seats());
-        seats.filter_map(|seat| seat.task.as_deref().cloned()).collect()
-    }
-
-    fn random_below(&mut self, limit: usize) -> usize {
-        self.random.next_u32() as usize % limit
-    }
-
-    /// Performs a task, guessing each answer with the given probability.
-    fn perform(&mut self, task: &Task, guess_percent: usize) {
-        let mut answers = Vec::new();
-        for question in &task.questions {
-            let correct = question.choices.iter().position(|it| *it == question.right);
-            let should_guess = self.random_below(100) < guess_percent;
-            let nth = if should_guess {
-                Some(self.random_below(question.choices.len()))
-            } else {
-                correct
-            };
-            answers.push(nth.expect("the correct answer is offered") as u8);
-        }
-        self.post(Some(task.player), Move::Play { round: 0, task: task.id, answers });
-    }
-
-    /// Lets a random half of the waiting players act concurrently, so that none of them sees the
-    /// others' moves first. Returns `false` if nobody has a task.
-    fn step(&mut self, guess_percent: usize) -> bool {
-        let mut tasks = self.tasks();
-        tasks.sort_by_cached_key(|_| self.random.next_u32());
-        tasks.iter().take(tasks.len().div_ceil(2)).for_each(|it| self.perform(it, guess_percent));
-        !tasks.is_empty()
-    }
-
-    fn finish(&mut self, guess_percent: usize) {
-        while self.step(guess_percent) {}
-    }
-
-    fn assert_reached(&self, context: impl std::fmt::Debug) {
-        for group in &self.round().groups {
-            let details = (&context, logs(group), group.commands());
-            assert_eq!(group.outcome(), Some(Outcome::Reached), "{details:?}");
-        }
-    }
-}
+use self::class::{Class, logs};
 
 #[test]
 fn every_player_answers_a_question_in_every_game_for_any_class_size() {
@@ -110,13 +33,6 @@ fn every_player_answers_a_question_in_every_game_for_any_class_size() {
     }
 }
 
-fn logs(group: &Group) -> Vec<String> {
-    let log = |node: &cluster::Node| {
-        node.persistent().log.entries().map(ToString::to_string).collect::<Vec<_>>().join(" ")
-    };
-    group.cluster().nodes().iter().map(log).collect()
-}
-
 #[test]
 fn each_game_demonstrates_its_scenario() {
     for seed in 0..20 {
@@ -128,23 +44,20 @@ fn each_game_demonstrates_its_scenario() {
         assert_eq!(logs(&word), ["R@1 A@1 F@1 T@1"; 3]);
         assert_eq!(election.cluster().leaders().count(), 1);
         assert!(split.cluster().is_leaderless(1) && split.cluster().leader().is_some());
-        assert_eq!(logs(&rollback), ["a@1 b@2"; 3]);
-        let mut longest = 0;
+        assert_eq!(logs(&rollback), [logs(&rollback)[1].as_str(); 3]);
+        assert!(logs(&rollback)[1].starts_with("a@1 b@2 c@2 !@"));
+        let mut has_diverged = false;
         let replayed = rollback.run().play(|cluster, _| {
-            longest = longest.max(cluster.nodes()[0].persistent().log.last_index());
+            has_diverged |= cluster.nodes()[0].persistent().log.term_at(3) == Some(1);
         });
-        assert_eq!((replayed.as_ref(), longest), (Ok(rollback.cluster()), 3), "S1 had x and y");
+        assert_eq!(
+            (replayed.as_ref(), has_diverged),
+            (Ok(rollback.cluster()), true),
+            "S1 had x and y"
+        );
         let configuration = membership.cluster().configuration();
         assert_eq!((configuration.voters().len(), configuration.is_joint()), (5, false));
     }
-}
-
-#[test]
-fn a_leader_is_asked_no_more_than_a_few_questions() {
-    let mut class = Class::start(Game::Replication, 3, 1, false);
-    class.finish(0);
-    let by_leader = class.group().decisions().iter().filter(|it| it.server.number() == 1);
-    assert!((2..=4).contains(&by_leader.count()));
 }
 
 #[test]
@@ -248,7 +161,13 @@ fn invalid_and_repeated_moves_change_nothing() {
     class.post(None, Move::Fault { group: 0, fault: Fault::Crash(9) });
     class.post(
         None,
-        Move::Start { game: Game::Election, seed: 1, players: vec![], uncorrected: false },
+        Move::Start {
+            game: Game::Election,
+            seed: 1,
+            players: vec![],
+            uncorrected: false,
+            rules: Rules::LATEST,
+        },
     );
     class.post(None, Move::Pause(true));
     class.post(player, play(0, task.id, &[1]));
@@ -289,6 +208,29 @@ fn the_ranking_uses_the_share_of_correct_answers() {
     let ranks: Vec<_> = ranking.iter().map(|it| (it.player.0, it.rank)).collect();
     assert_eq!(ranks, [(2, 1), (3, 1), (1, 3)]);
     assert_eq!(ranking[2].tally, Tally { right: 5, answered: 17 });
+}
+
+/// Scores each participant's answers, given as (correct, total), and returns the participants from
+/// first to last, each with the minimum that they missed.
+fn rank(answers: &[(u32, u32)]) -> Vec<(u32, Option<usize>)> {
+    let mut class = Class::gather(answers.len() as u32, 1);
+    for (id, &(right, answered)) in (1..).zip(answers) {
+        let points = (0..answered).map(|n| (ParticipantId(id), n < right));
+        class.post(None, RoomAct::Score(points.collect()));
+    }
+    let ranking = results::ranking(&class.room, &class.play);
+    assert!(ranking.iter().map(|it| it.rank).eq(1..=answers.len()));
+    ranking.iter().map(|it| (it.player.0, it.missed_minimum)).collect()
+}
+
+#[test]
+fn a_few_lucky_answers_do_not_win_the_ranking() {
+    assert_eq!(
+        rank(&[(1, 1), (53, 54), (10, 10), (9, 60)]),
+        [(3, None), (2, None), (4, None), (1, Some(10))]
+    );
+    assert_eq!(rank(&[(1, 1), (2, 3), (1, 3)]), [(2, None), (3, None), (1, Some(2))]);
+    assert_eq!(rank(&[(0, 1), (1, 1)]), [(2, None), (1, None)]);
 }
 
 #[test]

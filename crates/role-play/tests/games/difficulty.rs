@@ -1,0 +1,193 @@
+//! Tests that the games make their players apply the rules. Run with `--nocapture` to see the
+//! figures.
+
+use raft::{Message, RoleKind, ServerId};
+use role_play::results::Tally;
+use role_play::{Choice, Fault, Game, Group, Input, Move, Rules, Task, Topic};
+
+use crate::class::Class;
+
+const SEEDS: u32 = 20;
+
+/// Plays a game with one player per server, and returns each group. `play` performs a task.
+fn full_groups(game: Game, rules: Rules, mut play: impl FnMut(&mut Class, &Task)) -> Vec<Group> {
+    let group = |seed| {
+        let mut class = Class::gather(game.servers() as u32, seed);
+        class.begin(game, rules, seed, false);
+        while let tasks @ [_, ..] = &class.tasks()[..] {
+            let nth = class.random_below(tasks.len());
+            play(&mut class, &tasks[nth]);
+        }
+        class.assert_reached((game, seed));
+        class.group().clone()
+    };
+    (0..SEEDS).map(group).collect()
+}
+
+fn answer_correctly(class: &mut Class, task: &Task) {
+    class.perform(task, 0);
+}
+
+/// Grants or accepts every request, and guesses the other answers.
+fn accept_blindly(class: &mut Class, task: &Task) {
+    let answers = task.questions.iter().map(|question| {
+        let yes = question.choices.iter().position(|it| *it == Choice::Reply(true));
+        yes.unwrap_or_else(|| class.random_below(question.choices.len())) as u8
+    });
+    let answers = answers.collect();
+    class.post(Some(task.player), Move::Play { round: 0, task: task.id, answers });
+}
+
+/// Returns the percentage of yes/no questions, and of all questions, that a class gets right over
+/// the five games if it always accepts.
+fn blind_scores(rules: Rules) -> [usize; 2] {
+    let groups = Game::ALL.map(|game| full_groups(game, rules, accept_blindly));
+    let decisions = || groups.iter().flatten().flat_map(Group::decisions);
+    let replies = decisions().filter(|it| matches!(it.given, Choice::Reply(_)));
+    let tallies = [Tally::of(replies), Tally::of(decisions())];
+    println!("{rules:?}: yes/no and all questions: {tallies:?}");
+    tallies.map(Tally::percent)
+}
+
+#[test]
+fn always_accepting_is_hardly_better_than_guessing() {
+    let [[old_replies, _], [replies, all]] = [Rules::V1, Rules::LATEST].map(blind_scores);
+    assert!(old_replies > 80, "the measurement detects the flaw in the first rules");
+    assert!((40..=60).contains(&replies) && all < 50, "{replies}% and {all}%");
+}
+
+#[test]
+fn game_4_asks_about_both_log_checks_in_any_order_of_play() {
+    let mut rejections = Vec::new();
+    let groups = full_groups(Game::Rollback, Rules::LATEST, |class, task| {
+        if let Input::Message(envelope) = &task.input
+            && task.questions.first().is_some_and(|it| it.right == Choice::Reply(false))
+            && let Some(node) = class.group().cluster().node(envelope.to)
+            && envelope.message.term() >= node.persistent().current_term
+        {
+            let state = node.persistent();
+            rejections.push(match &envelope.message {
+                Message::AppendEntries(it) if it.prev.index > state.log.last_index() => "missing",
+                Message::AppendEntries(_) => "conflict",
+                // A new term clears the vote, so only the log can be the reason.
+                it if it.term() > state.current_term => "outdated",
+                _ => "voted",
+            });
+        }
+        answer_correctly(class, task);
+        if class.group().outcome().is_some() {
+            let count = |reason| rejections.iter().filter(|it| **it == reason).count();
+            assert_eq!((count("missing"), count("conflict")), (2, 2));
+            assert!(count("outdated") > 0);
+            rejections.clear();
+        }
+    });
+    for group in groups {
+        assert!(group.decisions().iter().any(|it| it.question.topic == Topic::BackUp));
+    }
+}
+
+#[test]
+fn the_leader_of_game_1_decides_each_commit() {
+    for group in full_groups(Game::Replication, Rules::LATEST, answer_correctly) {
+        let commits =
+            group.decisions().iter().filter(|it| it.question.topic == Topic::AdvanceCommit);
+        let answers: Vec<&Choice> = commits.map(|it| &it.given).collect();
+        assert!((1..=4).all(|index| answers.contains(&&Choice::Index(index))), "{answers:?}");
+    }
+}
+
+/// Performs the first task that satisfies a condition until there is none, and returns those tasks.
+fn perform_while(class: &mut Class, is_wanted: impl Fn(&Class, &Task) -> bool) -> Vec<Task> {
+    let mut performed = Vec::new();
+    while let Some(task) = class.tasks().into_iter().find(|task| is_wanted(class, task)) {
+        class.perform(&task, 0);
+        performed.push(task);
+    }
+    performed
+}
+
+fn server_of(class: &Class, task: &Task) -> usize {
+    class.group().seat_of(task.player).map_or(0, |seat| seat.server.number())
+}
+
+#[test]
+fn a_candidate_with_only_one_of_two_majorities_is_asked_about_every_reply() {
+    let mut class = Class::start(Game::Membership, 5, 1, false);
+    let is_joint = |class: &Class, number: usize| {
+        class
+            .group()
+            .cluster()
+            .nodes()
+            .get(number - 1)
+            .is_some_and(|it| it.configuration().is_joint())
+    };
+    // Everyone stores C-old,new, and S1 crashes before it can commit that entry.
+    perform_while(&mut class, |class, task| server_of(class, task) > 1 || !is_joint(class, 1));
+    assert!((1..=5).all(|number| is_joint(&class, number)));
+    class.post(None, Move::Fault { group: 0, fault: Fault::Crash(1) });
+    let timeout = class.tasks().into_iter().find(|task| server_of(&class, task) == 3);
+    class.perform(&timeout.expect("the timer of S3 is running"), 0);
+    let mut answers = |voters: &[usize]| -> Vec<Choice> {
+        let is_vote = |task: &Task| matches!(&task.input, Input::Message(it) if it.message.kind().name().starts_with("RequestVote"));
+        let tasks = perform_while(&mut class, |class, task| {
+            is_vote(task) && voters.contains(&server_of(class, task))
+        });
+        let questions = tasks.into_iter().flat_map(|task| task.questions);
+        questions.filter(|it| it.topic == Topic::CountVotes).map(|it| it.right).collect()
+    };
+    assert_eq!(answers(&[3, 4, 5]), vec![Choice::Role(RoleKind::Candidate); 2]);
+    assert_eq!(answers(&[2, 3]), [Choice::Role(RoleKind::Leader)]);
+}
+
+#[test]
+fn the_leader_is_asked_about_every_reply_until_it_has_both_majorities() {
+    let mut asked = 0;
+    full_groups(Game::Membership, Rules::LATEST, |class, task| {
+        let is_joint = class.group().cluster().nodes()[0].configuration().is_joint();
+        if is_joint && server_of(class, task) == 1 && matches!(task.input, Input::Message(_)) {
+            assert_eq!(task.questions.first().map(|it| it.topic), Some(Topic::AdvanceCommit));
+            asked += 1;
+        }
+        answer_correctly(class, task);
+    });
+    assert!(asked >= 2 * SEEDS);
+}
+
+#[test]
+fn an_extra_player_shares_the_seat_with_the_most_questions() {
+    for game in Game::ALL {
+        let mut turns = vec![0; game.servers()];
+        full_groups(game, Rules::LATEST, |class, task| {
+            turns[server_of(class, task) - 1] += usize::from(!task.questions.is_empty());
+            answer_correctly(class, task);
+        });
+        println!("{game:?}: turns with questions per server in {SEEDS} games: {turns:?}");
+        let class = Class::start(game, game.servers() as u32 + 1, 1, false);
+        let shared = class.group().seats().iter().find(|seat| seat.players.len() == 2);
+        let shared = shared.map(|seat| seat.server).map(ServerId::slot).expect("a seat is shared");
+        // Chance decides who leads in the election games, so allow for some noise.
+        assert!(turns.iter().all(|other| 4 * other <= 5 * turns[shared]), "{game:?} {turns:?}");
+    }
+}
+
+#[test]
+fn the_correct_choice_is_equally_likely_in_every_position() {
+    let mut positions = [0; 3];
+    for game in [Game::Election, Game::SplitVote, Game::Replication] {
+        full_groups(game, Rules::LATEST, |class, task| {
+            for question in &task.questions {
+                let mut order = task.display_order(question);
+                let is_right = |nth: &u8| question.choices[usize::from(*nth)] == question.right;
+                if [Topic::StartElection, Topic::AppendCommand].contains(&question.topic) {
+                    positions[order.iter().position(is_right).expect("it is shown")] += 1;
+                }
+                order.sort_unstable();
+                assert!(order.into_iter().eq(0..question.choices.len() as u8));
+            }
+            answer_correctly(class, task);
+        });
+    }
+    let total: usize = positions.iter().sum();
+    assert!(positions.iter().all(|count| 5 * count > total), "{positions:?}");
+}

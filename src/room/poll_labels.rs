@@ -1,0 +1,90 @@
+//! The localized text of a scored poll. A room stores only the question's ID and the indexes of the
+//! choices, so the text comes from the lesson or the exam.
+
+use std::collections::BTreeSet;
+
+use lesson::{Block, Inline, Lesson};
+use room::RoomQuestion;
+use text::key;
+
+use crate::exam::{name, question_text};
+use crate::lesson::Library;
+use crate::ui::shared::Shared;
+
+/// The description of a poll.
+#[derive(Default)]
+pub(super) struct PollLabels {
+    /// The lesson's title, or the name of the exam.
+    pub(super) activity: String,
+    /// The number of the page or question, followed by the question if this browser has it.
+    pub(super) question: String,
+    choices: Vec<String>,
+}
+
+impl PollLabels {
+    pub(super) fn new(shared: &Shared, library: &Library, question: &RoomQuestion) -> Self {
+        let texts = &shared.texts;
+        let (activity, place, wording) = match question {
+            RoomQuestion::Exam(number) => {
+                let wording = exam::task(*number).map(|task| {
+                    let choices = task.choices().into_iter().map(|it| name(shared, it));
+                    (question_text(shared, &task), choices.collect())
+                });
+                let number = [("number", number.saturating_add(1).into())];
+                let place = texts.with(key!("room-question-number"), &number);
+                (texts.get(key!("room-exam")), place, wording)
+            }
+            RoomQuestion::Page { lesson, page } => {
+                let known = library.catalog.as_ref().and_then(|catalog| catalog.get(lesson));
+                let title = known.map_or_else(|| lesson.clone(), |lesson| lesson.title.clone());
+                let number = [("number", page.saturating_add(1).into())];
+                let place = texts.with(key!("room-page-number"), &number);
+                (title, place, known.and_then(|lesson| page_wording(lesson, *page)))
+            }
+        };
+        match wording {
+            Some((text, choices)) => {
+                Self { activity, question: format!("{place}: {text}"), choices }
+            }
+            None => Self { activity, question: place, choices: Vec::new() },
+        }
+    }
+
+    /// Describes a question that the player of a server answered during a lesson. The room does not
+    /// store its wording.
+    pub(super) fn at_seat(shared: &Shared, number: usize) -> Self {
+        let question =
+            shared.texts.with(key!("room-question-number"), &[("number", number.into())]);
+        Self { activity: shared.texts.get(key!("room-lessons")), question, ..Self::default() }
+    }
+
+    /// Returns the text of these choices. An unknown choice is shown as a number, such as `#2`.
+    pub(super) fn answer(&self, chosen: &BTreeSet<u8>) -> String {
+        let text = |nth: usize| self.choices.get(nth).cloned().unwrap_or(format!("#{}", nth + 1));
+        chosen.iter().map(|nth| text((*nth).into())).collect::<Vec<_>>().join(", ")
+    }
+}
+
+/// Returns the question on a lesson page, which is the last paragraph before the choices, and the
+/// text of each choice.
+fn page_wording(lesson: &Lesson, page: usize) -> Option<(String, Vec<String>)> {
+    let page = lesson.pages.get(page)?;
+    let intro = page.body.iter().take_while(|block| !matches!(block, Block::Choices(_)));
+    let paragraphs = intro.filter_map(|block| match block {
+        Block::Paragraph(line) => Some(line),
+        _ => None,
+    });
+    let choices = page.choices().iter().map(|choice| plain_text(&choice.answer)).collect();
+    Some((plain_text(paragraphs.last()?), choices))
+}
+
+fn plain_text(line: &[Inline]) -> String {
+    let text = |part: &Inline| match part {
+        Inline::Text(text) | Inline::Code(text) => text.clone(),
+        Inline::Strong(inner) | Inline::Emphasis(inner) | Inline::Link(_, inner) => {
+            plain_text(inner)
+        }
+        Inline::Break => " ".to_owned(),
+    };
+    line.iter().map(text).collect()
+}
