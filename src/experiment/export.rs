@@ -44,7 +44,10 @@ pub(super) fn Exports(props: &ExportsProps) -> Html {
     let save = |extension: &'static str, kind: &'static str| {
         let (texts, series, status) = (shared.texts.clone(), props.series.clone(), status.setter());
         move |_: MouseEvent| {
-            let text = if extension == "svg" { svg::file(&texts, &series) } else { csv(&series) };
+            let text = match extension {
+                "svg" => svg::file(&texts, &series),
+                _ => localize(csv(&series), download::csv_separator(&texts)),
+            };
             let saved = download::save_text(&text, kind, &format!("raft-experiment.{extension}"));
             status.set(saved.err().map(|_| key!("experiment-not-saved")));
         }
@@ -66,4 +69,32 @@ pub(super) fn Exports(props: &ExportsProps) -> Html {
 
 fn csv(series: &[Rc<Series>]) -> String {
     series.iter().fold(CSV_HEADER.to_owned(), |csv, it| csv + &it.results.csv_rows(&it.setup))
+}
+
+/// Converts the experiment's CSV for a locale. A locale that does not separate cells with commas
+/// uses them in decimals, and its spreadsheets would read `1.5` as a date. The cells contain no
+/// other punctuation.
+fn localize(csv: String, separator: char) -> String {
+    if separator == ',' {
+        return csv;
+    }
+    let convert = |it| match it {
+        ',' => separator,
+        '.' => ',',
+        _ => it,
+    };
+    csv.chars().map(convert).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::localize;
+
+    #[test]
+    fn semicolons_come_with_decimal_commas() {
+        let csv = "trial,downtime_ms,finished\n1,152.25,true\n2,,false\n";
+        assert_eq!(localize(csv.into(), ','), csv);
+        let expected = "trial;downtime_ms;finished\n1;152,25;true\n2;;false\n";
+        assert_eq!(localize(csv.into(), ';'), expected);
+    }
 }
