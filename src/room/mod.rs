@@ -32,6 +32,7 @@ mod membership;
 mod participant;
 mod phone;
 mod plan;
+mod poll_labels;
 mod question;
 mod results;
 mod tab;

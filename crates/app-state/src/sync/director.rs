@@ -1,7 +1,7 @@
 //! Switches a room from one activity to the next, and keeps the presenter's screen on the current
 //! one.
 
-use role_play::{Game, Move, RolePlay};
+use role_play::{Game, Move, RolePlay, Rules};
 use room::{Client, RoomAct};
 
 use super::activity::Activity;
@@ -171,7 +171,13 @@ fn start(client: &Client, game: Game, seed: u32) -> Move {
     let (connected, offline): (Vec<_>, Vec<_>) =
         everyone.partition(|id| client.here().contains(id));
     let players = if connected.is_empty() { offline } else { connected };
-    Move::Start { game, seed, players, uncorrected: client.room().answering.happens }
+    Move::Start {
+        game,
+        seed,
+        players,
+        uncorrected: client.room().answering.happens,
+        rules: Rules::LATEST,
+    }
 }
 
 fn withdraw_poll(client: &Client) -> Option<RoomAct> {
