@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
 use super::labels::{name_with_presence, waiting_for};
-use crate::lesson::{Library, PollSlots, markdown};
+use crate::lesson::{Library, PollSlots, custom, markdown};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -95,6 +95,7 @@ pub(super) fn SharedPage() -> Html {
     html! {
         <section class="lesson" aria-labelledby="lesson-title">
             <h2 id="lesson-title">{ title }</h2>
+            { custom::label(&shared.texts, &lesson.slug) }
             <div class="lesson-text">
                 { for body.iter().map(block) }
                 if !explanation.is_empty() {

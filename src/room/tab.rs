@@ -8,6 +8,7 @@ use app_state::AppState;
 use app_state::sync::{Effect, Now, RoomError, Session, SessionEvent};
 use role_play::Move;
 use room::{Client, HostTrouble, RoomRefusal, RoomToken};
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::absence::Absences;
@@ -17,6 +18,7 @@ use super::membership::{
     save_membership, saved_membership,
 };
 use super::watch::Watch;
+use crate::lesson::custom;
 use crate::ui::browser::{fresh_seed, query_param};
 use crate::ui::shared::Shared;
 
@@ -93,7 +95,16 @@ impl Tab {
                     connection.close();
                 }
             }
-            Effect::ParseLesson(_) => {}
+            Effect::ParseLesson(source) => {
+                let tab = self.clone();
+                spawn_local(async move {
+                    let lesson = custom::read(source.clone()).await.ok();
+                    tab.update(|session| {
+                        session.set_parsed_lesson(&source, lesson);
+                        vec![Effect::Render]
+                    });
+                });
+            }
             Effect::Leave(error) => self.leave(Some(error)),
             Effect::Render => self.render(),
         }
@@ -218,6 +229,8 @@ impl TabState {
         {
             return session.ask(Move::Away(player).into());
         }
+        let reading = state.lessons().open_reading();
+        session.set_open_source(reading.and_then(|it| custom::source_of(it.lesson())));
         session.sync(state, now, self.connection.is_reconnecting())
     }
 }

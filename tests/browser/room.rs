@@ -492,6 +492,33 @@ fn the_room_votes_on_a_lesson_question() {
 }
 
 #[test]
+fn a_custom_lesson_reaches_the_phones_as_text() {
+    const DROP_FILE: &str = "
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([arguments[0]], 'mine.md'));
+        const event = new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true });
+        document.querySelector('.app').dispatchEvent(event);";
+    let source = "---\ntitle: Mine\nsummary: S\nminutes: 1\norder: 1\n---\n\n\
+        Is `<img src=x>` in [the paper](https://example.org/a)?\n\n\
+        - [x] Certainly not\n  It is markup.\n- [ ] Of course\n  Look again.\n";
+    let host = RoomHost::start();
+    let (presenter, code) = open_room(&host, "seed=7");
+    presenter.click(t!("room-to-table"));
+    presenter.script::<()>(DROP_FILE, &[json!(source)]);
+    let phone = join(&host, &code, "Ann");
+    for text in ["<img src=x>", "(example.org)", "Of course", t!("lesson-custom")] {
+        phone.until(text, |page| page.body().contains(text));
+    }
+    assert_eq!(phone.count(".phone img"), 0);
+    phone.click("Certainly not");
+    presenter.until("the vote arrives", |page| {
+        page.body().contains(t!("room-answered", answered = 1, people = 1))
+    });
+    presenter.press(&["PageDown"]);
+    phone.until("the phone shows the reason", |page| page.body().contains("It is markup."));
+}
+
+#[test]
 fn only_unaided_solutions_to_a_challenge_count() {
     let host = RoomHost::start();
     let (presenter, [ann, bob]) = open_room_for_two(&host, "seed=7&lesson=challenges");

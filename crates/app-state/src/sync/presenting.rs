@@ -244,8 +244,10 @@ impl Presenting {
         let mut actions = Vec::new();
         for (number, group) in (0..).zip(&mut self.groups) {
             let last = room.tables.get(usize::from(number)).map_or(0, |group| group.number);
-            let update = Some((last, has_lessons(state)));
-            if !takes_over && std::mem::replace(&mut group.last_seen, update) == update {
+            // A conductor forgets what it has mirrored, so that it returns to standby even if it
+            // loses control before anything was published.
+            let update = (!takes_over).then(|| (last, has_lessons(state)));
+            if std::mem::replace(&mut group.last_seen, update) == update && !takes_over {
                 continue;
             }
             group.follower.custom_lesson = self.custom_lesson.get().cloned();
