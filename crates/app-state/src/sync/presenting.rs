@@ -148,6 +148,7 @@ impl Presenting {
         now: Now,
     ) -> Vec<Action> {
         let conducts = client.conducts();
+        self.lacks_lessons |= matches!(state.ui().notice(), Some(Notice::NoLessons));
         if conducts && self.conducts {
             return self.conduct(client, activity, state, now);
         }
@@ -162,8 +163,7 @@ impl Presenting {
 
     /// Returns whether the room has a lesson open that this tab is still loading. Taking over now
     /// would close that lesson and withdraw its poll.
-    fn awaits_lessons(&mut self, room: &Room, state: &AppState) -> bool {
-        self.lacks_lessons |= matches!(state.ui().notice(), Some(Notice::NoLessons));
+    fn awaits_lessons(&self, room: &Room, state: &AppState) -> bool {
         let mut lessons = room.tables.iter().filter_map(|group| group.shown.lesson.as_ref());
         lessons.any(|lesson| match lesson.name.as_str() {
             FROM_A_FILE => self.custom_lesson == CustomLesson::Pending,
@@ -182,7 +182,10 @@ impl Presenting {
         if let Some(number) = self.requested.take() {
             return self.show(number, state).into_iter().collect();
         }
-        if !client.is_idle() {
+        // After a reload, no lesson is open until the lessons have loaded. Publishing that would
+        // close the room's lesson, and the restored page would then look like a new one.
+        let is_restoring = state.lessons().lesson_to_resume().is_some() && !self.lacks_lessons;
+        if !client.is_idle() || is_restoring {
             return Vec::new();
         }
         let (room, connected, now_ms) = (client.room(), client.here(), now.ms);
