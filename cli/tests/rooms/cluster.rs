@@ -1,13 +1,14 @@
 //! Tests room hosts that share a three-node NATS cluster.
 
 use std::collections::BTreeMap;
+use std::process::Command;
 use std::thread;
 
 use room::RoomAct;
 
 use super::client::{Member, large_edit};
 use super::nats_servers::{Admin, Server};
-use crate::host::{Host, ask, eventually};
+use crate::host::{Host, Process, ask, eventually};
 
 const WRITERS: u8 = 20;
 
@@ -90,7 +91,7 @@ fn followers_keep_up_when_any_one_server_is_killed() {
 
 #[test]
 fn a_host_disconnects_its_pages_when_the_cluster_loses_its_majority() {
-    let mut servers = Server::cluster();
+    let mut servers = Server::cluster::<3>();
     let host = Host::on_nats(&servers[0].url());
     let presenter = Member::presenter(&host);
     let mut participant = host.join(presenter.client.code(), 2);
@@ -100,8 +101,17 @@ fn a_host_disconnects_its_pages_when_the_cluster_loses_its_majority() {
 }
 
 #[test]
+fn a_cluster_of_two_is_explained_while_the_host_waits_for_a_third_server() {
+    let servers = Server::cluster::<2>();
+    let arguments = ["serve", "--port", "0", "--nats", &servers[0].url()];
+    let host = Process::spawn(Command::new(env!("CARGO_BIN_EXE_raft-workshop")).args(arguments));
+    let log = eventually("the host reports it", || Some(host.log()).filter(|it| !it.is_empty()));
+    assert!(log.starts_with("warning: the NATS cluster has too few servers"), "{log}");
+}
+
+#[test]
 fn a_single_replica_stream_is_scaled_up_and_holds_a_large_room() {
-    let servers = Server::cluster();
+    let servers = Server::cluster::<3>();
     let admin = Admin::connect(&servers[0]);
     admin.create_format_1_stream();
     let host = Host::on_nats(&servers[0].url());

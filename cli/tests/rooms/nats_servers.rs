@@ -36,15 +36,15 @@ impl Server {
         Self { process, address, dir }
     }
 
-    /// Starts a cluster of three servers, named `n0` to `n2`.
-    pub fn cluster() -> [Self; 3] {
+    /// Starts a cluster of `N` servers, named `n0`, `n1` and so on.
+    pub fn cluster<const N: usize>() -> [Self; N] {
         // The servers must know each other's route ports in advance. These are below the ephemeral
         // range, so that no other test's connection can take one while its server is down.
         let first = 10_000 + getrandom::u32().expect("randomness is available") % 20_000;
         let is_free = |port: &u32| TcpListener::bind(format!("127.0.0.1:{port}")).is_ok();
-        let ports: Vec<u32> = (first..).filter(is_free).take(3).collect();
+        let ports: Vec<u32> = (first..).filter(is_free).take(N).collect();
         let routes: Vec<_> = ports.iter().map(|port| format!("nats://127.0.0.1:{port}")).collect();
-        [0, 1, 2].map(|index| {
+        std::array::from_fn(|index| {
             let listen = format!("127.0.0.1:{}", ports[index]);
             Self::start(&format!(
                 "server_name: n{index}\ncluster {{ name: test, listen: {listen:?}, routes: {routes:?} }}"

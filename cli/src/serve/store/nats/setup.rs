@@ -42,6 +42,10 @@ const STARTUP_TIMEOUT: Duration = Duration::from_secs(30);
 
 const STARTUP_RETRY_DELAY: Duration = Duration::from_millis(250);
 
+/// The explanation for a cluster in which NATS cannot place [`REPLICAS`] replicas.
+const TOO_FEW_SERVERS: &str = "the NATS cluster has too few servers for three replicas; run either \
+    one server without a cluster, or a cluster of at least three";
+
 /// Connects to one of the comma-separated URLs.
 pub async fn connect(urls: &str) -> Result<Client> {
     // Errors must not quote the URLs, which may contain a password.
@@ -68,6 +72,7 @@ pub async fn connect(urls: &str) -> Result<Client> {
 /// Opens the stream at startup, creating or migrating it if necessary.
 pub async fn open_at_startup(jetstream: &Context) -> Result<Stream> {
     let start = Instant::now();
+    let mut has_warned = false;
     let stream = loop {
         let result = get_or_create(jetstream).await;
         let is_starting = match &result {
@@ -76,6 +81,15 @@ pub async fn open_at_startup(jetstream: &Context) -> Result<Stream> {
         };
         if !is_starting || start.elapsed() > STARTUP_TIMEOUT {
             break result.map_err(describe_open_error)?;
+        }
+        // A cluster of two looks like a cluster of three whose last server is still starting, so
+        // explain the problem now but keep trying.
+        if !has_warned && result.as_ref().is_err_and(lacks_servers) {
+            has_warned = true;
+            let seconds = STARTUP_TIMEOUT.saturating_sub(start.elapsed()).as_secs_f64().round();
+            print_diagnostic(format_args!(
+                "warning: {TOO_FEW_SERVERS}; waiting up to {seconds} seconds for more servers"
+            ));
         }
         time::sleep(STARTUP_RETRY_DELAY).await;
     };
@@ -145,6 +159,12 @@ fn is_insufficient_storage(error: &async_nats::jetstream::Error) -> bool {
     is_stream_full(error) || error.to_string().contains("insufficient storage")
 }
 
+/// Returns whether NATS found too few servers for the stream's replicas.
+fn lacks_servers(error: &CreateStreamError) -> bool {
+    matches!(error.kind(), CreateStreamErrorKind::JetStream(error)
+        if error.error_code() == ErrorCode::CLUSTER_NO_PEERS)
+}
+
 fn is_transient(error: &CreateStreamError) -> bool {
     match error.kind() {
         CreateStreamErrorKind::TimedOut => true,
@@ -167,6 +187,7 @@ fn describe_open_error(error: CreateStreamError) -> anyhow::Error {
         CreateStreamErrorKind::TimedOut => {
             "the request timed out; check that a majority of the NATS servers is running".to_owned()
         }
+        _ if lacks_servers(&error) => format!("{TOO_FEW_SERVERS} ({error})"),
         _ => error.to_string(),
     };
     anyhow!("cannot open the NATS stream {STREAM}: {reason}")
