@@ -4,6 +4,10 @@
 //! It ignores new fields. `json_shapes.txt` describes what the last release printed, with one line
 //! per kind of object: `KIND PATH=TYPE…`, where `?` marks an optional field. After a release, run
 //! this test with `PIN_RELEASE=1` to record its output.
+//!
+//! A client of the room protocol is stricter: it also fails on a new field, except in the journal.
+
+mod room_session;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -82,6 +86,7 @@ fn output_lines() -> Vec<(String, Value)> {
         let file = serde_json::from_str(&file.expect("the run is saved"));
         lines.push(("run-file".into(), file.expect("the file is JSON")));
     }
+    lines.extend(room_session::host_messages().into_iter().map(|it| (kind_of("room", &it), it)));
     lines
 }
 
@@ -89,6 +94,8 @@ fn output_lines() -> Vec<(String, Value)> {
 fn kind_of(format: &str, line: &Value) -> String {
     let tag = ["event", "e", "outcome"].into_iter().find_map(|field| line[field].as_str());
     let tag = tag.or(line.get("summary").map(|_| "summary"));
+    let first_field = || Some(line.as_object()?.keys().next()?.as_str());
+    let tag = if format == "room" { first_field() } else { tag };
     tag.map_or(format.into(), |tag| format!("{format}/{tag}"))
 }
 
@@ -130,6 +137,11 @@ fn read(shapes: &Shapes, kind: &str, line: &Value) -> Result<(), String> {
     for (path, value) in flatten(String::new(), line) {
         if fields.get(&path).is_some_and(|field| !field.types.contains(type_of(value))) {
             return Err(format!("{kind}{path} has the new type {}", type_of(value)));
+        }
+        let is_closed =
+            kind.starts_with("room/") && !path.is_empty() && !path.starts_with(".journal");
+        if is_closed && !fields.contains_key(&path) {
+            return Err(format!("{kind}{path} is a new field"));
         }
         let mut required = fields.iter().filter(|(_, field)| !field.is_optional);
         if let Some((missing, _)) = required.find(|(field, _)| lacks(&path, value, field)) {
@@ -203,4 +215,13 @@ fn a_strict_reader_accepts_only_new_fields() {
     ] {
         assert_eq!(read(line).as_deref(), Some(error));
     }
+}
+
+#[test]
+fn a_room_client_rejects_new_fields_too() {
+    let shapes = parse(&record(&[("room/accepted".into(), json!({ "accepted": { "id": 1 } }))]));
+    let read = |line: Value| read(&shapes, &kind_of("room", &line), &line).err();
+    assert_eq!(read(json!({ "accepted": { "id": 2 } })), None);
+    let error = read(json!({ "accepted": { "id": 2, "new": true } }));
+    assert_eq!(error.as_deref(), Some("room/accepted.accepted.new is a new field"));
 }
