@@ -6,6 +6,7 @@ mod state {
 
     mod activities;
     mod animation;
+    mod attachments;
     mod clock;
     mod cut_links;
     mod explanations;
@@ -24,6 +25,7 @@ mod state {
     mod requests;
     mod room;
     mod script;
+    mod script_playback;
     mod seat;
     mod session;
     mod start;
