@@ -121,5 +121,6 @@ fn a_presenter_who_closed_the_tab_can_resume_the_room() {
     presenter.click(t!("room-resume", code = code));
     presenter.until("the page presents again", |page| room_status(page).0 == "presenter");
     join(&host, &code, "Ann");
+    presenter.click(t!("room-badge", code = code));
     wait_for_participants(&presenter, 1);
 }
