@@ -1,8 +1,10 @@
 //! Tests of the app state and of every action that changes it, without a browser.
 
 mod state {
+    mod class;
     mod page;
 
+    mod activities;
     mod animation;
     mod attachments;
     mod clock;
@@ -25,6 +27,7 @@ mod state {
     mod script;
     mod script_playback;
     mod seat;
+    mod session;
     mod start;
     mod steps;
     mod story;

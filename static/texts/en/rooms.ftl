@@ -103,6 +103,14 @@ room-too-fast = Too many actions at once. Wait a moment.
 
 ## The badge on the presenter's stage
 
+room-continue = Continue
+room-discussion = Discussion · { $game }
+room-follow-discussion = Follow the discussion on the projector
+room-no-wrong-answers = There were no wrong answers.
+room-on-phones = On the phones: { $activity }
+room-remove-offline = Remove everyone who is offline
+room-lesson-not-sent = The phones cannot show this lesson, because the room has no space for it.
+plan-open-room = Open a room for the phones
 room-badge = Room { $code }
 room-resume = Resume room { $code }
 room-resume-dismiss = Forget this room
@@ -133,6 +141,8 @@ room-results-empty = Nobody has answered a question yet.
 room-export = Export CSV
 room-export-failed = The browser blocked the download.
 room-ranking = Ranking by share of correct answers
+room-ranking-minimum = Players with fewer than { $count } answers are ranked last.
+room-missed-answer = Correct answer: { $answer }
 room-missed = Most often missed
 room-missed-count = { $wrong } of { $answered } answers wrong
 room-tally = { $right } of { $answered } correct
