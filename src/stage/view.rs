@@ -93,6 +93,8 @@ pub struct StageProps {
     /// The most recent simulation steps, oldest first.
     past: Rc<VecDeque<Rc<Moment>>>,
     is_playing: bool,
+    /// Whether a script is playing while the clock is stopped.
+    plays_held_script: bool,
     /// Whether messages are animated. This is false if the user prefers reduced motion.
     animates: bool,
     is_scrubbing: bool,
@@ -136,6 +138,7 @@ pub fn stage(
         past: state.past().clone(),
         // A script can play while messages are held. The clock is then stopped.
         is_playing: state.is_playing() && !state.timeline().is_holding(),
+        plays_held_script: state.is_playing() && state.timeline().is_holding(),
         animates: state.playback().animates(),
         is_scrubbing,
         highlights_latest,
@@ -389,6 +392,7 @@ impl StageProps {
     fn clock_indicator(&self, texts: &Texts) -> Html {
         let (class, icon, key) = match (self.is_playing, self.pace.is_fast_forward) {
             (true, false) => return html! {},
+            (false, _) if self.plays_held_script => return html! {},
             (true, true) => ("fast-forward", Icon::FastForward, key!("clock-fast-forward")),
             (false, _) => ("stopped", Icon::Pause, key!("clock-stopped")),
         };

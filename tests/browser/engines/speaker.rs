@@ -24,12 +24,13 @@ minutes: 2
 order: 1
 ---
 
-S1 is the leader.
+S1 becomes the leader and crashes.
 
 ```raft
 cluster 3
 timer S1 100ms
 until leader S1
+crash S1
 ```
 
 ---
@@ -40,10 +41,6 @@ S1 has crashed. Who leads <b>now</b>? See [my notes](https://raft.github.io@exam
   No election timer has expired.
 - [ ] Still S1
   A crashed server has no role.
-
-```raft
-crash S1
-```
 
 ---
 
@@ -122,7 +119,12 @@ fn send_lesson(engine: Engine, host: &RoomHost) -> (Window, String) {
     let author = open(engine, host);
     drop_file(&author, "talk.md", LESSON);
     author.until(&format!("{APP}.page === '1'"));
-    author.click("button", t!("lesson-turn"));
+    // Looking and clicking in one script cannot overshoot the page.
+    author.until(&format!(
+        "{APP}.page === '2' || (find('button', {:?}) ?? find('button', {:?}))?.click()",
+        t!("lesson-turn"),
+        t!("lesson-step")
+    ));
     assert_question_shown(&author);
     author.press('u');
     let (link, frame) = (copy(&author, t!("share-copy")), copy(&author, t!("share-copy-frame")));
@@ -207,13 +209,10 @@ pub fn a_whole_talk(engine: Engine) {
     speaker.script::<bool>("window.isPrevious = true; location.reload(); return true;");
     speaker.until("!window.isPrevious");
     assert_question_shown(&speaker);
-    eventually("the lesson reaches its last page", || {
-        let is_last = speaker.data("page") == "3";
-        is_last.then_some(()).or_else(|| {
-            speaker.press(PAGE_DOWN);
-            None
-        })
+    let leader = "find('[data-server][data-role=leader][data-alive=up]')";
+    eventually("the lesson elects a new leader", || {
+        speaker.press(PAGE_DOWN);
+        speaker.script::<bool>(&format!("return !!{leader};")).then_some(())
     });
     speaker.until(&format!("find('.lesson-text').textContent.includes({LAST_PAGE:?})"));
-    speaker.until("find('[data-server][data-role=leader][data-alive=up]')");
 }

@@ -122,13 +122,18 @@ fn vote(texts: &Texts, server: &ServerView) -> String {
     }
 }
 
-/// Returns the two lines of a message's card. A blocked message names its receiver, because its
-/// arrow ends before it.
+/// Returns the two lines of a message's card.
 fn message_lines(texts: &Texts, envelope: &Envelope) -> [String; 2] {
     let label = explain::message_label(texts, envelope);
+    [addressed(&label.title, envelope), label.short]
+}
+
+/// Appends the receiver's name if the message is blocked, because its arrow ends before the
+/// receiver.
+fn addressed(name: &str, envelope: &Envelope) -> String {
     match envelope.fate {
-        Fate::LostAtWall => [format!("{} →{}", label.title, envelope.to), label.short],
-        Fate::Arrives | Fate::LostByChance => [label.title, label.short],
+        Fate::LostAtWall => format!("{name} →{}", envelope.to),
+        Fate::Arrives | Fate::LostByChance => name.to_owned(),
     }
 }
 
@@ -157,7 +162,7 @@ fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, em: f64) {
         Form::Dot => {
             let is_positive = explain::message_label(texts, &flight.envelope).is_positive;
             let name = explain::short_name(flight.envelope.message.kind(), is_positive);
-            canvas.text(area.center, name, font, width);
+            canvas.text(area.center, &addressed(name, &flight.envelope), font, width);
         }
         Form::Speck => {}
     }
