@@ -5,6 +5,7 @@
 //! and accessible name, and reads the cluster state from `data-*` attributes. Names and messages
 //! are looked up by key (see [`catalog`]), so rewording the page does not break a test.
 
+mod absence;
 mod accessibility;
 mod animation;
 mod branches;
@@ -51,6 +52,7 @@ mod share;
 mod single_file;
 mod site_copy;
 mod site_server;
+mod speaker;
 mod speed;
 mod split_vote;
 mod startup;
@@ -61,3 +63,4 @@ mod timeline;
 mod trace;
 mod url;
 mod web_server;
+mod workshop;

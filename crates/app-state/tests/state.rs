@@ -1,9 +1,12 @@
 //! Tests of the app state and of every action that changes it, without a browser.
 
 mod state {
+    mod class;
     mod page;
 
+    mod activities;
     mod animation;
+    mod attachments;
     mod clock;
     mod cut_links;
     mod explanations;
@@ -22,7 +25,9 @@ mod state {
     mod requests;
     mod room;
     mod script;
+    mod script_playback;
     mod seat;
+    mod session;
     mod start;
     mod steps;
     mod story;

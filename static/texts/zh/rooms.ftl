@@ -98,6 +98,14 @@ room-too-fast = 操作过于频繁，请稍候。
 
 ## The badge on the presenter's stage
 
+room-continue = 继续
+room-discussion = 讨论 · { $game }
+room-follow-discussion = 请看投影，参与讨论
+room-no-wrong-answers = 没有答错的题。
+room-on-phones = 手机上正在进行：{ $activity }
+room-remove-offline = 移除所有离线的参与者
+room-lesson-not-sent = 房间空间不足，手机无法显示这节课。
+plan-open-room = 为手机创建房间
 room-badge = 房间 { $code }
 room-resume = 恢复房间 { $code }
 room-resume-dismiss = 不再提示此房间
@@ -128,6 +136,8 @@ room-results-empty = 还没有人答过题。
 room-export = 导出 CSV
 room-export-failed = 浏览器阻止了下载。
 room-ranking = 按正确率排名
+room-ranking-minimum = 作答少于 { $count } 次的玩家排在最后。
+room-missed-answer = 正确答案：{ $answer }
 room-missed = 最常答错的问题
 room-missed-count = { $answered } 次作答，错 { $wrong } 次
 room-tally = { $answered } 题答对 { $right } 题

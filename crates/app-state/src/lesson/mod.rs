@@ -26,6 +26,7 @@ pub(crate) use self::reading::{LessonPosition, Replay};
 pub use self::recognize::{STEP_RECOGNIZER, StepRecognizer};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;
+use crate::room::RoomStep;
 
 /// The extra time, in milliseconds, that a story page stays on screen on top of the time needed to
 /// read it.
@@ -70,6 +71,8 @@ pub enum Forward {
     NextLesson(Rc<Lesson>),
     /// Shows the completed plan.
     EndPlan,
+    /// Takes a step in the room that this tab presents.
+    Room(RoomStep),
     /// Does nothing, because the course is over.
     End,
 }
@@ -83,6 +86,8 @@ pub struct Lessons {
     recognizer: Option<&'static StepRecognizer>,
     /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
     progress_to_resume: Option<Rc<StoredReading>>,
+    /// The Markdown of that lesson, if it is a custom one.
+    source_to_resume: Option<Rc<str>>,
     /// Whether a story advances by itself.
     autoplays: bool,
     /// Whether the user has completed a task on this page. If so, the page's remaining steps play
@@ -145,6 +150,12 @@ impl Lessons {
         self.progress_to_resume.as_ref().map(|reading| &reading.slug)
     }
 
+    /// Returns the Markdown of the lesson to resume, if it is a custom one.
+    #[must_use]
+    pub fn source_to_resume(&self) -> Option<&Rc<str>> {
+        self.progress_to_resume.as_ref().and(self.source_to_resume.as_ref())
+    }
+
     /// Returns whether the open story advances by itself, or `None` if no story is open.
     #[must_use]
     pub fn story_autoplays(&self) -> Option<bool> {
@@ -199,6 +210,10 @@ impl Lessons {
             !it.lesson().is_story && !has_task && !it.has_open_question()
         };
         self.has_acted && !self.is_presented && self.open_reading().is_some_and(needs_no_input)
+    }
+
+    pub(crate) fn is_track(&self) -> bool {
+        self.is_track
     }
 
     pub(crate) fn set_acted(&mut self, has_acted: bool) {
@@ -380,6 +395,10 @@ impl Lessons {
 
     pub(crate) fn set_progress_to_resume(&mut self, progress: Option<StoredReading>) {
         self.progress_to_resume = progress.map(Rc::new);
+    }
+
+    pub(crate) fn set_source_to_resume(&mut self, source: Option<Rc<str>>) {
+        self.source_to_resume = source;
     }
 
     pub(crate) fn take_progress_to_resume(&mut self) -> Option<Rc<StoredReading>> {
