@@ -20,6 +20,12 @@ const DENY_LOCK_UNTIL_TAP: &str = "
     document.dispatchEvent(new Event('visibilitychange'));
 ";
 
+/// Makes the 30 seconds that a group waits for a player pass at once.
+const LOSE_PATIENCE: &str = "
+    const wait = setTimeout;
+    window.setTimeout = (run, ms, ...rest) => wait(run, ms === 30000 ? 0 : ms, ...rest);
+";
+
 fn wait_for_screen(phone: &Page, name: &str) {
     let script = "return document.querySelector('.phone')?.dataset.screen ?? '';";
     phone.until(&format!("the phone shows the {name} screen"), |page| {
@@ -33,6 +39,7 @@ fn a_group_continues_without_its_leader_and_a_latecomer_is_offered_that_seat() {
     let (presenter, code) = open_room(&host, "seed=7");
     let mut phones = Vec::from(["Ann", "Bob"].map(|name| (name, join(&host, &code, name))));
     wait_for_participants(&presenter, 2);
+    phones.iter().for_each(|(_, phone)| phone.script(LOSE_PATIENCE, &[]));
     presenter.click(t!("game-title", number = 1, name = t!("game-replication")));
     phones.iter().for_each(|(_, phone)| wait_for_screen(phone, "lots"));
     drop(presenter);
