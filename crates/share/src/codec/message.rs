@@ -38,12 +38,8 @@ pub(crate) fn write_message(out: &mut ByteWriter, message: &Message) {
             let mut term = prev.term;
             entries.iter().for_each(|entry| write_entry(out, &mut term, entry));
         }
-        Message::AppendEntriesReply(AppendEntriesReply {
-            accepted,
-            match_index,
-            hint,
-            term: _,
-        }) => {
+        Message::AppendEntriesReply(reply) => {
+            let AppendEntriesReply { accepted, match_index, hint, term: _ } = reply;
             tag(match hint {
                 None => 3,
                 Some(BackUpHint::End(_)) => 20,
