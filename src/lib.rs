@@ -12,7 +12,7 @@
 //!
 //! The first paint needs only the stage (the drawing of the cluster) and the controls around it.
 //! Everything else is [deferred](app::deferred) to a second WebAssembly file. The presenter's
-//! window, the search worker, the lesson parser and the [`trace`] viewer are separate binaries in
+//! window, the search worker, the lesson parser and the [`trace_viewer`] viewer are separate binaries in
 //! `src/bin/`; see [`ui::entry`].
 
 pub mod app;
@@ -25,7 +25,7 @@ pub mod logs;
 pub mod narration;
 pub mod panels;
 pub mod presenter;
-pub mod props;
+pub mod print;
 pub mod room;
 pub mod search;
 pub mod seat;
@@ -33,7 +33,7 @@ pub mod stage;
 pub mod status;
 pub mod storage;
 pub mod timeline;
-pub mod trace;
+pub mod trace_viewer;
 pub mod ui;
 
 pub use self::app::run;

@@ -25,7 +25,7 @@ const MAX_FRAME_MS: f64 = 50.0;
 const SCRUB: &str = "
     const [frames] = arguments;
     window.gaps = null;
-    const strip = document.querySelector('.tape-strip');
+    const strip = document.querySelector('.timeline-strip');
     const { left, width, top } = strip.getBoundingClientRect();
     const touch = (kind, share) => strip.dispatchEvent(new PointerEvent(kind, {
         pointerId: 1, isPrimary: true, bubbles: true, clientX: left + share * (width - 1), clientY: top + 2,
@@ -74,7 +74,7 @@ pub fn measure(browser: &Browser) {
     wait_for::<bool>(
         browser,
         "the timeline",
-        "return document.querySelector('.tape-strip') && true",
+        "return document.querySelector('.timeline-strip') && true",
     );
     browser.script::<()>("await new Promise((go) => requestIdleCallback(go));", &[]);
     throttle_cpu(browser, CPU_THROTTLING);

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 use std::{env, fs, io, process};
 
 use futures_util::{SinkExt, StreamExt};
-use room::{FromHost, PROTOCOL, Poll, RoomAct, RoomQuestion, RoomToken, ToHost};
+use room::{FromHost, PROTOCOL, Poll, RoomAction, RoomQuestion, RoomToken, ToHost};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{broadcast, mpsc};
 use tokio::time;
@@ -190,7 +190,7 @@ async fn measure(
             let question = RoomQuestion::Page { lesson: marker(act), page: 0 };
             let poll = Poll { question, choices: 2, several: false };
             let id = (act / rooms) as u64 + 1;
-            serde_json::to_string(&ToHost::Do { id, act: RoomAct::Ask(poll) })?
+            serde_json::to_string(&ToHost::Do { id, act: RoomAction::Ask(poll) })?
         } else {
             marker(act)
         };

@@ -16,7 +16,7 @@ use std::fmt::Write;
 
 use clap::error::ErrorKind;
 use clap::{CommandFactory, Parser};
-use observed::{TraceDescription, TraceReader, check_read_by};
+use observed::{PatternSet, TraceReader, check_with};
 use room::{FromHost, ToHost};
 use test_support::docs::{CodeBlock, blocks, invocations_in, invocations_of};
 
@@ -112,9 +112,9 @@ fn check_json(location: &str, text: &str) {
 
 /// Checks that the patterns parse the log.
 fn check_patterns(location: &str, text: &str, log: &str) {
-    let description = TraceDescription::of(text);
+    let description = PatternSet::of(text);
     let description = description.unwrap_or_else(|it| panic!("{location}: {it:?}"));
-    check_trace(location, TraceReader::described(description), ("run.log", log));
+    check_trace(location, TraceReader::with_patterns(description), ("run.log", log));
 }
 
 /// Checks that the docs quote every violation found in an example trace. Line breaks do not matter.
@@ -131,7 +131,7 @@ fn check_trace(location: &str, reader: TraceReader, (name, trace): (&str, &str))
         let quote = normalize(&format!("{name}:{line}: {sentence}"));
         assert!(docs.contains(&quote), "{location}: the page should quote: {quote}");
     };
-    check_read_by(reader, &mut trace.as_bytes(), find_in_docs)
+    check_with(reader, &mut trace.as_bytes(), find_in_docs)
         .unwrap_or_else(|it| panic!("{location}: {it:?}"));
 }
 

@@ -1,8 +1,8 @@
 //! Formats events as JSON objects. The format is described in `docs/transcript-json.md`.
 
 use cluster::{
-    ClientEvent, DiskNews, Envelope, Event, EventKind, Loss, NetworkEvent, OperatorEvent, Origin,
-    ReadNews, ServerEvent, Unwritten,
+    ClientEvent, DiskEvent, Envelope, Event, EventKind, Loss, NetworkEvent, OperatorEvent, Origin,
+    PendingWrite, ReadEvent, ServerEvent,
 };
 use raft::{Configuration, Effect, EntryId, Reason, ServerId, ServerSet, Tally, Timer};
 use script::{Field, Setting, transcript};
@@ -19,7 +19,7 @@ pub fn event(event: &Event) -> String {
     if let Value::Object(fields) = fields {
         object.extend(fields);
     }
-    object.insert("text".into(), transcript::words(event).into());
+    object.insert("text".into(), transcript::event_text(event).into());
     Value::Object(object).to_string()
 }
 
@@ -66,23 +66,23 @@ fn server(event: &ServerEvent) -> (&'static str, Value) {
     }
 }
 
-fn disk(server: ServerId, update: DiskNews) -> (&'static str, Value) {
+fn disk(server: ServerId, update: DiskEvent) -> (&'static str, Value) {
     let (name, data) = match update {
-        DiskNews::Writes { what: data, .. } => ("writes", Some(data)),
-        DiskNews::Wrote(data) => ("wrote", Some(data)),
-        DiskNews::Failed => ("write-failed", None),
-        DiskNews::Lost(data) => ("lost-unwritten", Some(data)),
+        DiskEvent::Writes { what: data, .. } => ("writes", Some(data)),
+        DiskEvent::Wrote(data) => ("wrote", Some(data)),
+        DiskEvent::Failed => ("write-failed", None),
+        DiskEvent::Lost(data) => ("lost-unwritten", Some(data)),
     };
     let mut fields = server_fields(server);
     match data {
-        Some(Unwritten::Entries(first, last)) => {
+        Some(PendingWrite::Entries(first, last)) => {
             (fields["first"], fields["last"]) = (first.into(), last.into());
         }
-        Some(Unwritten::Vote(candidate)) => fields["vote"] = id(candidate),
-        Some(Unwritten::Term(term)) => fields["term"] = term.into(),
-        Some(Unwritten::Removal) | None => {}
+        Some(PendingWrite::Vote(candidate)) => fields["vote"] = id(candidate),
+        Some(PendingWrite::Term(term)) => fields["term"] = term.into(),
+        Some(PendingWrite::Removal) | None => {}
     }
-    if let DiskNews::Writes { answers, .. } = update {
+    if let DiskEvent::Writes { answers, .. } = update {
         fields["answers"] = answers.into();
     }
     (name, fields)
@@ -162,24 +162,24 @@ fn client(event: &ClientEvent) -> (&'static str, Value) {
     }
 }
 
-fn read(read: u64, server: ServerId, update: &ReadNews) -> (&'static str, Value) {
+fn read(read: u64, server: ServerId, update: &ReadEvent) -> (&'static str, Value) {
     let mut fields = json!({ "read": read, "server": id(server) });
     let name = match update {
-        ReadNews::Asked => "read-asked",
-        ReadNews::SentOn(leader) => {
+        ReadEvent::Asked => "read-asked",
+        ReadEvent::SentOn(leader) => {
             fields["leader"] = id(*leader);
             "read-sent-on"
         }
-        ReadNews::NoLeaderKnown => "read-no-leader-known",
-        ReadNews::Answered(values) => {
+        ReadEvent::NoLeaderKnown => "read-no-leader-known",
+        ReadEvent::Answered(values) => {
             fields["values"] = values.as_str().into();
             "read-answered"
         }
-        ReadNews::Stale(values) => {
+        ReadEvent::Stale(values) => {
             fields["values"] = values.as_str().into();
             "read-stale"
         }
-        ReadNews::Unanswered => "read-unanswered",
+        ReadEvent::Unanswered => "read-unanswered",
     };
     (name, fields)
 }

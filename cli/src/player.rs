@@ -195,7 +195,7 @@ pub fn play_saved(file: &str, transcript: &mut TranscriptWriter<'_>) -> Result<(
         share::file::open(file.as_bytes()).map_err(|error| invalid(&error))?;
     warning.iter().for_each(report_replay_warning);
     let run = saved.run;
-    transcript.write(&run.stage().map_err(|error| invalid(&error))?)?;
+    transcript.write(&run.setup_events().map_err(|error| invalid(&error))?)?;
     let (mut write_result, mut lease_warning) = (Ok(()), LeaseWarning::default());
     run.play_while(|cluster, events| {
         lease_warning.check(cluster);

@@ -11,7 +11,7 @@ use clap::value_parser;
 use cluster::CLOCK_PERCENT;
 use raft::{BreakableRule, BrokenRules};
 use search::{
-    Bounds, FoundSchedule, Grain, LeaseClocks, Limit, MAX_BOUND, MAX_SEARCH_SERVERS,
+    Bounds, FoundSchedule, Granularity, LeaseClocks, Limit, MAX_BOUND, MAX_SEARCH_SERVERS,
     MIN_SEARCH_SERVERS, Model, Omission, Outcome, Search, SearchGoal, SearchProgress, servers_for,
 };
 use serde_json::{Value, json};
@@ -210,7 +210,7 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
     print_diagnostic(format_args!("{}", outcome.describe(&model, &goal)));
     let mut write_result = Ok(());
     if let Outcome::Found(found) = &outcome {
-        if model.grain == Grain::Acts {
+        if model.grain == Granularity::Acts {
             found.acts.iter().for_each(|action| print_diagnostic(format_args!("  {action}")));
         }
         write_result = arguments.out.as_ref().map_or(Ok(()), |file| write(file, &found.script));
@@ -232,7 +232,7 @@ pub fn run(arguments: &SearchArguments) -> Result<ExitCode> {
 impl SearchArguments {
     fn goal(&self) -> Result<SearchGoal> {
         let Some(conditions) = &self.until else { return Ok(SearchGoal::default()) };
-        SearchGoal::read(conditions, self.servers())
+        SearchGoal::parse(conditions, self.servers())
             .map_err(|error| anyhow!("invalid value for '--until': {error}"))
     }
 
@@ -357,8 +357,8 @@ fn model_json(model: &Model) -> Value {
         "servers": model.servers,
         "broken": model.broken.iter().map(BreakableRule::name).collect::<Vec<_>>(),
         "steps": match model.grain {
-            Grain::Acts => "acts",
-            Grain::SingleEvents => "single-events",
+            Granularity::Acts => "acts",
+            Granularity::SingleEvents => "single-events",
         },
         "terms": bounds.terms,
         "requests": bounds.requests,

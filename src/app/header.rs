@@ -74,7 +74,7 @@ fn menu(shared: &Shared, props: &HeaderProps) -> Html {
             { panel(Panel::Members, key!("button-members"), "G", Some("members")) }
             { panel(Panel::Rules, key!("button-rules"), "X", Some("rules")) }
             { panel(Panel::Settings, key!("button-settings"), "S", Some("settings")) }
-            { panel(Panel::Branches, key!("button-futures"), "F", Some("futures")) }
+            { panel(Panel::Branches, key!("button-branches"), "F", Some("futures")) }
             <Button name={shared.text(key!("button-experiment"))} action="experiment" popover={MENU}
                 pressed={props.panel == Some(Panel::Experiment)}
                 onclick={shared.callback(UiAction::TogglePanel(Panel::Experiment))} />

@@ -27,7 +27,7 @@ const STYLE: &str = concat!(
     include_str!("../../static/style/shell.css"),
     include_str!("../../static/style/stage.css"),
     include_str!("../../static/style/logs.css"),
-    include_str!("../../static/style/tape.css"),
+    include_str!("../../static/style/timeline.css"),
 );
 
 /// How long we wait at a time while polling the render count. This is a few frames.
@@ -138,7 +138,7 @@ async fn typing_a_value_rerenders_only_its_field() {
     assert_eq!(field.value(), "xyz", "the typed text is preserved");
 
     let (before, stage_before) = (renders::total(), renders::stage_total());
-    let last_second: HtmlElement = find(&root, ".tape-zoom button:nth-child(3)");
+    let last_second: HtmlElement = find(&root, ".timeline-zoom button:nth-child(3)");
     last_second.click();
     wait_until_settled().await;
     assert!(renders::total() > before, "the timeline shows another part of the run");

@@ -1,5 +1,4 @@
-//! The root component, which owns the state, provides the contexts and lays out the page. The
-//! *stage* is the drawing of the cluster in the middle of the page.
+//! The root component, which owns the state, provides the contexts and lays out the page.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -19,7 +18,7 @@ use crate::app::shortcuts;
 use crate::diagram::DiagramProps;
 use crate::lesson::{LessonListProps, Library, Planning};
 use crate::logs::LogsProps;
-use crate::props::PrintViewProps;
+use crate::print::PrintViewProps;
 use crate::room::{LobbyProps, ParticipantViewProps, RoomRole, RoomState};
 use crate::stage::paint::Painter;
 use crate::stage::use_painter;

@@ -2,5 +2,5 @@
 //! worker, where it parses the traces.
 
 fn main() {
-    raft_workshop::trace::run();
+    raft_workshop::trace_viewer::run();
 }

@@ -78,8 +78,8 @@ fn render_svg(shared: &Shared, props: &ExportProps, range: Range<u64>, dark: boo
         ("last", range.end.into()),
     ];
     let heading = Heading {
-        title: shared.texts.with(key!("diagram-picture-title"), &args),
-        description: shared.texts.with(key!("diagram-picture-description"), &args),
+        title: shared.texts.with(key!("diagram-image-title"), &args),
+        description: shared.texts.with(key!("diagram-image-description"), &args),
         time: shared.texts.get(key!("diagram-time")),
         lanes: branch
             .tip()

@@ -14,17 +14,17 @@ const SYMBOLS: [(Sample, Key); 17] = [
     (Sample::Leader, key!("role-leader")),
     (Sample::Paused, key!("state-paused")),
     (Sample::Crashed, key!("state-crashed")),
-    (Sample::TimedOut, key!("diagram-sign-timeout")),
-    (Sample::Elected, key!("diagram-sign-elected")),
-    (Sample::Voted, key!("diagram-sign-voted")),
-    (Sample::Appended, key!("diagram-sign-wrote")),
-    (Sample::Committed, key!("diagram-sign-committed")),
-    (Sample::Received, key!("diagram-sign-received")),
-    (Sample::Lost, key!("diagram-sign-lost")),
-    (Sample::Duplicate, key!("diagram-sign-copy")),
-    (Sample::InFlight, key!("diagram-sign-under-way")),
-    (Sample::Client, key!("diagram-sign-client")),
-    (Sample::Partition, key!("diagram-sign-wall")),
+    (Sample::TimedOut, key!("diagram-symbol-timeout")),
+    (Sample::Elected, key!("diagram-symbol-elected")),
+    (Sample::Voted, key!("diagram-symbol-voted")),
+    (Sample::Appended, key!("diagram-symbol-wrote")),
+    (Sample::Committed, key!("diagram-symbol-committed")),
+    (Sample::Received, key!("diagram-symbol-received")),
+    (Sample::Lost, key!("diagram-symbol-lost")),
+    (Sample::Duplicate, key!("diagram-symbol-copy")),
+    (Sample::InFlight, key!("diagram-symbol-in-flight")),
+    (Sample::Client, key!("diagram-symbol-client")),
+    (Sample::Partition, key!("diagram-symbol-partition")),
 ];
 
 /// Renders the legend.
@@ -36,7 +36,7 @@ pub fn Legend() -> Html {
 /// Renders a list of symbols with their descriptions.
 pub(crate) fn legend_list(texts: &Texts, symbols: &[(Sample, Key)]) -> Html {
     html! {
-        <ul class="diagram-signs" aria-label={texts.get(key!("diagram-signs"))}>
+        <ul class="diagram-signs" aria-label={texts.get(key!("diagram-symbols"))}>
             { for symbols.iter().map(|(symbol, key)| html! {
                 <li>
                     { Html::from_html_unchecked(sample(*symbol).into()) }

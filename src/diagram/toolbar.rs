@@ -83,7 +83,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             <Button name={shared.text(key!("diagram-follow"))} pressed={props.follows} onclick={follow} />
             { compare(&shared, props) }
             <span class="diagram-space"></span>
-            <Button name={shared.text(key!("diagram-signs"))} pressed={*open == Some(OpenTool::Legend)}
+            <Button name={shared.text(key!("diagram-symbols"))} pressed={*open == Some(OpenTool::Legend)}
                 onclick={toggle(OpenTool::Legend)} />
             <Button name={shared.text(key!("diagram-save"))} pressed={*open == Some(OpenTool::Export)}
                 onclick={toggle(OpenTool::Export)} />

@@ -32,10 +32,10 @@ pub(crate) fn Answers(props: &AnswersProps) -> Html {
     let shared = use_shared();
     let draft = use_state_eq(|| None::<BTreeSet<u8>>);
     let AnswersProps { task, chosen, locked_reason, onanswer } = props;
-    let is_multi_select = task.takes_several();
+    let is_multi_select = task.is_multiple_choice();
     let selected = draft.as_ref().filter(|_| locked_reason.is_none()).or(chosen.as_ref());
     let selected = selected.cloned().unwrap_or_default();
-    let correct = locked_reason.as_ref().map(|_| task.right_choices()).unwrap_or_default();
+    let correct = locked_reason.as_ref().map(|_| task.correct_choices()).unwrap_or_default();
     let choice = |(nth, answer): (u8, ExamAnswer)| {
         let is_selected = selected.contains(&nth);
         let onclick = if is_multi_select {

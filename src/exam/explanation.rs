@@ -1,6 +1,6 @@
 //! Explanations of the exam's answers.
 
-use exam::{Election, ExamQuestion, Forbidden, Task, Why};
+use exam::{Election, ExamQuestion, ImpossibleLogs, Justification, Task};
 use text::key;
 
 use super::answers::server_list;
@@ -18,20 +18,20 @@ fn proof(shared: &Shared, task: &Task) -> Vec<String> {
     let texts = &shared.texts;
     let servers = task.logs.len();
     match &task.why {
-        Why::Arose(elections) => {
+        Justification::Arose(elections) => {
             elections.iter().map(|election| describe_term(shared, election)).collect()
         }
-        Why::Forbidden(Forbidden::Log(server)) => {
+        Justification::Forbidden(ImpossibleLogs::Log(server)) => {
             vec![texts.with(key!("exam-why-log"), &[("server", (*server).into())])]
         }
-        Why::Forbidden(Forbidden::Table(claim)) => {
+        Justification::Forbidden(ImpossibleLogs::Table(claim)) => {
             let reason = explain::sentence(texts, &(*claim).into());
             vec![texts.with(key!("exam-why-claim"), &[("why", reason.into())])]
         }
-        Why::Elections(elections) => {
+        Justification::Elections(elections) => {
             elections.iter().map(|election| describe_candidacy(shared, election, servers)).collect()
         }
-        Why::Winners(winners, lacks_next) => {
+        Justification::Winners(winners, lacks_next) => {
             let can_win = [("servers", server_list(*winners).into())];
             let mut reasons = vec![texts.with(key!("exam-why-winners"), &can_win)];
             if let Some((server, (entry, holders))) = lacks_next.zip(task.first_unsafe_entry()) {
@@ -47,7 +47,7 @@ fn proof(shared: &Shared, task: &Task) -> Vec<String> {
             }
             reasons
         }
-        Why::Known(copies) => {
+        Justification::Known(copies) => {
             let counted = [("copies", (*copies).into()), ("majority", (servers / 2 + 1).into())];
             let is_reelected =
                 matches!(task.question, ExamQuestion::IsAnswered(it) if it.led_again);

@@ -35,7 +35,7 @@ pub fn Practice(props: &PracticeProps) -> Html {
     };
     let onnext = onscore.reform(move |_: MouseEvent| score.at(exam::next_number(score.number)));
     let onanswer = onscore.reform({
-        let correct = task.right_choices();
+        let correct = task.correct_choices();
         move |chosen: BTreeSet<u8>| score.after(chosen == correct)
     });
     let args = [

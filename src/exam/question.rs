@@ -93,7 +93,8 @@ pub(crate) fn question_text(shared: &Shared, task: &Task) -> String {
             shared.texts.with(key, &args)
         }
     };
-    let multi_select_hint = task.takes_several().then(|| shared.texts.get(key!("exam-several")));
+    let multi_select_hint =
+        task.is_multiple_choice().then(|| shared.texts.get(key!("exam-several")));
     [Some(question), multi_select_hint].into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
@@ -138,7 +139,7 @@ pub(super) fn replay_button(shared: &Shared, task: &Rc<Task>) -> Html {
 pub fn replay_actions(task: &Task, animates: bool) -> Vec<Action> {
     let Some((history, last_part)) = task.split_script() else { return Vec::new() };
     let lines = script::parse(history).map(|script| script.lines).unwrap_or_default();
-    let steps = lines.iter().filter(|line| !line.command.sets_the_stage());
+    let steps = lines.iter().filter(|line| !line.command.is_setup());
     let script = Action::play_script(&format!("{history}{last_part}"));
     let mut actions = vec![UiAction::Close.into(), script, ClockAction::Animate(false).into()];
     actions.extend(steps.map(|_| Action::from(ClockAction::Step)));

@@ -80,7 +80,7 @@ impl ReviewProps {
             return (shared.texts.get(key!("exam-unanswered")), false);
         };
         let answer = [("answer", names(shared, task, chosen).into())];
-        (shared.texts.with(key!("exam-yours"), &answer), *chosen == task.right_choices())
+        (shared.texts.with(key!("exam-yours"), &answer), *chosen == task.correct_choices())
     }
 
     fn item(&self, shared: &Shared, position: usize) -> Html {

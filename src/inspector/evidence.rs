@@ -55,7 +55,7 @@ pub fn Evidence(props: &EvidenceProps) -> Html {
             <Highlights targets={deciding} />
             if let Some(condition) = condition {
                 <p class="why-condition">
-                    <small>{ shared.text(key!("why-figure")) }</small>
+                    <small>{ shared.text(key!("explanation-figure")) }</small>
                     { condition }
                 </p>
             }

@@ -18,10 +18,10 @@ use crate::ui::shared::{Shared, use_shared};
 
 /// The topics that the user can filter the history by, each with its label.
 const TOPICS: [(Option<HistoryTopic>, Key); 4] = [
-    (None, key!("why-topic-all")),
-    (Some(HistoryTopic::Election), key!("why-topic-elections")),
-    (Some(HistoryTopic::Rejection), key!("why-topic-refusals")),
-    (Some(HistoryTopic::Commit), key!("why-topic-commits")),
+    (None, key!("explanation-topic-all")),
+    (Some(HistoryTopic::Election), key!("explanation-topic-elections")),
+    (Some(HistoryTopic::Rejection), key!("explanation-topic-rejections")),
+    (Some(HistoryTopic::Commit), key!("explanation-topic-commits")),
 ];
 
 /// Properties of [`History`] and [`HistorySection`].
@@ -52,7 +52,7 @@ pub fn HistorySection(props: &HistoryProps) -> Html {
     let shared = use_shared();
     html! {
         <section class="why" aria-labelledby="why-title">
-            <h2 id="why-title" class="why-title">{ shared.text(key!("why-title")) }</h2>
+            <h2 id="why-title" class="why-title">{ shared.text(key!("explanation-title")) }</h2>
             <History ..props.clone() />
         </section>
     }
@@ -82,13 +82,13 @@ pub fn History(props: &HistoryProps) -> Html {
         <>
             { topics(&shared, &topic) }
             <div class="why-lines" role="log" aria-live="off" tabindex="0"
-                aria-label={shared.text(key!("why-title"))}>
+                aria-label={shared.text(key!("explanation-title"))}>
                 <ol onkeydown={Callback::from(move_focus)}>{ for lines.iter().enumerate().map(|(nth, line)| match line {
                     HistoryItem::Entry(entry) => explanation_item(&shared, props, entry, nth == 0, &chosen),
                     folded => folded_item(&shared, folded, lines[..nth].last()),
                 }) }</ol>
                 if lines.is_empty() {
-                    <p class="why-empty">{ shared.text(key!("why-empty")) }</p>
+                    <p class="why-empty">{ shared.text(key!("explanation-empty")) }</p>
                 }
             </div>
         </>
@@ -108,7 +108,7 @@ fn topics(shared: &Shared, chosen: &UseStateHandle<usize>) -> Html {
         html! { <option selected={nth == **chosen}>{ shared.text(name) }</option> }
     };
     html! {
-        <select class="why-topic" aria-label={shared.text(key!("why-topic"))} {onchange}>
+        <select class="why-topic" aria-label={shared.text(key!("explanation-topic"))} {onchange}>
             { for TOPICS.into_iter().enumerate().map(option) }
         </select>
     }
@@ -186,9 +186,9 @@ fn folded_item(shared: &Shared, line: &HistoryItem, above: Option<&HistoryItem>)
         _ => "first".to_owned(),
     };
     let key = match committed {
-        0 if is_quiet => key!("why-quiet"),
-        0 => key!("why-heartbeats"),
-        _ => key!("why-folded"),
+        0 if is_quiet => key!("explanation-quiet"),
+        0 => key!("explanation-heartbeats"),
+        _ => key!("explanation-folded"),
     };
     let args = [("heartbeats", heartbeats.into()), ("committed", committed.into())];
     html! {

@@ -25,7 +25,7 @@ enum Tab {
 /// The tabs in display order. Each has a name, which is used in HTML attributes, and a label.
 const TABS: [(Tab, &str, Key); 3] = [
     (Tab::Step, "step", key!("step-tab")),
-    (Tab::History, "history", key!("why-title")),
+    (Tab::History, "history", key!("explanation-title")),
     (Tab::Clients, "clients", key!("step-tab-clients")),
 ];
 

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use app_state::{AppState, Reading};
-use lesson::ReadLessons;
+use lesson::CompletedLessons;
 use yew::prelude::*;
 
 use crate::ui::browser::local_storage;
@@ -15,8 +15,8 @@ const STORAGE_KEY: &str = "raft-workshop-done";
 /// Returns the completed lessons, and records the current lesson when the user finishes it. Opening
 /// a lesson directly at its end does not count as finishing it.
 #[hook]
-pub fn use_completed_lessons(state: &AppState) -> Rc<ReadLessons> {
-    let done = use_state_eq(Rc::<ReadLessons>::default);
+pub fn use_completed_lessons(state: &AppState) -> Rc<CompletedLessons> {
+    let done = use_state_eq(Rc::<CompletedLessons>::default);
     let previous_status = use_memo((), |()| RefCell::new(None));
     let setter = done.setter();
     use_effect_with((), move |()| setter.set(load_completed().into()));
@@ -45,7 +45,7 @@ pub(super) fn is_done(reading: &Reading) -> bool {
     reading.is_over() || (reading.lesson().is_story && reading.is_closed())
 }
 
-fn load_completed() -> ReadLessons {
+fn load_completed() -> CompletedLessons {
     let text = local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
-    ReadLessons::from_text(&text.unwrap_or_default())
+    CompletedLessons::from_text(&text.unwrap_or_default())
 }

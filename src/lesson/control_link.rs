@@ -1,7 +1,7 @@
 //! Highlight links in a lesson's text. A link to a control that opens a panel opens that panel too.
 
 use app_state::{Panel, UiAction};
-use lesson::{Control, SheetPart, Target};
+use lesson::{CardPart, Control, Target};
 use yew::prelude::*;
 
 /// The context that lets links open panels. It is absent where the text is shown without the
@@ -38,7 +38,7 @@ fn panel_of(target: &Target) -> Option<Panel> {
         Target::Button(Control::Settings) => Panel::Settings,
         Target::Button(Control::Futures) => Panel::Branches,
         Target::Button(Control::Share) => Panel::Share,
-        Target::Server(server, Some(SheetPart::More)) => Panel::Server(*server),
+        Target::Server(server, Some(CardPart::More)) => Panel::Server(*server),
         _ => return None,
     })
 }

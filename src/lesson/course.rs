@@ -6,7 +6,7 @@ use share::file::FileError;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
-use crate::trace::open as trace;
+use crate::trace_viewer::open as trace;
 use crate::ui::shared::Shared;
 
 /// Returns a callback that lets the trace viewer load a cluster state into the simulator. The

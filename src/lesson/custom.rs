@@ -8,7 +8,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 
 use app_state::{LessonAction, Notice, UiAction};
-use lesson::{Block, FROM_A_FILE, Inline, Lesson, LessonError, Link, Mistake};
+use lesson::{Block, FROM_A_FILE, Inline, Lesson, LessonError, LessonErrorKind, Link};
 use text::{Texts, key};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Url;
@@ -100,7 +100,7 @@ pub(super) fn use_resume(shared: &Shared, source: Option<Rc<str>>) {
                     }
                     Err(error) => {
                         // If only the download failed, keep the lesson for the next reload.
-                        if error.mistake != Mistake::NoReader {
+                        if error.mistake != LessonErrorKind::NoReader {
                             shared.dispatch(LessonAction::Resume(None));
                         }
                         shared.dispatch(UiAction::Notify(Notice::Lesson(error)));

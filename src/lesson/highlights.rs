@@ -1,6 +1,6 @@
 //! Highlights the UI elements that a lesson's text links to, by generating CSS rules for them.
 
-use lesson::{Control, Landmark, SheetPart, Target};
+use lesson::{CardPart, Control, Landmark, Target};
 use yew::prelude::*;
 
 /// Properties of [`Highlights`].
@@ -38,21 +38,21 @@ pub fn selector(target: &Target) -> String {
             let (card, row) =
                 (format!("[data-server=\"{server}\"]"), format!("[data-log-row=\"{server}\"]"));
             match part {
-                SheetPart::Role => format!("{card} .card-role"),
-                SheetPart::Term => format!("{card} .card-term"),
-                SheetPart::Vote => format!("{card} .card-vote"),
-                SheetPart::Timer => format!("{card} .card-timer"),
-                SheetPart::Log => row,
-                SheetPart::Entry(index) => format!("{row} [data-index=\"{index}\"]"),
-                SheetPart::Head => format!("{row} .log-extra"),
-                SheetPart::Crash
-                | SheetPart::Restart
-                | SheetPart::Pause
-                | SheetPart::Resume
-                | SheetPart::Timeout
-                | SheetPart::Heartbeat
-                | SheetPart::Request
-                | SheetPart::More => button(&target.to_string()),
+                CardPart::Role => format!("{card} .card-role"),
+                CardPart::Term => format!("{card} .card-term"),
+                CardPart::Vote => format!("{card} .card-vote"),
+                CardPart::Timer => format!("{card} .card-timer"),
+                CardPart::Log => row,
+                CardPart::Entry(index) => format!("{row} [data-index=\"{index}\"]"),
+                CardPart::Head => format!("{row} .log-extra"),
+                CardPart::Crash
+                | CardPart::Restart
+                | CardPart::Pause
+                | CardPart::Resume
+                | CardPart::Timeout
+                | CardPart::Heartbeat
+                | CardPart::Request
+                | CardPart::More => button(&target.to_string()),
             }
         }
         Target::Leader => "[data-role=\"leader\"][data-alive=\"up\"]".to_owned(),
@@ -67,7 +67,7 @@ pub fn selector(target: &Target) -> String {
         Target::Button(_) => control_button(target),
         Target::Lamp(property) => format!("[data-property=\"{}\"], .safety-chip", property.name()),
         Target::Place(landmark) => match landmark {
-            Landmark::Tape => ".tape".to_owned(),
+            Landmark::Tape => ".timeline".to_owned(),
             Landmark::Why => ".why".to_owned(),
             Landmark::Lamps => ".safety-chip".to_owned(),
             Landmark::Clients => "[data-client]".to_owned(),

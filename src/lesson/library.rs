@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{AppState, LessonAction, Notice, Panel, UiAction, parse_page_parameter};
 pub use lesson::FROM_A_FILE;
-use lesson::{Catalog, Lesson, PackError, ReadLessons};
+use lesson::{Catalog, CompletedLessons, Lesson, PackError};
 use script::Sentence;
 use text::{Language, key};
 use wasm_bindgen_futures::spawn_local;
@@ -25,7 +25,7 @@ pub struct Library {
     /// The callback that opens a lesson, given its ID and a zero-based page index.
     pub open: Callback<(String, usize)>,
     /// The lessons that the user has completed.
-    pub done: Rc<ReadLessons>,
+    pub done: Rc<CompletedLessons>,
 }
 
 /// The ID of a lesson and the page to open once the lessons have loaded. The page is either `Ok`
@@ -87,7 +87,7 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
     let open = use_callback((), move |(slug, page), ()| requested.set(Some((slug, Ok(page)))));
     let stored = use_completed_lessons(state);
     let done = use_memo((stored, catalog.clone()), |(done, catalog)| {
-        catalog.as_ref().map_or_else(|| ReadLessons::clone(done), |it| done.redirected(it))
+        catalog.as_ref().map_or_else(|| CompletedLessons::clone(done), |it| done.redirected(it))
     });
     Library { catalog, open, done }
 }

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use app_state::{LessonAction, Panel, Reading, UiAction};
 use lesson::{
-    AnswerPlace, Catalog, FoundPage, GlossaryEntry, Lesson, LessonIndex, Plan, ReadLessons, Track,
+    AnswerLocation, Catalog, CompletedLessons, FoundPage, GlossaryEntry, Lesson, LessonIndex, Plan,
+    Track,
 };
 use text::key;
 use wasm_bindgen::JsCast;
@@ -120,7 +121,7 @@ fn glossary<'a>(entries: impl Iterator<Item = &'a GlossaryEntry>) -> Html {
     html! { <dl class="glossary">{ for entries.map(entry) }</dl> }
 }
 
-fn questions(answers: impl Iterator<Item = AnswerPlace>) -> Html {
+fn questions(answers: impl Iterator<Item = AnswerLocation>) -> Html {
     html! { <ul class="questions">{ for answers.map(|answer| html! { <QuestionLink {answer} /> }) }</ul> }
 }
 
@@ -278,7 +279,7 @@ fn NextLesson(props: &CourseProps) -> Html {
         track.map(|it| it.plan(&props.catalog).lessons(&props.catalog)).unwrap_or_default();
     let next = on_track.iter().find(|lesson| !done.contains(&lesson.slug));
     let next =
-        next.or_else(|| done.next(&props.catalog)).filter(|_| *done != ReadLessons::default());
+        next.or_else(|| done.next(&props.catalog)).filter(|_| *done != CompletedLessons::default());
     let (title, page, action) = match (props.current.as_ref().filter(|it| !is_done(it)), next) {
         (Some(reading), _) => (&reading.lesson().title, reading.page(), LessonAction::Return),
         (None, Some(next)) => (&next.title, 0, LessonAction::Open(next.clone(), 0)),
@@ -438,14 +439,14 @@ fn PlanCheckbox(props: &PlanCheckboxProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct QuestionLinkProps {
-    answer: AnswerPlace,
+    answer: AnswerLocation,
 }
 
 /// Renders a question as a link to the lesson page that answers it.
 #[component]
 fn QuestionLink(props: &QuestionLinkProps) -> Html {
     let shared = use_shared();
-    let AnswerPlace { question, lesson } = props.answer.clone();
+    let AnswerLocation { question, lesson } = props.answer.clone();
     let onclick = lesson_callback(&shared, LessonAction::Open(lesson.clone(), question.page));
     html! {
         <li>

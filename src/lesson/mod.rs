@@ -35,7 +35,7 @@ use std::rc::Rc;
 use app_state::{Action, AppState, Forward, LessonAction, Panel, Reading, RoomStep, UiAction};
 use gloo_timers::callback::Timeout;
 use lesson::{Page, PlanProgress, Target};
-use script::{ActCounts, Instruction};
+use script::{ActionCounts, Instruction};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
@@ -102,7 +102,7 @@ pub struct LessonProps {
     pub next: Option<Rc<lesson::Lesson>>,
     /// The number of commands of each kind that the user has run while trying to reach the page's
     /// goal.
-    pub commands_used: ActCounts,
+    pub commands_used: ActionCounts,
     /// The results of an audience poll.
     #[prop_or_default]
     pub poll: PollSlots,

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use app_state::LessonAction;
-use lesson::{LeftOut, Lesson, MAX_PLAN, Plan};
-use text::{Key, Texts, key, shortened};
+use lesson::{DroppedSlugs, Lesson, MAX_PLAN, Plan};
+use text::{Key, Texts, key, truncate};
 use yew::prelude::*;
 
 use super::duration::duration_summary;
@@ -95,10 +95,10 @@ pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
 
 /// Explains why some of the lessons listed in a shared link were left out of the plan. Either their
 /// IDs are unknown, or the link lists more lessons than a plan can hold.
-pub(super) fn omitted_text(texts: &Texts, omitted: &LeftOut) -> String {
+pub(super) fn omitted_text(texts: &Texts, omitted: &DroppedSlugs) -> String {
     let mut sentences = Vec::new();
     if !omitted.unknown.is_empty() {
-        let names = omitted.unknown.iter().map(|name| shortened(name, MAX_NAME_CHARS));
+        let names = omitted.unknown.iter().map(|name| truncate(name, MAX_NAME_CHARS));
         let names = names.collect::<Vec<_>>().join(", ");
         sentences.push(texts.with(key!("plan-unknown"), &[("names", names.into())]));
     }

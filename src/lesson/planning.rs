@@ -7,7 +7,7 @@ use std::rc::Rc;
 use app_state::{
     AppState, LessonAction, Notice, Panel, STEP_RECOGNIZER, UiAction, parse_track_parameter,
 };
-use lesson::{Catalog, Curriculum, LeftOut, Plan, Track};
+use lesson::{Catalog, Curriculum, DroppedSlugs, Plan, Track};
 use yew::prelude::*;
 
 use super::Library;
@@ -33,7 +33,7 @@ pub struct Planning {
     pub plan: Rc<Plan>,
     /// The lessons that were left out when the plan was parsed, because they are unknown or did not
     /// fit.
-    pub omitted: Rc<LeftOut>,
+    pub omitted: Rc<DroppedSlugs>,
     /// Whether the plan is active.
     pub is_active: bool,
     /// The active track.

@@ -3,7 +3,7 @@
 //! one lesson page. The function returns its result as a string, serialized by [`pack_text`].
 
 use js_sys::{Function, Reflect, global};
-use lesson::{Lesson, LessonError, Mistake, pack_text, read_with, unpack_text};
+use lesson::{Lesson, LessonError, LessonErrorKind, pack_text, read_with, unpack_text};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -25,10 +25,11 @@ pub fn run() {
 /// Parses a lesson and gives it the ID `slug`.
 ///
 /// # Errors
-/// Returns the first error and its line, or [`Mistake::NoReader`] if the parser fails to load.
+/// Returns the first error and its line, or [`LessonErrorKind::NoReader`] if the parser fails to load.
 pub async fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
     let function = load_parser().await;
-    let function = function.map_err(|_| LessonError { line: 1, mistake: Mistake::NoReader })?;
+    let function =
+        function.map_err(|_| LessonError { line: 1, mistake: LessonErrorKind::NoReader })?;
     read_with(slug, text, &|text| {
         let packed = function.call1(&JsValue::NULL, &text.into()).ok();
         unpack_text(&packed.and_then(|packed| packed.as_string()).unwrap_or_default())

@@ -32,7 +32,7 @@ pub fn StoryOffer() -> Html {
         <section class="story-offer" aria-labelledby="story-offer">
             <h2 id="story-offer">{ shared.text(key!("story-offer")) }</h2>
             <Button class="main" name={shared.text(key!("story-show"))} icon={Icon::Play} onclick={show} />
-            <Button name={shared.text(key!("story-refuse"))} onclick={shared.callback(UiAction::Close)} />
+            <Button name={shared.text(key!("story-reject"))} onclick={shared.callback(UiAction::Close)} />
         </section>
     }
 }

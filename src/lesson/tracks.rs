@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use app_state::{LessonAction, Reading, UiAction};
-use lesson::{Catalog, Lesson, ReadLessons, Track};
+use lesson::{Catalog, CompletedLessons, Lesson, Track};
 use text::key;
 use yew::prelude::*;
 
@@ -79,7 +79,7 @@ pub(super) fn TrackCard(props: &TrackCardProps) -> Html {
 /// lesson, or starts over if all of them are finished.
 fn next_step(
     lessons: &[Rc<Lesson>],
-    done: &ReadLessons,
+    done: &CompletedLessons,
     reading: Option<&Reading>,
 ) -> Option<(LessonAction, bool)> {
     let is_on_track = |it: &Reading| lessons.iter().any(|lesson| lesson.slug == it.lesson().slug);

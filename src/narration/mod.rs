@@ -56,7 +56,7 @@ fn Line(LineProps { subject }: &LineProps) -> Html {
     let kind = milestone.map_or(kind, Milestone::name);
     // Chinese punctuation includes its own spacing.
     let space = if reason.is_empty() || headline.ends_with(['：', '。']) { "" } else { " " };
-    let is_long = text::letters(&headline) + text::letters(&reason) > LONG_LINE;
+    let is_long = text::display_width(&headline) + text::display_width(&reason) > LONG_LINE;
     html! {
         <p class={classes!("narration", is_long.then_some("long"))} data-narration={kind}
             aria-live="polite" aria-atomic="true">

@@ -39,7 +39,7 @@ pub(super) fn Branches(props: &BranchesProps) -> Html {
     let disabled_unless = |can: bool, key: Key| (!can).then(|| shared.text(key));
     html! {
         <>
-            <p>{ shared.text(key!("futures-help")) }</p>
+            <p>{ shared.text(key!("branches-help")) }</p>
             <div class="panel-row">
                 <Button name={shared.text(key!("button-undo"))} icon={Icon::Undo} action="undo"
                     reason={disabled_unless(can_undo, key!("notice-nothing-to-undo"))}
@@ -51,7 +51,7 @@ pub(super) fn Branches(props: &BranchesProps) -> Html {
             { tree(&shared, &props.history, &renaming, None) }
             if *has_previous {
                 <div class="panel-row">
-                    <Button name={shared.text(key!("futures-last"))} onclick={restore} />
+                    <Button name={shared.text(key!("branches-last"))} onclick={restore} />
                 </div>
             }
         </>
@@ -83,7 +83,7 @@ fn tree(
             </li>
         }
     };
-    let label = parent.is_none().then(|| shared.text(key!("futures-title")));
+    let label = parent.is_none().then(|| shared.text(key!("branches-title")));
     html! { <ul class="branch-tree" aria-label={label}>{ for branches.into_iter().map(item) }</ul> }
 }
 
@@ -97,7 +97,7 @@ fn row(
     let is_current = history.branch().id() == id;
     let name = AttrValue::from(explain::branch_name(&shared.texts, branch));
     let with_name = |key: Key| shared.texts.with(key, &[("name", name.to_string().into())]);
-    let delete_disabled_reason = is_current.then(|| shared.text(key!("futures-here")));
+    let delete_disabled_reason = is_current.then(|| shared.text(key!("branches-here")));
     let onrename = {
         let renaming = renaming.clone();
         Callback::from(move |_| renaming.set(Some(id)))
@@ -106,13 +106,13 @@ fn row(
         <div class="branch" data-branch={id.0.to_string()}>
             if **renaming == Some(id) {
                 <NameField {id} name={branch.name().unwrap_or_default().to_owned()}
-                    label={with_name(key!("futures-name"))} ondone={stop_renaming(renaming)} />
+                    label={with_name(key!("branches-name"))} ondone={stop_renaming(renaming)} />
             } else {
                 <Button class="branch-name" name={name.clone()} pressed={is_current}
                     onclick={shared.callback(BranchAction::SwitchTo(id))} />
-                <Button name={with_name(key!("futures-rename"))} icon={Icon::Pencil} compact=true
+                <Button name={with_name(key!("branches-rename"))} icon={Icon::Pencil} compact=true
                     onclick={onrename} />
-                <Button name={with_name(key!("futures-delete"))} icon={Icon::Cross} compact=true
+                <Button name={with_name(key!("branches-delete"))} icon={Icon::Cross} compact=true
                     reason={delete_disabled_reason} onclick={shared.callback(BranchAction::Delete(id))} />
             }
             <p>{ describe(shared, history, branch) }</p>
@@ -138,19 +138,19 @@ fn describe(shared: &Shared, history: &History, branch: &Branch) -> String {
     let until = ("until", explain::time(&shared.texts, branch.tip().now()).into());
     let Some(fork) = branch.fork() else {
         let prefix =
-            branch.is_continuation().then(|| shared.texts.get(key!("futures-goes-on")) + " ");
+            branch.is_continuation().then(|| shared.texts.get(key!("branches-goes-on")) + " ");
         return prefix.unwrap_or_default()
-            + &shared.texts.with(key!("futures-run"), &[events, until]);
+            + &shared.texts.with(key!("branches-run"), &[events, until]);
     };
     let from = match history.get(fork.branch) {
         Some(origin) => explain::branch_name(&shared.texts, origin),
-        None => shared.texts.get(key!("futures-gone")),
+        None => shared.texts.get(key!("branches-gone")),
     };
     let first = first_event(shared, branch, fork.place);
-    let first = first.unwrap_or_else(|| shared.texts.get(key!("futures-nothing-done")));
+    let first = first.unwrap_or_else(|| shared.texts.get(key!("branches-nothing-done")));
     let at = ("at", explain::time(&shared.texts, fork.at).into());
     let args = [("from", from.into()), at, ("first", first.into()), events, until];
-    shared.texts.with(key!("futures-branch"), &args)
+    shared.texts.with(key!("branches-branch"), &args)
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -1,7 +1,7 @@
 //! The switch and the rate slider for fault injection.
 
 use app_state::ClockAction;
-use cluster::USUAL_TROUBLE;
+use cluster::DEFAULT_FAULT_PERCENT;
 use text::key;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -18,7 +18,7 @@ pub(super) struct FaultProps {
 #[component]
 pub(super) fn FaultSwitch(props: &FaultProps) -> Html {
     let shared = use_shared();
-    let next = if props.percent.is_some() { None } else { Some(USUAL_TROUBLE) };
+    let next = if props.percent.is_some() { None } else { Some(DEFAULT_FAULT_PERCENT) };
     let oninput = {
         let shared = shared.clone();
         Callback::from(move |event: InputEvent| {
@@ -28,12 +28,12 @@ pub(super) fn FaultSwitch(props: &FaultProps) -> Html {
     };
     html! {
         <div class="setting">
-            <Toggle name={shared.text(key!("setting-trouble"))} on={props.percent.is_some()}
-                described_by="explains-trouble" onclick={shared.callback(ClockAction::InjectFaults(next))} />
-            <p id="explains-trouble">{ shared.text(key!("explain-trouble")) }</p>
+            <Toggle name={shared.text(key!("setting-faults"))} on={props.percent.is_some()}
+                described_by="explains-faults" onclick={shared.callback(ClockAction::InjectFaults(next))} />
+            <p id="explains-faults">{ shared.text(key!("explain-faults")) }</p>
             if let Some(percent) = props.percent {
                 <label class="field">
-                    <span>{ shared.texts.with(key!("setting-trouble-rate"), &[("percent", u64::from(percent).into())]) }</span>
+                    <span>{ shared.texts.with(key!("setting-faults-rate"), &[("percent", u64::from(percent).into())]) }</span>
                     <input type="range" min="5" max="100" step="5" value={percent.to_string()} {oninput} />
                 </label>
             }

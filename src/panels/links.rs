@@ -123,7 +123,8 @@ fn LinkButton(props: &LinkButtonProps) -> Html {
         link: (from, to), directions, is_cut, is_partitioned, is_current, ..
     } = *props;
     let link_text = |key: Key| shared.texts.with(key, &[("from", from.into()), ("to", to.into())]);
-    let partition = is_partitioned.then(|| AttrValue::from(link_text(key!("split-cut-walled"))));
+    let partition =
+        is_partitioned.then(|| AttrValue::from(link_text(key!("split-cut-partitioned"))));
     html! {
         <button type="button" class={classes!("button", "link-choice", is_partitioned.then_some("partitioned"))}
             data-way={format!("{from}-{to}")} aria-label={link_text(key!("split-cut-way"))}

@@ -98,7 +98,7 @@ fn learner_key(change: LearnerChange) -> Key {
 }
 
 fn cluster_full(shared: &Shared) -> String {
-    shared.texts.with(key!("members-table-full"), &[("most", MAX_SERVERS.into())])
+    shared.texts.with(key!("members-cluster-full"), &[("most", MAX_SERVERS.into())])
 }
 
 /// Describes the current configuration, or both the old and the new one during joint consensus.

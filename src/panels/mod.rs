@@ -121,7 +121,7 @@ impl PanelContent {
             Self::Settings(_) => text(key!("settings-title")),
             Self::Rules(_) => text(key!("rules-title")),
             Self::Share(_) => text(key!("share-title")),
-            Self::Branches(_) => text(key!("futures-title")),
+            Self::Branches(_) => text(key!("branches-title")),
             Self::Server(ServerFormProps { server, .. }) => {
                 shared.texts.with(key!("server-title"), &[("server", (*server).into())]).into()
             }

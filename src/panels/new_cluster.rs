@@ -190,7 +190,7 @@ impl FieldError {
                 let (min, max) = field.range();
                 let name = shared.texts.get(field.key());
                 let args = [("field", name.into()), ("min", min.into()), ("max", max.into())];
-                shared.texts.with(key!("new-mistake"), &args)
+                shared.texts.with(key!("new-error"), &args)
             }
             Self::Settings(error) => explain::settings_error(&shared.texts, error),
         }

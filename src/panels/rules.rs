@@ -72,7 +72,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
                 <p class="panel-reason">{ shared.text(key!("rules-help")) }</p>
                 { for BreakableRule::ALL.map(|rule| row(&shared, rule, props.disabled.contains(rule))) }
                 <div class="panel-row">
-                    <Button name={shared.text(key!("banner-mend"))} {reason}
+                    <Button name={shared.text(key!("banner-restore"))} {reason}
                         onclick={shared.callback(ClusterAction::RestoreAllRules)} />
                 </div>
             </div>

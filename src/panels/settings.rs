@@ -60,7 +60,7 @@ fn number_key(switch: Switch) -> Key {
     match switch.unit() {
         _ if switch == Switch::Disk => key!("setting-disk-ms"),
         Unit::Milliseconds => key!("setting-after-ms"),
-        Unit::Notes => key!("setting-notes"),
+        Unit::Notes => key!("setting-messages"),
         Unit::None | Unit::Entries => key!("setting-at-entries"),
     }
 }
@@ -69,7 +69,7 @@ fn range_error(shared: &Shared, switch: Switch) -> String {
     let (_, min, max) = switch.range();
     let name = shared.texts.get(number_key(switch));
     let args = [("field", name.into()), ("min", min.into()), ("max", max.into())];
-    shared.texts.with(key!("new-mistake"), &args)
+    shared.texts.with(key!("new-error"), &args)
 }
 
 fn field(shared: &Shared, switch: Switch, value: String, error: &InvalidInput) -> Html {

@@ -92,7 +92,7 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                 { notes(props) }
                 <div class="presenter-pages">{ current_page(props) }{ next_page(props) }</div>
                 <div class="presenter-overview">
-                    <Thumbnail name={props.text(key!("presenter-picture"))} />
+                    <Thumbnail name={props.text(key!("presenter-image"))} />
                     { lessons(props) }
                 </div>
             </main>
@@ -291,7 +291,7 @@ fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
             <li key={server.clone()} class="presenter-sheet">
                 <b>{ server }</b>
                 <span>{ symbol }{ " " }{ state }</span>
-                <span>{ props.text(key!("sheet-term")) }{ " " }<b>{ term }</b></span>
+                <span>{ props.text(key!("card-term")) }{ " " }<b>{ term }</b></span>
                 <code>{ log }</code>
                 <span class="presenter-acts" role="group" aria-label={server.clone()}>
                     if *is_crashed {
@@ -311,11 +311,11 @@ fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
     };
     html! {
         <>
-            <ul class="presenter-table" aria-label={props.text(key!("presenter-table"))}>
+            <ul class="presenter-cluster" aria-label={props.text(key!("presenter-cluster"))}>
                 { for report.servers.iter().map(server_item) }
             </ul>
             if !report.messages.is_empty() {
-                <ul class="presenter-table" aria-label={props.text(key!("presenter-envelopes"))}>
+                <ul class="presenter-cluster" aria-label={props.text(key!("presenter-envelopes"))}>
                     { for report.messages.iter().map(|(id, label)| {
                         message_item(props, *id, label)
                     }) }
@@ -337,8 +337,8 @@ fn message_item(props: &DashboardProps, id: u64, label: &str) -> Html {
         <li key={id}>
             <span class="presenter-acts" role="group" aria-label={label.to_owned()}>
                 <span>{ label }</span>
-                { button(key!("note-deliver"), Icon::Deliver, "deliver") }
-                { button(key!("note-drop"), Icon::Cross, "drop") }
+                { button(key!("message-deliver"), Icon::Deliver, "deliver") }
+                { button(key!("message-drop"), Icon::Cross, "drop") }
             </span>
         </li>
     }
@@ -362,7 +362,7 @@ fn screen_buttons(
     };
     html! {
         <div role="group" aria-label={props.text(key!("presenter-screen"))}>
-            { view(key!("view-table"), None, View::Table) }
+            { view(key!("view-cluster"), None, View::Table) }
             { view(key!("view-diagram"), Some("D"), View::Diagram) }
             { view(key!("view-logs"), Some("L"), View::Logs) }
             { switch(key!("presenter-reveal"), Some("A"), report.is_revealed, PresenterCommand::Reveal) }

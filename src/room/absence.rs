@@ -25,7 +25,7 @@ impl Absences {
         let seats = round.unfinished().flat_map(|nth| round.groups[nth].seats());
         let playing =
             seats.flat_map(|seat| seat.players.iter().filter(|id| !seat.away.contains(id)));
-        let missing = playing.filter(|id| !round.is_paused && !client.here().contains(id));
+        let missing = playing.filter(|id| !round.is_paused && !client.connected().contains(id));
         self.0 = missing.map(|id| (*id, *self.0.get(id).unwrap_or(&now_ms))).collect();
         let is_overdue = |(id, since_ms): &(&ParticipantId, &u64)| {
             now_ms >= *since_ms + MAX_ABSENCE_MS || !client.room().participants.contains_key(id)

@@ -78,7 +78,7 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
         lines = vec![shared.texts.with(key!("room-on-phones"), &[("activity", activity.into())])];
     }
     let offline =
-        client.room().participants.keys().filter(|id| !client.here().contains(id)).count();
+        client.room().participants.keys().filter(|id| !client.connected().contains(id)).count();
     if offline > 0 {
         lines.push(shared.texts.with(key!("room-offline-count"), &[("count", offline.into())]));
     }

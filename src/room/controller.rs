@@ -17,7 +17,7 @@ use cluster::Cluster;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use role_play::{RolePlay, Round};
-use room::{Client, RoomAct, RoomRefusal, RoomSeat};
+use room::{Client, RoomAction, RoomRefusal, RoomSeat};
 use script::Sentence;
 use text::{Key, key};
 use yew::prelude::*;
@@ -104,7 +104,7 @@ impl RoomState {
     /// presenter's tab that has caught up with the room.
     pub(super) fn lesson_order(&self) -> Option<Rc<str>> {
         let session =
-            self.session().filter(|it| self.is_presented() && it.client().knows_room())?;
+            self.session().filter(|it| self.is_presented() && it.client().is_caught_up())?;
         Some(session.lesson_order().cloned().unwrap_or_default())
     }
 
@@ -124,10 +124,12 @@ impl RoomState {
     #[must_use]
     pub fn role(&self) -> Option<RoomRole> {
         let client = self.client()?;
-        client.is_member().then(|| match client.you().and_then(|you| client.room().seat_of(you)) {
-            _ if client.is_presenter() => RoomRole::Presenter,
-            Some(seat) => RoomRole::Seat(seat),
-            None => RoomRole::Follower,
+        client.is_member().then(|| {
+            match client.participant_id().and_then(|you| client.room().seat_of(you)) {
+                _ if client.is_presenter() => RoomRole::Presenter,
+                Some(seat) => RoomRole::Seat(seat),
+                None => RoomRole::Follower,
+            }
         })
     }
 
@@ -164,7 +166,11 @@ impl RoomState {
             return Vec::new();
         };
         let mut names: Vec<Vec<String>> = Vec::new();
-        let others = client.room().participants.iter().filter(|(id, _)| Some(**id) != client.you());
+        let others = client
+            .room()
+            .participants
+            .iter()
+            .filter(|(id, _)| Some(**id) != client.participant_id());
         for (id, it) in others {
             let seat = it.seat.filter(|seat| usize::from(seat.table) == group);
             if let Some(slot) = seat.and_then(|seat| usize::from(seat.server).checked_sub(1)) {
@@ -229,7 +235,7 @@ impl RoomState {
         if let Some(seats) =
             self.client().map(seated).filter(|it| !it.is_empty() && !self.is_over())
         {
-            self.ask(RoomAct::Seat(seats));
+            self.ask(RoomAction::Seat(seats));
         }
         let watch = Watch::open(shared, round, group);
         self.tab.get_mut().watch = watch;
@@ -237,7 +243,7 @@ impl RoomState {
     }
 
     /// Returns a click handler that submits an action.
-    pub(super) fn submit(&self, action: impl Into<RoomAct>) -> Callback<MouseEvent> {
+    pub(super) fn submit(&self, action: impl Into<RoomAction>) -> Callback<MouseEvent> {
         let (room, action) = (self.clone(), action.into());
         Callback::from(move |_| room.ask(action.clone()))
     }
@@ -295,14 +301,14 @@ impl RoomState {
             false if self.session().is_some_and(|it| it.is_lesson_unsent()) => {
                 Some(key!("room-lesson-not-sent"))
             }
-            false => has_sync_error().then(|| key!("room-untold")),
+            false => has_sync_error().then(|| key!("room-unsent")),
         }
     }
 
     /// Returns whether this tab is disconnected from the host and is trying to reconnect.
     #[must_use]
     pub fn is_disconnected(&self) -> bool {
-        let is_offline = self.client().is_some_and(|client| !client.is_in());
+        let is_offline = self.client().is_some_and(|client| !client.is_connected());
         is_offline && !self.is_over() && self.tab.get().connection.is_reconnecting()
     }
 
@@ -351,13 +357,13 @@ impl RoomState {
     }
 
     /// Submits an action to the room.
-    pub fn ask(&self, action: RoomAct) {
+    pub fn ask(&self, action: RoomAction) {
         self.tab.update(|session| session.ask(action));
     }
 
     /// Submits an action that only the conductor may take. If this tab is not the conductor, it
     /// first asks to take over.
-    pub fn conduct(&self, action: RoomAct) {
+    pub fn conduct(&self, action: RoomAction) {
         self.tab.update(|session| session.conduct(action));
     }
 

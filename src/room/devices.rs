@@ -1,7 +1,7 @@
 //! The presenter's additional devices, such as a tablet that controls the laptop at the projector.
 
 use layout::qr::Code;
-use room::{ParticipantId, RoomAct, RoomToken};
+use room::{ParticipantId, RoomAction, RoomToken};
 use text::{Key, key};
 use yew::prelude::*;
 
@@ -23,13 +23,13 @@ pub(super) fn Devices() -> Html {
     let Some(client) = state.client() else {
         return html! {};
     };
-    let others = client.room().leading.iter().filter(|id| Some(**id) != client.you());
+    let others = client.room().leading.iter().filter(|id| Some(**id) != client.participant_id());
     let device = |(nth, id): (usize, &ParticipantId)| {
         let (state, id) = (state.clone(), *id);
         let name = shared.texts.with(key!("room-device"), &[("number", (nth + 2).into())]);
         let remove = shared.texts.with(key!("room-remove"), &[("name", name.clone().into())]);
-        let is_connected = client.here().contains(&id);
-        let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAct::Remove(id)));
+        let is_connected = client.connected().contains(&id);
+        let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAction::Remove(id)));
         html! {
             <li key={id.0} class={(!is_connected).then_some("away")}>
                 <span>{ name }</span>
@@ -78,8 +78,8 @@ fn PresenterLink(props: &PresenterLinkProps) -> Html {
     let status = use_state_eq(|| None::<Key>);
     let code = use_memo(props.link.clone(), |link| Code::new(link));
     use_effect_with(props.secret, move |&secret| {
-        state.ask(RoomAct::Invite(Some(secret)));
-        move || state.ask(RoomAct::Invite(None))
+        state.ask(RoomAction::Invite(Some(secret)));
+        move || state.ask(RoomAction::Invite(None))
     });
     {
         let (initial, onclose) = (use_state(|| props.devices), props.onclose.clone());

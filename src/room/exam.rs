@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use exam::Task;
-use room::{Poll, RoomAct, RoomQuestion};
+use room::{Poll, RoomAction, RoomQuestion};
 use text::key;
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
     let state = use_context::<RoomState>().unwrap_or_default();
     let (knows_room, asked, revealed) = state.client().map_or_else(Default::default, |client| {
         let room = client.room();
-        (client.knows_room(), room.exam_number(), room.revealed)
+        (client.is_caught_up(), room.exam_number(), room.revealed)
     });
     let task = use_memo(asked, |asked| exam::task((*asked)?).map(Rc::new));
     let has_asked = use_mut_ref(|| false);
@@ -81,8 +81,10 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
         Callback::from(move |_: MouseEvent| ask_room(&state, exam::next_number(number)))
     };
     let onreveal = {
-        let right = Some(task.right_choices());
-        Callback::from(move |_: MouseEvent| state.conduct(RoomAct::Reveal { right: right.clone() }))
+        let right = Some(task.correct_choices());
+        Callback::from(move |_: MouseEvent| {
+            state.conduct(RoomAction::Reveal { right: right.clone() })
+        })
     };
     let progress = shared.texts.with(key!("exam-number"), &[("number", (number + 1).into())]);
     html! {
@@ -104,8 +106,8 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
 fn ask_room(state: &RoomState, number: u64) {
     if let Some(task) = exam::task(number) {
         let choices = task.choices().len().try_into().unwrap_or(u8::MAX);
-        let (question, several) = (RoomQuestion::Exam(number), task.takes_several());
-        state.conduct(RoomAct::Ask(Poll { question, choices, several }));
+        let (question, several) = (RoomQuestion::Exam(number), task.is_multiple_choice());
+        state.conduct(RoomAction::Ask(Poll { question, choices, several }));
     }
 }
 
@@ -129,10 +131,10 @@ pub(super) fn ParticipantExam(props: &ParticipantExamProps) -> Html {
     let onanswer = {
         let (state, question) = (state.clone(), RoomQuestion::Exam(props.number));
         Callback::from(move |chosen| {
-            state.ask(RoomAct::Vote { question: question.clone(), chosen });
+            state.ask(RoomAction::Vote { question: question.clone(), chosen });
         })
     };
-    let is_correct = chosen.as_ref().is_none_or(|chosen| *chosen == task.right_choices());
+    let is_correct = chosen.as_ref().is_none_or(|chosen| *chosen == task.correct_choices());
     let has_voted = chosen.is_some() && !revealed;
     let locked_reason = revealed.then(|| shared.text(key!("room-revealed")));
     let below = html! {

@@ -40,7 +40,7 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
         most_advanced(clusters.iter().map(|it| &**it.as_ref().unwrap_or(&props.cluster)));
     let card = |(number, cluster): (usize, &Option<Rc<Cluster>>)| {
         let cluster = cluster.as_ref().unwrap_or(&props.cluster);
-        let title = shared.texts.with(key!("room-table"), &[("number", (number + 1).into())]);
+        let title = shared.texts.with(key!("room-group"), &[("number", (number + 1).into())]);
         let (room_handle, is_shown) = (room.clone(), room.shown_group() == number);
         let onclick = Callback::from(move |_: MouseEvent| room_handle.show_group(number));
         html! {
@@ -60,7 +60,7 @@ pub(super) fn Groups(props: &GroupsProps) -> Html {
             </li>
         }
     };
-    html! { <ul class="room-tables">{ for clusters.iter().enumerate().map(card) }</ul> }
+    html! { <ul class="room-groups">{ for clusters.iter().enumerate().map(card) }</ul> }
 }
 
 /// Returns a group's score as `correct/total`, or `None` if nobody in the group has answered yet.

@@ -1,7 +1,7 @@
 //! The localized text for participants' names, "Waiting for" notices and room errors.
 
 use app_state::sync::RoomError;
-use room::{Client, HostTrouble, Participant, ParticipantId, Room, RoomRefusal, RoomSeat};
+use room::{Client, HostError, Participant, ParticipantId, Room, RoomRefusal, RoomSeat};
 use text::{Key, key};
 
 use crate::ui::shared::Shared;
@@ -23,7 +23,7 @@ pub(super) fn name_by_id(shared: &Shared, room: &Room, id: ParticipantId) -> Str
 /// the participant is disconnected.
 pub(super) fn name_with_presence(shared: &Shared, client: &Client, id: ParticipantId) -> String {
     let name = name_by_id(shared, client.room(), id);
-    if client.is_presenter() && !client.here().contains(&id) {
+    if client.is_presenter() && !client.connected().contains(&id) {
         return format!("{name} ({})", shared.texts.get(key!("room-offline")));
     }
     name
@@ -31,7 +31,7 @@ pub(super) fn name_with_presence(shared: &Shared, client: &Client, id: Participa
 
 /// Returns the name of the group with this zero-based index.
 pub(super) fn group_name(shared: &Shared, index: usize) -> String {
-    shared.texts.with(key!("room-table"), &[("number", (index + 1).into())])
+    shared.texts.with(key!("room-group"), &[("number", (index + 1).into())])
 }
 
 /// Returns the "Waiting for" text for these names. A long list is truncated.
@@ -62,7 +62,7 @@ pub(super) fn group_waiting_text(shared: &Shared, client: &Client, group: u8) ->
 
 /// Returns the notice that says when the room expires.
 pub(super) fn retention_notice(shared: &Shared, client: &Client) -> String {
-    shared.texts.with(key!("room-kept"), &[("hours", u64::from(client.kept_hours()).into())])
+    shared.texts.with(key!("room-kept"), &[("hours", u64::from(client.retention_hours()).into())])
 }
 
 /// Returns the key of the message that explains why an action was rejected.
@@ -95,12 +95,12 @@ pub(super) fn error_text(error: RoomError) -> Key {
         return key!("room-no-host");
     };
     match error {
-        HostTrouble::Version => key!("room-version"),
-        HostTrouble::NoRoom => key!("room-no-room"),
-        HostTrouble::Elsewhere => key!("room-elsewhere"),
-        HostTrouble::Refused(reason) => rejection_text(reason),
-        HostTrouble::TooManyRooms => key!("room-too-many"),
-        HostTrouble::TooManyTries => key!("room-too-many-tries"),
-        HostTrouble::Unreadable => key!("room-version"),
+        HostError::Version => key!("room-version"),
+        HostError::NoRoom => key!("room-no-room"),
+        HostError::Elsewhere => key!("room-elsewhere"),
+        HostError::Refused(reason) => rejection_text(reason),
+        HostError::TooManyRooms => key!("room-too-many"),
+        HostError::TooManyTries => key!("room-too-many-tries"),
+        HostError::Unreadable => key!("room-version"),
     }
 }

@@ -11,9 +11,9 @@ use cluster::Cluster;
 use layout::qr::Code;
 use raft::{ServerId, ServerSet};
 use role_play::results::{Tally, ranking};
-use room::limits::MAX_TABLES;
+use room::limits::MAX_GROUPS;
 use room::{
-    Answering, Client, Participant, ParticipantId, Room, RoomAct, RoomSeat, SeatedTogether,
+    Answering, Client, Participant, ParticipantId, Room, RoomAction, RoomSeat, SharedSeatRule,
 };
 use text::key;
 use web_sys::HtmlInputElement;
@@ -106,7 +106,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
             <div class="panel-top">
                 <h2 id="lobby-title">{ heading }</h2>
                 if has_step { <ForwardButton forward={props.forward.clone()} /> }
-                <Button name={shared.text(if is_open { key!("room-to-table") } else { key!("button-close") })}
+                <Button name={shared.text(if is_open { key!("room-to-group") } else { key!("button-close") })}
                     icon={Icon::Cross} onclick={onclose} />
             </div>
             { content }
@@ -149,7 +149,7 @@ fn end_confirmation(shared: &Shared, room: &RoomState, screen: &UseStateHandle<S
         screen.set(Screen::Room);
         match is_confirmed {
             true if room.is_over() => room.leave(),
-            true => room.ask(RoomAct::End),
+            true => room.ask(RoomAction::End),
             false => {}
         }
     });
@@ -221,7 +221,7 @@ fn open_room(
         .map(|(id, it)| person(shared, state, client, (*id, it), tallies.get(id)));
     let has_seats = room.participants.values().any(|it| it.seat.is_some());
     let is_playing = play.current().is_some();
-    let unseat = RoomAct::Seat(room.participants.keys().map(|id| (*id, None)).collect());
+    let unseat = RoomAction::Seat(room.participants.keys().map(|id| (*id, None)).collect());
     let count = [("count", room.participants.len().into())];
     html! {
         <div class={classes!("lobby-open", (has_seats || is_playing).then_some("has-lots"))}>
@@ -257,13 +257,14 @@ fn room_controls(
     screen: &UseStateHandle<Screen>,
 ) -> Html {
     let current = &room.answering;
-    let changed = |answering: Answering| state.submit(RoomAct::Answering(answering));
+    let changed = |answering: Answering| state.submit(RoomAction::Answering(answering));
     let show = |next: Screen| {
         let screen = screen.setter();
         Callback::from(move |_: MouseEvent| screen.set(next))
     };
-    let has_offline =
-        state.client().is_some_and(|it| room.participants.keys().any(|id| !it.here().contains(id)));
+    let has_offline = state
+        .client()
+        .is_some_and(|it| room.participants.keys().any(|id| !it.connected().contains(id)));
     let remove_offline = {
         let state = state.clone();
         Callback::from(move |_: MouseEvent| state.change(Session::remove_offline))
@@ -276,7 +277,7 @@ fn room_controls(
                 <Button name={shared.text(key!("room-scores"))} pressed={!current.hides_scores}
                     onclick={changed(Answering { hides_scores: !current.hides_scores, ..current.clone() })} />
                 <Button name={shared.text(key!("room-lock"))} pressed={room.locked}
-                    onclick={state.submit(RoomAct::Lock(!room.locked))} />
+                    onclick={state.submit(RoomAction::Lock(!room.locked))} />
                 if room.locked && has_offline {
                     <Button name={shared.text(key!("room-remove-offline"))} onclick={remove_offline} />
                 }
@@ -292,8 +293,8 @@ fn room_controls(
 /// Renders the settings for answering a lesson's prompts.
 fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
     let current = &room.answering;
-    let uses_majority = current.together == SeatedTogether::Majority;
-    let together = if uses_majority { SeatedTogether::First } else { SeatedTogether::Majority };
+    let uses_majority = current.together == SharedSeatRule::Majority;
+    let together = if uses_majority { SharedSeatRule::First } else { SharedSeatRule::Majority };
     let next_option =
         LIMITS_S.iter().position(|limit| *limit == current.limit_s).map_or(0, |nth| nth + 1);
     let limit_s = LIMITS_S[next_option % LIMITS_S.len()];
@@ -301,7 +302,7 @@ fn answer_settings(shared: &Shared, state: &RoomState, room: &Room) -> Html {
         0 => shared.texts.get(key!("room-no-limit")),
         limit => shared.texts.with(key!("room-limit"), &[("seconds", u64::from(limit).into())]),
     };
-    let changed = |answering: Answering| state.submit(RoomAct::Answering(answering));
+    let changed = |answering: Answering| state.submit(RoomAction::Answering(answering));
     html! {
         <div class="panel-row" role="group" aria-label={shared.text(key!("room-rules"))}>
             <Button name={shared.text(key!("room-most"))} pressed={uses_majority}
@@ -321,11 +322,11 @@ fn assign_seats_button(
 ) -> Html {
     let people: Vec<ParticipantId> = room.participants.keys().copied().collect();
     let servers_each = servers.len().max(1);
-    let groups = ((people.len() + servers_each / 2) / servers_each).clamp(1, MAX_TABLES);
+    let groups = ((people.len() + servers_each / 2) / servers_each).clamp(1, MAX_GROUPS);
     let no_participants = people.is_empty().then(|| shared.text(key!("room-nobody")));
     let state = state.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        state.ask(RoomAct::Seat(random_seats(&people, servers, groups)));
+        state.ask(RoomAction::Seat(random_seats(&people, servers, groups)));
     });
     html! { <Button name={shared.text(key!("room-lots"))} reason={no_participants} {onclick} /> }
 }
@@ -338,11 +339,11 @@ fn person(
     (id, it): (ParticipantId, &Participant),
     tally: Option<&Tally>,
 ) -> Html {
-    let is_connected = client.here().contains(&id);
+    let is_connected = client.connected().contains(&id);
     let name = name_of(shared, id, it);
     let remove = shared.texts.with(key!("room-remove"), &[("name", name.clone().into())]);
     let state = state.clone();
-    let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAct::Remove(id)));
+    let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAction::Remove(id)));
     html! {
         <li key={id.0} class={(!is_connected).then_some("away")}>
             if let Some(seat) = it.seat { <b>{ format!("S{}", seat.server) }</b> }

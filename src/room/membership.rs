@@ -40,7 +40,7 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
     let text = membership.and_then(|(client, group)| {
         let code = client.code().to_owned();
         let membership: Membership =
-            (code, client.token(), client.you(), client.is_presenter(), group);
+            (code, client.token(), client.participant_id(), client.is_presenter(), group);
         serde_json::to_string(&membership).ok()
     });
     // If storage is unavailable, the user drops out of the room when they reload the page.
@@ -95,7 +95,7 @@ pub(super) fn save_ended_room(client: Option<&Client>) {
     let text = client.and_then(|client| {
         let code = client.code().to_owned();
         let membership: Membership =
-            (code, client.token(), client.you(), client.is_presenter(), None);
+            (code, client.token(), client.participant_id(), client.is_presenter(), None);
         serde_json::to_string(&(membership, client.snapshot())).ok()
     });
     // If storage is unavailable, the results are lost when the page is reloaded.

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use app_state::AppState;
 use cluster::{Cluster, Envelope};
 use raft::ServerId;
-use room::{RoomAct, RoomSeat};
+use room::{RoomAction, RoomSeat};
 use text::{Language, key};
 use yew::prelude::*;
 
@@ -104,12 +104,12 @@ fn turn(shared: &Shared, room: &RoomState, seat: RoomSeat, is_prompted: bool) ->
 fn free_seats(shared: &Shared, state: &RoomState, cluster: &Cluster) -> Option<Html> {
     let client = state.client()?;
     let room = client.room();
-    let you = client.you()?;
+    let you = client.participant_id()?;
     let group = room.seat_of(you).map_or(room.stage, |seat| seat.table);
     let row = |server: ServerId| {
         let (state, seat) =
             (state.clone(), RoomSeat { table: group, server: server.number() as u8 });
-        let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAct::Sit(seat)));
+        let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAction::Sit(seat)));
         room.can_take(you, seat).then(|| html! {
             <div key={seat.server} role="group" aria-label={server.to_string()}>
                 <b>{ server.to_string() }</b><Button name={shared.text(key!("room-sit"))} {onclick} />
@@ -164,20 +164,21 @@ fn Outbox(props: &OutboxProps) -> Html {
     let is_requested = |id: u64| {
         let client = room.client();
         let group = client.as_ref().and_then(|it| it.room().tables.get(usize::from(seat.table)));
-        group
-            .is_some_and(|group| group.wishes.iter().any(|it| it.act == RoomAct::Hand { note: id }))
+        group.is_some_and(|group| {
+            group.wishes.iter().any(|it| it.act == RoomAction::Hand { note: id })
+        })
     };
     let row = |envelope: &Rc<Envelope>| {
         let (room, id) = (room.clone(), envelope.id.0);
-        let onclick = Callback::from(move |_: MouseEvent| room.ask(RoomAct::Hand { note: id }));
+        let onclick = Callback::from(move |_: MouseEvent| room.ask(RoomAction::Hand { note: id }));
         let name = format!("{} → {}", envelope.message.kind().name(), envelope.to);
         let label = shared.texts.with(key!("room-hand"), &[("note", name.clone().into())]);
         let reason = is_requested(id).then(|| shared.text(key!("room-handed")));
         html! { <li key={id}><Button class="main" name={label} {reason} {onclick} /></li> }
     };
     html! {
-        <section class="room-notes" aria-labelledby="room-notes-title">
-            <h3 id="room-notes-title">{ shared.text(key!("room-notes")) }</h3>
+        <section class="room-messages" aria-labelledby="room-notes-title">
+            <h3 id="room-notes-title">{ shared.text(key!("room-messages")) }</h3>
             <ul>{ for envelopes.into_iter().map(row) }</ul>
         </section>
     }

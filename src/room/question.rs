@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use app_state::LessonAction;
 use lesson::{Block, Lesson, PageChoice, choice_order};
-use room::{Client, Poll, RoomAct, RoomQuestion, ShownLesson};
+use room::{Client, Poll, RoomAction, RoomQuestion, ShownLesson};
 use text::key;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ fn display_order(poll: Option<&Poll>) -> impl Iterator<Item = (usize, u8)> {
 
 /// Returns the vote that this participant has cast in the poll, if any.
 pub(super) fn own_vote(client: &Client) -> Option<&BTreeSet<u8>> {
-    client.room().votes.get(&client.you()?)
+    client.room().votes.get(&client.participant_id()?)
 }
 
 /// Renders the lesson page that the presenter is showing.
@@ -126,7 +126,7 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
         let revealed = text.filter(|_| room.revealed);
         let class = revealed.map(|choice| if choice.is_right { "right" } else { "wrong" });
         let question = room.poll.as_ref().map(|poll| poll.question.clone());
-        let vote = question.map(|question| RoomAct::Vote { question, chosen: [nth].into() });
+        let vote = question.map(|question| RoomAction::Vote { question, chosen: [nth].into() });
         let state = state.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             vote.iter().for_each(|vote| state.ask(vote.clone()));
@@ -193,7 +193,7 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
     let room = client.room();
     let (answered, people) = (room.votes.len(), room.participants.len());
     let is_challenge = room.poll.as_ref().is_some_and(Poll::is_challenge);
-    let status = match room.right_votes().filter(|_| answered > 0 && !is_challenge) {
+    let status = match room.correct_votes().filter(|_| answered > 0 && !is_challenge) {
         None => {
             let parts = [("answered", answered.into()), ("people", people.into())];
             let key = if is_challenge { key!("room-reached") } else { key!("room-answered") };

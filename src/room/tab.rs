@@ -7,7 +7,7 @@ use std::rc::Rc;
 use app_state::AppState;
 use app_state::sync::{Effect, Now, RoomError, Session, SessionEvent};
 use role_play::Move;
-use room::{Client, HostTrouble, RoomRefusal, RoomToken};
+use room::{Client, HostError, RoomRefusal, RoomToken};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -128,7 +128,7 @@ impl Tab {
     pub(super) fn leave(&self, error: Option<RoomError>) {
         self.get_mut().leave(error);
         // After a version mismatch, keep the membership so that a reload rejoins the room.
-        if error != Some(RoomError::Host(HostTrouble::Version)) {
+        if error != Some(RoomError::Host(HostError::Version)) {
             save_membership(None);
         }
         self.render();
@@ -219,8 +219,8 @@ impl TabState {
         let client = session.client();
         // Let the simulator stand in for a player who has left.
         if let Some(round) = session.play().current()
-            && client.conducts()
-            && client.knows_room()
+            && client.is_conductor()
+            && client.is_caught_up()
             && client.is_idle()
             && !client.room().over
             && let Some(player) = self.absences.overdue(client, round, now.ms)

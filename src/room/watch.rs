@@ -1,5 +1,4 @@
-//! Shows one group's role-play game on the presenter's stage, either live or as a replay. The
-//! *stage* is the main cluster view.
+//! Shows one group's role-play game on the presenter's stage, either live or as a replay.
 
 use std::rc::Rc;
 

@@ -2,7 +2,7 @@
 //! script never uses, because they would otherwise pile up on screen during playback.
 
 use cluster::{Cluster, EnvelopeId, EventKind, NetworkEvent};
-use script::{Instruction, NoteAct, NoteFilter, Runner, Selector};
+use script::{Instruction, MessageFilter, MessageOp, Runner, Selector};
 
 /// The minimum number of unused messages that a `drop` line in the middle of a script must remove.
 const MIN_BATCH: usize = 5;
@@ -76,10 +76,10 @@ fn insert_drops(script: &str, start: Option<&Cluster>, replay: &Replay) -> Optio
     for (number, text) in (1..).zip(script.lines()) {
         if let Some(line) = lines.next_if(|line| line.number == number) {
             let is_action =
-                !line.command.sets_the_stage() && !matches!(line.command, Instruction::Expect(_));
+                !line.command.is_setup() && !matches!(line.command, Instruction::Expect(_));
             let min_batch = if number == replay.last_line { 1 } else { MIN_BATCH };
             while is_action && let Some(batch) = largest_batch(&runner, &replay.unused, min_batch) {
-                let drop = Instruction::Notes(NoteAct::Drop, batch);
+                let drop = Instruction::Notes(MessageOp::Drop, batch);
                 runner.run(&drop, &mut events).ok()?;
                 cleaned += &(drop.to_string() + "\n");
             }
@@ -97,7 +97,7 @@ fn largest_batch(runner: &Runner, unused: &[EnvelopeId], min_batch: usize) -> Op
     let in_flight = runner.cluster().network().envelopes().iter();
     let selectors = in_flight.filter(|it| unused.contains(&it.id)).flat_map(|it| {
         let (from, to, kind) = (Some(it.from), Some(it.to), Some(it.message.kind()));
-        let matching = |from, to, kind| Selector::Matching(NoteFilter { from, to, kind });
+        let matching = |from, to, kind| Selector::Matching(MessageFilter { from, to, kind });
         // `max_by_key` breaks ties in favor of the last item, so list the most readable selector
         // last.
         [

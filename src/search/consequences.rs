@@ -42,10 +42,10 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
         move |_| closed.set(Some(position))
     };
     let play_button = |script: &str| {
-        let name = shared.text(key!("outlook-show"));
+        let name = shared.text(key!("lookahead-show"));
         // The search assumed that all pending disk writes had completed, so begin the script with
         // the lines that complete those writes.
-        let script = search::written_out(after).1 + script;
+        let script = search::flush_disks(after).1 + script;
         let (shared, position, after) = (shared.clone(), position.1, after.clone());
         let onclick = move |_| {
             let script = drop_unused_messages(&script, Some(&after));
@@ -58,14 +58,14 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
         <section class="panel outlook" aria-labelledby="outlook-title">
             <div class="panel-top">
                 <h2 id="outlook-title">
-                    { shared.texts.with(key!("outlook-title"), &[("server", (*server).into())]) }
+                    { shared.texts.with(key!("lookahead-title"), &[("server", (*server).into())]) }
                 </h2>
                 <Button name={shared.text(key!("button-close"))} icon={Icon::Cross} compact=true
                     onclick={close} />
             </div>
             <p class="outlook-answer" role="status">
                 { match (&report, request.is_some()) {
-                    (_, false) => shared.text(key!("outlook-unsearched")),
+                    (_, false) => shared.text(key!("lookahead-unsearched")),
                     (Some(report), true) => describe_report(&shared, report),
                     (None, true) => AttrValue::default(),
                 } }
@@ -81,17 +81,17 @@ fn describe_report(shared: &Shared, report: &SearchReport) -> AttrValue {
     let texts = &shared.texts;
     let nothing_within = |depth: usize, stats: &SearchStats| {
         let args = [("depth", depth.into()), ("states", stats.states.into())];
-        texts.with(key!("outlook-nothing"), &args).into()
+        texts.with(key!("lookahead-nothing"), &args).into()
     };
     match report {
         SearchReport::Searching(stats) => {
-            texts.with(key!("outlook-goes-on"), &[("states", stats.states.into())]).into()
+            texts.with(key!("lookahead-goes-on"), &[("states", stats.states.into())]).into()
         }
         SearchReport::Found { property, events, .. } => {
             let name = property.map(|property| explain::property(texts, property).0);
             let args =
                 [("property", Arg::from(name.unwrap_or_default())), ("events", (*events).into())];
-            texts.with(key!("outlook-harm"), &args).into()
+            texts.with(key!("lookahead-harm"), &args).into()
         }
         SearchReport::Nothing(stats) => nothing_within(stats.depth, stats),
         SearchReport::GaveUp(SearchLimit::States(_) | SearchLimit::Megabytes(_), stats) => {
@@ -109,5 +109,5 @@ fn bounds(shared: &Shared, model: &Model) -> String {
         ("requests", u64::from(model.bounds.requests).into()),
         ("most", model.max_states.into()),
     ];
-    shared.texts.with(key!("outlook-bounds"), &args)
+    shared.texts.with(key!("lookahead-bounds"), &args)
 }

@@ -42,7 +42,7 @@ pub fn GoalField(props: &GoalFieldProps) -> Html {
     html! {
         <>
             <div class="panel-row" role="group" aria-label={shared.text(key!("search-goals"))}>
-                { choice(key!("search-any-fall"), String::new()) }
+                { choice(key!("search-any-violation"), String::new()) }
                 { for GoalPreset::ALL.into_iter().map(preset) }
             </div>
             <details class="search-custom">

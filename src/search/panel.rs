@@ -122,7 +122,7 @@ fn scroll_into_view(element: &Element) {
 fn paragraphs(shared: &Shared, request: &SearchRequest, report: &SearchReport) -> Html {
     let found_nothing = matches!(report, SearchReport::Nothing(_) | SearchReport::GaveUp(..));
     let max_messages =
-        request.goal().ok().and_then(|goal| goal.most_notes()).filter(|_| found_nothing);
+        request.goal().ok().and_then(|goal| goal.max_messages()).filter(|_| found_nothing);
     html! {
         <>
             <p>{ describe_report(shared, request, report) }</p>
@@ -130,7 +130,7 @@ fn paragraphs(shared: &Shared, request: &SearchRequest, report: &SearchReport) -
                 <p>{ explain::sentence(&shared.texts, &request.model().omissions_sentence()) }</p>
             }
             if let Some(limit) = max_messages {
-                <p>{ shared.texts.with(key!("search-most-notes"), &[("most", limit.into())]) }</p>
+                <p>{ shared.texts.with(key!("search-most-messages"), &[("most", limit.into())]) }</p>
             }
         </>
     }

@@ -45,7 +45,7 @@ pub struct SearchRequest {
     pub leases: Option<LeaseClocks>,
     /// The number of servers.
     pub servers: usize,
-    /// The goal's conditions, in the syntax that [`SearchGoal::read`] parses. An empty string means
+    /// The goal's conditions, in the syntax that [`SearchGoal::parse`] parses. An empty string means
     /// that the goal is any safety violation.
     pub until: String,
     /// The initial state, encoded as a share link. An empty string means that the search starts
@@ -68,7 +68,7 @@ impl SearchRequest {
         if self.seeks_any_violation() {
             Ok(SearchGoal::default())
         } else {
-            SearchGoal::read(&self.until, self.servers)
+            SearchGoal::parse(&self.until, self.servers)
         }
     }
 
@@ -86,7 +86,7 @@ impl SearchRequest {
     /// `None` if the cluster's state cannot be encoded as a share link.
     #[must_use]
     pub fn from_cluster(cluster: &Cluster) -> Option<Self> {
-        let (settings, start) = search::written_out(cluster).0.starting_state().ok()?;
+        let (settings, start) = search::flush_disks(cluster).0.starting_state().ok()?;
         let shown = Shown { place: 0, at: start.now, mode: start.mode, view: View::default() };
         let run = Run { settings, start: Some(start.into()), acts: Vec::new(), moments: 0 };
         let saved = Saved { run, shown, bookmarks: Vec::new(), name: None };

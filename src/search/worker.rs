@@ -50,7 +50,7 @@ fn search(request: &SearchRequest) {
             break;
         }
     }
-    let outcome = outcomes.into_iter().reduce(Outcome::together_with);
+    let outcome = outcomes.into_iter().reduce(Outcome::combine);
     post(&encode(&outcome.as_ref().map_or(SearchReport::Failed, SearchReport::from)));
 }
 

@@ -4,7 +4,7 @@
 use std::fmt::Display;
 
 use cluster::{Cluster, Envelope};
-use lesson::seat::{Call, Turn};
+use lesson::seat::{SeatInput, Turn};
 use raft::{
     AppendEntries, AppendEntriesReply, BackUpHint, Entry, EntryId, InstallSnapshot,
     InstallSnapshotReply, Message, PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote,
@@ -21,14 +21,14 @@ use crate::ui::shared::Shared;
 pub(super) fn render_input(shared: &Shared, turn: &Turn) -> Html {
     let texts = &shared.texts;
     let to = [("server", turn.server().into())];
-    match turn.call() {
-        Call::Envelope(envelope) => message_card(shared, envelope),
-        Call::Timeout => input_card(
+    match turn.input() {
+        SeatInput::Envelope(envelope) => message_card(shared, envelope),
+        SeatInput::Timeout => input_card(
             &texts.get(key!("seat-timeout")),
             &texts.with(key!("seat-timeout-why"), &to),
             Vec::new(),
         ),
-        Call::Request(value) => {
+        SeatInput::Request(value) => {
             let value = (texts.get(key!("seat-field-value")), html! { { value.to_string() } });
             input_card(
                 &texts.get(key!("seat-request")),
@@ -36,7 +36,7 @@ pub(super) fn render_input(shared: &Shared, turn: &Turn) -> Html {
                 vec![value],
             )
         }
-        Call::Read => input_card(
+        SeatInput::Read => input_card(
             &texts.get(key!("seat-read")),
             &texts.with(key!("seat-client-way"), &to),
             Vec::new(),
@@ -61,7 +61,7 @@ pub fn message_card(shared: &Shared, envelope: &Envelope) -> Html {
     let args = [("from", envelope.from.into()), ("to", envelope.to.into())];
     html! {
         <article class={classes!("seat-paper", term_class(message.term()))}
-            aria-label={shared.text(key!("seat-note"))}>
+            aria-label={shared.text(key!("seat-message"))}>
             <h3>{ message.kind().name() }</h3>
             <p>{ shared.texts.with(key!("seat-way"), &args) }</p>
             <dl class="holds">{ for fields(shared, message).into_iter().map(row) }</dl>
@@ -143,10 +143,10 @@ fn entry_row(shared: &Shared, entries: &[Entry]) -> Html {
 
 /// Renders the relevant state of the user's server.
 pub(super) fn state_card(shared: &Shared, turn: &Turn) -> Html {
-    let Some(server) = turn.sheet() else {
+    let Some(server) = turn.state_before() else {
         return html! {};
     };
-    let label = shared.texts.with(key!("seat-sheet"), &[("server", turn.server().into())]);
+    let label = shared.texts.with(key!("seat-state"), &[("server", turn.server().into())]);
     html! {
         <article class={classes!("seat-paper", term_class(server.current_term()))}
             aria-label={label.clone()}>
@@ -174,7 +174,7 @@ fn facts(shared: &Shared, turn: &Turn, server: &Server) -> Vec<(String, Html)> {
     ];
     match server.role() {
         Role::Leader(leader) => {
-            let peer = turn.note().map(|envelope| envelope.from);
+            let peer = turn.message().map(|envelope| envelope.from);
             let progress = peer.and_then(|peer| Some((peer, leader.progress.get(peer.slot())?)));
             if let Some((peer, progress)) = progress {
                 let name = |key: Key| texts.with(key, &[("server", peer.into())]);
@@ -187,19 +187,19 @@ fn facts(shared: &Shared, turn: &Turn, server: &Server) -> Vec<(String, Html)> {
         }
         Role::Follower { .. } => {}
     }
-    match turn.call() {
+    match turn.input() {
         // Only the answer to a pre-vote request depends on how long ago the server heard from the
         // leader, so show that time only here.
-        Call::Envelope(envelope) if matches!(envelope.message, Message::PreVote(_)) => {
+        SeatInput::Envelope(envelope) if matches!(envelope.message, Message::PreVote(_)) => {
             facts.extend(leader_contact(shared, turn.before(), server));
         }
-        Call::Request(_) | Call::Read => {
+        SeatInput::Request(_) | SeatInput::Read => {
             let leader = server
                 .known_leader()
                 .map_or_else(|| texts.get(key!("seat-nobody-known")), |leader| leader.to_string());
             facts.push((texts.get(key!("fact-leader")), html! { { leader } }));
         }
-        Call::Envelope(_) | Call::Timeout => {}
+        SeatInput::Envelope(_) | SeatInput::Timeout => {}
     }
     facts
 }

@@ -1,6 +1,8 @@
 //! The localized text of the questions and answers for a user who plays a server.
 
-use lesson::seat::{Answer, Call, Points, Receivers, SeatResponse, Service, Topic, Turn};
+use lesson::seat::{
+    Answer, ClientHandling, Points, Receivers, SeatInput, SeatResponse, Topic, Turn,
+};
 use raft::{Log, ServerId};
 use text::{Key, key};
 
@@ -26,7 +28,7 @@ pub(super) fn question_text(shared: &Shared, topic: Topic) -> String {
 
 pub(super) fn answer_text(shared: &Shared, turn: &Turn, answer: &Answer) -> String {
     let texts = &shared.texts;
-    let kind = turn.note().map_or("", |envelope| envelope.message.kind().name());
+    let kind = turn.message().map_or("", |envelope| envelope.message.kind().name());
     let kind = [("kind", kind.into())];
     match answer {
         Answer::Response(SeatResponse::Yes) => texts.with(key!("seat-yes"), &kind),
@@ -39,7 +41,7 @@ pub(super) fn answer_text(shared: &Shared, turn: &Turn, answer: &Answer) -> Stri
         Answer::Log(log) => plain_text_log(shared, log),
         Answer::Sends(Receivers::Nobody) => texts.get(key!("seat-sends-nobody")),
         Answer::Sends(Receivers::Sender) => {
-            turn.note().map(|envelope| envelope.from.to_string()).unwrap_or_default()
+            turn.message().map(|envelope| envelope.from.to_string()).unwrap_or_default()
         }
         Answer::Sends(Receivers::Others) => texts.get(key!("seat-sends-others")),
         Answer::Message(None) => texts.get(key!("seat-message-none")),
@@ -48,16 +50,16 @@ pub(super) fn answer_text(shared: &Shared, turn: &Turn, answer: &Answer) -> Stri
     }
 }
 
-fn client_answer_text(shared: &Shared, turn: &Turn, service: Service) -> String {
+fn client_answer_text(shared: &Shared, turn: &Turn, service: ClientHandling) -> String {
     let texts = &shared.texts;
-    match (service, turn.call()) {
-        (Service::Take, Call::Read) => texts.get(key!("seat-client-make-sure")),
-        (Service::Take, _) => texts.get(key!("seat-client-append")),
-        (Service::AtOnce, _) => texts.get(key!("seat-client-at-once")),
-        (Service::SendOn(Some(leader)), _) => {
+    match (service, turn.input()) {
+        (ClientHandling::Take, SeatInput::Read) => texts.get(key!("seat-client-make-sure")),
+        (ClientHandling::Take, _) => texts.get(key!("seat-client-append")),
+        (ClientHandling::AtOnce, _) => texts.get(key!("seat-client-at-once")),
+        (ClientHandling::SendOn(Some(leader)), _) => {
             texts.with(key!("seat-client-send-on"), &[("leader", leader.into())])
         }
-        (Service::SendOn(None), _) => texts.get(key!("seat-client-no-leader")),
+        (ClientHandling::SendOn(None), _) => texts.get(key!("seat-client-no-leader")),
     }
 }
 

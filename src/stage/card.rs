@@ -49,7 +49,7 @@ impl CardContent<'_> {
                 </span>
                 <b class={classes!("card-role", is_long.then_some("long"))}>{ self.status }</b>
                 <span class={classes!("card-term", self.is_term_unwritten.then_some("unwritten"))}>
-                    { format!("{} {term}", texts.get(key!("sheet-term"))) }
+                    { format!("{} {term}", texts.get(key!("card-term"))) }
                 </span>
                 { self.footer }
             </>
@@ -145,7 +145,7 @@ pub fn label(texts: &Texts, server: &ServerView) -> String {
         ("state", status(texts, server).into()),
         ("term", server.term.into()),
     ];
-    texts.with(key!("sheet-label"), &args)
+    texts.with(key!("card-label"), &args)
 }
 
 /// Returns a server's role, or a status such as "crashed", in a word or two.
@@ -188,8 +188,8 @@ fn footer(texts: &Texts, server: &ServerView) -> Html {
             vote_tally(texts, votes, needed)
         }
         (Some(votes), _) => line(key!("card-votes"), votes.granted.into()),
-        (None, Some(candidate)) => line(key!("sheet-voted"), candidate.into()),
-        (None, None) => line(key!("sheet-voted-nobody"), "".into()),
+        (None, Some(candidate)) => line(key!("card-voted"), candidate.into()),
+        (None, None) => line(key!("card-voted-nobody"), "".into()),
     }
 }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use app_state::{AppState, Reading};
 use cluster::{Cluster, EnvelopeId, Node};
 use layout::{Layout, Traffic};
-use lesson::{Page, SheetPart, Target};
+use lesson::{CardPart, Page, Target};
 use raft::{ServerId, ServerSet};
 use text::key;
 use yew::prelude::*;
@@ -119,14 +119,14 @@ fn shortcuts(node: &Node, targets: &[Target]) -> Vec<ServerAction> {
     ServerAction::ALL.into_iter().filter(is_offered).collect()
 }
 
-fn action_for(part: SheetPart) -> Option<ServerAction> {
+fn action_for(part: CardPart) -> Option<ServerAction> {
     Some(match part {
-        SheetPart::Crash => ServerAction::Crash,
-        SheetPart::Pause => ServerAction::Pause,
-        SheetPart::Timeout => ServerAction::Timeout,
-        SheetPart::Heartbeat => ServerAction::Heartbeat,
-        SheetPart::Request => ServerAction::Request,
-        SheetPart::More => ServerAction::More,
+        CardPart::Crash => ServerAction::Crash,
+        CardPart::Pause => ServerAction::Pause,
+        CardPart::Timeout => ServerAction::Timeout,
+        CardPart::Heartbeat => ServerAction::Heartbeat,
+        CardPart::Request => ServerAction::Request,
+        CardPart::More => ServerAction::More,
         _ => return None,
     })
 }

@@ -107,7 +107,7 @@ impl Painter {
                 canvas.instant = Instant { time: time as f64, delivery: None };
             }
             canvas.cursor =
-                canvas.find_root().and_then(|root| query_all(&root, ".tape-cursor").pop());
+                canvas.find_root().and_then(|root| query_all(&root, ".timeline-cursor").pop());
         });
         self.0.borrow_mut().paint();
     }

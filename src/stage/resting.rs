@@ -75,7 +75,7 @@ pub struct MessageActionsProps {
 pub fn MessageActions(props: &MessageActionsProps) -> Html {
     let shared = use_shared();
     let id = props.message;
-    let names = [key!("note-deliver"), key!("note-drop"), key!("note-duplicate")];
+    let names = [key!("message-deliver"), key!("message-drop"), key!("message-duplicate")];
     let names = names.map(|key| shared.text(key));
     let stage = use_context::<(Rc<Layout>, Rc<Traffic>)>();
     let area = stage.and_then(|(layout, traffic)| {

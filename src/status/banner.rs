@@ -58,7 +58,7 @@ pub fn Banner(props: &BannerProps) -> Html {
                     <p>{ shared.texts.with(key!("banner-broken"), &rules) }</p>
                     <Button name={shared.text(key!("banner-show"))}
                         onclick={shared.callback(UiAction::TogglePanel(Panel::Rules))} />
-                    <Button class="banner-restore" name={shared.text(key!("banner-mend"))}
+                    <Button class="banner-restore" name={shared.text(key!("banner-restore"))}
                         onclick={shared.callback(ClusterAction::RestoreAllRules)} />
                 </div>
             }

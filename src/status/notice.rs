@@ -3,7 +3,7 @@
 
 use app_state::{Notice, RunAction, RunLimit, StorageError, UrlParameterError};
 use cluster::Refusal;
-use cluster::history::{Branch, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
+use cluster::history::{Branch, MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS};
 use text::{Texts, key};
 use yew::prelude::*;
 
@@ -104,7 +104,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
         Notice::NewBranch { created, previous } => {
             let name = |branch: &Branch| explain::branch_name(texts, branch).into();
             let args = [("begun", name(created)), ("kept", name(previous))];
-            texts.with(key!("notice-new-future"), &args)
+            texts.with(key!("notice-new-branch"), &args)
         }
         Notice::NothingBefore => texts.get(key!("notice-nothing-before")),
         Notice::NothingToUndo => texts.get(key!("notice-nothing-to-undo")),
@@ -148,7 +148,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-bookmarks"), &[("most", MAX_BOOKMARKS.into())])
         }
         Notice::LimitReached(RunLimit::Commands) => {
-            texts.with(key!("notice-full-acts"), &[("most", MAX_ACTS.into())])
+            texts.with(key!("notice-full-actions"), &[("most", MAX_COMMANDS.into())])
         }
         Notice::LimitReached(RunLimit::Steps) => {
             texts.with(key!("notice-full-events"), &[("most", MAX_MOMENTS.into())])

@@ -44,7 +44,11 @@ pub fn Safety(props: &SafetyProps) -> Html {
     let item = |property: Property| {
         let (name, sentence) = explain::property(&shared.texts, property);
         let holds = violated != Some(property);
-        let state = shared.text(if holds { key!("lamp-holds") } else { key!("lamp-violated") });
+        let state = shared.text(if holds {
+            key!("property-label-holds")
+        } else {
+            key!("property-label-violated")
+        });
         html! {
             <li key={property.name()} data-property={property.name()} data-holds={holds.to_string()}>
                 { symbol(holds) }
@@ -64,7 +68,7 @@ pub fn Safety(props: &SafetyProps) -> Html {
                 { symbol(violated.is_none()) }<span>{ shared.text(summary) }</span>
             </button>
             <ul id={PROPERTIES} class="properties" popover="auto" tabindex="0"
-                aria-label={shared.text(key!("lamps-label"))}>
+                aria-label={shared.text(key!("properties-label"))}>
                 { for Property::ALL.into_iter().filter(is_shown).map(item) }
             </ul>
         </div>

@@ -126,7 +126,7 @@ impl Autosave {
         let encoded = stored.to_text_with_attachments(state.history(), &attachments);
         let (checked, all_fit) = encoded.map_err(to_save_error)?;
         let left_out = || (!all_fit).then(|| Sentence::of(key!("share-not-stored")));
-        let (text, error) = (&checked.text, checked.trouble(stored.here).or_else(left_out));
+        let (text, error) = (&checked.text, checked.warning(stored.here).or_else(left_out));
         let write = |storage: Option<Storage>| {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
         };
@@ -211,7 +211,7 @@ pub fn use_autosave(state: &AppState, shared: &Shared, embedded: bool) {
 fn user_acted(before: &AppState, now: &AppState) -> bool {
     let summary = |state: &AppState| {
         let branch = state.history().branch();
-        (branch.id(), branch.acts().len(), state.is_playing(), state.seats().taken())
+        (branch.id(), branch.commands().len(), state.is_playing(), state.seats().taken())
     };
     summary(before) != summary(now)
 }

@@ -2,7 +2,7 @@
 
 use app_state::{Action, LessonAction, Notice, UiAction};
 use js_sys::{Array, Uint8Array};
-use lesson::{LessonError, Mistake};
+use lesson::{LessonError, LessonErrorKind};
 use script::Sentence;
 use share::file::{FileError, MAX_FILE_BYTES, reason_to_refuse};
 use text::key;
@@ -11,7 +11,7 @@ use web_sys::{File, FileList};
 
 use crate::lesson::course::load_scenario;
 use crate::lesson::{custom, draft};
-use crate::trace::open as trace;
+use crate::trace_viewer::open as trace;
 use crate::ui::shared::Shared;
 
 /// Opens a saved run, a script, a lesson or a trace. If there are several files, they are opened
@@ -65,7 +65,7 @@ async fn open_lesson(file_name: String, text: &str) -> Action {
     let checked = custom::read(text.into()).await.and_then(|lesson| {
         let to_lesson_error = |error: script::Error| LessonError {
             line: error.line,
-            mistake: Mistake::Script(error.sentence),
+            mistake: LessonErrorKind::Script(error.sentence),
         };
         lesson.check().map_err(to_lesson_error).map(|()| lesson)
     });

@@ -42,17 +42,17 @@ pub(super) fn TimelineAxis(props: &TimelineAxisProps) -> Html {
         path
     });
     let tick = |(x, text): (f64, &Option<String>)| {
-        html! { <span class="tape-tick" style={format!("left: {x:.1}px")}>{ text.as_deref() }</span> }
+        html! { <span class="timeline-tick" style={format!("left: {x:.1}px")}>{ text.as_deref() }</span> }
     };
     html! {
-        <div class="tape-face" aria-hidden="true">
+        <div class="timeline-face" aria-hidden="true">
             { for layout.bands.iter().map(|each| band(&shared, each, props.strip, end)) }
             { for layout.bands.iter().filter_map(stale_leader) }
-            <svg class="tape-strokes"><path d={strokes} /></svg>
+            <svg class="timeline-strokes"><path d={strokes} /></svg>
             { for layout.ticks.iter().map(|each| tick((each.x, &each.text))) }
             if let Some((x, at)) = layout.fork {
-                <span class="tape-fork" style={format!("left: {x:.1}px")}
-                    title={shared.texts.with(key!("tape-fork"), &[("time", explain::time(&shared.texts, at).into())])}></span>
+                <span class="timeline-fork" style={format!("left: {x:.1}px")}
+                    title={shared.texts.with(key!("timeline-fork"), &[("time", explain::time(&shared.texts, at).into())])}></span>
             }
         </div>
     }
@@ -68,7 +68,7 @@ fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
             if to > from {
                 <span {class} style={format!("width: {:.1}px", to - from)}>
                     if let Some(label) = label {
-                        <span class="tape-words">{ label }</span>
+                        <span class="timeline-words">{ label }</span>
                     }
                 </span>
             }
@@ -76,10 +76,10 @@ fn band(shared: &Shared, band: &Band, strip: Strip, end: f64) -> Html {
     };
     let (election, leadership) = band_labels(shared, band);
     html! {
-        <span class={classes!("tape-band", term_class(*band.terms.end()))}
+        <span class={classes!("timeline-band", term_class(*band.terms.end()))}
             style={format!("left: {:.1}px; width: {:.1}px", band.from, band.to - band.from)}>
-            { part("tape-election", band.from, band.elected, &election) }
-            { part("tape-led", band.elected, band.reign.end.min(band.to), &leadership) }
+            { part("timeline-election", band.from, band.elected, &election) }
+            { part("timeline-led", band.elected, band.reign.end.min(band.to), &leadership) }
         </span>
     }
 }
@@ -89,7 +89,7 @@ fn stale_leader(band: &Band) -> Option<Html> {
     let (from, to) = (band.reign.start.max(band.to), band.reign.end);
     (to > from).then(|| {
         html! {
-            <span class={classes!("tape-stale", term_class(*band.terms.end()))}
+            <span class={classes!("timeline-stale", term_class(*band.terms.end()))}
                 style={format!("left: {from:.1}px; width: {:.1}px", to - from)}></span>
         }
     })
@@ -101,23 +101,30 @@ fn band_labels(shared: &Shared, band: &Band) -> (Vec<String>, Vec<String>) {
     let (first, last) = (*band.terms.start(), *band.terms.end());
     if band.is_merged() {
         let args = [("first", first.into()), ("last", last.into())];
-        let labels = vec![shared.texts.with(key!("tape-bands"), &args), format!("{first}–{last}")];
+        let labels =
+            vec![shared.texts.with(key!("timeline-bands"), &args), format!("{first}–{last}")];
         return (labels, Vec::new());
     }
     let args = [("term", first.into()), ("leaders", band.leaders.to_string().into())];
     let label = |key| shared.texts.with(key, &args);
-    let election = label(key!("tape-band-election"));
+    let election = label(key!("timeline-band-election"));
     if first == 0 {
-        return (vec![label(key!("tape-band-start")), label(key!("tape-band-term"))], Vec::new());
+        return (
+            vec![label(key!("timeline-band-start")), label(key!("timeline-band-term"))],
+            Vec::new(),
+        );
     }
     if band.leaders.is_empty() {
-        let key =
-            if band.is_over { key!("tape-band-leaderless") } else { key!("tape-band-undecided") };
+        let key = if band.is_over {
+            key!("timeline-band-leaderless")
+        } else {
+            key!("timeline-band-undecided")
+        };
         return (vec![label(key), election, first.to_string()], Vec::new());
     }
-    let term = label(key!("tape-band-term"));
+    let term = label(key!("timeline-band-term"));
     let short = format!("{term} · {}", band.leaders);
-    let leadership = vec![label(key!("tape-band")), short, term, first.to_string()];
+    let leadership = vec![label(key!("timeline-band")), short, term, first.to_string()];
     (vec![election], leadership)
 }
 
@@ -162,16 +169,16 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
         let focus_index = focus_index.clone();
         Callback::from(move |_: FocusEvent| focus_index.set(nth))
     };
-    let at = |x: f64| format!("left: {x:.1}px; --tape--share: {:.3}", x / props.strip.width);
+    let at = |x: f64| format!("left: {x:.1}px; --timeline--share: {:.3}", x / props.strip.width);
     let marker = |(nth, marker): (usize, &MarkGroup)| {
         let label = marker_label(&shared, marker);
         html! {
-            <button type="button" class={classes!("tape-sign", class(marker.mark.kind), later(marker.mark.place))}
+            <button type="button" class={classes!("timeline-sign", class(marker.mark.kind), later(marker.mark.place))}
                 style={at(marker.x)} tabindex={tab(nth)} aria-label={label.clone()}
                 data-count={(marker.count > 1).then(|| count_label(marker.count))}
                 onfocus={onfocus(nth)} onclick={shared.callback(TravelAction::Seek(marker.mark.place))}>
                 { icon(marker.mark.kind).draw() }
-                <span class="tape-tip" aria-hidden="true">{ label }</span>
+                <span class="timeline-tip" aria-hidden="true">{ label }</span>
             </button>
         }
     };
@@ -183,16 +190,16 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
             None => (Icon::Flag, Action::Travel(TravelAction::Seek(flag.position))),
         };
         html! {
-            <button type="button" class={classes!("tape-flag", later(flag.position))} style={at(flag.x)} tabindex={tab(nth)}
+            <button type="button" class={classes!("timeline-flag", later(flag.position))} style={at(flag.x)} tabindex={tab(nth)}
                 aria-label={label.clone()} onfocus={onfocus(nth)} onclick={shared.callback(action)}>
                 { icon.draw() }
                 <span aria-hidden="true">{ flag.text.as_deref() }</span>
-                <span class="tape-tip" aria-hidden="true">{ label }</span>
+                <span class="timeline-tip" aria-hidden="true">{ label }</span>
             </button>
         }
     };
     html! {
-        <div class="tape-marks" role="toolbar" ref={group} aria-label={shared.text(key!("tape-marks"))}
+        <div class="timeline-marks" role="toolbar" ref={group} aria-label={shared.text(key!("timeline-marks"))}
             {onkeydown}>
             { for layout.markers.iter().enumerate().map(marker) }
             { for layout.flags.iter().enumerate().map(flag) }
@@ -216,7 +223,9 @@ fn marker_label(shared: &Shared, marker: &MarkGroup) -> String {
     let at = explain::time(&shared.texts, marker.mark.at);
     let more = marker.count as u64 - 1;
     if more == 0 {
-        return shared.texts.with(key!("tape-mark"), &[("what", kind.into()), ("time", at.into())]);
+        return shared
+            .texts
+            .with(key!("timeline-mark"), &[("what", kind.into()), ("time", at.into())]);
     }
     let args = [
         ("what", kind.into()),
@@ -224,16 +233,16 @@ fn marker_label(shared: &Shared, marker: &MarkGroup) -> String {
         ("more", more.into()),
         ("until", explain::time(&shared.texts, marker.until).into()),
     ];
-    shared.texts.with(key!("tape-mark-many"), &args)
+    shared.texts.with(key!("timeline-mark-many"), &args)
 }
 
 fn flag_label(shared: &Shared, flag: &Flag) -> String {
     let name = ("name", flag.name.to_string().into());
     let at = ("time", explain::time(&shared.texts, flag.at).into());
     match flag.count as u64 - 1 {
-        _ if flag.branch.is_some() => shared.texts.with(key!("tape-parting"), &[name, at]),
-        0 => shared.texts.with(key!("tape-flag"), &[name, at]),
-        more => shared.texts.with(key!("tape-flag-many"), &[name, at, ("more", more.into())]),
+        _ if flag.branch.is_some() => shared.texts.with(key!("timeline-parting"), &[name, at]),
+        0 => shared.texts.with(key!("timeline-flag"), &[name, at]),
+        more => shared.texts.with(key!("timeline-flag-many"), &[name, at, ("more", more.into())]),
     }
 }
 

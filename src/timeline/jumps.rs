@@ -62,9 +62,9 @@ pub(super) fn Jumps(props: &JumpsProps) -> Html {
         }
     };
     html! {
-        <span class="tape-jumps">
+        <span class="timeline-jumps">
             { button(false) }
-            <select class="tape-goal" aria-label={shared.text(key!("jump-what"))} {onchange}>
+            <select class="timeline-goal" aria-label={shared.text(key!("jump-what"))} {onchange}>
                 { for goals.into_iter().enumerate().map(option) }
             </select>
             { button(true) }

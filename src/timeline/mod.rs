@@ -44,10 +44,10 @@ const RECENT_SPAN_US: Micros = 100 * EVENT_US;
 /// The factor by which a zoom button scales the visible span.
 const ZOOM: f64 = 2.0;
 
-/// The width of a marker, in rem. `tape.css` uses the same value.
+/// The width of a marker, in rem. `timeline.css` uses the same value.
 const MARKER_REM: f64 = 1.9;
 
-/// The font size, in rem. `tape.css` uses the same value.
+/// The font size, in rem. `timeline.css` uses the same value.
 const FONT_REM: f64 = 0.85;
 
 /// The minimum font size in pixels.
@@ -158,42 +158,42 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let switch = Callback::from(move |_: MouseEvent| by_events_override.set(Some(!by_events)));
     let buttons = use_frozen_unless(!props.scrubbing, || {
         html! { <>
-            <span class="tape-more">
-                <Button class={classes!("main", is_live.then_some("tape-at-end"))}
-                    name={shared.text(key!("tape-live"))}
+            <span class="timeline-more">
+                <Button class={classes!("main", is_live.then_some("timeline-at-end"))}
+                    name={shared.text(key!("timeline-live"))}
                     onclick={shared.callback(TravelAction::Seek(props.branch.len()))} />
-                <Button name={shared.text(key!("tape-more"))} icon={Icon::More} compact=true
+                <Button name={shared.text(key!("timeline-more"))} icon={Icon::More} compact=true
                     pressed={*opened} onclick={toggle} />
             </span>
-            <div class="tape-actions">
+            <div class="timeline-actions">
                 <Jumps branch={props.branch.clone()} position={props.position}
                     server={props.server} />
-                <Button class="tape-bookmark" name={shared.text(key!("bookmark-button"))}
+                <Button class="timeline-bookmark" name={shared.text(key!("bookmark-button"))}
                     icon={Icon::Flag} key_name="B" pressed={props.bookmarks_open}
                     onclick={shared.callback(UiAction::TogglePanel(Panel::Bookmarks))} />
                 { zoom.buttons(&shared) }
-                <Button class="tape-unit" name={shared.text(key!("tape-by-events"))} pressed={by_events}
+                <Button class="timeline-unit" name={shared.text(key!("timeline-by-events"))} pressed={by_events}
                     onclick={switch} />
             </div>
         </> }
     });
     html! {
-        <section class={classes!("tape", opened.then_some("opened"))}
-            aria-label={shared.text(key!("tape-title"))}>
-            <div class="tape-strip" ref={node} onpointerdown={gestures.down} onpointermove={gestures.moved}
+        <section class={classes!("timeline", opened.then_some("opened"))}
+            aria-label={shared.text(key!("timeline-title"))}>
+            <div class="timeline-strip" ref={node} onpointerdown={gestures.down} onpointermove={gestures.moved}
                 onpointerup={gestures.up.clone()} onpointercancel={gestures.up} onwheel={gestures.wheel}>
-                <div class="tape-axis" role="slider" tabindex="0"
-                    aria-label={shared.text(key!("tape-time"))} aria-orientation="horizontal"
+                <div class="timeline-axis" role="slider" tabindex="0"
+                    aria-label={shared.text(key!("timeline-time"))} aria-orientation="horizontal"
                     aria-valuemin="0" aria-valuemax={(props.end(TimelineUnit::Time) / 1_000).to_string()}
                     aria-valuenow={(props.cluster.now() / 1_000).to_string()}
                     aria-valuetext={value_text(props, &shared)} {onkeydown}>
                     <TimelineAxis layout={layout.clone()} {strip}
                         end={window.x(end, strip.width) as i32} />
-                    <div class={classes!("tape-cursor", is_live.then_some("live"))}>
-                        <span class="tape-ahead"></span>
+                    <div class={classes!("timeline-cursor", is_live.then_some("live"))}>
+                        <span class="timeline-ahead"></span>
                     </div>
                     if !is_live {
-                        <span class="tape-unwritten" style={format!("left: {recorded_until:.0}px")}></span>
+                        <span class="timeline-unwritten" style={format!("left: {recorded_until:.0}px")}></span>
                     }
                 </div>
                 <Marks {layout} {strip} past={(!is_live).then_some(props.position)} />
@@ -252,24 +252,24 @@ impl Zoom {
         let is_fully_zoomed_out = self.window == TimelineWindow::whole(self.end);
         let is_fully_zoomed_in = self.window.span() <= MIN_SPAN_US;
         let last = match self.unit {
-            TimelineUnit::Time => key!("tape-last-second"),
-            TimelineUnit::Events => key!("tape-last-events"),
+            TimelineUnit::Time => key!("timeline-last-second"),
+            TimelineUnit::Events => key!("timeline-last-events"),
         };
         let zoom_out_disabled_reason =
-            is_fully_zoomed_out.then(|| shared.text(key!("tape-widest")));
+            is_fully_zoomed_out.then(|| shared.text(key!("timeline-widest")));
         html! {
-            <span class="tape-zoom">
-                <Button name={shared.text(key!("tape-zoom-out"))} icon={Icon::Minus} compact=true
+            <span class="timeline-zoom">
+                <Button name={shared.text(key!("timeline-zoom-out"))} icon={Icon::Minus} compact=true
                     reason={zoom_out_disabled_reason.clone()}
                     onclick={self.click_handler(|view, now, end| view.zoom(ZOOM, now, now, end))} />
-                <Button name={shared.text(key!("tape-zoom-in"))} icon={Icon::Plus} compact=true
-                    reason={is_fully_zoomed_in.then(|| shared.text(key!("tape-closest")))}
+                <Button name={shared.text(key!("timeline-zoom-in"))} icon={Icon::Plus} compact=true
+                    reason={is_fully_zoomed_in.then(|| shared.text(key!("timeline-closest")))}
                     onclick={self.click_handler(|view, now, end| view.zoom(1.0 / ZOOM, now, now, end))} />
                 <Button name={shared.text(last)}
                     onclick={self.click_handler(|view, now, _| {
                         view.show_last(RECENT_SPAN_US, now)
                     })} />
-                <Button name={shared.text(key!("tape-whole-run"))} reason={zoom_out_disabled_reason}
+                <Button name={shared.text(key!("timeline-whole-run"))} reason={zoom_out_disabled_reason}
                     onclick={self.click_handler(|view, _, _| view.show_whole())} />
             </span>
         }
@@ -298,7 +298,7 @@ fn value_text(props: &TimelineProps, shared: &Shared) -> String {
         ("place", props.position.into()),
         ("all", props.branch.len().into()),
     ];
-    shared.texts.with(key!("tape-now"), &args)
+    shared.texts.with(key!("timeline-now"), &args)
 }
 
 fn highest_term(cluster: &Cluster) -> Term {

@@ -149,7 +149,7 @@ impl Shared {
     /// label.
     #[must_use]
     pub fn command_label(&self, command: &Command) -> AttrValue {
-        let label = script::commands::button_words(command);
+        let label = script::commands::button_label(command);
         label.map(|label| explain::sentence(&self.texts, &label)).unwrap_or_default().into()
     }
 }

@@ -37,7 +37,7 @@ pub fn Views(props: &ViewsProps) -> Html {
         html! { <Button name={shared.text(key)} {key_name} {action} pressed={chosen} popover={VIEWS} {onclick} /> }
     };
     let views = [
-        (View::Table, key!("view-table"), None),
+        (View::Table, key!("view-cluster"), None),
         (View::Diagram, key!("view-diagram"), Some("D".into())),
         (View::Logs, key!("view-logs"), Some("L".into())),
     ];

@@ -54,6 +54,6 @@ fn a_group_continues_without_its_leader_and_a_latecomer_is_offered_that_seat() {
     wait_for_screen(follower, "turn");
     assert_eq!(follower.script::<usize>("return locks;", &[]), 1, "only the first tap asks");
 
-    let offer = t!("game-join-as", server = "S1", group = t!("room-table", number = 1));
+    let offer = t!("game-join-as", server = "S1", group = t!("room-group", number = 1));
     join(&host, &code, "Eve").until("S1 is offered", |page| page.body().contains(offer));
 }

@@ -83,23 +83,23 @@ fn undo_and_redo_report_an_empty_history() {
 #[test]
 fn acting_after_an_undo_creates_a_branch() {
     let (page, crashed, requested) = two_branches();
-    let tree = page.find("list", t!("futures-title"));
+    let tree = page.find("list", t!("branches-title"));
     let [one, two] = [t!("run-name", number = 1), t!("branch-name", number = 2)]
-        .map(|name| [name, t!("futures-rename", name = name), t!("futures-delete", name = name)]);
+        .map(|name| [name, t!("branches-rename", name = name), t!("branches-delete", name = name)]);
     assert_eq!(labels(&tree), [one, two].concat());
     let branch = tree.inside().find("list", "");
     assert_eq!(labels(&branch), two);
     assert!(
-        pattern!("futures-branch", from = t!("run-name", number = 1)).is_in(&branch.text()),
+        pattern!("branches-branch", from = t!("run-name", number = 1)).is_in(&branch.text()),
         "{}",
         branch.text()
     );
-    assert!(pattern!("tell-takes", values = "a").is_in(&branch.text()), "{}", branch.text());
+    assert!(pattern!("event-takes", values = "a").is_in(&branch.text()), "{}", branch.text());
     assert!(
         page.button(t!("branch-name", number = 2)).is_pressed()
             && !page.button(t!("run-name", number = 1)).is_pressed()
     );
-    assert!(!page.button(t!("futures-delete", name = t!("branch-name", number = 2))).is_enabled());
+    assert!(!page.button(t!("branches-delete", name = t!("branch-name", number = 2))).is_enabled());
 
     page.click(t!("run-name", number = 1));
     assert_eq!(page.state(), crashed);
@@ -115,8 +115,8 @@ fn acting_after_an_undo_creates_a_branch() {
 fn a_branch_can_be_renamed_by_keyboard() {
     let (page, ..) = two_branches();
     let rename = |name: &str, text: &str, end: &str| {
-        page.click(t!("futures-rename", name = name));
-        let field = page.find("textbox", t!("futures-name", name = name));
+        page.click(t!("branches-rename", name = name));
+        let field = page.find("textbox", t!("branches-name", name = name));
         assert!(field.has_focus());
         field.clear();
         field.type_text(text);
@@ -127,7 +127,7 @@ fn a_branch_can_be_renamed_by_keyboard() {
     page.button("<b>the crash");
     rename("<b>the crash", "something else", "Escape");
     page.button("<b>the crash");
-    page.find("region", t!("futures-title"));
+    page.find("region", t!("branches-title"));
     rename("<b>the crash", "", "Enter");
     page.button(t!("run-name", number = 1));
 }
@@ -135,9 +135,9 @@ fn a_branch_can_be_renamed_by_keyboard() {
 #[test]
 fn deleting_a_branch_can_be_undone() {
     let (page, _, requested) = two_branches();
-    page.click(t!("futures-delete", name = t!("run-name", number = 1)));
+    page.click(t!("branches-delete", name = t!("run-name", number = 1)));
     page.state();
-    assert_eq!(labels(&page.find("list", t!("futures-title")))[0], t!("branch-name", number = 2));
+    assert_eq!(labels(&page.find("list", t!("branches-title")))[0], t!("branch-name", number = 2));
     assert!(!page.has("button", t!("run-name", number = 1)));
     page.click(t!("button-undo"));
     page.button(t!("run-name", number = 1));
@@ -149,8 +149,8 @@ fn deleting_a_branch_can_be_undone() {
 
 /// Renames a branch in the panel.
 fn rename(page: &Page, branch: &str, name: &str) {
-    page.click(t!("futures-rename", name = branch));
-    let field = page.find("textbox", t!("futures-name", name = branch));
+    page.click(t!("branches-rename", name = branch));
+    let field = page.find("textbox", t!("branches-name", name = branch));
     field.clear();
     field.type_text(name);
     page.press(&["Enter"]);
@@ -168,12 +168,12 @@ fn undo_restores_a_deleted_branch_with_its_name_and_bookmarks() {
     page.click(t!("branch-name", number = 2));
     let is_listed = || page.has("button", "the crash");
 
-    page.click(t!("futures-delete", name = "the crash"));
+    page.click(t!("branches-delete", name = "the crash"));
     page.state();
     assert!(!is_listed());
     assert_eq!(undo(&page), requested);
     assert!(is_listed());
-    let deletion = t!("did-deleted", name = "the crash");
+    let deletion = t!("undo-deleted", name = "the crash");
     assert_eq!(page.status(), t!("notice-took-back", what = deletion));
     redo(&page);
     assert!(!is_listed());
@@ -191,7 +191,7 @@ fn renaming_a_branch_can_be_undone() {
     rename(&page, t!("run-name", number = 1), "the crash");
     undo(&page);
     page.button(t!("run-name", number = 1));
-    assert_eq!(page.status(), t!("notice-took-back", what = t!("did-named", name = "the crash")));
+    assert_eq!(page.status(), t!("notice-took-back", what = t!("undo-named", name = "the crash")));
     redo(&page);
     page.button("the crash");
 }
@@ -204,7 +204,7 @@ fn starting_a_new_cluster_can_be_undone() {
     page.wait_until("playback is running", |state| state.playing);
     assert_eq!(undo(&page), before);
     page.press(&["f"]);
-    let runs = page.find("list", t!("futures-title"));
+    let runs = page.find("list", t!("branches-title"));
     assert!(
         runs.inside().find_all("list", "").is_empty(),
         "the two runs are not branches of each other"

@@ -69,13 +69,13 @@ fn check(page: &Page, server: Option<&str>, button: &str, reason: &str) {
 fn disabled_buttons_give_the_right_reasons() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
-    let no_leader = t!("refusal-no-leader");
+    let no_leader = t!("rejection-no-leader");
     check(&page, None, "Crash leader", no_leader);
     check(&page, None, "Client request", no_leader);
-    check(&page, None, "Heal network", t!("refusal-nothing-to-heal"));
+    check(&page, None, "Heal network", t!("rejection-nothing-to-heal"));
     check(&page, None, t!("button-slower"), t!("speed-slowest"));
     page.click("Force split vote");
-    check(&page, None, "Force split vote", t!("refusal-split-vote-under-way"));
+    check(&page, None, "Force split vote", t!("rejection-split-vote-under-way"));
 
     let page = Page::open("seed=42&speed=5");
     let leader = page.wait_for_leader().name;
@@ -85,12 +85,12 @@ fn disabled_buttons_give_the_right_reasons() {
     assert!(!has_action(&leader, t!("server-timeout")), "a leader has no election timer");
     page.click("Pause");
     page.click("Crash leader");
-    let is_crashed = t!("refusal-is-crashed", server = leader);
+    let is_crashed = t!("rejection-is-crashed", server = leader);
     check(&page, Some(&leader), t!("server-request"), is_crashed);
     assert!(!has_action(&leader, t!("server-pause")) && !has_action(&leader, t!("server-timeout")));
     let paused = if leader == "S1" { "S2" } else { "S1" };
     page.server_action(paused, t!("server-pause")).click();
-    check(&page, Some(paused), t!("server-request"), t!("refusal-is-paused", server = paused));
+    check(&page, Some(paused), t!("server-request"), t!("rejection-is-paused", server = paused));
     assert!(!has_action(paused, t!("server-timeout")));
 }
 
@@ -99,9 +99,9 @@ fn a_shortcut_without_effect_gives_a_reason() {
     let page = Page::open("seed=42&speed=1000");
     page.state();
     page.press(&["c"]);
-    assert_eq!(page.status(), t!("refusal-no-leader"));
+    assert_eq!(page.status(), t!("rejection-no-leader"));
     page.press(&["m"]);
-    assert_eq!(page.status(), t!("refusal-nothing-to-heal"));
+    assert_eq!(page.status(), t!("rejection-nothing-to-heal"));
     page.press(&["h"]);
     assert_eq!(page.status(), "", "a successful command shows no message");
 }

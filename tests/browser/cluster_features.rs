@@ -34,7 +34,7 @@ fn adding_a_server_goes_through_joint_consensus() {
     assert_eq!(page.texts(".card-tags"), [both, both, both, "C-new"]);
     let reason = page.button(t!("members-apply")).description();
     let reasons =
-        [pattern!("refusal-change-catching-up"), pattern!("refusal-change-not-committed")];
+        [pattern!("rejection-change-catching-up"), pattern!("rejection-change-not-committed")];
     assert!(reasons.iter().any(|it| it.is_in(&reason)), "{reason}");
     page.click("Play");
     page.wait_until("S4 is a full member", |state| {
@@ -132,7 +132,7 @@ fn a_banner_shows_until_all_rules_are_restored() {
             && banner.contains(t!("rule-vote-once")),
         "{banner}"
     );
-    page.click(t!("banner-mend"));
+    page.click(t!("banner-restore"));
     page.wait_until("the banner is gone", |_| page.count(".banner") == 0);
 }
 

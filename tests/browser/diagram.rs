@@ -45,7 +45,7 @@ fn wait(page: &Page, what: &str) {
 fn shows_the_run_and_describes_each_event() {
     let page = open();
     // Jump back to the commit, because the simulation may have run well past it.
-    page.click(t!("tape-more"));
+    page.click(t!("timeline-more"));
     page.find("combobox", t!("jump-what")).choose(t!("jump-commit"));
     page.click(t!("jump-previous", what = t!("jump-commit")));
     page.find("main", t!("diagram-title"));
@@ -55,7 +55,7 @@ fn shows_the_run_and_describes_each_event() {
         "return [...document.querySelectorAll('[role=option]')].map(it => it.ariaLabel)",
         &[],
     );
-    let commit = pattern!("tell-commits", count = 1);
+    let commit = pattern!("event-commits", count = 1);
     assert!(labels.iter().any(|row| commit.is_in(row)), "{labels:#?}");
 
     // The focused row is described in a card beside it and in its accessible name.

@@ -130,7 +130,7 @@ fn a_custom_partition_has_any_number_of_sides() {
     page.click("Split network");
     let split = page.button(t!("split-apply"));
     assert!(!split.is_enabled());
-    assert_eq!(split.description(), t!("refusal-one-side-only"));
+    assert_eq!(split.description(), t!("rejection-one-side-only"));
 
     for (server, side) in [("S3", "A"), ("S4", "A"), ("S5", "A"), ("S5", "B")] {
         page.click(t!("split-server", server = server, side = side));

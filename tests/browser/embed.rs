@@ -1,5 +1,5 @@
 //! Tests embedded mode (`?embed`), in which the app runs inside another page such as a slide deck.
-//! It then shows only the *stage* (the drawing of the cluster), the logs and the playback buttons.
+//! It then shows only the stage, the logs and the playback buttons.
 
 use std::fs;
 
@@ -32,7 +32,7 @@ fn assert_stage_only(page: &Page) {
     assert!(state.properties.is_empty(), "the safety properties should be hidden");
     let play = if state.playing { "Pause" } else { "Play" };
     assert_eq!(buttons(page), ["Back", play, "Step"]);
-    for (role, name) in [("log", t!("why-title")), ("slider", t!("tape-time"))] {
+    for (role, name) in [("log", t!("explanation-title")), ("slider", t!("timeline-time"))] {
         assert!(!page.has(role, name), "unexpected {role} {name}");
     }
 }
@@ -121,7 +121,7 @@ fn neither_restores_nor_overwrites_the_last_session() {
 
     page.go_to("?seed=7&speed=5");
     page.press(&["f"]);
-    page.click(t!("futures-last"));
+    page.click(t!("branches-last"));
     page.wait_until("the non-embedded session is restored", |state| *state == standalone);
 }
 
@@ -133,7 +133,7 @@ fn an_invalid_link_is_reported() {
     page.wait_for_leader();
     page.press(&["m"]);
     page.state();
-    assert_eq!(status.text(), t!("refusal-nothing-to-heal"));
+    assert_eq!(status.text(), t!("rejection-nothing-to-heal"));
 }
 
 /// Uses the `<iframe>` example from the docs unchanged, except for its placeholders for the URL and

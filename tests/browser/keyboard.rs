@@ -267,7 +267,7 @@ fn digits_open_the_server_menus() {
     let page = Page::open("seed=42&speed=1000");
     for (key, server) in [("3", "S3"), ("5", "S5"), ("1", "S1"), ("9", "S1")] {
         page.press(&[key]);
-        let label = t!("sheet-label", server = server, state = t!("role-follower"), term = 0);
+        let label = t!("card-label", server = server, state = t!("role-follower"), term = 0);
         let menu = page.find("dialog", label);
         assert!(menu.inside().button(t!("server-crash")).has_focus(), "after {key}");
     }

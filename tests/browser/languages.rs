@@ -96,7 +96,7 @@ fn switching_languages_keeps_the_run() {
         assert_eq!(page.state(), before);
         assert_eq!(page.browser_errors(), [""; 0]);
         // The event history stays open and is translated too.
-        let title = t!(lang => "why-title");
+        let title = t!(lang => "explanation-title");
         assert_eq!(page.find("log", title).text() == history, lang == "en");
     }
 }

@@ -285,7 +285,7 @@ fn the_lesson_position_survives_a_crash_and_a_session_restore() {
     page.go_to("?seed=7");
     assert_eq!(page.lesson_position(), None);
     page.press(&["f"]);
-    page.click(t!("futures-last"));
+    page.click(t!("branches-last"));
     page.wait_until("the lesson is restored", |_| page.lesson_position() == position);
     assert_eq!(page.state(), before);
 }

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use cluster::history::MAX_ACTS;
+use cluster::history::MAX_COMMANDS;
 
 use crate::catalog::{pattern, t};
 use crate::page::{Page, State};
@@ -14,9 +14,9 @@ use crate::page::{Page, State};
 fn write_full_run() -> PathBuf {
     let mut text = format!(
         "{{\"format\": \"raft-workshop-run\", \"version\": 1, \"settings\": {{\"servers\": 3}}, \
-         \"events\": {MAX_ACTS}, \"shown\": {{\"event\": {MAX_ACTS}, \"at_us\": 0}}, \"acts\": ["
+         \"events\": {MAX_COMMANDS}, \"shown\": {{\"event\": {MAX_COMMANDS}, \"at_us\": 0}}, \"acts\": ["
     );
-    for after in 0..MAX_ACTS {
+    for after in 0..MAX_COMMANDS {
         let comma = if after == 0 { "" } else { "," };
         let action = format!("{{\"after\":{after},\"at_us\":0,\"do\":\"timer S1 150ms\"}}");
         // Writing to a string cannot fail.
@@ -33,7 +33,7 @@ fn open_full(query: &str) -> (Page, State) {
     page.state();
     page.press(&["u"]);
     page.file_input().type_text(&write_full_run().to_string_lossy());
-    let state = page.wait_until("the run is open", |state| state.events >= MAX_ACTS as u64);
+    let state = page.wait_until("the run is open", |state| state.events >= MAX_COMMANDS as u64);
     (page, state)
 }
 
@@ -45,7 +45,7 @@ fn the_action_limit_is_reported_and_a_new_run_can_continue() {
     let stepped = page.wait_until("a step", |state| state.events == full.events + 1);
     page.press(&["h"]);
     page.until("the limit is reported", |page| {
-        pattern!("notice-full-acts", most = MAX_ACTS).is_in(&page.status())
+        pattern!("notice-full-actions", most = MAX_COMMANDS).is_in(&page.status())
     });
     assert_eq!(page.state().mode, "flow");
     page.button(t!("new-from-here")).focus();

@@ -58,7 +58,7 @@ fn two_leaders_hold_different_entries_at_one_index() {
     page.log_row(&newest.name).find("cell", committed);
     page.find(
         "rowheader",
-        t!("sheet-label", server = old.name, state = t!("role-leader"), term = 1),
+        t!("card-label", server = old.name, state = t!("role-leader"), term = 1),
     );
 
     page.click("Heal network");
@@ -135,7 +135,7 @@ fn the_inspector_shows_what_a_step_changed() {
     let roles = page.find("region", t!("inspector-roles")).text();
     assert!(pattern!("inspector-last-change", change = elected).is_in(&roles), "{roles}");
     let received = page.find("region", t!("inspector-received")).text();
-    assert!(received.contains(t!("note-vote-granted")), "{received}");
+    assert!(received.contains(t!("message-vote-granted")), "{received}");
 }
 
 #[test]

@@ -194,7 +194,7 @@ fn a_message_to_a_paused_server_cannot_be_delivered() {
     let deliver = page.message_action(message.id, "Deliver");
     assert!(!deliver.is_enabled());
     let reason =
-        t!("refusal-receiver-paused", server = message.to, note = format!("#{}", message.id));
+        t!("rejection-receiver-paused", server = message.to, note = format!("#{}", message.id));
     assert_eq!(deliver.description(), reason);
 }
 
@@ -205,7 +205,7 @@ fn a_message_is_readable_without_a_click() {
     let state = page.wait_until("the RequestVote messages", |state| state.messages.len() == 2);
     for Message { id, term, .. } in &state.messages {
         let text = page.message(*id).text();
-        let (name, term) = (t!("note-request-vote"), t!("note-term", term = term));
+        let (name, term) = (t!("message-request-vote"), t!("message-term", term = term));
         assert!(text.contains(name) && text.contains(term), "{text}");
     }
 }
@@ -214,9 +214,9 @@ fn a_message_is_readable_without_a_click() {
 fn a_message_has_a_complete_accessible_name() {
     let (page, state) = open_with_held_messages();
     for Message { id, from, to, term, .. } in &state.messages {
-        let (label, term) = (page.message(*id).label(), t!("note-term", term = term));
+        let (label, term) = (page.message(*id).label(), t!("message-term", term = term));
         let start =
-            pattern!("label-message", title = t!("note-request-vote"), from = from, to = to);
+            pattern!("label-message", title = t!("message-request-vote"), from = from, to = to);
         assert!(start.matches(&label) && label.contains(term), "{label}");
         assert!(label.contains("lastLogIndex"), "{label}");
     }
@@ -230,7 +230,7 @@ fn a_dot_becomes_a_card_when_selected() {
         let state = page.state();
         let message = *ids(&page, ".as-dot[data-note]").first().expect("some messages are dots");
         page.select_message(message);
-        assert!(page.message(message).text().contains(t!("note-request-vote")));
+        assert!(page.message(message).text().contains(t!("message-request-vote")));
         page.message_action(message, "Drop").click();
         let after = page.state();
         assert_eq!(after.messages.len(), state.messages.len() - 1);

@@ -18,12 +18,12 @@ fn open_with_denied_vote() -> Page {
         page.press(&["ArrowRight"]);
         page.wait_until("the message is delivered", |state| state.events == step);
     }
-    page.find("tab", t!("why-title")).click();
+    page.find("tab", t!("explanation-title")).click();
     page
 }
 
 fn sentence<'a>(page: &'a Page, expected: &Pattern) -> Element<'a> {
-    let sentences = page.find("log", t!("why-title")).buttons();
+    let sentences = page.find("log", t!("explanation-title")).buttons();
     let found = sentences.into_iter().find(|sentence| expected.is_in(&sentence.text()));
     found.unwrap_or_else(|| panic!("{expected}: {}", page.narration()))
 }
@@ -33,7 +33,7 @@ fn a_denied_vote_links_to_its_cause_and_to_a_what_if_branch() {
     let page = open_with_denied_vote();
     page.press(&["ArrowRight"]);
     page.wait_until("the simulation continues", |state| state.events == 7);
-    sentence(&page, &pattern!("tell-refuses-voted", server = "S3", from = "S2")).click();
+    sentence(&page, &pattern!("event-rejects-voted", server = "S3", from = "S2")).click();
     page.wait_until("the event's moment is shown", |state| state.events == 6);
     let cause = t!("figure-voted", other = "S1", from = "S2");
     assert!(page.body().contains(cause), "{}", page.narration());
@@ -49,19 +49,19 @@ fn a_denied_vote_links_to_its_cause_and_to_a_what_if_branch() {
     assert_eq!(
         page.status(),
         t!(
-            "notice-new-future",
+            "notice-new-branch",
             begun = t!("branch-name", number = 2),
             kept = t!("run-name", number = 1)
         )
     );
-    let deviation = pattern!("tell-though", why = pattern!("why-voted", other = "S1"));
+    let deviation = pattern!("event-though", why = pattern!("explanation-voted", other = "S1"));
     assert!(deviation.is_in(&page.narration()), "{}", page.narration());
 }
 
 #[test]
 fn the_narration_can_be_navigated_by_keyboard() {
     let page = open_with_denied_vote();
-    page.find("log", t!("why-title")).buttons()[0].focus();
+    page.find("log", t!("explanation-title")).buttons()[0].focus();
     page.press(&["ArrowDown", "ArrowDown", "Enter"]);
     let earlier = page.wait_until("an earlier moment is shown", |state| state.events < 6).events;
     page.press(&["ArrowUp", "Enter"]);
@@ -71,11 +71,12 @@ fn the_narration_can_be_navigated_by_keyboard() {
 #[test]
 fn the_timeline_is_scaled_by_events_in_hold_mode() {
     let page = open_with_denied_vote();
-    page.click(t!("tape-more"));
-    assert!(page.button(t!("tape-by-events")).is_pressed());
-    let bands = "return Array.from(document.querySelectorAll('.tape-band'), it => it.clientWidth);";
+    page.click(t!("timeline-more"));
+    assert!(page.button(t!("timeline-by-events")).is_pressed());
+    let bands =
+        "return Array.from(document.querySelectorAll('.timeline-band'), it => it.clientWidth);";
     let by_events: Vec<f64> = page.script(bands, &[]);
     assert!(matches!(by_events[..], [_term_0, term_1] if term_1 > 100.0), "{by_events:?}");
-    page.click(t!("tape-by-events"));
-    assert!(!page.button(t!("tape-by-events")).is_pressed());
+    page.click(t!("timeline-by-events"));
+    assert!(!page.button(t!("timeline-by-events")).is_pressed());
 }

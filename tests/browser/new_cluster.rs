@@ -30,7 +30,7 @@ fn invalid_settings_are_rejected_with_a_message() {
     page.state();
     page.click_in_menu(t!("button-new"));
     let range =
-        |field: &str, min: u32, max: u32| t!("new-mistake", field = field, min = min, max = max);
+        |field: &str, min: u32, max: u32| t!("new-error", field = field, min = min, max = max);
     let servers = range(t!("new-servers"), 3, 9);
     let cases: [(&[(&str, &str)], &str); 14] = [
         (&[(t!("new-servers"), "")], servers),
@@ -47,11 +47,11 @@ fn invalid_settings_are_rejected_with_a_message() {
         (&[(t!("new-heartbeat"), "0")], range(t!("new-heartbeat"), 1, 60_000)),
         (
             &[(t!("new-timeout-min"), "300"), (t!("new-timeout-max"), "150")],
-            t!("refusal-settings-election-timeout-reversed"),
+            t!("rejection-settings-election-timeout-reversed"),
         ),
         (
             &[(t!("new-latency-min"), "15"), (t!("new-latency-max"), "10")],
-            t!("refusal-settings-latency-reversed"),
+            t!("rejection-settings-latency-reversed"),
         ),
     ];
     for (fields, error) in cases {

@@ -122,7 +122,7 @@ fn the_presenter_controls_the_audience_view_and_the_cluster() {
     });
     assert!(!shows_answer(&page));
     page.switch_to_window(&presenter);
-    page.click(t!("view-table"));
+    page.click(t!("view-cluster"));
     page.click(t!("presenter-reveal"));
     page.click(t!("presenter-blank"));
     page.switch_to_window(&main_window);
@@ -136,7 +136,7 @@ fn the_presenter_controls_the_audience_view_and_the_cluster() {
     page.until("the presenter window shows the crash", |page| {
         page.has("button", t!("server-restart"))
     });
-    page.find("image", t!("presenter-picture"));
+    page.find("image", t!("presenter-image"));
     let is_down =
         "return !!frames[0].document.querySelector('[data-server=S1][data-alive=crashed]');";
     page.until("the preview shows the crash", |page| page.script(is_down, &[]));

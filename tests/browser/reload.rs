@@ -21,7 +21,7 @@ fn create_branches(page: &Page) -> State {
 /// Lists the branches, with the current one in brackets. Opens the panel and closes it again.
 fn branches(page: &Page) -> Vec<String> {
     page.press(&["f"]);
-    let all = page.find("list", t!("futures-title")).buttons().into_iter();
+    let all = page.find("list", t!("branches-title")).buttons().into_iter();
     let all = all.filter(|button| !button.text().is_empty());
     let names = all.map(|button| match button.is_pressed() {
         true => format!("[{}]", button.label()),
@@ -63,7 +63,7 @@ fn a_reload_restores_the_session() {
         page.reload();
         assert_eq!(page.state(), logs);
         assert!(page.is_view_selected(t!("view-logs")));
-        page.select_view(t!("view-table"));
+        page.select_view(t!("view-cluster"));
         assert_eq!(page.state(), held);
         page.press(&["h", "Space"]);
         page.wait_until("the simulation continues", |state| {
@@ -108,13 +108,13 @@ fn a_new_visit_starts_fresh_and_offers_the_last_session() {
     let before = create_branches(&page);
     let all = branches(&page);
     page.press(&["f"]);
-    assert!(!page.has("button", t!("futures-last")));
+    assert!(!page.has("button", t!("branches-last")));
 
     page.go_to("?seed=7&speed=5");
     assert!(page.state().playing);
     assert_eq!(branches(&page), [format!("[{}]", t!("run-name", number = 1))]);
     page.press(&["f"]);
-    page.click(t!("futures-last"));
+    page.click(t!("branches-last"));
     page.wait_until("the last session is restored", |state| *state == before);
     page.press(&["Escape"]);
     assert_eq!(branches(&page), all);
@@ -131,12 +131,12 @@ fn restoring_the_last_session_can_be_undone() {
     page.wait_for_leader();
     page.press(&["Space", "f"]);
     let current = page.state();
-    page.click(t!("futures-last"));
+    page.click(t!("branches-last"));
     page.wait_until("the last session is restored", |state| *state == last);
     page.press_chord(&["Control", "z"]);
     page.wait_until("the previous session is back", |state| *state == current);
-    assert_eq!(page.status(), t!("notice-took-back", what = t!("did-session")));
-    page.click(t!("futures-last"));
+    assert_eq!(page.status(), t!("notice-took-back", what = t!("undo-session")));
+    page.click(t!("branches-last"));
     page.wait_until("the last session is restored again", |state| *state == last);
     page.reload();
     assert_eq!(page.state(), last);
@@ -151,7 +151,7 @@ fn an_unreadable_last_session_does_not_replace_the_current_one() {
     page.wait_for_leader();
     page.press(&["Space", "f"]);
     let current = page.state();
-    page.click(t!("futures-last"));
+    page.click(t!("branches-last"));
     assert_eq!(page.state(), current);
     let status = page.status();
     assert!(pattern!("notice-kept-unreadable").matches(&status), "{status}");
@@ -173,7 +173,7 @@ fn unavailable_storage_is_reported() {
         });
         page.wait_for_leader();
         page.press(&["f"]);
-        page.find("list", t!("futures-title"));
+        page.find("list", t!("branches-title"));
         page.press(&["t", "Escape"]);
         page.reload();
     }

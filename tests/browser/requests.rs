@@ -18,7 +18,7 @@ fn a_request_is_replicated_and_committed() {
     page.click("Client request");
     let both = format!("a@{term} b@{term}");
     page.wait_until("“b” is committed", |state| all_committed(state, &both));
-    let reply = pattern!("tell-answers", count = 1);
+    let reply = pattern!("event-answers", count = 1);
     assert!(reply.is_in(&page.narration()), "{}", page.narration());
 }
 
@@ -87,6 +87,6 @@ fn a_follower_redirects_the_client_to_the_leader() {
     page.server_action(&follower, t!("server-request")).click();
     let term = leader.term;
     page.wait_until("“a” is committed", |state| all_committed(state, &format!("a@{term}")));
-    let sentence = t!("tell-sends-on", values = "a", server = follower, leader = leader.name);
+    let sentence = t!("event-sends-on", values = "a", server = follower, leader = leader.name);
     assert!(page.narration().contains(sentence), "{}", page.narration());
 }

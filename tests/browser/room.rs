@@ -72,7 +72,7 @@ fn open_room_for_two(host: &RoomHost, query: &str) -> (Page, [Page; 2]) {
     let (presenter, code) = open_room(host, query);
     let phones = ["Ann", "Bob"].map(|name| join(host, &code, name));
     wait_for_participants(&presenter, 2);
-    presenter.click(t!("room-to-table"));
+    presenter.click(t!("room-to-group"));
     (presenter, phones)
 }
 
@@ -142,7 +142,7 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
     for phone in &phones {
         phone.until("the phone has a seat", |page| room_status(page).0 == "seat");
     }
-    presenter.click(t!("room-to-table"));
+    presenter.click(t!("room-to-group"));
     let all: Vec<&Page> = phones.iter().chain([&presenter]).collect();
     wait_for_seats(&presenter);
     presenter.click("Step");
@@ -166,13 +166,13 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
         // A message is delivered when the sender's player presses its button.
         let has_message = |phone: &Page| {
             phone.script::<bool>(
-                "return !!document.querySelector('.room-notes button:not(:disabled)');",
+                "return !!document.querySelector('.room-messages button:not(:disabled)');",
                 &[],
             )
         };
         presenter.until("a message can be delivered", |_| phones.iter().any(has_message));
         let sender = phones.iter().find(|phone| has_message(phone)).expect("a phone has a message");
-        let deliver = "document.querySelector('.room-notes button:not(:disabled)')?.click();";
+        let deliver = "document.querySelector('.room-messages button:not(:disabled)')?.click();";
         sender.script::<()>(deliver, &[]);
     }
     wait_until_in_sync(&all);
@@ -189,7 +189,7 @@ fn open_room_with_relay(host: &RoomHost) -> (Page, Page, Relay) {
     let (presenter, code) = open_room(host, "servers=3&seed=7");
     let relay = Relay::start(&host.address);
     let phone = enter_room(Page::visit(&relay.url, PHONE, &format!("lang=en&room={code}")), "Ann");
-    presenter.click(t!("room-to-table"));
+    presenter.click(t!("room-to-group"));
     wait_until_in_sync(&[&presenter, &phone]);
     (presenter, phone, relay)
 }
@@ -264,7 +264,7 @@ fn add_device(host: &RoomHost, laptop: &Page) -> Page {
     laptop.until("the used link disappears", |page| {
         page.script("return !document.querySelector('.room-device');", &[])
     });
-    laptop.click(t!("room-to-table"));
+    laptop.click(t!("room-to-group"));
     tablet
 }
 
@@ -299,7 +299,7 @@ fn a_presenter_uses_two_devices_and_continues_with_one() {
 fn the_room_badge_stays_off_the_stage() {
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "servers=3&seed=7");
-    presenter.click(t!("room-to-table"));
+    presenter.click(t!("room-to-group"));
     presenter.button(t!("room-badge", code = code));
     for screen in [TABLET, PHONE, LANDSCAPE] {
         presenter.resize(screen);
@@ -428,7 +428,7 @@ fn an_early_delivery_does_not_derail_a_game() {
     let phones: Vec<Page> = ["Ann", "Bob", "Eve"].map(|name| join(&host, &code, name)).into();
     wait_for_participants(&presenter, 3);
     presenter.click(t!("room-lots"));
-    presenter.click(t!("room-to-table"));
+    presenter.click(t!("room-to-group"));
     let is_s1 = |phone: &&Page| phone.body().contains(t!("room-you-are", server = "S1"));
     presenter.until("a phone plays S1", |_| phones.iter().any(|phone| is_s1(&phone)));
     let leader = phones.iter().find(is_s1).expect("a phone matches");
@@ -444,7 +444,7 @@ fn an_early_delivery_does_not_derail_a_game() {
             page.until("the answer is executed", |page| room_status(page).1 > before);
             wait_until_in_sync(&[page, leader]);
         }
-        leader.script("return document.querySelectorAll('.room-notes button').length == 2;", &[])
+        leader.script("return document.querySelectorAll('.room-messages button').length == 2;", &[])
     });
     let before = room_status(&presenter).1;
     send_to_s2_button(leader).click();
@@ -503,7 +503,7 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
         - [x] Certainly not\n  It is markup.\n- [ ] Of course\n  Look again.\n";
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "seed=7");
-    presenter.click(t!("room-to-table"));
+    presenter.click(t!("room-to-group"));
     presenter.script::<()>(DROP_FILE, &[json!(source)]);
     let phone = join(&host, &code, "Ann");
     for text in ["<img src=x>", "(example.org)", "Of course", t!("lesson-custom")] {

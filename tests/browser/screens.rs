@@ -1,5 +1,5 @@
 //! Tests the page on every screen size. It must not scroll horizontally, every control must be
-//! reachable, and the *stage* (the drawing of the cluster) must be large enough.
+//! reachable, and the stage must be large enough.
 
 use serde_json::json;
 
@@ -175,9 +175,9 @@ fn a_phone_shows_the_other_controls_and_the_inspector_on_request() {
     let main = ["Pause", "Step", "Crash leader", "Client request"];
     assert_eq!(page.texts(".actions .button-name"), main);
     assert_eq!(page.texts("[data-log-row]").len(), 5);
-    assert!(!page.has("tab", t!("why-title")));
+    assert!(!page.has("tab", t!("explanation-title")));
     page.click(t!("button-inspector"));
-    page.find("tab", t!("why-title")).click();
+    page.find("tab", t!("explanation-title")).click();
     page.show_all_controls();
     page.click("Force split vote");
     assert_eq!(page.script::<Vec<String>>(TARGETS, &[]), [""; 0]);

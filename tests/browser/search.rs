@@ -69,7 +69,10 @@ fn next_line(page: &Page) -> String {
 fn a_counterexample_replays_line_by_line_to_the_violation() {
     let page = open_with_rule_disabled(t!("rule-current-term"));
     page.click(t!("search-start"));
-    wait_for_report(&page, &pattern!("search-found", property = t!("lamp-leader-completeness")));
+    wait_for_report(
+        &page,
+        &pattern!("search-found", property = t!("property-label-leader-completeness")),
+    );
     page.click(t!("search-play"));
     let start = page.wait_until("the script is loaded", |state| state.servers.len() == 3);
     assert_eq!(

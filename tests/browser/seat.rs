@@ -75,7 +75,7 @@ fn answers_are_scored_but_do_not_change_the_run() {
         answer(&page, &[choice, next_term(), "S1"]);
         let verdict = page.find("region", result).inside();
         assert!(verdict.text().contains(t!("seat-does", answer = grant())));
-        assert!(pattern!("tell-votes", server = "S3").is_in(&verdict.text()));
+        assert!(pattern!("event-votes", server = "S3").is_in(&verdict.text()));
         let after = page.state();
         assert_eq!((&after.servers, &after.messages), (&unseated.servers, &unseated.messages));
         verdict.button(t!("seat-go-on")).click();
@@ -236,9 +236,9 @@ fn search_result(page: &Page) -> String {
 fn a_harmful_answer_comes_with_a_counterexample() {
     let page = Page::open("seed=42&lang=en&speed=1000");
     answer_two_candidates(&page, grant());
-    let harm = pattern!("outlook-harm", property = t!("lamp-election-safety"));
+    let harm = pattern!("lookahead-harm", property = t!("property-label-election-safety"));
     page.until("the search finds a violation", |page| harm.is_in(&search_result(page)));
-    page.click(t!("outlook-show"));
+    page.click(t!("lookahead-show"));
     for _ in 0..20 {
         let is_violated = page.state().properties.iter().any(|(_, holds)| !holds);
         if is_violated {
@@ -263,6 +263,6 @@ fn a_harmless_answer_reports_the_search_bounds() {
     answer(&page, &[deny()]);
     page.click(t!("seat-deviate"));
     page.until("the search has finished", |page| {
-        pattern!("outlook-nothing").is_in(&search_result(page))
+        pattern!("lookahead-nothing").is_in(&search_result(page))
     });
 }

@@ -106,7 +106,7 @@ fn a_link_restores_the_same_state() {
     let (state, fragment) = share(&page);
     page.go_to(&fragment);
     assert_eq!(page.state(), state);
-    assert!(page.is_view_selected(t!("view-table")));
+    assert!(page.is_view_selected(t!("view-cluster")));
     page.press(&["Space"]);
     page.wait_until("the simulation continues", |now| now.playing && now.events > state.events);
 }
@@ -119,13 +119,13 @@ fn a_link_restores_the_view_and_mode() {
     let held = page.state();
     assert_eq!((held.mode.as_str(), held.playing), ("hold", false));
     assert!(!held.messages.is_empty());
-    for view in [t!("view-logs"), t!("view-diagram"), t!("view-table")] {
+    for view in [t!("view-logs"), t!("view-diagram"), t!("view-cluster")] {
         page.select_view(view);
         let (state, fragment) = share(&page);
         page.go_to(&fragment);
         assert!(page.is_view_selected(view), "{view}");
         assert_eq!(page.state(), state, "{view}");
-        page.select_view(t!("view-table"));
+        page.select_view(t!("view-cluster"));
         assert_eq!(page.state(), held, "{view}");
     }
 }
@@ -144,7 +144,7 @@ fn an_invalid_link_is_reported_and_a_fresh_cluster_starts() {
     for (fragment, sentence) in [
         (cut, pattern!("link-cut")),
         (altered, pattern!("link-altered")),
-        (newer, pattern!("link-from-the-future", version = 9)),
+        (newer, pattern!("link-newer-version", version = 9)),
         (too_long, pattern!("link-too-long")),
         ("#%00<b>".to_owned(), pattern!("link-not-a-link")),
     ] {

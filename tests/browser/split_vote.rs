@@ -47,7 +47,7 @@ fn without_a_majority_there_is_nothing_to_split() {
     page.server_action(&other.expect("two servers are running").name, t!("server-crash")).click();
     let button = page.button("Force split vote");
     assert!(!button.is_enabled());
-    assert_eq!(button.description(), t!("refusal-split-vote-no-majority"));
+    assert_eq!(button.description(), t!("rejection-split-vote-no-majority"));
 }
 
 fn split_at_startup(servers: u32) {
@@ -85,6 +85,6 @@ fn split(page: &Page, faster: usize) {
     let elected = seen.iter().find(|s| s.term == term && s.role == "leader");
     assert_eq!(elected, None, "term {term} had a leader");
     assert!(leader.term > term);
-    let sentence = t!("tell-vote-split", term = term);
+    let sentence = t!("event-vote-split", term = term);
     assert!(page.narration().contains(sentence), "{}", page.narration());
 }

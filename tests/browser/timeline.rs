@@ -40,7 +40,7 @@ fn play_eventful_run(page: &Page) -> State {
 fn the_slider_seeks_by_keyboard() {
     let page = Page::open("seed=42&speed=5");
     let end = play_eventful_run(&page).events;
-    let slider = page.find("slider", t!("tape-time"));
+    let slider = page.find("slider", t!("timeline-time"));
     slider.focus();
     let at = |keys: &[&str]| {
         page.press(keys);
@@ -51,7 +51,7 @@ fn the_slider_seeks_by_keyboard() {
     assert_eq!(at(&["ArrowRight"]), end - 2);
     assert!(
         ["yes", "no"].iter().any(|leads| pattern!(
-            "tape-now",
+            "timeline-now",
             leads = leads,
             place = end - 2,
             all = end
@@ -74,9 +74,9 @@ fn the_slider_seeks_by_keyboard() {
 fn the_slider_ends_at_its_maximum_on_both_scales() {
     let page = Page::open("seed=42&speed=5");
     play_eventful_run(&page);
-    page.click(t!("tape-more"));
+    page.click(t!("timeline-more"));
     for _ in 0..2 {
-        page.click(t!("tape-by-events"));
+        page.click(t!("timeline-by-events"));
         let (now, max): (String, String) = page.script(
             "const it = document.querySelector('[role=slider]');
              return [it.ariaValueNow, it.ariaValueMax];",
@@ -105,7 +105,7 @@ fn the_timeline_keeps_its_width_while_seeking() {
     page.wait_for_leader();
     let right_end = timeline_point(&page, 1.0);
     click_timeline(&page, 0.01);
-    page.find("button", t!("tape-live"));
+    page.find("button", t!("timeline-live"));
     assert_eq!(timeline_point(&page, 1.0), right_end);
 }
 
@@ -113,11 +113,11 @@ fn the_timeline_keeps_its_width_while_seeking() {
 fn the_history_updates_when_dragging_stops() {
     let page = Page::open("seed=42&speed=5");
     play_eventful_run(&page);
-    page.find("tab", t!("why-title")).click();
-    assert!(!page.narration().contains(t!("why-empty")));
+    page.find("tab", t!("explanation-title")).click();
+    assert!(!page.narration().contains(t!("explanation-empty")));
     page.drag(timeline_point(&page, 0.9), timeline_point(&page, 0.01));
     page.wait_until("the run is at its start", |state| state.events == 0);
-    page.until("the history is empty", |page| page.narration().contains(t!("why-empty")));
+    page.until("the history is empty", |page| page.narration().contains(t!("explanation-empty")));
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn timers_update_when_dragging_stops() {
     play_eventful_run(&page);
     // The first seek adds the Latest button, which narrows the timeline and changes its scale.
     click_timeline(&page, 0.4);
-    page.button(t!("tape-live"));
+    page.button(t!("timeline-live"));
     click_timeline(&page, 0.01);
     page.wait_until("the run is at its start", |state| state.events == 0);
     let at_the_start = timers(&page);
@@ -147,7 +147,7 @@ fn timers_update_when_dragging_stops() {
 fn a_marker_seeks_to_just_after_its_event() {
     let page = Page::open("seed=42&speed=5");
     let end = play_eventful_run(&page);
-    let marks = page.whole().find("toolbar", t!("tape-marks")).buttons();
+    let marks = page.whole().find("toolbar", t!("timeline-marks")).buttons();
     let crash_of = |name: &str| {
         marks.iter().find(|mark| mark.label().contains(t!("mark-crashed", server = name)))
     };
@@ -162,7 +162,7 @@ fn a_marker_seeks_to_just_after_its_event() {
     assert_eq!(page.state().server(&name).alive, "up", "just before the crash");
 
     // The markers can also be reached by keyboard.
-    let marks = page.whole().find("toolbar", t!("tape-marks")).buttons();
+    let marks = page.whole().find("toolbar", t!("timeline-marks")).buttons();
     marks[0].focus();
     page.press(&["ArrowRight"]);
     page.wait_for_focus(&marks[1].label());
@@ -174,29 +174,29 @@ fn a_marker_seeks_to_just_after_its_event() {
 fn zooms_from_ten_milliseconds_to_the_whole_run() {
     let page = Page::open("seed=42&speed=5");
     play_eventful_run(&page);
-    page.click(t!("tape-more"));
-    assert!(!page.button(t!("tape-whole-run")).is_enabled());
-    page.click(t!("tape-last-second"));
+    page.click(t!("timeline-more"));
+    assert!(!page.button(t!("timeline-whole-run")).is_enabled());
+    page.click(t!("timeline-last-second"));
     assert!(
-        page.button(t!("tape-whole-run")).is_enabled()
-            || !page.button(t!("tape-zoom-out")).is_enabled()
+        page.button(t!("timeline-whole-run")).is_enabled()
+            || !page.button(t!("timeline-zoom-out")).is_enabled()
     );
-    while page.button(t!("tape-zoom-in")).is_enabled() {
-        page.click(t!("tape-zoom-in"));
+    while page.button(t!("timeline-zoom-in")).is_enabled() {
+        page.click(t!("timeline-zoom-in"));
     }
     let times: String =
-        page.script("return document.querySelector('.tape-tick:last-of-type').innerText;", &[]);
+        page.script("return document.querySelector('.timeline-tick:last-of-type').innerText;", &[]);
     assert!(times.is_empty() || pattern!("number-seconds").matches(&times), "{times}");
-    assert_eq!(page.button(t!("tape-zoom-in")).description(), t!("tape-closest"));
-    page.click(t!("tape-whole-run"));
-    assert_eq!(page.button(t!("tape-whole-run")).description(), t!("tape-widest"));
+    assert_eq!(page.button(t!("timeline-zoom-in")).description(), t!("timeline-closest"));
+    page.click(t!("timeline-whole-run"));
+    assert_eq!(page.button(t!("timeline-whole-run")).description(), t!("timeline-widest"));
 }
 
 #[test]
 fn jumps_lead_to_elections_commits_and_events_of_a_server() {
     let page = Page::open("seed=42&speed=5");
     let end = play_eventful_run(&page).events;
-    page.click(t!("tape-more"));
+    page.click(t!("timeline-more"));
     page.click(t!("jump-previous", what = t!("jump-election")));
     let elected = page.state();
     assert!(elected.events <= end);
@@ -218,9 +218,9 @@ fn jumps_lead_to_elections_commits_and_events_of_a_server() {
         page.button(previous_commit).description(),
         t!("jump-nothing-before", what = commit)
     );
-    page.click(t!("tape-live"));
+    page.click(t!("timeline-live"));
     assert_eq!(page.state().events, end);
-    assert!(!page.has("button", t!("tape-live")));
+    assert!(!page.has("button", t!("timeline-live")));
 }
 
 #[test]
@@ -233,9 +233,9 @@ fn a_bookmark_can_be_named_found_and_removed() {
     page.button(t!("bookmark-go", name = "before the end"));
     page.press(&["Escape"]);
 
-    page.click(t!("tape-live"));
+    page.click(t!("timeline-live"));
     assert_eq!(page.state().events, end);
-    page.click(t!("tape-more"));
+    page.click(t!("timeline-more"));
     page.click(t!("bookmark-button"));
     page.click(t!("bookmark-go", name = "before the end"));
     assert_eq!(page.state().events, end - 2);
@@ -263,8 +263,8 @@ fn bookmark_changes_can_be_undone() {
         (is_listed(), page.status())
     };
     assert!(is_listed());
-    let added = t!("did-bookmarked", name = "the end");
-    let removed = t!("did-unmarked", name = "the end");
+    let added = t!("undo-bookmarked", name = "the end");
+    let removed = t!("undo-unmarked", name = "the end");
     assert_eq!(after(&["Control", "z"]), (false, t!("notice-took-back", what = added).into()));
     assert_eq!(
         after(&["Control", "Shift", "z"]),
@@ -280,13 +280,15 @@ fn the_timeline_leaves_room_for_the_stage() {
     for (screen, max_height) in [(PROJECTOR, 64.0), (PHONE, 44.0)] {
         let page = Page::open_on(screen, "seed=42&speed=5");
         play_eventful_run(&page);
-        page.click(t!("tape-more"));
-        let height: f64 = page
-            .script("return document.querySelector('.tape').getBoundingClientRect().height;", &[]);
+        page.click(t!("timeline-more"));
+        let height: f64 = page.script(
+            "return document.querySelector('.timeline').getBoundingClientRect().height;",
+            &[],
+        );
         assert!(height <= max_height, "{height} on {screen:?}");
-        let cut: Vec<String> = page.script(include_str!("scripts/tape.js"), &[]);
+        let cut: Vec<String> = page.script(include_str!("scripts/timeline.js"), &[]);
         assert!(cut.is_empty(), "on {screen:?}: {cut:#?}");
         page.press(&["Escape"]);
-        page.until("the tools close", |page| !page.has("button", t!("tape-zoom-in")));
+        page.until("the tools close", |page| !page.has("button", t!("timeline-zoom-in")));
     }
 }

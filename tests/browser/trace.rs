@@ -24,14 +24,14 @@ fn wait_for(page: &Page, text: &str) {
 
 /// Returns the description of the second line of [`TRACE`].
 fn second_line() -> &'static str {
-    let rpc = t!("note-request-vote");
+    let rpc = t!("message-request-vote");
     let message = t!("trace-of-term", message = rpc, term = 1);
     t!("trace-event-received", server = 2, message = message, other = 1)
 }
 
 /// Returns the two texts that a card shows for having voted for server 1 and for not having voted.
 fn votes() -> [&'static str; 2] {
-    [t!("sheet-voted", server = 1), t!("sheet-voted-nobody")]
+    [t!("card-voted", server = 1), t!("card-voted-nobody")]
 }
 
 /// Returns the text of a server's card.
@@ -77,7 +77,7 @@ fn the_first_violation_is_shown_with_its_line_and_the_servers() {
 #[test]
 fn the_verdict_says_what_was_not_read_or_checked() {
     let page = Page::open("seed=7&speed=1000");
-    let properties = "return [...document.querySelectorAll('.trace-lamps .lamp')].map((it) => it.dataset.holds);";
+    let properties = "return [...document.querySelectorAll('.trace-properties .property')].map((it) => it.dataset.holds);";
     drop_file(&page, "{\"server\":1,\"event\":\"state\",\"term\":2}\n{\"server\":1}\n");
     wait_for(&page, t!("trace-field-missing", field = "event"));
     page.until("nothing is checked", |page| status(page) == "trace unchecked");
@@ -102,7 +102,7 @@ fn a_failed_test_opens_at_the_failure_and_shows_nothing_green() {
     wait_for(&page, t!("trace-failure"));
     page.until("the test's last step is shown", |page| line(page).trim() == last.trim());
     assert_eq!(page.count("[data-warning=test-failure]"), 1);
-    assert_eq!(page.count(".trace-allowed, .trace-lamps [data-holds=true]"), 0);
+    assert_eq!(page.count(".trace-allowed, .trace-properties [data-holds=true]"), 0);
     accessibility::check_now(&page, "with a failed test");
 }
 
@@ -158,7 +158,7 @@ fn a_line_is_described_and_its_message_is_drawn() {
     wait_for(&page, second_line());
     let message = "return document.querySelector('.trace .message[data-from=\"1\"][data-to=\"2\"]').innerText;";
     let message: String = page.script(message, &[]);
-    assert!(message.contains(t!("note-vote-granted")), "{message}");
+    assert!(message.contains(t!("message-vote-granted")), "{message}");
     page.press(&["l"]);
     let logs = "return [...document.querySelectorAll('.trace-logs td:nth-child(2)')].map((it) => it.title);";
     page.until("the logs are aligned", |page| page.script::<Vec<String>>(logs, &[]) == ["", "1"]);
@@ -226,7 +226,7 @@ fn solved_exercises_stay_marked_when_storage_is_full() {
 #[test]
 fn playback_pauses_as_soon_as_it_shows_the_last_line() {
     const RECORD: &str = "
-        const footer = document.querySelector('.trace-tape');
+        const footer = document.querySelector('.trace-timeline');
         new MutationObserver(() => {
             if (document.querySelector('.trace-raw code').textContent.includes('leader'))
                 window.controlsAtEnd ??= footer.textContent;

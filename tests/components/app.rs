@@ -96,7 +96,7 @@ fn the_buttons_have_their_stable_names() {
     assert!(everywhere.iter().all(|name| held.contains(*name)), "{held:?}");
     assert!(held.contains(en!("button-play")) && !held.contains(en!("button-pause")));
     assert!(
-        [en!("note-deliver"), en!("note-drop"), en!("note-duplicate")]
+        [en!("message-deliver"), en!("message-drop"), en!("message-duplicate")]
             .iter()
             .all(|name| held.contains(*name))
     );
@@ -150,8 +150,17 @@ fn the_page_has_landmarks_and_one_top_heading() {
 fn no_text_is_missing() {
     let is_key = |word: &str| {
         [
-            "app-", "button-", "server-", "sheet-", "note-", "tell-", "card-", "logs-", "legend-",
-            "client-", "refusal-", "lamp-",
+            "app-",
+            "button-",
+            "server-",
+            "message-",
+            "event-",
+            "card-",
+            "logs-",
+            "legend-",
+            "client-",
+            "rejection-",
+            "property-label-",
         ]
         .iter()
         .any(|family| word.starts_with(family))
@@ -184,7 +193,7 @@ fn an_embedded_page_has_only_the_stage_the_logs_and_the_clock() {
     let rendered = embedded(&fresh(3));
     assert_eq!(rendered.all("[data-server]").len(), 3);
     assert_eq!(rendered.all("[data-log-row]").len(), 3);
-    assert!(!rendered.has("header, .side > *, .tape, .actions"));
+    assert!(!rendered.has("header, .side > *, .timeline, .actions"));
     let buttons = rendered.all("footer button").into_iter().map(name);
     assert_eq!(
         buttons.collect::<Vec<_>>(),

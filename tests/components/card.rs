@@ -42,9 +42,9 @@ fn with_leader_s1() -> TestCluster {
 fn a_follower_shows_its_timer_and_its_vote() {
     let rendered = card(&with_leader_s1(), 3);
     rendered.assert_snapshot("card-follower");
-    assert_eq!(rendered.plain_text(".card-vote"), en!("sheet-voted", server = s(1)));
+    assert_eq!(rendered.plain_text(".card-vote"), en!("card-voted", server = s(1)));
     assert!(rendered.has(".timer-left"));
-    assert_eq!(card(&TestCluster::new(3), 1).plain_text(".card-vote"), en!("sheet-voted-nobody"));
+    assert_eq!(card(&TestCluster::new(3), 1).plain_text(".card-vote"), en!("card-voted-nobody"));
 }
 
 #[test]
@@ -148,7 +148,7 @@ fn term_colors_repeat_after_six() {
     );
     let rendered = card(&TestCluster::booted(&[persistent_state(27, None, &[])]), 1);
     assert!(rendered.has("section.term-3"));
-    assert_eq!(rendered.plain_text(".card-term"), format!("{} 27", en!("sheet-term")));
+    assert_eq!(rendered.plain_text(".card-term"), format!("{} 27", en!("card-term")));
 }
 
 /// Users must be able to tell the states apart without relying on color.

@@ -84,7 +84,7 @@ fn members_are_chosen_individually_and_rejected_with_a_reason() {
     let state = apply(state, [UiAction::TogglePanel(Panel::Members)]);
     let rendered = page(&state);
     assert_eq!(rendered.reason(en!("members-add", server = s(4))), None);
-    assert_eq!(rendered.reason(en!("members-apply")), Some(en!("refusal-change-no-change")));
+    assert_eq!(rendered.reason(en!("members-apply")), Some(en!("rejection-change-no-change")));
     assert_eq!(rendered.button("S2").attr("aria-pressed"), Some("true"));
     assert_eq!(rendered.button("S4").attr("aria-pressed"), Some("false"));
     let state = apply(state, [UiAction::ToggleMember(s(2))]);
@@ -93,7 +93,7 @@ fn members_are_chosen_individually_and_rejected_with_a_reason() {
     let rendered = page(&state);
     let paragraphs = rendered.all_texts("section.panel > p");
     assert_eq!(paragraphs[0], en!("members-joint", old = "S1 S2 S3", new = "S1 S3"));
-    let reason = en!("refusal-change-not-committed");
+    let reason = en!("rejection-change-not-committed");
     assert_eq!(rendered.reason(en!("members-add", server = s(4))), Some(reason));
 }
 
@@ -134,7 +134,7 @@ fn a_snapshot_replaces_its_entries() {
     let card = format!("[data-server={leader}]");
     assert_eq!(rendered.attr(&card, "data-snapshot"), Some("2@1"));
     assert_eq!(rendered.attr(&card, "data-log"), Some(""));
-    let nothing_new = en!("refusal-nothing-to-compact", server = leader);
+    let nothing_new = en!("rejection-nothing-to-compact", server = leader);
     assert_eq!(rendered.reason(en!("server-snapshot")), Some(nothing_new));
 }
 
@@ -165,7 +165,7 @@ fn unsynced_entries_are_marked_until_they_are_written() {
     let settings = Settings { disk_lies, ..*state.cluster().settings() };
     let state = apply(state, [ClusterAction::Execute(Command::Set(settings))]);
     assert_eq!(page(&state).button(en!("server-disk-lies")).attr("aria-pressed"), Some("true"));
-    let faulty = en!("refusal-disk-lies", server = other);
+    let faulty = en!("rejection-disk-lies", server = other);
     assert_eq!(page(&state).reason(en!("server-fail-write")), Some(faulty));
 }
 
@@ -235,10 +235,10 @@ fn settings_are_switches_with_a_sentence_each() {
 #[test]
 fn fault_injection_has_a_switch_and_a_slider() {
     let state = apply(fresh(3), [UiAction::TogglePanel(Panel::Settings)]);
-    assert_eq!(page(&state).button(en!("setting-trouble")).attr("aria-checked"), Some("false"));
+    assert_eq!(page(&state).button(en!("setting-faults")).attr("aria-checked"), Some("false"));
     let state = apply(state, [ClockAction::InjectFaults(Some(20))]);
     let rendered = page(&state);
-    assert_eq!(rendered.button(en!("setting-trouble")).attr("aria-checked"), Some("true"));
+    assert_eq!(rendered.button(en!("setting-faults")).attr("aria-checked"), Some("true"));
     assert_eq!(rendered.attr(".setting input[type=range]", "value"), Some("20"));
 }
 
@@ -274,7 +274,7 @@ fn every_disabled_rule_is_shown_in_the_banner_until_it_is_restored() {
 fn a_violation_is_reported_and_its_servers_are_marked() {
     let rendered = page(&violated());
     let banner = rendered.plain_text(".banner [role=alert]");
-    let property = en!("lamp-election-safety");
+    let property = en!("property-label-election-safety");
     let violation = en!("violation-two-leaders", first = s(1), second = s(2), term = 1_u64);
     assert_eq!(banner, format!("✗ {property}: {violation} {}", en!("banner-stopped")));
     let marked: Vec<_> =

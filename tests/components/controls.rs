@@ -4,7 +4,7 @@
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, Notice, RunLimit, TravelAction, UiAction,
 };
-use cluster::history::{MAX_ACTS, MAX_MOMENTS};
+use cluster::history::{MAX_COMMANDS, MAX_MOMENTS};
 use cluster::{Command, Refusal};
 use raft_workshop::app::controls::action_bar;
 use test_support::{s, servers};
@@ -48,9 +48,9 @@ fn back_crash_and_heal_start_out_disabled() {
     let rendered = render(&fresh(5));
     let back = en!("notice-nothing-before");
     assert_eq!(rendered.reason(en!("button-back")), Some(back));
-    assert_eq!(rendered.reason(en!("button-crash-leader")), Some(en!("refusal-no-leader")));
-    assert_eq!(rendered.reason(en!("button-request")), Some(en!("refusal-no-leader")));
-    let nothing_to_heal = en!("refusal-nothing-to-heal");
+    assert_eq!(rendered.reason(en!("button-crash-leader")), Some(en!("rejection-no-leader")));
+    assert_eq!(rendered.reason(en!("button-request")), Some(en!("rejection-no-leader")));
+    let nothing_to_heal = en!("rejection-nothing-to-heal");
     assert_eq!(rendered.reason(en!("button-heal")), Some(nothing_to_heal));
     for button in [
         en!("button-pause"),
@@ -120,7 +120,7 @@ fn the_speed_is_shown_and_its_limits_disable_the_buttons() {
 
 #[test]
 fn split_vote_explains_why_it_is_disabled() {
-    let alone = en!("refusal-split-vote-alone");
+    let alone = en!("rejection-split-vote-alone");
     assert_eq!(render(&fresh(1)).reason(en!("button-split-vote")), Some(alone));
     let state = apply(
         fresh(3),
@@ -129,7 +129,7 @@ fn split_vote_explains_why_it_is_disabled() {
             ClusterAction::Execute(Command::Crash(s(2))),
         ],
     );
-    let no_majority = en!("refusal-split-vote-no-majority");
+    let no_majority = en!("rejection-split-vote-no-majority");
     assert_eq!(render(&state).reason(en!("button-split-vote")), Some(no_majority));
 }
 
@@ -138,7 +138,7 @@ fn step_explains_that_nothing_can_happen() {
     let crashes =
         (1..=3).map(|server| Action::Cluster(ClusterAction::Execute(Command::Crash(s(server)))));
     let rendered = render(&apply(fresh(3), crashes));
-    let reason = en!("refusal-nothing-can-happen");
+    let reason = en!("rejection-nothing-can-happen");
     assert_eq!(rendered.reason(en!("button-step")), Some(reason));
 }
 
@@ -185,7 +185,7 @@ fn a_failed_action_is_reported_in_the_status_line() {
     assert_eq!(render(&fresh(3)).plain_text("[role=status]"), "");
     assert_eq!(
         notice(fresh(3), Action::Cluster(ClusterAction::CrashLeader)),
-        en!("refusal-no-leader")
+        en!("rejection-no-leader")
     );
     assert_eq!(notice(fresh(3), Action::Travel(TravelAction::Back)), en!("notice-nothing-before"));
     let type_and_ask = |text: &str| {
@@ -204,7 +204,7 @@ fn a_failed_action_is_reported_in_the_status_line() {
 fn a_run_at_its_limit_offers_to_continue_in_a_new_cluster() {
     let with_notice = |notice: Notice| render(&fresh(3).after(UiAction::Notify(notice)));
     let commands = with_notice(Notice::LimitReached(RunLimit::Commands));
-    let notice = en!("notice-full-acts", most = MAX_ACTS);
+    let notice = en!("notice-full-actions", most = MAX_COMMANDS);
     assert_eq!(commands.plain_text("[role=status]"), [notice, en!("new-from-here")].concat());
     assert_eq!(commands.reason(en!("new-from-here")), None);
     let events = with_notice(Notice::LimitReached(RunLimit::Steps));

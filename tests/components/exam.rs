@@ -68,7 +68,8 @@ fn a_replay_skips_the_setup_and_ends_at_the_questions_logs() {
     let has_line = |state: &AppState| {
         state.timeline().program().is_some_and(|program| program.next_line().is_some())
     };
-    for task in (0..exam::CHOSEN).filter_map(exam::task).filter(|task| task.script.is_some()) {
+    for task in (0..exam::CURATED_COUNT).filter_map(exam::task).filter(|task| task.script.is_some())
+    {
         let mut state = replay_actions(&task, false).into_iter().fold(fresh(5), AppState::after);
         let next =
             state.timeline().program().and_then(|it| Some(it.next_line()?.command.to_string()));
@@ -87,7 +88,7 @@ fn a_replay_skips_the_setup_and_ends_at_the_questions_logs() {
 
 #[test]
 fn every_question_fits_a_room_poll() {
-    for number in 0..exam::CHOSEN + 100 {
+    for number in 0..exam::CURATED_COUNT + 100 {
         let task = exam::task(number).expect("every number has a question");
         assert!(task.choices().len() <= MAX_CHOICES.into(), "question {number}");
     }

@@ -79,7 +79,7 @@ fn the_last_change_is_shown_with_before_and_after() {
     .assert_eq(&rows.join("\n"));
     assert!(!rows.iter().any(|row| row.starts_with("log[]")), "{rows:#?}");
     let explanation = rendered.plain_text(".changed-why");
-    let sentence = en!("tell-stands-forced", server = s(1), term = 1_u64);
+    let sentence = en!("event-campaigns-forced", server = s(1), term = 1_u64);
     assert_eq!(explanation, format!("0.239 s · §5.2{sentence}"));
 }
 
@@ -147,17 +147,17 @@ fn received_messages_are_shown_with_their_outcome() {
         found.expect("the message is in flight").id
     };
     let rendered = render(&state, s(2));
-    assert_eq!(rendered.all(".received-note").len(), 0);
+    assert_eq!(rendered.all(".received-message").len(), 0);
     assert!(rendered.html().contains(en!("inspector-received-none")));
     let state = apply(state.clone(), [ClusterAction::Deliver(message(1, 2, &state))]);
     let rendered = render(&state, s(2));
-    let received = rendered.plain_text(".received-note");
+    let received = rendered.plain_text(".received-message");
     expect!["0.239 s · from S1RequestVote · term 1, lastLogIndex 0, lastLogTerm 0✗ rejected. S2 denies S1 its vote: it already voted for itself in term 1."].assert_eq(&received);
     let state = apply(state.clone(), [ClusterAction::Deliver(message(1, 3, &state))]);
-    let received = render(&state, s(3)).plain_text(".received-note");
+    let received = render(&state, s(3)).plain_text(".received-message");
     expect!["0.239 s · from S1RequestVote · term 1, lastLogIndex 0, lastLogTerm 0✓ accepted. S3 votes for S1: it has not voted in term 1 yet, and S1’s log is up to date."].assert_eq(&received);
     let state = apply(state.clone(), [ClusterAction::Deliver(message(3, 1, &state))]);
-    let received = render(&state, s(1)).plain_text(".received-note");
+    let received = render(&state, s(1)).plain_text(".received-message");
     expect!["0.239 s · from S3✓ Vote granted · term 1· processed. S1 is elected leader of term 1: with S3’s vote it has 2 of 3, a majority. S1 sends heartbeats immediately: they prevent new elections."].assert_eq(&received);
 }
 
@@ -169,7 +169,7 @@ fn the_last_five_messages_are_listed_newest_first() {
         state = apply(state, [ClockAction::Step]);
     }
     let rendered = render(&state, leader);
-    let times: Vec<String> = rendered.all_texts(".received-note small");
+    let times: Vec<String> = rendered.all_texts(".received-message small");
     assert_eq!(times.len(), 5);
     assert!(times.is_sorted_by(|later, earlier| later >= earlier), "{times:?}");
 }
@@ -184,7 +184,10 @@ fn the_current_role_and_last_transition_are_highlighted() {
     let rendered = render(&state, s(1));
     assert_eq!(current_role(&rendered), format!("◆ {}", en!("role-candidate")));
     let change = en!("inspector-change", from = en!("role-follower"), to = en!("role-candidate"));
-    assert_eq!(rendered.plain_text(".condition.taken"), format!("{change}: {}", en!("way-stands")));
+    assert_eq!(
+        rendered.plain_text(".condition.taken"),
+        format!("{change}: {}", en!("transition-campaigns"))
+    );
     assert_eq!(rendered.all(".way.taken").len(), 1);
     expect![[r#"
         [
@@ -198,7 +201,10 @@ fn the_current_role_and_last_transition_are_highlighted() {
     let rendered = render(&state, s(1));
     assert_eq!(current_role(&rendered), format!("★ {}", en!("role-leader")));
     let change = en!("inspector-change", from = en!("role-candidate"), to = en!("role-leader"));
-    assert_eq!(rendered.plain_text(".condition.taken"), format!("{change}: {}", en!("way-wins")));
+    assert_eq!(
+        rendered.plain_text(".condition.taken"),
+        format!("{change}: {}", en!("transition-wins"))
+    );
     assert_eq!(current_role(&render(&state, s(2))), format!("○ {}", en!("role-follower")));
     assert!(!render(&state, s(2)).has(".way.taken"));
 }

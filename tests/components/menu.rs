@@ -1,5 +1,5 @@
-//! Tests the controls that overlay the *stage*, the drawing of the cluster: a server's menu, the
-//! shortcut buttons on its card, and the legend.
+//! Tests the controls that overlay the stage: a server's menu, the shortcut buttons on its card,
+//! and the legend.
 
 use app_state::{AppState, ClusterAction, UiAction};
 use cluster::{Command, Refusal};

@@ -60,7 +60,7 @@ fn a_granted_vote_is_a_positive_reply() {
     let rendered = render(&sim, Form::Card);
     rendered.assert_snapshot("message-vote-granted");
     assert_eq!(attributes(&rendered), ["3", "RequestVoteReply", "S2", "S1", "1"]);
-    assert_eq!(rendered.plain_text(".reply.positive"), en!("note-vote-granted"));
+    assert_eq!(rendered.plain_text(".reply.positive"), en!("message-vote-granted"));
     assert_eq!(render(&sim, Form::Dot).plain_text(".reply.positive"), "✓");
 }
 
@@ -71,7 +71,7 @@ fn a_denied_vote_shows_its_reason() {
     sim.deliver(1, 2);
     let rendered = render(&sim, Form::Card);
     rendered.assert_snapshot("message-vote-denied");
-    assert_eq!(rendered.plain_text(".negative small"), en!("note-why-voted", other = s(2)));
+    assert_eq!(rendered.plain_text(".negative small"), en!("message-why-voted", other = s(2)));
     assert_eq!(render(&sim, Form::Dot).plain_text(".reply.negative"), "✕");
 }
 
@@ -84,7 +84,7 @@ fn entries_use_the_notation_of_the_log_table() {
     assert_eq!(rendered.all_texts(".entry > *"), ["x", "1"]);
     sim.deliver(1, 2);
     let reply = render(&sim, Form::Card);
-    assert_eq!(reply.plain_text(".positive small"), en!("note-up-to", index = 1_u64));
+    assert_eq!(reply.plain_text(".positive small"), en!("message-up-to", index = 1_u64));
 }
 
 #[test]
@@ -109,7 +109,10 @@ fn a_failed_consistency_check_is_a_negative_reply() {
     sim.deliver(1, 2);
     let rendered = render(&sim, Form::Card);
     assert_eq!(attributes(&rendered)[1..], ["AppendEntriesReply", "S2", "S1", "2"]);
-    assert_eq!(rendered.all_texts(".negative > *"), [en!("note-rejected"), en!("note-why-gap")]);
+    assert_eq!(
+        rendered.all_texts(".negative > *"),
+        [en!("message-rejected"), en!("message-why-gap")]
+    );
 }
 
 #[test]

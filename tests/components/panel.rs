@@ -35,7 +35,7 @@ fn every_panel_has_a_title_and_can_be_closed() {
         (app_state::Panel::Split, en!("split-title")),
         (app_state::Panel::NewCluster, en!("new-title")),
         (app_state::Panel::Keys, en!("keys-title")),
-        (app_state::Panel::Branches, en!("futures-title")),
+        (app_state::Panel::Branches, en!("branches-title")),
     ];
     for (panel, title) in panels {
         let rendered = render(&open(panel));
@@ -90,7 +90,7 @@ fn each_link_can_be_cut_and_shows_its_state() {
     assert_eq!(rendered.all("[role=grid] button").len(), 20);
     assert_eq!(rendered.button("S1 → S3").attr("aria-pressed"), Some("true"));
     assert_eq!(rendered.button("S3 → S1").attr("aria-pressed"), Some("false"));
-    let partition = en!("split-cut-walled", from = s(5), to = s(1));
+    let partition = en!("split-cut-partitioned", from = s(5), to = s(1));
     assert_eq!(rendered.button("S5 → S1").attr("aria-description"), Some(partition));
     assert_eq!(
         rendered.all("[role=grid] [tabindex='0']").len(),
@@ -189,10 +189,10 @@ fn branches_form_a_tree_with_the_current_one_marked() {
     assert_eq!(names, ["<b>crash", en!("branch-name", number = 2_u64)]);
     assert_eq!(rendered.attr("li li [aria-pressed=true]", "aria-pressed"), Some("true"));
     let description = rendered.plain_text("li li p");
-    let first = en!("tell-takes", server = s(4), values = "a", index = 1_u64);
+    let first = en!("event-takes", server = s(4), values = "a", index = 1_u64);
     let time = "0.240 s";
     let expected = en!(
-        "futures-branch",
+        "branches-branch",
         from = "<b>crash",
         at = time,
         first = first,
@@ -200,8 +200,8 @@ fn branches_form_a_tree_with_the_current_one_marked() {
         until = time
     );
     assert_eq!(description, expected);
-    assert_eq!(rendered.reason(en!("futures-delete", name = "<b>crash")), None);
-    assert!(rendered.reason(en!("futures-delete", name = names[1].as_str())).is_some());
+    assert_eq!(rendered.reason(en!("branches-delete", name = "<b>crash")), None);
+    assert!(rendered.reason(en!("branches-delete", name = names[1].as_str())).is_some());
     assert_eq!(rendered.reason(en!("button-undo")), None);
     assert!(rendered.reason(en!("button-redo")).is_some());
 }

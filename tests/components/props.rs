@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use app_state::{Panel, UiAction};
-use raft_workshop::props::PrintView;
+use raft_workshop::print::PrintView;
 use text::Texts;
 use yew::prelude::*;
 

@@ -34,12 +34,12 @@ fn all_properties_hold_at_first() {
         assert!(plain_text(indicator).starts_with('✓'));
     }
     rendered.assert_snapshot("safety");
-    assert_eq!(rendered.all_texts("li .only-heard"), [en!("lamp-holds"); 6]);
+    assert_eq!(rendered.all_texts("li .only-heard"), [en!("property-label-holds"); 6]);
     assert_eq!(
         rendered.button(en!("safety-holds")).attr("popovertarget"),
         rendered.attr("ul", "id")
     );
-    assert_eq!(name(rendered.one("ul")), en!("lamps-label"));
+    assert_eq!(name(rendered.one("ul")), en!("properties-label"));
 }
 
 #[test]
@@ -49,7 +49,10 @@ fn a_violation_is_shown_by_symbol_and_text() {
     let item = rendered.one("[data-holds=false]");
     assert_eq!(item.attr("data-property"), Some(Property::ElectionSafety.name()));
     assert!(plain_text(item).starts_with('✕'));
-    assert_eq!(rendered.plain_text("[data-holds=false] .only-heard"), en!("lamp-violated"));
+    assert_eq!(
+        rendered.plain_text("[data-holds=false] .only-heard"),
+        en!("property-label-violated")
+    );
     assert_eq!(name(rendered.one(".safety-chip.violated")), en!("safety-violated"));
     assert_eq!(rendered.all("[data-holds=true]").len(), 5);
 }

@@ -22,7 +22,10 @@ fn the_default_search_is_any_violation_with_three_servers() {
     let rendered = render::fragment(&fresh(5), content);
     let sizes = [3_u64, 4, 5].map(|count| en!("search-servers", count = count));
     assert_eq!(rendered.all_texts(".search-run button[aria-pressed]"), sizes);
-    assert_eq!(rendered.all_texts("button[aria-pressed=true]"), [en!("search-any-fall"), sizes[0]]);
+    assert_eq!(
+        rendered.all_texts("button[aria-pressed=true]"),
+        [en!("search-any-violation"), sizes[0]]
+    );
     assert_eq!(rendered.reason(en!("search-start")), None);
     assert_eq!(rendered.plain_text(".search-report"), "");
 }
@@ -98,7 +101,7 @@ fn the_log_editor_reflects_the_conditions() {
 /// The search's result replays like any other simulation, so it can be shared as a link.
 #[test]
 fn a_found_schedule_can_be_played_and_shared() {
-    let goal = SearchGoal::read("overwritten-entry", 3).expect("the preset exists");
+    let goal = SearchGoal::parse("overwritten-entry", 3).expect("the preset exists");
     let model = Model::for_goal(&goal, BrokenRules::default(), 3);
     let mut search = Search::until(goal, model).expect("the model is valid");
     let Some(Outcome::Found(found)) = search.advance(u64::MAX) else {

@@ -82,7 +82,7 @@ fn the_verdict_shows_what_raft_does_and_why() {
     let correct = en!("seat-does", answer = en!("seat-yes", kind = "RequestVote"));
     assert_eq!(answers[0], format!("✗{wrong} · {question}{given}{correct} · §5.2, §5.4.1"));
     assert!(answers[1].starts_with(&format!("✓{}", en!("seat-right"))), "{}", answers[1]);
-    let sentence = en!("tell-votes", server = s(3), candidate = s(1), term = 1_u64);
+    let sentence = en!("event-votes", server = s(3), candidate = s(1), term = 1_u64);
     assert_eq!(rendered.plain_text(".changed-why"), format!("§5.2, §5.4.1{sentence}"));
     let score = en!("seat-score", server = s(3), right = 2_u64, asked = 3_u64);
     assert_eq!(
@@ -150,7 +150,7 @@ fn a_client_request_is_shown_with_its_choices() {
     let answers = done.all_texts(".seat-answers > li");
     assert_eq!(answers[0], revealed(en!("seat-ask-client"), en!("seat-client-append"), "§5.3"));
     assert_eq!(answers[3], revealed(en!("seat-ask-message"), "AppendEntries", "§5.3"));
-    let sentence = en!("tell-takes", server = s(1), values = "a", index = 1_u64);
+    let sentence = en!("event-takes", server = s(1), values = "a", index = 1_u64);
     assert_eq!(done.plain_text(".changed-why"), format!("§5.3{sentence}"));
 }
 

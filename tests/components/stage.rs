@@ -1,5 +1,5 @@
-//! Tests the *stage*, the drawing of the cluster: partitions, the next message to be delivered,
-//! lost messages and the clock indicator.
+//! Tests the stage: partitions, the next message to be delivered, lost messages and the clock
+//! indicator.
 
 use app_state::{AppState, ClockAction, ClusterAction, UiAction};
 use cluster::{Command, EnvelopeId, Refusal};
@@ -95,7 +95,7 @@ fn the_next_message_is_a_tagged_card() {
 fn only_the_selected_message_has_buttons() {
     assert!(!page(&election()).has(".message-actions"));
     let rendered = page(&apply(election(), [UiAction::SelectMessage(Some(EnvelopeId(3)))]));
-    let labels = [en!("note-deliver"), en!("note-drop"), en!("note-duplicate")];
+    let labels = [en!("message-deliver"), en!("message-drop"), en!("message-duplicate")];
     assert_eq!(rendered.all_texts(".message-actions .button-name"), labels);
     assert_eq!(
         labels.map(|it| rendered.button(it).attr("data-action")),
@@ -135,9 +135,9 @@ fn a_message_to_a_paused_server_says_why_it_cannot_be_delivered() {
     let paused =
         explain::rejection(&Texts::english(), &Refusal::ReceiverPaused(EnvelopeId(1), s(2)));
     assert_eq!(rendered.plain_text(".message-tag[data-tag-of='1']"), en!("message-waiting"));
-    assert_eq!(rendered.reason(en!("note-deliver")), Some(paused.as_str()));
+    assert_eq!(rendered.reason(en!("message-deliver")), Some(paused.as_str()));
     assert_eq!(
-        (rendered.reason(en!("note-drop")), rendered.reason(en!("note-duplicate"))),
+        (rendered.reason(en!("message-drop")), rendered.reason(en!("message-duplicate"))),
         (None, None)
     );
     assert_eq!(ids(&rendered, "[data-next]"), [2]);

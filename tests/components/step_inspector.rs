@@ -28,15 +28,15 @@ fn the_history_is_an_aria_log_that_screen_readers_do_not_announce() {
     let log = rendered.one("[role=log]");
     assert_eq!(log.attr("aria-live"), Some("off"));
     assert_eq!(log.attr("tabindex"), Some("0"), "the keyboard can scroll it");
-    assert_eq!(log.attr("aria-label"), Some(en!("why-title")));
-    assert_eq!(rendered.plain_text("h2#why-title"), en!("why-title"));
+    assert_eq!(log.attr("aria-label"), Some(en!("explanation-title")));
+    assert_eq!(rendered.plain_text("h2#why-title"), en!("explanation-title"));
 }
 
 #[test]
 fn an_empty_run_shows_a_placeholder() {
     let rendered = render(&fresh(3));
     assert!(!rendered.has("li"));
-    assert_eq!(rendered.plain_text(".why-empty"), en!("why-empty"));
+    assert_eq!(rendered.plain_text(".why-empty"), en!("explanation-empty"));
     let state = apply(fresh(3), [ClockAction::Step]);
     assert!(!render(&state).has(".why-empty"));
 }
@@ -49,9 +49,9 @@ fn the_newest_line_is_first_with_its_time_and_section() {
     let time = format!("{}.{:03} s", now / 1_000_000, now / 1_000 % 1_000);
     let lines = rendered.all("li");
     assert!(plain_text(lines[0]).starts_with(&time), "{}", plain_text(lines[0]));
-    let vote = en!("tell-votes", server = s(2), candidate = s(4), term = 1_u64);
+    let vote = en!("event-votes", server = s(2), candidate = s(4), term = 1_u64);
     assert_eq!(plain_text(lines[0]), format!("0.197 s · §5.2, §5.4.1{vote}"));
-    let timeout = en!("tell-stands", server = s(4), term = 1_u64, ms = 187_u64);
+    let timeout = en!("event-campaigns", server = s(4), term = 1_u64, ms = 187_u64);
     assert_eq!(plain_text(lines[lines.len() - 1]), format!("0.187 s · §5.2{timeout}"));
     assert_eq!(lines[0].attr("class"), Some("why-line now"));
     assert_eq!(rendered.all(".why-line.now").len(), 1);
@@ -61,7 +61,7 @@ fn the_newest_line_is_first_with_its_time_and_section() {
 #[test]
 fn explanations_use_the_state_before_the_event() {
     let rendered = render(&apply(fresh(5), [ClockAction::Step]));
-    let timeout = en!("tell-stands", server = s(4), term = 1_u64, ms = 187_u64);
+    let timeout = en!("event-campaigns", server = s(4), term = 1_u64, ms = 187_u64);
     assert_eq!(rendered.plain_text("li span"), timeout);
 }
 
@@ -113,7 +113,7 @@ fn an_undone_step_disappears() {
 #[test]
 fn the_history_has_a_heading() {
     let rendered = render(&fresh(3));
-    assert_eq!(name(rendered.one("h2")), en!("why-title"));
+    assert_eq!(name(rendered.one("h2")), en!("explanation-title"));
 }
 
 #[test]
@@ -130,15 +130,15 @@ fn each_line_is_a_button_with_one_tab_stop() {
 #[test]
 fn the_history_can_be_filtered_by_topic() {
     let rendered = render(&fresh(3));
-    assert_eq!(name(rendered.one("select.why-topic")), en!("why-topic"));
+    assert_eq!(name(rendered.one("select.why-topic")), en!("explanation-topic"));
     let topics = rendered.all_texts("select.why-topic option");
     assert_eq!(
         topics,
         [
-            en!("why-topic-all"),
-            en!("why-topic-elections"),
-            en!("why-topic-refusals"),
-            en!("why-topic-commits")
+            en!("explanation-topic-all"),
+            en!("explanation-topic-elections"),
+            en!("explanation-topic-rejections"),
+            en!("explanation-topic-commits")
         ]
     );
 }
@@ -166,7 +166,10 @@ fn the_evidence_shows_the_deciding_values_the_condition_and_the_alternative() {
         rendered.html()
     );
     let condition = en!("figure-voted", other = s(1), from = s(2));
-    assert_eq!(rendered.plain_text(".why-condition"), [en!("why-figure"), condition].concat());
+    assert_eq!(
+        rendered.plain_text(".why-condition"),
+        [en!("explanation-figure"), condition].concat()
+    );
     rendered.button(en!("what-if-had"));
     assert_eq!(
         rendered.plain_text(".why-what-if small"),

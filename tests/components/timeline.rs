@@ -31,10 +31,16 @@ fn eventful() -> AppState {
 #[test]
 fn the_slider_reports_time_term_leader_and_event() {
     let rendered = page(&fresh(5));
-    assert_eq!(slider(&rendered, "aria-label"), en!("tape-time"));
+    assert_eq!(slider(&rendered, "aria-label"), en!("timeline-time"));
     let value_text = slider(&rendered, "aria-valuetext");
-    let expected =
-        en!("tape-now", leads = "no", time = "0.177 s", term = 0_u64, place = 0_u64, all = 0_u64);
+    let expected = en!(
+        "timeline-now",
+        leads = "no",
+        time = "0.177 s",
+        term = 0_u64,
+        place = 0_u64,
+        all = 0_u64
+    );
     assert_eq!(value_text, expected);
 
     let (state, _) = with_leader(5);
@@ -44,7 +50,7 @@ fn the_slider_reports_time_term_leader_and_event() {
     let now = state.cluster().now();
     let value_text = slider(&rendered, "aria-valuetext");
     let expected = en!(
-        "tape-now",
+        "timeline-now",
         leads = "yes",
         time = "0.236 s",
         term = 1_u64,
@@ -81,10 +87,10 @@ fn bands_name_term_and_leader() {
     let state = eventful();
     let state = apply(state, [ClockAction::PlayPause, ClockAction::Tick(5_000_000)]);
     let leader = state.cluster().leader().expect("there is a leader");
-    let labels = page(&state).all_texts(".tape-led .tape-words");
+    let labels = page(&state).all_texts(".timeline-led .timeline-words");
     assert_eq!(
         labels.last().map(String::as_str),
-        Some(en!("tape-band", term = 2_u64, leaders = leader))
+        Some(en!("timeline-band", term = 2_u64, leaders = leader))
     );
 }
 
@@ -95,18 +101,18 @@ fn bands_label_elections_with_and_without_a_winner() {
         |state, count| apply(state, vec![ClusterAction::Execute(Command::Timeout(s(1))); count]);
     let state = apply(timeouts(hold, 1), [ClusterAction::Execute(Command::Timeout(s(2)))]);
     let mut state = apply(timeouts(state, 1), [ClusterAction::Execute(Command::Timeout(s(2)))]);
-    let labels = |state: &AppState| page(state).all_texts(".tape-election .tape-words");
+    let labels = |state: &AppState| page(state).all_texts(".timeline-election .timeline-words");
     state = apply(state, vec![ClockAction::Step; 3]);
     assert_eq!(
         labels(&state).last().map(String::as_str),
-        Some(en!("tape-band-undecided", term = 2_u64))
+        Some(en!("timeline-band-undecided", term = 2_u64))
     );
     state = timeouts(state, 1);
-    assert!(labels(&state).iter().any(|it| it == en!("tape-band-leaderless", term = 2_u64)));
+    assert!(labels(&state).iter().any(|it| it == en!("timeline-band-leaderless", term = 2_u64)));
     while state.cluster().leader().is_none() {
         state = apply(state, [ClockAction::Step]);
     }
-    assert_eq!(labels(&state).last().map(String::as_str), Some(en!("tape-band-election")));
+    assert_eq!(labels(&state).last().map(String::as_str), Some(en!("timeline-band-election")));
 }
 
 #[test]
@@ -115,13 +121,15 @@ fn later_markers_are_dimmed() {
     assert!(!page(&state).has(".later"));
     let rendered = page(&apply(state, [TravelAction::Seek(1)]));
     assert!(rendered.has(".later"));
-    assert_eq!(rendered.reason(en!("tape-live")), None);
+    assert_eq!(rendered.reason(en!("timeline-live")), None);
 }
 
 #[test]
 fn the_latest_button_is_shown_only_after_seeking_back() {
     let has_live_button = |state: &AppState| {
-        page(state).all_texts("button:not(.tape-at-end)").contains(&en!("tape-live").to_owned())
+        page(state)
+            .all_texts("button:not(.timeline-at-end)")
+            .contains(&en!("timeline-live").to_owned())
     };
     let state = eventful();
     assert!(!has_live_button(&state));
@@ -156,8 +164,8 @@ fn a_jump_without_a_target_is_disabled() {
 #[test]
 fn the_jump_target_can_be_chosen() {
     let rendered = page(&apply(fresh(3), [UiAction::SelectServer(Some(s(2)))]));
-    assert_eq!(name(rendered.one("select.tape-goal")), en!("jump-what"));
-    let options = rendered.all_texts("select.tape-goal option");
+    assert_eq!(name(rendered.one("select.timeline-goal")), en!("jump-what"));
+    let options = rendered.all_texts("select.timeline-goal option");
     let server = en!("jump-event-of", server = s(2));
     assert_eq!(options, [server, en!("jump-election"), en!("jump-commit"), en!("jump-violation")]);
 }
@@ -165,16 +173,16 @@ fn the_jump_target_can_be_chosen() {
 #[test]
 fn the_whole_run_is_shown_at_first() {
     let rendered = page(&fresh(3));
-    assert_eq!(rendered.reason(en!("tape-zoom-out")), Some(en!("tape-widest")));
-    assert_eq!(rendered.reason(en!("tape-whole-run")), Some(en!("tape-widest")));
-    assert_eq!(rendered.reason(en!("tape-zoom-in")), None);
-    assert_eq!(rendered.reason(en!("tape-last-second")), None);
+    assert_eq!(rendered.reason(en!("timeline-zoom-out")), Some(en!("timeline-widest")));
+    assert_eq!(rendered.reason(en!("timeline-whole-run")), Some(en!("timeline-widest")));
+    assert_eq!(rendered.reason(en!("timeline-zoom-in")), None);
+    assert_eq!(rendered.reason(en!("timeline-last-second")), None);
 }
 
 #[test]
 fn a_violation_has_a_marker() {
     let rendered = page(&violated());
-    let names: Vec<String> = rendered.all(".tape-sign").into_iter().map(name).collect();
+    let names: Vec<String> = rendered.all(".timeline-sign").into_iter().map(name).collect();
     expect![[r#"
         [
             "S1 was elected in term 1, 0.239 s",
@@ -210,8 +218,8 @@ fn bookmarks_are_listed_with_their_names() {
         rendered.has("input[placeholder='1']"),
         "the current position already has this bookmark"
     );
-    let flags: Vec<String> = rendered.all(".tape-flag").into_iter().map(name).collect();
-    assert_eq!(flags[0], en!("tape-flag", name = "1", time = "0.259 s"));
+    let flags: Vec<String> = rendered.all(".timeline-flag").into_iter().map(name).collect();
+    assert_eq!(flags[0], en!("timeline-flag", name = "1", time = "0.259 s"));
 }
 
 #[test]
@@ -219,7 +227,7 @@ fn no_two_markers_share_a_position() {
     for state in sample_states() {
         let rendered = page(&state);
         let positions: Vec<&str> =
-            rendered.all(".tape-sign").iter().filter_map(|it| it.attr("style")).collect();
+            rendered.all(".timeline-sign").iter().filter_map(|it| it.attr("style")).collect();
         let mut unique = positions.clone();
         unique.dedup();
         assert_eq!(positions, unique);

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow};
-use observed::{TraceDescription, TraceMistake, TraceOptions, TraceReader, decode_text};
+use observed::{PatternSet, TraceError, TraceOptions, TraceReader, decode_text};
 use text::Texts;
 
 use crate::input::read_error;
@@ -69,11 +69,11 @@ impl CheckArguments {
         };
         let text = decode_text(&fs::read(path).map_err(|error| read_error(path, error))?);
         let patterns = match self.files.len() {
-            1 => TraceDescription::of(&text),
-            _ => TraceDescription::for_server_files(&text),
+            1 => PatternSet::of(&text),
+            _ => PatternSet::for_server_files(&text),
         };
         let patterns = patterns.map_err(|error| error_in_file(path, &error))?;
-        Ok(TraceReader::described(patterns).with_options(self.options))
+        Ok(TraceReader::with_patterns(patterns).with_options(self.options))
     }
 }
 
@@ -82,6 +82,6 @@ fn parse_options(names: &str) -> Result<TraceOptions, String> {
 }
 
 /// Formats an error as `file:line: message`.
-pub(super) fn error_in_file(path: &Path, error: &TraceMistake) -> anyhow::Error {
+pub(super) fn error_in_file(path: &Path, error: &TraceError) -> anyhow::Error {
     anyhow!("{}:{}", path.display(), error.sentence(&Texts::english()))
 }

@@ -18,7 +18,7 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
     let read = |path: &Path| {
         let mut trace = Vec::new();
         open(path)?.read_to_end(&mut trace).map_err(|error| read_error(path, error))?;
-        let run = ObservedRun::read_by(arguments.reader()?, &trace);
+        let run = ObservedRun::read_with(arguments.reader()?, &trace);
         if let Some(error) = &run.progress().mistake {
             return Err(error_in_file(path, error));
         }
@@ -35,7 +35,7 @@ pub(super) fn compare(arguments: &CheckArguments, other: &Path) -> Result<ExitCo
     let (mut out, english) = (IgnoreBrokenPipe(stdout()), Texts::english());
     let differences = runs[0].0.differences_from(&runs[1].0);
     for difference in differences.iter().take(arguments.limit) {
-        let descriptions = runs[0].0.tell_difference(&runs[1].0, difference, &english);
+        let descriptions = runs[0].0.describe_difference(&runs[1].0, difference, &english);
         let descriptions = describe_sides(descriptions, [&runs[0].1, &runs[1].1]);
         match arguments.format {
             Format::Text => {

@@ -8,7 +8,7 @@ use std::io::Write;
 use std::process::ExitCode;
 
 use anyhow::{Result, anyhow, bail};
-use observed::{TraceBreach, TraceFile, TraceFinding, TraceOutcome, TraceRun, check_files};
+use observed::{TraceFile, TraceFinding, TraceOutcome, TraceRun, TraceViolation, check_files};
 use serde_json::{Value, json};
 use text::Texts;
 
@@ -92,7 +92,7 @@ fn fail_if_unreadable(arguments: &CheckArguments, outcome: &TraceOutcome) -> Res
 }
 
 /// Describes a violation, with the section of the paper and the lesson that cover it.
-pub fn describe_violation(violation: &TraceBreach, texts: &Texts) -> String {
+pub fn describe_violation(violation: &TraceViolation, texts: &Texts) -> String {
     let (sentence, rule) = (violation.sentence(texts), violation.rule);
     format!("{sentence} ({}; lesson {})", rule.section, rule.lesson)
 }

@@ -13,7 +13,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
-use room::{HostFacts, HostTrouble, Outage, PageId, PageMessage, PageQueues, RoomHost, ToHost};
+use room::{HostConfig, HostError, Outage, PageId, PageMessage, PageQueues, RoomHost, ToHost};
 use tokio::runtime::Handle;
 use tokio::sync::{mpsc, watch};
 use tokio::time;
@@ -51,7 +51,7 @@ pub struct HostHandle {
 
 enum Input {
     Connected(PageId, Queue),
-    Received { page: PageId, from: IpAddr, message: Result<ToHost, HostTrouble> },
+    Received { page: PageId, from: IpAddr, message: Result<ToHost, HostError> },
     Disconnected(PageId),
 }
 
@@ -60,7 +60,7 @@ impl HostHandle {
     ///
     /// # Errors
     /// Fails if the store cannot be read.
-    pub async fn start(mut store: Store, config: HostFacts) -> Result<Self> {
+    pub async fn start(mut store: Store, config: HostConfig) -> Result<Self> {
         let (inputs, receiver) = mpsc::channel(INPUT_CAPACITY);
         let (outage_sender, outage) = watch::channel(None);
         let is_shared = store.is_shared();
@@ -111,7 +111,7 @@ impl HostHandle {
     }
 
     /// Passes a page's message to the host.
-    pub async fn receive(&self, page: PageId, from: IpAddr, message: Result<ToHost, HostTrouble>) {
+    pub async fn receive(&self, page: PageId, from: IpAddr, message: Result<ToHost, HostError>) {
         self.send(Input::Received { page, from, message }).await;
     }
 
@@ -129,7 +129,7 @@ impl HostHandle {
 struct HostThread {
     host: RoomHost,
     store: Store,
-    config: HostFacts,
+    config: HostConfig,
     inputs: mpsc::Receiver<Input>,
     queues: Queues,
     outage: watch::Sender<Option<Outage>>,
@@ -153,7 +153,7 @@ impl HostThread {
             };
             batch.clear();
             match result {
-                Ok(()) => self.host.tell(&mut self.queues),
+                Ok(()) => self.host.flush(&mut self.queues),
                 Err(error) => self.recover(error).await,
             }
         }
@@ -264,11 +264,11 @@ fn apply(input: &Input, host: &mut RoomHost, queues: &mut Queues) {
         Input::Received { page, from, message } => {
             let (page, from, message) = (*page, *from, message.clone());
             let random = getrandom::u64().unwrap_or_default();
-            host.hear(PageMessage { now_ms: now_ms(), page, from, message, chance: random });
+            host.handle(PageMessage { now_ms: now_ms(), page, from, message, chance: random });
         }
         Input::Disconnected(page) => {
             queues.0.remove(page);
-            host.forget(now_ms(), *page);
+            host.remove_client(now_ms(), *page);
         }
     }
 }

@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use room::HostFacts;
+use room::HostConfig;
 use static_site::Site;
 use tokio::net::TcpListener;
 use tokio::runtime;
@@ -121,7 +121,7 @@ async fn serve(arguments: &ServeArguments, site: Site) -> Result<ExitCode> {
     let (store, store_name) = open_store(arguments).await?;
     let address = link_url.clone().unwrap_or_default();
     let host =
-        HostHandle::start(store, HostFacts { address, kept_hours: arguments.retention_hours })
+        HostHandle::start(store, HostConfig { address, kept_hours: arguments.retention_hours })
             .await?;
     let local_url = format!("{scheme}://127.0.0.1:{port}/");
     let mut banner = banner(arguments, &local_url, public_url.as_deref(), site.has_page());

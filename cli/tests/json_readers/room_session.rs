@@ -3,7 +3,7 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use room::{HEARTBEAT, HostFacts, PageId, PageMessage, PageQueues, RoomHost, ToHost};
+use room::{HEARTBEAT, HostConfig, PageId, PageMessage, PageQueues, RoomHost, ToHost};
 use serde_json::{Value, json};
 
 const PRESENTER: u64 = 0;
@@ -45,10 +45,10 @@ impl Session {
         self.now_ms += 1_000;
         let (now_ms, page, from) = (self.now_ms, PageId(page), Ipv4Addr::LOCALHOST.into());
         let message = ToHost::read(&message.to_string());
-        self.host.hear(PageMessage { now_ms, page, from, message, chance: 1 });
+        self.host.handle(PageMessage { now_ms, page, from, message, chance: 1 });
         self.host.tick(now_ms);
         self.host.take_unsaved();
-        self.host.tell(&mut self.sent);
+        self.host.flush(&mut self.sent);
     }
 
     fn enter(&mut self, page: u64, member: u64, invitation: Option<String>) {
@@ -120,7 +120,7 @@ fn workshop() -> Vec<(u64, Value)> {
 
 /// Returns every message that the host sends during a session with every kind of action.
 pub fn host_messages() -> Vec<Value> {
-    let host = RoomHost::new(HostFacts { address: "http://laptop/".into(), kept_hours: 24 });
+    let host = RoomHost::new(HostConfig { address: "http://laptop/".into(), kept_hours: 24 });
     let mut session = Session { host, sent: Sent::default(), now_ms: 0 };
     session.send(PRESENTER, &json!({ "open": { "version": 1, "token": token(PRESENTER) } }));
     session.enter(ANNA, ANNA, None);

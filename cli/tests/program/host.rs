@@ -11,7 +11,7 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use room::{FromHost, PROTOCOL, Poll, Room, RoomAct, RoomQuestion, RoomToken, ToHost};
+use room::{FromHost, PROTOCOL, Poll, Room, RoomAction, RoomQuestion, RoomToken, ToHost};
 use test_support::programs::{Nats, TempDir};
 use tungstenite::{Message, WebSocket};
 
@@ -255,7 +255,7 @@ impl Page {
     }
 
     /// Submits an action and returns its entry number.
-    pub fn submit(&mut self, id: u64, action: RoomAct) -> u64 {
+    pub fn submit(&mut self, id: u64, action: RoomAction) -> u64 {
         self.send(&ToHost::Do { id, act: action });
         self.wait_for(|message| match message {
             FromHost::Accepted { id: accepted, number } if *accepted == id => Some(*number),
@@ -290,8 +290,8 @@ pub fn enter_as(room: &str, token: RoomToken, name: &str) -> ToHost {
     ToHost::Enter { version: PROTOCOL, room, token, name, seen: 0, invitation: None }
 }
 
-pub fn ask(question: u64) -> RoomAct {
-    RoomAct::Ask(Poll { question: RoomQuestion::Exam(question), choices: 2, several: false })
+pub fn ask(question: u64) -> RoomAction {
+    RoomAction::Ask(Poll { question: RoomQuestion::Exam(question), choices: 2, several: false })
 }
 
 /// Enters a room with this token and returns the snapshot that the host sends.

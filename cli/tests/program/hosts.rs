@@ -2,7 +2,7 @@
 
 use std::thread;
 
-use room::{Client, FromHost, RoomAct, RoomEntry};
+use room::{Client, FromHost, RoomAction, RoomEntry};
 use test_support::programs::Nats;
 
 use super::host::{Host, Page, ask, enter, fetch_room, open, token};
@@ -37,7 +37,7 @@ impl Participant {
             if let FromHost::News(entries) = &message {
                 self.entries.extend_from_slice(entries);
             }
-            self.client.hear(message);
+            self.client.handle(message);
         }
     }
 }
@@ -45,7 +45,7 @@ impl Participant {
 /// Submits a series of renames.
 fn rename(mut page: Page) -> Page {
     for id in 1..=ACTIONS {
-        page.submit(id, RoomAct::Rename { name: id.to_string() });
+        page.submit(id, RoomAction::Rename { name: id.to_string() });
     }
     page
 }
@@ -86,7 +86,7 @@ fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
         participant.read_until(&second, room.number);
         assert_eq!(*participant.client.room(), room);
         let questions =
-            participant.entries.iter().filter(|entry| matches!(entry.act, RoomAct::Ask(_)));
+            participant.entries.iter().filter(|entry| matches!(entry.act, RoomAction::Ask(_)));
         assert_eq!(questions.count() as u64, ACTIONS, "each action is applied once");
     }
 }

@@ -7,7 +7,7 @@ use std::{env, fs, process};
 
 use expect_test::expect;
 use room::limits::MAX_MESSAGE_BYTES;
-use room::{FromHost, HostTrouble, RoomAct, RoomRefusal, RunEdit, ShownTable};
+use room::{FromHost, GroupView, HostError, RoomAction, RoomRefusal, RunEdit};
 use test_support::programs::{TempDir, start_host};
 use tungstenite::Message;
 
@@ -55,7 +55,7 @@ fn malformed_input_gets_an_error_and_has_no_effect() {
         let mut sender = host.connect();
         sender.socket.send(input.clone()).expect("the message is sent");
         let answer = sender.receive();
-        assert_eq!(answer, Some(FromHost::Trouble(HostTrouble::Unreadable)), "{input:?}");
+        assert_eq!(answer, Some(FromHost::Trouble(HostError::Unreadable)), "{input:?}");
         assert_eq!(sender.receive(), None, "{input:?}");
     }
     let mut sender = host.connect();
@@ -63,7 +63,7 @@ fn malformed_input_gets_an_error_and_has_no_effect() {
         .socket
         .send(Message::text("a".repeat(MAX_MESSAGE_BYTES + 1)))
         .expect("the message is sent");
-    let too_long = HostTrouble::Refused(RoomRefusal::TooLong);
+    let too_long = HostError::Refused(RoomRefusal::TooLong);
     assert_eq!(sender.receive(), Some(FromHost::Trouble(too_long)));
     let mut sender = host.connect();
     // The host may close the connection before it has read the whole message.
@@ -93,7 +93,7 @@ fn check_slow_reader(host: &Host) {
     for id in 1..=MANY_ACTIONS {
         let commands = vec!["a".repeat(40_000)];
         let edit = Some(RunEdit { beginning: None, keep: 0, acts: commands, moments: id });
-        last = presenter.submit(id, RoomAct::Show(ShownTable { edit, ..ShownTable::default() }));
+        last = presenter.submit(id, RoomAction::Show(GroupView { edit, ..GroupView::default() }));
         quick.wait_for(|message| (last_entry_in(message) == Some(last)).then_some(()));
     }
     let mut messages = 0;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use room::{Client, FromHost, Reception, RoomAct, RoomEntry, RoomRefusal, RunEdit, ShownTable};
+use room::{Client, FromHost, GroupView, Reception, RoomAction, RoomEntry, RoomRefusal, RunEdit};
 
 use crate::host::{Host, Page, TIMEOUT, token};
 
@@ -29,21 +29,21 @@ impl Member {
     fn connect(host: &Host, client: Client) -> Self {
         let address = host.address.clone();
         let mut member = Self { client, log: BTreeMap::new(), address, page: None };
-        while !member.client.knows_room() {
+        while !member.client.is_caught_up() {
             member.receive();
         }
         member
     }
 
     /// Submits an action and returns its entry number once it is acknowledged.
-    pub fn submit(&mut self, action: &RoomAct) -> u64 {
-        self.client.ask(action.clone());
+    pub fn submit(&mut self, action: &RoomAction) -> u64 {
+        self.client.submit(action.clone());
         loop {
             match self.receive() {
                 FromHost::Accepted { number, .. } => return number,
                 FromHost::Refused { why: RoomRefusal::TooFast, .. } => {
                     thread::sleep(Duration::from_millis(50));
-                    self.client.ask(action.clone());
+                    self.client.submit(action.clone());
                 }
                 FromHost::Refused { why, .. } => panic!("{why:?}"),
                 _ => {}
@@ -74,7 +74,7 @@ impl Member {
                 if let FromHost::News(entries) = &message {
                     self.log.extend(entries.iter().map(|entry| (entry.number, entry.clone())));
                 }
-                let reception = self.client.hear(message.clone());
+                let reception = self.client.handle(message.clone());
                 assert!(
                     matches!(reception, Reception::News | Reception::Refused(..)),
                     "{reception:?}"
@@ -91,8 +91,8 @@ impl Member {
 
 /// Returns an action that keeps `keep` commands of the first cluster's run and appends a 50 KB
 /// command. The text is not ASCII, so that a fragment boundary can fall inside a character.
-pub fn large_edit(keep: usize) -> RoomAct {
+pub fn large_edit(keep: usize) -> RoomAction {
     let commands = vec!["任期a".repeat(50_000 / 7)];
     let edit = Some(RunEdit { beginning: None, keep, acts: commands, moments: 0 });
-    RoomAct::Show(ShownTable { edit, ..ShownTable::default() })
+    RoomAction::Show(GroupView { edit, ..GroupView::default() })
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::process::Command;
 use std::thread;
 
-use room::RoomAct;
+use room::RoomAction;
 
 use super::client::{Member, large_edit};
 use super::nats_servers::{Admin, Server};
@@ -22,9 +22,9 @@ fn two_hosts(servers: &[Server; 3]) -> [Host; 2] {
 }
 
 /// Renames a participant repeatedly. Returns each action with its acknowledged entry number.
-fn write(writer: &mut Member) -> Vec<(u64, RoomAct)> {
-    let you = writer.client.you().expect("the writer is a participant").0;
-    let actions = (0..ACTIONS_EACH).map(|nth| RoomAct::Rename { name: format!("{you}/{nth}") });
+fn write(writer: &mut Member) -> Vec<(u64, RoomAction)> {
+    let you = writer.client.participant_id().expect("the writer is a participant").0;
+    let actions = (0..ACTIONS_EACH).map(|nth| RoomAction::Rename { name: format!("{you}/{nth}") });
     actions.map(|action| (writer.submit(&action), action)).collect()
 }
 
@@ -37,11 +37,11 @@ fn concurrent_actions_are_neither_lost_nor_duplicated() {
     let mut writers: Vec<Member> = (0..WRITERS)
         .map(|nth| Member::participant(&hosts[usize::from(nth % 2)], &code, 10 + nth))
         .collect();
-    let results: Vec<(u64, RoomAct)> = thread::scope(|scope| {
+    let results: Vec<(u64, RoomAction)> = thread::scope(|scope| {
         let threads: Vec<_> = writers.iter_mut().map(|it| scope.spawn(|| write(it))).collect();
         threads.into_iter().flat_map(|it| it.join().expect("the writer finishes")).collect()
     });
-    let acknowledged: BTreeMap<u64, RoomAct> = results.iter().cloned().collect();
+    let acknowledged: BTreeMap<u64, RoomAction> = results.iter().cloned().collect();
     assert_eq!(acknowledged.len(), results.len(), "two actions were given the same entry number");
 
     let last = u64::from(WRITERS) * (1 + ACTIONS_EACH);

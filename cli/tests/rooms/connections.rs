@@ -3,8 +3,8 @@
 use std::io::{Read, Write};
 use std::net::TcpStream;
 
-use room::limits::{MAX_MESSAGE_BYTES, MAX_TRIES_AT_ONCE};
-use room::{FromHost, HostTrouble, RoomRefusal};
+use room::limits::{MAX_MESSAGE_BYTES, WRONG_CODE_BURST};
+use room::{FromHost, HostError, RoomRefusal};
 use tungstenite::Message;
 
 use crate::host::{Host, Page, TIMEOUT, ask, enter};
@@ -48,7 +48,7 @@ fn an_oversized_message_gets_a_reason_and_a_close_code() {
         let mut page = host.connect();
         // The host may close the connection before it has read the whole message.
         let _ = page.socket.send(Message::text("a".repeat(bytes)));
-        let too_long = FromHost::Trouble(HostTrouble::Refused(RoomRefusal::TooLong));
+        let too_long = FromHost::Trouble(HostError::Refused(RoomRefusal::TooLong));
         assert_eq!(page.receive(), Some(too_long), "{bytes} bytes");
         assert_eq!((page.receive(), page.close_code), (None, Some(1009)), "{bytes} bytes");
     }
@@ -61,9 +61,9 @@ fn wrong_codes_do_not_lock_out_others_at_the_same_address() {
     let is_limited = |_: &u64| {
         let mut page = host.connect();
         page.send(&enter("AAAAAA", 2));
-        page.receive() == Some(FromHost::Trouble(HostTrouble::TooManyTries))
+        page.receive() == Some(FromHost::Trouble(HostError::TooManyTries))
     };
-    assert!((0..10 * MAX_TRIES_AT_ONCE).find(is_limited).is_some());
+    assert!((0..10 * WRONG_CODE_BURST).find(is_limited).is_some());
     for number in 10..70 {
         host.join(&code, number);
     }

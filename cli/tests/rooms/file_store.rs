@@ -6,7 +6,7 @@ use std::path::Path;
 
 use expect_test::expect;
 use redb::{Database, Key, ReadableDatabase, ReadableTable, TableDefinition, Value};
-use room::{FromHost, HostTrouble, JOURNAL_QUERY, Journal, Room, RoomAct, RoomToken, ToHost};
+use room::{FromHost, HostError, JOURNAL_QUERY, Journal, Room, RoomAction, RoomToken, ToHost};
 use test_support::programs::TempDir;
 
 use crate::host::{Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token};
@@ -59,7 +59,7 @@ fn end_room_with_guest(host: &Host, name: &str) {
     guest.send(&enter_as(&presenter.code(), token(51), name));
     guest.code();
     assert!(contains(&host.store(), name));
-    presenter.submit(1, RoomAct::End);
+    presenter.submit(1, RoomAction::End);
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_format_1_store_is_migrated() {
     };
     let (room, mut page) = rejoin(&host);
     assert_eq!(room, expected);
-    assert_eq!(page.submit(10_000, RoomAct::Lock(true)), 820);
+    assert_eq!(page.submit(10_000, RoomAction::Lock(true)), 820);
     assert_private(&host.store());
     host.kill();
     assert_eq!(format_of(&host.store()).expect("the store is readable"), Some(2));
@@ -142,7 +142,7 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
         assert_eq!(host.join(&healthy, 1).submit(1, ask(1)), 1);
         let mut page = host.connect();
         page.send(&enter(&damaged, 9));
-        assert_eq!(page.receive(), Some(FromHost::Trouble(HostTrouble::NoRoom)));
+        assert_eq!(page.receive(), Some(FromHost::Trouble(HostError::NoRoom)));
 
         end_room_with_guest(&host, "Zenobia");
         eventually("the file is rewritten", || (!contains(&host.store(), "Zenobia")).then_some(()));

@@ -2,7 +2,7 @@
 //! records.
 
 use expect_test::expect;
-use room::{FromHost, HostTrouble, Room, RoomAct, ToHost};
+use room::{FromHost, HostError, Room, RoomAction, ToHost};
 use serde_json::Value;
 
 use super::client::{Member, large_edit};
@@ -65,7 +65,7 @@ fn a_format_1_stream_is_migrated() {
 
     host.restart();
     assert_eq!(fetch_room(&host, &code, 1), expected);
-    let rename = RoomAct::Rename { name: "Ann".to_owned() };
+    let rename = RoomAction::Rename { name: "Ann".to_owned() };
     assert_eq!(host.join(&code, 2).submit(100, rename), expected.number + 1);
 }
 
@@ -91,7 +91,7 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
     let admin = Admin::connect(&server);
     let entry = r#"{"entry":{"number":1,"at_ms":0,"act":{"lock":true}},"id":1,"unknown":true}"#;
     admin.publish(&damaged, entry, false);
-    victim.wait_for(|message| (*message == FromHost::Trouble(HostTrouble::NoRoom)).then_some(()));
+    victim.wait_for(|message| (*message == FromHost::Trouble(HostError::NoRoom)).then_some(()));
     assert_eq!(presenter.submit(1, ask(1)), 1);
 
     host.restart();
@@ -99,7 +99,7 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
     assert_eq!(host.join(&healthy, 1).submit(2, ask(2)), 2);
     let mut page = host.connect();
     page.send(&enter(&damaged, 9));
-    assert_eq!(page.receive(), Some(FromHost::Trouble(HostTrouble::NoRoom)));
+    assert_eq!(page.receive(), Some(FromHost::Trouble(HostError::NoRoom)));
     assert_eq!(admin.payloads(&damaged).len(), 2, "its records are preserved");
 }
 
@@ -116,7 +116,7 @@ fn a_new_stream_has_limits_and_an_ended_room_leaves_no_names() {
     guest.code();
     let has_name = || admin.payloads(&code).iter().any(|payload| payload.contains("Zenobia"));
     assert!(has_name());
-    presenter.submit(1, RoomAct::End);
+    presenter.submit(1, RoomAction::End);
     drop((presenter, guest));
     eventually("the name is purged", || (!has_name()).then_some(()));
 }

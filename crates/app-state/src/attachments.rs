@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use cluster::history::{BranchId, RunError};
 use lesson::{Answers, FROM_A_FILE, Lesson};
-use share::store::{StoredReading, StoredTurn};
+use share::store::{StoredCheckpoint, StoredLesson};
 use share::{AttachedLesson, Attachments, Opened, Saved};
 
 use crate::action::{Action, RunAction, UiAction};
@@ -93,7 +93,7 @@ impl AppState {
     }
 
     /// Returns the source and the progress of the current lesson, if it is a custom one.
-    fn custom_lesson(&self, source_of: SourceOf<'_>) -> Option<(Rc<str>, StoredReading)> {
+    fn custom_lesson(&self, source_of: SourceOf<'_>) -> Option<(Rc<str>, StoredLesson)> {
         let source = match self.lessons.reading() {
             Some(reading) => source_of(reading.lesson()),
             None => self.lessons.source_to_resume().cloned(),
@@ -106,7 +106,7 @@ impl AppState {
     fn attached_lesson(
         &self,
         source: Rc<str>,
-        mut progress: StoredReading,
+        mut progress: StoredLesson,
         saved_branch: BranchId,
         cursor: &Cursor,
     ) -> AttachedLesson {
@@ -169,19 +169,20 @@ impl AppState {
 /// Translates the branches in the progress of a link or a file. Checkpoints whose run is missing
 /// are dropped. If that is the case for the last one, the lesson restarts at the same page.
 fn resumable(
-    saved: Option<&StoredReading>,
+    saved: Option<&StoredLesson>,
     branch_of: &dyn Fn(BranchId) -> Option<BranchId>,
     &Cursor { branch, position, at, mode }: &Cursor,
-) -> StoredReading {
+) -> StoredLesson {
     let saved_turns = saved.map(|it| &it.turns[..]).unwrap_or_default();
-    let translate = |it: &StoredTurn| Some(StoredTurn { branch: branch_of(it.branch)?, ..*it });
+    let translate =
+        |it: &StoredCheckpoint| Some(StoredCheckpoint { branch: branch_of(it.branch)?, ..*it });
     let turns = if saved_turns.last().and_then(translate).is_some() {
         saved_turns.iter().filter_map(translate).collect()
     } else {
         // No page has this many lines, and progress that does not fit restarts its page.
         let (page, line) = (saved_turns.last().map_or(0, |turn| turn.page), u32::MAX as usize);
-        vec![StoredTurn { page, line, branch, place: position, at, mode }]
+        vec![StoredCheckpoint { page, line, branch, place: position, at, mode }]
     };
     let answers = saved.map_or_else(Answers::default, |it| it.answers.clone());
-    StoredReading { slug: FROM_A_FILE.into(), shut: false, turns, answers }
+    StoredLesson { slug: FROM_A_FILE.into(), shut: false, turns, answers }
 }

@@ -8,7 +8,7 @@ use cluster::history::{Branch, RunError};
 use script::Sentence;
 use share::file::FileError;
 use share::link::LinkError;
-use text::{Language, shortened};
+use text::{Language, truncate};
 
 use crate::undo_label::UndoLabel;
 
@@ -87,7 +87,7 @@ impl Notice {
 /// A limit that a run has reached.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RunLimit {
-    /// The limit of [`MAX_ACTS`](cluster::history::MAX_ACTS) commands. The clock can still run.
+    /// The limit of [`MAX_COMMANDS`](cluster::history::MAX_COMMANDS) commands. The clock can still run.
     Commands,
     /// The limit of [`MAX_MOMENTS`](cluster::history::MAX_MOMENTS) simulation steps. The run can
     /// still be viewed and shared.
@@ -118,6 +118,6 @@ pub struct UrlParameterError {
 
 impl UrlParameterError {
     pub(crate) fn new(name: &str, value: &str, valid_values: String) -> Self {
-        Self { parameter: format!("{name}={}", shortened(value, MAX_QUOTED_CHARS)), valid_values }
+        Self { parameter: format!("{name}={}", truncate(value, MAX_QUOTED_CHARS)), valid_values }
     }
 }

@@ -60,7 +60,7 @@ impl Spotlight {
                     // can decide an election.
                     let has_candidate = || after.nodes().iter().any(|node| node.is_candidate());
                     if !is_routine(&past[nth].events) || has_candidate() {
-                        let is_command = timeline.history().branch().is_act(past[nth].place);
+                        let is_command = timeline.history().branch().is_command(past[nth].place);
                         self.offer(diagnose, (diagnose.report)(&past[nth], after), is_command);
                     }
                 }

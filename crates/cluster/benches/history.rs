@@ -12,7 +12,7 @@ mod history {
     use std::time::Instant;
 
     use allocation_counter::measure;
-    use cluster::history::{Act, History, Run};
+    use cluster::history::{History, Run, TimedCommand};
     use cluster::{Cluster, Command, Settings};
     use raft::Value;
 
@@ -58,7 +58,11 @@ mod history {
                 cluster.apply(&Command::Run(request_at), &mut Vec::new()).expect("nothing is due");
                 request_at += REQUEST_EVERY_US;
                 let command = Command::Request(None, Value::new("x").expect("the value is valid"));
-                actions.push(Act { after: moments, at: cluster.now(), command: command.clone() });
+                actions.push(TimedCommand {
+                    after: moments,
+                    at: cluster.now(),
+                    command: command.clone(),
+                });
                 command
             } else {
                 Command::Step

@@ -10,7 +10,7 @@ use raft::{
 };
 
 use crate::check::{ClientAnswer, Safety, Violation};
-use crate::event::{ClientEvent, EventKind, ReadNews};
+use crate::event::{ClientEvent, EventKind, ReadEvent};
 
 /// The maximum number of pending client requests. A request that stays with one server, because its
 /// client does not retry, counts only against later requests to that server.
@@ -238,7 +238,7 @@ impl Clients {
         let answer = ClientAnswer { server, at: now, to_read: true, index };
         self.record_answer(answer);
         let verdict = safety.map_or(Ok(()), |safety| safety.check_read(answer, prior_answer));
-        let outcome = if verdict.is_ok() { ReadNews::Answered } else { ReadNews::Stale };
+        let outcome = if verdict.is_ok() { ReadEvent::Answered } else { ReadEvent::Stale };
         Some((EventKind::Client(ClientEvent::Read(read, server, outcome(contents))), verdict))
     }
 
@@ -273,7 +273,7 @@ impl PendingRequest {
         match self.operation {
             Operation::Write(_, value) => EventKind::Client(ClientEvent::Unanswered(server, value)),
             Operation::Read | Operation::ReadHere => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadNews::Unanswered))
+                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::Unanswered))
             }
         }
     }
@@ -284,7 +284,7 @@ impl PendingRequest {
                 EventKind::Client(ClientEvent::SentOn(server, leader, value))
             }
             Operation::Read | Operation::ReadHere => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadNews::SentOn(leader)))
+                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::SentOn(leader)))
             }
         }
     }
@@ -295,7 +295,7 @@ impl PendingRequest {
                 EventKind::Client(ClientEvent::NoLeaderKnown(server, value))
             }
             Operation::Read | Operation::ReadHere => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadNews::NoLeaderKnown))
+                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::NoLeaderKnown))
             }
         }
     }
@@ -304,7 +304,7 @@ impl PendingRequest {
         match self.operation {
             Operation::Write(_, value) => EventKind::Client(ClientEvent::Asked(server, value)),
             Operation::Read | Operation::ReadHere => {
-                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadNews::Asked))
+                EventKind::Client(ClientEvent::Read(self.id.0, server, ReadEvent::Asked))
             }
         }
     }

@@ -79,6 +79,7 @@ pub enum Command {
     Read(Option<ServerId>),
     /// Submits a client read to this server, which serves it even if it is a follower (dissertation
     /// §6.4).
+    #[doc(alias = "FollowerRead")]
     ReadHere(ServerId),
     /// Asks the leader to change the voters to this set (§6). Any of these servers that do not
     /// exist yet are started, provided that their IDs are the next unused ones.
@@ -96,6 +97,7 @@ pub enum Command {
     /// Disables a rule.
     Break(BreakableRule),
     /// Restores a disabled rule.
+    #[doc(alias = "Restore")]
     Mend(BreakableRule),
     /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
     /// down.

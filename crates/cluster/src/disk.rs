@@ -12,8 +12,8 @@
 //! lies or fails, disks are not simulated at all.
 
 use raft::{
-    AppendEntriesReply, Index, InstallSnapshotReply, Log, Message, Micros, Persistent, Reason,
-    RequestVoteReply, Rule, ServerId, Term, Written,
+    AppendEntriesReply, DurablePoint, Index, InstallSnapshotReply, Log, Message, Micros,
+    Persistent, Reason, RequestVoteReply, Rule, ServerId, Term,
 };
 use rand_pcg::Pcg32;
 
@@ -54,7 +54,7 @@ pub(crate) struct PendingMessage {
 /// A change to a server's state that has not been persisted. If several changes are pending, the
 /// first variant that applies is reported.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Unwritten {
+pub enum PendingWrite {
     /// The entries in this inclusive index range.
     Entries(Index, Index),
     /// The vote for this server.
@@ -65,7 +65,7 @@ pub enum Unwritten {
     Removal,
 }
 
-impl Unwritten {
+impl PendingWrite {
     /// Compares a server's state with its disk. Returns `None` if the disk is up to date.
     pub(crate) fn between(persistent: &Persistent, disk: &Persistent) -> Option<Self> {
         if persistent == disk {
@@ -88,8 +88,8 @@ impl Unwritten {
 }
 
 /// Returns the term and index that are durable once `persistent` is on disk.
-pub(crate) fn durable_position(persistent: &Persistent) -> Written {
-    Written { term: persistent.current_term, index: persistent.log.last_index() }
+pub(crate) fn durable_position(persistent: &Persistent) -> DurablePoint {
+    DurablePoint { term: persistent.current_term, index: persistent.log.last_index() }
 }
 
 /// Returns the highest index up to which two logs of the same server agree. By Log Matching,

@@ -8,7 +8,7 @@ use raft::{
 
 use crate::check::Violation;
 use crate::command::Deviation;
-use crate::disk::Unwritten;
+use crate::disk::PendingWrite;
 use crate::network::{Envelope, EnvelopeId};
 use crate::settings::Settings;
 
@@ -46,27 +46,30 @@ pub enum ServerEvent {
     TimedOut(ServerId, Timer),
     /// One of the server's steps had an effect. Outgoing messages are reported as
     /// [`NetworkEvent::Sent`] instead.
+    #[doc(alias = "Effect")]
     Acted(ServerId, raft::StepEvent),
     /// The server's disk started, finished or lost a write.
-    Disk(ServerId, DiskNews),
+    Disk(ServerId, DiskEvent),
 }
 
 /// A disk event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum DiskNews {
+pub enum DiskEvent {
     /// A write started.
+    #[doc(alias = "WriteStarted")]
     Writes {
         /// The change being written.
-        what: Unwritten,
+        what: PendingWrite,
         /// Whether a reply or a vote request is waiting for the write.
+        #[doc(alias = "blocks_reply")]
         answers: bool,
     },
     /// This change became durable.
-    Wrote(Unwritten),
+    Wrote(PendingWrite),
     /// A write failed, which stops the server.
     Failed,
     /// This change was lost in a crash because it was not durable.
-    Lost(Unwritten),
+    Lost(PendingWrite),
 }
 
 /// Something that happened to a message.
@@ -81,6 +84,7 @@ pub enum NetworkEvent {
     /// A message from this server was discarded because [`MAX_ENVELOPES`](crate::MAX_ENVELOPES)
     /// messages were already in flight, or because 100 were already waiting for its paused receiver
     /// or for the sender's disk.
+    #[doc(alias = "Overflow")]
     NoRoom(ServerId),
     /// A message was duplicated. The fields are the IDs of the original and the copy.
     Duplicated(EnvelopeId, EnvelopeId),
@@ -90,8 +94,10 @@ pub enum NetworkEvent {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ClientEvent {
     /// A client submitted a command to a server.
+    #[doc(alias = "Requested")]
     Asked(ServerId, Value),
     /// The first server redirected the client to the second.
+    #[doc(alias = "Redirected")]
     SentOn(ServerId, ServerId, Value),
     /// The server could not redirect the client because it does not know who the leader is.
     NoLeaderKnown(ServerId, Value),
@@ -100,9 +106,10 @@ pub enum ClientEvent {
     /// The server can no longer respond. The command may or may not be committed eventually.
     Unanswered(ServerId, Value),
     /// A client timed out and retried its command on this server (§8).
+    #[doc(alias = "Retried")]
     AskedAgain(ServerId, ClientSession, Value),
     /// A read made progress. The fields are the read's ID, the server involved and what happened.
-    Read(u64, ServerId, ReadNews),
+    Read(u64, ServerId, ReadEvent),
 }
 
 /// An external change to the cluster.
@@ -135,16 +142,21 @@ pub enum OperatorEvent {
     /// A new server was started. It is not a member yet.
     Joined(ServerId),
     /// A leader was asked to change the voters (§6).
+    #[doc(alias = "MembersRequested")]
     MembersAsked(ServerId, ServerSet),
     /// A leader was asked to add, remove, promote or demote a learner.
+    #[doc(alias = "LearnerRequested")]
     LearnerAsked(ServerId, LearnerChange, ServerId),
     /// A leader was asked to transfer leadership to another server.
+    #[doc(alias = "TransferRequested")]
     TransferAsked(ServerId, ServerId),
     /// A server was asked to take a snapshot.
+    #[doc(alias = "SnapshotRequested")]
     SnapshotAsked(ServerId),
     /// A rule was disabled.
     Broken(BreakableRule),
     /// A rule was restored.
+    #[doc(alias = "Restored")]
     Mended(BreakableRule),
     /// A server's disk was erased.
     Wiped(ServerId),
@@ -161,10 +173,12 @@ pub enum OperatorEvent {
 
 /// Something that happened to a client's read.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ReadNews {
+pub enum ReadEvent {
     /// A client sent the read to the server.
+    #[doc(alias = "Requested")]
     Asked,
     /// The server redirected the client to the given leader.
+    #[doc(alias = "Redirected")]
     SentOn(ServerId),
     /// The server could not redirect the client because it does not know who the leader is.
     NoLeaderKnown,
@@ -180,8 +194,10 @@ pub enum ReadNews {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Loss {
     /// Random packet loss.
+    #[doc(alias = "Random")]
     ByChance,
     /// A partition or a cut link.
+    #[doc(alias = "Partition")]
     AtWall,
     /// The receiver had crashed.
     ReceiverCrashed,

@@ -71,6 +71,7 @@
 mod check;
 mod client;
 mod command;
+mod compat;
 mod disk;
 mod event;
 pub mod history;
@@ -81,16 +82,17 @@ mod settings;
 mod simulator;
 
 pub use check::{
-    ClientAnswer, DigestedEntry, Held, MAX_ELECTED, Property, Safety, SafetyAccount, Unreachable,
-    Violation,
+    ClientAnswer, DigestedEntry, LogPrefix, MAX_ELECTED, Property, Safety, SafetySummary,
+    Unreachable, Violation,
 };
 pub use client::{Clients, MAX_CLIENTS, RequestId};
 pub use command::{
     Command, Deviation, MAX_EVENTS_PER_RUN, MAX_INDEX, MAX_LOG_ENTRIES, MAX_TERM, MAX_TIME_US,
 };
-pub use disk::Unwritten;
+pub use compat::*;
+pub use disk::PendingWrite;
 pub use event::{
-    ClientEvent, DiskNews, Event, EventKind, Loss, NetworkEvent, OperatorEvent, ReadNews,
+    ClientEvent, DiskEvent, Event, EventKind, Loss, NetworkEvent, OperatorEvent, ReadEvent,
     ServerEvent,
 };
 pub use network::{Envelope, EnvelopeId, Fate, MAX_ENVELOPES, Network, Origin};
@@ -98,6 +100,6 @@ pub use node::{Node, NodeState};
 pub use rejection::Refusal;
 pub use settings::{CLOCK_PERCENT, ClockDrifts, MAX_LATENCY_US, Settings, SettingsError};
 pub use simulator::{
-    Cluster, Head, MAX_COUNTED, MAX_START_US, Mode, Next, SplitVote, StartError, StartingNode,
-    StartingState, USUAL_TROUBLE, is_forced_election_heeded, next_trouble_at,
+    Cluster, DEFAULT_FAULT_PERCENT, MAX_START_ID, MAX_START_US, Mode, Next, ProcessState,
+    SplitVote, StartError, StartingNode, StartingState, next_fault_at, overrides_stickiness,
 };

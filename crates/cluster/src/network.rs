@@ -69,8 +69,10 @@ pub enum Fate {
     /// It will arrive.
     Arrives,
     /// It will be lost at random, halfway to its receiver.
+    #[doc(alias = "LostAtRandom")]
     LostByChance,
     /// A partition or a cut link will stop it halfway to its receiver.
+    #[doc(alias = "LostToPartition")]
     LostAtWall,
 }
 

@@ -20,6 +20,7 @@ pub enum Node {
         /// The server's ID.
         id: ServerId,
         /// The cluster's initial voters.
+        #[doc(alias = "initial_members")]
         first_members: ServerSet,
         /// The state that survived the crash.
         persistent: Persistent,

@@ -55,6 +55,7 @@ pub enum Refusal {
     /// The timer's duration exceeds [`MAX_TIMER_US`].
     TimerTooLong,
     /// The time is in the past.
+    #[doc(alias = "TimeInPast")]
     TimeGoesOnlyForward,
     /// The time exceeds [`MAX_TIME_US`].
     TimeTooLong,
@@ -85,6 +86,7 @@ pub enum Refusal {
     /// a leader.
     SplitVotePreVote,
     /// A forced split vote is already in progress.
+    #[doc(alias = "SplitVoteInProgress")]
     SplitVoteUnderWay,
     /// The server is not a voter and cannot start an election.
     NotAVoter(ServerId),

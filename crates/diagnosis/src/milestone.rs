@@ -2,7 +2,7 @@
 //! important ones and skip routine traffic.
 
 use cluster::history::Moment;
-use cluster::{DiskNews, Event, EventKind, Loss, NetworkEvent, OperatorEvent, ServerEvent};
+use cluster::{DiskEvent, Event, EventKind, Loss, NetworkEvent, OperatorEvent, ServerEvent};
 use raft::{Effect, Rule};
 
 /// A kind of step that the audience must not miss. The variants are in increasing order of
@@ -93,7 +93,7 @@ pub fn is_routine(events: &[Event]) -> bool {
             _ => false,
         },
         EventKind::Server(ServerEvent::Disk(_, disk_event)) => {
-            matches!(disk_event, DiskNews::Writes { .. } | DiskNews::Wrote(_))
+            matches!(disk_event, DiskEvent::Writes { .. } | DiskEvent::Wrote(_))
         }
         EventKind::Server(ServerEvent::TimedOut(..)) => true,
         EventKind::Network(NetworkEvent::Lost(_, loss)) => *loss != Loss::Dropped,

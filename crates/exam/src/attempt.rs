@@ -76,7 +76,7 @@ impl Attempt {
     #[must_use]
     pub fn score<'a>(&self, tasks: impl IntoIterator<Item = &'a Task>) -> usize {
         let answers = tasks.into_iter().zip(&self.answers);
-        answers.filter(|(task, choices)| task.right_choices() == **choices).count()
+        answers.filter(|(task, choices)| task.correct_choices() == **choices).count()
     }
 }
 

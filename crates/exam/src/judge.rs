@@ -10,28 +10,29 @@ use crate::scenario::simulation::{Election, Simulation};
 
 /// The reason why a set of logs is impossible in Raft.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Forbidden {
+pub enum ImpossibleLogs {
     /// This server's log is invalid regardless of the other logs, for example because its terms
     /// decrease.
     Log(ServerId),
     /// The logs together violate one of Raft's guarantees.
+    #[doc(alias = "Cluster")]
     Table(Unreachable),
 }
 
 /// Checks whether these logs can occur with all servers in `term`. Returns the reason why they
 /// cannot, or `None` if no reason is found.
 #[must_use]
-pub fn reason_against(term: Term, logs: &[Vec<Term>]) -> Option<Forbidden> {
+pub fn check_logs(term: Term, logs: &[Vec<Term>]) -> Option<ImpossibleLogs> {
     let settings = Settings { servers: logs.len(), ..Settings::default() };
     // Disable the safety checks, which would stop at the first mismatched log.
     let mut cluster = Cluster::new(settings).ok()?.without_checks();
     for (server, terms) in ServerSet::first(logs.len()).iter().zip(logs) {
         let boot = Command::Boot(server, persistent_state(term, terms)?);
         if cluster.apply(&boot, &mut Vec::new()).is_err() {
-            return Some(Forbidden::Log(server));
+            return Some(ImpossibleLogs::Log(server));
         }
     }
-    cluster.reason_unreachable().map(Forbidden::Table)
+    cluster.reason_unreachable().map(ImpossibleLogs::Table)
 }
 
 /// Builds a persistent state whose log has one entry for each element of `terms`. All entries have

@@ -20,6 +20,7 @@
 //! that each kind of answer comes up about equally often.
 
 mod attempt;
+mod compat;
 mod judge;
 mod plan;
 mod questions;
@@ -29,18 +30,19 @@ mod task;
 mod topic;
 
 pub use attempt::Attempt;
-pub use judge::{Forbidden, reason_against};
+pub use compat::*;
+pub use judge::{ImpossibleLogs, check_logs};
 pub use plan::{ExamPlan, PlanError};
 pub use questions::balanced::next_number;
-pub use questions::curated::CHOSEN;
+pub use questions::curated::CURATED_COUNT;
 pub use scenario::leaders::{NoReigns, Reign, Reigns};
 pub use scenario::replication::Copies;
 pub use scenario::simulation::Election;
-pub use score::{ExamScore, NoExamScore};
-pub use task::{ExamAnswer, ExamQuestion, Task, Why};
+pub use score::{ExamScore, ParseScoreError};
+pub use task::{ExamAnswer, ExamQuestion, Justification, Task};
 pub use topic::Topic;
 
-/// Returns the question with this number. Questions numbered below [`CHOSEN`] are curated, and the
+/// Returns the question with this number. Questions numbered below [`CURATED_COUNT`] are curated, and the
 /// rest are generated. The same number always gives the same question.
 #[must_use]
 pub fn task(number: u64) -> Option<Task> {

@@ -13,6 +13,7 @@ pub struct ExamScore {
     /// The number of the current question, starting at 0.
     pub number: u64,
     /// The number of correct answers.
+    #[doc(alias = "correct")]
     pub right: u64,
     /// The total number of answers.
     pub answered: u64,
@@ -22,7 +23,7 @@ pub struct ExamScore {
 
 /// The error for text that is not a valid score.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct NoExamScore;
+pub struct ParseScoreError;
 
 impl ExamScore {
     /// Returns the score after an answer. Only the first answer to a question counts.
@@ -51,18 +52,18 @@ impl fmt::Display for ExamScore {
 }
 
 impl FromStr for ExamScore {
-    type Err = NoExamScore;
+    type Err = ParseScoreError;
 
-    fn from_str(text: &str) -> Result<Self, NoExamScore> {
+    fn from_str(text: &str) -> Result<Self, ParseScoreError> {
         let mut words = text.split(' ');
         let mut next_number = || words.next()?.parse().ok();
         let (number, right, answered) = (next_number(), next_number(), next_number());
-        let verdict = words.next().map(str::parse).transpose().map_err(|_| NoExamScore)?;
+        let verdict = words.next().map(str::parse).transpose().map_err(|_| ParseScoreError)?;
         match (number, right, answered) {
             (Some(number), Some(right), Some(answered)) if right <= answered => {
                 Ok(Self { number, right, answered, verdict })
             }
-            _ => Err(NoExamScore),
+            _ => Err(ParseScoreError),
         }
     }
 }

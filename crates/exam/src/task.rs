@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use raft::{EntryId, Index, ServerId, ServerSet, Term};
 
-use super::judge::{Forbidden, most_replicated, next_elections, reason_against, safe_up_to};
+use super::judge::{ImpossibleLogs, check_logs, most_replicated, next_elections, safe_up_to};
 use crate::scenario::leaders::Reigns;
 use crate::scenario::replication::Copies;
 use crate::scenario::simulation::{Election, LAST_PART, Simulation};
@@ -13,6 +13,7 @@ use crate::scenario::simulation::{Election, LAST_PART, Simulation};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExamQuestion {
     /// Can these logs occur?
+    #[doc(alias = "CanOccur")]
     CanArise,
     /// Which servers can win the next election, assuming that the logs stay as they are?
     CanWin,
@@ -35,11 +36,12 @@ pub enum ExamAnswer {
 
 /// The justification for an answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Why {
+pub enum Justification {
     /// The logs result from this sequence of elections.
+    #[doc(alias = "Reachable")]
     Arose(Vec<Election>),
     /// The logs cannot occur.
-    Forbidden(Forbidden),
+    Forbidden(ImpossibleLogs),
     /// For each server, the election result that it would get if it became the next candidate.
     Elections(Vec<Election>),
     /// The servers that can win the next election. The second field names one of them that lacks
@@ -64,7 +66,7 @@ pub struct Task {
     /// The correct answer.
     pub answer: ExamAnswer,
     /// The justification for the answer.
-    pub why: Why,
+    pub why: Justification,
     /// A script that produces these logs, or `None` if they cannot occur.
     pub script: Option<String>,
 }
@@ -89,13 +91,13 @@ impl Task {
     /// Returns whether the learner may select several choices. Such a question always has at least
     /// one correct choice.
     #[must_use]
-    pub fn takes_several(&self) -> bool {
+    pub fn is_multiple_choice(&self) -> bool {
         matches!(self.answer, ExamAnswer::Servers(_))
     }
 
     /// Returns the indexes of the correct choices in [`Task::choices`].
     #[must_use]
-    pub fn right_choices(&self) -> BTreeSet<u8> {
+    pub fn correct_choices(&self) -> BTreeSet<u8> {
         let is_correct = |choice| match (choice, self.answer) {
             (ExamAnswer::Servers(one), ExamAnswer::Servers(all)) => one.difference(all).is_empty(),
             (choice, answer) => choice == answer,
@@ -137,7 +139,7 @@ impl Task {
             return None;
         }
         if question == ExamQuestion::CanArise {
-            let (answer, why) = (ExamAnswer::Is(true), Why::Arose(past_elections));
+            let (answer, why) = (ExamAnswer::Is(true), Justification::Arose(past_elections));
             return Some(Self::from_simulation(question, simulation, answer, why));
         }
         let elections = next_elections(&simulation).ok()?;
@@ -145,8 +147,10 @@ impl Task {
         let winners = won.map(|election| election.leader).collect();
         let (safe, lacks_next) = safe_up_to(&simulation.logs(), winners);
         let (answer, why) = match question {
-            ExamQuestion::CanWin => (ExamAnswer::Servers(winners), Why::Elections(elections)),
-            _ => (ExamAnswer::UpTo(safe), Why::Winners(winners, lacks_next)),
+            ExamQuestion::CanWin => {
+                (ExamAnswer::Servers(winners), Justification::Elections(elections))
+            }
+            _ => (ExamAnswer::UpTo(safe), Justification::Winners(winners, lacks_next)),
         };
         Some(Self::from_simulation(question, simulation, answer, why))
     }
@@ -155,7 +159,7 @@ impl Task {
     pub(super) fn from_replication(copies: Copies) -> Option<Self> {
         let mut simulation = Simulation::new(copies.servers).ok()?;
         let is_answered = copies.play(&mut simulation).ok()?;
-        let why = Why::Known(copies.confirmed + 1);
+        let why = Justification::Known(copies.confirmed + 1);
         Some(Self::from_simulation(
             ExamQuestion::IsAnswered(copies),
             simulation,
@@ -168,7 +172,7 @@ impl Task {
         question: ExamQuestion,
         simulation: Simulation,
         answer: ExamAnswer,
-        why: Why,
+        why: Justification,
     ) -> Self {
         let (term, logs) = (simulation.term(), simulation.logs());
         let script = Some(simulation.into_script());
@@ -178,7 +182,7 @@ impl Task {
     /// Builds a question that asks whether these logs can occur when all servers are in `term`.
     /// Returns `None` unless we can prove that the logs are impossible.
     pub(super) fn impossible(term: Term, logs: Vec<Vec<Term>>) -> Option<Self> {
-        let why = Why::Forbidden(reason_against(term, &logs)?);
+        let why = Justification::Forbidden(check_logs(term, &logs)?);
         let (question, answer) = (ExamQuestion::CanArise, ExamAnswer::Is(false));
         Some(Self { question, figure: None, term, logs, answer, why, script: None })
     }

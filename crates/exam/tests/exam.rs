@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use exam::{
-    Attempt, CHOSEN, ExamAnswer, ExamPlan, ExamQuestion, ExamScore, PlanError, Task, Why,
-    reason_against,
+    Attempt, CURATED_COUNT, ExamAnswer, ExamPlan, ExamQuestion, ExamScore, Justification,
+    PlanError, Task, check_logs,
 };
 use expect_test::expect;
 use raft::{EntryId, ServerId, ServerSet, Term};
@@ -14,7 +14,8 @@ use script::Runner;
 const GENERATED: u64 = 300;
 
 fn all_tasks() -> impl Iterator<Item = Task> {
-    (0..CHOSEN + GENERATED).map(|number| exam::task(number).unwrap_or_else(|| panic!("{number}")))
+    (0..CURATED_COUNT + GENERATED)
+        .map(|number| exam::task(number).unwrap_or_else(|| panic!("{number}")))
 }
 
 #[test]
@@ -52,7 +53,7 @@ fn figure_7_matches_the_paper() {
 fn reachable_logs_are_never_reported_as_impossible() {
     let reachable = all_tasks().filter(|task| task.script.is_some());
     for Task { term, logs, .. } in reachable {
-        assert_eq!(reason_against(term, &logs), None, "{logs:?}");
+        assert_eq!(check_logs(term, &logs), None, "{logs:?}");
     }
 }
 
@@ -62,13 +63,17 @@ fn in_figure_8_c_s5_can_overwrite_an_entry_that_is_on_a_majority() {
     assert_eq!((task.figure, task.answer), (Some("8 (c)"), ExamAnswer::UpTo(1)));
     let entry = EntryId { index: 2, term: 2 };
     assert_eq!(task.first_unsafe_entry(), Some((entry, ServerSet::first(3))));
-    assert!(matches!(task.why, Why::Winners(_, by) if by == ServerId::new(5)), "{:?}", task.why);
+    assert!(
+        matches!(task.why, Justification::Winners(_, by) if by == ServerId::new(5)),
+        "{:?}",
+        task.why
+    );
 }
 
 #[test]
 fn the_server_that_overwrites_an_entry_can_win_and_lacks_it() {
     for task in all_tasks() {
-        let Why::Winners(winners, overwriter) = task.why else { continue };
+        let Justification::Winners(winners, overwriter) = task.why else { continue };
         assert_eq!(overwriter.is_some(), task.first_unsafe_entry().is_some());
         if let Some((server, (_, holders))) = overwriter.zip(task.first_unsafe_entry()) {
             assert!(winners.contains(server) && !holders.contains(server), "{task:?}");
@@ -106,7 +111,7 @@ fn assert_balanced(tasks: impl Iterator<Item = Task>) {
                 ("clients", 60)
             }
         };
-        *counts.entry(kind).or_default().entry(task.right_choices()).or_default() += 1;
+        *counts.entry(kind).or_default().entry(task.correct_choices()).or_default() += 1;
     }
     assert_eq!(counts.len(), 4);
     for ((kind, max_percent), answers) in counts {
@@ -123,8 +128,9 @@ fn guessing_does_not_pay_in_an_exam() {
 
 #[test]
 fn guessing_does_not_pay_in_practice() {
-    assert!((0..CHOSEN - 1).all(|number| exam::next_number(number) == number + 1));
-    let numbers = std::iter::successors(Some(CHOSEN), |number| Some(exam::next_number(*number)));
+    assert!((0..CURATED_COUNT - 1).all(|number| exam::next_number(number) == number + 1));
+    let numbers =
+        std::iter::successors(Some(CURATED_COUNT), |number| Some(exam::next_number(*number)));
     assert_balanced(numbers.skip(1).take(300).filter_map(exam::task));
 }
 
@@ -199,7 +205,7 @@ fn an_attempt_scores_exact_answers_and_survives_a_reload() {
 fn the_correct_answer_is_among_the_choices() {
     for task in all_tasks() {
         let choices = task.choices();
-        let correct_indexes = task.right_choices();
+        let correct_indexes = task.correct_choices();
         assert!(!correct_indexes.is_empty(), "an empty answer cannot be submitted");
         let correct_choices = correct_indexes.iter().map(|nth| choices[usize::from(*nth)]);
         let servers = correct_choices.clone().filter_map(|choice| match choice {

@@ -1,7 +1,7 @@
 //! One trial of the election experiment: elect S1, crash it, and run the cluster until every
 //! remaining server follows a new leader.
 
-use cluster::history::{Act, Run};
+use cluster::history::{Run, TimedCommand};
 use cluster::{Cluster, Command, Event, EventKind, NetworkEvent, Node, ServerEvent};
 use raft::{
     Effect, Entry, EntryId, Log, Message, Micros, Payload, Persistent, ServerId, ServerSet, Term,
@@ -73,7 +73,7 @@ impl Setup {
         let mut script = format!("# Trial {number} of the election experiment with {self}\n");
         let preamble: String = text(copy::preamble(settings));
         script += &preamble;
-        for Act { command, .. } in &actions {
+        for TimedCommand { command, .. } in &actions {
             match command {
                 Command::Timeout(_) => script += "\n# Elect S1 and deliver its first heartbeat.\n",
                 Command::Crash(_) => {
@@ -95,7 +95,7 @@ impl Setup {
 /// A trial's cluster and the commands applied to it.
 struct Simulation {
     cluster: Cluster,
-    actions: Vec<Act>,
+    actions: Vec<TimedCommand>,
     moments: u64,
     /// The events caused by the most recent command.
     events: Vec<Event>,
@@ -132,7 +132,7 @@ impl Simulation {
 
     fn record(&mut self, command: Command) {
         self.apply(&command);
-        let action = Act { after: self.moments, at: self.cluster.now(), command };
+        let action = TimedCommand { after: self.moments, at: self.cluster.now(), command };
         self.moments += u64::from(action.is_moment());
         self.actions.push(action);
     }

@@ -34,7 +34,7 @@ pub(super) fn capitalized(clause: &str) -> String {
 
 /// Joins two sentences.
 pub(super) fn join_sentences(texts: &Texts, first: String, second: String) -> String {
-    texts.with(key!("tell-both"), &[("first", first.into()), ("second", second.into())])
+    texts.with(key!("event-both"), &[("first", first.into()), ("second", second.into())])
 }
 
 /// Lists as many of the entries' payloads as fit in a sentence.
@@ -127,7 +127,9 @@ pub fn in_seconds(texts: &Texts, seconds: String) -> String {
 /// Formats an entry's index and term, such as `2 (term 1)`. The result is meant to follow the word
 /// "index" in a sentence.
 pub(super) fn index_and_term(texts: &Texts, id: EntryId) -> Arg {
-    texts.with(key!("why-entry"), &[("index", id.index.into()), ("term", id.term.into())]).into()
+    texts
+        .with(key!("explanation-entry"), &[("index", id.index.into()), ("term", id.term.into())])
+        .into()
 }
 
 /// Returns the server's name as a text argument, or `nobody` if `server` is `None`.

@@ -276,7 +276,7 @@ impl Strip {
     /// Returns an upper bound on the width of `text`, in pixels.
     #[must_use]
     pub fn text_width(&self, text: &str) -> f64 {
-        text::letters(text) as f64 * CHAR_WIDTH_EM * self.font
+        text::display_width(text) as f64 * CHAR_WIDTH_EM * self.font
     }
 
     /// Returns the first string in `texts` that fits in `available` pixels. Strings are never
@@ -720,7 +720,7 @@ fn ticks(
 }
 
 fn event_text(texts: &Texts, number: u64) -> String {
-    texts.with(key!("tape-event"), &[("number", number.into())])
+    texts.with(key!("timeline-event"), &[("number", number.into())])
 }
 
 /// Formats a time with as many digits as the tick interval needs.

@@ -24,6 +24,7 @@ pub struct PageAnswer {
     pub is_repeated: bool,
     /// A bit mask of the graded choices. Bit `n` is set once choice `n` has been selected and
     /// graded. The two highest bits record the results of the page's exercises.
+    #[doc(alias = "graded")]
     pub judged: u8,
     /// A choice that is selected but will not be graded until the solution is shown.
     pub marked: Option<usize>,
@@ -38,13 +39,6 @@ impl Answers {
         Self(answers)
     }
 
-    /// The former name of [`Self::from_stored`].
-    #[deprecated(note = "use `from_stored`")]
-    #[must_use]
-    pub fn of_kept(answers: Vec<PageAnswer>) -> Self {
-        Self::from_stored(answers)
-    }
-
     /// Iterates over the answers in the order in which the questions were asked.
     pub fn iter(&self) -> impl Iterator<Item = &PageAnswer> {
         self.0.iter()
@@ -52,7 +46,7 @@ impl Answers {
 
     /// Returns the answer to a page's question, or an empty answer if there is none yet.
     #[must_use]
-    pub fn to(&self, page: usize, is_repeated: bool) -> PageAnswer {
+    pub fn get(&self, page: usize, is_repeated: bool) -> PageAnswer {
         let empty = PageAnswer { page, is_repeated, ..PageAnswer::default() };
         let matches = |it: &&PageAnswer| (it.page, it.is_repeated) == (page, is_repeated);
         self.0.iter().find(matches).copied().unwrap_or(empty)
@@ -66,7 +60,7 @@ impl Answers {
     }
 
     /// Stores an answer, replacing any earlier answer to the same question.
-    pub fn keep(&mut self, answer: PageAnswer) {
+    pub fn insert(&mut self, answer: PageAnswer) {
         self.0.retain(|it| (it.page, it.is_repeated) != (answer.page, answer.is_repeated));
         self.0.push(answer);
     }
@@ -78,13 +72,6 @@ impl PageAnswer {
     #[must_use]
     pub fn is_graded(&self, nth: usize) -> bool {
         self.judged & (1 << nth) != 0
-    }
-
-    /// The former name of [`Self::is_graded`].
-    #[deprecated(note = "use `is_graded`")]
-    #[must_use]
-    pub fn tells(&self, nth: usize) -> bool {
-        self.is_graded(nth)
     }
 
     /// Returns this answer with the `nth` choice graded.

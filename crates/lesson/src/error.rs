@@ -14,33 +14,39 @@ pub struct LessonError {
     /// The line number, starting at 1.
     pub line: usize,
     /// The kind of error.
-    pub mistake: Mistake,
+    #[doc(alias = "kind")]
+    pub mistake: LessonErrorKind,
 }
 
 /// A kind of error in a lesson file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Mistake {
+pub enum LessonErrorKind {
     /// The file is larger than [`MAX_LESSON_BYTES`].
     TooLong,
     /// The lesson has more than [`MAX_PAGES`] pages.
     TooManyPages,
     /// The front matter is missing.
+    #[doc(alias = "NoFrontMatter")]
     NoFront,
     /// The front matter has no closing `---`.
+    #[doc(alias = "UnclosedFrontMatter")]
     FrontWithoutEnd,
     /// A line of the front matter has no colon.
     NoKey,
     /// The front matter has an unknown key.
     UnknownKey(String),
     /// This front matter key or glossary ID occurs twice.
+    #[doc(alias = "Duplicate")]
     Twice(String),
     /// This required key is missing.
     Missing(&'static str),
     /// This value is not an integer in the allowed range.
+    #[doc(alias = "InvalidNumber")]
     NoNumber(String),
     /// A question refers to a page that does not exist.
     NoSuchPage(usize),
     /// A fenced code block is not closed.
+    #[doc(alias = "UnclosedFence")]
     FenceWithoutEnd,
     /// The speaker notes contain commands.
     CommandsInNotes,
@@ -53,12 +59,14 @@ pub enum Mistake {
     /// A `#name` link refers to an unknown element of the UI.
     NoSuchTarget(String),
     /// The text contains an image, which is not supported.
+    #[doc(alias = "Image")]
     Picture,
     /// Lists or block quotes are nested too deeply.
     TooDeep,
     /// A question has too few or too many choices, or no correct one.
     ChoiceCount,
     /// An incorrect choice has no feedback to explain why it is wrong.
+    #[doc(alias = "MissingFeedback")]
     ChoiceWithoutWhy,
     /// A list of choices is nested in another block, contains ordinary list items, or is the second
     /// such list on its page.
@@ -82,7 +90,7 @@ impl fmt::Display for LessonError {
 #[cfg(feature = "english")]
 impl std::error::Error for LessonError {}
 
-impl Mistake {
+impl LessonErrorKind {
     /// Returns the error message in a translatable form.
     #[must_use]
     pub fn sentence(&self) -> Sentence {
@@ -115,7 +123,7 @@ impl Mistake {
             Self::EmptyPage => Sentence::of(key!("lesson-error-empty-page")),
             Self::Link(to) => with_arg(key!("lesson-error-link"), "to", to),
             Self::NoSuchTarget(name) => with_arg(key!("lesson-error-no-such-target"), "name", name),
-            Self::Picture => Sentence::of(key!("lesson-error-picture")),
+            Self::Picture => Sentence::of(key!("lesson-error-image")),
             Self::TooDeep => Sentence::of(key!("lesson-error-too-deep")),
             Self::ChoiceCount => {
                 Sentence::with(key!("lesson-error-choice-count"), [("most", MAX_CHOICES.into())])
@@ -130,7 +138,7 @@ impl Mistake {
 }
 
 #[cfg(feature = "english")]
-impl fmt::Display for Mistake {
+impl fmt::Display for LessonErrorKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.sentence().fmt(f)
     }

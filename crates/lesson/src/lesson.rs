@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use script::{
-    ActCounts, ActLimits, Conditions, Error, Instruction, Played, Runner, Sentence, Statement,
+    ActionCounts, ActionLimits, AppliedChange, Conditions, Error, Instruction, Runner, Sentence,
+    Statement,
 };
 use text::key;
 
@@ -30,6 +31,7 @@ pub struct Lesson {
     /// The sections of the paper that the lesson covers, such as `§5.2`, or an empty string.
     pub paper: String,
     /// Additional search keywords, such as `commit index`.
+    #[doc(alias = "keywords")]
     pub words: Vec<String>,
     /// Whether the lesson is a story: a guided demo that advances automatically and ends when the
     /// user takes over.
@@ -174,7 +176,7 @@ impl Page {
 
     /// Returns the limits on the actions that the reader may use to reach the goal.
     #[must_use]
-    pub fn limits(&self) -> Option<&ActLimits> {
+    pub fn limits(&self) -> Option<&ActionLimits> {
         self.lines.iter().find_map(|line| match &line.command {
             Instruction::Limit(limits) => Some(limits),
             _ => None,
@@ -186,7 +188,7 @@ impl Page {
         let (Some(limits), Some((nth, _))) = (self.limits(), self.goal()) else {
             return Ok(());
         };
-        let (mut runner, mut counts) = (Runner::new(), ActCounts::default());
+        let (mut runner, mut counts) = (Runner::new(), ActionCounts::default());
         for (index, line) in self.lines.iter().enumerate() {
             let before = runner.cluster().clone();
             runner.record();
@@ -198,7 +200,7 @@ impl Page {
             }
             counts.count_arrivals(&before, runner.cluster());
             for played in runner.take_record() {
-                if let Played::Command(command) = played {
+                if let AppliedChange::Command(command) = played {
                     counts.count(&command);
                 }
             }
@@ -213,15 +215,15 @@ impl Page {
     /// Returns the display width of the page's text in columns. A Chinese character is two columns
     /// wide.
     #[must_use]
-    pub fn letters(&self) -> usize {
-        text::letters(&plain_text(&self.body))
+    pub fn display_width(&self) -> usize {
+        text::display_width(&plain_text(&self.body))
     }
 
     /// Returns the display width of the page's explanation, measured in the same way as in
-    /// [`letters`](Self::letters).
+    /// [`display_width`](Self::letters).
     #[must_use]
-    pub fn explanation_letters(&self) -> usize {
-        text::letters(&plain_text(self.explanation()))
+    pub fn explanation_width(&self) -> usize {
+        text::display_width(&plain_text(self.explanation()))
     }
 
     /// Returns how many script lines run before the page is shown.
@@ -230,7 +232,7 @@ impl Page {
     /// state that the text describes. If the reader has nothing to do on the page, only the lines
     /// before the first [step](is_step) run in advance.
     #[must_use]
-    pub fn opening(&self) -> usize {
+    pub fn setup_len(&self) -> usize {
         let lines = || self.lines.iter().map(|line| &line.command);
         let is_action = |command: &Instruction| matches!(command, Instruction::You(_));
         let assigns_server =
@@ -255,13 +257,6 @@ impl Page {
             |line: &Statement| matches!(line.command, Instruction::You(_) | Instruction::Goal(_));
         self.lines.iter().any(is_task)
     }
-
-    /// The former name of [`Self::has_task`].
-    #[deprecated(note = "use `has_task`")]
-    #[must_use]
-    pub fn asks_for_an_act(&self) -> bool {
-        self.has_task()
-    }
 }
 
 /// Returns whether a script line is a separate step when the lesson is played back. Setup lines and
@@ -272,5 +267,5 @@ pub fn is_step(command: &Instruction) -> bool {
         command,
         Instruction::Expect(_) | Instruction::Goal(_) | Instruction::Limit(_) | Instruction::Ask(_)
     );
-    !command.sets_the_stage() && !is_declaration
+    !command.is_setup() && !is_declaration
 }

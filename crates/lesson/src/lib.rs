@@ -41,6 +41,7 @@
 //! separate WebAssembly module parses the Markdown ([`read_with`], [`pack_text`]).
 
 mod answers;
+mod compat;
 mod course;
 mod error;
 mod format;
@@ -53,19 +54,22 @@ mod shuffle;
 mod target;
 
 pub use self::answers::{Answers, PageAnswer};
-pub use self::course::catalog::{AnswerPlace, Catalog};
-pub use self::course::plan::{Curriculum, LeftOut, MAX_PLAN, Plan, PlanProgress, minutes};
-pub use self::course::progress::{MAX_READ, ReadLessons};
+pub use self::compat::*;
+pub use self::course::catalog::{AnswerLocation, Catalog};
+pub use self::course::plan::{Curriculum, DroppedSlugs, MAX_PLAN, Plan, PlanProgress, minutes};
+pub use self::course::progress::{CompletedLessons, MAX_COMPLETED};
 pub use self::course::search::{FoundPage, LessonIndex};
 pub use self::course::track::Track;
-pub use self::error::{LessonError, Mistake};
+pub use self::error::{LessonError, LessonErrorKind};
 pub use self::format::glossary::{Glossary, GlossaryEntry};
-pub use self::format::packed::{PackError, pack, pack_text, unpack, unpack_text, unpack_to_read};
+pub use self::format::packed::{
+    PackError, pack, pack_text, unpack, unpack_for_display, unpack_text,
+};
 pub use self::format::parse::{is_lesson, read, read_with};
 pub use self::format::redirects::{Redirect, Redirects};
 pub use self::format::warnings::{LessonWarning, warnings};
 pub use self::lesson::{LearnerQuestion, Lesson, Page, is_step};
 pub use self::limits::{MAX_CHOICES, MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
-pub use self::markdown::{Block, Inline, Link, PageChoice, TextMistake};
+pub use self::markdown::{Block, Inline, Link, MarkdownError, PageChoice};
 pub use self::shuffle::{FROM_A_FILE, choice_order};
-pub use self::target::{Control, Landmark, SheetPart, Target};
+pub use self::target::{CardPart, Control, Landmark, Target};

@@ -38,7 +38,7 @@ impl Lesson {
             lines.iter().all(|line| runner.run_line(line, &mut Vec::new()).is_ok())
         };
         for page in &self.pages {
-            let (opening, rest) = page.lines.split_at(page.opening());
+            let (opening, rest) = page.lines.split_at(page.setup_len());
             if !run(&mut runner, opening) {
                 break;
             }

@@ -14,23 +14,26 @@ use text::{Key, key};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Target {
     /// A server or a part of its card: `#S3`, `#S3-term`, `#S3-crash`.
-    Server(ServerId, Option<SheetPart>),
+    Server(ServerId, Option<CardPart>),
     /// The current leader: `#leader`.
     Leader,
     /// The messages from one server to another, optionally of one kind: `#S1-S2`,
     /// `#S1-S2-AppendEntries`.
+    #[doc(alias = "Messages")]
     Notes(ServerId, ServerId, Option<MessageKind>),
     /// A button: `#button-crash-leader`.
     Button(Control),
     /// The indicator for a safety property: `#election-safety`.
+    #[doc(alias = "Property")]
     Lamp(Property),
     /// An area of the UI, such as the timeline: `#timeline`.
+    #[doc(alias = "Area")]
     Place(Landmark),
 }
 
 /// A part of a server card.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SheetPart {
+pub enum CardPart {
     /// The server's role.
     Role,
     /// The server's term.
@@ -42,6 +45,7 @@ pub enum SheetPart {
     /// The entry at this index in the server's log.
     Entry(Index),
     /// The server's volatile state.
+    #[doc(alias = "Volatile")]
     Head,
     /// The server's election timer.
     Timer,
@@ -82,6 +86,7 @@ pub enum Control {
     Members,
     Rules,
     Settings,
+    #[doc(alias = "Branches")]
     Futures,
     Share,
 }
@@ -90,14 +95,18 @@ pub enum Control {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Landmark {
     /// The timeline.
+    #[doc(alias = "Timeline")]
     Tape,
     /// The column that explains each step.
+    #[doc(alias = "Inspector")]
     Why,
     /// The safety property indicators.
+    #[doc(alias = "Properties")]
     Lamps,
     /// The clients.
     Clients,
     /// All messages in flight.
+    #[doc(alias = "Messages")]
     Notes,
     /// The control that opens the space-time diagram.
     Diagram,
@@ -108,22 +117,22 @@ pub enum Landmark {
     Roles,
 }
 
-const CARD_PARTS: [(&str, SheetPart); 15] = [
-    ("role", SheetPart::Role),
-    ("term", SheetPart::Term),
-    ("vote", SheetPart::Vote),
-    ("log", SheetPart::Log),
-    ("head", SheetPart::Head),
-    ("volatile", SheetPart::Head),
-    ("timer", SheetPart::Timer),
-    ("crash", SheetPart::Crash),
-    ("restart", SheetPart::Restart),
-    ("pause", SheetPart::Pause),
-    ("resume", SheetPart::Resume),
-    ("timeout", SheetPart::Timeout),
-    ("heartbeat", SheetPart::Heartbeat),
-    ("request", SheetPart::Request),
-    ("more", SheetPart::More),
+const CARD_PARTS: [(&str, CardPart); 15] = [
+    ("role", CardPart::Role),
+    ("term", CardPart::Term),
+    ("vote", CardPart::Vote),
+    ("log", CardPart::Log),
+    ("head", CardPart::Head),
+    ("volatile", CardPart::Head),
+    ("timer", CardPart::Timer),
+    ("crash", CardPart::Crash),
+    ("restart", CardPart::Restart),
+    ("pause", CardPart::Pause),
+    ("resume", CardPart::Resume),
+    ("timeout", CardPart::Timeout),
+    ("heartbeat", CardPart::Heartbeat),
+    ("request", CardPart::Request),
+    ("more", CardPart::More),
 ];
 
 /// The buttons that execute a command or open the panel for it. Each is listed with the translation
@@ -182,7 +191,7 @@ impl Target {
     /// Returns the server whose card contains this target, or `None` if the target is not a part of
     /// a server card.
     #[must_use]
-    pub fn on_sheet_of(&self) -> Option<ServerId> {
+    pub fn card_server(&self) -> Option<ServerId> {
         match self {
             Self::Server(server, Some(_)) => Some(*server),
             _ => None,
@@ -206,7 +215,7 @@ impl Target {
             Instruction::Step(_) => button(Control::Step),
             Instruction::Add(_) | Instruction::Remove(_) => button(Control::Members),
             Instruction::Set(Setting::DiskOf(servers, _)) => {
-                let more = |server| Self::Server(server, Some(SheetPart::More));
+                let more = |server| Self::Server(server, Some(CardPart::More));
                 servers.iter().map(more).collect()
             }
             Instruction::Set(_) => button(Control::Settings),
@@ -223,7 +232,7 @@ impl Target {
                     CARD_PARTS.iter().find(|(name, _)| *name == commands::name(command))?;
                 Some(Self::Server(server, Some(*part)))
             }
-            (ButtonPlace::More(server), _) => Some(Self::Server(server, Some(SheetPart::More))),
+            (ButtonPlace::More(server), _) => Some(Self::Server(server, Some(CardPart::More))),
             (ButtonPlace::Note, _) => Some(Self::Place(Landmark::Notes)),
             (_, label) => {
                 let (_, control) = COMMAND_BUTTONS.iter().find(|(key, _)| *key == label)?;
@@ -261,7 +270,7 @@ impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Server(server, None) => write!(f, "{server}"),
-            Self::Server(server, Some(SheetPart::Entry(index))) => {
+            Self::Server(server, Some(CardPart::Entry(index))) => {
                 write!(f, "{server}-log-{index}")
             }
             Self::Server(server, Some(part)) => {
@@ -291,7 +300,7 @@ fn server_target(server: ServerId, rest: Option<&str>) -> Option<Target> {
     }
     if let Some(index) = rest.strip_prefix("log-") {
         let index = index.parse().ok().filter(|&index| index > 0)?;
-        return Some(Target::Server(server, Some(SheetPart::Entry(index))));
+        return Some(Target::Server(server, Some(CardPart::Entry(index))));
     }
     match rest.split_once('-') {
         None => Some(Target::Notes(server, parse_server(rest)?, None)),

@@ -3,8 +3,8 @@
 mod support;
 
 use lesson::{
-    Block, Catalog, FROM_A_FILE, Glossary, Inline, Mistake, Page, Plan, ReadLessons, Redirects,
-    Track, choice_order, minutes,
+    Block, Catalog, CompletedLessons, FROM_A_FILE, Glossary, Inline, LessonErrorKind, Page, Plan,
+    Redirects, Track, choice_order, minutes,
 };
 use script::{Instruction, Statement};
 use text::Language;
@@ -101,7 +101,7 @@ fn retired_lessons_are_replaced_in_plans_and_progress() {
     assert_eq!(catalog.replacement("terms"), None);
     let (plan, omitted) = Plan::read("terms,start-up,too-many-fail", &catalog);
     assert_eq!((&*plan.to_text(), omitted.unknown.len()), ("terms,too-many-fail", 0));
-    let done = ReadLessons::from_text("start-up,terms").redirected(&catalog);
+    let done = CompletedLessons::from_text("start-up,terms").redirected(&catalog);
     assert_eq!(done.to_text(), "too-many-fail,terms");
 }
 
@@ -134,10 +134,10 @@ fn a_glossary_entry_has_synonyms_and_links_to_other_entries() {
         let error = Glossary::read(&format!("{text}{rest}")).expect_err("the glossary is invalid");
         (error.line, error.mistake)
     };
-    assert_eq!(error("## Node {#server}\nAgain."), (7, Mistake::Twice("server".into())));
-    assert_eq!(error("## Log\nNo ID."), (7, Mistake::Missing("{#id}")));
-    assert_eq!(error("## Log {#log}\n"), (7, Mistake::EmptyPage));
-    assert_eq!(error("## Log {#log}\n\n![a](a.png)"), (9, Mistake::Picture));
+    assert_eq!(error("## Node {#server}\nAgain."), (7, LessonErrorKind::Twice("server".into())));
+    assert_eq!(error("## Log\nNo ID."), (7, LessonErrorKind::Missing("{#id}")));
+    assert_eq!(error("## Log {#log}\n"), (7, LessonErrorKind::EmptyPage));
+    assert_eq!(error("## Log {#log}\n\n![a](a.png)"), (9, LessonErrorKind::Picture));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 mod support;
 
-use lesson::{Catalog, FoundPage, LessonIndex, ReadLessons};
+use lesson::{Catalog, CompletedLessons, FoundPage, LessonIndex};
 use raft::BreakableRule;
 use text::Language;
 
@@ -212,7 +212,7 @@ fn the_glossary_is_searched_by_term_and_by_synonym() {
 }
 
 fn next_slug(finished: &str, catalog: &Catalog) -> Option<String> {
-    ReadLessons::from_text(finished).next(catalog).map(|lesson| lesson.slug.clone())
+    CompletedLessons::from_text(finished).next(catalog).map(|lesson| lesson.slug.clone())
 }
 
 #[test]
@@ -233,9 +233,9 @@ fn invalid_stored_progress_is_tolerated() {
     let catalog = catalog("en");
     assert_eq!(next_slug(",,gone,,<b>", &catalog).as_deref(), Some("first-minute"));
     let many = (0..9_999).map(|nth| nth.to_string()).collect::<Vec<_>>().join(",");
-    let progress = ReadLessons::from_text(&many).with("terms");
+    let progress = CompletedLessons::from_text(&many).with("terms");
     assert!(progress.contains("terms") && !progress.contains("0") && progress.contains("1"));
-    assert_eq!(ReadLessons::from_text(&progress.to_text()), progress);
+    assert_eq!(CompletedLessons::from_text(&progress.to_text()), progress);
 }
 
 #[test]

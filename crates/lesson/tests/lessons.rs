@@ -7,8 +7,8 @@ use std::path::PathBuf;
 
 use cluster::Cluster;
 use lesson::{
-    Block, Glossary, Inline, Landmark, Lesson, Link, Mistake, Page, Redirects, SheetPart, Target,
-    read,
+    Block, CardPart, Glossary, Inline, Landmark, Lesson, LessonErrorKind, Link, Page, Redirects,
+    Target, read,
 };
 use script::{Instruction, Runner, Statement};
 use text::Language;
@@ -206,11 +206,11 @@ fn run(runner: &mut Runner, lines: &[Statement]) -> bool {
 fn exists(target: &Target, cluster: &Cluster) -> bool {
     match target {
         Target::Server(server, part) => cluster.node(*server).is_some_and(|node| match part {
-            Some(SheetPart::Entry(index)) => node.persistent().log.get(*index).is_some(),
-            Some(SheetPart::Crash) => !node.is_crashed(),
-            Some(SheetPart::Restart) => node.is_crashed(),
-            Some(SheetPart::Pause) => !node.is_paused(),
-            Some(SheetPart::Resume) => node.is_paused(),
+            Some(CardPart::Entry(index)) => node.persistent().log.get(*index).is_some(),
+            Some(CardPart::Crash) => !node.is_crashed(),
+            Some(CardPart::Restart) => node.is_crashed(),
+            Some(CardPart::Pause) => !node.is_paused(),
+            Some(CardPart::Resume) => node.is_paused(),
             _ => true,
         }),
         Target::Leader => cluster.leader().is_some(),
@@ -234,7 +234,7 @@ fn highlighted_targets_exist_when_they_are_shown() {
         let mut runner = Runner::new();
         let mut problems = Vec::new();
         for (nth, page) in lesson.pages.iter().enumerate() {
-            let (opening, rest) = page.lines.split_at(page.opening());
+            let (opening, rest) = page.lines.split_at(page.setup_len());
             if !run(&mut runner, opening) {
                 break;
             }
@@ -424,38 +424,38 @@ fn translations_have_the_same_commands_and_targets() {
 
 const FRONT_MATTER: &str = "---\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n";
 
-fn parse_error(rest: &str) -> (usize, Mistake) {
+fn parse_error(rest: &str) -> (usize, LessonErrorKind) {
     let error = read("slip", &format!("{FRONT_MATTER}{rest}")).expect_err("the lesson is invalid");
     (error.line, error.mistake)
 }
 
 #[test]
 fn parse_errors_report_their_line() {
-    assert_eq!(read("a", "# Text").map_err(|error| error.mistake), Err(Mistake::NoFront));
+    assert_eq!(read("a", "# Text").map_err(|error| error.mistake), Err(LessonErrorKind::NoFront));
     let front = read("a", "---\ntitle: T\nminutes: soon\n---\n\nText").expect_err("no number");
-    assert_eq!((front.line, front.mistake), (3, Mistake::NoNumber("soon".into())));
+    assert_eq!((front.line, front.mistake), (3, LessonErrorKind::NoNumber("soon".into())));
     let front = read("a", "---\ntitle: T\nspeed: 1\n---\n\nText").expect_err("no such key");
-    assert_eq!((front.line, front.mistake), (3, Mistake::UnknownKey("speed".into())));
+    assert_eq!((front.line, front.mistake), (3, LessonErrorKind::UnknownKey("speed".into())));
     let script = parse_error("\nText\n\n```raft\ncluster 5\n\nfly\n```\n");
-    assert!(matches!(script, (13, Mistake::Script(_))), "{script:?}");
-    assert_eq!(parse_error("\nText\n\n```raft\nhold\n"), (10, Mistake::FenceWithoutEnd));
-    assert_eq!(parse_error("\nOne\n\n---\n\n\n"), (11, Mistake::EmptyPage));
-    assert_eq!(parse_error("\nOne\n\n???\n\nA\n\n???\n"), (14, Mistake::NotesTwice));
-    assert_eq!(parse_error("\nOne\n\n???\n\n```raft\n"), (12, Mistake::CommandsInNotes));
+    assert!(matches!(script, (13, LessonErrorKind::Script(_))), "{script:?}");
+    assert_eq!(parse_error("\nText\n\n```raft\nhold\n"), (10, LessonErrorKind::FenceWithoutEnd));
+    assert_eq!(parse_error("\nOne\n\n---\n\n\n"), (11, LessonErrorKind::EmptyPage));
+    assert_eq!(parse_error("\nOne\n\n???\n\nA\n\n???\n"), (14, LessonErrorKind::NotesTwice));
+    assert_eq!(parse_error("\nOne\n\n???\n\n```raft\n"), (12, LessonErrorKind::CommandsInNotes));
     let link = parse_error("\nOne\nand [two](javascript:alert(1)).\n");
-    assert_eq!(link, (9, Mistake::Link("javascript:alert(1)".into())));
+    assert_eq!(link, (9, LessonErrorKind::Link("javascript:alert(1)".into())));
     let target = parse_error("\nOne\n\n[two](#S0)\n");
-    assert_eq!(target, (10, Mistake::NoSuchTarget("#S0".into())));
-    assert_eq!(parse_error("\n![pic](https://a.example/x.png)\n").1, Mistake::Picture);
-    assert_eq!(parse_error(&">".repeat(4_000)).1, Mistake::TooDeep);
+    assert_eq!(target, (10, LessonErrorKind::NoSuchTarget("#S0".into())));
+    assert_eq!(parse_error("\n![pic](https://a.example/x.png)\n").1, LessonErrorKind::Picture);
+    assert_eq!(parse_error(&">".repeat(4_000)).1, LessonErrorKind::TooDeep);
     let question =
         read("a", "---\nquestion 4: Why?\ntitle: T\nsummary: S\nminutes: 2\norder: 1\n---\n\nA");
     let question = question.expect_err("there is one page");
-    assert_eq!((question.line, question.mistake), (2, Mistake::NoSuchPage(4)));
+    assert_eq!((question.line, question.mistake), (2, LessonErrorKind::NoSuchPage(4)));
 }
 
 /// Parses a one-page lesson whose question has these choices.
-fn question(choices: &str) -> Result<Lesson, (usize, Mistake)> {
+fn question(choices: &str) -> Result<Lesson, (usize, LessonErrorKind)> {
     let text = format!("{FRONT_MATTER}\nWho?\n\n{choices}\n");
     read("q", &text).map_err(|error| (error.line, error.mistake))
 }
@@ -476,13 +476,16 @@ fn a_task_list_becomes_choices_with_explanations() {
 #[test]
 fn errors_in_choices_report_their_line() {
     let error_in = |choices: &str| question(choices).expect_err("the lesson is invalid");
-    assert_eq!(error_in("- [x] S1"), (10, Mistake::ChoiceCount));
-    assert_eq!(error_in("- [ ] S1\n  No.\n- [ ] S2\n  No."), (10, Mistake::ChoiceCount));
-    assert_eq!(error_in(&"- [x] S1\n".repeat(5)), (10, Mistake::ChoiceCount));
-    assert_eq!(error_in("- [x] S1\n- [ ] S2"), (10, Mistake::ChoiceWithoutWhy));
-    assert_eq!(error_in("- [x] S1\n- S2"), (10, Mistake::ChoicesMixed));
-    assert_eq!(error_in("- [x] S1\n- [x] S2\n\nOr\n\n- [x] S1\n- [x] S2").1, Mistake::ChoicesMixed);
-    assert_eq!(error_in("> - [x] S1\n> - [x] S2").1, Mistake::ChoicesMixed);
+    assert_eq!(error_in("- [x] S1"), (10, LessonErrorKind::ChoiceCount));
+    assert_eq!(error_in("- [ ] S1\n  No.\n- [ ] S2\n  No."), (10, LessonErrorKind::ChoiceCount));
+    assert_eq!(error_in(&"- [x] S1\n".repeat(5)), (10, LessonErrorKind::ChoiceCount));
+    assert_eq!(error_in("- [x] S1\n- [ ] S2"), (10, LessonErrorKind::ChoiceWithoutWhy));
+    assert_eq!(error_in("- [x] S1\n- S2"), (10, LessonErrorKind::ChoicesMixed));
+    assert_eq!(
+        error_in("- [x] S1\n- [x] S2\n\nOr\n\n- [x] S1\n- [x] S2").1,
+        LessonErrorKind::ChoicesMixed
+    );
+    assert_eq!(error_in("> - [x] S1\n> - [x] S2").1, LessonErrorKind::ChoicesMixed);
 }
 
 #[test]
@@ -520,7 +523,7 @@ fn an_explanation_is_separate_from_the_text_and_the_speaker_notes() {
         let targets = [page.targets(), page.explanation_targets()].concat();
         assert_eq!(targets.iter().map(Target::to_string).collect::<Vec<_>>(), ["S1", "S2"]);
     }
-    assert_eq!(parse_error("\n> [!EXPLANATION]\n> Alone.\n").1, Mistake::EmptyPage);
+    assert_eq!(parse_error("\n> [!EXPLANATION]\n> Alone.\n").1, LessonErrorKind::EmptyPage);
 }
 
 #[test]
@@ -529,7 +532,10 @@ fn a_link_can_point_to_the_glossary() {
     let lesson = read("t", &text).expect("the lesson is valid");
     let links = lesson.pages[0].body[0].links();
     assert_eq!(links.into_iter().map(Link::glossary_id).collect::<Vec<_>>(), [Some("term"), None]);
-    assert_eq!(parse_error("\n[a](glossary.md#A!)").1, Mistake::Link("glossary.md#A!".into()));
+    assert_eq!(
+        parse_error("\n[a](glossary.md#A!)").1,
+        LessonErrorKind::Link("glossary.md#A!".into())
+    );
 }
 
 #[test]

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Command, Settings};
 use lesson::seat::{
-    Answer, Call, MAX_QUESTIONS, Points, Receivers, Score, SeatResponse, Service, Topic, Turn,
+    Answer, ClientHandling, MAX_QUESTIONS, Points, Receivers, Score, SeatInput, SeatResponse,
+    Topic, Turn,
 };
 use proptest::prelude::*;
 use raft::{
@@ -395,7 +396,7 @@ fn sends_kind(correct: Option<MessageKind>, rule: Rule) -> Case {
     (Topic::Message, Some(Answer::Message(None)), Answer::Message(correct), rule)
 }
 
-fn service(correct: Service, rule: Rule) -> Case {
+fn service(correct: ClientHandling, rule: Rule) -> Case {
     (Topic::Client, None, Answer::Client(correct), rule)
 }
 
@@ -409,7 +410,7 @@ fn an_election_timeout_asks_about_the_candidacy() {
         sends_kind(Some(MessageKind::RequestVote), Rule::ElectionTimeout),
     ];
     let forced = turn_for(&harness, &Command::Timeout(s(3))).expect("the timeout has a turn");
-    assert_eq!((forced.server(), forced.call()), (s(3), &Call::Timeout));
+    assert_eq!((forced.server(), forced.input()), (s(3), &SeatInput::Timeout));
     assert_questions(&forced, &becomes_candidate);
     assert!(!forced.is_routine());
     harness.apply(Command::SetTimer(s(3), 1_000));
@@ -440,7 +441,10 @@ fn with_pre_vote_a_timeout_starts_a_pre_vote() {
 fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
     let harness = with_leader(&three_servers(1, None, &[1]));
     let turn = turn_for(&harness, &test_support::request("x")).expect("S1 is asked");
-    assert_eq!((turn.server(), turn.call()), (s(1), &Call::Request(test_support::value("x"))));
+    assert_eq!(
+        (turn.server(), turn.input()),
+        (s(1), &SeatInput::Request(test_support::value("x")))
+    );
     let Answer::Log(log) = turn.questions()[1].right.clone() else { panic!("the answer is a log") };
     assert_eq!((log.last(), log.last_entry_text()), (at(2, 2), "x@2".to_owned()));
     let correct_answers: Vec<(Topic, Answer, Rule)> = turn
@@ -452,7 +456,7 @@ fn a_request_asks_the_leader_for_the_entry_and_what_it_sends() {
     assert_eq!(
         correct_answers,
         [
-            (Topic::Client, Answer::Client(Service::Take), Rule::ClientRequest),
+            (Topic::Client, Answer::Client(ClientHandling::Take), Rule::ClientRequest),
             (Topic::Log, Answer::Log(log.clone()), Rule::ClientRequest),
             (Topic::Commit, Answer::Number(0), Rule::AdvanceCommitIndex),
             (Topic::Message, Answer::Message(kind), Rule::ClientRequest),
@@ -483,14 +487,14 @@ fn a_follower_redirects_the_client_if_it_knows_the_leader() {
     let mut harness = with_leader(&three_servers(1, None, &[1]));
     let to_s3 = Command::Request(Some(s(3)), test_support::value("x"));
     let unknown = turn_for(&harness, &to_s3).expect("S3 is asked");
-    assert_eq!(unknown.questions()[0].right, Answer::Client(Service::SendOn(None)));
+    assert_eq!(unknown.questions()[0].right, Answer::Client(ClientHandling::SendOn(None)));
     deliver_forged(&mut harness, 1, 3, append_entries(2, at(1, 1), &[], 0));
     let known = turn_for(&harness, &to_s3).expect("S3 is asked");
     assert_eq!(known.server(), s(3));
     assert_questions(
         &known,
         &[
-            service(Service::SendOn(Some(s(1))), Rule::RedirectClient),
+            service(ClientHandling::SendOn(Some(s(1))), Rule::RedirectClient),
             logs(&[1], &[1], Rule::RedirectClient),
             number(Topic::Commit, 0, 0, Rule::RedirectClient),
             sends_kind(None, Rule::RedirectClient),
@@ -501,7 +505,7 @@ fn a_follower_redirects_the_client_if_it_knows_the_leader() {
     let redirected = Turn::new(servers(&[1]), &cluster, &to_s3).expect("S1 is asked");
     assert_eq!(
         (redirected.server(), &redirected.questions()[0].right),
-        (s(1), &Answer::Client(Service::Take))
+        (s(1), &Answer::Client(ClientHandling::Take))
     );
 }
 
@@ -512,26 +516,27 @@ fn a_read_asks_whether_the_leader_confirms_its_leadership() {
     assert_questions(
         &turn_for(&harness, &read).expect("S1 is asked"),
         // A leader does not know the commit index until it has committed an entry of its own term.
-        &[service(Service::Take, Rule::ReadIndex), sends_kind(None, Rule::ReadIndex)],
+        &[service(ClientHandling::Take, Rule::ReadIndex), sends_kind(None, Rule::ReadIndex)],
     );
     harness.apply(test_support::request("x"));
     deliver_forged(&mut harness, 3, 1, accepted(2, 2));
     assert_questions(
         &turn_for(&harness, &read).expect("S1 is asked"),
         &[
-            service(Service::Take, Rule::ReadIndex),
+            service(ClientHandling::Take, Rule::ReadIndex),
             sends_kind(Some(MessageKind::ReadIndex), Rule::ReadIndex),
         ],
     );
     // The paper confirms leadership with heartbeats (§8).
     let confirming = turn_for(&harness, &read).expect("S1 is asked");
-    let is_correct =
-        |kind| confirming.marks(&[Answer::Client(Service::Take), Answer::Message(Some(kind))])[1];
+    let is_correct = |kind| {
+        confirming.grade(&[Answer::Client(ClientHandling::Take), Answer::Message(Some(kind))])[1]
+    };
     assert!(confirming.confirms_read());
     assert!(is_correct(MessageKind::AppendEntries) && is_correct(MessageKind::ReadIndex));
     assert!(!is_correct(MessageKind::RequestVote));
     let elsewhere = turn_for(&harness, &Command::Read(Some(s(2)))).expect("S2 is asked");
-    assert_eq!(elsewhere.questions()[0].right, Answer::Client(Service::SendOn(None)));
+    assert_eq!(elsewhere.questions()[0].right, Answer::Client(ClientHandling::SendOn(None)));
 }
 
 #[test]
@@ -545,10 +550,10 @@ fn a_turn_is_scored_once() {
         .into_iter()
         .chain(first.questions()[1..].iter().map(|question| question.right.clone()))
         .collect();
-    score.count(&first, &first.marks(&answers));
-    score.count(&first, &first.marks(&[]));
+    score.count(&first, &first.grade(&answers));
+    score.count(&first, &first.grade(&[]));
     assert_eq!(score.of(s(3)), Points { right: 2, asked: 3 });
-    score.count(&second, &second.marks(&[]));
+    score.count(&second, &second.grade(&[]));
     assert_eq!(score.total(), Points { right: 2, asked: 6 });
     assert_eq!(score.of(s(1)), Points::default());
     // Two reads differ only in when they arrive.
@@ -589,7 +594,7 @@ proptest! {
                 }
                 let correct: Vec<Answer> =
                     turn.questions().iter().map(|it| it.right.clone()).collect();
-                prop_assert!(turn.marks(&correct).iter().all(|&correct| correct));
+                prop_assert!(turn.grade(&correct).iter().all(|&correct| correct));
             }
             action.apply(&mut cluster, &mut Vec::new(), &mut |_, _| {});
         }

@@ -15,6 +15,7 @@
 //! ```
 
 mod checker;
+mod compat;
 mod format;
 mod input;
 mod model;
@@ -23,35 +24,34 @@ mod view;
 
 use std::io::BufRead;
 
-pub use self::checker::engine::{TraceBreach, TraceChecker, TraceSummary};
+pub use self::checker::engine::{TraceChecker, TraceSummary, TraceViolation};
 pub use self::checker::report::{TraceReport, TraceRun, TraceWarning};
 pub use self::checker::rules::{RULES, RaftRule};
 use self::checker::session::Session;
 pub use self::checker::session::TraceFinding;
 pub use self::checker::states::MAX_STATES;
+pub use self::compat::*;
 pub use self::format::{
-    MAX_DESCRIPTION_BYTES, MAX_NAMES, RecognizedFields, TraceDescription, guess_at, is_parser,
+    MAX_DESCRIPTION_BYTES, MAX_NAMES, PatternSet, RecognizedFields, guess_format, is_parser,
     pattern_for,
 };
 pub use self::input::decode::decode_text;
 pub use self::input::records::MAX_LINE_BYTES;
 pub use self::model::location::TraceLocation;
 pub use self::model::observation::{
-    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place,
+    Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
+    ObservedRpc, ObservedState,
 };
 pub use self::model::options::{TraceOption, TraceOptions};
-pub use self::model::reason::{TraceMistake, TraceReason};
-pub use self::reader::{
-    BEGINNING_BYTES, MAX_FILES, TraceFile, TraceReader, decode_beginning, is_known,
-};
+pub use self::model::reason::{TraceError, TraceReason};
+pub use self::reader::{MAX_FILES, SNIFF_BYTES, TraceFile, TraceReader, decode_prefix, is_known};
 pub use self::view::change::StateChange;
 pub use self::view::compare::TraceDifference;
-pub use self::view::describe::{role_key, voted};
-pub use self::view::lab_bugs::mistake_behind;
+pub use self::view::describe::{describe_vote, role_key};
+pub use self::view::lab_bugs::exercise_explanation;
 pub use self::view::moment::ObservedMoment;
 pub use self::view::names::short_names;
-pub use self::view::reading::{TracePiece, TraceProgress, TraceReading};
+pub use self::view::reading::{TraceChunk, TraceProgress, TraceReading};
 pub use self::view::request::ReadRequest;
 pub use self::view::run::ObservedRun;
 
@@ -61,20 +61,20 @@ pub use self::view::run::ObservedRun;
 /// Fails if the trace cannot be read. Any violations reported before the error remain valid.
 pub fn check(
     trace: &mut impl BufRead,
-    found: impl FnMut(usize, TraceBreach),
-) -> Result<TraceSummary, TraceMistake> {
-    check_read_by(TraceReader::default(), trace, found)
+    found: impl FnMut(usize, TraceViolation),
+) -> Result<TraceSummary, TraceError> {
+    check_with(TraceReader::default(), trace, found)
 }
 
 /// Checks a trace like [`check`], with a custom reader.
 ///
 /// # Errors
 /// Fails if the trace cannot be read. Any violations reported before the error remain valid.
-pub fn check_read_by(
+pub fn check_with(
     reader: TraceReader,
     trace: &mut impl BufRead,
-    mut found: impl FnMut(usize, TraceBreach),
-) -> Result<TraceSummary, TraceMistake> {
+    mut found: impl FnMut(usize, TraceViolation),
+) -> Result<TraceSummary, TraceError> {
     let files = vec![TraceFile::new("", trace)];
     let outcome =
         check_files(reader, files, |finding, _| found(finding.breach.line, finding.breach));
@@ -91,7 +91,7 @@ pub struct TraceOutcome {
     pub report: TraceReport,
     /// The error that stopped the reader early, if any, paired with the index of the file that
     /// caused it.
-    pub error: Option<(usize, TraceMistake)>,
+    pub error: Option<(usize, TraceError)>,
 }
 
 /// Checks a trace that consists of one or more files, merging their lines by timestamp. Calls

@@ -19,7 +19,7 @@ mod native {
         Server, ServerId, ServerSet, Value,
     };
     use rand_pcg::Pcg32;
-    use search::{Bounds, Grain, Model, Outcome, Search, SearchGoal};
+    use search::{Bounds, Granularity, Model, Outcome, Search, SearchGoal};
     use stateright::actor::{Actor, ActorModel, ActorModelState, Id, Network, Out, model_timeout};
     use stateright::{Checker, Expectation, Model as _};
 
@@ -105,7 +105,7 @@ mod native {
     }
 
     fn states_until(conditions: &str) -> u64 {
-        let goal = SearchGoal::read(conditions, 5).expect("the conditions are valid");
+        let goal = SearchGoal::parse(conditions, 5).expect("the conditions are valid");
         let model = Model::for_goal(&goal, BrokenRules::default(), 5);
         let mut search = Search::until(goal, model).expect("the model is valid");
         search.advance(MAX_STATES as u64);
@@ -115,7 +115,7 @@ mod native {
     fn our_states(terms: u8) -> u64 {
         let bounds = Bounds { terms, requests: REQUESTS, ..Bounds::default() };
         let model = Model {
-            grain: Grain::SingleEvents,
+            grain: Granularity::SingleEvents,
             bounds,
             ..Model::for_rules(BrokenRules::default(), SERVERS)
         };

@@ -71,6 +71,7 @@ pub enum Effect {
         tallies: Tallies,
     },
     /// A candidate or pre-candidate recorded that a server denied it a vote.
+    #[doc(alias = "RejectionCounted")]
     RefusalCounted {
         /// The server that denied its vote.
         voter: ServerId,
@@ -125,6 +126,7 @@ pub enum Effect {
     },
     /// A client retried a command that was already applied, so the leader answered immediately
     /// (§8).
+    #[doc(alias = "AnsweredFromSession")]
     KnowsAnswer {
         /// The command's client and serial number.
         session: ClientSession,
@@ -181,6 +183,7 @@ pub enum Effect {
         target: ServerId,
     },
     /// The server accepted a read, or learned the read index of a pending one (§8).
+    #[doc(alias = "ReadAccepted")]
     ReadTaken {
         /// The read's ID.
         id: u64,
@@ -212,6 +215,7 @@ pub enum Effect {
         match_index: Index,
     },
     /// A follower asked the leader for a read index in order to serve a read (dissertation §6.4).
+    #[doc(alias = "ReadIndexRequested")]
     IndexAsked {
         /// The read's ID.
         id: u64,
@@ -237,11 +241,13 @@ pub enum Effect {
         index: Index,
     },
     /// The server abandoned a follower read because it no longer has a leader to ask.
+    #[doc(alias = "ReadAborted")]
     ReadGivenUp {
         /// The read's ID.
         id: u64,
     },
     /// The server rejected a request.
+    #[doc(alias = "Rejected")]
     Refused {
         /// The sender of the request.
         from: ServerId,
@@ -300,6 +306,7 @@ pub enum Rule {
     GrantVote,
     /// A server denies its vote if it has already voted, or if the candidate's log is less
     /// up-to-date.
+    #[doc(alias = "DenyVote")]
     RefuseVote,
     /// A candidate that receives votes from a majority becomes leader.
     CountVotes,
@@ -343,6 +350,7 @@ pub enum Rule {
     GrantPreVote,
     /// A server denies a pre-vote if it has recently heard from a leader, or if the candidate's log
     /// is less up-to-date than its own.
+    #[doc(alias = "DenyPreVote")]
     RefusePreVote,
     /// A pre-candidate that receives pre-votes from a majority becomes a candidate.
     CountPreVotes,
@@ -558,6 +566,7 @@ pub enum Reason {
     /// The leader received a message that it should never get: either a request from a second
     /// leader in the same term, or a reply from itself. With all rules enabled, this can only
     /// happen if the message is forged.
+    #[doc(alias = "ReceiverIsLeader")]
     LeadsItself,
     /// The receiver believes that the given server is still the leader (§6). Either the receiver is
     /// that leader, or it has heard from that leader within the minimum election timeout.

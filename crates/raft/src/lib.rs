@@ -183,6 +183,7 @@
 
 // Data types.
 mod breakable;
+mod compat;
 mod config;
 mod event;
 mod log;
@@ -202,6 +203,7 @@ mod server;
 mod snapshot;
 
 pub use breakable::{BreakableRule, BrokenRules};
+pub use compat::*;
 pub use config::{Config, ConfigError, MAX_PIPELINE, MAX_TIMER_US, MIN_PERIOD_US};
 pub use election::{TransferRefusal, is_up_to_date};
 pub use event::{Effect, Reason, Rule, StepEvent};
@@ -213,11 +215,11 @@ pub use message::{
 };
 pub use quorum::{Configuration, LearnerChange, Tallies, Tally};
 pub use rand_pcg::Pcg32;
-pub use server::{Input, Server, Timer, Unsound};
+pub use server::{Input, InvariantViolation, Server, Timer};
 pub use state::{
-    Candidate, CatchUp, Countdown, EntriesUnderWay, FollowerRead, Incoming, Leader, Lease,
-    PendingRead, Persistent, Progress, QuorumWatch, Role, RoleKind, Snapshot, Transfer, Volatile,
-    Written,
+    Candidate, CatchUp, Countdown, DurablePoint, FollowerRead, Inflight, Leader, Lease,
+    PartialSnapshot, PendingRead, Persistent, Progress, QuorumWatch, Role, RoleKind, Snapshot,
+    Transfer, Volatile,
 };
 pub use state_machine::{ClientId, ClientSession, StateMachine};
 pub use types::{

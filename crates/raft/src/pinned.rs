@@ -70,7 +70,8 @@ impl PinnedSnapshots {
         &self,
         leader_log: &Log,
         follower: ServerId,
-        (next_index, max_entries): (Index, usize),
+        next_index: Index,
+        max_entries: usize,
     ) -> Option<(EntryId, Entries)> {
         let log = self.log_from(leader_log, follower, next_index)?;
         let mut entries = log.entries_from(next_index, max_entries);

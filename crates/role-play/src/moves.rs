@@ -1,7 +1,7 @@
 //! The moves in the role-play games. Each move is appended to the room's journal, so that every
 //! member of the room applies the same moves in the same order.
 
-use room::{ParticipantId, RoomAct};
+use room::{ParticipantId, RoomAction};
 use serde::{Deserialize, Serialize};
 
 use crate::game::Game;
@@ -77,7 +77,7 @@ pub enum Fault {
     Heal,
 }
 
-impl From<Move> for RoomAct {
+impl From<Move> for RoomAction {
     fn from(it: Move) -> Self {
         // Serialization fails only for maps with non-string keys, and a move has none.
         Self::post(serde_json::to_string(&it).unwrap_or_default())

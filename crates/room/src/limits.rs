@@ -4,11 +4,13 @@
 //! is a string that a member adds to the room's journal, for example to record a move in a
 //! role-play game.
 
+pub use crate::compat::limits::*;
+
 /// The maximum number of participants in a room.
 pub const MAX_PARTICIPANTS: usize = 2_000;
 
 /// The maximum number of presenter pages besides the one that opened the room.
-pub const MAX_LEADING_PAGES: usize = 20;
+pub const MAX_EXTRA_PRESENTERS: usize = 20;
 
 /// The maximum number of rooms on a host.
 pub const MAX_ROOMS: usize = 200;
@@ -17,30 +19,30 @@ pub const MAX_ROOMS: usize = 200;
 pub const MAX_MESSAGE_BYTES: usize = 64 << 10;
 
 /// The maximum number of actions per second from one participant, averaged over a few seconds.
-pub const MAX_ACTS_A_SECOND: u32 = 20;
+pub const MAX_ACTIONS_PER_SECOND: u32 = 20;
 
 /// The maximum number of actions per second from a presenter page. This limit is higher because the
 /// presenter also publishes playback progress.
-pub const MAX_PRESENTER_ACTS_A_SECOND: u32 = 100;
+pub const MAX_PRESENTER_ACTIONS_PER_SECOND: u32 = 100;
 
 /// The number of wrong room codes that one IP address may send in a burst.
-pub const MAX_TRIES_AT_ONCE: u64 = 100;
+pub const WRONG_CODE_BURST: u64 = 100;
 
 /// How long an IP address must wait between wrong room codes once it has used up its burst, in
 /// milliseconds.
-pub const TRY_COST_MS: u64 = 1_000;
+pub const WRONG_CODE_INTERVAL_MS: u64 = 1_000;
 
 /// The maximum number of actions in a room. Actions that only report playback progress do not
 /// count.
-pub const MAX_ACTS_IN_ROOM: u64 = 100_000;
+pub const MAX_ACTIONS_PER_ROOM: u64 = 100_000;
 
 /// The maximum number of actions by one participant. When a participant leaves or is removed, their
-/// actions no longer count toward [`MAX_ACTS_IN_ROOM`], so one person cannot exhaust that limit
+/// actions no longer count toward [`MAX_ACTIONS_PER_ROOM`], so one person cannot exhaust that limit
 /// permanently.
-pub const MAX_ACTS_EACH: u64 = 5_000;
+pub const MAX_ACTIONS_PER_PARTICIPANT: u64 = 5_000;
 
 /// The number of actions that every participant may take even if the room has reached
-/// [`MAX_ACTS_IN_ROOM`], so that a few people cannot silence the rest.
+/// [`MAX_ACTIONS_PER_ROOM`], so that a few people cannot silence the rest.
 pub(crate) const RESERVED_ACTS_EACH: u64 = 500;
 
 /// The maximum number of servers in a cluster.
@@ -50,7 +52,7 @@ pub const MAX_SEATS: u8 = 9;
 pub const MAX_NAME_CHARS: usize = 40;
 
 /// The maximum number of clusters in a room.
-pub const MAX_TABLES: usize = 12;
+pub const MAX_GROUPS: usize = 12;
 
 /// The maximum size of the text that records one cluster's initial state and commands.
 pub const MAX_RUN_BYTES: usize = 1 << 20;
@@ -60,10 +62,10 @@ pub const MAX_ANSWER_BYTES: usize = 400;
 
 /// The maximum number of pending requests from all the seated participants in a cluster. An answer
 /// is accepted even beyond this limit, because each participant has at most one pending answer.
-pub const MAX_WISHES: usize = 500;
+pub const MAX_SEAT_REQUESTS: usize = 500;
 
 /// The maximum number of pending requests from one seated participant.
-pub const MAX_WISHES_EACH: usize = 20;
+pub const MAX_SEAT_REQUESTS_PER_PARTICIPANT: usize = 20;
 
 /// The maximum number of choices in a poll.
 pub const MAX_CHOICES: u8 = 16;
@@ -91,4 +93,4 @@ pub(crate) const MAX_RESERVED_ROUNDS: usize = 8;
 /// The maximum number of scored answers that a journal keeps, including both poll votes and answers
 /// given on behalf of a server. Answers that do not fit still count toward the participants'
 /// scores.
-pub const MAX_KEPT_ANSWERS: usize = 100_000;
+pub const MAX_SCORED_ANSWERS: usize = 100_000;

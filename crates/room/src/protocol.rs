@@ -4,13 +4,13 @@
 use serde::{Deserialize, Serialize};
 
 use crate::limits::MAX_MESSAGE_BYTES;
-use crate::model::action::{ParticipantId, RoomAct, RoomEntry};
+use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
 use crate::model::journal::Journal;
 use crate::model::rejection::RoomRefusal;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
 
-/// The protocol version. The host rejects any other version with [`HostTrouble::Version`].
+/// The protocol version. The host rejects any other version with [`HostError::Version`].
 pub const PROTOCOL: u32 = 1;
 
 /// The query parameter that a page adds to the WebSocket URL to ask for heartbeats. Heartbeats are
@@ -97,7 +97,7 @@ pub enum ToHost {
         /// The number of the last entry that the page has, or 0.
         #[serde(default)]
         seen: u64,
-        /// The secret from [`RoomAct::Invite`], which lets the page join as a presenter page.
+        /// The secret from [`RoomAction::Invite`], which lets the page join as a presenter page.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         invitation: Option<RoomToken>,
     },
@@ -107,7 +107,8 @@ pub enum ToHost {
         /// action is resent with the same id, it is applied only once.
         id: u64,
         /// The requested action.
-        act: RoomAct,
+        #[doc(alias = "action")]
+        act: RoomAction,
     },
 }
 
@@ -116,24 +117,24 @@ impl ToHost {
     ///
     /// # Errors
     /// Fails if the message is too long, is malformed or uses another protocol version.
-    pub fn read(text: &str) -> Result<Self, HostTrouble> {
+    pub fn read(text: &str) -> Result<Self, HostError> {
         if text.len() > MAX_MESSAGE_BYTES {
-            return Err(HostTrouble::Refused(RoomRefusal::TooLong));
+            return Err(HostError::Refused(RoomRefusal::TooLong));
         }
         let is_unsupported = |version| version != PROTOCOL;
         match serde_json::from_str(text) {
             Ok(Self::Open { version, .. } | Self::Enter { version, .. })
                 if is_unsupported(version) =>
             {
-                Err(HostTrouble::Version)
+                Err(HostError::Version)
             }
             // Only the host may create these actions.
-            Ok(Self::Do { act: RoomAct::Come { .. } | RoomAct::ComeToLead, .. }) => {
-                Err(HostTrouble::Unreadable)
+            Ok(Self::Do { act: RoomAction::Come { .. } | RoomAction::ComeToLead, .. }) => {
+                Err(HostError::Unreadable)
             }
             Ok(message) => Ok(message),
-            Err(_) if version_of(text).is_some_and(is_unsupported) => Err(HostTrouble::Version),
-            Err(_) => Err(HostTrouble::Unreadable),
+            Err(_) if version_of(text).is_some_and(is_unsupported) => Err(HostError::Version),
+            Err(_) => Err(HostError::Unreadable),
         }
     }
 }
@@ -166,12 +167,15 @@ pub enum FromHost {
         #[serde(default, skip_serializing_if = "String::is_empty")]
         address: String,
         /// How many hours the host keeps the room after everyone has disconnected.
+        #[doc(alias = "retention_hours")]
         kept_hours: u32,
     },
     /// The log entries that the page does not have yet, in order.
+    #[doc(alias = "Entries")]
     News(Vec<RoomEntry>),
     /// A snapshot that replaces the page's copy of the room. The host sends one whenever a page is
     /// too far out of date.
+    #[doc(alias = "Snapshot")]
     Short(Box<Room>),
     /// Confirms that an action is durable. The host sends the action's log entry before this
     /// message.
@@ -182,31 +186,37 @@ pub enum FromHost {
         number: u64,
     },
     /// Reports that an action was rejected and had no effect.
+    #[doc(alias = "Rejected")]
     Refused {
         /// The action's id.
         id: u64,
         /// The rule or limit that the action violated.
+        #[doc(alias = "reason")]
         why: RoomRefusal,
     },
     /// The connected members, each listed once. `None` stands for the page that opened the room.
     /// Only presenter pages receive this.
+    #[doc(alias = "Presence")]
     Here(Vec<Option<ParticipantId>>),
     /// Reports a fatal error. The host then closes the connection.
-    Trouble(HostTrouble),
+    #[doc(alias = "Error")]
+    Trouble(HostError),
 }
 
 /// The reason why the host closes a page's connection.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum HostTrouble {
+pub enum HostError {
     /// The page uses another protocol version and must be reloaded.
     Version,
     /// The room does not exist.
     NoRoom,
     /// Another page has entered with the same token. The replaced page must not reconnect
     /// automatically.
+    #[doc(alias = "Replaced")]
     Elsewhere,
     /// The page is not allowed in the room, or its message was too long.
+    #[doc(alias = "Rejected")]
     Refused(RoomRefusal),
     /// The host has reached its room limit.
     TooManyRooms,

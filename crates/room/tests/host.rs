@@ -17,18 +17,18 @@ mod votes;
 
 use replies::{accepted, host_error, received};
 use room::{
-    Client, FromHost, HostTrouble, PROTOCOL, ParticipantId, Poll, RoomAct, RoomQuestion,
+    Client, FromHost, HostError, PROTOCOL, ParticipantId, Poll, RoomAction, RoomQuestion,
     RoomRefusal, ToHost,
 };
 use simulation::Simulation;
 
 /// Returns the action that asks the exam question with this number.
-fn ask(number: u64) -> RoomAct {
-    RoomAct::Ask(Poll { question: RoomQuestion::Exam(number), choices: 2, several: false })
+fn ask(number: u64) -> RoomAction {
+    RoomAction::Ask(Poll { question: RoomQuestion::Exam(number), choices: 2, several: false })
 }
 
-fn rename(name: &str) -> RoomAct {
-    RoomAct::Rename { name: name.to_owned() }
+fn rename(name: &str) -> RoomAction {
+    RoomAction::Rename { name: name.to_owned() }
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn a_second_connection_with_the_same_token_replaces_the_first() {
     sim.open(1);
     let phone = sim.enter(2, "Anna");
     let laptop = sim.enter(2, "Anna");
-    assert_eq!(received(&mut sim, &phone, host_error), HostTrouble::Elsewhere);
+    assert_eq!(received(&mut sim, &phone, host_error), HostError::Elsewhere);
     assert!(sim.is_closed(&phone) && !sim.is_closed(&laptop));
     assert_eq!(sim.room().participants.len(), 1);
 }
@@ -85,10 +85,10 @@ fn a_removed_participant_is_notified_and_cannot_rejoin() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
     let anna = sim.enter(2, "Anna");
-    sim.send(&presenter, ToHost::Do { id: 1, act: RoomAct::Remove(ParticipantId(1)) });
-    assert_eq!(received(&mut sim, &anna, host_error), HostTrouble::Refused(RoomRefusal::SentOut));
+    sim.send(&presenter, ToHost::Do { id: 1, act: RoomAction::Remove(ParticipantId(1)) });
+    assert_eq!(received(&mut sim, &anna, host_error), HostError::Refused(RoomRefusal::SentOut));
     let again = sim.enter(2, "Anna");
-    assert_eq!(received(&mut sim, &again, host_error), HostTrouble::Refused(RoomRefusal::SentOut));
+    assert_eq!(received(&mut sim, &again, host_error), HostError::Refused(RoomRefusal::SentOut));
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn pages_on_other_hosts_count_as_connected() {
     // Reconnecting to another host replaces the first connection.
     let again = sim.enter(2, "Anna");
     sim.wait(1_000);
-    assert_eq!(received(&mut sim, &remote_page, host_error), HostTrouble::Elsewhere);
+    assert_eq!(received(&mut sim, &remote_page, host_error), HostError::Elsewhere);
     assert!(!sim.is_closed(&again));
 }
 
@@ -156,9 +156,9 @@ fn an_empty_room_expires_after_a_day() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
     let mut client = Client::presenter(simulation::token(1));
-    sim.take_messages(&presenter).into_iter().for_each(|message| drop(client.hear(message)));
-    assert_eq!(client.kept_hours(), 24, "the welcome includes the retention time");
-    sim.send(&presenter, ToHost::Do { id: 1, act: RoomAct::Lock(true) });
+    sim.take_messages(&presenter).into_iter().for_each(|message| drop(client.handle(message)));
+    assert_eq!(client.retention_hours(), 24, "the welcome includes the retention time");
+    sim.send(&presenter, ToHost::Do { id: 1, act: RoomAction::Lock(true) });
     sim.wait(48 * 3_600_000);
     assert_eq!(sim.rooms(), 1, "a page is still connected");
     sim.disconnect(&presenter);
@@ -175,13 +175,13 @@ fn an_empty_room_expires_after_a_day() {
 fn an_action_queued_before_the_welcome_is_applied() {
     let mut sim = Simulation::default();
     let before = sim.open(1);
-    sim.send(&before, ToHost::Do { id: 1, act: RoomAct::Lock(true) });
+    sim.send(&before, ToHost::Do { id: 1, act: RoomAction::Lock(true) });
     // The page is reloaded.
     let mut client = Client::returning(simulation::token(1), &sim.code, None, true);
-    client.ask(RoomAct::Lock(false));
+    client.submit(RoomAction::Lock(false));
     let page = sim.connect();
     sim.send(&page, client.greeting());
-    sim.take_messages(&page).into_iter().for_each(|message| drop(client.hear(message)));
+    sim.take_messages(&page).into_iter().for_each(|message| drop(client.handle(message)));
     sim.send(&page, client.next_message().expect("the action is still queued"));
     assert!(!sim.room().locked);
 }
@@ -194,14 +194,14 @@ fn a_retry_keeps_its_id_when_the_host_has_forgotten_a_rejection() {
     let reconnect = |sim: &mut Simulation, client: &mut Client| {
         let page = sim.connect();
         sim.send(&page, client.greeting());
-        sim.take_messages(&page).into_iter().for_each(|message| drop(client.hear(message)));
+        sim.take_messages(&page).into_iter().for_each(|message| drop(client.handle(message)));
         page
     };
     let page = reconnect(&mut sim, &mut client);
-    client.ask(RoomAct::End);
-    client.ask(rename("Ann"));
+    client.submit(RoomAction::End);
+    client.submit(rename("Ann"));
     sim.send(&page, client.next_message().expect("the forbidden action is queued"));
-    sim.take_messages(&page).into_iter().for_each(|message| drop(client.hear(message)));
+    sim.take_messages(&page).into_iter().for_each(|message| drop(client.handle(message)));
     let in_flight = client.next_message().expect("the rename is queued");
     sim.kill();
     client.mark_disconnected();
@@ -212,6 +212,6 @@ fn a_retry_keeps_its_id_when_the_host_has_forgotten_a_rejection() {
 #[test]
 fn another_protocol_version_is_rejected() {
     let open = |version| format!("{{\"open\":{{\"version\":{version},\"color\":\"red\"}}}}");
-    assert_eq!(ToHost::read(&open(PROTOCOL + 1)), Err(HostTrouble::Version));
-    assert_eq!(ToHost::read(&open(PROTOCOL)), Err(HostTrouble::Unreadable));
+    assert_eq!(ToHost::read(&open(PROTOCOL + 1)), Err(HostError::Version));
+    assert_eq!(ToHost::read(&open(PROTOCOL)), Err(HostError::Unreadable));
 }

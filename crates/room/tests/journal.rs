@@ -7,8 +7,8 @@ use std::sync::Arc;
 
 use room::limits::{MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES};
 use room::{
-    Client, FromHost, PageId, PageMessage, PageQueues, ParticipantId, Poll, Reception, RoomAct,
-    RoomHost, RoomQuestion, RoomRefusal, RoomToken, ToHost, ToKeep,
+    Client, FromHost, PageId, PageMessage, PageQueues, ParticipantId, Poll, Reception, RoomAction,
+    RoomHost, RoomQuestion, RoomRefusal, RoomToken, StoreOp, ToHost,
 };
 
 /// The page that does not ask for the journal.
@@ -70,13 +70,15 @@ impl Network {
     fn send(&mut self, page: u8, message: ToHost) -> Option<RoomRefusal> {
         self.now_ms += 100;
         let (page, from, message) = (PageId(page.into()), Ipv4Addr::LOCALHOST.into(), Ok(message));
-        self.host.hear(PageMessage { now_ms: self.now_ms, page, from, message, chance: 1 });
+        self.host.handle(PageMessage { now_ms: self.now_ms, page, from, message, chance: 1 });
         let (mut queues, mut rejection) = (Queues::default(), None);
-        self.host.tell(&mut queues);
+        self.host.flush(&mut queues);
         for (page, client) in &mut self.pages {
             for text in queues.0.remove(&PageId((*page).into())).unwrap_or_default() {
                 let reception = match *page {
-                    OLD_PAGE => client.hear(serde_json::from_str::<FromHost>(&text).expect(&text)),
+                    OLD_PAGE => {
+                        client.handle(serde_json::from_str::<FromHost>(&text).expect(&text))
+                    }
                     _ => client.receive(&text),
                 };
                 match reception {
@@ -88,22 +90,22 @@ impl Network {
         rejection
     }
 
-    fn submit(&mut self, page: u8, action: RoomAct) -> Option<RoomRefusal> {
+    fn submit(&mut self, page: u8, action: RoomAction) -> Option<RoomRefusal> {
         let client = self.pages.get_mut(&page).expect("the page is connected");
-        client.ask(action);
+        client.submit(action);
         let message = client.next_message().expect("no other action is in flight");
         self.send(page, message)
     }
 
     fn post(&mut self, page: u8, text: &str) -> Option<RoomRefusal> {
-        self.submit(page, RoomAct::post(text.to_owned()))
+        self.submit(page, RoomAction::post(text.to_owned()))
     }
 
     /// Replaces the host with one that has only a snapshot, and reloads the presenter's page.
     fn restart(&mut self) {
         let code = self.code();
         self.host.snapshot(&code);
-        let Some(ToKeep::Room { text, .. }) = self.host.take_unsaved().pop() else {
+        let Some(StoreOp::Room { text, .. }) = self.host.take_unsaved().pop() else {
             panic!("the last record is the snapshot");
         };
         *self = Self::default();
@@ -120,11 +122,13 @@ fn the_journal_survives_a_restart_and_reaches_latecomers() {
     let question = RoomQuestion::Exam(3);
     network.post(0, "start");
     network.post(1, "play");
-    network
-        .submit(0, RoomAct::Ask(Poll { question: question.clone(), choices: 2, several: false }));
-    network.submit(1, RoomAct::Vote { question, chosen: [1].into() });
-    network.submit(0, RoomAct::Reveal { right: Some([0].into()) });
-    network.submit(0, RoomAct::PutAway);
+    network.submit(
+        0,
+        RoomAction::Ask(Poll { question: question.clone(), choices: 2, several: false }),
+    );
+    network.submit(1, RoomAction::Vote { question, chosen: [1].into() });
+    network.submit(0, RoomAction::Reveal { right: Some([0].into()) });
+    network.submit(0, RoomAction::PutAway);
     let journal = network.pages[&0].journal().clone();
     let posts: Vec<_> = journal.posts().iter().map(|it| (it.by, it.text.as_str())).collect();
     assert_eq!(posts, [(None, "start"), (Some(ParticipantId(1)), "play")]);
@@ -203,7 +207,7 @@ fn a_flood_is_reported_and_ends_with_its_round() {
         network.join(page);
         accepted += (0..150).take_while(|_| network.post(page, &junk).is_none()).count();
         network.pages.remove(&page);
-        network.host.forget(network.now_ms, PageId(page.into()));
+        network.host.remove_client(network.now_ms, PageId(page.into()));
     }
     assert!(accepted * junk.len() < 1 << 20, "{accepted} posts");
     assert!(accepted < 70 * 150 && network.pages[&0].journal().is_round_flooded());
@@ -216,7 +220,7 @@ fn a_flood_is_reported_and_ends_with_its_round() {
 fn names_may_contain_joiners_but_nothing_invisible() {
     let mut network = Network::open();
     network.join(1);
-    let mut rename = |name: &str| network.submit(1, RoomAct::Rename { name: name.to_owned() });
+    let mut rename = |name: &str| network.submit(1, RoomAction::Rename { name: name.to_owned() });
     for name in ["👩\u{200D}💻", "علی\u{200C}رضا", "李雷", ""] {
         assert_eq!(rename(name), None, "{name:?}");
     }

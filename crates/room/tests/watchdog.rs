@@ -1,9 +1,9 @@
 //! Tests the deadlines that a page (browser tab) uses to detect a dead connection to its room's
 //! host.
 
-use room::{Client, FromHost, HEARTBEAT, HostTrouble, RoomAct, RoomToken, ToHost, Watchdog};
+use room::{Client, FromHost, HEARTBEAT, HostError, RoomAction, RoomToken, ToHost, Watchdog};
 
-const ACTION: ToHost = ToHost::Do { id: 1, act: RoomAct::Leave };
+const ACTION: ToHost = ToHost::Do { id: 1, act: RoomAction::Leave };
 
 fn receive(watchdog: &mut Watchdog, message: &FromHost) -> bool {
     watchdog.received(0, &serde_json::to_string(message).expect("the message serializes"))
@@ -106,9 +106,9 @@ fn a_rate_limit_is_retried_when_joining_and_reported_when_opening() {
     {
         let mut watchdog = Watchdog::default();
         watchdog.sent(&client.greeting());
-        let limited = FromHost::Trouble(HostTrouble::TooManyTries);
+        let limited = FromHost::Trouble(HostError::TooManyTries);
         assert_eq!(receive(&mut watchdog, &limited), is_reported);
-        assert!(receive(&mut watchdog, &FromHost::Trouble(HostTrouble::NoRoom)));
+        assert!(receive(&mut watchdog, &FromHost::Trouble(HostError::NoRoom)));
     }
 }
 

@@ -4,7 +4,7 @@
 use cluster::{Cluster, Command, EnvelopeId, Settings};
 use raft::Micros;
 
-use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
+use crate::language::instruction::{Instruction, MessageOp, Selector, Setting};
 
 /// Returns the script lines that create a cluster with these settings. They specify the cluster's
 /// size, its seed, and every setting that differs from the default.
@@ -39,9 +39,9 @@ pub fn lines_with_settings(command: &Command, before: &Settings, now: Micros) ->
         Command::Set(settings) => return setting_lines(before, settings),
         Command::Run(until) => Instruction::Run(until.saturating_sub(now)),
         Command::Step => Instruction::Step(1),
-        Command::Deliver(id) => envelope(NoteAct::Deliver, id),
-        Command::Drop(id) => envelope(NoteAct::Drop, id),
-        Command::Duplicate(id) => envelope(NoteAct::Duplicate, id),
+        Command::Deliver(id) => envelope(MessageOp::Deliver, id),
+        Command::Drop(id) => envelope(MessageOp::Drop, id),
+        Command::Duplicate(id) => envelope(MessageOp::Duplicate, id),
         command => Instruction::apply(command.clone()),
     };
     vec![line]

@@ -26,6 +26,7 @@
 //! If you print an [`Instruction`] and parse the text, you get the same instruction back. The same
 //! is true of [`Conditions`].
 
+mod compat;
 pub mod copy;
 mod language;
 mod limits;
@@ -35,20 +36,18 @@ pub mod switches;
 mod syntax;
 pub mod transcript;
 
-pub use language::action_limits::{ActCounts, ActKind, ActLimits};
+pub use compat::*;
+pub use language::action_limits::{ActionCounts, ActionKind, ActionLimits};
 pub use language::condition::{Condition, Conditions, Fact};
-pub use language::instruction::{ClockRates, Honesty, Instruction, NoteAct, Selector, Setting};
-pub use language::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
+pub use language::instruction::{ClockRates, Honesty, Instruction, MessageOp, Selector, Setting};
+pub use language::notation::{Comparison, Field, MessageFilter, MessageText, Number, Span};
 pub use limits::{
     MAX_EVENTS_PER_SCRIPT, MAX_LINE_BYTES, MAX_LINES, MAX_RUN_US, MAX_SCRIPT_BYTES,
     MAX_STEPS_PER_LINE, MAX_UNTIL_US,
 };
-pub use runner::execute::{Played, Runner, work};
+pub use runner::execute::{AppliedChange, Runner, work_cost};
 pub use runner::sink::Listener;
 pub use runner::statement::{Error, Script, Statement};
 pub use sentence::{Sentence, SentencePart};
 pub use syntax::commands;
 pub use syntax::parse::{check, lines, parse, parse_line, parse_stages};
-
-#[expect(deprecated, reason = "the former name stays available")]
-pub use syntax::parse::parse_course;

@@ -22,6 +22,7 @@ pub enum Sentence {
     /// A catalog message with the values of its placeholders.
     Text(Key, Vec<(&'static str, SentencePart)>),
     /// The reason why the cluster rejected a command.
+    #[doc(alias = "Rejection")]
     Refusal(Refusal),
     /// A safety violation.
     Violation(Violation),
@@ -37,6 +38,7 @@ pub enum SentencePart {
     /// A number or string that is the same in every language.
     Plain(Arg),
     /// A nested sentence, which is translated too.
+    #[doc(alias = "Nested")]
     Sentence(Sentence),
 }
 
@@ -127,7 +129,7 @@ impl From<Unreachable> for Sentence {
 
 impl From<RunError> for Sentence {
     fn from(error: RunError) -> Self {
-        use cluster::history::{MAX_ACTS, MAX_MOMENTS};
+        use cluster::history::{MAX_COMMANDS, MAX_MOMENTS};
         let rejected = |key, number: u64, rejection: Refusal| {
             Self::with(key, [("number", number.into()), ("refusal", Self::from(rejection).into())])
         };
@@ -140,12 +142,14 @@ impl From<RunError> for Sentence {
             }
             RunError::TooLong => Self::with(key!("run-too-long"), [("most", MAX_MOMENTS.into())]),
             RunError::TooManyActs => {
-                Self::with(key!("run-too-many-acts"), [("most", MAX_ACTS.into())])
+                Self::with(key!("run-too-many-actions"), [("most", MAX_COMMANDS.into())])
             }
             RunError::OutOfOrder(number) => {
                 Self::with(key!("run-out-of-order"), [("number", number.into())])
             }
-            RunError::Act(number, rejection) => rejected(key!("run-act"), number as u64, rejection),
+            RunError::Act(number, rejection) => {
+                rejected(key!("run-action"), number as u64, rejection)
+            }
             RunError::Moment(number, rejection) => rejected(key!("run-moment"), number, rejection),
         }
     }
@@ -157,9 +161,9 @@ fn start_sentence(error: StartError) -> Sentence {
         StartError::Settings(error) => error.into(),
         StartError::Servers => Sentence::of(key!("start-servers")),
         StartError::Time => Sentence::of(key!("start-time")),
-        StartError::Walls => Sentence::of(key!("start-walls")),
+        StartError::Walls => Sentence::of(key!("start-partitions")),
         StartError::Envelope(envelope) => {
-            Sentence::with(key!("start-note"), [("note", envelope.0.into())])
+            Sentence::with(key!("start-message"), [("note", envelope.0.into())])
         }
         StartError::TooMany => Sentence::of(key!("start-too-many")),
         StartError::Unsound(server, _) => {

@@ -44,6 +44,7 @@ pub enum Unit {
     /// Milliseconds.
     Milliseconds,
     /// Messages in flight.
+    #[doc(alias = "Messages")]
     Notes,
 }
 

@@ -6,11 +6,12 @@
 use std::fmt;
 
 use cluster::{
-    ClientEvent, Deviation, DiskNews, Envelope, Event, EventKind, Loss, NetworkEvent,
-    OperatorEvent, Origin, ReadNews, ServerEvent, Settings, Unwritten,
+    ClientEvent, Deviation, DiskEvent, Envelope, Event, EventKind, Loss, NetworkEvent,
+    OperatorEvent, Origin, PendingWrite, ReadEvent, ServerEvent, Settings,
 };
 use raft::{Effect, EntryId, Message, Micros, Reason, Rule, ServerId, Tallies, Timer};
 
+pub use crate::compat::transcript::*;
 use crate::language::instruction::Setting;
 use crate::language::notation::{MessageText, Span};
 use crate::language::print::Groups;
@@ -23,7 +24,7 @@ pub fn line(event: &Event) -> String {
 
 /// Returns the transcript line for an event, without the time.
 #[must_use]
-pub fn words(event: &Event) -> String {
+pub fn event_text(event: &Event) -> String {
     describe(&event.kind)
 }
 
@@ -80,25 +81,25 @@ fn server(event: &ServerEvent) -> String {
     }
 }
 
-fn disk_event(event: &DiskNews) -> String {
+fn disk_event(event: &DiskEvent) -> String {
     match event {
-        DiskNews::Writes { what, answers: true } => {
+        DiskEvent::Writes { what, answers: true } => {
             format!("writes {} before it answers", unwritten_text(*what))
         }
-        DiskNews::Writes { what, answers: false } => format!("writes {}", unwritten_text(*what)),
-        DiskNews::Wrote(what) => format!("has written {}", unwritten_text(*what)),
-        DiskNews::Failed => "can't write, and stops".to_string(),
-        DiskNews::Lost(what) => format!("has lost {}: not written", unwritten_text(*what)),
+        DiskEvent::Writes { what, answers: false } => format!("writes {}", unwritten_text(*what)),
+        DiskEvent::Wrote(what) => format!("has written {}", unwritten_text(*what)),
+        DiskEvent::Failed => "can't write, and stops".to_string(),
+        DiskEvent::Lost(what) => format!("has lost {}: not written", unwritten_text(*what)),
     }
 }
 
-fn unwritten_text(what: Unwritten) -> String {
+fn unwritten_text(what: PendingWrite) -> String {
     match what {
-        Unwritten::Entries(first, last) if first == last => format!("entry {first}"),
-        Unwritten::Entries(first, last) => format!("entries {first} to {last}"),
-        Unwritten::Vote(candidate) => format!("its vote for {candidate}"),
-        Unwritten::Term(term) => format!("term {term}"),
-        Unwritten::Removal => "what was removed from its log".to_string(),
+        PendingWrite::Entries(first, last) if first == last => format!("entry {first}"),
+        PendingWrite::Entries(first, last) => format!("entries {first} to {last}"),
+        PendingWrite::Vote(candidate) => format!("its vote for {candidate}"),
+        PendingWrite::Term(term) => format!("term {term}"),
+        PendingWrite::Removal => "what was removed from its log".to_string(),
     }
 }
 
@@ -195,16 +196,16 @@ fn client(event: &ClientEvent) -> String {
     }
 }
 
-fn read_event(id: u64, server: ServerId, event: &ReadNews) -> String {
+fn read_event(id: u64, server: ServerId, event: &ReadEvent) -> String {
     match event {
-        ReadNews::Asked => format!("a client asks {server} for read {id}"),
-        ReadNews::SentOn(leader) => {
+        ReadEvent::Asked => format!("a client asks {server} for read {id}"),
+        ReadEvent::SentOn(leader) => {
             format!("{server} sends the client of read {id} on to {leader}")
         }
-        ReadNews::NoLeaderKnown => format!("{server} knows no leader for the client of read {id}"),
-        ReadNews::Answered(text) => format!("{server} answers read {id}: \"{text}\""),
-        ReadNews::Stale(text) => format!("{server} answers read {id} from the past: \"{text}\""),
-        ReadNews::Unanswered => format!("{server} can't answer the client of read {id}"),
+        ReadEvent::NoLeaderKnown => format!("{server} knows no leader for the client of read {id}"),
+        ReadEvent::Answered(text) => format!("{server} answers read {id}: \"{text}\""),
+        ReadEvent::Stale(text) => format!("{server} answers read {id} from the past: \"{text}\""),
+        ReadEvent::Unanswered => format!("{server} can't answer the client of read {id}"),
     }
 }
 

@@ -13,7 +13,7 @@ use cluster::{Cluster, Violation};
 use raft::ServerSet;
 use script::{Runner, lines};
 
-use crate::event::Happening;
+use crate::event::ScheduleEvent;
 use crate::explore::action::{Action, enabled_actions};
 use crate::explore::cache::StepCache;
 use crate::explore::execute::ActionResult;
@@ -111,6 +111,7 @@ pub enum Outcome {
     Found(Box<FoundSchedule>),
     /// The model was searched exhaustively and no schedule reaches the goal. [`Model::omissions`]
     /// lists the behavior that the model does not cover.
+    #[doc(alias = "Exhausted")]
     Nothing(SearchProgress),
     /// The search stopped at a limit. It has only ruled out the schedules that have fewer actions
     /// than [`SearchProgress::depth`].
@@ -123,7 +124,7 @@ impl Outcome {
     /// so does the combined search. If both gave up, the outcome with the smaller depth is
     /// returned.
     #[must_use]
-    pub fn together_with(self, next: Self) -> Self {
+    pub fn combine(self, next: Self) -> Self {
         match (&self, &next) {
             (Self::Found(_), _) | (Self::GaveUp(..), Self::Nothing(_)) => self,
             (Self::GaveUp(_, one), Self::GaveUp(_, other)) if one.depth < other.depth => self,
@@ -140,9 +141,10 @@ pub struct FoundSchedule {
     pub script: String,
     /// Descriptions of the actions, before the schedule was shrunk by removing unnecessary events.
     /// No schedule reaches the goal in fewer actions, unless [`Model::delays_reads`] is true.
+    #[doc(alias = "actions")]
     pub acts: Vec<String>,
     /// The events that remain after shrinking.
-    pub events: Vec<Happening>,
+    pub events: Vec<ScheduleEvent>,
     /// Whether every event is known to be necessary. Shrinking stops early on schedules with
     /// hundreds of events.
     pub needs_every_event: bool,
@@ -227,13 +229,6 @@ impl Search {
         // does not force elections.
         let lease_model = LeaseClocks::of(cluster).map(|clocks| large.with_leases(clocks));
         Some([small, large].into_iter().chain(lease_model).map(search).collect())
-    }
-
-    /// The former name of [`Self::from_cluster`].
-    #[deprecated(note = "use `from_cluster`")]
-    #[must_use]
-    pub fn from_table(cluster: &Cluster) -> Option<Vec<Self>> {
-        Self::from_cluster(cluster)
     }
 
     fn from_parts(

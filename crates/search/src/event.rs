@@ -4,7 +4,7 @@ use raft::{Message, Micros, ServerId, ServerSet, Value};
 
 /// One event in a schedule.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Happening {
+pub enum ScheduleEvent {
     /// A server's election timer fires.
     Timeout(ServerId),
     /// A leader's heartbeat timer fires.
@@ -16,6 +16,7 @@ pub enum Happening {
     /// A client sends a request to a leader.
     Request(ServerId, Value),
     /// The client that sent the most recent request sends it again, to this leader.
+    #[doc(alias = "Retry")]
     Repeat(ServerId),
     /// A server crashes.
     Crash(ServerId),

@@ -30,7 +30,7 @@
 //! use raft::BrokenRules;
 //! use search::{SearchGoal, Model, Outcome, Search};
 //!
-//! let goal = SearchGoal::read("S1 log a@1 b@3 and S2 log a@1 c@2", 3).expect("the goal parses");
+//! let goal = SearchGoal::parse("S1 log a@1 b@3 and S2 log a@1 c@2", 3).expect("the goal parses");
 //! let model = Model::for_goal(&goal, BrokenRules::default(), 3);
 //! let mut search = Search::until(goal, model)?;
 //! assert!(matches!(search.advance(u64::MAX), Some(Outcome::Found(it)) if it.acts.len() == 7));
@@ -45,6 +45,7 @@
 //! finds nothing does not prove that the cluster is safe: [`Model::omissions`] lists what the
 //! search did not cover.
 
+mod compat;
 mod engine;
 mod event;
 mod explore;
@@ -56,15 +57,16 @@ mod state;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
+pub use compat::*;
 pub use engine::{FoundSchedule, Limit, Outcome, Search, SearchProgress};
-pub use event::Happening;
+pub use event::ScheduleEvent;
 pub use goal::SearchGoal;
 pub use goal::preset::GoalPreset;
 pub use model::extras::Extras;
 pub use model::omissions::Omission;
 pub use model::{
-    Bounds, DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, DEFAULT_SERVERS, Grain, LeaseClocks, MAX_BOUND,
-    MAX_SEARCH_SERVERS, MIN_SEARCH_SERVERS, Model, ModelError, servers_for,
+    Bounds, DEFAULT_MAX_BYTES, DEFAULT_MAX_STATES, DEFAULT_SERVERS, Granularity, LeaseClocks,
+    MAX_BOUND, MAX_SEARCH_SERVERS, MIN_SEARCH_SERVERS, Model, ModelError, servers_for,
 };
+pub use replay::flush_disks;
 pub use replay::shrink::{PlayedSchedule, play};
-pub use replay::written_out;

@@ -9,7 +9,7 @@ use script::Instruction;
 
 use crate::engine::{FoundSchedule, Limit, Outcome, SearchProgress};
 use crate::goal::SearchGoal;
-use crate::model::{Grain, LeaseClocks, Model};
+use crate::model::{Granularity, LeaseClocks, Model};
 use crate::replay::{Line, Simulation};
 
 /// The column at which script comments start.
@@ -84,8 +84,8 @@ impl fmt::Display for Model {
         }
         self.extras.names().try_for_each(|name| write!(f, "{name}, "))?;
         f.write_str(match self.grain {
-            Grain::Acts => "in actions, at most ",
-            Grain::SingleEvents => "in single events, at most ",
+            Granularity::Acts => "in actions, at most ",
+            Granularity::SingleEvents => "in single events, at most ",
         })?;
         let bounds = self.bounds;
         for (nth, (bound, singular, plural)) in [
@@ -153,18 +153,11 @@ impl Outcome {
             text += " Randomized timeouts are needed for liveness, not safety: without them, \
                      split votes can repeat forever.";
         }
-        if let Some(limit) = goal.most_notes() {
+        if let Some(limit) = goal.max_messages() {
             text += &format!(" The search puts at most {limit} messages in flight.");
         }
         let omissions: Vec<String> = model.omissions().iter().map(ToString::to_string).collect();
         format!("{text}\nNot searched: {}.", omissions.join("; "))
-    }
-
-    /// Describes this outcome in English.
-    #[must_use]
-    #[deprecated(note = "renamed to `describe`")]
-    pub fn tell(&self, model: &Model, goal: &SearchGoal) -> String {
-        self.describe(model, goal)
     }
 }
 
@@ -192,8 +185,8 @@ fn describe_schedule(found: &FoundSchedule, model: &Model, goal: &SearchGoal) ->
 
 fn step_unit(model: &Model) -> &'static str {
     match model.grain {
-        Grain::Acts => "actions",
-        Grain::SingleEvents => "events",
+        Granularity::Acts => "actions",
+        Granularity::SingleEvents => "events",
     }
 }
 

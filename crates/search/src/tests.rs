@@ -11,12 +11,12 @@ use raft::{
 };
 
 use crate::engine::{Outcome, Search, SearchProgress};
-use crate::event::Happening;
+use crate::event::ScheduleEvent;
 use crate::explore::action::{Action, enabled_actions};
 use crate::explore::cache::StepCache;
 use crate::explore::execute::ActionResult;
 use crate::goal::SearchGoal;
-use crate::model::{Bounds, DEFAULT_SERVERS, Grain, LeaseClocks, Model};
+use crate::model::{Bounds, DEFAULT_SERVERS, Granularity, LeaseClocks, Model};
 use crate::state::{DigestedEnvelope, SearchState};
 
 /// A permutation of server names, indexed by slot.
@@ -102,7 +102,7 @@ fn description(state: &SearchState, model: &Model, to: &Renaming) -> String {
         .collect();
     let committed: Vec<_> = safety.commitments().map(|(it, term)| (link(it), term)).collect();
     let applied: Vec<_> = safety.applications().map(link).collect();
-    let commands: Vec<_> = safety.places_of_commands().collect();
+    let commands: Vec<_> = safety.command_indexes().collect();
     format!(
         "{nodes:?} {envelopes:?} {elected:?} {committed:?} {applied:?} {commands:?} {:?} {}",
         state.used, state.now
@@ -222,7 +222,7 @@ fn models() -> impl Strategy<Value = Model> {
         waits: 2,
         ..Bounds::default()
     };
-    let grain = prop_oneof![Just(Grain::Acts), Just(Grain::SingleEvents)];
+    let grain = prop_oneof![Just(Granularity::Acts), Just(Granularity::SingleEvents)];
     let rule = prop_oneof![
         3 => Just(None),
         1 => (0..BreakableRule::ALL.len()).prop_map(|nth| Some(BreakableRule::ALL[nth])),
@@ -348,9 +348,9 @@ fn exhaust(search: Search) -> SearchProgress {
 fn partial_order_reduction_loses_no_states() {
     let small = Bounds { terms: 2, requests: 1, crashes: 1, ..Bounds::default() };
     for (grain, bounds) in [
-        (Grain::Acts, Bounds { crashes: 2, ..small }),
-        (Grain::Acts, Bounds { changes: 1, ..small }),
-        (Grain::SingleEvents, Bounds { requests: 0, terms: 1, crashes: 2, ..small }),
+        (Granularity::Acts, Bounds { crashes: 2, ..small }),
+        (Granularity::Acts, Bounds { changes: 1, ..small }),
+        (Granularity::SingleEvents, Bounds { requests: 0, terms: 1, crashes: 2, ..small }),
     ] {
         let model =
             Model { grain, bounds, ..Model::for_rules(BrokenRules::default(), DEFAULT_SERVERS) };
@@ -370,7 +370,7 @@ fn partial_order_reduction_keeps_the_shortest_schedule() {
         "S1 commit 1 and S2 commit 0 and S3 crashed",
         "leaders 2 and not S1 leader",
     ] {
-        let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("the goal parses");
+        let goal = SearchGoal::parse(text, DEFAULT_SERVERS).expect("the goal parses");
         let model = Model::for_goal(&goal, BrokenRules::default(), DEFAULT_SERVERS);
         let search = || Search::until(goal.clone(), model).expect("the model is valid");
         let [reduced, all] =
@@ -405,7 +405,7 @@ fn log_reductions_keep_the_shortest_schedule() {
 /// Asserts that the shortest schedule has the same length with and without the reductions that
 /// apply when a goal only concerns logs.
 fn assert_same_length(text: &str, crashes: u8) {
-    let goal = SearchGoal::read(text, DEFAULT_SERVERS).expect("the goal parses");
+    let goal = SearchGoal::parse(text, DEFAULT_SERVERS).expect("the goal parses");
     let mut model = Model::for_goal(&goal, BrokenRules::default(), DEFAULT_SERVERS);
     model.bounds.crashes = crashes;
     // Each additional term multiplies the number of states by ten.
@@ -459,7 +459,8 @@ fn a_read_round_can_be_delayed_into_a_later_term() {
         late S1->S2 ReadIndex; exchange S1->S2; elect S2, asking S3; request at S2; \
         exchange S2->S3; read at S1, with late replies";
     let (result, events) = execute_schedule(StepCache::for_delayed_reads(model), schedule);
-    let [.., Happening::Read(leader), Happening::Deliver(_, to, reply)] = &events[..] else {
+    let [.., ScheduleEvent::Read(leader), ScheduleEvent::Deliver(_, to, reply)] = &events[..]
+    else {
         panic!("{events:?}")
     };
     assert_eq!((to, reply.kind(), reply.term()), (leader, MessageKind::ReadIndexReply, 2));
@@ -477,7 +478,7 @@ fn a_read_round_can_be_delayed_into_a_later_term() {
 
 /// Executes the actions with these descriptions. Returns the result of the last action and the
 /// events from all of them.
-fn execute_schedule(mut cache: StepCache, schedule: &str) -> (ActionResult, Vec<Happening>) {
+fn execute_schedule(mut cache: StepCache, schedule: &str) -> (ActionResult, Vec<ScheduleEvent>) {
     let mut state = SearchState::start(&mut cache);
     let (mut result, mut events) = (ActionResult::Continues, Vec::new());
     for description in schedule.split("; ") {

@@ -13,7 +13,7 @@ use script::{MAX_LINES, MAX_SCRIPT_BYTES};
 use crate::codec::bytes::{ByteReader, ByteWriter};
 use crate::codec::run::{StartSupport, read_position, read_run, write_position, write_run};
 use crate::codec::values::{read_mode, write_mode};
-use crate::progress::StoredReading;
+use crate::progress::StoredLesson;
 use crate::replay;
 
 /// The maximum number of moments in all of a lesson's other runs.
@@ -70,7 +70,7 @@ pub struct AttachedLesson {
     /// The Markdown of the lesson.
     pub source: Rc<str>,
     /// The progress. Browser storage keeps it in the session instead.
-    pub progress: Option<StoredReading>,
+    pub progress: Option<StoredLesson>,
     /// The other runs that the progress refers to, as branches 1, 2 and so on. When a link or a
     /// file is opened, the list ends before the first run that cannot be replayed.
     pub other_runs: Vec<Run>,
@@ -162,7 +162,7 @@ impl AttachedLesson {
     }
 
     pub(crate) fn write_progress(&self, out: &mut ByteWriter) {
-        StoredReading::write(self.progress.as_ref(), out);
+        StoredLesson::write(self.progress.as_ref(), out);
         let encode = |run| {
             let mut out = ByteWriter::default();
             write_run(&mut out, run, StartSupport::Optional).ok().map(|()| out.into_bytes())
@@ -173,7 +173,7 @@ impl AttachedLesson {
     }
 
     pub(crate) fn read_progress(mut self, bytes: &mut ByteReader<'_>) -> Option<Self> {
-        self.progress = StoredReading::read(bytes, true)?;
+        self.progress = StoredLesson::read(bytes, true)?;
         for _ in 0..bytes.count(MAX_BRANCHES)? {
             let mut run = ByteReader::new(bytes.bytes(usize::MAX)?);
             self.other_runs.push(read_run(&mut run, StartSupport::Optional)?);

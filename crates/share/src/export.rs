@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use cluster::history::{Act, Run};
+use cluster::history::{Run, TimedCommand};
 use cluster::{Cluster, Command, Refusal, Settings};
 use raft::Micros;
 use script::{Error, MAX_RUN_US, MAX_STEPS_PER_LINE, Runner, Sentence, copy};
@@ -78,14 +78,14 @@ impl ScriptWriter {
     }
 
     fn step_to(&mut self, position: u64) -> Result<(), Error> {
-        let out_of_order = || self.error(Sentence::of(key!("error-acts-out-of-order")));
+        let out_of_order = || self.error(Sentence::of(key!("error-actions-out-of-order")));
         let mut remaining = position.checked_sub(self.position).ok_or_else(out_of_order)?;
         while remaining > 0 {
             let count = remaining.min(MAX_STEPS_PER_LINE);
             let steps = self.runner.cluster().steps();
             self.push(&script::Instruction::Step(count))?;
             if self.runner.cluster().steps() - steps < count {
-                return Err(self.error(Sentence::of(key!("error-goes-on-after-fall"))));
+                return Err(self.error(Sentence::of(key!("error-goes-on-after-violation"))));
             }
             remaining -= count;
         }
@@ -105,7 +105,7 @@ impl ScriptWriter {
         Ok(())
     }
 
-    fn push_action(&mut self, action: &Act) -> Result<(), Error> {
+    fn push_action(&mut self, action: &TimedCommand) -> Result<(), Error> {
         let cluster = self.runner.cluster();
         let changes_settings =
             matches!(action.command, Command::Set(_) | Command::Break(_) | Command::Mend(_));

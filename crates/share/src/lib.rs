@@ -3,7 +3,7 @@
 //!
 //! Every format holds the inputs of a [`Run`](cluster::history::Run) rather than its events, so
 //! opening a run means replaying it. The inputs are the settings and the *actions*. An action
-//! ([`Act`](cluster::history::Act)) is a command, together with the simulation step and the time at
+//! ([`TimedCommand`](cluster::history::TimedCommand)) is a command, together with the simulation step and the time at
 //! which it was issued.
 //!
 //! A replay depends on the simulator's rules, which may change in a later release. Saved runs
@@ -36,6 +36,7 @@
 
 mod attachments;
 mod codec;
+mod compat;
 mod export;
 pub mod file;
 pub mod lines;

@@ -5,13 +5,14 @@
 //! The format is part of version 1 of the room protocol. Unlike a saved run, it does not record the
 //! version of the simulator's rules, because the room sends its own checksum with every update.
 
-use cluster::history::{Act, Run};
+use cluster::history::{Run, TimedCommand};
 use cluster::{Command, Mode, Settings};
 use script::Sentence;
 use text::key;
 
 use crate::codec::script_line;
 use crate::codec::settings::settings_after;
+pub use crate::compat::lines::*;
 use crate::link::{LinkError, from_fragment, to_unstamped_fragment};
 use crate::saved::{Saved, Shown, View};
 
@@ -24,47 +25,40 @@ const SEPARATOR: &str = "; ";
 ///
 /// # Errors
 /// Fails if the link would be too long.
-pub fn write_beginning(run: &Run) -> Result<String, LinkError> {
+pub fn write_header(run: &Run) -> Result<String, LinkError> {
     let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::default() };
-    to_unstamped_fragment(&Saved { run: run.unplayed(), shown, bookmarks: Vec::new(), name: None })
+    to_unstamped_fragment(&Saved { run: run.emptied(), shown, bookmarks: Vec::new(), name: None })
 }
 
 /// Parses a header into a run that has no actions or steps yet.
 ///
 /// # Errors
 /// Fails if the header is not a valid link.
-pub fn read_beginning(text: &str) -> Result<Run, LinkError> {
-    Ok(from_fragment(text)?.run.unplayed())
+pub fn read_header(text: &str) -> Result<Run, LinkError> {
+    Ok(from_fragment(text)?.run.emptied())
 }
 
 /// An encoder and decoder for a sequence of actions. It tracks the settings, because a `set` line
 /// holds only what changed.
 #[derive(Clone, Debug)]
-pub struct ActLines {
+pub struct CommandLines {
     settings: Settings,
 }
 
-impl ActLines {
+impl CommandLines {
     /// Creates a codec for the actions that come after `actions`, in a run whose initial settings
     /// are `settings`.
     #[must_use]
-    pub fn after(settings: Settings, actions: &[Act]) -> Self {
+    pub fn after(settings: Settings, actions: &[TimedCommand]) -> Self {
         let settings =
             actions.iter().fold(settings, |it, action| settings_after(it, &action.command));
         Self { settings }
     }
 
-    /// The former name of [`Self::after`].
-    #[deprecated(note = "use `after`")]
-    #[must_use]
-    pub fn behind(settings: Settings, actions: &[Act]) -> Self {
-        Self::after(settings, actions)
-    }
-
     /// Encodes the next action as a line with three fields: the number of simulation steps before
     /// the action, the virtual time in microseconds, and the command. Returns `None` if the script
     /// language cannot express the command.
-    pub fn write(&mut self, action: &Act) -> Option<String> {
+    pub fn write(&mut self, action: &TimedCommand) -> Option<String> {
         let command = self.write_command(&action.command)?;
         self.settings = settings_after(self.settings, &action.command);
         Some(format!("{} {} {command}", action.after, action.at))
@@ -83,14 +77,14 @@ impl ActLines {
     ///
     /// # Errors
     /// Fails if the line is not a valid action.
-    pub fn read(&mut self, line: &str) -> Result<Act, Sentence> {
+    pub fn read(&mut self, line: &str) -> Result<TimedCommand, Sentence> {
         let no_command = || Sentence::of(key!("error-no-command"));
         let mut parts = line.splitn(3, ' ');
         let mut number = || parts.next().and_then(|part| part.parse().ok()).ok_or_else(no_command);
         let (after, at) = (number()?, number()?);
         let command = self.read_command(parts.next().ok_or_else(no_command)?)?;
         self.settings = settings_after(self.settings, &command);
-        Ok(Act { after, at, command })
+        Ok(TimedCommand { after, at, command })
     }
 
     /// Parses a command relative to the current settings. Unlike [`Self::read`], this does not

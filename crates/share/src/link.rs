@@ -68,14 +68,17 @@ pub enum LinkError {
     /// The fragment is not a link to a run.
     NotALink,
     /// The format version is newer than this release supports.
+    #[doc(alias = "UnsupportedVersion")]
     FromTheFuture(u64),
     /// The end of the link is missing.
+    #[doc(alias = "Truncated")]
     Cut,
     /// The checksum is wrong, or the link contains invalid values.
     Altered,
     /// The link is longer than [`MAX_LINK_CHARS`].
     TooLong,
     /// The run has more than [`MAX_LINK_MOMENTS`] simulation steps.
+    #[doc(alias = "TooManySteps")]
     TooManyMoments,
     /// Replaying the run costs more than [`MAX_LINK_WORK`].
     TooMuchWork,
@@ -83,6 +86,7 @@ pub enum LinkError {
     Run(RunError),
     /// One of the run's actions (recorded commands) cannot be encoded. The field is the action's
     /// number, counting from 1.
+    #[doc(alias = "Unencodable")]
     Unsayable(usize),
 }
 
@@ -94,7 +98,7 @@ impl LinkError {
             Self::NotALink => Sentence::of(key!("link-not-a-link")),
             Self::FromTheFuture(version) => {
                 let versions = [("version", version.into()), ("known", VERSION.into())];
-                Sentence::with(key!("link-from-the-future"), versions)
+                Sentence::with(key!("link-newer-version"), versions)
             }
             Self::Cut => Sentence::of(key!("link-cut")),
             Self::Altered => Sentence::of(key!("link-altered")),
@@ -109,7 +113,7 @@ impl LinkError {
                 Sentence::with(key!("link-run"), [("why", Sentence::from(error).into())])
             }
             Self::Unsayable(number) => {
-                Sentence::with(key!("link-unsayable"), [("number", number.into())])
+                Sentence::with(key!("link-unencodable"), [("number", number.into())])
             }
         }
     }

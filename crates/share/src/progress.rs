@@ -22,14 +22,16 @@ const MAX_SLUG_BYTES: usize = 200;
 
 /// The open lesson and the learner's progress through it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct StoredReading {
+pub struct StoredLesson {
     /// The lesson's id, as used in URLs.
     pub slug: Rc<str>,
     /// Whether the learner has left the lesson to experiment freely.
+    #[doc(alias = "is_closed")]
     pub shut: bool,
     /// A checkpoint for each step that the learner took in the lesson. The last checkpoint is where
     /// the learner is now.
-    pub turns: Vec<StoredTurn>,
+    #[doc(alias = "checkpoints")]
+    pub turns: Vec<StoredCheckpoint>,
     /// The answers to the lesson's questions.
     pub answers: Answers,
 }
@@ -37,7 +39,7 @@ pub struct StoredReading {
 /// A checkpoint: a position in a lesson, together with the corresponding position in the
 /// simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct StoredTurn {
+pub struct StoredCheckpoint {
     /// The lesson page, counting from 0.
     pub page: usize,
     /// The number of script lines on that page that had been executed.
@@ -45,6 +47,7 @@ pub struct StoredTurn {
     /// The branch of the timeline that was shown.
     pub branch: BranchId,
     /// The number of simulation steps (moments) that had happened.
+    #[doc(alias = "position")]
     pub place: u64,
     /// The virtual time, in microseconds.
     pub at: Micros,
@@ -52,7 +55,7 @@ pub struct StoredTurn {
     pub mode: Mode,
 }
 
-impl StoredReading {
+impl StoredLesson {
     /// Returns whether the progress is within the format's limits.
     fn is_within_limits(&self) -> bool {
         self.turns.len() <= MAX_STEPS && self.slug.len() <= MAX_SLUG_BYTES
@@ -82,7 +85,7 @@ impl StoredReading {
         let slug = bytes.text(MAX_SLUG_BYTES)?.into();
         let is_closed = bytes.byte()? == 1;
         let count = bytes.count(MAX_STEPS)?;
-        let turns = (0..count).map(|_| StoredTurn::read(bytes)).collect::<Option<_>>()?;
+        let turns = (0..count).map(|_| StoredCheckpoint::read(bytes)).collect::<Option<_>>()?;
         let count = if has_answers { bytes.count(MAX_ANSWERS)? } else { 0 };
         let answers = (0..count).map(|_| read_answer(bytes)).collect::<Option<_>>()?;
         Some(Some(Self { slug, shut: is_closed, turns, answers: Answers::from_stored(answers) }))
@@ -102,7 +105,7 @@ fn read_answer(bytes: &mut ByteReader<'_>) -> Option<PageAnswer> {
     Some(PageAnswer { page, is_repeated, judged: graded, marked: None, is_shown })
 }
 
-impl StoredTurn {
+impl StoredCheckpoint {
     fn write(&self, out: &mut ByteWriter) {
         out.number(self.page as u64);
         out.number(self.line as u64);

@@ -32,6 +32,7 @@ pub struct Saved {
 pub struct Shown {
     /// The position: the number of simulation steps (moments) that had happened. It is at most the
     /// length of the run.
+    #[doc(alias = "position")]
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
@@ -46,6 +47,7 @@ pub struct Shown {
 pub enum View {
     /// The main view, in which messages travel between server cards.
     #[default]
+    #[doc(alias = "Cluster")]
     Table,
     /// A sequence diagram: one lifeline per server and one arrow per message.
     Diagram,

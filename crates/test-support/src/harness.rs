@@ -118,7 +118,8 @@ impl TestCluster {
                 return;
             }
             let envelopes = self.cluster.network().envelopes();
-            let Some(envelope) = envelopes.iter().find(|envelope| !self.cluster.waits(envelope))
+            let Some(envelope) =
+                envelopes.iter().find(|envelope| !self.cluster.is_blocked(envelope))
             else {
                 return;
             };

@@ -11,6 +11,7 @@ pub enum Arg {
     /// A number.
     Number(u64),
     /// A string, shown as is.
+    #[doc(alias = "Text")]
     Words(String),
 }
 

@@ -11,7 +11,7 @@ const EXTENDED_OFFSET: u32 = 0x50;
 
 /// Lowercases an ASCII or Cyrillic letter. Any other character is returned unchanged.
 #[must_use]
-pub fn small(letter: char) -> char {
+pub fn to_lowercase_char(letter: char) -> char {
     let offset = match letter {
         'A'..='Z' | 'А'..='Я' => BASIC_OFFSET,
         'Ѐ'..='Џ' => EXTENDED_OFFSET,
@@ -20,8 +20,8 @@ pub fn small(letter: char) -> char {
     char::from_u32(letter as u32 + offset).unwrap_or(letter)
 }
 
-/// Lowercases a string by applying [`small`] to each character.
+/// Lowercases a string by applying [`to_lowercase_char`] to each character.
 #[must_use]
-pub fn in_small_letters(text: &str) -> String {
-    text.chars().map(small).collect()
+pub fn to_lowercase(text: &str) -> String {
+    text.chars().map(to_lowercase_char).collect()
 }

@@ -30,7 +30,7 @@ macro_rules! catalog {
 /// 4. Add size limits for the language's three generated files to `xtask/budget.txt`.
 ///
 /// If the language has uppercase letters that are neither ASCII nor Cyrillic, also add them to the
-/// lowercasing function [`small`](crate::small). A test fails until you do.
+/// lowercasing function [`to_lowercase_char`](crate::to_lowercase_char). A test fails until you do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
     /// English.

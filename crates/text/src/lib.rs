@@ -13,6 +13,7 @@
 
 mod arg;
 mod case;
+mod compat;
 #[cfg(feature = "ftl")]
 mod fluent;
 mod keys;
@@ -23,15 +24,16 @@ mod texts;
 mod width;
 
 pub use self::arg::Arg;
-pub use self::case::{in_small_letters, small};
+pub use self::case::{to_lowercase, to_lowercase_char};
+pub use self::compat::*;
 #[cfg(feature = "ftl")]
 pub use self::fluent::compile::{TextError, tables};
 #[cfg(feature = "ftl")]
-pub use self::fluent::deferred::comes_later;
+pub use self::fluent::deferred::is_deferred;
 #[cfg(feature = "ftl")]
 pub use self::fluent::sources::{CHINESE, ENGLISH, RUSSIAN};
 pub use self::keys::Key;
 pub use self::language::Language;
 pub use self::table::TableError;
 pub use self::texts::Texts;
-pub use self::width::{letters, shortened};
+pub use self::width::{display_width, truncate};

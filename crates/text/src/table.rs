@@ -58,6 +58,7 @@ pub enum TableError {
     UnknownLanguage(String),
     /// The text with this index is malformed. If there is extra data after the last text, the index
     /// is one past that text's index.
+    #[doc(alias = "Malformed")]
     Broken(usize),
 }
 

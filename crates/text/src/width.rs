@@ -7,14 +7,14 @@ const FIRST_WIDE: char = '\u{2e80}';
 /// Returns the display width of a string in columns. A Chinese character takes two columns, and any
 /// other character takes one.
 #[must_use]
-pub fn letters(text: &str) -> usize {
+pub fn display_width(text: &str) -> usize {
     text.chars().map(width).sum()
 }
 
 /// Truncates a string to at most `max` columns, adding an ellipsis if anything was removed.
 #[must_use]
-pub fn shortened(text: &str, max: usize) -> String {
-    if letters(text) <= max {
+pub fn truncate(text: &str, max: usize) -> String {
+    if display_width(text) <= max {
         return text.to_owned();
     }
     let mut remaining = max.saturating_sub(1);

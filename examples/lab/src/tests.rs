@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use observed::{check, mistake_behind};
+use observed::{check, exercise_explanation};
 use test_support::golden;
 
 use super::{BUGS, Run, Settings, run};
@@ -49,7 +49,7 @@ fn every_bug_shows_in_one_line_of_its_trace() {
         if bug == TIMER_BUG {
             found.dedup_by_key(|(_, rule)| *rule);
         }
-        assert!(mistake_behind(bug).is_some(), "{bug} has an explanation");
+        assert!(exercise_explanation(bug).is_some(), "{bug} has an explanation");
         assert!(matches!(found[..], [(_, it)] if it == rule), "{bug}: {found:?}");
         let file = format!("{}/traces/{bug}.jsonl", env!("CARGO_MANIFEST_DIR"));
         let trace = run.trace.join("\n") + "\n";

@@ -17,7 +17,7 @@ use crate::room::{RoomBadge, RoomState, use_room, use_room_plan};
 use crate::storage::autosave::{use_autosave, use_story_offer};
 use crate::storage::files;
 use crate::storage::links::use_links;
-use crate::trace::open::PARAM;
+use crate::trace_viewer::open::PARAM;
 use crate::ui::browser::query_param;
 use crate::ui::focus::use_focus_fallback;
 use crate::ui::presenter::PresenterState;

@@ -17,7 +17,7 @@ use crate::lesson::{
 use crate::logs::{Logs, LogsProps};
 use crate::narration::narration;
 use crate::panels::panel;
-use crate::props::{PrintView, PrintViewProps};
+use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
     ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, poll_slots, room_offer,
 };
@@ -133,7 +133,9 @@ impl Part {
     /// layout does not jump.
     pub(super) fn placeholder(&self) -> Html {
         match self {
-            Self::Timeline(..) => html! { <div class="tape"><div class="tape-strip"></div></div> },
+            Self::Timeline(..) => {
+                html! { <div class="timeline"><div class="timeline-strip"></div></div> }
+            }
             Self::Logs(LogsProps { is_large: false, .. }) => html! { <div class="logs"></div> },
             _ => html! {},
         }

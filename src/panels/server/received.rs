@@ -49,14 +49,14 @@ fn item(shared: &Shared, received: &Received) -> Html {
         // A reply does not ask for anything, so it cannot be accepted or rejected.
         MessageOutcome::Accepted if is_reply => ("noted", "·", key!("inspector-noted")),
         MessageOutcome::Accepted => ("accepted", "✓", key!("inspector-accepted")),
-        MessageOutcome::Rejected => ("refused", "✗", key!("inspector-refused")),
+        MessageOutcome::Rejected => ("refused", "✗", key!("inspector-rejected")),
         MessageOutcome::Ignored => ("ignored", "–", key!("inspector-ignored")),
     };
     let from =
         shared.texts.with(key!("inspector-from"), &[("from", received.envelope.from.into())]);
     html! {
         <li key={received.at.to_string() + &received.envelope.id.to_string()}
-            class={classes!("received-note", class, term_class(received.envelope.message.term()))}>
+            class={classes!("received-message", class, term_class(received.envelope.message.term()))}>
             <small>{ explain::time(&shared.texts, received.at) }{ " · " }{ from }</small>
             <b>{ &received.summary }</b>
             <span class="received-outcome">

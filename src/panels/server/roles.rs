@@ -118,7 +118,7 @@ fn describe_transition(shared: &Shared, last: Option<Transition>) -> String {
     };
     let change = match from {
         Some(from) => change(shared, from, to),
-        None => shared.texts.get(key!("way-starts")),
+        None => shared.texts.get(key!("transition-starts")),
     };
     let args = [
         ("time", explain::time(&shared.texts, at).into()),

@@ -3,7 +3,7 @@
 
 use app_state::sync::Divergence;
 use raft::ServerId;
-use room::RoomAct;
+use room::RoomAction;
 use text::{Language, key};
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -92,7 +92,9 @@ pub fn Identity(props: &IdentityProps) -> Html {
         // It is harmless if focusing fails.
         let _ = field.cast::<HtmlElement>().map(|field| field.focus());
     });
-    let Some((you, client)) = room.client().and_then(|client| Some((client.you()?, client))) else {
+    let Some((you, client)) =
+        room.client().and_then(|client| Some((client.participant_id()?, client)))
+    else {
         return html! { <p class="room-identity"><b>{ shared.text(key!("app-title")) }</b></p> };
     };
     let name = name_by_id(&shared, client.room(), you);
@@ -103,7 +105,7 @@ pub fn Identity(props: &IdentityProps) -> Html {
                 event.prevent_default();
                 let name = field.cast::<HtmlInputElement>().map(|it| it.value().trim().to_owned());
                 if let Some(name) = name.filter(|name| !name.is_empty()) {
-                    room.ask(RoomAct::Rename { name });
+                    room.ask(RoomAction::Rename { name });
                 }
                 is_editing.set(false);
             })

@@ -64,7 +64,7 @@ pub(super) fn GameScreen() -> Html {
     let dismissed = use_state_eq(|| None);
     let (client, play) = (room.client(), room.play());
     let player = client.as_deref().zip(play.current()).and_then(|(client, round)| {
-        let you = client.you()?;
+        let you = client.participant_id()?;
         let (group_index, seat) = round.find_seat(you)?;
         Some(Player {
             shared: &shared,

@@ -107,7 +107,7 @@ fn VoteScreen() -> Html {
 fn DiscussionScreen() -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
-    let (you, play) = (room.client().and_then(|client| client.you()), room.play());
+    let (you, play) = (room.client().and_then(|client| client.participant_id()), room.play());
     let Some(round) = play.rounds().last() else {
         return html! {};
     };
@@ -137,10 +137,10 @@ fn ResultScreen() -> Html {
         return html! {};
     };
     let standings = ranking(client.room(), &play);
-    let standing = standings.iter().find(|it| Some(it.player) == client.you());
+    let standing = standings.iter().find(|it| Some(it.player) == client.participant_id());
     let games = play.rounds().iter().filter_map(|round| {
         let decisions = round.groups.iter().flat_map(|group| group.decisions());
-        let tally = Tally::of(decisions.filter(|it| Some(it.player) == client.you()));
+        let tally = Tally::of(decisions.filter(|it| Some(it.player) == client.participant_id()));
         (tally.answered > 0).then(|| html! {
             <li><b>{ title(&shared, round.game) }</b><span>{ tally_text(&shared, tally) }</span></li>
         })

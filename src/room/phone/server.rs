@@ -44,7 +44,7 @@ pub(super) fn server_state(
         |(name, value): (String, String)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> };
     html! {
         <section class={classes!("phone-state", term_class(persistent.current_term))}
-            aria-label={texts.with(key!("seat-sheet"), &[("server", id.into())])}>
+            aria-label={texts.with(key!("seat-state"), &[("server", id.into())])}>
             <dl class="phone-facts">{ for facts.map(fact) }</dl>
             <dl class="phone-details">
                 <div><dt>{ "log[]" }</dt><dd>{ log(shared, node, commit_index) }</dd></div>

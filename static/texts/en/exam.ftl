@@ -1,5 +1,7 @@
 ### The exam.
 
+## [deferred]
+
 exam-button = Exam
 exam-title = Exam: reasoning about Raft logs
 

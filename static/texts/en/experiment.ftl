@@ -1,6 +1,11 @@
 ### The election experiment.
 
+## [startup]
+
 button-experiment = Election experiment
+
+## [deferred]
+
 experiment-title = Election experiment: crash the leader, measure the downtime
 experiment-intro = Each trial crashes the leader of a simulated cluster and measures the time until every running server has heard from a new one. Choose an election timeout, predict the result, and press Run.
 

@@ -1,17 +1,19 @@
 ## Errors and warnings about saved runs, links and browser storage. The rules at the top of
 ## scripts.ftl apply.
 
+## [startup]
+
 # A run that cannot be replayed. $refusal is the reason why the cluster rejected a command.
 run-too-long = a run can have at most { $most } events
-run-too-many-acts = a run can have at most { $most } commands
+run-too-many-actions = a run can have at most { $most } commands
 run-out-of-order = command { $number } is out of order
-run-act = command { $number }: { $refusal }
+run-action = command { $number }: { $refusal }
 run-moment = event { $number }: { $refusal }
 run-start = invalid starting state: { $why }
 start-servers = the number of servers does not match the settings
 start-time = a time is out of range
-start-walls = the network partition is invalid
-start-note = message #{ $note } cannot be in flight in this cluster
+start-partitions = the network partition is invalid
+start-message = message #{ $note } cannot be in flight in this cluster
 start-too-many = there are too many messages or clients
 start-unsound = { $server } is in a state that Raft cannot reach
 start-too-high = terms are limited to { $term } and indexes to { $index }
@@ -51,7 +53,7 @@ file-most = must be at most { $most }
 file-most-items = must have at most { $most } items
 file-long-name = a name can be at most { $most } bytes long
 file-format = expected `{ $format }`
-file-from-the-future = this release reads versions up to { $known }, but the file has version { $version }; update Raft Workshop to open it
+file-newer-version = this release reads versions up to { $known }, but the file has version { $version }; update Raft Workshop to open it
 file-no-setting = unknown setting
 file-out-of-order = the command is out of order or comes after the last event
 file-too-much-work = the run would take too long to replay
@@ -60,20 +62,20 @@ file-start = the encoded starting state is damaged or does not match the setting
 
 # Links.
 link-not-a-link = it does not contain a run
-link-from-the-future = this release reads link versions up to { $known }, but the link has version { $version }; update Raft Workshop to open it
+link-newer-version = this release reads link versions up to { $known }, but the link has version { $version }; update Raft Workshop to open it
 link-cut = the link is truncated; check that all of it was copied
 link-altered = the link is damaged; copy it again from its source
 link-too-long = a link can have at most { $most } characters; save a longer run as a file
 link-too-many-moments = a link can hold at most { $most } events; save a longer run as a file
 link-too-much-work = the run would take too long to open from a link; save it as a file
 link-run = the run cannot be replayed: { $why }
-link-unsayable = command { $number } cannot be encoded in a link
+link-unencodable = command { $number } cannot be encoded in a link
 
 # Browser storage.
-store-from-the-future = this release reads storage versions up to { $known }, but the session has version { $version }; update Raft Workshop to restore it
+store-newer-version = this release reads storage versions up to { $known }, but the session has version { $version }; update Raft Workshop to restore it
 store-damaged = the saved data is damaged
 store-too-large = the run exceeds the storage limit of { $most } bytes
-store-unsayable = command { $act } of branch { $run } cannot be encoded
+store-unencodable = command { $act } of branch { $run } cannot be encoded
 store-no-room = the browser's storage is full or unavailable
 store-shown-left-out = { $others ->
     [0] the current branch exceeds the storage limit of { $most } bytes; your other branches are saved

@@ -2,6 +2,8 @@
 
 ## The games and their goals
 
+## [deferred]
+
 game-title = Game { $number }: { $name }
 game-replication = Replicate a word
 game-election = Elect a leader

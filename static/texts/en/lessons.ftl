@@ -2,7 +2,12 @@
 
 ## Lesson list
 
+## [startup]
+
 button-lessons = Lessons
+
+## [deferred]
+
 lessons-title = Lessons
 lessons-loading = Loading lessons…
 lessons-search = Search lessons and glossary
@@ -109,6 +114,9 @@ lesson-goal-reached = Solved in { $taken } { $taken ->
         [one] step
        *[other] steps
     }. It can be done in { $enough }.
+
+## [startup]
+
 limits-some = Remaining: { $acts }.
 limits-only = You may use only: { $acts }.
 limits-exceeded = Too many { $act }. Undo the extra ones, or start over.
@@ -116,6 +124,9 @@ limits-left = { $left ->
         [0] no { $act }
        *[other] { $act } × { $left }
     }
+
+## [deferred]
+
 limit-timeout = timeouts
 limit-heartbeat = heartbeats
 limit-request = client requests
@@ -134,7 +145,7 @@ limit-other = other actions
 
 story-offer = New here? See Raft in one minute
 story-show = Start the tour
-story-refuse = No, thanks
+story-reject = No, thanks
 story-next = Next
 story-skip = Skip
 story-free = Explore on my own
@@ -166,11 +177,11 @@ task-read-here = Send a read that { $server } serves itself.
 task-deliver = Deliver { $notes }.
 task-drop = Drop { $notes }.
 task-duplicate = Duplicate { $notes }.
-task-note = the message { $notes }
-task-newest-note = the newest message { $notes }
-task-notes-from = all messages from { $server }
-task-notes-to = all messages to { $server }
-task-all-notes = all messages
+task-message = the message { $notes }
+task-newest-message = the newest message { $notes }
+task-messages-from = all messages from { $server }
+task-messages-to = all messages to { $server }
+task-all-messages = all messages
 task-switch-on = In Settings, turn on “{ $setting }”.
 task-switch-off = In Settings, turn off “{ $setting }”.
 task-switch-to = In Settings, set “{ $setting }” to { $value }.
@@ -196,16 +207,16 @@ task-learner =
     }
 task-transfer = Transfer leadership from { $from } to { $to }.
 task-break = Disable the rule “{ $rule }”.
-task-mend = Restore the rule “{ $rule }”.
+task-restore = Restore the rule “{ $rule }”.
 task-hold = Turn on “Hold messages”.
 task-flow = Turn off “Hold messages”.
 task-other = Run this command: { $command }.
 
 ## Hints, shown when a task has been waiting for a while
 
-hint-sheet = Click the server, then choose the action.
+hint-card = Click the server, then choose the action.
 hint-more = Click the server and find the action in its details.
-hint-note = Click the highlighted message to see Deliver, Drop and Duplicate.
+hint-message = Click the highlighted message to see Deliver, Drop and Duplicate.
 hint-split = Click the highlighted button, assign the servers to groups, and confirm.
 hint-cut = Click the highlighted button, then choose the link in the panel that opens.
 hint-members = Open Members from the menu, select the servers, and confirm.

@@ -2,32 +2,34 @@
 
 ## The first line of a card, at most 16 characters
 
-note-request-vote = RequestVote
-note-append-entries = AppendEntries
-note-vote-granted = ✓ Vote granted
-note-vote-refused = ✕ Vote denied
-note-accepted = ✓ Accepted
-note-rejected = ✕ Rejected
-note-promised = ✓ Would vote
-note-promise-refused = ✕ Would not vote
-note-stored = ✓ Chunk stored
-note-installed = ✓ Installed
-note-confirmed = ✓ Confirmed
+## [startup]
+
+message-request-vote = RequestVote
+message-append-entries = AppendEntries
+message-vote-granted = ✓ Vote granted
+message-vote-rejected = ✕ Vote denied
+message-accepted = ✓ Accepted
+message-rejected = ✕ Rejected
+message-pre-voted = ✓ Would vote
+message-pre-vote-rejected = ✕ Would not vote
+message-stored = ✓ Chunk stored
+message-installed = ✓ Installed
+message-confirmed = ✓ Confirmed
 
 ## The second line of a card, at most 24 characters
 
-note-term = term { $term }
-note-heartbeat = heartbeat, term { $term }
-note-commit = leaderCommit { $commit }
-note-up-to = up to index { $index }
-note-why-stale = stale term: { $theirs } < { $ours }
-note-why-begun = already in term { $ours }
-note-why-voted = voted for { $other }
-note-why-behind = log is out of date
-note-why-gap = entries are missing
-note-why-conflict = logs conflict
-note-why-leader = { $leader } still leads
-note-why-chunk = a chunk is missing
+message-term = term { $term }
+message-heartbeat = heartbeat, term { $term }
+message-commit = leaderCommit { $commit }
+message-up-to = up to index { $index }
+message-why-stale = stale term: { $theirs } < { $ours }
+message-why-begun = already in term { $ours }
+message-why-voted = voted for { $other }
+message-why-behind = log is out of date
+message-why-gap = entries are missing
+message-why-conflict = logs conflict
+message-why-leader = { $leader } still leads
+message-why-chunk = a chunk is missing
 
 ## The description for screen readers. The fields have their names from the paper.
 

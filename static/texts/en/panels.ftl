@@ -2,6 +2,8 @@
 
 ## The banner. $instead is one of the instead-… sentences.
 
+## [startup]
+
 banner-broken =
     { $count ->
         [one] Rule disabled: “{ $rules }”. { $instead }
@@ -10,7 +12,7 @@ banner-broken =
 banner-stopped = The run has stopped. Go back or start a new cluster.
 banner-unsafe-lease = Unsafe: lease reads need leader stickiness. Without it, a new leader can be elected while the old one still serves reads.
 banner-show = Rules…
-banner-mend = Restore all rules
+banner-restore = Restore all rules
 switch-on = on
 switch-off = off
 rule-holds = on
@@ -29,7 +31,7 @@ split-cut = Cut links
 split-cut-help = Rows are senders and columns are receivers. Click a link to cut or restore it.
 split-cut-both = Both directions
 split-cut-way = { $from } → { $to }
-split-cut-walled = A network partition separates { $from } and { $to }.
+split-cut-partitioned = A network partition separates { $from } and { $to }.
 
 ## New cluster
 
@@ -45,7 +47,7 @@ new-loss = Message loss (%)
 new-start = Start
 new-from-here = New run from here
 new-from-here-help = Starts a run with an empty history from the current state, including timers, messages in flight, partitions and settings. Pending client requests are abandoned.
-new-mistake = “{ $field }” must be an integer from { $min } to { $max }.
+new-error = “{ $field }” must be an integer from { $min } to { $max }.
 
 ## Membership
 
@@ -60,7 +62,7 @@ learner-add = Add { $server } as a learner
 learner-remove = Remove { $server }
 learner-promote = Promote { $server } to voter
 learner-demote = Demote { $server } to learner
-members-table-full =
+members-cluster-full =
     { $most ->
         [one] A cluster can have only { $most } server.
        *[other] A cluster can have at most { $most } servers.
@@ -69,6 +71,9 @@ members-table-full =
 ## A server's details: its variables (Figure 2), received messages and role transitions (Figure 4)
 
 server-title = { $server }
+
+## [deferred]
+
 inspector-changes = Changed by the last event
 inspector-changed-nothing = No recent changes.
 inspector-changed-before =
@@ -86,21 +91,24 @@ inspector-received-none = No recent messages.
 inspector-from = from { $from }
 inspector-accepted = accepted
 inspector-noted = processed
-inspector-refused = rejected
+inspector-rejected = rejected
 inspector-ignored = ignored
 inspector-roles = Role transitions
 inspector-change = { $from } → { $to }
 inspector-last-change = Last transition, at { $time }: { $change } ({ $section }).
 inspector-no-change = No recent transitions.
-way-starts = starts up
-way-stands = times out, starts election
-way-stands-again = times out, new election
-way-asks-first = times out, starts pre-vote
-way-asks-again = times out, new pre-vote
-way-promised = receives pre-votes from majority
-way-wins = receives votes from majority of servers
-way-gives-up = discovers current leader or new term
-way-steps-down = discovers server with higher term
+
+## [startup]
+
+transition-starts = starts up
+transition-campaigns = times out, starts election
+transition-campaigns-again = times out, new election
+transition-asks-first = times out, starts pre-vote
+transition-asks-again = times out, new pre-vote
+transition-pre-voted = receives pre-votes from majority
+transition-wins = receives votes from majority of servers
+transition-gives-up = discovers current leader or new term
+transition-steps-down = discovers server with higher term
 fact-term = currentTerm
 fact-voted = votedFor
 fact-log = log[]
@@ -118,7 +126,7 @@ fact-leader = known leader
 fact-timer = election timeout
 fact-retry = next retry
 fact-votes = votes from
-fact-refusals = votes denied by
+fact-rejections = votes denied by
 fact-next = nextIndex[{ $server }]
 fact-match = matchIndex[{ $server }]
 fact-sending = snapshot sent to { $server }
@@ -152,7 +160,7 @@ settings-title = Settings
 setting-at-entries = Entries per snapshot
 setting-after-ms = Retry after (ms)
 setting-disk-ms = Max latency (ms)
-setting-notes = Max messages in flight per follower
+setting-messages = Max messages in flight per follower
 setting-pre-vote = Pre-vote
 explain-pre-vote = A server checks that it could win before it increments its term, so a server that was partitioned does not disrupt the leader (dissertation §9.6).
 setting-leader-stickiness = Leader stickiness
@@ -169,9 +177,9 @@ setting-disk = Disk latency
 explain-disk = Writes take time. A server replies only after its vote or entries are on disk, and a crash loses unfinished writes (Figure 2).
 setting-lease = Lease reads
 explain-lease = Once a majority confirms a leader, it serves reads locally for the minimum election timeout. This is safe only if all clocks run at the same rate.
-setting-trouble = Fault injection
-explain-trouble = Crashes and pauses servers, partitions the network and cuts links at random, and repairs everything from time to time. The seed determines the faults, and the history records them. It stops at a safety violation.
-setting-trouble-rate = Fault rate: { $percent }%
+setting-faults = Fault injection
+explain-faults = Crashes and pauses servers, partitions the network and cuts links at random, and repairs everything from time to time. The seed determines the faults, and the history records them. It stops at a safety violation.
+setting-faults-rate = Fault rate: { $percent }%
 setting-backup = Fast log backtracking
 explain-backup = A follower that rejects AppendEntries reports the conflicting term and its first index, so the leader skips that whole term instead of one entry (§5.3).
 setting-pipeline = Pipelining
@@ -186,58 +194,60 @@ rules-title = Rules
 rules-help = Disable a rule to see what goes wrong without it.
 rules-none-broken = No rule is disabled.
 rule-vote-once = One vote per term
-demand-vote-once = A server votes for at most one candidate in a term.
-instead-vote-once = Servers now vote for several candidates in the same term.
+rule-statement-vote-once = A server votes for at most one candidate in a term.
+rule-disabled-vote-once = Servers now vote for several candidates in the same term.
 rule-persist-vote = Persist term and vote
-demand-persist-vote = A server writes currentTerm and votedFor to disk before it replies.
-instead-persist-vote = A crash now erases a server’s term and vote.
+rule-statement-persist-vote = A server writes currentTerm and votedFor to disk before it replies.
+rule-disabled-persist-vote = A crash now erases a server’s term and vote.
 rule-up-to-date = Election restriction
-demand-up-to-date = A server votes only for a candidate whose log is at least as up-to-date as its own.
-instead-up-to-date = Servers now vote without comparing logs.
+rule-statement-up-to-date = A server votes only for a candidate whose log is at least as up-to-date as its own.
+rule-disabled-up-to-date = Servers now vote without comparing logs.
 rule-current-term = Commit only current-term entries
-demand-current-term = A leader counts replicas only for entries from its own term.
-instead-current-term = Leaders now commit entries from older terms by counting replicas.
+rule-statement-current-term = A leader counts replicas only for entries from its own term.
+rule-disabled-current-term = Leaders now commit entries from older terms by counting replicas.
 rule-log-matching = Log consistency check
-demand-log-matching = A follower accepts entries only if its log matches prevLogIndex and prevLogTerm.
-instead-log-matching = Followers now append entries without checking the preceding entry.
+rule-statement-log-matching = A follower accepts entries only if its log matches prevLogIndex and prevLogTerm.
+rule-disabled-log-matching = Followers now append entries without checking the preceding entry.
 rule-truncate = Truncate only on conflict
-demand-truncate = A follower deletes entries only if they conflict with the leader’s.
-instead-truncate = Followers now delete everything after prevLogIndex, even without a conflict.
+rule-statement-truncate = A follower deletes entries only if they conflict with the leader’s.
+rule-disabled-truncate = Followers now delete everything after prevLogIndex, even without a conflict.
 rule-random-timeouts = Randomized election timeouts
-demand-random-timeouts = Timeouts are random, so servers rarely start elections together.
-instead-random-timeouts = All servers now use the same election timeout.
+rule-statement-random-timeouts = Timeouts are random, so servers rarely start elections together.
+rule-disabled-random-timeouts = All servers now use the same election timeout.
 rule-majority = Require a majority
-demand-majority = Elections and commits need more than half of the servers.
-instead-majority = Half of the servers are now enough to elect a leader or commit an entry.
+rule-statement-majority = Elections and commits need more than half of the servers.
+rule-disabled-majority = Half of the servers are now enough to elect a leader or commit an entry.
 rule-step-down = Step down on a higher term
-demand-step-down = A server that sees a higher term becomes a follower.
-instead-step-down = Leaders and candidates now adopt a higher term but keep their role.
+rule-statement-step-down = A server that sees a higher term becomes a follower.
+rule-disabled-step-down = Leaders and candidates now adopt a higher term but keep their role.
 rule-joint = Joint consensus
-demand-joint = A membership change needs majorities of both the old and the new members.
-instead-joint = The cluster now switches directly to the new members.
+rule-statement-joint = A membership change needs majorities of both the old and the new members.
+rule-disabled-joint = The cluster now switches directly to the new members.
 rule-dedup = Deduplicate client commands
-demand-dedup = Servers recognize a retried command by its serial number and apply it once.
-instead-dedup = A retried command can now be applied more than once.
+rule-statement-dedup = Servers recognize a retried command by its serial number and apply it once.
+rule-disabled-dedup = A retried command can now be applied more than once.
 rule-read-confirmation = Confirm leadership before a read
-demand-read-confirmation = A leader checks with a majority before it answers a read.
-instead-read-confirmation = Servers now answer reads from their local state, which may be stale.
+rule-statement-read-confirmation = A leader checks with a majority before it answers a read.
+rule-disabled-read-confirmation = Servers now answer reads from their local state, which may be stale.
 rule-commit-before-read = Commit in the current term before a read
-demand-commit-before-read = A leader serves reads only after it commits an entry from its own term, such as a no-op.
-instead-commit-before-read = A new leader now serves reads from a commitIndex that may be stale.
+rule-statement-commit-before-read = A leader serves reads only after it commits an entry from its own term, such as a no-op.
+rule-disabled-commit-before-read = A new leader now serves reads from a commitIndex that may be stale.
 rule-persist-log = Persist the log
-demand-persist-log = A server writes entries to disk before it acknowledges them.
-instead-persist-log = A crash now erases a server’s log.
+rule-statement-persist-log = A server writes entries to disk before it acknowledges them.
+rule-disabled-persist-log = A crash now erases a server’s log.
 rule-commit-before-change = Commit in the current term before a membership change
-demand-commit-before-change = A leader commits an entry from its own term before a single-server change (Ongaro, 2015).
-instead-commit-before-change = A new leader can now change the members while an earlier leader’s change is unresolved.
+rule-statement-commit-before-change = A leader commits an entry from its own term before a single-server change (Ongaro, 2015).
+rule-disabled-commit-before-change = A new leader can now change the members while an earlier leader’s change is unresolved.
 
 ## The model checker. $depth counts actions, such as a whole election; $events counts the simulator's
 ## events.
 
+## [deferred]
+
 search-title = Counterexample search
 search-help = The model checker tries schedules of a small cluster, shortest first, with the rules as you set them. Search for:
 search-goals = Search goal
-search-any-fall = Safety violation
+search-any-violation = Safety violation
 search-split-vote = Split vote
 search-two-leaders = Two leaders
 search-overwritten-entry = Overwritten entry
@@ -272,7 +282,7 @@ search-reached = The goal is reached after { $events } { $events ->
   } (states explored: { $states }).
 search-from-start = The goal already holds in the initial state.
 search-not-within = The goal is not reachable within the bounds (terms: { $terms }, requests: { $requests }, crashes: { $crashes }). States explored: { $states }. Depth: { $depth }.
-search-most-notes = The search keeps at most { $most } messages in flight.
+search-most-messages = The search keeps at most { $most } messages in flight.
 search-not-yet = The search reached its limit after { $states } states. No schedule with fewer than { $depth } actions reaches the goal.
 search-nothing = No safety violation was found within the bounds. States explored: { $states }. Depth: { $depth }.
 search-liveness = No safety violation was found. Randomized timeouts provide liveness, not safety: without them, the vote can split forever and no leader is elected. States explored: { $states }. Depth: { $depth }.
@@ -282,24 +292,26 @@ search-failed = This browser could not run the search. Run “raft-workshop sear
 
 ## The search that starts when a user who plays a server deviates from Raft
 
-outlook-title = Can { $server }’s answer violate safety?
-outlook-goes-on = Searching… States explored: { $states }.
-outlook-nothing = No violation is reachable within { $depth } { $depth ->
+lookahead-title = Can { $server }’s answer violate safety?
+lookahead-goes-on = Searching… States explored: { $states }.
+lookahead-nothing = No violation is reachable within { $depth } { $depth ->
     [one] step
    *[other] steps
   } (states explored: { $states }).
-outlook-harm = Yes: { $property } can be violated { $events } { $events ->
+lookahead-harm = Yes: { $property } can be violated { $events } { $events ->
     [one] event
    *[other] events
   } later.
-outlook-bounds = A step is a message delivery, an election, a leader’s exchange with one server, or a client request. The search covers up to { $terms } new terms, { $requests } { $requests ->
+lookahead-bounds = A step is a message delivery, an election, a leader’s exchange with one server, or a client request. The search covers up to { $terms } new terms, { $requests } { $requests ->
     [one] request
    *[other] requests
   } and { $most } states.
-outlook-show = Show the counterexample
-outlook-unsearched = This cluster’s state is too large to search.
+lookahead-show = Show the counterexample
+lookahead-unsearched = This cluster’s state is too large to search.
 
 ## The bar for a script that is played line by line
+
+## [startup]
 
 script-title = Script
 script-place = Line { $at } of { $count }
@@ -311,21 +323,24 @@ script-leave = Close the script
 
 run-name = Run { $number }
 branch-name = Branch { $number }
-futures-title = Branches
-futures-help = Going back and doing something different starts a new branch. Select a branch to return to it.
-futures-run = { $events ->
+
+## [deferred]
+
+branches-title = Branches
+branches-help = Going back and doing something different starts a new branch. Select a branch to return to it.
+branches-run = { $events ->
     [one] 1 event, up to { $until }
    *[other] { $events } events, up to { $until }
 }
-futures-goes-on = Continues from a state of another run.
-futures-branch = Branched from { $from } at { $at }. { $first } { $events ->
+branches-goes-on = Continues from a state of another run.
+branches-branch = Branched from { $from } at { $at }. { $first } { $events ->
     [one] 1 event, up to { $until }
    *[other] { $events } events, up to { $until }
 }
-futures-last = Restore the previous session
-futures-nothing-done = Nothing has happened since.
-futures-gone = a deleted branch
-futures-here = The current branch cannot be deleted.
-futures-name = Name of { $name }
-futures-rename = Rename { $name }
-futures-delete = Delete { $name }
+branches-last = Restore the previous session
+branches-nothing-done = Nothing has happened since.
+branches-gone = a deleted branch
+branches-here = The current branch cannot be deleted.
+branches-name = Name of { $name }
+branches-rename = Rename { $name }
+branches-delete = Delete { $name }

@@ -1,8 +1,16 @@
 ### The presenter window, which controls the stage in the audience's window.
 
+## [deferred]
+
 presenter-open = Presenter window
 presenter-title = Presenter · Raft Workshop
+
+## [startup]
+
 presenter-blocked = The browser blocked the new window. Allow pop-ups for this page, or open this address: { $address }
+
+## [deferred]
+
 presenter-bare = Audience view
 presenter-alone = The audience window is not connected. Open or reload Raft Workshop in another window of this browser; it resumes where it left off.
 presenter-idle = No lesson is open. Choose one from the list.
@@ -21,8 +29,8 @@ presenter-timer-start = Start the timer
 presenter-timer-reset = Reset the timer
 presenter-time = { $ms } ms
 presenter-split = Isolate the leader
-presenter-picture = Audience preview
-presenter-table = Cluster
+presenter-image = Audience preview
+presenter-cluster = Cluster
 presenter-envelopes = Messages in flight
 presenter-screen = Audience screen
 presenter-reveal = Reveal answer

@@ -3,7 +3,12 @@
 
 ## The print view
 
+## [startup]
+
 props-button = Print props
+
+## [deferred]
+
 props-title = Role-play props
 props-intro = Each player acts as a server: a sheet holds its state, and a note is a message. Print on { $paper } at 100% with no margins, then cut along the marks.
 props-players = Players
@@ -107,10 +112,10 @@ props-rules-game = Game { $number }
 props-rules-needs = Materials
 props-rules-steps = How to play
 props-rules-end = End of the game
-props-rules-talk = Discussion
+props-rules-discussion = Discussion
 props-rules-left-out = Not covered by the games
 props-game-0-title = Setup
-props-game-0-aim = Each player becomes a server. A sheet holds its state, and a note is a message.
+props-game-0-goal = Each player becomes a server. A sheet holds its state, and a note is a message.
 props-game-0-needs =
     the ID cards, folded and mixed in a bowl
     a state sheet, a role sign and a reference card per player
@@ -127,11 +132,11 @@ props-game-0-steps =
     Copy values from the note in your hand, never from memory.
     Take your time. Like a real network, the host may delay or drop any note.
 props-game-0-end = Every player has an ID and is a follower in term 0.
-props-game-0-talk =
+props-game-0-discussion =
     Raft does not tolerate servers that lie (Byzantine faults), so copy values accurately.
     Can you distinguish a slow server from a crashed one? Why not?
 props-game-1-title = Log replication
-props-game-1-aim = The leader replicates a word to every log, one letter at a time.
+props-game-1-goal = The leader replicates a word to every log, one letter at a time.
 props-game-1-needs =
     AppendEntries notes and replies
     a three-letter word that only the host knows
@@ -144,12 +149,12 @@ props-game-1-steps =
     Repeat for each letter. Each note carries the leader’s new commitIndex, and followers raise theirs.
     After the last letter, S1 sends a heartbeat (an AppendEntries without entries) with the final commitIndex.
 props-game-1-end = Every log contains the word, and every commitIndex is 3.
-props-game-1-talk =
+props-game-1-discussion =
     Who sends AppendEntries, and who only replies? Why?
     When can the host be sure that a letter is safe? Who knows it first?
     What can S1 do if a note is lost? Does it matter if the original arrives after all?
 props-game-2-title = Leader election
-props-game-2-aim = The servers elect a leader without any outside help.
+props-game-2-goal = The servers elect a leader without any outside help.
 props-game-2-needs =
     RequestVote notes and replies
     AppendEntries notes for heartbeats
@@ -163,12 +168,12 @@ props-game-2-steps =
     A candidate with { $majority } of { $players } votes, including its own, becomes leader. It turns its sign and immediately sends everyone a heartbeat (an AppendEntries without entries).
     If you receive a heartbeat with your term or a higher one, become a follower and roll a new timeout.
 props-game-2-end = One server is the leader, and all others follow it in the same term.
-props-game-2-talk =
+props-game-2-discussion =
     Suppose you crash and restart right after replying “yes”. Why must the vote be recorded before the reply?
     Does a candidate vote too? For whom?
     Why is a majority required? Could one term have two leaders?
 props-game-3-title = Split vote
-props-game-3-aim = An election ends without a winner, and randomized timeouts break the tie.
+props-game-3-goal = An election ends without a winner, and randomized timeouts break the tie.
 props-game-3-needs =
     RequestVote notes and replies
     AppendEntries notes for heartbeats
@@ -182,12 +187,12 @@ props-game-3-steps =
     Each candidate rolls a new timeout, and the host counts. The first to time out starts an election in the next term.
     The higher term turns everyone else into a follower who can vote again. Count the new votes.
 props-game-3-end = A leader is elected, usually one or two terms later.
-props-game-3-talk =
+props-game-3-discussion =
     What would happen if all timeouts were always the same?
     Why can’t the candidates simply agree on a winner?
     How many of the { $players } servers can fail before an election becomes impossible?
 props-game-4-title = Rollback
-props-game-4-aim = A new leader overwrites an entry that was never committed.
+props-game-4-goal = A new leader overwrites an entry that was never committed.
 props-game-4-needs =
     blank state sheets, and notes and replies of every type
     a rope or a row of books to mark a network partition
@@ -201,12 +206,12 @@ props-game-4-steps =
     S2 sends S1 the entries after index 1 (term 1). That entry matches, but X (term 1) conflicts with B (term 2). S1 erases X, appends B and replies “yes”.
     Whenever a follower lacks the previous entry, it replies “no”, and the leader retries from one entry earlier.
 props-game-4-end = Every log contains A and B. X is gone, but it was never acknowledged to the client.
-props-game-4-talk =
+props-game-4-discussion =
     For a while there were two leaders. Why was that safe?
     What does the client know about X? What should it do?
     Could B be lost in the same way? Who would have to win an election, and who would deny it a vote?
 props-game-5-title = Joint consensus
-props-game-5-aim = The cluster changes its membership while it keeps running.
+props-game-5-goal = The cluster changes its membership while it keeps running.
 props-game-5-needs =
     blank state sheets, AppendEntries notes and replies
     two lists in plain view: old members { $old }; new members { $new }
@@ -219,7 +224,7 @@ props-game-5-steps =
     S1 appends and replicates C-new, which has only the new list. A server that appends it stops using the old list.
     When { $majority } of { $players } logs have C-new, it is committed and the change is complete.
 props-game-5-end = C-new is committed, and the members are { $new }.
-props-game-5-talk =
+props-game-5-discussion =
     What if each server switched directly from the old list to the new one, at a different time? Who could elect whom?
     If S1 crashes between C-old,new and C-new, who can be elected, and with which votes?
 props-game-5-left-out =

@@ -2,7 +2,12 @@
 
 ## Opening and joining
 
+## [startup]
+
 button-room = Room
+
+## [deferred]
+
 room-title = Play with an audience
 room-title-open = The room is open
 room-intro = Participants scan a QR code to join from their phones. They can follow the simulation, answer questions and play the servers.
@@ -21,7 +26,7 @@ room-kept =
 
 ## The presenter
 
-room-to-table = Back to the stage
+room-to-group = Back to the stage
 room-people =
     { $count ->
         [0] No participants yet
@@ -33,7 +38,7 @@ room-guest = Guest { $number }
 room-lots = Assign servers
 room-unseat = Unassign servers
 room-happens = Wrong replies take effect
-room-table = Group { $number }
+room-group = Group { $number }
 room-ahead = in the lead
 room-rules = Answer settings
 room-most = Shared servers answer by majority
@@ -60,7 +65,7 @@ room-free = Servers without a player
 room-sit = Play this server
 room-away = You are no longer following the presenter.
 room-live = Follow the presenter
-room-notes = Outbox
+room-messages = Outbox
 room-hand = Send { $note }
 room-handed = Sent. It will be delivered when the lesson reaches it.
 room-voted = Answer received. You can change it until the presenter reveals the solution.
@@ -72,7 +77,7 @@ room-try = Try it yourself
 room-replayed = This page was out of sync with the room and has recovered.
 room-differs = This page is out of sync with the room. Reload it.
 room-replay-differs = the replay of this room differs from the original run, probably because it was recorded under earlier rules
-room-untold = This run is too long to share with the room. Start a new cluster.
+room-unsent = This run is too long to share with the room. Start a new cluster.
 room-lost = Reconnecting…
 room-storage-full = The room server’s disk is full. Free up some space and the room will resume automatically.
 room-storage-unavailable = The room server cannot access its storage. The room will resume automatically once it can.

@@ -2,6 +2,8 @@
 ## plain text and { $names }; other languages may also select plural forms. Each message follows a
 ## colon, so it starts in lowercase and has no full stop.
 
+## [startup]
+
 error-script-too-long = the script exceeds the limit of { $most } bytes
 error-too-many-lines = the script exceeds the limit of { $most } lines
 error-line-too-long = the line exceeds the limit of { $most } bytes
@@ -16,7 +18,7 @@ error-did-you-mean = did you mean `{ $near }`?
 error-known = expected one of: { $known }
 # These fill in { $what } in error-unknown and error-what-known.
 error-what-command = command
-error-what-act = type of action
+error-what-action = type of action
 error-limited-twice = `{ $act }` has more than one limit
 error-what-deviation = response
 error-what-rule = rule
@@ -24,8 +26,8 @@ error-what-switch = switch value
 error-what-backup = backup strategy
 error-what-membership = membership change mode
 error-what-setting = setting
-error-what-sheet-part = persistent state field
-error-what-note-kind = message type
+error-what-state-part = persistent state field
+error-what-message-kind = message type
 error-what-field = { $kind } field
 error-what-condition = condition
 error-what-server-condition = server condition
@@ -42,7 +44,7 @@ error-what-text = a string in double quotes, such as "{ $example }"
 error-what-entry = an entry (value@term) such as a@1
 error-what-place = a log position (index@term) such as 4@2
 error-what-arrow = an arrow, as in S1->S2
-error-what-notes = a message selector such as #12, S1->S2, newest S1->S2 or all
+error-what-messages = a message selector such as #12, S1->S2, newest S1->S2 or all
 error-what-members = a list of members such as S1,S2 or S1,S2/S2,S3
 error-what-log = a log such as "ab", a@1 b@2 or empty
 error-no-server-name = invalid server { $word }: servers are named S1 to S9
@@ -50,11 +52,11 @@ error-out-of-range = { $found } is out of range: expected { $min } to { $max }
 error-open-text = the string has no closing quote
 error-said-twice = `{ $name }` is given more than once
 error-two-answers = the reply has more than one result
-error-sheet-without-term = `boot` needs a term, such as `term 7`
-error-note-without-term = a forged message needs a term, such as `term 2`
-error-note-without-answer = a forged reply needs a result: `{ $yes }` or `refused`
+error-state-without-term = `boot` needs a term, such as `term 7`
+error-message-without-term = a forged message needs a term, such as `term 2`
+error-message-without-answer = a forged reply needs a result: `{ $yes }` or `refused`
 error-two-you = `you` cannot be repeated
-error-no-act = cannot ask the reader to do `{ $act }`: the page has no button for it
+error-no-action = cannot ask the reader to do `{ $act }`: the page has no button for it
 error-comparison = a forged message needs exact numbers, not comparisons
 error-too-much-work = the script exceeds the limit of { $most } events
 error-seed-too-late = `seed` must come before the first event; start a new `cluster` to change it
@@ -62,8 +64,8 @@ error-too-many-steps = the number of steps must be 0 to { $most }
 error-run-too-long = the duration of `run` must be 0 to { $most } h; use several lines for a longer run
 error-not-settled = messages are still in flight after { $count } deliveries
 error-vote-not-over = the split vote has not ended after { $count } steps
-error-no-notes = no message is in flight
-error-no-such-notes = no message in flight matches { $notes }
+error-no-messages = no message is in flight
+error-no-such-messages = no message in flight matches { $notes }
 error-unreachable = Raft cannot reach this state: { $why }; use `boot!` to start from it anyway
 # These fill in { $why } in error-unreachable: the Raft invariant that the booted state violates.
 unreachable-two-leaders = the entries of term { $term } start at two different positions, but a term has at most one leader (Election Safety)
@@ -74,6 +76,9 @@ unreachable-candidate = { $voter } voted for a server that did not vote for itse
 # A failed `expect` or `until`. $actual is one of the actual-… messages and describes the real state.
 error-not-so = expected { $condition }, but { $actual }
 error-not-within = { $condition } did not hold within { $seconds } s: { $actual }
+
+## [deferred]
+
 actual-leads = { $server } is the leader of term { $term }
 actual-nobody-leads = there is no leader
 actual-and = { $first } and { $second }
@@ -104,12 +109,12 @@ actual-newest-term = the highest term is { $term } and { $leaders }
 actual-elected = { $leader } was elected in term { $term }
 actual-leaderless = term { $term } ended without a leader
 actual-not-over = term { $term } has not ended
-actual-no-notes = there are none
-actual-one-note = there is 1
-actual-notes = there are { $count }
-actual-no-such-note = no message in flight matches { $notes }
-actual-these-notes = found only { $notes }
-actual-these-notes-and-more = found only { $notes }; and { $more } more
+actual-no-messages = there are none
+actual-one-message = there is 1
+actual-messages = there are { $count }
+actual-no-such-message = no message in flight matches { $notes }
+actual-these-messages = found only { $notes }
+actual-these-messages-and-more = found only { $notes }; and { $more } more
 actual-time = the time is { $time }
 actual-timer = the election timer of { $server } has { $time } left
 actual-no-timer = { $server } is the leader and has no election timer
@@ -122,13 +127,19 @@ actual-no-read = no read has completed
 actual-broken = the rule { $rule } is disabled
 actual-not-broken = the rule { $rule } is enabled
 actual-safe = no safety property is violated
+
+## [startup]
+
 error-no-command = expected a command
 error-goes-on = this run starts from the middle of another run, which a script cannot express; save it as a file instead
-error-not-one-act = `{ $command }` is not a single action that a run can store
+error-not-one-action = `{ $command }` is not a single action that a run can store
 error-only-set = only `set` commands can span several lines
-error-acts-out-of-order = the actions are out of order
-error-goes-on-after-fall = the run continues after a safety violation
+error-actions-out-of-order = the actions are out of order
+error-goes-on-after-violation = the run continues after a safety violation
 error-no-words = the next action cannot be written as a script line
+
+## [deferred]
+
 lesson-error-too-long = the lesson exceeds the limit of { $most } KB
 lesson-error-too-many-pages = the lesson exceeds the limit of { $most } pages
 lesson-error-no-front = a lesson must start with front matter: a `---` line followed by its title and other keys
@@ -145,7 +156,7 @@ lesson-error-notes-twice = a page can have only one `???` line
 lesson-error-empty-page = this page has no text
 lesson-error-link = invalid link `{ $to }`: expected https://…, http://…, a lesson name, or a #… target on the stage
 lesson-error-no-such-target = unknown stage target `{ $name }`
-lesson-error-picture = lessons cannot contain images; use the stage instead
+lesson-error-image = lessons cannot contain images; use the stage instead
 lesson-error-too-deep = lists and block quotes are nested too deeply
 lesson-error-choice-count = a question needs 2 to { $most } choices, with at least one marked correct as `- [x] …`
 lesson-error-choice-without-why = a wrong choice needs a line below it that explains why it is wrong

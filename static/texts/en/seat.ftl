@@ -2,6 +2,8 @@
 
 ## Taking a seat
 
+## [deferred]
+
 seat-take = Play as { $server }
 seat-bar = Your servers
 seat-leave = Stop playing { $server }
@@ -18,8 +20,8 @@ keys-seat-answer = While playing a server: submit or continue
 ## The input and the server's state. Fields that Figure 2 names are not translated.
 
 seat-title = What does { $server } do?
-seat-note = Incoming message
-seat-sheet = State of { $server }
+seat-message = Incoming message
+seat-state = State of { $server }
 seat-way = from { $from } to { $to }
 seat-timeout = Election timeout
 seat-timeout-why = { $server } has not heard from a leader in time.

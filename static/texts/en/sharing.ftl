@@ -1,5 +1,7 @@
 ### The Share panel.
 
+## [deferred]
+
 share-title = Share this run
 share-playing = Pause the simulation to share this moment.
 
@@ -46,4 +48,7 @@ share-paste = Paste a script
 share-script = Script
 share-play = Run script
 share-help = You can also drop a saved run, script, lesson or trace onto the page.
+
+## [startup]
+
 share-drop = Drop the file to open it

@@ -1,5 +1,7 @@
 ### The stage, the log table and the controls around them.
 
+## [startup]
+
 app-title = Raft Workshop
 page-description = An interactive Raft visualizer: crash the leader, partition the network and step through every RPC.
 language-label = Language
@@ -15,9 +17,9 @@ button-split = Split network
 button-heal = Heal network
 button-split-vote = Force split vote
 button-request = Client request
-note-deliver = Deliver
-note-drop = Drop
-note-duplicate = Duplicate
+message-deliver = Deliver
+message-drop = Drop
+message-duplicate = Duplicate
 
 ## The other controls
 
@@ -30,7 +32,7 @@ button-read = Read
 button-members = Members
 button-rules = Rules
 button-settings = Settings
-button-futures = Branches
+button-branches = Branches
 button-share = Share
 button-present = Present
 button-theme = Light or dark theme
@@ -56,7 +58,7 @@ clock-fast-forward = Fast-forward
 clock-stopped = Paused
 views-button = View
 views-label = Views
-view-table = Cluster
+view-cluster = Cluster
 view-diagram = Diagram
 view-logs = Logs
 
@@ -113,10 +115,10 @@ state-deviates = broke the rules
 state-outsider = not a member
 state-catching-up = catching up
 state-learner = learner
-sheet-label = { $server }, { $state }, term { $term }
-sheet-term = term
-sheet-voted = voted for { $server }
-sheet-voted-nobody = no vote yet
+card-label = { $server }, { $state }, term { $term }
+card-term = term
+card-voted = voted for { $server }
+card-voted-nobody = no vote yet
 card-votes =
     { $count ->
         [one] { $count } vote
@@ -178,16 +180,16 @@ client-lost = ✕ “{ $value }” not committed
 
 safety-holds = Safety holds
 safety-violated = Safety violated
-lamps-label = Safety properties
-lamp-holds = holds
-lamp-violated = violated
-lamp-election-safety = Election Safety
-lamp-leader-append-only = Leader Append-Only
-lamp-log-matching = Log Matching
-lamp-leader-completeness = Leader Completeness
-lamp-state-machine-safety = State Machine Safety
-lamp-exactly-once = Exactly-once execution
-lamp-linearizability = Linearizability
+properties-label = Safety properties
+property-label-holds = holds
+property-label-violated = violated
+property-label-election-safety = Election Safety
+property-label-leader-append-only = Leader Append-Only
+property-label-log-matching = Log Matching
+property-label-leader-completeness = Leader Completeness
+property-label-state-machine-safety = State Machine Safety
+property-label-exactly-once = Exactly-once execution
+property-label-linearizability = Linearizability
 property-election-safety = At most one leader is elected in a term (§5.2).
 property-leader-append-only = A leader never overwrites or deletes entries in its own log (§5.3).
 property-log-matching = Two logs that have an entry with the same index and term are identical up to that entry (§5.3).
@@ -197,6 +199,8 @@ property-exactly-once = A command that its client retries is applied only once (
 property-linearizability = A read reflects every write that completed before the read began (§8).
 
 ## The log table. A column title has room for about eight characters.
+
+## [deferred]
 
 logs-title = Logs
 logs-hint = filled = known to be committed
@@ -275,6 +279,8 @@ keys-diagram = Toggle the space-time diagram
 keys-logs = Toggle the large log table
 
 ## Lists and numbers
+
+## [startup]
 
 list-more = { $list }, { $next }
 list-last = { $list } and { $next }

@@ -2,6 +2,8 @@
 
 ## The narration line. Everything up to the first colon or period is bold.
 
+## [deferred]
+
 narration-leader-down = Leader { $server } is down: it sends no more heartbeats to reset the followers’ election timers.
 narration-needed =
     { $set ->

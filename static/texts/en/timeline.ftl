@@ -2,6 +2,8 @@
 
 ## The space-time diagram
 
+## [deferred]
+
 diagram-title = Space-time diagram
 diagram-rows = Events in chronological order
 diagram-row = { $time }: { $what }
@@ -9,7 +11,7 @@ diagram-time = time (s)
 diagram-now = now
 diagram-empty = Nothing has happened yet.
 diagram-follow = Auto-scroll
-diagram-signs = Legend
+diagram-symbols = Legend
 diagram-save = Export image
 diagram-compare = Compare with
 diagram-no-run = nothing
@@ -31,8 +33,8 @@ diagram-too-long = Only the first { $most } of { $all } events fit in an image.
 diagram-save-svg = Save as SVG
 diagram-save-png = Save as PNG
 diagram-not-saved = This browser could not create the image.
-diagram-picture-title = Raft: { $run }
-diagram-picture-description = A space-time diagram of { $servers } { $servers ->
+diagram-image-title = Raft: { $run }
+diagram-image-description = A space-time diagram of { $servers } { $servers ->
     [one] server
    *[other] servers
   }, showing events { $first } to { $last }. Time runs downward.
@@ -79,55 +81,55 @@ diagram-way =
         [under-way] sent { $sent } · in flight
        *[far] sent { $sent } · in flight beyond this view
     }
-diagram-sign-timeout = election timeout
-diagram-sign-elected = elected leader
-diagram-sign-voted = vote granted
-diagram-sign-wrote = entry appended
-diagram-sign-committed = commitIndex advanced
-diagram-sign-received = message delivered
-diagram-sign-lost = message lost
-diagram-sign-copy = duplicate or forged message
-diagram-sign-under-way = message in flight
-diagram-sign-client = client request or reply
-diagram-sign-wall = network partition
+diagram-symbol-timeout = election timeout
+diagram-symbol-elected = elected leader
+diagram-symbol-voted = vote granted
+diagram-symbol-wrote = entry appended
+diagram-symbol-committed = commitIndex advanced
+diagram-symbol-received = message delivered
+diagram-symbol-lost = message lost
+diagram-symbol-copy = duplicate or forged message
+diagram-symbol-in-flight = message in flight
+diagram-symbol-client = client request or reply
+diagram-symbol-partition = network partition
 
 ## The timeline. A band shows the longest of its labels that fits.
 
-tape-title = Timeline
-tape-time = Time
-tape-now =
+timeline-title = Timeline
+timeline-time = Time
+timeline-now =
     { $leads ->
         [yes] { $time }, term { $term }, leader { $leader }, event { $place } of { $all }
        *[no] { $time }, term { $term }, no leader, event { $place } of { $all }
     }
-tape-band = term { $term } · leader { $leaders }
-tape-band-election = election
-tape-band-start = election timers running
-tape-band-undecided = term { $term } · no leader yet
-tape-band-leaderless = term { $term } · no winner
-tape-band-term = term { $term }
-tape-bands = terms { $first }–{ $last }
-tape-marks = Key events
-tape-mark = { $what }, { $time }
-tape-mark-many = { $what }, { $time }; { $more } more { $more ->
+timeline-band = term { $term } · leader { $leaders }
+timeline-band-election = election
+timeline-band-start = election timers running
+timeline-band-undecided = term { $term } · no leader yet
+timeline-band-leaderless = term { $term } · no winner
+timeline-band-term = term { $term }
+timeline-bands = terms { $first }–{ $last }
+timeline-marks = Key events
+timeline-mark = { $what }, { $time }
+timeline-mark-many = { $what }, { $time }; { $more } more { $more ->
     [one] event
    *[other] events
   } up to { $until }
-tape-flag = Bookmark “{ $name }”, { $time }
-tape-flag-many = Bookmark “{ $name }”, { $time }; { $more } more nearby
-tape-fork = This branch starts here, { $time }
-tape-event = event { $number }
-tape-parting = Switch to { $name }, which diverges at { $time }
-tape-by-events = By events
-tape-last-events = Last 100 events
-tape-zoom-in = Zoom in
-tape-zoom-out = Zoom out
-tape-closest = This is the maximum zoom.
-tape-widest = The whole run is already shown.
-tape-last-second = Last second
-tape-whole-run = Whole run
-tape-more = Timeline tools
-tape-live = Latest
+timeline-flag = Bookmark “{ $name }”, { $time }
+timeline-flag-many = Bookmark “{ $name }”, { $time }; { $more } more nearby
+timeline-fork = This branch starts here, { $time }
+timeline-event = event { $number }
+timeline-parting = Switch to { $name }, which diverges at { $time }
+timeline-by-events = By events
+timeline-last-events = Last 100 events
+timeline-zoom-in = Zoom in
+timeline-zoom-out = Zoom out
+timeline-closest = This is the maximum zoom.
+timeline-widest = The whole run is already shown.
+timeline-last-second = Last second
+timeline-whole-run = Whole run
+timeline-more = Timeline tools
+timeline-live = Latest
 
 ## Jumps. $what is one of the four kinds of event that follow jump-what.
 
@@ -154,59 +156,61 @@ bookmark-none = No bookmarks yet.
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
-did-hold = holding messages
-did-flow = releasing messages
-did-timeout = forcing a timeout on { $server }
-did-heartbeat = sending a heartbeat from { $server }
-did-request = sending the request “{ $value }”
-did-read = sending a read
-did-deliver = delivering a message
-did-drop = dropping a message
-did-duplicate = duplicating a message
-did-crash = crashing { $server }
-did-restart = restarting { $server }
-did-pause = pausing { $server }
-did-resume = resuming { $server }
-did-split = partitioning the network
-did-cut = cutting the link { $from } → { $to }
-did-heal = healing the network
-did-heal-link = restoring the link { $from } → { $to }
-did-split-vote = forcing a split vote
-did-members = changing the membership
-did-learner = changing { $server }’s learner status
-did-snapshot = taking a snapshot on { $server }
-did-deviate = { $server }’s deviation from Raft
-did-wipe = wiping { $server }’s disk
-did-fail-write = failing a disk write on { $server }
-did-write = completing a disk write on { $server }
-did-transfer = transferring leadership to { $server }
-did-break = disabling “{ $rule }”
-did-mend = restoring “{ $rule }”
-did-mend-all = restoring all rules
-did-settings = changing a setting
-did-something = changing the cluster
-did-line = playing a script line
-did-step = playing a lesson step
-did-new-cluster = starting a new cluster
-did-from-here = starting a new run
-did-script = loading a script
-did-left-script = closing the script
-did-run = opening a run
-did-session = restoring the previous session
-did-lesson = opening the lesson “{ $name }”
-did-left-lesson = leaving the lesson
-did-return = returning to the lesson
-did-looked-at = switching branches
-did-deleted = deleting “{ $name }”
-did-named = renaming a branch to “{ $name }”
-did-unnamed = clearing a branch’s name
-did-bookmarked = setting the bookmark “{ $name }”
-did-unmarked = removing the bookmark “{ $name }”
+## [startup]
+
+undo-hold = holding messages
+undo-flow = releasing messages
+undo-timeout = forcing a timeout on { $server }
+undo-heartbeat = sending a heartbeat from { $server }
+undo-request = sending the request “{ $value }”
+undo-read = sending a read
+undo-deliver = delivering a message
+undo-drop = dropping a message
+undo-duplicate = duplicating a message
+undo-crash = crashing { $server }
+undo-restart = restarting { $server }
+undo-pause = pausing { $server }
+undo-resume = resuming { $server }
+undo-split = partitioning the network
+undo-cut = cutting the link { $from } → { $to }
+undo-heal = healing the network
+undo-heal-link = restoring the link { $from } → { $to }
+undo-split-vote = forcing a split vote
+undo-members = changing the membership
+undo-learner = changing { $server }’s learner status
+undo-snapshot = taking a snapshot on { $server }
+undo-deviate = { $server }’s deviation from Raft
+undo-wipe = wiping { $server }’s disk
+undo-fail-write = failing a disk write on { $server }
+undo-write = completing a disk write on { $server }
+undo-transfer = transferring leadership to { $server }
+undo-break = disabling “{ $rule }”
+undo-restore = restoring “{ $rule }”
+undo-restore-all = restoring all rules
+undo-settings = changing a setting
+undo-something = changing the cluster
+undo-line = playing a script line
+undo-step = playing a lesson step
+undo-new-cluster = starting a new cluster
+undo-from-here = starting a new run
+undo-script = loading a script
+undo-left-script = closing the script
+undo-run = opening a run
+undo-session = restoring the previous session
+undo-lesson = opening the lesson “{ $name }”
+undo-left-lesson = leaving the lesson
+undo-return = returning to the lesson
+undo-looked-at = switching branches
+undo-deleted = deleting “{ $name }”
+undo-named = renaming a branch to “{ $name }”
+undo-unnamed = clearing a branch’s name
+undo-bookmarked = setting the bookmark “{ $name }”
+undo-unmarked = removing the bookmark “{ $name }”
 
 ## The labels of the timeline's markers. Each is followed by a time.
 
 mark-term = Term { $term } began
-mark-stood = { $server } became a candidate in term { $term }
+mark-campaigned = { $server } became a candidate in term { $term }
 mark-elected = { $server } was elected in term { $term }
 mark-splitting-vote = Split vote forced in term { $term }
 mark-crashed = { $server } crashed
@@ -222,7 +226,7 @@ mark-healed = Network healed
 mark-link-healed = Link { $from } → { $to } restored
 mark-asked = Client request to { $server }
 mark-committed = { $server } committed up to index { $index }
-mark-refused = { $server } rejected a request
+mark-rejected = { $server } rejected a request
 mark-members = Membership change requested on { $server }
 mark-transfer = Leadership transfer from { $from } to { $to } requested
 mark-settings = Settings changed

@@ -1,5 +1,8 @@
 ## The trace checker and the trace viewer.
-trace-term-falls = server { $server } goes back from term { $before } to term { $after }
+
+## [deferred]
+
+trace-term-decreases = server { $server } goes back from term { $before } to term { $after }
 trace-term-ignored = server { $server } receives a message of term { $actual } but stays in term { $after }
 trace-stays = server { $server } sees the newer term { $actual } but does not step down to follower
 trace-votes-twice = server { $server } votes for { $after } in term { $term }, but already voted for { $before } in that term
@@ -11,7 +14,7 @@ trace-log = server { $server } mishandles an AppendEntries from { $from }: from 
 trace-accepts-all = server { $server } acknowledges entries up to { $entry } to leader { $other }, but their logs differ there; it must reject an AppendEntries whose prevLogIndex and prevLogTerm do not match its log
 trace-commits-unseen = server { $server } commits up to entry { $after }, but leaderCommit is { $commit } and the message only covers entries up to { $compared }
 trace-commits-alone = server { $server } commits entry { $entry } before a majority has acknowledged it
-trace-commit-falls = server { $server } lowers its commitIndex from { $before } to { $after }
+trace-commit-decreases = server { $server } lowers its commitIndex from { $before } to { $after }
 trace-commit-beyond = server { $server } has commitIndex { $commit }, but its log ends at entry { $last }
 trace-applies-early = server { $server } has applied entry { $applied }, but its commitIndex is only { $commit }
 trace-leader-removes = server { $server } removes entry { $entry } from its own log while it is the leader
@@ -21,7 +24,7 @@ trace-commits-old = server { $server }, the leader of term { $term }, commits en
 trace-leads-without = server { $server } becomes leader of term { $term } without entry { $entry } of term { $own }, which { $other } has committed
 trace-loses-committed = server { $server } loses entry { $entry }, which it had committed
 trace-commits-another = server { $server } commits an entry of term { $own } at index { $entry }, where { $other } committed an entry of term { $term }
-trace-rule-term-never-falls = A server’s term never decreases, even across a crash.
+trace-rule-term-never-decreases = A server’s term never decreases, even across a crash.
 trace-rule-newer-term-is-taken = A server that sees a newer term adopts it.
 trace-rule-step-down-on-newer-term = A server that sees a newer term becomes a follower.
 trace-rule-vote-once = A server votes at most once per term, even across a crash.
@@ -31,7 +34,7 @@ trace-rule-append-entries = A follower rejects a request from a stale term, and 
 trace-rule-consistency-check = A follower that accepts AppendEntries has the leader’s log up to the last entry in the message.
 trace-rule-follower-commit = A follower commits only entries that are known to match the leader’s log.
 trace-rule-majority-commits = A leader commits an entry only after a majority has stored it.
-trace-rule-commit-never-falls = commitIndex never decreases while a server is running.
+trace-rule-commit-never-decreases = commitIndex never decreases while a server is running.
 trace-rule-commit-within-log = commitIndex never exceeds the last log index.
 trace-rule-apply-committed = A server applies only committed entries.
 trace-rule-leader-append-only = A leader never overwrites or deletes entries in its own log.
@@ -50,7 +53,7 @@ trace-event-commit = Server { $server } commits up to entry { $commit }
 trace-event-state = Server { $server } reports its state
 trace-of-term = { $message } (term { $term })
 trace-vote = a vote
-trace-refusal = a rejection
+trace-rejection = a rejection
 trace-success = an acknowledgment
 trace-message = a message
 trace-term = term { $before } → { $after }
@@ -94,10 +97,10 @@ trace-lesson = Lesson
 trace-onward = Continue in the simulator
 trace-onward-about = The servers restart as followers with this term, vote and log. Anything that the trace omits starts empty.
 trace-onward-not = This trace has too many servers or entries for the simulator.
-trace-tape = Trace lines
-trace-sign-unknown = role not reported
-trace-sign-joined = a message, drawn from the line that sends it
-trace-sign-one-end = a message logged at only one end
+trace-timeline = Trace lines
+trace-symbol-unknown = role not reported
+trace-symbol-joined = a message, drawn from the line that sends it
+trace-symbol-one-end = a message logged at only one end
 trace-lanes-more =
     { $count ->
         [one] { $count } more server is not shown.
@@ -221,7 +224,7 @@ trace-guess-objects = this looks like a JSON log with the fields { $has }; add {
 trace-guess-labs = this looks like an MIT 6.5840 debug log (time, topic, server); it needs patterns that identify its events
 trace-guess-columns = this looks like tab-separated columns; it needs a pattern that names them, with \t for each tab
 trace-guess-text = this looks like a plain-text log in an unknown format; it needs patterns that identify its events
-trace-mistake = Cannot read line { $line }: { $reason }
+trace-error = Cannot read line { $line }: { $reason }
 trace-commits-minority = server { $server } commits entry { $entry }, which only { $count } of { $all } logs contain
 trace-truncates = server { $server } truncates its log from entry { $entry } on, although the AppendEntries from { $from } does not conflict with it
 trace-sender-not-leader = server { $server } sends { $rpc } in term { $term }, but { $other } leads that term

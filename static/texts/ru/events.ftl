@@ -19,21 +19,21 @@ violation-stale-read =
 
 ## A log entry's index and term. The text that uses it supplies the noun.
 
-why-entry = { $index } (терм { $term })
+explanation-entry = { $index } (терм { $term })
 
 ## The history
 
-why-title = История
-why-empty = Событий пока нет. Идут таймеры выборов.
-why-topic = Фильтр событий
-why-topic-all = Все события
-why-topic-elections = Выборы
-why-topic-refusals = Отказы
-why-topic-commits = Коммиты
-why-quiet = { why-heartbeats }, без изменений
-why-heartbeats = Heartbeat: { $heartbeats }
-why-folded = Heartbeat: { $heartbeats } · зафиксировано записей: { $committed }
-why-figure = Рисунок 2
+explanation-title = История
+explanation-empty = Событий пока нет. Идут таймеры выборов.
+explanation-topic = Фильтр событий
+explanation-topic-all = Все события
+explanation-topic-elections = Выборы
+explanation-topic-rejections = Отказы
+explanation-topic-commits = Коммиты
+explanation-quiet = { explanation-heartbeats }, без изменений
+explanation-heartbeats = Heartbeat: { $heartbeats }
+explanation-folded = Heartbeat: { $heartbeats } · зафиксировано записей: { $committed }
+explanation-figure = Рисунок 2
 what-if-had = А если бы сделал?
 what-if-had-not = А если бы не сделал?
 what-if-without = Новая ветка без правила «{ $rule }»
@@ -60,65 +60,65 @@ figure-broken = { $condition } (правило отключено)
 
 ## Elections
 
-tell-stands = { $server } начинает выборы в терме { $term } по таймауту: от лидера нет сообщений уже { $ms } мс.
-tell-stands-untimed = { $server } начинает выборы в терме { $term } по таймауту: голосует за себя и запрашивает голоса.
-tell-stands-forced = { $server } начинает выборы в терме { $term }: таймаут вызван принудительно. Он голосует за себя и запрашивает голоса.
-tell-stands-again = { $server } начинает новые выборы в терме { $term }: за { $ms } мс он не набрал большинства.
-tell-stands-alone = { $server } избран лидером терма { $term }: его собственный голос — уже большинство.
-tell-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
-tell-retry-promises = { $server } повторяет PreVote: нет ответа от { $silent }.
-tell-retry-nobody = { $server } ничего не отправляет повторно.
-tell-may-not-stand = { $server } не начинает выборы: у него нет права голоса.
-tell-asks-first = { $server } начинает pre-vote для терма { $term } по таймауту: от лидера нет сообщений уже { $ms } мс.
-tell-asks-first-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
-tell-asks-first-forced = { $server } начинает pre-vote для терма { $term }: таймаут вызван принудительно. Его терм пока не меняется.
-tell-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за { $ms } мс он не набрал большинства.
-tell-promises = { $server } поддерживает { $candidate } в pre-vote для терма { $term }: действующего лидера он не знает, а журнал { $candidate } актуален.
-tell-refuses-leader-alive =
+event-campaigns = { $server } начинает выборы в терме { $term } по таймауту: от лидера нет сообщений уже { $ms } мс.
+event-campaigns-untimed = { $server } начинает выборы в терме { $term } по таймауту: голосует за себя и запрашивает голоса.
+event-campaigns-forced = { $server } начинает выборы в терме { $term }: таймаут вызван принудительно. Он голосует за себя и запрашивает голоса.
+event-campaigns-again = { $server } начинает новые выборы в терме { $term }: за { $ms } мс он не набрал большинства.
+event-campaigns-alone = { $server } избран лидером терма { $term }: его собственный голос — уже большинство.
+event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
+event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
+event-retry-nobody = { $server } ничего не отправляет повторно.
+event-may-not-campaign = { $server } не начинает выборы: у него нет права голоса.
+event-asks-first = { $server } начинает pre-vote для терма { $term } по таймауту: от лидера нет сообщений уже { $ms } мс.
+event-asks-first-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
+event-asks-first-forced = { $server } начинает pre-vote для терма { $term }: таймаут вызван принудительно. Его терм пока не меняется.
+event-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за { $ms } мс он не набрал большинства.
+event-pre-votes = { $server } поддерживает { $candidate } в pre-vote для терма { $term }: действующего лидера он не знает, а журнал { $candidate } актуален.
+event-rejects-leader-alive =
     { $server } отказывает { $from } в pre-vote: { $leads ->
         [yes] он сам лидер
        *[no] он недавно получал сообщения от лидера { $leader }
     }.
-tell-sticks-to-leader =
-    { $server } игнорирует { note-word } от { $from }: { $leads ->
+event-sticks-to-leader =
+    { $server } игнорирует { message-word } от { $from }: { $leads ->
         [yes] он сам лидер
        *[no] он недавно получал сообщения от лидера { $leader }
     }.
-tell-counts-promise = { $server } получает pre-vote от { $voter }: голосов теперь { $votes }, а нужно { $majority }.
-tell-counts-promise-joint = { $server } получает pre-vote от { $voter }: голосов теперь { $votes } в C-old (нужно { $majority }) и { $newvotes } в C-new (нужно { $newmajority }).
-tell-promise-refused = { $server } получает от { $voter } отказ в pre-vote.
-tell-stands-promised = { $server } начинает выборы в терме { $term }: с pre-vote от { $voter } у него большинство.
-tell-stands-told = { $server } начинает выборы в терме { $term }: { $leader } прислал TimeoutNow, чтобы передать лидерство.
-tell-votes = { $server } голосует за { $candidate }: в терме { $term } он ещё не голосовал, а журнал { $candidate } актуален.
-tell-votes-remembered = { $server } голосует за { $candidate }: сохранённого голоса в терме { $term } у него нет, а журнал { $candidate } актуален.
-tell-votes-again = { $server } повторяет свой голос за { $candidate }: в терме { $term } он уже голосовал за него.
-tell-refuses-stale = { $server } отклоняет запрос { $from }: терм { $theirs } устарел, текущий терм — { $ours }.
-tell-refuses-begun = { $server } отказывает { $from } в pre-vote: терм { $ours } уже начался.
-tell-refuses-voted = { $server } отказывает { $from } в голосе: в терме { $term } он уже голосовал за { $other }.
-tell-refuses-stands = { $server } отказывает { $from } в голосе: в терме { $term } он уже голосовал за себя.
-tell-refuses-shorter = { $server } отказывает { $from } в голосе: его собственный журнал актуальнее (последний индекс { $ours } > { $theirs }).
-tell-refuses-older =
+event-counts-pre-vote = { $server } получает pre-vote от { $voter }: голосов теперь { $votes }, а нужно { $majority }.
+event-counts-pre-vote-joint = { $server } получает pre-vote от { $voter }: голосов теперь { $votes } в C-old (нужно { $majority }) и { $newvotes } в C-new (нужно { $newmajority }).
+event-pre-vote-rejected = { $server } получает от { $voter } отказ в pre-vote.
+event-campaigns-pre-voted = { $server } начинает выборы в терме { $term }: с pre-vote от { $voter } у него большинство.
+event-campaigns-requested = { $server } начинает выборы в терме { $term }: { $leader } прислал TimeoutNow, чтобы передать лидерство.
+event-votes = { $server } голосует за { $candidate }: в терме { $term } он ещё не голосовал, а журнал { $candidate } актуален.
+event-votes-remembered = { $server } голосует за { $candidate }: сохранённого голоса в терме { $term } у него нет, а журнал { $candidate } актуален.
+event-votes-again = { $server } повторяет свой голос за { $candidate }: в терме { $term } он уже голосовал за него.
+event-rejects-stale = { $server } отклоняет запрос { $from }: терм { $theirs } устарел, текущий терм — { $ours }.
+event-rejects-begun = { $server } отказывает { $from } в pre-vote: терм { $ours } уже начался.
+event-rejects-voted = { $server } отказывает { $from } в голосе: в терме { $term } он уже голосовал за { $other }.
+event-rejects-campaigns = { $server } отказывает { $from } в голосе: в терме { $term } он уже голосовал за себя.
+event-rejects-shorter = { $server } отказывает { $from } в голосе: его собственный журнал актуальнее (последний индекс { $ours } > { $theirs }).
+event-rejects-older =
     { $server } отказывает { $from } в голосе: { $theirs ->
         [0] у него есть записи, а журнал { $from } пуст
        *[other] его собственный журнал актуальнее (терм последней записи { $ours } > { $theirs })
     }.
-tell-counts = { $server } получает голос { $voter }: голосов теперь { $votes }, а нужно { $majority }.
-tell-counts-joint = { $server } получает голос { $voter }: голосов теперь { $votes } в C-old (нужно { $majority }) и { $newvotes } в C-new (нужно { $newmajority }).
-tell-counts-again = { $server } повторно получает голос { $voter }: он учитывается один раз, так что голосов по-прежнему { $votes }, а нужно { $majority }.
-tell-counts-refusal = { $server } получает от { $voter } отказ в голосе в терме { $term }.
-tell-wins = { $server } избран лидером терма { $term }: с голосом { $voter } у него { $votes } из { $members }, это большинство.
-tell-wins-joint = { $server } избран лидером терма { $term }: с голосом { $voter } у него большинство и в C-old ({ $votes }), и в C-new ({ $newvotes }).
-tell-announces = { $server } сразу рассылает heartbeat: это предотвращает новые выборы.
-tell-opens = { $server } добавляет пустую запись { $id } и реплицирует её.
-tell-adopts = { $server } переходит в терм { $term }: он узнал о нём из сообщения { $from }.
-tell-steps-down =
+event-counts = { $server } получает голос { $voter }: голосов теперь { $votes }, а нужно { $majority }.
+event-counts-joint = { $server } получает голос { $voter }: голосов теперь { $votes } в C-old (нужно { $majority }) и { $newvotes } в C-new (нужно { $newmajority }).
+event-counts-again = { $server } повторно получает голос { $voter }: он учитывается один раз, так что голосов по-прежнему { $votes }, а нужно { $majority }.
+event-counts-rejection = { $server } получает от { $voter } отказ в голосе в терме { $term }.
+event-wins = { $server } избран лидером терма { $term }: с голосом { $voter } у него { $votes } из { $members }, это большинство.
+event-wins-joint = { $server } избран лидером терма { $term }: с голосом { $voter } у него большинство и в C-old ({ $votes }), и в C-new ({ $newvotes }).
+event-announces = { $server } сразу рассылает heartbeat: это предотвращает новые выборы.
+event-opens = { $server } добавляет пустую запись { $id } и реплицирует её.
+event-adopts = { $server } переходит в терм { $term }: он узнал о нём из сообщения { $from }.
+event-steps-down =
     { $role ->
         [leader] Лидер { $server }
         [candidate] Кандидат { $server }
        *[other] { $server }
     } становится фолловером: у { $from } более высокий терм { $term }.
-tell-follows = { $server } признаёт { $leader } лидером терма { $term }.
-tell-gives-way =
+event-follows = { $server } признаёт { $leader } лидером терма { $term }.
+event-gives-way =
     { $role ->
         [leader] Лидер { $server }
         [candidate] Кандидат { $server }
@@ -127,176 +127,176 @@ tell-gives-way =
 
 ## Log replication
 
-tell-range =
+event-range =
     { $count ->
         [1] запись { $last }
        *[other] записи { $first }–{ $last }
     }
-tell-heartbeat = { $server } рассылает heartbeat: так он подтверждает лидерство в терме { $term }.
-tell-heartbeat-entries = { $server } рассылает heartbeat в терме { $term }: вместе с ними уходят неподтверждённые записи для { $lacking }.
-tell-heartbeat-nobody = { $server } не рассылает heartbeat: у него нет фолловеров.
-tell-hears = { $server } получает heartbeat от { $leader }: он сбрасывает таймер выборов.
-tell-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }.
-tell-takes = { $server } добавляет «{ $values }» по индексу { $index }: прежде чем зафиксировать команду клиента, он её реплицирует.
-tell-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.
-tell-sends-on = { $server } перенаправляет запрос «{ $values }» к { $leader }: команды принимает только лидер.
-tell-knows-no-leader = { $server } отклоняет запрос «{ $values }»: лидер ему неизвестен, клиенту нужно повторить запрос.
-tell-is-handing-over = { $server } отклоняет запрос «{ $values }»: он передаёт лидерство, клиенту нужно повторить запрос.
-tell-asks-known = { $server } сразу отвечает на «{ $values }»: эту команду он уже применил.
-tell-asks-in-vain = { $server } не отвечает на запрос «{ $values }».
-tell-asks-again = Клиент повторяет запрос «{ $values }» к { $server }: истёк таймаут. Идентификатор прежний, { $session }.
-tell-takes-again = { $server } добавляет повторную команду «{ $values }» по индексу { $index } и реплицирует её.
-tell-client-sent-on = { $server } перенаправляет клиента к { $leader }: команды принимает только лидер.
-tell-client-known = { $server } отвечает сразу: команду с этим идентификатором он уже применил.
-tell-client-handing-over = { $server } отклоняет запрос: он передаёт лидерство.
-tell-client-no-leader = { $server } отклоняет запрос: лидер ему неизвестен.
-tell-skips = { $server } пропускает запись { $id }: команду { $session } он уже применил.
-tell-silent = { $server } не отвечает: клиенту нужно повторить запрос.
-tell-answers =
+event-heartbeat = { $server } рассылает heartbeat: так он подтверждает лидерство в терме { $term }.
+event-heartbeat-entries = { $server } рассылает heartbeat в терме { $term }: вместе с ними уходят неподтверждённые записи для { $lacking }.
+event-heartbeat-nobody = { $server } не рассылает heartbeat: у него нет фолловеров.
+event-hears = { $server } получает heartbeat от { $leader }: он сбрасывает таймер выборов.
+event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }.
+event-takes = { $server } добавляет «{ $values }» по индексу { $index }: прежде чем зафиксировать команду клиента, он её реплицирует.
+event-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.
+event-sends-on = { $server } перенаправляет запрос «{ $values }» к { $leader }: команды принимает только лидер.
+event-knows-no-leader = { $server } отклоняет запрос «{ $values }»: лидер ему неизвестен, клиенту нужно повторить запрос.
+event-is-handing-over = { $server } отклоняет запрос «{ $values }»: он передаёт лидерство, клиенту нужно повторить запрос.
+event-asks-known = { $server } сразу отвечает на «{ $values }»: эту команду он уже применил.
+event-asks-unanswered = { $server } не отвечает на запрос «{ $values }».
+event-asks-again = Клиент повторяет запрос «{ $values }» к { $server }: истёк таймаут. Идентификатор прежний, { $session }.
+event-takes-again = { $server } добавляет повторную команду «{ $values }» по индексу { $index } и реплицирует её.
+event-client-sent-on = { $server } перенаправляет клиента к { $leader }: команды принимает только лидер.
+event-client-known = { $server } отвечает сразу: команду с этим идентификатором он уже применил.
+event-client-handing-over = { $server } отклоняет запрос: он передаёт лидерство.
+event-client-no-leader = { $server } отклоняет запрос: лидер ему неизвестен.
+event-skips = { $server } пропускает запись { $id }: команду { $session } он уже применил.
+event-silent = { $server } не отвечает: клиенту нужно повторить запрос.
+event-answers =
     { $count ->
         [1] { $server } отвечает клиенту: команда «{ $values }» зафиксирована.
        *[other] { $server } отвечает клиентам: команды «{ $values }» зафиксированы.
     }
-tell-unanswered = Клиент не получает ответа от { $server }: он не знает, будет ли зафиксировано «{ $values }».
-tell-writes =
+event-unanswered = Клиент не получает ответа от { $server }: он не знает, будет ли зафиксировано «{ $values }».
+event-writes =
     { $before ->
-        [unchecked] { $server } добавляет «{ $values }» как { tell-range }.
-        [0] { $server } добавляет «{ $values }» как { tell-range }: он реплицирует журнал лидера { $leader }.
-       *[other] { $server } добавляет «{ $values }» как { tell-range }: его журнал совпадает с журналом { $leader } по индексу { $before }.
+        [unchecked] { $server } добавляет «{ $values }» как { event-range }.
+        [0] { $server } добавляет «{ $values }» как { event-range }: он реплицирует журнал лидера { $leader }.
+       *[other] { $server } добавляет «{ $values }» как { event-range }: его журнал совпадает с журналом { $leader } по индексу { $before }.
     }
-tell-holds-already =
+event-holds-already =
     { $server } подтверждает запрос: { $count ->
         [1] эта запись
        *[other] эти записи
     } у него уже есть.
-tell-removes = { $server } заменяет { tell-range } на «{ $values }»: его запись терма { $term } конфликтует с журналом лидера { $leader }.
-tell-removes-uncommitted =
+event-removes = { $server } заменяет { event-range } на «{ $values }»: его запись терма { $term } конфликтует с журналом лидера { $leader }.
+event-removes-uncommitted =
     { $count ->
         [1] Она не была зафиксирована.
        *[other] Старые записи не были зафиксированы.
     }
-tell-refuses-gap =
+event-rejects-gap =
     { $server } отклоняет AppendEntries от { $from }: у него нет записи по prevLogIndex { $prev }. { $ours ->
         [0] Его журнал пуст.
        *[other] Его журнал кончается на индексе { $ours }.
     }
-tell-refuses-conflict = { $server } отклоняет AppendEntries от { $from }: его запись { $index } относится к терму { $ours }, а prevLogTerm равен { $theirs }.
-tell-replica =
+event-rejects-conflict = { $server } отклоняет AppendEntries от { $from }: его запись { $index } относится к терму { $ours }, а prevLogTerm равен { $theirs }.
+event-replica =
     { $server } узнаёт, что { $follower } хранит его журнал до индекса { $more ->
         [yes] { $match }: он отправляет следующие записи
        *[no] { $match }
     }.
-tell-answer = { $server } получает подтверждение от { $follower }: matchIndex не меняется.
-tell-backs-up = { $server } повторяет отправку с индекса { $next }: { $follower } не прошёл проверку согласованности, и { $server } уменьшает его nextIndex.
-tell-backs-up-far =
+event-answer = { $server } получает подтверждение от { $follower }: matchIndex не меняется.
+event-backs-up = { $server } повторяет отправку с индекса { $next }: { $follower } не прошёл проверку согласованности, и { $server } уменьшает его nextIndex.
+event-backs-up-far =
     { $server } повторяет отправку с индекса { $next }: { $hint ->
         [end] журнал { $follower } кончается на индексе { $place }
        *[other] он пропускает конфликтующий терм { $term }, который у { $follower } начинается с индекса { $place }
     }.
-tell-backs-up-saved = Число отказов сокращается с { $entries } до { $terms }.
-tell-falls-back = { $server } повторяет отправку с индекса { $next }: { $follower } отклонил запрос из конвейера, так как ему не хватает предыдущих записей.
-tell-applies =
+event-backs-up-saved = Число отказов сокращается с { $entries } до { $terms }.
+event-falls-back = { $server } повторяет отправку с индекса { $next }: { $follower } отклонил запрос из конвейера, так как ему не хватает предыдущих записей.
+event-applies =
     { $applied ->
-        [0] { tell-range }
-       *[other] { tell-range } («{ $values }»)
+        [0] { event-range }
+       *[other] { event-range } («{ $values }»)
     }
-tell-commits =
-    { $server } фиксирует { tell-applies }: с учётом { $follower } { $count ->
+event-commits =
+    { $server } фиксирует { event-applies }: с учётом { $follower } { $count ->
         [1] её
        *[other] их
     } хранит большинство.
-tell-commits-joint = { $server } фиксирует { tell-applies }: с учётом { $follower } набралось большинство и в C-old, и в C-new.
-tell-commits-older = { $server } фиксирует { tell-applies }: с учётом { $follower } большинство хранит запись { $last } текущего терма { $term }, а с ней фиксируются и предыдущие.
-tell-commits-alone = { $server } фиксирует { tell-applies }: с его собственной копией набирается большинство.
-tell-holds-back =
+event-commits-joint = { $server } фиксирует { event-applies }: с учётом { $follower } набралось большинство и в C-old, и в C-new.
+event-commits-older = { $server } фиксирует { event-applies }: с учётом { $follower } большинство хранит запись { $last } текущего терма { $term }, а с ней фиксируются и предыдущие.
+event-commits-alone = { $server } фиксирует { event-applies }: с его собственной копией набирается большинство.
+event-holds-back =
     { $server } не фиксирует запись { $id }: её хранит { $held ->
         [few] половина серверов
        *[most] большинство
     }, но подсчётом реплик фиксируются только записи текущего терма { $term }.
-tell-learns-commit = { $server } фиксирует { tell-applies }: он узнал commitIndex лидера.
+event-learns-commit = { $server } фиксирует { event-applies }: он узнал commitIndex лидера.
 
 ## Reads (§8)
 
-tell-result =
+event-result =
     { $holds ->
         [nothing] пустой результат
        *[something] «{ $text }»
     }
-tell-reads = { $server } получает запрос на чтение: прежде чем ответить, он подтверждает лидерство у большинства.
-tell-reads-alone = { $server } получает запрос на чтение: он сам составляет большинство, подтверждение не нужно.
-tell-reads-later = { $server } откладывает чтение: сначала он должен зафиксировать запись своего терма.
-tell-reads-at-last = { $server } возвращается к отложенному чтению: его commitIndex теперь актуален, и он подтверждает лидерство.
-tell-read-sent-on = { $server } перенаправляет чтение к { $leader }: сам он не лидер.
-tell-read-no-leader = { $server } отклоняет чтение: лидер ему неизвестен, клиенту нужно повторить запрос.
-tell-reads-here = { $server } обслуживает чтение как фолловер: он запрашивает у { $leader } индекс чтения.
-tell-reads-in-vain = { $server } не отвечает на запрос на чтение.
-tell-read-answered = { $server } возвращает { tell-result }: большинство подтвердило его лидерство.
-tell-read-unanswered = Клиент не получает от { $server } ответа на чтение.
-tell-index-asked = { $server } получает от { $follower } запрос индекса чтения: прежде чем ответить, он подтверждает лидерство.
-tell-index-asked-early = { $server } откладывает запрос индекса чтения от { $follower }: сначала он должен зафиксировать запись своего терма.
-tell-index-told = { $server } получает от { $leader } индекс чтения { $index }: он ответит, когда применит журнал до этого индекса.
-tell-read-answered-here = { $server } возвращает { tell-result }: он применил журнал до индекса чтения.
-tell-asked-to-read = { $server } получает запрос на чтение.
-tell-read-by-lease = { $server } возвращает { tell-result }: аренда действует до { $until } мс, подтверждение не нужно.
-tell-confirms = { $server } подтверждает, что { $leader } всё ещё его лидер.
-tell-confirmed = { $server } получает от { $follower } подтверждение лидерства.
+event-reads = { $server } получает запрос на чтение: прежде чем ответить, он подтверждает лидерство у большинства.
+event-reads-alone = { $server } получает запрос на чтение: он сам составляет большинство, подтверждение не нужно.
+event-reads-later = { $server } откладывает чтение: сначала он должен зафиксировать запись своего терма.
+event-reads-at-last = { $server } возвращается к отложенному чтению: его commitIndex теперь актуален, и он подтверждает лидерство.
+event-read-sent-on = { $server } перенаправляет чтение к { $leader }: сам он не лидер.
+event-read-no-leader = { $server } отклоняет чтение: лидер ему неизвестен, клиенту нужно повторить запрос.
+event-reads-here = { $server } обслуживает чтение как фолловер: он запрашивает у { $leader } индекс чтения.
+event-reads-unanswered = { $server } не отвечает на запрос на чтение.
+event-read-answered = { $server } возвращает { event-result }: большинство подтвердило его лидерство.
+event-read-unanswered = Клиент не получает от { $server } ответа на чтение.
+event-index-asked = { $server } получает от { $follower } запрос индекса чтения: прежде чем ответить, он подтверждает лидерство.
+event-index-asked-early = { $server } откладывает запрос индекса чтения от { $follower }: сначала он должен зафиксировать запись своего терма.
+event-index-requested = { $server } получает от { $leader } индекс чтения { $index }: он ответит, когда применит журнал до этого индекса.
+event-read-answered-here = { $server } возвращает { event-result }: он применил журнал до индекса чтения.
+event-asked-to-read = { $server } получает запрос на чтение.
+event-read-by-lease = { $server } возвращает { event-result }: аренда действует до { $until } мс, подтверждение не нужно.
+event-confirms = { $server } подтверждает, что { $leader } всё ещё его лидер.
+event-confirmed = { $server } получает от { $follower } подтверждение лидерства.
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
-tell-asked-for-members =
+event-asked-for-members =
     { $server } получает запрос на смену состава: { $count ->
         [0] новый состав — { $members }
        *[other] новый состав — { $members }; у { $joined } журнал пока пуст
     }.
-tell-asked-for-learner =
+event-asked-for-learner =
     { $server } получает запрос { $change ->
         [add] добавить { $target } как ученика
         [remove] удалить ученика { $target }
         [promote] дать { $target } право голоса
        *[demote] перевести { $target } в ученики
     }.
-tell-learners =
+event-learners =
     { $server } добавляет конфигурацию { $learners ->
         [none] без учеников
        *[other] с учениками ({ $learners })
     }: голосующие не меняются, поэтому хватает одной записи.
-tell-joined = { $server } запущен: в состав кластера он пока не входит.
-tell-catch-up = { $server } сначала реплицирует журнал на { $newcomers }: новый сервер получает право голоса, только догнав лидера, чтобы не задерживать коммиты.
-tell-crashed-with-wish = { $server } падает: запрос на добавление { $newcomers } ещё не попал в журнал, его нужно повторить следующему лидеру.
-tell-catch-up-lost = { $server } прекращает добавление { $newcomers }: он больше не лидер. Повторите запрос следующему лидеру.
-tell-newcomer-deposes = { $newcomer } сместит и следующего лидера, если его терм продолжит расти: перед добавлением сотрите его диск.
-tell-catch-up-ended = { $server } отменяет смену состава: у { $newcomers } не будет права голоса.
-tell-joint = { $server } добавляет C-old,new: теперь любому решению нужно большинство среди { $old } и большинство среди { $new }.
-tell-one-server = { $server } меняет состав на { $old }: разница в один сервер, поэтому старое и новое большинство всегда пересекаются.
-tell-joint-follows = { $server } переходит на C-old,new, не дожидаясь коммита: любому решению нужно большинство среди { $old } и большинство среди { $new }.
-tell-leaves-joint = { $server } добавляет C-new: запись C-old,new зафиксирована. Теперь состав — { $old }.
-tell-members-follow = { $server } переходит на C-new: теперь состав — { $old }.
-tell-members-back = { $server } возвращается к составу { $old }: запись с новой конфигурацией усечена.
-tell-leaves-cluster = { $server } слагает полномочия: запись C-new зафиксирована, а он в этот состав не входит.
-tell-not-a-voter = { $server } игнорирует { note-word } от { $from }: у него нет права голоса.
-tell-lease-may-hold = { $server } игнорирует { $from }: у лидера, которого он недавно подтвердил, ещё может действовать аренда.
-tell-takes-snapshot = { $server } делает снапшот: он заменяет журнал до записи { $last }.
-tell-sends-snapshot = { $server } отправляет { $follower } снапшот до записи { $last }: нужных ему записей в журнале уже нет.
-tell-stores-chunk = { $server } сохраняет фрагмент снапшота { $leader } до записи { $last }: получено значений — { $received }.
-tell-installs = { $server } устанавливает снапшот до записи { $last }: свой журнал он отбрасывает.
-tell-installs-and-keeps = { $server } устанавливает снапшот до записи { $last }: следующие записи он сохраняет.
-tell-snapshot-known = У { $server } уже есть этот фрагмент снапшота до записи { $last }.
-tell-next-chunk =
+event-joined = { $server } запущен: в состав кластера он пока не входит.
+event-catch-up = { $server } сначала реплицирует журнал на { $newcomers }: новый сервер получает право голоса, только догнав лидера, чтобы не задерживать коммиты.
+event-crashed-with-deviation = { $server } падает: запрос на добавление { $newcomers } ещё не попал в журнал, его нужно повторить следующему лидеру.
+event-catch-up-lost = { $server } прекращает добавление { $newcomers }: он больше не лидер. Повторите запрос следующему лидеру.
+event-newcomer-deposes = { $newcomer } сместит и следующего лидера, если его терм продолжит расти: перед добавлением сотрите его диск.
+event-catch-up-ended = { $server } отменяет смену состава: у { $newcomers } не будет права голоса.
+event-joint = { $server } добавляет C-old,new: теперь любому решению нужно большинство среди { $old } и большинство среди { $new }.
+event-one-server = { $server } меняет состав на { $old }: разница в один сервер, поэтому старое и новое большинство всегда пересекаются.
+event-joint-follows = { $server } переходит на C-old,new, не дожидаясь коммита: любому решению нужно большинство среди { $old } и большинство среди { $new }.
+event-leaves-joint = { $server } добавляет C-new: запись C-old,new зафиксирована. Теперь состав — { $old }.
+event-members-follow = { $server } переходит на C-new: теперь состав — { $old }.
+event-members-back = { $server } возвращается к составу { $old }: запись с новой конфигурацией усечена.
+event-leaves-cluster = { $server } слагает полномочия: запись C-new зафиксирована, а он в этот состав не входит.
+event-not-a-voter = { $server } игнорирует { message-word } от { $from }: у него нет права голоса.
+event-lease-may-hold = { $server } игнорирует { $from }: у лидера, которого он недавно подтвердил, ещё может действовать аренда.
+event-takes-snapshot = { $server } делает снапшот: он заменяет журнал до записи { $last }.
+event-sends-snapshot = { $server } отправляет { $follower } снапшот до записи { $last }: нужных ему записей в журнале уже нет.
+event-stores-chunk = { $server } сохраняет фрагмент снапшота { $leader } до записи { $last }: получено значений — { $received }.
+event-installs = { $server } устанавливает снапшот до записи { $last }: свой журнал он отбрасывает.
+event-installs-and-keeps = { $server } устанавливает снапшот до записи { $last }: следующие записи он сохраняет.
+event-snapshot-known = У { $server } уже есть этот фрагмент снапшота до записи { $last }.
+event-next-chunk =
     { $received ->
         [0] { $server } отправляет снапшот заново: у { $follower } нет ни одного фрагмента.
        *[other] { $server } отправляет следующий фрагмент снапшота: { $follower } дошёл до смещения { $received }.
     }
-tell-chunk-missing = { $server } отклоняет фрагмент снапшота от { $from }: не хватает фрагмента со смещением { $received }.
-tell-transfer = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды и досылает { $target } недостающие записи.
-tell-transfer-now = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды.
-tell-hands-over = { $server } отправляет { $target } TimeoutNow: их журналы теперь совпадают.
-tell-transfer-ended = { $server } отменяет передачу лидерства: { $target } не стал лидером вовремя.
-tell-loses-quorum = { $server } слагает полномочия: большинство не отвечало ему целый таймаут выборов.
-tell-keeps-quorum = { $server } остаётся лидером: большинство по-прежнему отвечает.
+event-chunk-missing = { $server } отклоняет фрагмент снапшота от { $from }: не хватает фрагмента со смещением { $received }.
+event-transfer = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды и досылает { $target } недостающие записи.
+event-transfer-now = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды.
+event-hands-over = { $server } отправляет { $target } TimeoutNow: их журналы теперь совпадают.
+event-transfer-ended = { $server } отменяет передачу лидерства: { $target } не стал лидером вовремя.
+event-loses-quorum = { $server } слагает полномочия: большинство не отвечало ему целый таймаут выборов.
+event-keeps-quorum = { $server } остаётся лидером: большинство по-прежнему отвечает.
 
 ## Late, duplicated and lost messages
 
-note-word =
+message-word =
     { $kind ->
         [request-vote] RequestVote
         [vote] голос
@@ -311,49 +311,49 @@ note-word =
         [read-index] ReadIndex
        *[rejected] отказ
     }
-note-way = { note-word } от { $from } к { $to }
-tell-ignores-late = { $server } игнорирует запоздавший { note-word } от { $from }
-tell-late-term = { tell-ignores-late }: терм { $theirs } устарел, текущий терм — { $ours }.
-tell-late-promise = { tell-ignores-late }: терм { $ours } уже начался.
-tell-late-election =
-    { tell-ignores-late }: { $role ->
+message-way = { message-word } от { $from } к { $to }
+event-ignores-late = { $server } игнорирует запоздавший { message-word } от { $from }
+event-late-term = { event-ignores-late }: терм { $theirs } устарел, текущий терм — { $ours }.
+event-late-pre-vote = { event-ignores-late }: терм { $ours } уже начался.
+event-late-election =
+    { event-ignores-late }: { $role ->
         [leader] он уже лидер
         [follower] он больше не кандидат
         [candidate] его pre-vote завершён
        *[other] те выборы закончились
     }.
-tell-late-leadership = { tell-ignores-late }: он не лидер.
-tell-late-match =
-    { tell-ignores-late }: { $match ->
+event-late-leadership = { event-ignores-late }: он не лидер.
+event-late-match =
+    { event-ignores-late }: { $match ->
         [0] nextIndex уже равен 1
        *[other] уже известно, что журналы совпадают до индекса { $match }
     }.
-tell-late-place =
-    { tell-ignores-late }: { $index ->
+event-late-place =
+    { event-ignores-late }: { $index ->
         [0] это ответ на запрос прошлого терма
        *[other] после отказа по индексу { $index } nextIndex уже изменился
     }.
-tell-late-snapshot = { tell-ignores-late }: снапшот до записи { $last } он больше не отправляет.
-tell-late-read = { tell-ignores-late }: это чтение уже не ждёт подтверждения.
-tell-stale-request = { $server } игнорирует ответ { $from }: это отказ на запрос прошлого терма, в терме { $term } он ничего не подтверждает.
-tell-leads-itself = { $server } игнорирует сообщение: он сам лидер терма { $term }, исправный сервер такого не отправил бы.
-tell-leads-too = { $server } игнорирует { note-word } от { $from }: оба — лидеры терма { $term }.
-tell-is-copy = (Это дубликат сообщения.)
-tell-is-forged = (Сообщение создано вручную.)
-tell-both = { $first } { $second }
-tell-lost-by-chance = Потерян { note-way }: случайная потеря в сети.
-tell-lost-at-wall = Потерян { note-way }: сеть между ними разделена.
-tell-lost-receiver-crashed = Потерян { note-way }: { $to } не работает.
-tell-lost-dropped = Отброшен { note-way }: ни один из серверов об этом не узнает.
-tell-copied = Продублирован { note-way }: в пути две копии.
-tell-copied-unseen = Сообщение { $note } продублировано: в пути две копии.
-tell-doubled =
+event-late-snapshot = { event-ignores-late }: снапшот до записи { $last } он больше не отправляет.
+event-late-read = { event-ignores-late }: это чтение уже не ждёт подтверждения.
+event-stale-request = { $server } игнорирует ответ { $from }: это отказ на запрос прошлого терма, в терме { $term } он ничего не подтверждает.
+event-leads-itself = { $server } игнорирует сообщение: он сам лидер терма { $term }, исправный сервер такого не отправил бы.
+event-leads-too = { $server } игнорирует { message-word } от { $from }: оба — лидеры терма { $term }.
+event-is-copy = (Это дубликат сообщения.)
+event-is-forged = (Сообщение создано вручную.)
+event-both = { $first } { $second }
+event-lost-by-chance = Потерян { message-way }: случайная потеря в сети.
+event-lost-at-partition = Потерян { message-way }: сеть между ними разделена.
+event-lost-receiver-crashed = Потерян { message-way }: { $to } не работает.
+event-lost-dropped = Отброшен { message-way }: ни один из серверов об этом не узнает.
+event-copied = Продублирован { message-way }: в пути две копии.
+event-copied-unseen = Сообщение { $note } продублировано: в пути две копии.
+event-doubled =
     Сеть дублирует { $count ->
         [1] сообщение
        *[other] сообщения
     } { $notes }.
-tell-forged = В сеть вручную добавлено сообщение: { note-way }.
-tell-table-full =
+event-forged = В сеть вручную добавлено сообщение: { message-way }.
+event-cluster-full =
     { $server } не может отправить { $count ->
         [1] сообщение
        *[other] сообщения ({ $count })
@@ -361,9 +361,9 @@ tell-table-full =
 
 ## Faults and other interventions
 
-tell-crashed = { $server } падает: состояние в памяти потеряно. Терм, голос и журнал остались на диске.
-tell-crashed-losing-data = { $server } падает: состояние в памяти потеряно.
-tell-restarted =
+event-crashed = { $server } падает: состояние в памяти потеряно. Терм, голос и журнал остались на диске.
+event-crashed-losing-data = { $server } падает: состояние в памяти потеряно.
+event-restarted =
     { $server } перезапускается фолловером: на диске терм { $term }, { $voted ->
         [nobody] голоса нет
        *[other] голос за { $voted }
@@ -371,43 +371,43 @@ tell-restarted =
         [0] журнал пуст
        *[other] журнал до индекса { $count }
     }.
-tell-restarted-forgot = commitIndex начинается с 0.
-tell-restarted-snapshot = commitIndex берётся из снапшота и равен { $commit }.
-tell-restarted-unseen = { $server } перезапускается фолловером: терм, голос и журнал он читает с диска.
-tell-paused = { $server } приостановлен: состояние сохраняется, входящие сообщения ждут.
-tell-resumed = { $server } возобновляет работу: он продолжает с того состояния, в котором был приостановлен.
-tell-booted = { $server } запускается с заданным персистентным состоянием.
-tell-disk-writes-first = { $server } сохраняет { $what } до отправки сообщений: данные, на которые они опираются, должны пережить сбой.
-tell-disk-writes = { $server } начинает записывать на диск { $what }.
-tell-disk-wrote = { $server } сохранил { $what }: сообщения, ждавшие записи, отправляются.
-tell-disk-failed = { $server } останавливается: запись на диск не удалась, а подтверждать несохранённое нельзя.
-tell-disk-lost = { $server } теряет { $what }: данные не успели попасть на диск.
-tell-deviates = { $server } переведён на ручное управление: следующий запрос он обработает, как вы укажете, без учёта правил Raft.
-tell-overridden-no = { $server } отклоняет { note-word } от { $from }: ответ задан вручную, проверки Raft пропущены.
-tell-overridden-silence = { $server } не отвечает на { note-word } от { $from }: ему указано проигнорировать запрос.
-tell-wiped = Диск { $server } стёрт: терм, голос и журнал потеряны.
-tell-write-will-fail = Следующая запись на диск { $server } завершится ошибкой.
-tell-disk-set = Запись на диск { $server } теперь занимает { $min }–{ $max } мс.
-tell-disk-reset = У { $server } снова общая для кластера задержка диска.
-tell-set = Настройки изменены: таймаут выборов { $timeoutmin }–{ $timeoutmax } мс, heartbeat { $heartbeat } мс, задержка { $latencymin }–{ $latencymax } мс, потери { $loss } %, дубликаты { $doubled } %.
-tell-switched-on = Включено: { $setting }.
-tell-switched-off = Выключено: { $setting }.
-tell-set-entries = Включено: { $setting }, число записей — { $value }.
-tell-set-notes = Включено: { $setting }, запросов в пути — не больше { $value }.
-tell-set-ms = Включено: { $setting }, { $value } мс.
-tell-broken = Правило «{ $rule }» отключено. { $instead }
-tell-mended = Правило «{ $rule }» снова действует. { $demand }
-tell-timer-set = Таймер выборов { $server } задан вручную: он истечёт через { $ms } мс, если его не сбросит сообщение.
-tell-split =
+event-restarted-forgot = commitIndex начинается с 0.
+event-restarted-snapshot = commitIndex берётся из снапшота и равен { $commit }.
+event-restarted-unseen = { $server } перезапускается фолловером: терм, голос и журнал он читает с диска.
+event-paused = { $server } приостановлен: состояние сохраняется, входящие сообщения ждут.
+event-resumed = { $server } возобновляет работу: он продолжает с того состояния, в котором был приостановлен.
+event-booted = { $server } запускается с заданным персистентным состоянием.
+event-disk-writes-first = { $server } сохраняет { $what } до отправки сообщений: данные, на которые они опираются, должны пережить сбой.
+event-disk-writes = { $server } начинает записывать на диск { $what }.
+event-disk-wrote = { $server } сохранил { $what }: сообщения, ждавшие записи, отправляются.
+event-disk-failed = { $server } останавливается: запись на диск не удалась, а подтверждать несохранённое нельзя.
+event-disk-lost = { $server } теряет { $what }: данные не успели попасть на диск.
+event-deviates = { $server } переведён на ручное управление: следующий запрос он обработает, как вы укажете, без учёта правил Raft.
+event-overridden-no = { $server } отклоняет { message-word } от { $from }: ответ задан вручную, проверки Raft пропущены.
+event-overridden-silence = { $server } не отвечает на { message-word } от { $from }: ему указано проигнорировать запрос.
+event-wiped = Диск { $server } стёрт: терм, голос и журнал потеряны.
+event-write-will-fail = Следующая запись на диск { $server } завершится ошибкой.
+event-disk-set = Запись на диск { $server } теперь занимает { $min }–{ $max } мс.
+event-disk-reset = У { $server } снова общая для кластера задержка диска.
+event-set = Настройки изменены: таймаут выборов { $timeoutmin }–{ $timeoutmax } мс, heartbeat { $heartbeat } мс, задержка { $latencymin }–{ $latencymax } мс, потери { $loss } %, дубликаты { $doubled } %.
+event-switched-on = Включено: { $setting }.
+event-switched-off = Выключено: { $setting }.
+event-set-entries = Включено: { $setting }, число записей — { $value }.
+event-set-messages = Включено: { $setting }, запросов в пути — не больше { $value }.
+event-set-ms = Включено: { $setting }, { $value } мс.
+event-broken = Правило «{ $rule }» отключено. { $instead }
+event-restored = Правило «{ $rule }» снова действует. { $demand }
+event-timer-set = Таймер выборов { $server } задан вручную: он истечёт через { $ms } мс, если его не сбросит сообщение.
+event-split =
     Сеть разделена: { $majority ->
         [none] ни в одной из частей нет работающего большинства, новые выборы не выиграть и новые команды не зафиксировать
        *[other] большинство только у { $majority }, и лишь они могут выиграть новые выборы и зафиксировать новую команду
     }.
-tell-split-half = Сеть разделена на { $sides }: правило большинства отключено, для выборов и коммитов хватит половины серверов.
-tell-cut = Связь от { $from } к { $to } оборвана.
-tell-healed = Сеть восстановлена: все каналы связи снова открыты.
-tell-link-healed = Связь от { $from } к { $to } восстановлена.
-tell-splitting =
+event-split-half = Сеть разделена на { $sides }: правило большинства отключено, для выборов и коммитов хватит половины серверов.
+event-cut = Связь от { $from } к { $to } оборвана.
+event-healed = Сеть восстановлена: все каналы связи снова открыты.
+event-link-healed = Связь от { $from } к { $to } восстановлена.
+event-splitting =
     В терме { $term } вызвано разделение голосов: { $all ->
         [yes] у { $servers } таймаут наступает одновременно, и каждый голосует за себя
        *[no] { $count ->
@@ -415,16 +415,16 @@ tell-splitting =
            *[other] у { $servers } таймаут наступает одновременно, и они борются за остальные голоса
         }
     }.
-tell-vote-split = Терм { $term } закончился без лидера: никто не набрал большинства. Благодаря случайным таймаутам повтор маловероятен.
-tell-vote-split-again = Терм { $term } закончился без лидера: никто не набрал большинства. Случайные таймауты отключены, и голоса могут разделиться снова.
-tell-violated = Безопасность нарушена: { $violation }
+event-vote-split = Терм { $term } закончился без лидера: никто не набрал большинства. Благодаря случайным таймаутам повтор маловероятен.
+event-vote-split-again = Терм { $term } закончился без лидера: никто не набрал большинства. Случайные таймауты отключены, и голоса могут разделиться снова.
+event-violated = Безопасность нарушена: { $violation }
 
 ## Behavior that Raft forbids: what a server did (`behavior-`), and why it must not (`why-`)
 
-tell-and = { $first } и { $second }
-tell-though = { $behavior }. Raft это запрещает, ведь { $why }.
+event-and = { $first } и { $second }
+event-though = { $behavior }. Raft это запрещает, ведь { $why }.
 behavior-votes = { $server } голосует за { $candidate } в терме { $term }
-behavior-promises = { $server } поддерживает { $candidate } в pre-vote для терма { $term }
+behavior-pre-votes = { $server } поддерживает { $candidate } в pre-vote для терма { $term }
 behavior-keeps-role =
     { $server } принимает терм { $term } от { $from } и остаётся { $role ->
         [leader] лидером
@@ -432,7 +432,7 @@ behavior-keeps-role =
     }
 behavior-wins = { $server } становится лидером терма { $term } с голосом { $voter }
 behavior-wins-alone = { $server } становится лидером терма { $term } только с собственным голосом
-behavior-stands-promised = { $server } начинает выборы в терме { $term } после pre-vote от { $voter }
+behavior-campaigns-pre-voted = { $server } начинает выборы в терме { $term } после pre-vote от { $voter }
 behavior-believes = { $server } считает, что он всё ещё лидер
 behavior-knows-commit = { $server } считает свой commitIndex актуальным
 behavior-answers-read =
@@ -459,131 +459,131 @@ behavior-lets-in = { $server } начинает добавлять { $newcomers 
 behavior-one-server = { $server } меняет состав на { $new }
 behavior-loses-vote = { $server } падает и теряет терм и голос
 behavior-loses-entries = { $server } падает и теряет { $what }
-why-voted = он уже голосовал за { $other }
-why-voted-itself = он уже голосовал за себя
-why-forgot-vote = до сбоя он голосовал за { $other }
-why-log-behind = журнал { $candidate } менее актуален
-why-newer-term = при более высоком терме он обязан стать фолловером
-why-no-majority = у него нет большинства
-why-no-answers = большинство этого не подтвердило
-why-older-term = запись { $id } относится к прошлому терму
-why-few-copies = этой записи нет у большинства
-why-other-entry = у { $leader } там другая запись
-why-lacks-it = у { $follower } нет этой записи
-why-gap = журнал { $follower } не доходит до записи { $prev }
-why-conflict = журнал { $follower } конфликтует с записью { $prev }
-why-no-conflict = запрос не конфликтует с его журналом
-why-applied = команду { $session } он уже применил
-why-no-joint = смена состава должна идти через совместный консенсус
-why-on-paper = их нужно сохранять на диск
-why-asked-nobody = он не подтвердил своё лидерство
-why-asked-no-leader = он не запросил у лидера индекс чтения
-why-nothing-of-term = он не зафиксировал ни одной записи своего терма
-why-nothing-committed = он не зафиксировал ни одной записи терма { $term }
-why-on-disk = журнал нужно сохранять на диск
+explanation-voted = он уже голосовал за { $other }
+explanation-voted-itself = он уже голосовал за себя
+explanation-forgot-vote = до сбоя он голосовал за { $other }
+explanation-log-behind = журнал { $candidate } менее актуален
+explanation-newer-term = при более высоком терме он обязан стать фолловером
+explanation-no-majority = у него нет большинства
+explanation-no-answers = большинство этого не подтвердило
+explanation-older-term = запись { $id } относится к прошлому терму
+explanation-few-copies = этой записи нет у большинства
+explanation-other-entry = у { $leader } там другая запись
+explanation-lacks-it = у { $follower } нет этой записи
+explanation-gap = журнал { $follower } не доходит до записи { $prev }
+explanation-conflict = журнал { $follower } конфликтует с записью { $prev }
+explanation-no-conflict = запрос не конфликтует с его журналом
+explanation-applied = команду { $session } он уже применил
+explanation-no-joint = смена состава должна идти через совместный консенсус
+explanation-on-paper = их нужно сохранять на диск
+explanation-asked-nobody = он не подтвердил своё лидерство
+explanation-asked-no-leader = он не запросил у лидера индекс чтения
+explanation-nothing-of-term = он не зафиксировал ни одной записи своего терма
+explanation-nothing-committed = он не зафиксировал ни одной записи терма { $term }
+explanation-on-disk = журнал нужно сохранять на диск
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
 
-cap-rule-broken = правило отключено
-cap-stands = кандидат в терме { $term } · таймаут выборов
-cap-retry = повтор · нет ответа от { $servers }
-cap-retry-nobody = повторять нечего
-cap-asks-first = начинает pre-vote для терма { $term }
-cap-promises = pre-vote за { $candidate } · лидера нет
-cap-counts-promise = pre-vote: { $votes } · нужно { $majority }
-cap-counts-joint = C-old { $votes }, нужно { $majority } · C-new { $newvotes }, нужно { $newmajority }
-cap-promise-refused = { $voter } отказал в pre-vote
-cap-stands-promised = кандидат в терме { $term } · выиграл pre-vote
-cap-stands-told = кандидат в терме { $term } · TimeoutNow от { $leader }
-cap-may-not-stand = без выборов · нет права голоса
-cap-leader-alive = отказ { $from } · лидер { $leader } активен
-cap-not-a-voter = игнорирует { $from } · нет права голоса
-cap-lease-may-hold = игнорирует { $from } · возможна аренда
-cap-votes = голос за { $candidate } · не голосовал, журнал актуален
-cap-votes-again = повторяет голос за { $candidate }
-cap-refuses-stale = отказ { $from } · устаревший терм { $theirs } < { $ours }
-cap-refuses-begun = отказ { $from } · терм { $ours } уже начался
-cap-refuses-voted = отказ { $from } · голосовал за { $other }
-cap-refuses-stands = отказ { $from } · голосовал за себя
-cap-refuses-behind = отказ { $from } · свой журнал актуальнее
-cap-refuses-gap = отказ { $from } · нет записи { $index }
-cap-refuses-conflict = отказ { $from } · конфликт в записи { $index }
-cap-overridden = ответ для { $from } задан вручную
-cap-counts = голосов: { $votes } · нужно { $majority }
-cap-counts-refusal = { $voter } отказал в голосе
-cap-leads = лидер терма { $term } · голосов { $votes } из { $members }
-cap-adopts = переходит в терм { $term }
-cap-steps-down = становится фолловером · терм { $term } выше
-cap-follows = признаёт { $leader } · лидер терма { $term }
-cap-hears = heartbeat от { $leader } · таймер сброшен
-cap-heartbeat = рассылает heartbeat
-cap-heartbeat-nobody = без heartbeat · нет фолловеров
-cap-table-full = не отправлено · слишком много сообщений
-cap-takes = добавляет «{ $values }» по индексу { $index } · запрос
-cap-sends-on = перенаправляет клиента к { $leader }
-cap-knows-no-leader = отказ клиенту · лидер неизвестен
-cap-writes = добавляет «{ $values }» · журналы согласованы
-cap-removes = усекает с индекса { $first } · конфликт с { $leader }
-cap-learns-commit = commitIndex = { $last } · от лидера
-cap-commits = фиксирует до индекса { $last } · есть у большинства
-cap-holds-back = не фиксирует запись { $id } · прошлый терм
-cap-replica = matchIndex[{ $follower }] = { $match }
-cap-answer = подтверждение от { $follower } · без изменений
-cap-backs-up = nextIndex[{ $follower }] = { $next } · отказ
-cap-backs-up-far = nextIndex[{ $follower }] = { $next } · быстрый откат
-cap-late-term = игнорирует { $from } · устаревший терм { $theirs } < { $ours }
-cap-late-promise = игнорирует { $from } · терм { $ours } уже начался
-cap-late-election = игнорирует { $from } · выборы закончились
-cap-late-leadership = игнорирует { $from } · не лидер
-cap-late-match = игнорирует { $from } · matchIndex уже { $match }
-cap-late-place = игнорирует { $from } · устаревший отказ
-cap-leads-itself = игнорирует { $from } · сам лидер этого терма
-cap-catches-up = новые серверы догоняют лидера
-cap-joint = переходит на C-old,new · два большинства
-cap-members = переходит на C-new · серверов: { $count }
-cap-members-back = конфигурация усечена · серверов снова { $count }
-cap-leaves-cluster = слагает полномочия · не входит в C-new
-cap-joined = запущен · пока не в составе
-cap-takes-snapshot = делает снапшот до индекса { $last }
-cap-installs = устанавливает снапшот до индекса { $last }
-cap-stores-chunk = фрагмент от { $leader } · смещение { $received }
-cap-snapshot-known = этот фрагмент от { $leader } уже есть
-cap-next-chunk = следующий фрагмент для { $follower } · смещение { $received }
-cap-chunk-missing = отклоняет фрагмент · пропуск на смещении { $received }
-cap-late-snapshot = игнорирует { $from } · устаревший снапшот
-cap-transfer = передаёт лидерство { $target }
-cap-hands-over = отправляет { $target } TimeoutNow
-cap-transfer-ended = отменяет передачу · таймаут
-cap-is-handing-over = отказ клиенту · передаёт лидерство
-cap-loses-quorum = слагает полномочия · большинство молчит
-cap-keeps-quorum = остаётся лидером · большинство отвечает
-cap-skips = пропускает запись { $id } · уже применена
-cap-knows-answer = отвечает сразу · уже применено
-cap-client-in-vain = клиент без ответа
-cap-reads = подтверждает лидерство для чтения
-cap-reads-later = чтение ждёт · нет коммита в своём терме
-cap-read-answered = отвечает на чтение · лидерство подтверждено
-cap-read-answered-here = отвечает на чтение · индекс чтения применён
-cap-read-by-lease = отвечает на чтение · аренда действует
-cap-asks-index = запрашивает у { $leader } индекс чтения
-cap-index-told = индекс чтения — { $index }
-cap-confirms = подтверждает лидера { $leader }
-cap-confirmed = подтверждение от { $follower }
-cap-late-read = игнорирует { $from } · чтение завершено
-cap-stale-request = игнорирует { $from } · ответ на запрос прошлого терма
-cap-crashed = падает · состояние в памяти потеряно
-cap-writes-first = сначала сохраняет { $what }
-cap-wrote = сохранил { $what }
-cap-write-failed = останавливается · ошибка записи
-cap-lost-unwritten = теряет { $what } · не сохранено
-cap-deviates = следующий ответ задан вручную
-cap-wiped = диск стёрт
-cap-write-will-fail = следующая запись не удастся
-cap-restarted = перезапуск с сохранённым состоянием
-cap-paused = приостановлен · сообщения ждут
-cap-resumed = возобновляет работу
-cap-booted = запуск с заданным состоянием
-cap-timer-set = таймер задан вручную · { $ms } мс
+caption-rule-broken = правило отключено
+caption-campaigns = кандидат в терме { $term } · таймаут выборов
+caption-retry = повтор · нет ответа от { $servers }
+caption-retry-nobody = повторять нечего
+caption-asks-first = начинает pre-vote для терма { $term }
+caption-pre-votes = pre-vote за { $candidate } · лидера нет
+caption-counts-pre-vote = pre-vote: { $votes } · нужно { $majority }
+caption-counts-joint = C-old { $votes }, нужно { $majority } · C-new { $newvotes }, нужно { $newmajority }
+caption-pre-vote-rejected = { $voter } отказал в pre-vote
+caption-campaigns-pre-voted = кандидат в терме { $term } · выиграл pre-vote
+caption-campaigns-requested = кандидат в терме { $term } · TimeoutNow от { $leader }
+caption-may-not-campaign = без выборов · нет права голоса
+caption-leader-alive = отказ { $from } · лидер { $leader } активен
+caption-not-a-voter = игнорирует { $from } · нет права голоса
+caption-lease-may-hold = игнорирует { $from } · возможна аренда
+caption-votes = голос за { $candidate } · не голосовал, журнал актуален
+caption-votes-again = повторяет голос за { $candidate }
+caption-rejects-stale = отказ { $from } · устаревший терм { $theirs } < { $ours }
+caption-rejects-begun = отказ { $from } · терм { $ours } уже начался
+caption-rejects-voted = отказ { $from } · голосовал за { $other }
+caption-rejects-campaigns = отказ { $from } · голосовал за себя
+caption-rejects-behind = отказ { $from } · свой журнал актуальнее
+caption-rejects-gap = отказ { $from } · нет записи { $index }
+caption-rejects-conflict = отказ { $from } · конфликт в записи { $index }
+caption-overridden = ответ для { $from } задан вручную
+caption-counts = голосов: { $votes } · нужно { $majority }
+caption-counts-rejection = { $voter } отказал в голосе
+caption-leads = лидер терма { $term } · голосов { $votes } из { $members }
+caption-adopts = переходит в терм { $term }
+caption-steps-down = становится фолловером · терм { $term } выше
+caption-follows = признаёт { $leader } · лидер терма { $term }
+caption-hears = heartbeat от { $leader } · таймер сброшен
+caption-heartbeat = рассылает heartbeat
+caption-heartbeat-nobody = без heartbeat · нет фолловеров
+caption-cluster-full = не отправлено · слишком много сообщений
+caption-takes = добавляет «{ $values }» по индексу { $index } · запрос
+caption-sends-on = перенаправляет клиента к { $leader }
+caption-knows-no-leader = отказ клиенту · лидер неизвестен
+caption-writes = добавляет «{ $values }» · журналы согласованы
+caption-removes = усекает с индекса { $first } · конфликт с { $leader }
+caption-learns-commit = commitIndex = { $last } · от лидера
+caption-commits = фиксирует до индекса { $last } · есть у большинства
+caption-holds-back = не фиксирует запись { $id } · прошлый терм
+caption-replica = matchIndex[{ $follower }] = { $match }
+caption-answer = подтверждение от { $follower } · без изменений
+caption-backs-up = nextIndex[{ $follower }] = { $next } · отказ
+caption-backs-up-far = nextIndex[{ $follower }] = { $next } · быстрый откат
+caption-late-term = игнорирует { $from } · устаревший терм { $theirs } < { $ours }
+caption-late-pre-vote = игнорирует { $from } · терм { $ours } уже начался
+caption-late-election = игнорирует { $from } · выборы закончились
+caption-late-leadership = игнорирует { $from } · не лидер
+caption-late-match = игнорирует { $from } · matchIndex уже { $match }
+caption-late-place = игнорирует { $from } · устаревший отказ
+caption-leads-itself = игнорирует { $from } · сам лидер этого терма
+caption-catches-up = новые серверы догоняют лидера
+caption-joint = переходит на C-old,new · два большинства
+caption-members = переходит на C-new · серверов: { $count }
+caption-members-back = конфигурация усечена · серверов снова { $count }
+caption-leaves-cluster = слагает полномочия · не входит в C-new
+caption-joined = запущен · пока не в составе
+caption-takes-snapshot = делает снапшот до индекса { $last }
+caption-installs = устанавливает снапшот до индекса { $last }
+caption-stores-chunk = фрагмент от { $leader } · смещение { $received }
+caption-snapshot-known = этот фрагмент от { $leader } уже есть
+caption-next-chunk = следующий фрагмент для { $follower } · смещение { $received }
+caption-chunk-missing = отклоняет фрагмент · пропуск на смещении { $received }
+caption-late-snapshot = игнорирует { $from } · устаревший снапшот
+caption-transfer = передаёт лидерство { $target }
+caption-hands-over = отправляет { $target } TimeoutNow
+caption-transfer-ended = отменяет передачу · таймаут
+caption-is-handing-over = отказ клиенту · передаёт лидерство
+caption-loses-quorum = слагает полномочия · большинство молчит
+caption-keeps-quorum = остаётся лидером · большинство отвечает
+caption-skips = пропускает запись { $id } · уже применена
+caption-knows-answer = отвечает сразу · уже применено
+caption-client-unanswered = клиент без ответа
+caption-reads = подтверждает лидерство для чтения
+caption-reads-later = чтение ждёт · нет коммита в своём терме
+caption-read-answered = отвечает на чтение · лидерство подтверждено
+caption-read-answered-here = отвечает на чтение · индекс чтения применён
+caption-read-by-lease = отвечает на чтение · аренда действует
+caption-asks-index = запрашивает у { $leader } индекс чтения
+caption-index-requested = индекс чтения — { $index }
+caption-confirms = подтверждает лидера { $leader }
+caption-confirmed = подтверждение от { $follower }
+caption-late-read = игнорирует { $from } · чтение завершено
+caption-stale-request = игнорирует { $from } · ответ на запрос прошлого терма
+caption-crashed = падает · состояние в памяти потеряно
+caption-writes-first = сначала сохраняет { $what }
+caption-wrote = сохранил { $what }
+caption-write-failed = останавливается · ошибка записи
+caption-lost-unwritten = теряет { $what } · не сохранено
+caption-deviates = следующий ответ задан вручную
+caption-wiped = диск стёрт
+caption-write-will-fail = следующая запись не удастся
+caption-restarted = перезапуск с сохранённым состоянием
+caption-paused = приостановлен · сообщения ждут
+caption-resumed = возобновляет работу
+caption-booted = запуск с заданным состоянием
+caption-timer-set = таймер задан вручную · { $ms } мс
 
 ## The data of a disk write, as the object of “persists” or “loses”
 

@@ -132,7 +132,7 @@ limit-other = другие действия
 
 story-offer = Впервые здесь? Raft за одну минуту
 story-show = Показать
-story-refuse = Нет, спасибо
+story-reject = Нет, спасибо
 story-next = Дальше
 story-skip = Пропустить
 story-free = Экспериментировать
@@ -164,11 +164,11 @@ task-read-here = Отправьте запрос на чтение, которы
 task-deliver = Доставьте { $notes }.
 task-drop = Потеряйте { $notes }.
 task-duplicate = Продублируйте { $notes }.
-task-note = сообщение { $notes }
-task-newest-note = самое новое сообщение { $notes }
-task-notes-from = все сообщения от { $server }
-task-notes-to = все сообщения для { $server }
-task-all-notes = все сообщения
+task-message = сообщение { $notes }
+task-newest-message = самое новое сообщение { $notes }
+task-messages-from = все сообщения от { $server }
+task-messages-to = все сообщения для { $server }
+task-all-messages = все сообщения
 task-switch-on = Включите в настройках «{ $setting }».
 task-switch-off = Выключите в настройках «{ $setting }».
 task-switch-to = Задайте для настройки «{ $setting }» значение { $value }.
@@ -196,16 +196,16 @@ task-learner =
     }
 task-transfer = Передайте лидерство от { $from } к { $to }.
 task-break = Отключите правило «{ $rule }».
-task-mend = Верните правило «{ $rule }».
+task-restore = Верните правило «{ $rule }».
 task-hold = Включите «Задержать сообщения».
 task-flow = Выключите «Задержать сообщения».
 task-other = Выполните команду: { $command }.
 
 ## Hints, shown when a task has been waiting for a while
 
-hint-sheet = Нажмите на сервер и выберите действие.
+hint-card = Нажмите на сервер и выберите действие.
 hint-more = Нажмите на сервер и найдите действие в сведениях о нём.
-hint-note = Нажмите на выделенное сообщение: появятся кнопки «Доставить», «Потерять» и «Дублировать».
+hint-message = Нажмите на выделенное сообщение: появятся кнопки «Доставить», «Потерять» и «Дублировать».
 hint-split = Нажмите выделенную кнопку, распределите серверы по группам и подтвердите.
 hint-cut = Нажмите выделенную кнопку и выберите связь в открывшейся панели.
 hint-members = Откройте в меню «Состав», выберите серверы и подтвердите.

@@ -2,32 +2,32 @@
 
 ## The first line of a card, at most 16 characters
 
-note-request-vote = RequestVote
-note-append-entries = AppendEntries
-note-vote-granted = ✓ Голос отдан
-note-vote-refused = ✕ Отказ в голосе
-note-accepted = ✓ Принято
-note-rejected = ✕ Отклонено
-note-promised = ✓ Поддержит
-note-promise-refused = ✕ Не поддержит
-note-stored = ✓ Есть фрагмент
-note-installed = ✓ Установлен
-note-confirmed = ✓ Подтверждено
+message-request-vote = RequestVote
+message-append-entries = AppendEntries
+message-vote-granted = ✓ Голос отдан
+message-vote-rejected = ✕ Отказ в голосе
+message-accepted = ✓ Принято
+message-rejected = ✕ Отклонено
+message-pre-voted = ✓ Поддержит
+message-pre-vote-rejected = ✕ Не поддержит
+message-stored = ✓ Есть фрагмент
+message-installed = ✓ Установлен
+message-confirmed = ✓ Подтверждено
 
 ## The second line of a card, at most 24 characters
 
-note-term = терм { $term }
-note-heartbeat = heartbeat, терм { $term }
-note-commit = leaderCommit { $commit }
-note-up-to = до индекса { $index }
-note-why-stale = старый терм: { $theirs } < { $ours }
-note-why-begun = терм { $ours } уже идёт
-note-why-voted = голос уже у { $other }
-note-why-behind = журнал отстаёт
-note-why-gap = не хватает записей
-note-why-conflict = конфликт журналов
-note-why-leader = лидер { $leader } жив
-note-why-chunk = не хватает фрагмента
+message-term = терм { $term }
+message-heartbeat = heartbeat, терм { $term }
+message-commit = leaderCommit { $commit }
+message-up-to = до индекса { $index }
+message-why-stale = старый терм: { $theirs } < { $ours }
+message-why-begun = терм { $ours } уже идёт
+message-why-voted = голос уже у { $other }
+message-why-behind = журнал отстаёт
+message-why-gap = не хватает записей
+message-why-conflict = конфликт журналов
+message-why-leader = лидер { $leader } жив
+message-why-chunk = не хватает фрагмента
 
 ## The description for screen readers. The fields have their names from the paper.
 

@@ -10,7 +10,7 @@ banner-broken =
 banner-stopped = Прогон остановлен. Вернитесь назад или создайте новый кластер.
 banner-unsafe-lease = Небезопасно: чтению по аренде нужна верность лидеру. Без неё нового лидера могут избрать, пока старый ещё обслуживает чтение.
 banner-show = Правила…
-banner-mend = Вернуть все правила
+banner-restore = Вернуть все правила
 switch-on = вкл.
 switch-off = выкл.
 rule-holds = вкл.
@@ -29,7 +29,7 @@ split-cut = Оборвать связи
 split-cut-help = Строки — отправители, столбцы — получатели. Нажмите на связь, чтобы оборвать или восстановить её.
 split-cut-both = В обе стороны
 split-cut-way = { $from } → { $to }
-split-cut-walled = { $from } и { $to } находятся в разных частях сети.
+split-cut-partitioned = { $from } и { $to } находятся в разных частях сети.
 
 ## New cluster
 
@@ -45,7 +45,7 @@ new-loss = Потери сообщений, %
 new-start = Запустить
 new-from-here = Новый прогон отсюда
 new-from-here-help = Начинает прогон с пустой историей из текущего состояния, включая таймеры, сообщения в пути, разделения сети и настройки. Незавершённые запросы клиентов отменяются.
-new-mistake = В поле «{ $field }» нужно целое число от { $min } до { $max }.
+new-error = В поле «{ $field }» нужно целое число от { $min } до { $max }.
 
 ## Membership
 
@@ -60,7 +60,7 @@ learner-add = Добавить { $server } как ученика
 learner-remove = Удалить { $server }
 learner-promote = Сделать { $server } голосующим
 learner-demote = Сделать { $server } учеником
-members-table-full = Достигнуто максимальное число серверов: { $most }.
+members-cluster-full = Достигнуто максимальное число серверов: { $most }.
 
 ## A server's details: its variables (Figure 2), received messages and role transitions (Figure 4)
 
@@ -83,21 +83,21 @@ inspector-received-none = Недавних сообщений нет.
 inspector-from = от { $from }
 inspector-accepted = принято
 inspector-noted = обработано
-inspector-refused = отклонено
+inspector-rejected = отклонено
 inspector-ignored = проигнорировано
 inspector-roles = Смена ролей
 inspector-change = { $from } → { $to }
 inspector-last-change = Последний переход, { $time }: { $change } ({ $section }).
 inspector-no-change = Роль в последнее время не менялась.
-way-starts = запускается
-way-stands = таймаут, начинает выборы
-way-stands-again = таймаут, новые выборы
-way-asks-first = таймаут, начинает pre-vote
-way-asks-again = таймаут, новый pre-vote
-way-promised = получает большинство в pre-vote
-way-wins = получает голоса большинства серверов
-way-gives-up = узнаёт о лидере или о новом терме
-way-steps-down = видит более высокий терм
+transition-starts = запускается
+transition-campaigns = таймаут, начинает выборы
+transition-campaigns-again = таймаут, новые выборы
+transition-asks-first = таймаут, начинает pre-vote
+transition-asks-again = таймаут, новый pre-vote
+transition-pre-voted = получает большинство в pre-vote
+transition-wins = получает голоса большинства серверов
+transition-gives-up = узнаёт о лидере или о новом терме
+transition-steps-down = видит более высокий терм
 fact-term = currentTerm
 fact-voted = votedFor
 fact-log = log[]
@@ -115,7 +115,7 @@ fact-leader = известный лидер
 fact-timer = таймаут выборов
 fact-retry = следующий повтор
 fact-votes = голоса от
-fact-refusals = отказы от
+fact-rejections = отказы от
 fact-next = nextIndex[{ $server }]
 fact-match = matchIndex[{ $server }]
 fact-sending = передача снапшота на { $server }
@@ -145,7 +145,7 @@ settings-title = Настройки
 setting-at-entries = Записей на снапшот
 setting-after-ms = Повтор через, мс
 setting-disk-ms = Макс. задержка, мс
-setting-notes = Макс. сообщений в пути к фолловеру
+setting-messages = Макс. сообщений в пути к фолловеру
 setting-pre-vote = Pre-vote
 explain-pre-vote = Прежде чем увеличить терм, сервер проверяет, может ли он победить. Поэтому сервер, вернувшийся из изоляции, не мешает лидеру (диссертация, §9.6).
 setting-leader-stickiness = Верность лидеру
@@ -162,9 +162,9 @@ setting-disk = Задержка диска
 explain-disk = Запись на диск занимает время. Сервер отвечает, только сохранив голос или записи, а несохранённые данные при сбое теряются (рисунок 2).
 setting-lease = Чтение по аренде
 explain-lease = Получив подтверждение большинства, лидер обслуживает чтение локально в течение минимального таймаута выборов. Это безопасно, только если все часы идут с одной скоростью.
-setting-trouble = Внесение сбоев
-explain-trouble = Случайным образом роняет и приостанавливает серверы, разделяет сеть и обрывает связи, а время от времени всё восстанавливает. Сбои определяются значением seed и попадают в историю. При нарушении безопасности они прекращаются.
-setting-trouble-rate = Частота сбоев: { $percent } %
+setting-faults = Внесение сбоев
+explain-faults = Случайным образом роняет и приостанавливает серверы, разделяет сеть и обрывает связи, а время от времени всё восстанавливает. Сбои определяются значением seed и попадают в историю. При нарушении безопасности они прекращаются.
+setting-faults-rate = Частота сбоев: { $percent } %
 setting-backup = Быстрый откат nextIndex
 explain-backup = Отклоняя AppendEntries, фолловер сообщает конфликтующий терм и его первый индекс, и лидер пропускает сразу весь терм, а не одну запись (§5.3).
 setting-pipeline = Конвейер
@@ -179,50 +179,50 @@ rules-title = Правила
 rules-help = Отключите правило и посмотрите, что сломается.
 rules-none-broken = Отключённых правил нет.
 rule-vote-once = Один голос за терм
-demand-vote-once = В каждом терме сервер голосует не более чем за одного кандидата.
-instead-vote-once = Теперь серверы голосуют за нескольких кандидатов в одном терме.
+rule-statement-vote-once = В каждом терме сервер голосует не более чем за одного кандидата.
+rule-disabled-vote-once = Теперь серверы голосуют за нескольких кандидатов в одном терме.
 rule-persist-vote = Сохранять терм и голос
-demand-persist-vote = Перед ответом сервер записывает currentTerm и votedFor на диск.
-instead-persist-vote = Теперь при сбое сервер теряет терм и голос.
+rule-statement-persist-vote = Перед ответом сервер записывает currentTerm и votedFor на диск.
+rule-disabled-persist-vote = Теперь при сбое сервер теряет терм и голос.
 rule-up-to-date = Ограничение выборов
-demand-up-to-date = Голос получает только кандидат с не менее актуальным журналом.
-instead-up-to-date = Теперь серверы голосуют, не сравнивая журналы.
+rule-statement-up-to-date = Голос получает только кандидат с не менее актуальным журналом.
+rule-disabled-up-to-date = Теперь серверы голосуют, не сравнивая журналы.
 rule-current-term = Фиксировать только записи текущего терма
-demand-current-term = Лидер считает реплики только для записей своего терма.
-instead-current-term = Теперь лидеры фиксируют записи прошлых термов по числу реплик.
+rule-statement-current-term = Лидер считает реплики только для записей своего терма.
+rule-disabled-current-term = Теперь лидеры фиксируют записи прошлых термов по числу реплик.
 rule-log-matching = Проверка согласованности журнала
-demand-log-matching = Фолловер принимает записи, только если совпали prevLogIndex и prevLogTerm.
-instead-log-matching = Теперь фолловеры добавляют записи, не проверяя предыдущую.
+rule-statement-log-matching = Фолловер принимает записи, только если совпали prevLogIndex и prevLogTerm.
+rule-disabled-log-matching = Теперь фолловеры добавляют записи, не проверяя предыдущую.
 rule-truncate = Усекать только при конфликте
-demand-truncate = Фолловер удаляет записи, только если они конфликтуют с записями лидера.
-instead-truncate = Теперь фолловеры удаляют всё после prevLogIndex даже без конфликта.
+rule-statement-truncate = Фолловер удаляет записи, только если они конфликтуют с записями лидера.
+rule-disabled-truncate = Теперь фолловеры удаляют всё после prevLogIndex даже без конфликта.
 rule-random-timeouts = Случайные таймауты выборов
-demand-random-timeouts = Таймауты случайны, поэтому серверы редко начинают выборы одновременно.
-instead-random-timeouts = Теперь у всех серверов одинаковый таймаут выборов.
+rule-statement-random-timeouts = Таймауты случайны, поэтому серверы редко начинают выборы одновременно.
+rule-disabled-random-timeouts = Теперь у всех серверов одинаковый таймаут выборов.
 rule-majority = Требовать большинство
-demand-majority = Для избрания и коммита нужно больше половины серверов.
-instead-majority = Теперь для избрания и коммита хватает половины серверов.
+rule-statement-majority = Для избрания и коммита нужно больше половины серверов.
+rule-disabled-majority = Теперь для избрания и коммита хватает половины серверов.
 rule-step-down = Уступать более высокому терму
-demand-step-down = Увидев более высокий терм, сервер становится фолловером.
-instead-step-down = Теперь лидеры и кандидаты принимают более высокий терм, не меняя роли.
+rule-statement-step-down = Увидев более высокий терм, сервер становится фолловером.
+rule-disabled-step-down = Теперь лидеры и кандидаты принимают более высокий терм, не меняя роли.
 rule-joint = Совместный консенсус
-demand-joint = Для смены состава нужно большинство и в старом, и в новом составе.
-instead-joint = Теперь кластер сразу переходит на новый состав.
+rule-statement-joint = Для смены состава нужно большинство и в старом, и в новом составе.
+rule-disabled-joint = Теперь кластер сразу переходит на новый состав.
 rule-dedup = Отбрасывать повторы команд
-demand-dedup = Серверы распознают повтор по номеру и применяют команду один раз.
-instead-dedup = Теперь повторно отправленная команда может примениться несколько раз.
+rule-statement-dedup = Серверы распознают повтор по номеру и применяют команду один раз.
+rule-disabled-dedup = Теперь повторно отправленная команда может примениться несколько раз.
 rule-read-confirmation = Подтверждать лидерство перед чтением
-demand-read-confirmation = Перед ответом на чтение лидер получает подтверждение большинства.
-instead-read-confirmation = Теперь серверы читают из локального состояния, которое могло устареть.
+rule-statement-read-confirmation = Перед ответом на чтение лидер получает подтверждение большинства.
+rule-disabled-read-confirmation = Теперь серверы читают из локального состояния, которое могло устареть.
 rule-commit-before-read = Коммит в текущем терме перед чтением
-demand-commit-before-read = Лидер обслуживает чтение, только зафиксировав запись своего терма, например no-op.
-instead-commit-before-read = Теперь новый лидер читает по commitIndex, который мог устареть.
+rule-statement-commit-before-read = Лидер обслуживает чтение, только зафиксировав запись своего терма, например no-op.
+rule-disabled-commit-before-read = Теперь новый лидер читает по commitIndex, который мог устареть.
 rule-persist-log = Сохранять журнал
-demand-persist-log = Сервер сохраняет записи на диск, прежде чем подтвердить их.
-instead-persist-log = Теперь при сбое сервер теряет журнал.
+rule-statement-persist-log = Сервер сохраняет записи на диск, прежде чем подтвердить их.
+rule-disabled-persist-log = Теперь при сбое сервер теряет журнал.
 rule-commit-before-change = Коммит в текущем терме перед сменой состава
-demand-commit-before-change = Прежде чем добавить или удалить один сервер, лидер фиксирует запись своего терма (Онгаро, 2015).
-instead-commit-before-change = Теперь новый лидер может менять состав, пока изменение прежнего лидера не завершено.
+rule-statement-commit-before-change = Прежде чем добавить или удалить один сервер, лидер фиксирует запись своего терма (Онгаро, 2015).
+rule-disabled-commit-before-change = Теперь новый лидер может менять состав, пока изменение прежнего лидера не завершено.
 
 ## The model checker. $depth counts actions, such as a whole election; $events counts the simulator's
 ## events.
@@ -230,7 +230,7 @@ instead-commit-before-change = Теперь новый лидер может м�
 search-title = Поиск контрпримера
 search-help = Поиск перебирает сценарии небольшого кластера с текущими правилами, начиная с коротких. Что искать:
 search-goals = Цель поиска
-search-any-fall = Нарушение безопасности
+search-any-violation = Нарушение безопасности
 search-split-vote = Разделение голосов
 search-two-leaders = Два лидера
 search-overwritten-entry = Перезапись
@@ -257,7 +257,7 @@ search-found = Найден контрпример: нарушается сво�
 search-reached = Цель достижима. Событий: { $events }, действий в кратчайшем сценарии: { $depth }, проверено состояний: { $states }.
 search-from-start = Цель достигнута уже в начальном состоянии.
 search-not-within = Цель недостижима в заданных границах (термов: { $terms }, запросов: { $requests }, сбоев: { $crashes }). Проверено состояний: { $states }. Глубина: { $depth }.
-search-most-notes = Максимальное число сообщений в пути при поиске: { $most }.
+search-most-messages = Максимальное число сообщений в пути при поиске: { $most }.
 search-not-yet = Поиск достиг предела (проверено состояний: { $states }). На глубине меньше { $depth } цель недостижима.
 search-nothing = В заданных границах нарушений безопасности не найдено. Проверено состояний: { $states }. Глубина: { $depth }.
 search-liveness = Нарушений безопасности не найдено. Случайные таймауты обеспечивают живость, а не безопасность: без них голоса могут делиться бесконечно, и лидер не будет избран. Проверено состояний: { $states }. Глубина: { $depth }.
@@ -267,21 +267,21 @@ search-failed = Не удалось запустить поиск в этом б
 
 ## The search that starts when a user who plays a server deviates from Raft
 
-outlook-title = Может ли ответ { $server } нарушить безопасность?
-outlook-goes-on = Идёт поиск… Проверено состояний: { $states }.
-outlook-nothing = За { $depth } { $depth ->
+lookahead-title = Может ли ответ { $server } нарушить безопасность?
+lookahead-goes-on = Идёт поиск… Проверено состояний: { $states }.
+lookahead-nothing = За { $depth } { $depth ->
     [one] шаг
     [few] шага
    *[other] шагов
   } нарушение недостижимо (проверено состояний: { $states }).
-outlook-harm = Да: свойство «{ $property }» может быть нарушено через { $events } { $events ->
+lookahead-harm = Да: свойство «{ $property }» может быть нарушено через { $events } { $events ->
     [one] событие
     [few] события
    *[other] событий
   }.
-outlook-bounds = Шаг — это доставка сообщения, выборы, обмен лидера с одним сервером или запрос клиента. Границы поиска: новых термов — { $terms }, запросов — { $requests }, состояний — { $most }.
-outlook-show = Показать контрпример
-outlook-unsearched = Состояние этого кластера слишком велико для поиска.
+lookahead-bounds = Шаг — это доставка сообщения, выборы, обмен лидера с одним сервером или запрос клиента. Границы поиска: новых термов — { $terms }, запросов — { $requests }, состояний — { $most }.
+lookahead-show = Показать контрпример
+lookahead-unsearched = Состояние этого кластера слишком велико для поиска.
 
 ## The bar for a script that is played line by line
 
@@ -295,15 +295,15 @@ script-leave = Закрыть скрипт
 
 run-name = Прогон { $number }
 branch-name = Ветка { $number }
-futures-title = Ветки
-futures-help = Если вернуться назад и поступить иначе, появится новая ветка. Выберите ветку, чтобы перейти к ней.
-futures-run = Событий: { $events }, до { $until }
-futures-goes-on = Начинается с состояния другого прогона.
-futures-branch = Начало: { $from }, { $at }. { $first } Событий: { $events }, до { $until }
-futures-last = Восстановить прошлый сеанс
-futures-nothing-done = С тех пор ничего не произошло.
-futures-gone = удалённая ветка
-futures-here = Текущую ветку удалить нельзя.
-futures-name = Название: { $name }
-futures-rename = Переименовать: { $name }
-futures-delete = Удалить: { $name }
+branches-title = Ветки
+branches-help = Если вернуться назад и поступить иначе, появится новая ветка. Выберите ветку, чтобы перейти к ней.
+branches-run = Событий: { $events }, до { $until }
+branches-goes-on = Начинается с состояния другого прогона.
+branches-branch = Начало: { $from }, { $at }. { $first } Событий: { $events }, до { $until }
+branches-last = Восстановить прошлый сеанс
+branches-nothing-done = С тех пор ничего не произошло.
+branches-gone = удалённая ветка
+branches-here = Текущую ветку удалить нельзя.
+branches-name = Название: { $name }
+branches-rename = Переименовать: { $name }
+branches-delete = Удалить: { $name }

@@ -23,7 +23,7 @@ error-did-you-mean = может быть, `{ $near }`?
 error-known = допустимые значения: { $known }
 # These fill in { $what } in error-unknown and error-what-known.
 error-what-command = команда
-error-what-act = тип действия
+error-what-action = тип действия
 error-limited-twice = `{ $act }` ограничено дважды
 error-what-deviation = ответ
 error-what-rule = правило
@@ -31,8 +31,8 @@ error-what-switch = значение переключателя
 error-what-backup = способ отката nextIndex
 error-what-membership = способ изменения состава
 error-what-setting = настройка
-error-what-sheet-part = поле персистентного состояния
-error-what-note-kind = тип сообщения
+error-what-state-part = поле персистентного состояния
+error-what-message-kind = тип сообщения
 error-what-field = поле { $kind }
 error-what-condition = условие
 error-what-server-condition = условие для сервера
@@ -49,7 +49,7 @@ error-what-text = строка в двойных кавычках, наприм�
 error-what-entry = запись, value@term, например a@1
 error-what-place = позиция в журнале, index@term, например 4@2
 error-what-arrow = стрелка, как в S1->S2
-error-what-notes = селектор сообщений, например #12, S1->S2, newest S1->S2 или all
+error-what-messages = селектор сообщений, например #12, S1->S2, newest S1->S2 или all
 error-what-members = состав, например S1,S2 или S1,S2/S2,S3
 error-what-log = журнал, например "ab", a@1 b@2 или empty
 error-no-server-name = недопустимый сервер { $word }: серверы называются от S1 до S9
@@ -57,11 +57,11 @@ error-out-of-range = { $found } вне допустимого диапазона
 error-open-text = у строки нет закрывающей кавычки
 error-said-twice = `{ $name }` указано несколько раз
 error-two-answers = результат ответа указан несколько раз
-error-sheet-without-term = для `boot` нужен терм, например `term 7`
-error-note-without-term = в поддельном сообщении нужен терм, например `term 2`
-error-note-without-answer = в поддельном ответе нужен результат: `{ $yes }` или `refused`
+error-state-without-term = для `boot` нужен терм, например `term 7`
+error-message-without-term = в поддельном сообщении нужен терм, например `term 2`
+error-message-without-answer = в поддельном ответе нужен результат: `{ $yes }` или `refused`
 error-two-you = `you` нельзя повторять
-error-no-act = нельзя попросить читателя выполнить `{ $act }`: на странице нет такой кнопки
+error-no-action = нельзя попросить читателя выполнить `{ $act }`: на странице нет такой кнопки
 error-comparison = в поддельном сообщении нужны точные числа, а не сравнения
 error-too-much-work = { $most ->
     [one] скрипт выполняется слишком долго: допустимо не больше { $most } события
@@ -82,8 +82,8 @@ error-vote-not-over = { $count ->
     [few] выборы с разделёнными голосами не кончились и за { $count } шага
    *[other] выборы с разделёнными голосами не кончились и за { $count } шагов
 }
-error-no-notes = в пути нет ни одного сообщения
-error-no-such-notes = в пути нет сообщений, подходящих под { $notes }
+error-no-messages = в пути нет ни одного сообщения
+error-no-such-messages = в пути нет сообщений, подходящих под { $notes }
 error-unreachable = это состояние недостижимо в Raft: { $why }; чтобы всё равно начать с него, используйте `boot!`
 # These fill in { $why } in error-unreachable: the Raft invariant that the booted state violates.
 unreachable-two-leaders = записи терма { $term } начинаются в двух разных местах, а лидер у терма не больше чем один (безопасность выборов, Election Safety)
@@ -124,16 +124,16 @@ actual-newest-term = последний терм — { $term }, { $leaders }
 actual-elected = { $leader } избран в терме { $term }
 actual-leaderless = терм { $term } кончился без лидера
 actual-not-over = терм { $term } ещё не кончился
-actual-no-notes = их нет
-actual-one-note = такое сообщение одно
-actual-notes = { $count ->
+actual-no-messages = их нет
+actual-one-message = такое сообщение одно
+actual-messages = { $count ->
     [one] в пути { $count } сообщение
     [few] в пути { $count } сообщения
    *[other] в пути { $count } сообщений
 }
-actual-no-such-note = в пути нет сообщений, подходящих под { $notes }
-actual-these-notes = в пути только { $notes }
-actual-these-notes-and-more = в пути только { $notes } и ещё { $more }
+actual-no-such-message = в пути нет сообщений, подходящих под { $notes }
+actual-these-messages = в пути только { $notes }
+actual-these-messages-and-more = в пути только { $notes } и ещё { $more }
 actual-time = сейчас { $time }
 actual-timer = на таймере выборов { $server } осталось { $time }
 actual-no-timer = { $server } — лидер, и таймера выборов у него нет
@@ -148,10 +148,10 @@ actual-not-broken = правило { $rule } включено
 actual-safe = ни одно свойство безопасности не нарушено
 error-no-command = ожидается команда
 error-goes-on = этот прогон начинается с середины другого, а в скрипте это выразить нельзя; сохраните его в файл
-error-not-one-act = `{ $command }` не является отдельным действием, которое можно сохранить в прогоне
+error-not-one-action = `{ $command }` не является отдельным действием, которое можно сохранить в прогоне
 error-only-set = несколько строк допустимы только для команд `set`
-error-acts-out-of-order = нарушен порядок действий
-error-goes-on-after-fall = прогон продолжается после того, как нарушено свойство
+error-actions-out-of-order = нарушен порядок действий
+error-goes-on-after-violation = прогон продолжается после того, как нарушено свойство
 error-no-words = следующее действие нельзя записать строкой скрипта
 lesson-error-too-long = в уроке не больше { $most } КБ
 lesson-error-too-many-pages =
@@ -173,7 +173,7 @@ lesson-error-notes-twice = на странице может быть тольк�
 lesson-error-empty-page = на этой странице нет текста
 lesson-error-link = недопустимая ссылка `{ $to }`: ожидается https://…, http://…, имя урока или #… для элемента на сцене
 lesson-error-no-such-target = `{ $name }` на сцене нет
-lesson-error-picture = в уроках не может быть изображений; используйте сцену
+lesson-error-image = в уроках не может быть изображений; используйте сцену
 lesson-error-too-deep = списки и цитаты вложены слишком глубоко
 lesson-error-choice-count = у вопроса от двух до { $most } вариантов ответа, и хотя бы один верный: `- [x] …`
 lesson-error-choice-without-why = под неверным ответом нужна строка о том, почему он неверен

@@ -18,8 +18,8 @@ keys-seat-answer = В игре за сервер: ответить или про
 ## The input and the server's state. Fields that Figure 2 names are not translated.
 
 seat-title = Что сделает { $server }?
-seat-note = Входящее сообщение
-seat-sheet = Состояние { $server }
+seat-message = Входящее сообщение
+seat-state = Состояние { $server }
 seat-way = от { $from } к { $to }
 seat-timeout = Таймаут выборов
 seat-timeout-why = { $server } не дождался сообщения от лидера.

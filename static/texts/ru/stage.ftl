@@ -15,9 +15,9 @@ button-split = Разделить сеть
 button-heal = Восстановить сеть
 button-split-vote = Разделить голоса
 button-request = Запрос клиента
-note-deliver = Доставить
-note-drop = Потерять
-note-duplicate = Дублировать
+message-deliver = Доставить
+message-drop = Потерять
+message-duplicate = Дублировать
 
 ## The other controls
 
@@ -30,7 +30,7 @@ button-read = Чтение
 button-members = Состав
 button-rules = Правила
 button-settings = Настройки
-button-futures = Ветки
+button-branches = Ветки
 button-share = Поделиться
 button-present = Показ
 button-theme = Светлая или тёмная тема
@@ -56,7 +56,7 @@ clock-fast-forward = Перемотка
 clock-stopped = Пауза
 views-button = Вид
 views-label = Виды
-view-table = Кластер
+view-cluster = Кластер
 view-diagram = Диаграмма
 view-logs = Журналы
 
@@ -113,10 +113,10 @@ state-deviates = нарушил Raft
 state-outsider = не в составе
 state-catching-up = догоняет
 state-learner = ученик
-sheet-label = { $server }, { $state }, терм { $term }
-sheet-term = терм
-sheet-voted = голос за { $server }
-sheet-voted-nobody = не голосовал
+card-label = { $server }, { $state }, терм { $term }
+card-term = терм
+card-voted = голос за { $server }
+card-voted-nobody = не голосовал
 card-votes =
     { $count ->
         [one] { $count } голос
@@ -179,16 +179,16 @@ client-lost = ✕ «{ $value }» не зафиксировано
 
 safety-holds = Нарушений нет
 safety-violated = Есть нарушение
-lamps-label = Свойства безопасности
-lamp-holds = выполняется
-lamp-violated = нарушено
-lamp-election-safety = Безопасность выборов
-lamp-leader-append-only = Лидер только дописывает
-lamp-log-matching = Соответствие журналов
-lamp-leader-completeness = Полнота лидера
-lamp-state-machine-safety = Безопасность автомата
-lamp-exactly-once = Однократное выполнение
-lamp-linearizability = Линеаризуемость
+properties-label = Свойства безопасности
+property-label-holds = выполняется
+property-label-violated = нарушено
+property-label-election-safety = Безопасность выборов
+property-label-leader-append-only = Лидер только дописывает
+property-label-log-matching = Соответствие журналов
+property-label-leader-completeness = Полнота лидера
+property-label-state-machine-safety = Безопасность автомата
+property-label-exactly-once = Однократное выполнение
+property-label-linearizability = Линеаризуемость
 property-election-safety = В каждом терме избирается не больше одного лидера (§5.2).
 property-leader-append-only = Лидер никогда не перезаписывает и не удаляет записи своего журнала (§5.3).
 property-log-matching = Если в двух журналах есть запись с одинаковыми индексом и термом, журналы совпадают вплоть до неё (§5.3).

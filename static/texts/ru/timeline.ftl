@@ -9,7 +9,7 @@ diagram-time = время, с
 diagram-now = сейчас
 diagram-empty = Событий пока нет.
 diagram-follow = Автопрокрутка
-diagram-signs = Легенда
+diagram-symbols = Легенда
 diagram-save = Экспорт
 diagram-compare = Сравнить с
 diagram-no-run = не сравнивать
@@ -28,8 +28,8 @@ diagram-too-long = В изображение войдут только перв�
 diagram-save-svg = Сохранить в SVG
 diagram-save-png = Сохранить в PNG
 diagram-not-saved = Браузеру не удалось создать изображение.
-diagram-picture-title = Raft: { $run }
-diagram-picture-description = Пространственно-временная диаграмма событий { $first }–{ $last }. Серверов: { $servers }. Время идёт сверху вниз.
+diagram-image-title = Raft: { $run }
+diagram-image-description = Пространственно-временная диаграмма событий { $first }–{ $last }. Серверов: { $servers }. Время идёт сверху вниз.
 diagram-forged = подделка: { $note }
 diagram-commit = коммит { $index }
 diagram-term = терм { $term }
@@ -73,56 +73,56 @@ diagram-way =
         [under-way] отправлено { $sent } · в пути
        *[far] отправлено { $sent } · ещё долго в пути
     }
-diagram-sign-timeout = таймаут выборов
-diagram-sign-elected = избран лидером
-diagram-sign-voted = голос отдан
-diagram-sign-wrote = запись добавлена
-diagram-sign-committed = commitIndex вырос
-diagram-sign-received = сообщение доставлено
-diagram-sign-lost = сообщение потеряно
-diagram-sign-copy = дубликат или подделка
-diagram-sign-under-way = сообщение в пути
-diagram-sign-client = запрос клиента или ответ
-diagram-sign-wall = разделение сети
+diagram-symbol-timeout = таймаут выборов
+diagram-symbol-elected = избран лидером
+diagram-symbol-voted = голос отдан
+diagram-symbol-wrote = запись добавлена
+diagram-symbol-committed = commitIndex вырос
+diagram-symbol-received = сообщение доставлено
+diagram-symbol-lost = сообщение потеряно
+diagram-symbol-copy = дубликат или подделка
+diagram-symbol-in-flight = сообщение в пути
+diagram-symbol-client = запрос клиента или ответ
+diagram-symbol-partition = разделение сети
 
 ## The timeline. A band shows the longest of its labels that fits.
 
-tape-title = Шкала времени
-tape-time = Время
-tape-now =
+timeline-title = Шкала времени
+timeline-time = Время
+timeline-now =
     { $leads ->
         [yes] { $time }, терм { $term }, лидер { $leader }, событие { $place } из { $all }
        *[no] { $time }, терм { $term }, лидера нет, событие { $place } из { $all }
     }
-tape-band = терм { $term } · лидер { $leaders }
-tape-band-election = выборы
-tape-band-start = идут таймеры выборов
-tape-band-undecided = терм { $term } · лидера пока нет
-tape-band-leaderless = терм { $term } · никто не избран
-tape-band-term = терм { $term }
-tape-bands = термы { $first }–{ $last }
-tape-marks = Ключевые события
-tape-mark = { $what }, { $time }
-tape-mark-many = { $what }, { $time }; ещё { $more } { $more ->
+timeline-band = терм { $term } · лидер { $leaders }
+timeline-band-election = выборы
+timeline-band-start = идут таймеры выборов
+timeline-band-undecided = терм { $term } · лидера пока нет
+timeline-band-leaderless = терм { $term } · никто не избран
+timeline-band-term = терм { $term }
+timeline-bands = термы { $first }–{ $last }
+timeline-marks = Ключевые события
+timeline-mark = { $what }, { $time }
+timeline-mark-many = { $what }, { $time }; ещё { $more } { $more ->
     [one] событие
     [few] события
    *[other] событий
   } до { $until }
-tape-flag = Закладка «{ $name }», { $time }
-tape-flag-many = Закладка «{ $name }», { $time }; рядом ещё { $more }
-tape-fork = Здесь начинается эта ветка, { $time }
-tape-event = событие { $number }
-tape-parting = Открыть «{ $name }»: расхождение в { $time }
-tape-by-events = По событиям
-tape-last-events = Последние 100 событий
-tape-zoom-in = Приблизить
-tape-zoom-out = Отдалить
-tape-closest = Это максимальный масштаб.
-tape-widest = Уже показан весь прогон.
-tape-last-second = Последняя секунда
-tape-whole-run = Весь прогон
-tape-more = Инструменты шкалы времени
-tape-live = В конец
+timeline-flag = Закладка «{ $name }», { $time }
+timeline-flag-many = Закладка «{ $name }», { $time }; рядом ещё { $more }
+timeline-fork = Здесь начинается эта ветка, { $time }
+timeline-event = событие { $number }
+timeline-parting = Открыть «{ $name }»: расхождение в { $time }
+timeline-by-events = По событиям
+timeline-last-events = Последние 100 событий
+timeline-zoom-in = Приблизить
+timeline-zoom-out = Отдалить
+timeline-closest = Это максимальный масштаб.
+timeline-widest = Уже показан весь прогон.
+timeline-last-second = Последняя секунда
+timeline-whole-run = Весь прогон
+timeline-more = Инструменты шкалы времени
+timeline-live = В конец
 
 ## Jumps. $what is one of the four kinds of event that follow jump-what.
 
@@ -149,59 +149,59 @@ bookmark-none = Закладок пока нет.
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
 
-did-hold = задержка сообщений
-did-flow = возобновление доставки
-did-timeout = таймаут { $server }
-did-heartbeat = отправка heartbeat с { $server }
-did-request = запрос «{ $value }»
-did-read = запрос на чтение
-did-deliver = доставка сообщения
-did-drop = потеря сообщения
-did-duplicate = дублирование сообщения
-did-crash = сбой { $server }
-did-restart = перезапуск { $server }
-did-pause = приостановка { $server }
-did-resume = возобновление работы { $server }
-did-split = разделение сети
-did-cut = обрыв связи { $from } → { $to }
-did-heal = восстановление сети
-did-heal-link = восстановление связи { $from } → { $to }
-did-split-vote = разделение голосов
-did-members = смена состава
-did-learner = изменение статуса ученика для { $server }
-did-snapshot = снапшот { $server }
-did-deviate = отступление { $server } от правил Raft
-did-wipe = стирание диска { $server }
-did-fail-write = сбой записи на диск { $server }
-did-write = завершение записи на диск { $server }
-did-transfer = передача лидерства серверу { $server }
-did-break = отключение правила «{ $rule }»
-did-mend = возврат правила «{ $rule }»
-did-mend-all = возврат всех правил
-did-settings = изменение настройки
-did-something = изменение кластера
-did-line = строка скрипта
-did-step = шаг урока
-did-new-cluster = создание кластера
-did-from-here = начало нового прогона
-did-script = загрузка скрипта
-did-left-script = закрытие скрипта
-did-run = открытие прогона
-did-session = восстановление прошлого сеанса
-did-lesson = открытие урока «{ $name }»
-did-left-lesson = выход из урока
-did-return = возврат к уроку
-did-looked-at = переход на другую ветку
-did-deleted = удаление «{ $name }»
-did-named = переименование ветки в «{ $name }»
-did-unnamed = сброс названия ветки
-did-bookmarked = закладка «{ $name }»
-did-unmarked = удаление закладки «{ $name }»
+undo-hold = задержка сообщений
+undo-flow = возобновление доставки
+undo-timeout = таймаут { $server }
+undo-heartbeat = отправка heartbeat с { $server }
+undo-request = запрос «{ $value }»
+undo-read = запрос на чтение
+undo-deliver = доставка сообщения
+undo-drop = потеря сообщения
+undo-duplicate = дублирование сообщения
+undo-crash = сбой { $server }
+undo-restart = перезапуск { $server }
+undo-pause = приостановка { $server }
+undo-resume = возобновление работы { $server }
+undo-split = разделение сети
+undo-cut = обрыв связи { $from } → { $to }
+undo-heal = восстановление сети
+undo-heal-link = восстановление связи { $from } → { $to }
+undo-split-vote = разделение голосов
+undo-members = смена состава
+undo-learner = изменение статуса ученика для { $server }
+undo-snapshot = снапшот { $server }
+undo-deviate = отступление { $server } от правил Raft
+undo-wipe = стирание диска { $server }
+undo-fail-write = сбой записи на диск { $server }
+undo-write = завершение записи на диск { $server }
+undo-transfer = передача лидерства серверу { $server }
+undo-break = отключение правила «{ $rule }»
+undo-restore = возврат правила «{ $rule }»
+undo-restore-all = возврат всех правил
+undo-settings = изменение настройки
+undo-something = изменение кластера
+undo-line = строка скрипта
+undo-step = шаг урока
+undo-new-cluster = создание кластера
+undo-from-here = начало нового прогона
+undo-script = загрузка скрипта
+undo-left-script = закрытие скрипта
+undo-run = открытие прогона
+undo-session = восстановление прошлого сеанса
+undo-lesson = открытие урока «{ $name }»
+undo-left-lesson = выход из урока
+undo-return = возврат к уроку
+undo-looked-at = переход на другую ветку
+undo-deleted = удаление «{ $name }»
+undo-named = переименование ветки в «{ $name }»
+undo-unnamed = сброс названия ветки
+undo-bookmarked = закладка «{ $name }»
+undo-unmarked = удаление закладки «{ $name }»
 
 ## The labels of the timeline's markers. Each is followed by a time.
 
 mark-term = Начался терм { $term }
-mark-stood = { $server } стал кандидатом в терме { $term }
+mark-campaigned = { $server } стал кандидатом в терме { $term }
 mark-elected = { $server } избран в терме { $term }
 mark-splitting-vote = Вызвано разделение голосов в терме { $term }
 mark-crashed = { $server } упал
@@ -218,7 +218,7 @@ mark-healed = Сеть восстановлена
 mark-link-healed = Связь { $from } → { $to } восстановлена
 mark-asked = Запрос клиента к { $server }
 mark-committed = { $server } зафиксировал записи до индекса { $index }
-mark-refused = { $server } отклонил запрос
+mark-rejected = { $server } отклонил запрос
 mark-members = На { $server } запрошена смена состава
 mark-transfer = Запрошена передача лидерства от { $from } к { $to }
 mark-settings = Настройки изменены

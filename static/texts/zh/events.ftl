@@ -19,21 +19,21 @@ violation-stale-read =
 
 ## A log entry's index and term. The text that uses it supplies the noun.
 
-why-entry = { $index }（任期 { $term }）
+explanation-entry = { $index }（任期 { $term }）
 
 ## The history
 
-why-title = 历史
-why-empty = 暂无事件。选举计时器正在计时。
-why-topic = 筛选事件
-why-topic-all = 全部事件
-why-topic-elections = 选举
-why-topic-refusals = 拒绝
-why-topic-commits = 提交
-why-quiet = { why-heartbeats }，没有变化
-why-heartbeats = { $heartbeats } 次心跳
-why-folded = { $heartbeats } 次心跳 · 提交了 { $committed } 个条目
-why-figure = 图 2
+explanation-title = 历史
+explanation-empty = 暂无事件。选举计时器正在计时。
+explanation-topic = 筛选事件
+explanation-topic-all = 全部事件
+explanation-topic-elections = 选举
+explanation-topic-rejections = 拒绝
+explanation-topic-commits = 提交
+explanation-quiet = { explanation-heartbeats }，没有变化
+explanation-heartbeats = { $heartbeats } 次心跳
+explanation-folded = { $heartbeats } 次心跳 · 提交了 { $committed } 个条目
+explanation-figure = 图 2
 what-if-had = 如果它这样做了呢？
 what-if-had-not = 如果它没这样做呢？
 what-if-without = 新建分支并关闭“{ $rule }”
@@ -60,65 +60,65 @@ figure-broken = { $condition }（规则已关闭）
 
 ## Elections
 
-tell-stands = { $server } 超时，发起任期 { $term } 的选举：它已有 { $ms } ms 没有收到领导者的消息。
-tell-stands-untimed = { $server } 超时，发起任期 { $term } 的选举：它投票给自己并请求投票。
-tell-stands-forced = { $server } 发起任期 { $term } 的选举：它的超时是被强制触发的。它投票给自己并请求投票。
-tell-stands-again = { $server } 重新发起选举，任期为 { $term }：它在 { $ms } ms 内没有获得多数票。
-tell-stands-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
-tell-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
-tell-retry-promises = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
-tell-retry-nobody = { $server } 没有需要重发的消息。
-tell-may-not-stand = { $server } 不发起选举：它不是有投票权的成员。
-tell-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它已有 { $ms } ms 没有收到领导者的消息。
-tell-asks-first-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
-tell-asks-first-forced = { $server } 发起任期 { $term } 的预投票：它的超时是被强制触发的。它暂不增加任期。
-tell-asks-first-again = { $server } 再次发起任期 { $term } 的预投票：它在 { $ms } ms 内没有获得多数票。
-tell-promises = { $server } 同意 { $candidate } 在任期 { $term } 的预投票：它没有活跃的领导者，且 { $candidate } 的日志足够新。
-tell-refuses-leader-alive =
+event-campaigns = { $server } 超时，发起任期 { $term } 的选举：它已有 { $ms } ms 没有收到领导者的消息。
+event-campaigns-untimed = { $server } 超时，发起任期 { $term } 的选举：它投票给自己并请求投票。
+event-campaigns-forced = { $server } 发起任期 { $term } 的选举：它的超时是被强制触发的。它投票给自己并请求投票。
+event-campaigns-again = { $server } 重新发起选举，任期为 { $term }：它在 { $ms } ms 内没有获得多数票。
+event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
+event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
+event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
+event-retry-nobody = { $server } 没有需要重发的消息。
+event-may-not-campaign = { $server } 不发起选举：它不是有投票权的成员。
+event-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它已有 { $ms } ms 没有收到领导者的消息。
+event-asks-first-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
+event-asks-first-forced = { $server } 发起任期 { $term } 的预投票：它的超时是被强制触发的。它暂不增加任期。
+event-asks-first-again = { $server } 再次发起任期 { $term } 的预投票：它在 { $ms } ms 内没有获得多数票。
+event-pre-votes = { $server } 同意 { $candidate } 在任期 { $term } 的预投票：它没有活跃的领导者，且 { $candidate } 的日志足够新。
+event-rejects-leader-alive =
     { $server } 拒绝 { $from } 的预投票：{ $leads ->
         [yes] 它自己就是领导者
        *[no] 它刚收到过领导者 { $leader } 的消息
     }。
-tell-sticks-to-leader =
-    { $server } 忽略 { $from } 的{ note-word }：{ $leads ->
+event-sticks-to-leader =
+    { $server } 忽略 { $from } 的{ message-word }：{ $leads ->
         [yes] 它自己就是领导者
        *[no] 它刚收到过领导者 { $leader } 的消息
     }。
-tell-counts-promise = { $server } 收到 { $voter } 的预投票：现有 { $votes } 票，需要 { $majority } 票。
-tell-counts-promise-joint = { $server } 收到 { $voter } 的预投票：C-old 中有 { $votes } 票（需要 { $majority }），C-new 中有 { $newvotes } 票（需要 { $newmajority }）。
-tell-promise-refused = { $server } 得知 { $voter } 拒绝了它的预投票。
-tell-stands-promised = { $server } 发起任期 { $term } 的选举：加上 { $voter } 的预投票，它已获得多数。
-tell-stands-told = { $server } 发起任期 { $term } 的选举：{ $leader } 发来 TimeoutNow 以转移领导权。
-tell-votes = { $server } 投票给 { $candidate }：它在任期 { $term } 尚未投票，且 { $candidate } 的日志足够新。
-tell-votes-remembered = { $server } 投票给 { $candidate }：它没有任期 { $term } 的投票记录，且 { $candidate } 的日志足够新。
-tell-votes-again = { $server } 再次确认投票给 { $candidate }：它在任期 { $term } 已经投给了 { $candidate }。
-tell-refuses-stale = { $server } 拒绝 { $from } 的请求：任期 { $theirs } 已过期，当前任期是 { $ours }。
-tell-refuses-begun = { $server } 拒绝 { $from } 的预投票：任期 { $ours } 已经开始。
-tell-refuses-voted = { $server } 拒绝投票给 { $from }：它在任期 { $term } 已经投给了 { $other }。
-tell-refuses-stands = { $server } 拒绝投票给 { $from }：它在任期 { $term } 已经投给了自己。
-tell-refuses-shorter = { $server } 拒绝投票给 { $from }：它的日志比对方的新（最后索引 { $ours } > { $theirs }）。
-tell-refuses-older =
+event-counts-pre-vote = { $server } 收到 { $voter } 的预投票：现有 { $votes } 票，需要 { $majority } 票。
+event-counts-pre-vote-joint = { $server } 收到 { $voter } 的预投票：C-old 中有 { $votes } 票（需要 { $majority }），C-new 中有 { $newvotes } 票（需要 { $newmajority }）。
+event-pre-vote-rejected = { $server } 得知 { $voter } 拒绝了它的预投票。
+event-campaigns-pre-voted = { $server } 发起任期 { $term } 的选举：加上 { $voter } 的预投票，它已获得多数。
+event-campaigns-requested = { $server } 发起任期 { $term } 的选举：{ $leader } 发来 TimeoutNow 以转移领导权。
+event-votes = { $server } 投票给 { $candidate }：它在任期 { $term } 尚未投票，且 { $candidate } 的日志足够新。
+event-votes-remembered = { $server } 投票给 { $candidate }：它没有任期 { $term } 的投票记录，且 { $candidate } 的日志足够新。
+event-votes-again = { $server } 再次确认投票给 { $candidate }：它在任期 { $term } 已经投给了 { $candidate }。
+event-rejects-stale = { $server } 拒绝 { $from } 的请求：任期 { $theirs } 已过期，当前任期是 { $ours }。
+event-rejects-begun = { $server } 拒绝 { $from } 的预投票：任期 { $ours } 已经开始。
+event-rejects-voted = { $server } 拒绝投票给 { $from }：它在任期 { $term } 已经投给了 { $other }。
+event-rejects-campaigns = { $server } 拒绝投票给 { $from }：它在任期 { $term } 已经投给了自己。
+event-rejects-shorter = { $server } 拒绝投票给 { $from }：它的日志比对方的新（最后索引 { $ours } > { $theirs }）。
+event-rejects-older =
     { $server } 拒绝投票给 { $from }：{ $theirs ->
         [0] 它有日志条目，而 { $from } 的日志为空
        *[other] 它的日志比对方的新（最后条目的任期 { $ours } > { $theirs }）
     }。
-tell-counts = { $server } 收到 { $voter } 的选票：现有 { $votes } 票，需要 { $majority } 票。
-tell-counts-joint = { $server } 收到 { $voter } 的选票：C-old 中有 { $votes } 票（需要 { $majority }），C-new 中有 { $newvotes } 票（需要 { $newmajority }）。
-tell-counts-again = { $server } 再次收到 { $voter } 的选票：它只计一次，因此仍是 { $votes } 票，需要 { $majority } 票。
-tell-counts-refusal = { $server } 得知 { $voter } 在任期 { $term } 拒绝投票给它。
-tell-wins = { $server } 当选任期 { $term } 的领导者：加上 { $voter } 的选票，它获得 { $members } 票中的 { $votes } 票，达到多数。
-tell-wins-joint = { $server } 当选任期 { $term } 的领导者：加上 { $voter } 的选票，它在 C-old（{ $votes } 票）和 C-new（{ $newvotes } 票）中都达到多数。
-tell-announces = { $server } 立即发送心跳：以免其他服务器发起新的选举。
-tell-opens = { $server } 在索引 { $id }追加一个空操作条目并开始复制。
-tell-adopts = { $server } 进入任期 { $term }：它在 { $from } 的消息中看到了这个任期。
-tell-steps-down =
+event-counts = { $server } 收到 { $voter } 的选票：现有 { $votes } 票，需要 { $majority } 票。
+event-counts-joint = { $server } 收到 { $voter } 的选票：C-old 中有 { $votes } 票（需要 { $majority }），C-new 中有 { $newvotes } 票（需要 { $newmajority }）。
+event-counts-again = { $server } 再次收到 { $voter } 的选票：它只计一次，因此仍是 { $votes } 票，需要 { $majority } 票。
+event-counts-rejection = { $server } 得知 { $voter } 在任期 { $term } 拒绝投票给它。
+event-wins = { $server } 当选任期 { $term } 的领导者：加上 { $voter } 的选票，它获得 { $members } 票中的 { $votes } 票，达到多数。
+event-wins-joint = { $server } 当选任期 { $term } 的领导者：加上 { $voter } 的选票，它在 C-old（{ $votes } 票）和 C-new（{ $newvotes } 票）中都达到多数。
+event-announces = { $server } 立即发送心跳：以免其他服务器发起新的选举。
+event-opens = { $server } 在索引 { $id }追加一个空操作条目并开始复制。
+event-adopts = { $server } 进入任期 { $term }：它在 { $from } 的消息中看到了这个任期。
+event-steps-down =
     { $role ->
         [leader] 领导者 { $server }
         [candidate] 候选人 { $server }
        *[other] { $server }
     } 退为跟随者：{ $from } 的任期 { $term } 更高。
-tell-follows = { $server } 承认 { $leader } 是任期 { $term } 的领导者。
-tell-gives-way =
+event-follows = { $server } 承认 { $leader } 是任期 { $term } 的领导者。
+event-gives-way =
     { $role ->
         [leader] 领导者 { $server }
         [candidate] 候选人 { $server }
@@ -127,160 +127,160 @@ tell-gives-way =
 
 ## Log replication
 
-tell-range =
+event-range =
     { $count ->
         [1] 索引 { $last }
        *[other] 索引 { $first }–{ $last }
     }
-tell-heartbeat = { $server } 发送心跳：以维持它在任期 { $term } 的领导权。
-tell-heartbeat-entries = { $server } 发送任期 { $term } 的心跳：同时向 { $lacking } 重发未确认的条目。
-tell-heartbeat-nobody = { $server } 不发送心跳：它没有跟随者。
-tell-hears = { $server } 收到 { $leader } 的心跳：它重置选举计时器。
-tell-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认。
-tell-takes = { $server } 在索引 { $index } 追加“{ $values }”：它先复制客户端的命令，然后才提交。
-tell-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
-tell-sends-on = { $server } 把请求“{ $values }”重定向到 { $leader }：只有领导者接受命令。
-tell-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
-tell-is-handing-over = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
-tell-asks-known = { $server } 立即回复“{ $values }”：它已经应用过这条命令。
-tell-asks-in-vain = { $server } 没有响应请求“{ $values }”。
-tell-asks-again = 客户端向 { $server } 重试“{ $values }”：请求已超时。请求编号仍是 { $session }。
-tell-takes-again = { $server } 在索引 { $index } 追加重试的命令“{ $values }”并开始复制。
-tell-client-sent-on = { $server } 把客户端重定向到 { $leader }：只有领导者接受命令。
-tell-client-known = { $server } 立即回复：它已经应用过这个编号的命令。
-tell-client-handing-over = { $server } 拒绝请求：它正在转移领导权。
-tell-client-no-leader = { $server } 拒绝请求：它不知道领导者是谁。
-tell-skips = { $server } 跳过索引 { $id }：它已经应用过命令 { $session }。
-tell-silent = { $server } 没有响应：客户端需要重试。
-tell-answers = { $server } 回复客户端：“{ $values }”已提交。
-tell-unanswered = 客户端没有收到 { $server } 的回复：它无法知道“{ $values }”是否会被提交。
-tell-writes =
+event-heartbeat = { $server } 发送心跳：以维持它在任期 { $term } 的领导权。
+event-heartbeat-entries = { $server } 发送任期 { $term } 的心跳：同时向 { $lacking } 重发未确认的条目。
+event-heartbeat-nobody = { $server } 不发送心跳：它没有跟随者。
+event-hears = { $server } 收到 { $leader } 的心跳：它重置选举计时器。
+event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认。
+event-takes = { $server } 在索引 { $index } 追加“{ $values }”：它先复制客户端的命令，然后才提交。
+event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
+event-sends-on = { $server } 把请求“{ $values }”重定向到 { $leader }：只有领导者接受命令。
+event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
+event-is-handing-over = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
+event-asks-known = { $server } 立即回复“{ $values }”：它已经应用过这条命令。
+event-asks-unanswered = { $server } 没有响应请求“{ $values }”。
+event-asks-again = 客户端向 { $server } 重试“{ $values }”：请求已超时。请求编号仍是 { $session }。
+event-takes-again = { $server } 在索引 { $index } 追加重试的命令“{ $values }”并开始复制。
+event-client-sent-on = { $server } 把客户端重定向到 { $leader }：只有领导者接受命令。
+event-client-known = { $server } 立即回复：它已经应用过这个编号的命令。
+event-client-handing-over = { $server } 拒绝请求：它正在转移领导权。
+event-client-no-leader = { $server } 拒绝请求：它不知道领导者是谁。
+event-skips = { $server } 跳过索引 { $id }：它已经应用过命令 { $session }。
+event-silent = { $server } 没有响应：客户端需要重试。
+event-answers = { $server } 回复客户端：“{ $values }”已提交。
+event-unanswered = 客户端没有收到 { $server } 的回复：它无法知道“{ $values }”是否会被提交。
+event-writes =
     { $before ->
-        [unchecked] { $server } 在{ tell-range } 追加“{ $values }”。
-        [0] { $server } 在{ tell-range } 追加“{ $values }”：它在复制领导者 { $leader } 的日志。
-       *[other] { $server } 在{ tell-range } 追加“{ $values }”：它的日志在索引 { $before } 与 { $leader } 一致。
+        [unchecked] { $server } 在{ event-range } 追加“{ $values }”。
+        [0] { $server } 在{ event-range } 追加“{ $values }”：它在复制领导者 { $leader } 的日志。
+       *[other] { $server } 在{ event-range } 追加“{ $values }”：它的日志在索引 { $before } 与 { $leader } 一致。
     }
-tell-holds-already = { $server } 确认请求：它已经存有这些条目。
-tell-removes = { $server } 用“{ $values }”覆盖{ tell-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。
-tell-removes-uncommitted = 旧条目从未被提交。
-tell-refuses-gap =
+event-holds-already = { $server } 确认请求：它已经存有这些条目。
+event-removes = { $server } 用“{ $values }”覆盖{ event-range }：它自己任期 { $term } 的条目与领导者 { $leader } 的日志冲突。
+event-removes-uncommitted = 旧条目从未被提交。
+event-rejects-gap =
     { $server } 拒绝 { $from } 的 AppendEntries：它在 prevLogIndex { $prev } 处没有条目。{ $ours ->
         [0] 它的日志为空。
        *[other] 它的日志只到索引 { $ours }。
     }
-tell-refuses-conflict = { $server } 拒绝 { $from } 的 AppendEntries：它在索引 { $index } 的条目属于任期 { $ours }，而 prevLogTerm 是 { $theirs }。
-tell-replica =
+event-rejects-conflict = { $server } 拒绝 { $from } 的 AppendEntries：它在索引 { $index } 的条目属于任期 { $ours }，而 prevLogTerm 是 { $theirs }。
+event-replica =
     { $server } 得知 { $follower } 已复制到索引 { $more ->
         [yes] { $match }：它继续发送后面的条目
        *[no] { $match }
     }。
-tell-answer = { $server } 收到 { $follower } 的确认：matchIndex 不变。
-tell-backs-up = { $server } 从索引 { $next } 重试：{ $follower } 未通过一致性检查，因此 { $server } 递减它的 nextIndex。
-tell-backs-up-far =
+event-answer = { $server } 收到 { $follower } 的确认：matchIndex 不变。
+event-backs-up = { $server } 从索引 { $next } 重试：{ $follower } 未通过一致性检查，因此 { $server } 递减它的 nextIndex。
+event-backs-up-far =
     { $server } 从索引 { $next } 重试：{ $hint ->
         [end] { $follower } 的日志只到索引 { $place }
        *[other] 它跳过 { $follower } 从索引 { $place } 开始的冲突任期 { $term }
     }。
-tell-backs-up-saved = 拒绝次数因此从 { $entries } 次减到 { $terms } 次。
-tell-falls-back = { $server } 从索引 { $next } 重发：{ $follower } 缺少前面的条目，拒绝了流水线请求。
-tell-applies =
+event-backs-up-saved = 拒绝次数因此从 { $entries } 次减到 { $terms } 次。
+event-falls-back = { $server } 从索引 { $next } 重发：{ $follower } 缺少前面的条目，拒绝了流水线请求。
+event-applies =
     { $applied ->
-        [0] { tell-range }
-       *[other] { tell-range }（“{ $values }”）
+        [0] { event-range }
+       *[other] { event-range }（“{ $values }”）
     }
-tell-commits = { $server } 提交{ tell-applies }：加上 { $follower }，多数派已完成复制。
-tell-commits-joint = { $server } 提交{ tell-applies }：加上 { $follower }，C-old 和 C-new 的多数派都已完成复制。
-tell-commits-older = { $server } 提交{ tell-applies }：加上 { $follower }，多数派已存有当前任期 { $term } 的索引 { $last }，之前的条目随之提交。
-tell-commits-alone = { $server } 提交{ tell-applies }：算上它自己的副本已达到多数。
-tell-holds-back =
+event-commits = { $server } 提交{ event-applies }：加上 { $follower }，多数派已完成复制。
+event-commits-joint = { $server } 提交{ event-applies }：加上 { $follower }，C-old 和 C-new 的多数派都已完成复制。
+event-commits-older = { $server } 提交{ event-applies }：加上 { $follower }，多数派已存有当前任期 { $term } 的索引 { $last }，之前的条目随之提交。
+event-commits-alone = { $server } 提交{ event-applies }：算上它自己的副本已达到多数。
+event-holds-back =
     { $server } 不提交索引 { $id }：{ $held ->
         [few] 半数服务器
        *[most] 多数派
     }已存有它，但只有当前任期 { $term } 的条目才能通过统计副本来提交。
-tell-learns-commit = { $server } 提交{ tell-applies }：它得知了领导者的 commitIndex。
+event-learns-commit = { $server } 提交{ event-applies }：它得知了领导者的 commitIndex。
 
 ## Reads (§8)
 
-tell-result =
+event-result =
     { $holds ->
         [nothing] 空结果
        *[something] “{ $text }”
     }
-tell-reads = { $server } 收到读请求：回复之前，它先向多数派确认自己仍是领导者。
-tell-reads-alone = { $server } 收到读请求：它自己就是多数派，无需确认。
-tell-reads-later = { $server } 推迟读请求：它必须先提交一个本任期的条目。
-tell-reads-at-last = { $server } 继续处理推迟的读请求：它的 commitIndex 已是最新，接下来确认领导权。
-tell-read-sent-on = { $server } 把读请求重定向到 { $leader }：它不是领导者。
-tell-read-no-leader = { $server } 拒绝读请求：它不知道领导者是谁，客户端需要重试。
-tell-reads-here = { $server } 收到跟随者读请求：它向 { $leader } 询问读索引。
-tell-reads-in-vain = { $server } 没有响应读请求。
-tell-read-answered = { $server } 返回{ tell-result }：多数派已确认它的领导权。
-tell-read-unanswered = 客户端没有收到 { $server } 对读请求的回复。
-tell-index-asked = { $server } 收到 { $follower } 的读索引请求：它先确认领导权再回复。
-tell-index-asked-early = { $server } 推迟 { $follower } 的读索引请求：它必须先提交一个本任期的条目。
-tell-index-told = { $server } 从 { $leader } 收到读索引 { $index }：日志应用到该索引后即可回复。
-tell-read-answered-here = { $server } 返回{ tell-result }：它已把日志应用到读索引。
-tell-asked-to-read = { $server } 收到读请求。
-tell-read-by-lease = { $server } 返回{ tell-result }：它的租约到 { $until } ms 才到期，无需确认。
-tell-confirms = { $server } 确认 { $leader } 仍是它的领导者。
-tell-confirmed = { $server } 收到 { $follower } 对其领导权的确认。
+event-reads = { $server } 收到读请求：回复之前，它先向多数派确认自己仍是领导者。
+event-reads-alone = { $server } 收到读请求：它自己就是多数派，无需确认。
+event-reads-later = { $server } 推迟读请求：它必须先提交一个本任期的条目。
+event-reads-at-last = { $server } 继续处理推迟的读请求：它的 commitIndex 已是最新，接下来确认领导权。
+event-read-sent-on = { $server } 把读请求重定向到 { $leader }：它不是领导者。
+event-read-no-leader = { $server } 拒绝读请求：它不知道领导者是谁，客户端需要重试。
+event-reads-here = { $server } 收到跟随者读请求：它向 { $leader } 询问读索引。
+event-reads-unanswered = { $server } 没有响应读请求。
+event-read-answered = { $server } 返回{ event-result }：多数派已确认它的领导权。
+event-read-unanswered = 客户端没有收到 { $server } 对读请求的回复。
+event-index-asked = { $server } 收到 { $follower } 的读索引请求：它先确认领导权再回复。
+event-index-asked-early = { $server } 推迟 { $follower } 的读索引请求：它必须先提交一个本任期的条目。
+event-index-requested = { $server } 从 { $leader } 收到读索引 { $index }：日志应用到该索引后即可回复。
+event-read-answered-here = { $server } 返回{ event-result }：它已把日志应用到读索引。
+event-asked-to-read = { $server } 收到读请求。
+event-read-by-lease = { $server } 返回{ event-result }：它的租约到 { $until } ms 才到期，无需确认。
+event-confirms = { $server } 确认 { $leader } 仍是它的领导者。
+event-confirmed = { $server } 收到 { $follower } 对其领导权的确认。
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
-tell-asked-for-members =
+event-asked-for-members =
     { $server } 收到成员变更请求：{ $count ->
         [0] 新成员为 { $members }
        *[other] 新成员为 { $members }，其中 { $joined } 从空日志开始
     }。
-tell-asked-for-learner =
+event-asked-for-learner =
     { $server } 收到请求，要{ $change ->
         [add] 把 { $target } 添加为学习者
         [remove] 移除学习者 { $target }
         [promote] 把 { $target } 提升为投票成员
        *[demote] 把 { $target } 降为学习者
     }。
-tell-learners =
+event-learners =
     { $server } 追加一个{ $learners ->
         [none] 没有学习者
        *[other] 以 { $learners } 为学习者
     }的配置：投票成员不变，一个条目就够了。
-tell-joined = { $server } 已启动：它还不是集群成员。
-tell-catch-up = { $server } 先把日志复制给 { $newcomers }：新服务器追上进度后才有投票权，以免拖慢提交。
-tell-crashed-with-wish = { $server } 崩溃：添加 { $newcomers } 的请求还没写入日志，需要向下一任领导者重新提出。
-tell-catch-up-lost = { $server } 放弃添加 { $newcomers }：它已不是领导者。请向下一任领导者重新提出请求。
-tell-newcomer-deposes = 如果任期继续增长，{ $newcomer } 还会迫使下一任领导者退位：添加之前请先清空它的磁盘。
-tell-catch-up-ended = { $server } 取消成员变更：{ $newcomers } 不会获得投票权。
-tell-joint = { $server } 追加 C-old,new：此后每个决定都需要 { $old } 的多数派以及 { $new } 的多数派。
-tell-one-server = { $server } 把成员改为 { $old }：只相差一台服务器，因此新旧多数派必有交集。
-tell-joint-follows = { $server } 存入 C-old,new 后立即采用：每个决定都需要 { $old } 的多数派以及 { $new } 的多数派。
-tell-leaves-joint = { $server } 追加 C-new：C-old,new 已提交。现在的成员是 { $old }。
-tell-members-follow = { $server } 切换到 C-new：现在的成员是 { $old }。
-tell-members-back = { $server } 把成员恢复为 { $old }：较新的配置条目已被截断。
-tell-leaves-cluster = { $server } 退位：C-new 已提交，而它不在其中。
-tell-not-a-voter = { $server } 忽略 { $from } 的{ note-word }：它不是有投票权的成员。
-tell-lease-may-hold = { $server } 忽略 { $from }：它刚确认过的领导者可能仍持有租约。
-tell-takes-snapshot = { $server } 生成快照：快照取代了到索引 { $last } 为止的日志。
-tell-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：{ $follower } 需要的条目已被压缩。
-tell-stores-chunk = { $server } 保存 { $leader } 的一个快照分块（到索引 { $last } 为止）：目前已收到 { $received } 个值。
-tell-installs = { $server } 安装到索引 { $last } 为止的快照：它丢弃自己的日志。
-tell-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：它保留其后的条目。
-tell-snapshot-known = { $server } 已有这个快照分块（到索引 { $last } 为止）。
-tell-next-chunk =
+event-joined = { $server } 已启动：它还不是集群成员。
+event-catch-up = { $server } 先把日志复制给 { $newcomers }：新服务器追上进度后才有投票权，以免拖慢提交。
+event-crashed-with-deviation = { $server } 崩溃：添加 { $newcomers } 的请求还没写入日志，需要向下一任领导者重新提出。
+event-catch-up-lost = { $server } 放弃添加 { $newcomers }：它已不是领导者。请向下一任领导者重新提出请求。
+event-newcomer-deposes = 如果任期继续增长，{ $newcomer } 还会迫使下一任领导者退位：添加之前请先清空它的磁盘。
+event-catch-up-ended = { $server } 取消成员变更：{ $newcomers } 不会获得投票权。
+event-joint = { $server } 追加 C-old,new：此后每个决定都需要 { $old } 的多数派以及 { $new } 的多数派。
+event-one-server = { $server } 把成员改为 { $old }：只相差一台服务器，因此新旧多数派必有交集。
+event-joint-follows = { $server } 存入 C-old,new 后立即采用：每个决定都需要 { $old } 的多数派以及 { $new } 的多数派。
+event-leaves-joint = { $server } 追加 C-new：C-old,new 已提交。现在的成员是 { $old }。
+event-members-follow = { $server } 切换到 C-new：现在的成员是 { $old }。
+event-members-back = { $server } 把成员恢复为 { $old }：较新的配置条目已被截断。
+event-leaves-cluster = { $server } 退位：C-new 已提交，而它不在其中。
+event-not-a-voter = { $server } 忽略 { $from } 的{ message-word }：它不是有投票权的成员。
+event-lease-may-hold = { $server } 忽略 { $from }：它刚确认过的领导者可能仍持有租约。
+event-takes-snapshot = { $server } 生成快照：快照取代了到索引 { $last } 为止的日志。
+event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：{ $follower } 需要的条目已被压缩。
+event-stores-chunk = { $server } 保存 { $leader } 的一个快照分块（到索引 { $last } 为止）：目前已收到 { $received } 个值。
+event-installs = { $server } 安装到索引 { $last } 为止的快照：它丢弃自己的日志。
+event-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：它保留其后的条目。
+event-snapshot-known = { $server } 已有这个快照分块（到索引 { $last } 为止）。
+event-next-chunk =
     { $received ->
         [0] { $server } 从头发送快照：{ $follower } 还没有任何分块。
        *[other] { $server } 发送下一个快照分块：{ $follower } 已接收到偏移 { $received } 处。
     }
-tell-chunk-missing = { $server } 拒绝 { $from } 的快照分块：缺少偏移 { $received } 处的分块。
-tell-transfer = { $server } 开始把领导权转移给 { $target }：它停止接受命令，并补齐 { $target } 的日志。
-tell-transfer-now = { $server } 开始把领导权转移给 { $target }：它停止接受命令。
-tell-hands-over = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。
-tell-transfer-ended = { $server } 中止领导权转移：{ $target } 没有及时接任。
-tell-loses-quorum = 领导者 { $server } 退位：它在一个选举超时内没有收到多数派的回复。
-tell-keeps-quorum = { $server } 仍是领导者：多数派仍在响应。
+event-chunk-missing = { $server } 拒绝 { $from } 的快照分块：缺少偏移 { $received } 处的分块。
+event-transfer = { $server } 开始把领导权转移给 { $target }：它停止接受命令，并补齐 { $target } 的日志。
+event-transfer-now = { $server } 开始把领导权转移给 { $target }：它停止接受命令。
+event-hands-over = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。
+event-transfer-ended = { $server } 中止领导权转移：{ $target } 没有及时接任。
+event-loses-quorum = 领导者 { $server } 退位：它在一个选举超时内没有收到多数派的回复。
+event-keeps-quorum = { $server } 仍是领导者：多数派仍在响应。
 
 ## Late, duplicated and lost messages
 
-note-word =
+message-word =
     { $kind ->
         [request-vote] { " " }RequestVote 请求
         [vote] 选票
@@ -295,45 +295,45 @@ note-word =
         [read-index] { " " }ReadIndex 消息
        *[rejected] 拒绝回复
     }
-note-way = { $from } 发给 { $to } 的{ note-word }
-tell-ignores-late = { $server } 忽略 { $from } 迟到的{ note-word }
-tell-late-term = { tell-ignores-late }：任期 { $theirs } 已过期，当前任期是 { $ours }。
-tell-late-promise = { tell-ignores-late }：任期 { $ours } 已经开始。
-tell-late-election =
-    { tell-ignores-late }：{ $role ->
+message-way = { $from } 发给 { $to } 的{ message-word }
+event-ignores-late = { $server } 忽略 { $from } 迟到的{ message-word }
+event-late-term = { event-ignores-late }：任期 { $theirs } 已过期，当前任期是 { $ours }。
+event-late-pre-vote = { event-ignores-late }：任期 { $ours } 已经开始。
+event-late-election =
+    { event-ignores-late }：{ $role ->
         [leader] 它已经是领导者
         [follower] 它已不是候选人
         [candidate] 它的预投票已结束
        *[other] 那次选举已结束
     }。
-tell-late-leadership = { tell-ignores-late }：它不是领导者。
-tell-late-match =
-    { tell-ignores-late }：{ $match ->
+event-late-leadership = { event-ignores-late }：它不是领导者。
+event-late-match =
+    { event-ignores-late }：{ $match ->
         [0] nextIndex 已经是 1
        *[other] 已知两者的日志到索引 { $match } 都一致
     }。
-tell-late-place =
-    { tell-ignores-late }：{ $index ->
+event-late-place =
+    { event-ignores-late }：{ $index ->
         [0] 它回复的是之前任期的请求
        *[other] 索引 { $index } 被拒绝之后 nextIndex 已经变了
     }。
-tell-late-snapshot = { tell-ignores-late }：它已不再发送到索引 { $last } 为止的快照。
-tell-late-read = { tell-ignores-late }：那次读取已不需要这条消息。
-tell-stale-request = { $server } 忽略 { $from } 的回复：该回复拒绝的是之前任期的请求，对任期 { $term } 没有意义。
-tell-leads-itself = { $server } 忽略这条消息：它自己就是任期 { $term } 的领导者，正常的服务器不会发出这条消息。
-tell-leads-too = { $server } 忽略 { $from } 的{ note-word }：两者都是任期 { $term } 的领导者。
-tell-is-copy = （这是一条重复消息。）
-tell-is-forged = （这条消息是人为注入的。）
-tell-both = { $first }{ $second }
-tell-lost-by-chance = { note-way }丢失：网络随机丢包。
-tell-lost-at-wall = { note-way }丢失：两者之间存在网络分区。
-tell-lost-receiver-crashed = { note-way }丢失：{ $to } 已崩溃。
-tell-lost-dropped = { note-way }被丢弃：双方都不会得到通知。
-tell-copied = { note-way }被复制：现在有两份在传输中。
-tell-copied-unseen = 消息 { $note } 被复制：现在有两份在传输中。
-tell-doubled = 网络复制了消息 { $notes }。
-tell-forged = 一条消息被注入网络：{ note-way }。
-tell-table-full =
+event-late-snapshot = { event-ignores-late }：它已不再发送到索引 { $last } 为止的快照。
+event-late-read = { event-ignores-late }：那次读取已不需要这条消息。
+event-stale-request = { $server } 忽略 { $from } 的回复：该回复拒绝的是之前任期的请求，对任期 { $term } 没有意义。
+event-leads-itself = { $server } 忽略这条消息：它自己就是任期 { $term } 的领导者，正常的服务器不会发出这条消息。
+event-leads-too = { $server } 忽略 { $from } 的{ message-word }：两者都是任期 { $term } 的领导者。
+event-is-copy = （这是一条重复消息。）
+event-is-forged = （这条消息是人为注入的。）
+event-both = { $first }{ $second }
+event-lost-by-chance = { message-way }丢失：网络随机丢包。
+event-lost-at-partition = { message-way }丢失：两者之间存在网络分区。
+event-lost-receiver-crashed = { message-way }丢失：{ $to } 已崩溃。
+event-lost-dropped = { message-way }被丢弃：双方都不会得到通知。
+event-copied = { message-way }被复制：现在有两份在传输中。
+event-copied-unseen = 消息 { $note } 被复制：现在有两份在传输中。
+event-doubled = 网络复制了消息 { $notes }。
+event-forged = 一条消息被注入网络：{ message-way }。
+event-cluster-full =
     { $server } 无法发送{ $count ->
         [1] 消息
        *[other] 这 { $count } 条消息
@@ -341,9 +341,9 @@ tell-table-full =
 
 ## Faults and other interventions
 
-tell-crashed = { $server } 崩溃：易失状态丢失。任期、投票和日志仍在磁盘上。
-tell-crashed-losing-data = { $server } 崩溃：易失状态丢失。
-tell-restarted =
+event-crashed = { $server } 崩溃：易失状态丢失。任期、投票和日志仍在磁盘上。
+event-crashed-losing-data = { $server } 崩溃：易失状态丢失。
+event-restarted =
     { $server } 以跟随者身份重启：从磁盘恢复任期 { $term }，{ $voted ->
         [nobody] 尚未投票
        *[other] 已投给 { $voted }
@@ -351,43 +351,43 @@ tell-restarted =
         [0] 日志为空
        *[other] 日志到索引 { $count }
     }。
-tell-restarted-forgot = commitIndex 从 0 开始。
-tell-restarted-snapshot = commitIndex 取自快照，为 { $commit }。
-tell-restarted-unseen = { $server } 以跟随者身份重启：从磁盘恢复任期、投票和日志。
-tell-paused = { $server } 已暂停：状态保持不变，发给它的消息排队等待。
-tell-resumed = { $server } 恢复运行：它从暂停时的状态继续。
-tell-booted = { $server } 以预设的持久状态启动。
-tell-disk-writes-first = { $server } 发送消息前先持久化{ $what }：消息的内容在崩溃后也必须成立。
-tell-disk-writes = { $server } 开始持久化{ $what }。
-tell-disk-wrote = { $server } 已持久化{ $what }：等待这次写入的消息随即发出。
-tell-disk-failed = { $server } 停止运行：磁盘写入失败，而它不能确认尚未持久化的内容。
-tell-disk-lost = { $server } 丢失了{ $what }：数据还没有写到磁盘。
-tell-deviates = { $server } 被人为接管：它将按指定方式处理下一个请求，不受 Raft 规则约束。
-tell-overridden-no = { $server } 拒绝 { $from } 的{ note-word }：这是人为指定的，它没有执行 Raft 的检查。
-tell-overridden-silence = { $server } 不回复 { $from } 的{ note-word }：它被指定忽略这个请求。
-tell-wiped = { $server } 的磁盘被清空：任期、投票和日志全部丢失。
-tell-write-will-fail = { $server } 的下一次磁盘写入将会失败。
-tell-disk-set = { $server } 的磁盘写入现在需要 { $min }–{ $max } ms。
-tell-disk-reset = { $server } 恢复使用集群的磁盘延迟。
-tell-set = 设置已更改：选举超时 { $timeoutmin }–{ $timeoutmax } ms，心跳 { $heartbeat } ms，延迟 { $latencymin }–{ $latencymax } ms，丢包 { $loss }%，重复 { $doubled }%。
-tell-switched-on = 已启用：{ $setting }。
-tell-switched-off = 已关闭：{ $setting }。
-tell-set-entries = 已启用：{ $setting }，{ $value } 个条目。
-tell-set-notes = 已启用：{ $setting }，最多 { $value } 个请求同时传输。
-tell-set-ms = 已启用：{ $setting }，{ $value } ms。
-tell-broken = 规则“{ $rule }”已关闭。{ $instead }
-tell-mended = 规则“{ $rule }”已恢复。{ $demand }
-tell-timer-set = { $server } 的选举计时器被手动设定：除非有消息将它重置，否则 { $ms } ms 后超时。
-tell-split =
+event-restarted-forgot = commitIndex 从 0 开始。
+event-restarted-snapshot = commitIndex 取自快照，为 { $commit }。
+event-restarted-unseen = { $server } 以跟随者身份重启：从磁盘恢复任期、投票和日志。
+event-paused = { $server } 已暂停：状态保持不变，发给它的消息排队等待。
+event-resumed = { $server } 恢复运行：它从暂停时的状态继续。
+event-booted = { $server } 以预设的持久状态启动。
+event-disk-writes-first = { $server } 发送消息前先持久化{ $what }：消息的内容在崩溃后也必须成立。
+event-disk-writes = { $server } 开始持久化{ $what }。
+event-disk-wrote = { $server } 已持久化{ $what }：等待这次写入的消息随即发出。
+event-disk-failed = { $server } 停止运行：磁盘写入失败，而它不能确认尚未持久化的内容。
+event-disk-lost = { $server } 丢失了{ $what }：数据还没有写到磁盘。
+event-deviates = { $server } 被人为接管：它将按指定方式处理下一个请求，不受 Raft 规则约束。
+event-overridden-no = { $server } 拒绝 { $from } 的{ message-word }：这是人为指定的，它没有执行 Raft 的检查。
+event-overridden-silence = { $server } 不回复 { $from } 的{ message-word }：它被指定忽略这个请求。
+event-wiped = { $server } 的磁盘被清空：任期、投票和日志全部丢失。
+event-write-will-fail = { $server } 的下一次磁盘写入将会失败。
+event-disk-set = { $server } 的磁盘写入现在需要 { $min }–{ $max } ms。
+event-disk-reset = { $server } 恢复使用集群的磁盘延迟。
+event-set = 设置已更改：选举超时 { $timeoutmin }–{ $timeoutmax } ms，心跳 { $heartbeat } ms，延迟 { $latencymin }–{ $latencymax } ms，丢包 { $loss }%，重复 { $doubled }%。
+event-switched-on = 已启用：{ $setting }。
+event-switched-off = 已关闭：{ $setting }。
+event-set-entries = 已启用：{ $setting }，{ $value } 个条目。
+event-set-messages = 已启用：{ $setting }，最多 { $value } 个请求同时传输。
+event-set-ms = 已启用：{ $setting }，{ $value } ms。
+event-broken = 规则“{ $rule }”已关闭。{ $instead }
+event-restored = 规则“{ $rule }”已恢复。{ $demand }
+event-timer-set = { $server } 的选举计时器被手动设定：除非有消息将它重置，否则 { $ms } ms 后超时。
+event-split =
     网络发生分区：{ $majority ->
         [none] 没有一侧拥有正常运行的多数派，无法赢得新的选举，也无法提交新命令
        *[other] 只有 { $majority } 构成多数派，只有它们能赢得新的选举并提交新命令
     }。
-tell-split-half = 网络被分成 { $sides }：规则“需要多数派”已关闭，半数服务器就能选举和提交。
-tell-cut = 从 { $from } 到 { $to } 的链路被切断。
-tell-healed = 网络已恢复：所有链路都已畅通。
-tell-link-healed = 从 { $from } 到 { $to } 的链路已恢复。
-tell-splitting =
+event-split-half = 网络被分成 { $sides }：规则“需要多数派”已关闭，半数服务器就能选举和提交。
+event-cut = 从 { $from } 到 { $to } 的链路被切断。
+event-healed = 网络已恢复：所有链路都已畅通。
+event-link-healed = 从 { $from } 到 { $to } 的链路已恢复。
+event-splitting =
     在任期 { $term } 强制制造选票瓜分：{ $all ->
         [yes] { $servers } 同时超时，各自投票给自己
        *[no] { $count ->
@@ -395,16 +395,16 @@ tell-splitting =
            *[other] { $servers } 同时超时，争夺其余的选票
         }
     }。
-tell-vote-split = 任期 { $term } 没有选出领导者：没有候选人获得多数票。随机超时使再次瓜分的可能性很小。
-tell-vote-split-again = 任期 { $term } 没有选出领导者：没有候选人获得多数票。随机超时已关闭，下一次选票可能再被瓜分。
-tell-violated = 安全性被违反：{ $violation }
+event-vote-split = 任期 { $term } 没有选出领导者：没有候选人获得多数票。随机超时使再次瓜分的可能性很小。
+event-vote-split-again = 任期 { $term } 没有选出领导者：没有候选人获得多数票。随机超时已关闭，下一次选票可能再被瓜分。
+event-violated = 安全性被违反：{ $violation }
 
 ## Behavior that Raft forbids: what a server did (`behavior-`), and why it must not (`why-`)
 
-tell-and = { $first }，而且{ $second }
-tell-though = { $behavior }。Raft 不允许这样做，因为{ $why }。
+event-and = { $first }，而且{ $second }
+event-though = { $behavior }。Raft 不允许这样做，因为{ $why }。
 behavior-votes = { $server } 在任期 { $term } 投票给 { $candidate }
-behavior-promises = { $server } 同意 { $candidate } 在任期 { $term } 的预投票
+behavior-pre-votes = { $server } 同意 { $candidate } 在任期 { $term } 的预投票
 behavior-keeps-role =
     { $server } 采用 { $from } 的任期 { $term }，却仍是{ $role ->
         [leader] 领导者
@@ -412,7 +412,7 @@ behavior-keeps-role =
     }
 behavior-wins = { $server } 凭 { $voter } 的选票成为任期 { $term } 的领导者
 behavior-wins-alone = { $server } 仅凭自己的一票成为任期 { $term } 的领导者
-behavior-stands-promised = { $server } 收到 { $voter } 的预投票后发起任期 { $term } 的选举
+behavior-campaigns-pre-voted = { $server } 收到 { $voter } 的预投票后发起任期 { $term } 的选举
 behavior-believes = { $server } 认定自己仍是领导者
 behavior-knows-commit = { $server } 认定自己的 commitIndex 是最新的
 behavior-answers-read =
@@ -439,131 +439,131 @@ behavior-lets-in = { $server } 开始添加 { $newcomers }
 behavior-one-server = { $server } 把成员改为 { $new }
 behavior-loses-vote = { $server } 崩溃并丢失了任期和投票
 behavior-loses-entries = { $server } 崩溃并丢失了{ $what }
-why-voted = 它已经投给了 { $other }
-why-voted-itself = 它已经投给了自己
-why-forgot-vote = 它在崩溃前投给了 { $other }
-why-log-behind = 候选人 { $candidate } 的日志较旧
-why-newer-term = 遇到更高的任期必须退为跟随者
-why-no-majority = 它没有获得多数票
-why-no-answers = 多数派没有确认
-why-older-term = 索引 { $id }属于之前的任期
-why-few-copies = 多数派并未存有该条目
-why-other-entry = 领导者 { $leader } 在该位置的条目不同
-why-lacks-it = 跟随者 { $follower } 缺少该条目
-why-gap = 跟随者 { $follower } 的日志还不到索引 { $prev }
-why-conflict = 跟随者 { $follower } 的日志在索引 { $prev } 处冲突
-why-no-conflict = 请求与它的日志并无冲突
-why-applied = 它已经应用过命令 { $session }
-why-no-joint = 变更必须经过联合共识
-why-on-paper = 两者都必须持久化
-why-asked-nobody = 它没有确认自己的领导权
-why-asked-no-leader = 它没有向领导者询问读索引
-why-nothing-of-term = 它还没有提交本任期的条目
-why-nothing-committed = 它还没有提交任期 { $term } 的条目
-why-on-disk = 日志必须持久化
+explanation-voted = 它已经投给了 { $other }
+explanation-voted-itself = 它已经投给了自己
+explanation-forgot-vote = 它在崩溃前投给了 { $other }
+explanation-log-behind = 候选人 { $candidate } 的日志较旧
+explanation-newer-term = 遇到更高的任期必须退为跟随者
+explanation-no-majority = 它没有获得多数票
+explanation-no-answers = 多数派没有确认
+explanation-older-term = 索引 { $id }属于之前的任期
+explanation-few-copies = 多数派并未存有该条目
+explanation-other-entry = 领导者 { $leader } 在该位置的条目不同
+explanation-lacks-it = 跟随者 { $follower } 缺少该条目
+explanation-gap = 跟随者 { $follower } 的日志还不到索引 { $prev }
+explanation-conflict = 跟随者 { $follower } 的日志在索引 { $prev } 处冲突
+explanation-no-conflict = 请求与它的日志并无冲突
+explanation-applied = 它已经应用过命令 { $session }
+explanation-no-joint = 变更必须经过联合共识
+explanation-on-paper = 两者都必须持久化
+explanation-asked-nobody = 它没有确认自己的领导权
+explanation-asked-no-leader = 它没有向领导者询问读索引
+explanation-nothing-of-term = 它还没有提交本任期的条目
+explanation-nothing-committed = 它还没有提交任期 { $term } 的条目
+explanation-on-disk = 日志必须持久化
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
 
-cap-rule-broken = 规则已关闭
-cap-stands = 任期 { $term } 的候选人 · 选举超时
-cap-retry = 重发 · { $servers } 未回复
-cap-retry-nobody = 无需重发
-cap-asks-first = 发起任期 { $term } 的预投票
-cap-promises = 同意 { $candidate } 的预投票 · 没有活跃的领导者
-cap-counts-promise = { $votes } 张预投票 · 需要 { $majority }
-cap-counts-joint = C-old { $votes }，需要 { $majority } · C-new { $newvotes }，需要 { $newmajority }
-cap-promise-refused = { $voter } 拒绝了预投票
-cap-stands-promised = 任期 { $term } 的候选人 · 赢得预投票
-cap-stands-told = 任期 { $term } 的候选人 · 收到 { $leader } 的 TimeoutNow
-cap-may-not-stand = 不发起选举 · 没有投票权
-cap-leader-alive = 拒绝 { $from } · 领导者 { $leader } 仍活跃
-cap-not-a-voter = 忽略 { $from } · 没有投票权
-cap-lease-may-hold = 忽略 { $from } · 租约可能仍有效
-cap-votes = 投票给 { $candidate } · 尚未投票，日志足够新
-cap-votes-again = 再次确认投给 { $candidate }
-cap-refuses-stale = 拒绝 { $from } · 任期过期 { $theirs } < { $ours }
-cap-refuses-begun = 拒绝 { $from } · 任期 { $ours } 已开始
-cap-refuses-voted = 拒绝 { $from } · 已投给 { $other }
-cap-refuses-stands = 拒绝 { $from } · 已投给自己
-cap-refuses-behind = 拒绝 { $from } · 对方的日志较旧
-cap-refuses-gap = 拒绝 { $from } · 索引 { $index } 没有条目
-cap-refuses-conflict = 拒绝 { $from } · 索引 { $index } 冲突
-cap-overridden = 按指定方式处理 { $from } 的请求
-cap-counts = { $votes } 票 · 需要 { $majority }
-cap-counts-refusal = { $voter } 拒绝投票
-cap-leads = 任期 { $term } 的领导者 · { $members } 票中得 { $votes } 票
-cap-adopts = 进入任期 { $term }
-cap-steps-down = 退为跟随者 · 更高的任期 { $term }
-cap-follows = 跟随 { $leader } · 任期 { $term } 的领导者
-cap-hears = 收到 { $leader } 的心跳 · 重置计时器
-cap-heartbeat = 发送心跳
-cap-heartbeat-nobody = 不发送心跳 · 没有跟随者
-cap-table-full = 未发送 · 传输中的消息太多
-cap-takes = 在索引 { $index } 追加“{ $values }” · 客户端请求
-cap-sends-on = 把客户端重定向到 { $leader }
-cap-knows-no-leader = 拒绝客户端 · 不知谁是领导者
-cap-writes = 追加“{ $values }” · 通过一致性检查
-cap-removes = 从索引 { $first } 截断 · 与 { $leader } 冲突
-cap-learns-commit = commitIndex = { $last } · 来自领导者
-cap-commits = 提交到索引 { $last } · 多数派已复制
-cap-holds-back = 不提交索引 { $id } · 属于之前的任期
-cap-replica = matchIndex[{ $follower }] = { $match }
-cap-answer = { $follower } 已确认 · 没有变化
-cap-backs-up = nextIndex[{ $follower }] = { $next } · 被拒绝
-cap-backs-up-far = nextIndex[{ $follower }] = { $next } · 快速回退
-cap-late-term = 忽略 { $from } · 任期过期 { $theirs } < { $ours }
-cap-late-promise = 忽略 { $from } · 任期 { $ours } 已开始
-cap-late-election = 忽略 { $from } · 选举已结束
-cap-late-leadership = 忽略 { $from } · 不是领导者
-cap-late-match = 忽略 { $from } · matchIndex 已是 { $match }
-cap-late-place = 忽略 { $from } · 过期的拒绝
-cap-leads-itself = 忽略 { $from } · 自己就是本任期的领导者
-cap-catches-up = 新服务器先追赶日志
-cap-joint = 采用 C-old,new · 两个多数派
-cap-members = 采用 C-new · { $count } 个成员
-cap-members-back = 配置被截断 · 恢复为 { $count } 个成员
-cap-leaves-cluster = 退位 · 不在 C-new 中
-cap-joined = 已启动 · 还不是成员
-cap-takes-snapshot = 生成到索引 { $last } 的快照
-cap-installs = 安装到索引 { $last } 的快照
-cap-stores-chunk = 保存 { $leader } 的分块 · 偏移 { $received }
-cap-snapshot-known = 已有 { $leader } 的这个分块
-cap-next-chunk = 向 { $follower } 发送下一分块 · 偏移 { $received }
-cap-chunk-missing = 拒绝分块 · 偏移 { $received } 处缺失
-cap-late-snapshot = 忽略 { $from } · 快照已过期
-cap-transfer = 把领导权转移给 { $target }
-cap-hands-over = 向 { $target } 发送 TimeoutNow
-cap-transfer-ended = 中止转移 · 已超时
-cap-is-handing-over = 拒绝客户端 · 正在转移领导权
-cap-loses-quorum = 退位 · 多数派没有响应
-cap-keeps-quorum = 仍是领导者 · 多数派有响应
-cap-skips = 跳过索引 { $id } · 已应用过
-cap-knows-answer = 立即回复 · 已应用过
-cap-client-in-vain = 没有回复客户端
-cap-reads = 为读取确认领导权
-cap-reads-later = 推迟读取 · 本任期尚无提交
-cap-read-answered = 回复读请求 · 领导权已确认
-cap-read-answered-here = 回复读请求 · 已应用到读索引
-cap-read-by-lease = 回复读请求 · 租约有效
-cap-asks-index = 向 { $leader } 询问读索引
-cap-index-told = 读索引为 { $index }
-cap-confirms = 确认领导者 { $leader }
-cap-confirmed = { $follower } 已确认
-cap-late-read = 忽略 { $from } · 读取已结束
-cap-stale-request = 忽略 { $from } · 回复的是之前的任期
-cap-crashed = 崩溃 · 易失状态丢失
-cap-writes-first = 先持久化{ $what }
-cap-wrote = 已持久化{ $what }
-cap-write-failed = 停止 · 磁盘写入失败
-cap-lost-unwritten = 丢失{ $what } · 未持久化
-cap-deviates = 下一个回复由人为指定
-cap-wiped = 磁盘被清空
-cap-write-will-fail = 下一次写入将失败
-cap-restarted = 从持久状态重启
-cap-paused = 已暂停 · 消息排队等待
-cap-resumed = 恢复运行
-cap-booted = 以预设状态启动
-cap-timer-set = 手动设定计时器 · { $ms } ms
+caption-rule-broken = 规则已关闭
+caption-campaigns = 任期 { $term } 的候选人 · 选举超时
+caption-retry = 重发 · { $servers } 未回复
+caption-retry-nobody = 无需重发
+caption-asks-first = 发起任期 { $term } 的预投票
+caption-pre-votes = 同意 { $candidate } 的预投票 · 没有活跃的领导者
+caption-counts-pre-vote = { $votes } 张预投票 · 需要 { $majority }
+caption-counts-joint = C-old { $votes }，需要 { $majority } · C-new { $newvotes }，需要 { $newmajority }
+caption-pre-vote-rejected = { $voter } 拒绝了预投票
+caption-campaigns-pre-voted = 任期 { $term } 的候选人 · 赢得预投票
+caption-campaigns-requested = 任期 { $term } 的候选人 · 收到 { $leader } 的 TimeoutNow
+caption-may-not-campaign = 不发起选举 · 没有投票权
+caption-leader-alive = 拒绝 { $from } · 领导者 { $leader } 仍活跃
+caption-not-a-voter = 忽略 { $from } · 没有投票权
+caption-lease-may-hold = 忽略 { $from } · 租约可能仍有效
+caption-votes = 投票给 { $candidate } · 尚未投票，日志足够新
+caption-votes-again = 再次确认投给 { $candidate }
+caption-rejects-stale = 拒绝 { $from } · 任期过期 { $theirs } < { $ours }
+caption-rejects-begun = 拒绝 { $from } · 任期 { $ours } 已开始
+caption-rejects-voted = 拒绝 { $from } · 已投给 { $other }
+caption-rejects-campaigns = 拒绝 { $from } · 已投给自己
+caption-rejects-behind = 拒绝 { $from } · 对方的日志较旧
+caption-rejects-gap = 拒绝 { $from } · 索引 { $index } 没有条目
+caption-rejects-conflict = 拒绝 { $from } · 索引 { $index } 冲突
+caption-overridden = 按指定方式处理 { $from } 的请求
+caption-counts = { $votes } 票 · 需要 { $majority }
+caption-counts-rejection = { $voter } 拒绝投票
+caption-leads = 任期 { $term } 的领导者 · { $members } 票中得 { $votes } 票
+caption-adopts = 进入任期 { $term }
+caption-steps-down = 退为跟随者 · 更高的任期 { $term }
+caption-follows = 跟随 { $leader } · 任期 { $term } 的领导者
+caption-hears = 收到 { $leader } 的心跳 · 重置计时器
+caption-heartbeat = 发送心跳
+caption-heartbeat-nobody = 不发送心跳 · 没有跟随者
+caption-cluster-full = 未发送 · 传输中的消息太多
+caption-takes = 在索引 { $index } 追加“{ $values }” · 客户端请求
+caption-sends-on = 把客户端重定向到 { $leader }
+caption-knows-no-leader = 拒绝客户端 · 不知谁是领导者
+caption-writes = 追加“{ $values }” · 通过一致性检查
+caption-removes = 从索引 { $first } 截断 · 与 { $leader } 冲突
+caption-learns-commit = commitIndex = { $last } · 来自领导者
+caption-commits = 提交到索引 { $last } · 多数派已复制
+caption-holds-back = 不提交索引 { $id } · 属于之前的任期
+caption-replica = matchIndex[{ $follower }] = { $match }
+caption-answer = { $follower } 已确认 · 没有变化
+caption-backs-up = nextIndex[{ $follower }] = { $next } · 被拒绝
+caption-backs-up-far = nextIndex[{ $follower }] = { $next } · 快速回退
+caption-late-term = 忽略 { $from } · 任期过期 { $theirs } < { $ours }
+caption-late-pre-vote = 忽略 { $from } · 任期 { $ours } 已开始
+caption-late-election = 忽略 { $from } · 选举已结束
+caption-late-leadership = 忽略 { $from } · 不是领导者
+caption-late-match = 忽略 { $from } · matchIndex 已是 { $match }
+caption-late-place = 忽略 { $from } · 过期的拒绝
+caption-leads-itself = 忽略 { $from } · 自己就是本任期的领导者
+caption-catches-up = 新服务器先追赶日志
+caption-joint = 采用 C-old,new · 两个多数派
+caption-members = 采用 C-new · { $count } 个成员
+caption-members-back = 配置被截断 · 恢复为 { $count } 个成员
+caption-leaves-cluster = 退位 · 不在 C-new 中
+caption-joined = 已启动 · 还不是成员
+caption-takes-snapshot = 生成到索引 { $last } 的快照
+caption-installs = 安装到索引 { $last } 的快照
+caption-stores-chunk = 保存 { $leader } 的分块 · 偏移 { $received }
+caption-snapshot-known = 已有 { $leader } 的这个分块
+caption-next-chunk = 向 { $follower } 发送下一分块 · 偏移 { $received }
+caption-chunk-missing = 拒绝分块 · 偏移 { $received } 处缺失
+caption-late-snapshot = 忽略 { $from } · 快照已过期
+caption-transfer = 把领导权转移给 { $target }
+caption-hands-over = 向 { $target } 发送 TimeoutNow
+caption-transfer-ended = 中止转移 · 已超时
+caption-is-handing-over = 拒绝客户端 · 正在转移领导权
+caption-loses-quorum = 退位 · 多数派没有响应
+caption-keeps-quorum = 仍是领导者 · 多数派有响应
+caption-skips = 跳过索引 { $id } · 已应用过
+caption-knows-answer = 立即回复 · 已应用过
+caption-client-unanswered = 没有回复客户端
+caption-reads = 为读取确认领导权
+caption-reads-later = 推迟读取 · 本任期尚无提交
+caption-read-answered = 回复读请求 · 领导权已确认
+caption-read-answered-here = 回复读请求 · 已应用到读索引
+caption-read-by-lease = 回复读请求 · 租约有效
+caption-asks-index = 向 { $leader } 询问读索引
+caption-index-requested = 读索引为 { $index }
+caption-confirms = 确认领导者 { $leader }
+caption-confirmed = { $follower } 已确认
+caption-late-read = 忽略 { $from } · 读取已结束
+caption-stale-request = 忽略 { $from } · 回复的是之前的任期
+caption-crashed = 崩溃 · 易失状态丢失
+caption-writes-first = 先持久化{ $what }
+caption-wrote = 已持久化{ $what }
+caption-write-failed = 停止 · 磁盘写入失败
+caption-lost-unwritten = 丢失{ $what } · 未持久化
+caption-deviates = 下一个回复由人为指定
+caption-wiped = 磁盘被清空
+caption-write-will-fail = 下一次写入将失败
+caption-restarted = 从持久状态重启
+caption-paused = 已暂停 · 消息排队等待
+caption-resumed = 恢复运行
+caption-booted = 以预设状态启动
+caption-timer-set = 手动设定计时器 · { $ms } ms
 
 ## The data of a disk write, as the object of “persists” or “loses”
 

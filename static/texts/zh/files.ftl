@@ -1,15 +1,15 @@
 ## Errors and warnings about saved runs, links and browser storage. See the English file for notes.
 
 run-too-long = 一次运行最多包含 { $most } 个事件
-run-too-many-acts = 一次运行最多包含 { $most } 条命令
+run-too-many-actions = 一次运行最多包含 { $most } 条命令
 run-out-of-order = 第 { $number } 条命令的顺序有误
-run-act = 第 { $number } 条命令：{ $refusal }
+run-action = 第 { $number } 条命令：{ $refusal }
 run-moment = 第 { $number } 个事件：{ $refusal }
 run-start = 初始状态无效：{ $why }
 start-servers = 服务器数量与设置不符
 start-time = 时间超出范围
-start-walls = 网络分区无效
-start-note = 此集群中不可能有传输中的消息 #{ $note }
+start-partitions = 网络分区无效
+start-message = 此集群中不可能有传输中的消息 #{ $note }
 start-too-many = 消息或客户端过多
 start-unsound = { $server } 处于 Raft 不可达的状态
 start-too-high = 任期不能超过 { $term }，索引不能超过 { $index }
@@ -46,7 +46,7 @@ file-most = 不能大于 { $most }
 file-most-items = 不能超过 { $most } 项
 file-long-name = 名称不能超过 { $most } 字节
 file-format = 应为 `{ $format }`
-file-from-the-future = 当前最高支持格式版本 { $known }，而该文件的版本为 { $version }；请升级 Raft Workshop 后再打开
+file-newer-version = 当前最高支持格式版本 { $known }，而该文件的版本为 { $version }；请升级 Raft Workshop 后再打开
 file-no-setting = 未知的设置
 file-out-of-order = 命令顺序有误，或位于最后一个事件之后
 file-too-much-work = 重放此运行耗时过长
@@ -54,19 +54,19 @@ file-no-words = 此命令无法用脚本语言表示
 file-start = 编码的初始状态已损坏或与设置不符
 
 link-not-a-link = 链接中不包含运行
-link-from-the-future = 当前最高支持格式版本 { $known }，而该链接的版本为 { $version }；请升级 Raft Workshop 后再打开
+link-newer-version = 当前最高支持格式版本 { $known }，而该链接的版本为 { $version }；请升级 Raft Workshop 后再打开
 link-cut = 链接被截断；请确认已完整复制
 link-altered = 链接已损坏；请从来源处重新复制
 link-too-long = 链接最多包含 { $most } 个字符；更长的运行请保存为文件
 link-too-many-moments = 链接最多容纳 { $most } 个事件；更长的运行请保存为文件
 link-too-much-work = 通过链接打开此运行耗时过长；请保存为文件
 link-run = 无法重放此运行：{ $why }
-link-unsayable = 第 { $number } 条命令无法编码到链接中
+link-unencodable = 第 { $number } 条命令无法编码到链接中
 
-store-from-the-future = 当前最高支持格式版本 { $known }，而该会话的版本为 { $version }；请升级 Raft Workshop 后再恢复
+store-newer-version = 当前最高支持格式版本 { $known }，而该会话的版本为 { $version }；请升级 Raft Workshop 后再恢复
 store-damaged = 保存的数据已损坏
 store-too-large = 此运行超过 { $most } 字节的存储上限
-store-unsayable = 分支 { $run } 的第 { $act } 条命令无法编码
+store-unencodable = 分支 { $run } 的第 { $act } 条命令无法编码
 store-no-room = 浏览器存储已满或不可用
 store-shown-left-out = { $others ->
     [0] 当前分支超过 { $most } 字节的存储上限；其他分支已保存

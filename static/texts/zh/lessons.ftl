@@ -127,7 +127,7 @@ limit-other = 执行其他操作
 
 story-offer = 第一次来？一分钟看懂 Raft
 story-show = 开始导览
-story-refuse = 不用了
+story-reject = 不用了
 story-next = 继续
 story-skip = 跳过
 story-free = 自由探索
@@ -159,11 +159,11 @@ task-read-here = 发送一个由 { $server } 自己处理的读请求。
 task-deliver = 投递{ $notes }。
 task-drop = 丢弃{ $notes }。
 task-duplicate = 复制{ $notes }。
-task-note = 消息 { $notes }
-task-newest-note = 最新的消息 { $notes }
-task-notes-from = 来自 { $server } 的所有消息
-task-notes-to = 发往 { $server } 的所有消息
-task-all-notes = 所有消息
+task-message = 消息 { $notes }
+task-newest-message = 最新的消息 { $notes }
+task-messages-from = 来自 { $server } 的所有消息
+task-messages-to = 发往 { $server } 的所有消息
+task-all-messages = 所有消息
 task-switch-on = 在“设置”中开启“{ $setting }”。
 task-switch-off = 在“设置”中关闭“{ $setting }”。
 task-switch-to = 在“设置”中把“{ $setting }”设为 { $value }。
@@ -185,16 +185,16 @@ task-learner =
     }
 task-transfer = 把领导权从 { $from } 转移给 { $to }。
 task-break = 关闭规则“{ $rule }”。
-task-mend = 恢复规则“{ $rule }”。
+task-restore = 恢复规则“{ $rule }”。
 task-hold = 开启“暂扣消息”。
 task-flow = 关闭“暂扣消息”。
 task-other = 执行这条命令：{ $command }。
 
 ## Hints, shown when a task has been waiting for a while
 
-hint-sheet = 点击该服务器，然后选择操作。
+hint-card = 点击该服务器，然后选择操作。
 hint-more = 点击该服务器，在它的详情中找到这个操作。
-hint-note = 点击高亮的消息，即可看到“投递”“丢弃”和“复制”。
+hint-message = 点击高亮的消息，即可看到“投递”“丢弃”和“复制”。
 hint-split = 点击高亮的按钮，把服务器分组，然后确认。
 hint-cut = 点击高亮的按钮，在打开的面板中选择链路。
 hint-members = 从菜单打开“成员”，选择服务器，然后确认。

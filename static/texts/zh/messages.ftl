@@ -2,32 +2,32 @@
 
 ## The first line of a card, at most 16 characters
 
-note-request-vote = RequestVote
-note-append-entries = AppendEntries
-note-vote-granted = ✓ 同意投票
-note-vote-refused = ✕ 拒绝投票
-note-accepted = ✓ 已接受
-note-rejected = ✕ 已拒绝
-note-promised = ✓ 会投票
-note-promise-refused = ✕ 不会投票
-note-stored = ✓ 分块已保存
-note-installed = ✓ 快照已安装
-note-confirmed = ✓ 已确认
+message-request-vote = RequestVote
+message-append-entries = AppendEntries
+message-vote-granted = ✓ 同意投票
+message-vote-rejected = ✕ 拒绝投票
+message-accepted = ✓ 已接受
+message-rejected = ✕ 已拒绝
+message-pre-voted = ✓ 会投票
+message-pre-vote-rejected = ✕ 不会投票
+message-stored = ✓ 分块已保存
+message-installed = ✓ 快照已安装
+message-confirmed = ✓ 已确认
 
 ## The second line of a card, at most 24 characters
 
-note-term = 任期 { $term }
-note-heartbeat = 心跳，任期 { $term }
-note-commit = leaderCommit { $commit }
-note-up-to = 直到索引 { $index }
-note-why-stale = 任期过期：{ $theirs } < { $ours }
-note-why-begun = 已处于任期 { $ours }
-note-why-voted = 已投给 { $other }
-note-why-behind = 日志不够新
-note-why-gap = 缺少前面的条目
-note-why-conflict = 日志冲突
-note-why-leader = { $leader } 仍是领导者
-note-why-chunk = 缺少分块
+message-term = 任期 { $term }
+message-heartbeat = 心跳，任期 { $term }
+message-commit = leaderCommit { $commit }
+message-up-to = 直到索引 { $index }
+message-why-stale = 任期过期：{ $theirs } < { $ours }
+message-why-begun = 已处于任期 { $ours }
+message-why-voted = 已投给 { $other }
+message-why-behind = 日志不够新
+message-why-gap = 缺少前面的条目
+message-why-conflict = 日志冲突
+message-why-leader = { $leader } 仍是领导者
+message-why-chunk = 缺少分块
 
 ## The description for screen readers. The fields have their names from the paper.
 

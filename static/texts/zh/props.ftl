@@ -98,10 +98,10 @@ props-rules-game = 游戏 { $number }
 props-rules-needs = 所需材料
 props-rules-steps = 玩法
 props-rules-end = 结束条件
-props-rules-talk = 讨论
+props-rules-discussion = 讨论
 props-rules-left-out = 游戏未涉及的内容
 props-game-0-title = 准备
-props-game-0-aim = 每位玩家扮演一台服务器。状态表记录它的状态，纸条就是消息。
+props-game-0-goal = 每位玩家扮演一台服务器。状态表记录它的状态，纸条就是消息。
 props-game-0-needs =
     编号牌，折好后放在碗里混匀
     每人一张状态表、一个角色牌和一张速查卡
@@ -118,11 +118,11 @@ props-game-0-steps =
     照着手里的纸条抄写，不要凭记忆。
     不用着急。主持人就像真实的网络，可以延迟或丢弃任何纸条。
 props-game-0-end = 每位玩家都有编号，并且是任期 0 的跟随者。
-props-game-0-talk =
+props-game-0-discussion =
     Raft 不能容忍说谎的服务器（拜占庭故障），所以请如实抄写。
     你能区分缓慢的服务器和崩溃的服务器吗？为什么不能？
 props-game-1-title = 日志复制
-props-game-1-aim = 领导者把一个单词逐个字母复制到所有日志。
+props-game-1-goal = 领导者把一个单词逐个字母复制到所有日志。
 props-game-1-needs =
     AppendEntries 纸条和回复
     一个只有主持人知道的三字母单词
@@ -135,12 +135,12 @@ props-game-1-steps =
     对每个字母重复以上步骤。纸条会带上领导者新的 commitIndex，跟随者据此提高自己的 commitIndex。
     最后一个字母之后，S1 发送带有最终 commitIndex 的心跳（不带条目的 AppendEntries）。
 props-game-1-end = 每份日志都有完整的单词，每个 commitIndex 都是 3。
-props-game-1-talk =
+props-game-1-discussion =
     谁发送 AppendEntries，谁只回复？为什么？
     主持人何时能确定字母不会丢失？谁最先知道？
     纸条丢了，S1 能怎么办？如果原来那张后来又到了，有影响吗？
 props-game-2-title = 领导者选举
-props-game-2-aim = 服务器在没有外部帮助的情况下选出领导者。
+props-game-2-goal = 服务器在没有外部帮助的情况下选出领导者。
 props-game-2-needs =
     RequestVote 纸条和回复
     用作心跳的 AppendEntries 纸条
@@ -154,12 +154,12 @@ props-game-2-steps =
     获得 { $players } 票中 { $majority } 票（含自己的）的候选人成为领导者。它转动角色牌，立即向所有人发送心跳（不带条目的 AppendEntries）。
     收到心跳且其任期不比你的低时，成为跟随者，重新掷骰子决定超时。
 props-game-2-end = 一台服务器成为领导者，其余服务器在同一任期跟随它。
-props-game-2-talk =
+props-game-2-discussion =
     假设你刚回复“是”就崩溃并重启。为什么必须先记录投票再回复？
     候选人也投票吗？投给谁？
     为什么需要多数派？一个任期可能有两个领导者吗？
 props-game-3-title = 选票瓜分
-props-game-3-aim = 选举无人获胜，随机超时打破僵局。
+props-game-3-goal = 选举无人获胜，随机超时打破僵局。
 props-game-3-needs =
     RequestVote 纸条和回复
     用作心跳的 AppendEntries 纸条
@@ -173,12 +173,12 @@ props-game-3-steps =
     每个候选人重新掷骰子决定超时，主持人报数。最先超时的人在下一个任期发起选举。
     更高的任期让其他人都成为跟随者，可以再次投票。重新计票。
 props-game-3-end = 选出领导者，通常在一两个任期之后。
-props-game-3-talk =
+props-game-3-discussion =
     如果所有超时总是相同，会怎样？
     候选人为什么不能直接商量出一个胜者？
     { $players } 台服务器中最多几台故障，仍能选出领导者？
 props-game-4-title = 回滚
-props-game-4-aim = 新领导者覆盖一个从未提交的条目。
+props-game-4-goal = 新领导者覆盖一个从未提交的条目。
 props-game-4-needs =
     空白状态表，各类纸条和回复
     一根绳子或一排书，用来表示网络分区
@@ -192,12 +192,12 @@ props-game-4-steps =
     S2 把索引 1（任期 1）之后的条目发给 S1。该条目匹配，但 X（任期 1）与 B（任期 2）冲突。S1 擦除 X，追加 B，回复“是”。
     跟随者缺少前一个条目时回复“否”，领导者就往前退一个条目重试。
 props-game-4-end = 每份日志都是 A 和 B。X 消失了，但它从未向客户端确认过。
-props-game-4-talk =
+props-game-4-discussion =
     有一段时间存在两个领导者。为什么这是安全的？
     客户端对 X 知道些什么？它该怎么做？
     B 会以同样的方式丢失吗？那需要谁当选，谁又会拒绝投票给它？
 props-game-5-title = 联合共识
-props-game-5-aim = 集群在持续运行的同时变更成员。
+props-game-5-goal = 集群在持续运行的同时变更成员。
 props-game-5-needs =
     空白状态表，AppendEntries 纸条和回复
     两份所有人可见的名单：旧成员 { $old }；新成员 { $new }
@@ -210,7 +210,7 @@ props-game-5-steps =
     S1 追加并复制只含新名单的 C-new。追加了它的服务器不再使用旧名单。
     { $players } 份日志中有 { $majority } 份存有 C-new 时，它即已提交，变更完成。
 props-game-5-end = C-new 已提交，成员为 { $new }。
-props-game-5-talk =
+props-game-5-discussion =
     如果每台服务器在不同时刻直接从旧名单切换到新名单，会怎样？谁能选出谁？
     如果 S1 在 C-old,new 和 C-new 之间崩溃，谁能当选？需要哪些选票？
 props-game-5-left-out =

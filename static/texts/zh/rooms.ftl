@@ -17,7 +17,7 @@ room-kept = 所有人离开 { $hours } 小时后，房间将被删除。
 
 ## The presenter
 
-room-to-table = 返回集群
+room-to-group = 返回集群
 room-people =
     { $count ->
         [0] 还没有参与者
@@ -28,7 +28,7 @@ room-guest = 访客 { $number }
 room-lots = 分配服务器
 room-unseat = 取消分配
 room-happens = 错误回复照样生效
-room-table = 第 { $number } 组
+room-group = 第 { $number } 组
 room-ahead = 领先
 room-rules = 答题设置
 room-most = 共用服务器按多数作答
@@ -55,7 +55,7 @@ room-free = 无人扮演的服务器
 room-sit = 扮演这台服务器
 room-away = 你已不再跟随主持人的画面。
 room-live = 跟随主持人
-room-notes = 发件箱
+room-messages = 发件箱
 room-hand = 发送 { $note }
 room-handed = 已发送，课程进行到这一步时才会投递。
 room-voted = 已收到你的答案，公布之前仍可修改。
@@ -67,7 +67,7 @@ room-try = 自己试试
 room-replayed = 此页面曾与房间不同步，现已恢复。
 room-differs = 此页面与房间不同步，请刷新。
 room-replay-differs = 该房间的重放与原始运行不一致，可能是因为它是按旧版规则记录的
-room-untold = 本次运行过长，无法同步到房间。请新建集群。
+room-unsent = 本次运行过长，无法同步到房间。请新建集群。
 room-lost = 正在重新连接…
 room-storage-full = 房间服务器的磁盘已满。释放空间后，房间会自动恢复。
 room-storage-unavailable = 房间服务器无法访问存储。存储恢复后，房间会自动恢复。

@@ -18,8 +18,8 @@ keys-seat-answer = 扮演服务器时：提交答案或继续
 ## The input and the server's state. Fields that Figure 2 names are not translated.
 
 seat-title = { $server } 会怎么做？
-seat-note = 收到的消息
-seat-sheet = { $server } 的状态
+seat-message = 收到的消息
+seat-state = { $server } 的状态
 seat-way = { $from } 发给 { $to }
 seat-timeout = 选举超时
 seat-timeout-why = { $server } 未能及时收到领导者的消息。

@@ -195,7 +195,7 @@ pub fn a_whole_talk(engine: Engine) {
     phone.open_on_phone(&format!("{}?lang=en&room={}", host.url, speaker.data("room")));
     phone.type_into(".room-join input", "Ann");
     phone.click(".room-join button", t!("room-join"));
-    speaker.click("button", t!("room-to-table"));
+    speaker.click("button", t!("room-to-group"));
     assert_question_shown(&phone);
     let choice = format!(
         "[...document.querySelectorAll('button')].find(it => it.textContent.includes({RIGHT_CHOICE:?}))"

@@ -115,9 +115,9 @@ impl Page {
 
     /// Returns the history of recent events, newest first. Opens the History tab if necessary.
     pub fn narration(&self) -> String {
-        if !self.has("log", t!("why-title")) {
-            self.find("tab", t!("why-title")).click();
+        if !self.has("log", t!("explanation-title")) {
+            self.find("tab", t!("explanation-title")).click();
         }
-        self.find("log", t!("why-title")).text()
+        self.find("log", t!("explanation-title")).text()
     }
 }

@@ -15,8 +15,8 @@ use hyper::{HeaderMap, Request, Response, StatusCode};
 use hyper_util::rt::TokioIo;
 use room::limits::MAX_MESSAGE_BYTES;
 use room::{
-    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HEARTBEAT_QUERY, HostTrouble, JOURNAL_QUERY,
-    Outage, PageId, RoomRefusal, ToHost,
+    FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HEARTBEAT_QUERY, HostError, JOURNAL_QUERY, Outage,
+    PageId, RoomRefusal, ToHost,
 };
 use tokio::io::{self, AsyncWriteExt};
 use tokio::sync::mpsc;
@@ -137,7 +137,7 @@ impl Connection {
                 message = self.socket.next() => {
                     let message = match message {
                         Some(Ok(Message::Text(text))) => Some(ToHost::read(&text)),
-                        Some(Ok(Message::Binary(_))) => Some(Err(HostTrouble::Unreadable)),
+                        Some(Ok(Message::Binary(_))) => Some(Err(HostError::Unreadable)),
                         Some(Ok(Message::Close(_))) | None => return Ok(None),
                         Some(Ok(_)) => None,
                         Some(Err(error)) => return self.reject(&error).await,
@@ -163,11 +163,11 @@ impl Connection {
     async fn reject(&mut self, error: &Error) -> anyhow::Result<Option<CloseFrame>> {
         let (reply, frame) = match error {
             Error::Capacity(_) => (
-                HostTrouble::Refused(RoomRefusal::TooLong),
+                HostError::Refused(RoomRefusal::TooLong),
                 close_frame(CloseCode::Size, "message too long"),
             ),
             Error::Utf8(_) => {
-                (HostTrouble::Unreadable, close_frame(CloseCode::Invalid, "invalid UTF-8"))
+                (HostError::Unreadable, close_frame(CloseCode::Invalid, "invalid UTF-8"))
             }
             _ => return Ok(None),
         };

@@ -36,7 +36,7 @@ pub fn is_stream_full(error: &jetstream::Error) -> bool {
 /// Stops serving an unreadable room and logs a warning. The warning omits the parse error, which
 /// could quote a participant's name or token.
 pub fn set_aside(host: &mut RoomHost, code: &str) {
-    if host.set_aside(code) {
+    if host.quarantine(code) {
         print_diagnostic(format_args!(
             "warning: skipping room {}: its records are damaged or were written by a newer version; \
              they remain in the store",

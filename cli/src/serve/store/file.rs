@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, anyhow, ensure};
 use redb::{Database, ReadableDatabase, ReadableTable, TableDefinition, WriteTransaction};
-use room::{RoomHost, ToKeep};
+use room::{RoomHost, StoreOp};
 
 use super::failure::set_aside;
 use crate::output::print_diagnostic;
@@ -94,11 +94,11 @@ impl FileStore {
     }
 
     /// Writes the records atomically and syncs them to disk.
-    pub fn save(&mut self, records: &[ToKeep]) -> Result<()> {
+    pub fn save(&mut self, records: &[StoreOp]) -> Result<()> {
         let database = self.database.take().context("the store is closed")?;
         write_records(&database, records).map_err(|error| self.error("write to", error))?;
         self.database = Some(database);
-        self.needs_erase |= records.iter().any(|record| matches!(record, ToKeep::Gone { .. }));
+        self.needs_erase |= records.iter().any(|record| matches!(record, StoreOp::Gone { .. }));
         Ok(())
     }
 
@@ -216,7 +216,7 @@ fn read_rooms(database: &Database, host: &mut RoomHost) -> Result<(), redb::Erro
     Ok(())
 }
 
-fn write_records(database: &Database, records: &[ToKeep]) -> Result<(), redb::Error> {
+fn write_records(database: &Database, records: &[StoreOp]) -> Result<(), redb::Error> {
     let transaction = database.begin_write()?;
     {
         let mut rooms = transaction.open_table(ROOMS)?;
@@ -224,12 +224,12 @@ fn write_records(database: &Database, records: &[ToKeep]) -> Result<(), redb::Er
         for record in records {
             let code = record.code();
             match record {
-                ToKeep::Entry { number, text, .. } => {
+                StoreOp::Entry { number, text, .. } => {
                     entries.insert((code, *number), &**text)?;
                     continue;
                 }
-                ToKeep::Room { text, .. } => drop(rooms.insert(code, &**text)?),
-                ToKeep::Gone { .. } => {
+                StoreOp::Room { text, .. } => drop(rooms.insert(code, &**text)?),
+                StoreOp::Gone { .. } => {
                     rooms.remove(code)?;
                     transaction.open_table(META)?.insert(NEEDS_ERASE_KEY, 1)?;
                 }

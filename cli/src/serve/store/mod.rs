@@ -8,7 +8,7 @@ use std::future;
 use std::path::Path;
 
 use anyhow::Result;
-use room::{HostFacts, RoomHost, ToKeep};
+use room::{HostConfig, RoomHost, StoreOp};
 
 pub use self::failure::classify;
 use self::file::FileStore;
@@ -47,7 +47,7 @@ impl Store {
     ///
     /// # Errors
     /// Fails if the store as a whole is unavailable.
-    pub async fn load(&mut self, config: &HostFacts) -> Result<RoomHost> {
+    pub async fn load(&mut self, config: &HostConfig) -> Result<RoomHost> {
         let mut host = RoomHost::new(config.clone());
         match self {
             Self::File(store) => store.load(&mut host)?,
@@ -61,7 +61,7 @@ impl Store {
     ///
     /// # Errors
     /// Fails if the store cannot be written. The caller then cannot know which records were stored.
-    pub async fn save(&mut self, records: &[ToKeep]) -> Result<bool> {
+    pub async fn save(&mut self, records: &[StoreOp]) -> Result<bool> {
         match self {
             _ if records.is_empty() => Ok(true),
             Self::File(store) => store.save(records).map(|()| true),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, EnvelopeId, Settings};
-use script::{Error, Instruction, NoteAct, Played, Runner, Statement};
+use script::{AppliedChange, Error, Instruction, MessageOp, Runner, Statement};
 
 /// A script and the progress through it.
 #[derive(Clone, Debug)]
@@ -61,12 +61,12 @@ impl Program {
     ///
     /// # Errors
     /// Returns the error of the first line that fails.
-    pub fn run_setup(&mut self) -> Result<Vec<Played>, Error> {
+    pub fn run_setup(&mut self) -> Result<Vec<AppliedChange>, Error> {
         let (played, result) = self.record(None, |program, runner| {
             program.play_setup_lines(runner)?;
             program.check_reachable(runner)
         });
-        let fresh = Played::Fresh(Settings::default(), Vec::new());
+        let fresh = AppliedChange::Fresh(Settings::default(), Vec::new());
         result.map(|()| [fresh].into_iter().chain(played).collect())
     }
 
@@ -74,7 +74,7 @@ impl Program {
     ///
     /// # Errors
     /// Returns the error of the first line that fails.
-    pub(crate) fn run_setup_on(&mut self, cluster: &Cluster) -> Result<Vec<Played>, Error> {
+    pub(crate) fn run_setup_on(&mut self, cluster: &Cluster) -> Result<Vec<AppliedChange>, Error> {
         let (played, result) = self.record(Some(cluster), Self::play_setup_lines);
         result.map(|()| played)
     }
@@ -82,7 +82,7 @@ impl Program {
     /// Runs the next line on `cluster`, together with the `expect` lines that follow it. Returns
     /// the resulting commands and the first error. After an error, the script stays at the failed
     /// line.
-    pub(crate) fn play(&mut self, cluster: &Cluster) -> (Vec<Played>, Result<(), Error>) {
+    pub(crate) fn play(&mut self, cluster: &Cluster) -> (Vec<AppliedChange>, Result<(), Error>) {
         self.record(Some(cluster), Self::play_lines)
     }
 
@@ -103,7 +103,7 @@ impl Program {
         &mut self,
         cluster: Option<&Cluster>,
         run: fn(&mut Self, &mut Runner) -> Result<(), Error>,
-    ) -> (Vec<Played>, Result<(), Error>) {
+    ) -> (Vec<AppliedChange>, Result<(), Error>) {
         let mut runner = self.runner.take().map_or_else(|| self.new_runner(), Rc::unwrap_or_clone);
         if let Some(cluster) = cluster {
             runner.adopt(cluster.clone());
@@ -124,7 +124,7 @@ impl Program {
             let command = match &line.command {
                 Instruction::Run(_) => &Instruction::Run(0),
                 command @ Instruction::Trouble(_) => command,
-                command if command.sets_the_stage() => command,
+                command if command.is_setup() => command,
                 _ => continue,
             };
             // A line can fail here only because this cluster has not run the other lines.
@@ -145,7 +145,7 @@ impl Program {
     /// Fails if the setup lines produced a cluster state that Raft could never reach. The check is
     /// skipped while the script still has servers to set up.
     fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
-        let is_setup_done = self.next_line().is_none_or(|line| line.command.begins());
+        let is_setup_done = self.next_line().is_none_or(|line| line.command.starts_simulation());
         let last = self.lines[..self.lines_run].last().filter(|_| is_setup_done);
         last.map_or(Ok(()), |line| line.check_reachable(runner))
     }
@@ -170,7 +170,7 @@ impl Program {
     /// Returns the message that the next line delivers, if it delivers exactly one.
     #[must_use]
     pub fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
-        let Instruction::Notes(NoteAct::Deliver, selector) = &self.next_line()?.command else {
+        let Instruction::Notes(MessageOp::Deliver, selector) = &self.next_line()?.command else {
             return None;
         };
         let mut runner = Runner::new();
@@ -184,6 +184,6 @@ impl Program {
 
 fn is_setup(command: &Instruction) -> bool {
     let is_rule = |command: &Command| matches!(command, Command::Break(_) | Command::Mend(_));
-    command.sets_the_stage()
+    command.is_setup()
         || matches!(command, Instruction::Apply { commands, .. } if commands.iter().all(is_rule))
 }

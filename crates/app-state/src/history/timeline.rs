@@ -188,7 +188,7 @@ impl Timeline {
 
     /// Returns whether a command is recorded at the current position, earlier than `at`.
     pub(super) fn has_command_before(&self, at: Micros) -> bool {
-        let acts = self.history.branch().acts();
+        let acts = self.history.branch().commands();
         let here = &acts[acts.partition_point(|act| act.after < self.position)..];
         let next = here.iter().find(|act| act.is_moment());
         next.is_some_and(|act| act.after == self.position && act.at < at)
@@ -301,7 +301,7 @@ impl Timeline {
     /// size limits.
     pub(crate) fn check(&self, command: &Command) -> Result<(), Notice> {
         self.cluster.check(command).map_err(Notice::Rejected)?;
-        self.history.check_room(self.position, &self.cluster, command).map_err(limit_notice)
+        self.history.check_capacity(self.position, &self.cluster, command).map_err(limit_notice)
     }
 
     /// Checks that another step in `mode` would not exceed the run's size limits. A change of mode
@@ -312,7 +312,7 @@ impl Timeline {
             return Ok(());
         }
         let cluster = in_mode(&self.cluster, mode);
-        self.history.check_room(self.position, &cluster, &Command::Step).map_err(limit_notice)
+        self.history.check_capacity(self.position, &cluster, &Command::Step).map_err(limit_notice)
     }
 
     fn recent_moments(&self) -> Rc<VecDeque<Rc<Moment>>> {
@@ -412,7 +412,7 @@ impl Timeline {
         self.position = moment.place;
         // Stepping back over a user's command cancels that command. Fork here so that it is not
         // replayed. A script's command is cancelled only together with its whole line.
-        if self.history.branch().is_act(self.position) && !self.is_within_line() {
+        if self.history.branch().is_command(self.position) && !self.is_within_line() {
             self.fork();
         }
         if self.past.len() * 2 < RECENT_MOMENTS && self.past.len() < self.position as usize {
@@ -579,7 +579,7 @@ impl Timeline {
     pub(crate) fn mirror(&mut self, run: &Run, keep_old: bool) -> Result<u64, RunError> {
         let (branch, len) = (self.branch_id(), self.history.branch().len());
         let history = self.history_mut();
-        let kept = if keep_old { history.follow_beside(run) } else { history.follow(run) }?;
+        let kept = if keep_old { history.follow_on_new_branch(run) } else { history.follow(run) }?;
         // Another tab has changed the run, so this tab's script no longer describes it.
         if self.branch_id() == branch && (kept, run.moments) != (len, len) {
             self.programs.swap(branch, None);

@@ -19,7 +19,7 @@ mod stored;
 use std::rc::Rc;
 
 use lesson::{Curriculum, Lesson, PlanProgress, Track};
-use share::store::StoredReading;
+use share::store::StoredLesson;
 
 pub use self::reading::Reading;
 pub(crate) use self::reading::{LessonPosition, Replay};
@@ -85,7 +85,7 @@ pub struct Lessons {
     /// Set together with the curriculum, once the lessons have loaded.
     recognizer: Option<&'static StepRecognizer>,
     /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
-    progress_to_resume: Option<Rc<StoredReading>>,
+    progress_to_resume: Option<Rc<StoredLesson>>,
     /// The Markdown of that lesson, if it is a custom one.
     source_to_resume: Option<Rc<str>>,
     /// Whether a story advances by itself.
@@ -193,11 +193,11 @@ impl Lessons {
         let reading = self.story().filter(|reading| self.autoplays && !is_waiting(reading))?;
         let page = reading.current_page();
         let pause = match reading.steps() {
-            (0, _) => PAGE_LEAD_IN_MS + page.letters() as u32 * MS_PER_CHAR,
+            (0, _) => PAGE_LEAD_IN_MS + page.display_width() as u32 * MS_PER_CHAR,
             _ if reading.is_over() => END_MS,
             _ => PAUSE_MS,
         };
-        let chars = if reading.is_explained() { page.explanation_letters() } else { 0 };
+        let chars = if reading.is_explained() { page.explanation_width() } else { 0 };
         Some(pause + chars as u32 * MS_PER_CHAR)
     }
 
@@ -279,7 +279,7 @@ impl Lessons {
     }
 
     /// Returns the progress to save, including progress that has not been resumed yet.
-    pub(crate) fn stored(&self) -> Option<StoredReading> {
+    pub(crate) fn stored(&self) -> Option<StoredLesson> {
         self.reading()
             .map(Reading::to_stored)
             .or_else(|| self.progress_to_resume.as_deref().cloned())
@@ -393,7 +393,7 @@ impl Lessons {
         self.autoplays = autoplays;
     }
 
-    pub(crate) fn set_progress_to_resume(&mut self, progress: Option<StoredReading>) {
+    pub(crate) fn set_progress_to_resume(&mut self, progress: Option<StoredLesson>) {
         self.progress_to_resume = progress.map(Rc::new);
     }
 
@@ -401,7 +401,7 @@ impl Lessons {
         self.source_to_resume = source;
     }
 
-    pub(crate) fn take_progress_to_resume(&mut self) -> Option<Rc<StoredReading>> {
+    pub(crate) fn take_progress_to_resume(&mut self) -> Option<Rc<StoredLesson>> {
         self.progress_to_resume.take()
     }
 }

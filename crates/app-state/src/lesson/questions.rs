@@ -19,7 +19,7 @@ impl Reading {
     /// Returns the user's answer to the page's question.
     #[must_use]
     pub fn answer(&self) -> PageAnswer {
-        self.current.answers.to(self.current.page, self.current.is_repeated)
+        self.current.answers.get(self.current.page, self.current.is_repeated)
     }
 
     /// Returns whether the page has a question that is still open: the user has not answered it
@@ -58,7 +58,7 @@ impl Reading {
     /// missed question is repeated until it is answered correctly or its answer is revealed.
     fn next_missed_question(&self) -> Option<&Checkpoint> {
         let is_pending = |answer: &&PageAnswer| {
-            let second_try = self.current.answers.to(answer.page, true);
+            let second_try = self.current.answers.get(answer.page, true);
             self.has_wrong_choice(answer)
                 && !second_try.is_settled(self.lesson.pages[answer.page].choices())
         };
@@ -113,6 +113,6 @@ impl Reading {
     }
 
     fn save_answer(&mut self, answer: PageAnswer) {
-        Rc::make_mut(&mut self.current.answers).keep(answer);
+        Rc::make_mut(&mut self.current.answers).insert(answer);
     }
 }

@@ -10,11 +10,12 @@ use std::rc::Rc;
 use lesson::{Answers, Lesson, Page, Target};
 use raft::{ServerId, ServerSet};
 use script::{
-    ActCounts, ActLimits, Conditions, Instruction, NoteAct, NoteFilter, Runner, Selector, Statement,
+    ActionCounts, ActionLimits, Conditions, Instruction, MessageFilter, MessageOp, Runner,
+    Selector, Statement,
 };
 
 use crate::history::{Cursor, Timeline};
-use crate::line::{LineReplay, PageProgress, count_steps};
+use crate::script_line::{LineReplay, PageProgress, count_steps};
 use crate::seat::Verdict;
 
 /// A lesson and the progress through it.
@@ -142,7 +143,7 @@ impl Reading {
     #[must_use]
     pub fn steps(&self) -> (usize, usize) {
         let page = self.current_page();
-        let opening = if self.current.is_repeated { page.lines.len() } else { page.opening() };
+        let opening = if self.current.is_repeated { page.lines.len() } else { page.setup_len() };
         (self.current.progress.steps(&page.lines, opening), count_steps(&page.lines[opening..]))
     }
 
@@ -165,7 +166,7 @@ impl Reading {
     /// Returns the limits on the commands that the user may use to reach the goal, or `None` once
     /// the goal has been reached.
     #[must_use]
-    pub fn limits(&self) -> Option<&ActLimits> {
+    pub fn limits(&self) -> Option<&ActionLimits> {
         self.goal()?;
         self.current_page().limits()
     }
@@ -173,13 +174,13 @@ impl Reading {
     /// Counts the commands executed since the page's goal was set, except for those that were
     /// undone.
     #[must_use]
-    pub fn commands_used(&self, timeline: &Timeline) -> ActCounts {
-        let mut used = ActCounts::default();
+    pub fn commands_used(&self, timeline: &Timeline) -> ActionCounts {
+        let mut used = ActionCounts::default();
         let Some(start) = self.goal_start(self.checkpoints()) else {
             return used;
         };
         let since_start = start.cursor.position..timeline.position();
-        let commands = timeline.history().branch().acts().iter();
+        let commands = timeline.history().branch().commands().iter();
         commands
             .filter(|recorded| since_start.contains(&recorded.after))
             .for_each(|recorded| used.count(&recorded.command));
@@ -224,7 +225,8 @@ impl Reading {
         let end = self.current.progress.next();
         let start = if before.page == self.current.page { before.progress.next() } else { 0 };
         let lines = self.current_page().lines.get(start..end).unwrap_or_default();
-        let drop_all = Instruction::Notes(NoteAct::Drop, Selector::Matching(NoteFilter::default()));
+        let drop_all =
+            Instruction::Notes(MessageOp::Drop, Selector::Matching(MessageFilter::default()));
         lines.iter().any(|line| line.command == drop_all)
     }
 
@@ -298,7 +300,7 @@ impl Reading {
     pub(crate) fn mentioned_server(&self, servers: usize) -> Option<ServerId> {
         let requested = self.requested_action().map(Target::of_command).unwrap_or_default();
         let targets = requested.into_iter().chain(self.current_page().targets());
-        targets.filter_map(|target| target.on_sheet_of()).find(|server| server.slot() < servers)
+        targets.filter_map(|target| target.card_server()).find(|server| server.slot() < servers)
     }
 
     pub(crate) fn lesson_position(&self) -> LessonPosition {

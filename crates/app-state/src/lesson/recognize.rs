@@ -2,11 +2,11 @@
 //! in any order, and with any controls that have the same effect as the page's script lines.
 
 use cluster::{Cluster, Envelope};
-use script::{Instruction, NoteAct, NoteFilter, Runner, Selector, Statement};
+use script::{Instruction, MessageFilter, MessageOp, Runner, Selector, Statement};
 
 use super::reading::{Reading, strip_you_prefix};
 use crate::history::Timeline;
-use crate::line::PageProgress;
+use crate::script_line::PageProgress;
 
 /// Recognizes steps that were done out of order. It wraps a function pointer so that the
 /// recognition code can be left out of the initial download and fetched later with the lessons.
@@ -146,11 +146,12 @@ fn coverage(instruction: &Instruction, before: &Runner, after: &Cluster) -> Opti
         Instruction::Notes(verb, Selector::Matching(filter)) => {
             (*verb, *filter, if filter.names_one_link() { Coverage::All } else { Coverage::Part })
         }
-        Instruction::Settle => (NoteAct::Deliver, NoteFilter::default(), Coverage::Part),
+        Instruction::Settle => (MessageOp::Deliver, MessageFilter::default(), Coverage::Part),
         _ => return None,
     };
     let single = |message: &Envelope| Instruction::Notes(verb, Selector::Number(message.id));
-    let mut matching = before.cluster().network().envelopes().iter().filter(|it| filter.fits(it));
+    let mut matching =
+        before.cluster().network().envelopes().iter().filter(|it| filter.matches(it));
     matching
         .any(|it| cluster_after(&single(it), before).as_ref() == Some(after))
         .then_some(coverage)

@@ -5,17 +5,19 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Command, EnvelopeId};
 use lesson::is_step;
-use script::{Instruction, NoteAct, Played, Runner};
+use script::{AppliedChange, Instruction, MessageOp, Runner};
 
 use super::reading::{Checkpoint, Reading, Replay};
 use crate::history::{Cursor, Timeline};
-use crate::line::{CompletedLine, LineReplay, LineSource, PageProgress, count_steps, takes_time};
+use crate::script_line::{
+    CompletedLine, LineReplay, LineSource, PageProgress, count_steps, takes_time,
+};
 use crate::seat::Verdict;
 
 impl Reading {
     /// Returns the message that the next line delivers, if it delivers exactly one.
     pub(crate) fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
-        let Instruction::Notes(NoteAct::Deliver, selector) = self.next_instruction()? else {
+        let Instruction::Notes(MessageOp::Deliver, selector) = self.next_instruction()? else {
             return None;
         };
         match self.runner_on(cluster).select(selector).ok()?[..] {
@@ -42,7 +44,7 @@ impl Reading {
     /// Returns the number of steps that run when the page opens.
     pub(crate) fn opening_steps(&self) -> usize {
         let page = self.current_page();
-        count_steps(&page.lines[..page.opening()])
+        count_steps(&page.lines[..page.setup_len()])
     }
 
     /// Computes the commands for the next `steps` steps and the setup lines that follow them.
@@ -89,8 +91,8 @@ impl Reading {
             return None;
         }
         // A lesson that does not set up a cluster gets the default one.
-        let default_cluster =
-            is_first.then(|| Played::Fresh(*current.runner.cluster().settings(), Vec::new()));
+        let default_cluster = is_first
+            .then(|| AppliedChange::Fresh(*current.runner.cluster().settings(), Vec::new()));
         let played = default_cluster.into_iter().chain(runner.take_record()).collect();
         let uses_clock = first_step.is_some_and(takes_time);
         let (runner, is_step) = (Rc::new(runner), steps > 0 && !is_opening);

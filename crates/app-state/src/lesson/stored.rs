@@ -9,11 +9,11 @@ use lesson::{Answers, Lesson, PageAnswer};
 use raft::ServerSet;
 use room::ShownLesson;
 use script::{Instruction, Runner};
-use share::store::{StoredReading, StoredTurn};
+use share::store::{StoredCheckpoint, StoredLesson};
 
 use super::reading::{Checkpoint, Reading};
 use crate::history::Cursor;
-use crate::line::PageProgress;
+use crate::script_line::PageProgress;
 
 impl Reading {
     /// Returns whether the user has done a step of this page out of order or after other commands.
@@ -25,23 +25,23 @@ impl Reading {
 
     /// Returns the progress to save. Steps done out of order and repeated questions are omitted, so
     /// the lesson resumes just before them.
-    pub(crate) fn to_stored(&self) -> StoredReading {
+    pub(crate) fn to_stored(&self) -> StoredLesson {
         let saved = |checkpoint: &Checkpoint| {
             let Cursor { branch, position, at, mode } = checkpoint.cursor;
             let (page, line) = (checkpoint.page, checkpoint.progress.line_if_in_order()?);
-            Some(StoredTurn { page, line, branch, place: position, at, mode })
+            Some(StoredCheckpoint { page, line, branch, place: position, at, mode })
         };
-        let mut checkpoints: Vec<StoredTurn> =
+        let mut checkpoints: Vec<StoredCheckpoint> =
             self.checkpoints().filter(|it| !it.is_repeated).filter_map(saved).collect();
         // Revealing an answer creates a duplicate checkpoint.
         checkpoints.dedup();
         let (slug, answers) =
             (self.lesson.slug.as_str().into(), Answers::clone(&self.current.answers));
-        StoredReading { slug, shut: self.is_closed, turns: checkpoints, answers }
+        StoredLesson { slug, shut: self.is_closed, turns: checkpoints, answers }
     }
 
     /// Restores saved progress. Returns `None` if the progress no longer fits the lesson's pages.
-    pub(crate) fn from_stored(lesson: &Rc<Lesson>, stored: &StoredReading) -> Option<Self> {
+    pub(crate) fn from_stored(lesson: &Rc<Lesson>, stored: &StoredLesson) -> Option<Self> {
         let mut reading = rebuild(lesson, &stored.turns, &stored.answers)?;
         reading.current.answers = Rc::new(stored.answers.clone());
         reading.is_closed = stored.shut;
@@ -69,7 +69,7 @@ impl Reading {
     pub(crate) fn from_remote(
         current: Option<&Self>,
         lesson: &Rc<Lesson>,
-        mut checkpoints: Vec<StoredTurn>,
+        mut checkpoints: Vec<StoredCheckpoint>,
         remote: &ShownLesson,
         branch: BranchId,
     ) -> Option<Self> {
@@ -88,12 +88,12 @@ impl Reading {
             !it.is_closed && ours == (page, line, is_answered)
         });
         let mode = if is_holding { Mode::Hold } else { Mode::Flow };
-        let saved = StoredTurn { page, line, branch, place: position, at, mode };
+        let saved = StoredCheckpoint { page, line, branch, place: position, at, mode };
         if is_at_same_line && (has_diverged || checkpoints.last() == Some(&saved)) {
             return None;
         }
         let mut answers = current.map(|it| it.current.answers.up_to(page)).unwrap_or_default();
-        answers.keep(PageAnswer { is_shown: is_answered, ..answers.to(page, false) });
+        answers.insert(PageAnswer { is_shown: is_answered, ..answers.get(page, false) });
         checkpoints.retain(|saved| (saved.page, saved.line) < (page, line));
         checkpoints.push(saved);
         rebuild(lesson, &checkpoints, &answers)
@@ -102,7 +102,11 @@ impl Reading {
 
 /// Rebuilds a [`Reading`] from saved checkpoints by running the lesson's script. Returns `None` if
 /// there are no checkpoints or they do not fit the lesson.
-fn rebuild(lesson: &Rc<Lesson>, checkpoints: &[StoredTurn], answers: &Answers) -> Option<Reading> {
+fn rebuild(
+    lesson: &Rc<Lesson>,
+    checkpoints: &[StoredCheckpoint],
+    answers: &Answers,
+) -> Option<Reading> {
     let mut runner = Runner::new();
     let mut seats = ServerSet::default();
     let (mut page, mut line) = (0, 0);
@@ -123,7 +127,7 @@ fn rebuild(lesson: &Rc<Lesson>, checkpoints: &[StoredTurn], answers: &Answers) -
         if (page, line) != (saved.page, saved.line) || lesson.pages.len() <= page {
             return None;
         }
-        let StoredTurn { branch, place: position, at, mode, .. } = *saved;
+        let StoredCheckpoint { branch, place: position, at, mode, .. } = *saved;
         trail.push(Checkpoint {
             page,
             progress: PageProgress::up_to(line),

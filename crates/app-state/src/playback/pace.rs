@@ -44,7 +44,7 @@ impl Pace {
         };
 
         let envelopes = cluster.network().envelopes().iter();
-        let mut in_transit = envelopes.filter(|envelope| !cluster.waits(envelope)).peekable();
+        let mut in_transit = envelopes.filter(|envelope| !cluster.is_blocked(envelope)).peekable();
         let is_quiet = in_transit.peek().is_none();
         let next = cluster.next();
         let mut notable = in_transit.filter(|it| is_notable(cluster, it)).peekable();

@@ -15,7 +15,7 @@ use raft::ServerSet;
 
 pub use self::prompt::{Prompt, Verdict};
 use crate::history::Timeline;
-use crate::line::LineReplay;
+use crate::script_line::LineReplay;
 
 /// The seats that the user has taken, and the results so far.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -69,7 +69,7 @@ impl Seats {
 
     /// Grades the answers and adds them to the score.
     pub(crate) fn grade(&mut self, turn: &Turn, answers: Vec<Answer>) -> Vec<(Answer, bool)> {
-        let grades = turn.marks(&answers);
+        let grades = turn.grade(&answers);
         Rc::make_mut(&mut self.score).count(turn, &grades);
         answers.into_iter().zip(grades).collect()
     }

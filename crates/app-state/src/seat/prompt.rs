@@ -9,7 +9,7 @@ use cluster::{Cluster, Deviation, EnvelopeId, Mode};
 use lesson::seat::{Answer, Question, SeatResponse, Turn};
 
 use crate::history::Timeline;
-use crate::line::LineReplay;
+use crate::script_line::LineReplay;
 
 /// An input that is waiting at a seat for the user's answers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -48,7 +48,7 @@ impl Prompt {
     }
 
     pub(crate) fn is_for_message(&self, message: EnvelopeId) -> bool {
-        self.turn.note().is_some_and(|it| it.id == message)
+        self.turn.message().is_some_and(|it| it.id == message)
     }
 
     pub(crate) fn choose(&mut self, question: usize, answer: Answer) {
@@ -61,7 +61,7 @@ impl Prompt {
     /// `None` unless every question is answered and that reply is wrong and can be forced.
     pub(crate) fn deviation(&self) -> Option<Deviation> {
         let answers = self.complete()?;
-        let grades = self.turn.marks(&answers);
+        let grades = self.turn.grade(&answers);
         deviation_of(&self.turn, &answers.into_iter().zip(grades).collect::<Vec<_>>())
     }
 }
@@ -138,7 +138,7 @@ impl Verdict {
 /// Returns the deviation that makes the server send the user's reply, if the input is an RPC, that
 /// reply is wrong and the simulator can produce it.
 fn deviation_of(turn: &Turn, answers: &[(Answer, bool)]) -> Option<Deviation> {
-    turn.note()?;
+    turn.message()?;
     let deviation = answers.iter().find_map(|answer| match answer {
         (Answer::Response(SeatResponse::Yes), false) => Some(Deviation::Yes),
         (Answer::Response(SeatResponse::No), false) => Some(Deviation::No),

@@ -10,7 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use cluster::{Command, EnvelopeId};
 use lesson::seat::Answer;
 use raft::{Micros, ServerSet};
-use room::{ParticipantId, Room, RoomAct, RoomSeat, RoomTable, SeatedTogether, ShownTable, Wish};
+use room::{
+    GroupView, ParticipantId, Room, RoomAction, RoomGroup, RoomSeat, SeatRequest, SharedSeatRule,
+};
 
 use super::follower::seats_at;
 use super::writer::{PublishError, RunWriter, published_lesson};
@@ -69,7 +71,7 @@ pub struct ConductorStep {
     /// The actions to apply to the table's state.
     pub actions: Vec<Action>,
     /// The action to send to the room.
-    pub room_action: Option<RoomAct>,
+    pub room_action: Option<RoomAction>,
 }
 
 impl Conductor {
@@ -94,9 +96,10 @@ impl Conductor {
         state: &AppState,
         room: &Room,
         connected: &[ParticipantId],
-        (now, now_ms): (Micros, u64),
+        now: Micros,
+        now_ms: u64,
     ) -> Option<ConductorStep> {
-        let empty = RoomTable::default();
+        let empty = RoomGroup::default();
         let table = room.tables.get(usize::from(self.table)).unwrap_or(&empty);
         self.last_handled = self.last_handled.max(table.shown.dealt_with);
         if !self.has_caught_up {
@@ -143,7 +146,7 @@ impl Conductor {
             usize::from(seat.server) == prompt.turn.server().number()
                 && now_ms >= since + MAX_ABSENCE_MS
         });
-        self.answer(state, prompt, (room, table), connected, has_timed_out || is_seat_abandoned)
+        self.answer(state, prompt, room, table, connected, has_timed_out || is_seat_abandoned)
             .or_else(|| self.publish(state, table, now, now_ms))
     }
 
@@ -158,12 +161,12 @@ impl Conductor {
     /// Returns the step that delivers the next message that a participant has requested.
     /// Participants can only request the delivery of messages from their own server. A message is
     /// postponed if delivering it would make the run diverge from the lesson.
-    fn deliver_requested(&mut self, state: &AppState, table: &RoomTable) -> Option<ConductorStep> {
+    fn deliver_requested(&mut self, state: &AppState, table: &RoomGroup) -> Option<ConductorStep> {
         if state.playback.animation().is_some() {
             return None;
         }
-        let deliverable = |request: &Wish| {
-            let RoomAct::Hand { note: id } = request.act else { return None };
+        let deliverable = |request: &SeatRequest| {
+            let RoomAction::Hand { note: id } = request.act else { return None };
             let message = state.cluster().network().envelope(EnvelopeId(id))?;
             let is_own = message.from.number() == usize::from(request.seat.server);
             let can_deliver = || state.cluster().check(&Command::Deliver(message.id)).is_ok();
@@ -194,19 +197,22 @@ impl Conductor {
         &mut self,
         state: &AppState,
         prompt: &Prompt,
-        (room, table): (&Room, &RoomTable),
+        room: &Room,
+        table: &RoomGroup,
         connected: &[ParticipantId],
         has_timed_out: bool,
     ) -> Option<ConductorStep> {
         let server = prompt.turn.server().number();
         let is_at_seat =
             |seat: RoomSeat| (seat.table, usize::from(seat.server)) == (self.table, server);
-        let submitted: Vec<(&Wish, &str)> = table
+        let submitted: Vec<(&SeatRequest, &str)> = table
             .wishes
             .iter()
             .filter(|request| request.number > self.last_answered && is_at_seat(request.seat))
             .filter_map(|request| match &request.act {
-                RoomAct::Answer { place: position, answers } if *position == state.position() => {
+                RoomAction::Answer { place: position, answers }
+                    if *position == state.position() =>
+                {
                     Some((request, answers.as_str()))
                 }
                 _ => None,
@@ -215,8 +221,8 @@ impl Conductor {
         let participants =
             || connected.iter().filter(|id| room.seat_of(**id).is_some_and(is_at_seat)).count();
         let required = match room.answering.together {
-            SeatedTogether::First => 1,
-            SeatedTogether::Majority => participants().max(1),
+            SharedSeatRule::First => 1,
+            SharedSeatRule::Majority => participants().max(1),
         };
         if submitted.len() < required && !has_timed_out {
             return None;
@@ -240,13 +246,13 @@ impl Conductor {
         let choose = |(nth, answer)| SeatAction::Choose(nth, answer).into();
         let mut actions: Vec<Action> = answers.into_iter().enumerate().map(choose).collect();
         actions.push(answer.into());
-        Some(ConductorStep { actions, room_action: Some(RoomAct::Score(points)) })
+        Some(ConductorStep { actions, room_action: Some(RoomAction::Score(points)) })
     }
 
     fn publish(
         &mut self,
         state: &AppState,
-        table: &RoomTable,
+        table: &RoomGroup,
         now: Micros,
         now_ms: u64,
     ) -> Option<ConductorStep> {
@@ -254,18 +260,18 @@ impl Conductor {
         {
             return None;
         }
-        let update = self.writer.update(state, now, (self.table, table), self.last_handled);
+        let update = self.writer.update(state, now, self.table, table, self.last_handled);
         self.publish_error = update.as_ref().err().copied();
         let published = update.ok()??;
         self.last_update_ms = now_ms;
-        Some(ConductorStep { actions: Vec::new(), room_action: Some(RoomAct::Show(published)) })
+        Some(ConductorStep { actions: Vec::new(), room_action: Some(RoomAction::Show(published)) })
     }
 }
 
 /// Returns whether this tab is behind the published state. It is behind if it is at an earlier
 /// position. It is also behind if it is at the same position but has not yet opened the prompt that
 /// the room is waiting on.
-fn is_behind(state: &AppState, published: &ShownTable) -> bool {
+fn is_behind(state: &AppState, published: &GroupView) -> bool {
     (state.position(), state.playback.prompt().is_some())
         < (published.place, !published.waits.is_empty())
 }
@@ -273,7 +279,7 @@ fn is_behind(state: &AppState, published: &ShownTable) -> bool {
 /// Replays the current line of the lesson's script up to the room's position. A reload rewinds to
 /// the start of the line, so without this the participants would have to answer the same prompts
 /// again. Returns `None` if the line does not reach that position.
-fn caught_up_with(state: &AppState, published: &ShownTable) -> Option<AppState> {
+fn caught_up_with(state: &AppState, published: &GroupView) -> Option<AppState> {
     let lesson =
         published.lesson.as_deref().filter(|it| !it.is_left && is_behind(state, published))?;
     let unanimated = state.off_screen().after(ClockAction::Animate(false));
@@ -310,7 +316,7 @@ fn parse_answers(prompt: &Prompt, text: &str) -> Option<Vec<Answer>> {
 }
 
 fn is_correct(prompt: &Prompt, answers: &[Answer]) -> bool {
-    prompt.turn.marks(answers).iter().all(|&is_correct| is_correct)
+    prompt.turn.grade(answers).iter().all(|&is_correct| is_correct)
 }
 
 /// Returns the most frequent string. In a tie, the one that appears first wins.

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use room::{Journal, RoomAct};
+use room::{Journal, RoomAction};
 use serde::{Deserialize, Serialize};
 
 use super::lesson_source::{LessonPart, LessonSource};
@@ -37,7 +37,7 @@ struct CuePost {
     cue: Cue,
 }
 
-impl From<Cue> for RoomAct {
+impl From<Cue> for RoomAction {
     fn from(cue: Cue) -> Self {
         // Serialization fails only for maps with non-string keys, and a cue has none.
         Self::post(serde_json::to_string(&CuePost { cue }).unwrap_or_default())

@@ -2,7 +2,7 @@
 //! one.
 
 use role_play::{Game, Move, RolePlay, Rules};
-use room::{Client, RoomAct};
+use room::{Client, RoomAction};
 
 use super::activity::Activity;
 use super::clicker;
@@ -46,7 +46,7 @@ impl Director {
     /// Returns the steps that the forward and back keys should take.
     pub(super) fn keys(&self, client: &Client, state: &AppState, play: &RolePlay) -> RoomKeys {
         // Without a connection, the keys must still move through the lessons.
-        match self.shown.filter(|_| client.knows_room()) {
+        match self.shown.filter(|_| client.is_caught_up()) {
             None => RoomKeys::default(),
             Some(_) if self.is_confirming() => RoomKeys {
                 forward: Some(RoomStep::Confirm),
@@ -92,12 +92,12 @@ impl Director {
         };
         let rounds = play.rounds().len();
         if step.is_none()
-            && client.conducts()
+            && client.is_conductor()
             && !activity.replaces_stage()
             && cues.screen(rounds) != Screen::Stage
         {
             // A poll has replaced the discussion or the summary, which must not return after it.
-            client.ask(Cue::Show { screen: Screen::Stage, rounds }.into());
+            client.submit(Cue::Show { screen: Screen::Stage, rounds }.into());
         }
         step.map(|step| self.take(step, client, scene)).unwrap_or_default()
     }
@@ -169,7 +169,7 @@ fn show(
 fn start(client: &Client, game: Game, seed: u32) -> Move {
     let everyone = client.room().participants.keys().copied();
     let (connected, offline): (Vec<_>, Vec<_>) =
-        everyone.partition(|id| client.here().contains(id));
+        everyone.partition(|id| client.connected().contains(id));
     let players = if connected.is_empty() { offline } else { connected };
     Move::Start {
         game,
@@ -180,14 +180,14 @@ fn start(client: &Client, game: Game, seed: u32) -> Move {
     }
 }
 
-fn withdraw_poll(client: &Client) -> Option<RoomAct> {
-    client.room().poll.is_some().then_some(RoomAct::PutAway)
+fn withdraw_poll(client: &Client) -> Option<RoomAction> {
+    client.room().poll.is_some().then_some(RoomAction::PutAway)
 }
 
 /// Queues actions as the conductor. If this tab is not the conductor, it first asks to take over.
-pub(super) fn submit<const N: usize>(client: &mut Client, actions: [Option<RoomAct>; N]) {
-    let take_over = (!client.conducts()).then_some(RoomAct::Conduct);
+pub(super) fn submit<const N: usize>(client: &mut Client, actions: [Option<RoomAction>; N]) {
+    let take_over = (!client.is_conductor()).then_some(RoomAction::Conduct);
     for action in take_over.into_iter().chain(actions.into_iter().flatten()) {
-        client.ask(action);
+        client.submit(action);
     }
 }

@@ -9,12 +9,12 @@
 use std::rc::Rc;
 
 use cluster::Command;
-use cluster::history::{MAX_ACTS, Run, RunError};
+use cluster::history::{MAX_COMMANDS, Run, RunError};
 use lesson::Lesson;
 use raft::{MAX_SERVERS, ServerId, ServerSet};
-use room::{Room, RoomTable, RunText, ShownTable};
+use room::{GroupView, Room, RoomGroup, RunText};
 use script::Sentence;
-use share::lines::{ActLines, read_beginning};
+use share::lines::{CommandLines, read_header};
 use share::link::LinkError;
 
 use super::mirror::{discard_run, mirror_lesson, mirror_run, mirror_seats};
@@ -40,7 +40,7 @@ pub struct RunMirror {
 /// answer.
 type PromptId = (u8, u64, String);
 
-fn prompt_id(published: &ShownTable) -> PromptId {
+fn prompt_id(published: &GroupView) -> PromptId {
     (published.table, published.place, published.waits.clone())
 }
 
@@ -85,7 +85,7 @@ impl RunMirror {
     pub fn follow(
         &mut self,
         state: &AppState,
-        table: &RoomTable,
+        table: &RoomGroup,
         seat: Option<ServerId>,
     ) -> Result<AppState, MirrorError> {
         let published = &table.shown;
@@ -115,7 +115,7 @@ impl RunMirror {
     ) -> Result<AppState, MirrorError> {
         let mut state = state.clone();
         state.room.enter_standby();
-        let Some(table @ RoomTable { shown: published, .. }) = room.tables.get(usize::from(number))
+        let Some(table @ RoomGroup { shown: published, .. }) = room.tables.get(usize::from(number))
         else {
             return Ok(state);
         };
@@ -150,7 +150,7 @@ impl RunMirror {
 
     /// Marks the current prompt as answered, so that it does not reopen before the conductor has
     /// processed the answer.
-    pub fn mark_answered(&mut self, published: &ShownTable) {
+    pub fn mark_answered(&mut self, published: &GroupView) {
         self.answered = Some(prompt_id(published));
     }
 
@@ -167,7 +167,7 @@ impl RunMirror {
 
     /// Mirrors the table's run. On a checksum mismatch, discards the local copy and replays the run
     /// from scratch. If the checksum still differs, the replay is not retried.
-    fn mirror(&mut self, state: &mut AppState, table: &RoomTable) -> Result<Run, MirrorError> {
+    fn mirror(&mut self, state: &mut AppState, table: &RoomGroup) -> Result<Run, MirrorError> {
         let run = self.parse(&table.run)?;
         mirror_run(state, &run, &table.shown).map_err(MirrorError::Run)?;
         if checksum_matches(state, &table.shown) {
@@ -185,15 +185,15 @@ impl RunMirror {
         let has_same_initial_state = self.text.beginning == text.beginning;
         let mut run = match self.run.take().filter(|_| has_same_initial_state) {
             Some(run) => run,
-            None => read_beginning(&text.beginning).map_err(MirrorError::InitialState)?,
+            None => read_header(&text.beginning).map_err(MirrorError::InitialState)?,
         };
-        if text.acts.len() > MAX_ACTS || text.moments > MAX_RESTORED_MOMENTS {
+        if text.acts.len() > MAX_COMMANDS || text.moments > MAX_RESTORED_MOMENTS {
             return Err(MirrorError::Run(RunError::TooLong));
         }
         let common_prefix =
             self.text.acts.iter().zip(&text.acts).take_while(|(ours, theirs)| ours == theirs);
         run.acts.truncate(common_prefix.count());
-        let mut codec = ActLines::after(run.settings, &run.acts);
+        let mut codec = CommandLines::after(run.settings, &run.acts);
         for line in &text.acts[run.acts.len()..] {
             run.acts.push(codec.read(line).map_err(MirrorError::Command)?);
         }
@@ -224,12 +224,12 @@ fn pending_command(
     if command_text == STEP_KEYWORD {
         return Ok(Some(Command::Step));
     }
-    let codec = ActLines::after(run.settings, &run.acts);
+    let codec = CommandLines::after(run.settings, &run.acts);
     codec.read_command(command_text).map(Some).map_err(MirrorError::Command)
 }
 
 /// Returns whether our checksum matches the presenter's at the published position.
-fn checksum_matches(state: &AppState, published: &ShownTable) -> bool {
+fn checksum_matches(state: &AppState, published: &GroupView) -> bool {
     published.checksum.is_empty()
         || published.checksum == checksum(&state.history().branch().seek(published.place))
 }
@@ -237,7 +237,7 @@ fn checksum_matches(state: &AppState, published: &ShownTable) -> bool {
 #[cfg(test)]
 mod tests {
     use cluster::Settings;
-    use room::{RoomAct, RoomEntry};
+    use room::{RoomAction, RoomEntry};
     use test_support::s;
 
     use super::super::writer::RunWriter;
@@ -249,10 +249,10 @@ mod tests {
     }
 
     /// Returns a table at which `server` has crashed.
-    fn table_with_crashed(server: usize) -> RoomTable {
+    fn table_with_crashed(server: usize) -> RoomGroup {
         let state = new_state().after(ClusterAction::Execute(Command::Crash(s(server))));
-        let published = RunWriter::default().update(&state, 0, (0, &RoomTable::default()), 0);
-        let action = RoomAct::Show(published.ok().flatten().expect("there is an update"));
+        let published = RunWriter::default().update(&state, 0, 0, &RoomGroup::default(), 0);
+        let action = RoomAction::Show(published.ok().flatten().expect("there is an update"));
         let mut room = Room::default();
         room.apply(&RoomEntry { number: 1, at_ms: 0, by: None, act: action });
         room.tables.remove(0)
@@ -274,7 +274,7 @@ mod tests {
     #[test]
     fn a_persistent_mismatch_is_reported() {
         let mut mirror = RunMirror::default();
-        let table = RoomTable { run: table_with_crashed(2).run, ..table_with_crashed(1) };
+        let table = RoomGroup { run: table_with_crashed(2).run, ..table_with_crashed(1) };
         mirror.follow(&new_state(), &table, None).expect("the run is valid");
         assert_eq!(mirror.divergence(), Some(Divergence::Persistent));
     }

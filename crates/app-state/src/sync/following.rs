@@ -8,7 +8,7 @@
 use std::rc::Rc;
 
 use raft::ServerId;
-use room::{Client, ParticipantId, Room, RoomAct, RoomSeat};
+use room::{Client, ParticipantId, Room, RoomAction, RoomSeat};
 
 use super::follower::{Divergence, MirrorError, RunMirror};
 use super::presenting::question_id;
@@ -55,14 +55,14 @@ impl Following {
     /// Submits the participant's new answer if there is one, and otherwise mirrors the latest
     /// update. Returns the action to apply to `state`.
     pub(super) fn sync(&mut self, client: &mut Client, state: &AppState) -> Option<Action> {
-        let (you, room) = (client.you()?, client.room());
+        let (you, room) = (client.participant_id()?, client.room());
         let is_attempting = is_attempting_challenge(room, state);
         if std::mem::replace(&mut self.is_attempting_challenge, is_attempting) && !is_attempting {
             self.go_live();
             return Some(LessonAction::Leave.into());
         }
         if is_attempting {
-            client.ask(solved_vote(room, you, state).filter(|_| client.is_idle())?);
+            client.submit(solved_vote(room, you, state).filter(|_| client.is_idle())?);
             return None;
         }
         let seat = room.seat_of(you);
@@ -76,7 +76,7 @@ impl Following {
             self.sent = Some(verdict.clone());
             let place = group.shown.place;
             self.follower.mark_answered(&group.shown);
-            client.ask(RoomAct::Answer { place, answers: serialize_answers(verdict) });
+            client.submit(RoomAction::Answer { place, answers: serialize_answers(verdict) });
             return None;
         }
         let update = Some((group.number, seat));
@@ -90,7 +90,7 @@ impl Following {
         let mirrored = self.follower.follow(state, group, server);
         self.error = mirrored.as_ref().err().cloned();
         if self.divergence().is_some() && !had_diverged {
-            client.ask(RoomAct::Differ);
+            client.submit(RoomAction::Differ);
         }
         Some(RunAction::Mirror(mirrored.ok()?.into()).into())
     }
@@ -107,11 +107,11 @@ pub fn is_attempting_challenge(room: &Room, state: &AppState) -> bool {
 
 /// Returns the vote that tells the room that the participant solved the challenge without help.
 /// Returns `None` if they have not solved it that way, or if they have already voted.
-fn solved_vote(room: &Room, you: ParticipantId, state: &AppState) -> Option<RoomAct> {
+fn solved_vote(room: &Room, you: ParticipantId, state: &AppState) -> Option<RoomAction> {
     let question = room.poll.as_ref()?.question.clone();
     let is_solved = state.lessons().reading().is_some_and(Reading::is_solved_unaided);
     let is_new = is_solved && !room.votes.contains_key(&you);
-    is_new.then(|| RoomAct::Vote { question, chosen: [0].into() })
+    is_new.then(|| RoomAction::Vote { question, chosen: [0].into() })
 }
 
 /// Serializes the answers. The result is empty if the user asked to see the solution instead of

@@ -7,7 +7,7 @@ use cluster::history::{Run, RunError};
 use cluster::{Command, Mode};
 use lesson::Lesson;
 use raft::{Micros, ServerSet};
-use room::{ShownLesson, ShownTable};
+use room::{GroupView, ShownLesson};
 
 use crate::lesson::Reading;
 use crate::state::AppState;
@@ -21,7 +21,7 @@ const MAX_LAG_US: Micros = 1_500_000;
 
 /// Discards all recorded steps of the current run.
 pub(super) fn discard_run(state: &mut AppState) -> Result<(), RunError> {
-    let empty_run = state.history().branch().unplayed();
+    let empty_run = state.history().branch().empty_run();
     reset(state, empty_run.settings).map_err(|_| RunError::TooLong)?;
     state.timeline.mirror(&empty_run, false).map(drop)
 }
@@ -30,12 +30,12 @@ pub(super) fn discard_run(state: &mut AppState) -> Result<(), RunError> {
 pub(super) fn mirror_run(
     state: &mut AppState,
     run: &Run,
-    published: &ShownTable,
+    published: &GroupView,
 ) -> Result<(), RunError> {
     if state.playback.animation().is_some() {
         finish_animation(state);
     }
-    let is_new_run = state.history().branch().unplayed() != run.unplayed();
+    let is_new_run = state.history().branch().empty_run() != run.emptied();
     // A presenter's tab on standby keeps the old run as a separate branch. The tab may take over in
     // the middle of a lesson, and it will need that run if the user then steps back.
     let common_prefix_len = state.timeline.mirror(run, state.room.is_standby())?;
@@ -56,7 +56,7 @@ pub(super) fn mirror_run(
 }
 
 /// Runs the clock at the presenter's speed, slightly behind the presenter.
-fn mirror_playing(state: &mut AppState, published: &ShownTable, is_on_track: bool) {
+fn mirror_playing(state: &mut AppState, published: &GroupView, is_on_track: bool) {
     let max_lag = MAX_LAG_US / Micros::from(published.slowness);
     let can_catch_up = match published.at_us.checked_sub(state.cluster().now()) {
         // Our clock already shows the presenter's time, so letting it run would not replay any
@@ -74,7 +74,7 @@ fn mirror_playing(state: &mut AppState, published: &ShownTable, is_on_track: boo
 
 /// Pauses at the presenter's position. If the presenter is exactly one step ahead, that step is
 /// animated.
-fn mirror_paused(state: &mut AppState, published: &ShownTable, is_on_track: bool) {
+fn mirror_paused(state: &mut AppState, published: &GroupView, is_on_track: bool) {
     let was_paused = !state.is_playing();
     state.playback.pause();
     let is_single_step = is_on_track && was_paused && state.position() + 1 == published.place;
@@ -89,7 +89,7 @@ fn mirror_paused(state: &mut AppState, published: &ShownTable, is_on_track: bool
     }
 }
 
-fn jump_to(state: &mut AppState, published: &ShownTable) {
+fn jump_to(state: &mut AppState, published: &GroupView) {
     seek(state, published.place);
     state.timeline.idle_until(published.at_us);
 }

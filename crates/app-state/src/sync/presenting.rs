@@ -13,7 +13,7 @@ use std::rc::Rc;
 use cluster::Cluster;
 use lesson::{FROM_A_FILE, Lesson};
 use raft::Micros;
-use room::{Client, Poll, Room, RoomAct, RoomQuestion};
+use room::{Client, Poll, Room, RoomAction, RoomQuestion};
 use script::Sentence;
 use text::key;
 
@@ -132,7 +132,7 @@ impl Presenting {
         let shown = client.room().tables.get(self.shown).and_then(|it| it.shown.lesson.as_ref());
         let is_new = |it: &Reading| shown.is_none_or(|shown| shown.question() != question_id(it));
         self.conducts
-            && client.conducts()
+            && client.is_conductor()
             && !self.has_sync_error()
             && state.lessons().open_reading().is_some_and(is_new)
     }
@@ -147,7 +147,7 @@ impl Presenting {
         state: &AppState,
         now: Now,
     ) -> Vec<Action> {
-        let conducts = client.conducts();
+        let conducts = client.is_conductor();
         self.lacks_lessons |= matches!(state.ui().notice(), Some(Notice::NoLessons));
         if conducts && self.conducts {
             return self.conduct(client, activity, state, now);
@@ -155,7 +155,7 @@ impl Presenting {
         let is_conductor_gone = client.is_conductor_gone(now.ms);
         let has_user_acted = state.room().wants_to_conduct() || self.requested.is_some();
         if !conducts && client.is_idle() && (has_user_acted || is_conductor_gone) {
-            client.ask(RoomAct::Conduct);
+            client.submit(RoomAction::Conduct);
         }
         let takes_over = conducts && !self.awaits_lessons(client.room(), state);
         self.stand_by(client.room(), state, takes_over, now.ms)
@@ -188,18 +188,18 @@ impl Presenting {
         if !client.is_idle() || is_restoring {
             return Vec::new();
         }
-        let (room, connected, now_ms) = (client.room(), client.here(), now.ms);
+        let (room, connected, now_ms) = (client.room(), client.connected(), now.ms);
         let shown = u8::try_from(self.shown).unwrap_or(u8::MAX);
-        let switch = (room.stage != shown).then_some(RoomAct::Stage(shown));
+        let switch = (room.stage != shown).then_some(RoomAction::Stage(shown));
         if let Some(action) = switch.or_else(|| poll_action(state, room, activity)) {
-            client.ask(action);
+            client.submit(action);
             return Vec::new();
         }
         self.create_groups(room, state, now_ms);
         let (mut actions, mut room_actions) = (Vec::new(), Vec::new());
         for group in &mut self.groups {
             let step = match &mut group.hidden {
-                None => group.conductor.next(state, room, connected, (now.virtual_time, now_ms)),
+                None => group.conductor.next(state, room, connected, now.virtual_time, now_ms),
                 Some(hidden) => {
                     // Pace the deliveries, so that spectators can follow them one by one.
                     let is_delivery_due =
@@ -207,8 +207,7 @@ impl Presenting {
                     let catch_up = next_side_table_action(hidden, state, is_delivery_due);
                     *hidden = catch_up.into_iter().fold(hidden.clone(), AppState::after);
                     advance_hidden(hidden, state, now_ms.saturating_sub(group.last_tick_ms));
-                    let now = (hidden.cluster().now(), now_ms);
-                    group.conductor.next(hidden, room, connected, now)
+                    group.conductor.next(hidden, room, connected, hidden.cluster().now(), now_ms)
                 }
             };
             group.last_tick_ms = now_ms;
@@ -224,7 +223,7 @@ impl Presenting {
             room_actions.extend(step.room_action);
         }
         for action in room_actions {
-            client.ask(action);
+            client.submit(action);
         }
         actions
     }
@@ -396,8 +395,8 @@ fn advance_hidden(hidden: &mut AppState, shown: &AppState, elapsed_ms: u64) {
 
 /// Returns the action, if any, that makes the room's poll match the current lesson page. The action
 /// opens, reveals or withdraws the poll.
-fn poll_action(state: &AppState, room: &Room, activity: Activity) -> Option<RoomAct> {
-    let withdraw = room.poll.is_some().then_some(RoomAct::PutAway);
+fn poll_action(state: &AppState, room: &Room, activity: Activity) -> Option<RoomAction> {
+    let withdraw = room.poll.is_some().then_some(RoomAction::PutAway);
     if activity.replaces_stage() {
         return withdraw;
     }
@@ -412,10 +411,10 @@ fn poll_action(state: &AppState, room: &Room, activity: Activity) -> Option<Room
         return withdraw;
     };
     if room.poll.as_ref() != Some(&poll) {
-        return if is_shown { withdraw } else { Some(RoomAct::Ask(poll)) };
+        return if is_shown { withdraw } else { Some(RoomAction::Ask(poll)) };
     }
     if !room.revealed {
-        return is_shown.then_some(RoomAct::Reveal { right });
+        return is_shown.then_some(RoomAction::Reveal { right });
     }
     // A vote ends when the page starts to play its answer, so that the phones show the stage.
     let is_playing_answer = is_shown && reading.is_some_and(|it| it.steps().0 > 0);

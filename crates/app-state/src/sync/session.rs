@@ -8,7 +8,7 @@ use std::rc::Rc;
 use cluster::Cluster;
 use lesson::{FROM_A_FILE, Lesson};
 use role_play::RolePlay;
-use room::{Client, HostTrouble, ParticipantId, Reception, RoomAct, RoomRefusal, ToHost};
+use room::{Client, HostError, ParticipantId, Reception, RoomAction, RoomRefusal, ToHost};
 
 use super::activity::Activity;
 use super::cue::{Cue, Cues};
@@ -69,7 +69,7 @@ pub enum RoomError {
     /// The web server that served the app does not host rooms.
     NoHost,
     /// The host reported an error.
-    Host(HostTrouble),
+    Host(HostError),
 }
 
 /// The state of a tab that is in a room or joining one.
@@ -133,7 +133,7 @@ impl Session {
         self.read_journal();
         let effect = match reception {
             Reception::News if self.client.room().over => Some(Effect::Ended),
-            Reception::News => self.client.is_in().then_some(Effect::Admitted),
+            Reception::News => self.client.is_connected().then_some(Effect::Admitted),
             Reception::Refused(action, reason) => {
                 self.reject(action, reason, now_ms);
                 None
@@ -187,7 +187,7 @@ impl Session {
         let is_custom =
             state.lessons.open_reading().is_some_and(|it| it.lesson().slug == FROM_A_FILE);
         self.is_lesson_unsent = false;
-        if !is_custom || !self.client.conducts() || !self.presenting.conducts() {
+        if !is_custom || !self.client.is_conductor() || !self.presenting.conducts() {
             return;
         }
         let (stored, source) = (&self.cues.lesson, self.open_source.as_ref());
@@ -200,19 +200,19 @@ impl Session {
         };
         // The votes so far were for the previous lesson's question, which has the same ID.
         if matches!(self.activity(), Activity::Vote | Activity::Challenge) {
-            self.client.ask(RoomAct::PutAway);
+            self.client.submit(RoomAction::PutAway);
         }
-        self.client.ask(Cue::Lesson(part).into());
+        self.client.submit(Cue::Lesson(part).into());
     }
 
-    fn reject(&mut self, action: RoomAct, reason: RoomRefusal, now_ms: u64) {
-        if matches!(action, RoomAct::Answer { .. }) && action.as_post().is_none() {
+    fn reject(&mut self, action: RoomAction, reason: RoomRefusal, now_ms: u64) {
+        if matches!(action, RoomAction::Answer { .. }) && action.as_post().is_none() {
             self.following.discard_answer();
         }
         match action {
             // The next update will resend the cluster's state anyway. So we report a rejected
             // update only if it contained new commands, which are now lost.
-            RoomAct::Show(shown) => {
+            RoomAction::Show(shown) => {
                 let has_commands = shown.edit.is_some_and(|edit| !edit.acts.is_empty());
                 if reason == RoomRefusal::NotConducting && has_commands {
                     self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
@@ -234,7 +234,7 @@ impl Session {
         }
         let before = (self.is_confirming(), self.is_lesson_unsent);
         let has_expired = self.rejection.take_if(|(_, until_ms)| now.ms >= *until_ms).is_some();
-        let mut actions = match (self.client.knows_room(), self.client.is_presenter()) {
+        let mut actions = match (self.client.is_caught_up(), self.client.is_presenter()) {
             _ if state.room.keys.pressed.is_some() => {
                 state.room.keys.pressed.into_iter().for_each(|step| self.director.request(step));
                 Vec::new()
@@ -305,22 +305,22 @@ impl Session {
         if !remaining.is_empty() && now_ms >= *not_before_ms {
             *not_before_ms = now_ms + REMOVALS.1;
             for id in remaining.split_off(remaining.len().saturating_sub(REMOVALS.0)) {
-                self.client.ask(RoomAct::Remove(id));
+                self.client.submit(RoomAction::Remove(id));
             }
         }
     }
 
     /// Submits an action. During a long disconnection, the queue can fill up. Further actions are
     /// then dropped.
-    pub fn ask(&mut self, action: RoomAct) -> Vec<Effect> {
+    pub fn ask(&mut self, action: RoomAction) -> Vec<Effect> {
         self.rejection = None;
-        self.client.ask(action);
+        self.client.submit(action);
         self.send().into_iter().chain([Effect::Render]).collect()
     }
 
     /// Submits an action that only the conductor may take. If this tab is not the conductor, it
     /// first asks to take over.
-    pub fn conduct(&mut self, action: RoomAct) -> Vec<Effect> {
+    pub fn conduct(&mut self, action: RoomAction) -> Vec<Effect> {
         submit(&mut self.client, [Some(action)]);
         self.send().into_iter().chain([Effect::Render]).collect()
     }
@@ -339,7 +339,7 @@ impl Session {
     /// Starts to remove all participants who are disconnected.
     pub fn remove_offline(&mut self) {
         let everyone = self.client.room().participants.keys().copied();
-        self.removals.0 = everyone.filter(|id| !self.client.here().contains(id)).collect();
+        self.removals.0 = everyone.filter(|id| !self.client.connected().contains(id)).collect();
     }
 
     /// Requests that the stage show the group with this index.

@@ -2,7 +2,7 @@
 //! The presenter's screen (the *stage*) shows one table. The others are the *side tables*, which
 //! play the same game off screen.
 
-use script::{Instruction, NoteAct, Selector};
+use script::{Instruction, MessageOp, Selector};
 
 use crate::action::{Action, ClusterAction, LessonAction};
 use crate::lesson::Reading;
@@ -44,14 +44,14 @@ fn deliver_from_empty_seat(table: &AppState) -> Option<Action> {
     let messages = table.cluster().network().envelopes().iter();
     let mut from_empty_seats =
         messages.filter(|message| !table.seats.taken().contains(message.from));
-    let next = from_empty_seats.find(|message| !table.cluster().waits(message))?;
+    let next = from_empty_seats.find(|message| !table.cluster().is_blocked(message))?;
     Some(ClusterAction::Deliver(next.id).into())
 }
 
 /// Returns whether the next line of the lesson's script delivers a message from a participant's
 /// server.
 fn is_participants_turn(table: &AppState, reading: &Reading) -> bool {
-    let Some(Instruction::Notes(NoteAct::Deliver, selector)) = reading.next_instruction() else {
+    let Some(Instruction::Notes(MessageOp::Deliver, selector)) = reading.next_instruction() else {
         return false;
     };
     let (Selector::Matching(filter) | Selector::Newest(filter)) = selector else {

@@ -2,11 +2,11 @@
 //! as lines of text, along with the position that the presenter is viewing. Each *table*, or group
 //! of participants, has its own run.
 
-use cluster::history::{Act, Branch, Run};
+use cluster::history::{Branch, Run, TimedCommand};
 use cluster::{Cluster, Command};
 use raft::Micros;
-use room::{RoomTable, RunEdit, RunText, ShownLesson, ShownTable};
-use share::lines::{ActLines, write_beginning};
+use room::{GroupView, RoomGroup, RunEdit, RunText, ShownLesson};
+use share::lines::{CommandLines, write_header};
 
 use crate::state::AppState;
 
@@ -22,7 +22,7 @@ pub(super) const STEP_KEYWORD: &str = "step";
 pub struct RunWriter {
     /// The run without any commands, and its serialized form.
     initial_state: Option<(Run, String)>,
-    commands: Vec<Act>,
+    commands: Vec<TimedCommand>,
     /// The serialized form of `commands`.
     lines: Vec<String>,
 }
@@ -58,9 +58,10 @@ impl RunWriter {
         &mut self,
         state: &AppState,
         now: Micros,
-        (number, room_copy): (u8, &RoomTable),
+        number: u8,
+        room_copy: &RoomGroup,
         last_handled: u64,
-    ) -> Result<Option<ShownTable>, PublishError> {
+    ) -> Result<Option<GroupView>, PublishError> {
         let branch = state.history().branch();
         self.serialize(branch)?;
         let edit = self.diff(&room_copy.run, branch.len());
@@ -68,7 +69,7 @@ impl RunWriter {
         // The next event has not run yet, so the time that we publish must not reach it.
         let max_time = state.timeline.due().map_or(now, |due| now.min(due.saturating_sub(1)));
         let slowdown = if state.is_playing() { state.pace().slowdown } else { 0 };
-        let published = ShownTable {
+        let published = GroupView {
             table: number,
             place: state.position().min(moments),
             at_us: max_time.max(state.cluster().now()),
@@ -86,23 +87,23 @@ impl RunWriter {
             edit: None,
         };
         let is_up_to_date = edit.is_none() && published == room_copy.shown;
-        Ok((!is_up_to_date).then_some(ShownTable { edit, ..published }))
+        Ok((!is_up_to_date).then_some(GroupView { edit, ..published }))
     }
 
     /// Serializes whatever has changed since the last call.
     fn serialize(&mut self, branch: &Branch) -> Result<(), PublishError> {
-        let empty_run = branch.unplayed();
+        let empty_run = branch.empty_run();
         if self.initial_state.as_ref().is_none_or(|(run, _)| *run != empty_run) {
-            let text = write_beginning(&empty_run).map_err(|_| PublishError::InitialState)?;
+            let text = write_header(&empty_run).map_err(|_| PublishError::InitialState)?;
             (self.commands, self.lines) = (Vec::new(), Vec::new());
             self.initial_state = Some((empty_run, text));
         }
-        let commands = branch.acts();
+        let commands = branch.commands();
         let common_prefix =
             self.commands.iter().zip(commands).take_while(|(ours, theirs)| ours == theirs).count();
         self.commands.truncate(common_prefix);
         self.lines.truncate(common_prefix);
-        let mut codec = ActLines::after(branch.unplayed().settings, &self.commands);
+        let mut codec = CommandLines::after(branch.empty_run().settings, &self.commands);
         for (nth, command) in commands.iter().enumerate().skip(common_prefix) {
             self.lines.push(codec.write(command).ok_or(PublishError::Command(nth))?);
             self.commands.push(command.clone());
@@ -152,7 +153,7 @@ impl RunWriter {
         let Some(prompt) = state.playback.prompt() else {
             return String::new();
         };
-        let codec = ActLines::after(branch.unplayed().settings, &self.commands);
+        let codec = CommandLines::after(branch.empty_run().settings, &self.commands);
         let command_text = match prompt.turn.command() {
             Command::Step => Some(STEP_KEYWORD.to_owned()),
             command => codec.write_command(command),

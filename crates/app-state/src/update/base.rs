@@ -1,20 +1,20 @@
 //! The basic operations that the action handlers share: executing a command, seeking, starting a
 //! run, and opening a prompt or starting an animation.
 //!
-//! A *moment* is one recorded simulation step. A *seat* is a server that the user plays, and a
-//! *prompt* asks the user how that server handles an input.
+//! A *seat* is a server that the user plays, and a *prompt* asks the user how that server handles
+//! an input.
 
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, EnvelopeId, Mode, Next, Refusal, Settings};
 use lesson::seat::Turn;
 use raft::Micros;
-use script::Played;
+use script::AppliedChange;
 
 use crate::history::{Cursor, time_of};
-use crate::line::{LineReplay, since_last_reset};
 use crate::notice::Notice;
 use crate::playback::PendingStep;
+use crate::script_line::{LineReplay, since_last_reset};
 use crate::seat::Prompt;
 use crate::state::{AppState, ScriptEvent};
 use crate::undo_label::UndoLabel;
@@ -68,16 +68,16 @@ pub(super) fn execute_undoable(state: &mut AppState, command: &Command) -> Outco
 }
 
 /// Executes the commands that a script produced.
-pub(super) fn execute_all(state: &mut AppState, played: &[Played]) -> Outcome {
+pub(super) fn execute_all(state: &mut AppState, played: &[AppliedChange]) -> Outcome {
     for played in since_last_reset(played) {
         match played {
-            Played::Fresh(settings, setup) => {
+            AppliedChange::Fresh(settings, setup) => {
                 start_run(state, *settings)?;
                 // A script's clock starts at 0.
                 state.timeline.show_initial_state();
                 setup.iter().try_for_each(|command| execute(state, command))?;
             }
-            Played::Command(command) => execute(state, command)?,
+            AppliedChange::Command(command) => execute(state, command)?,
         }
     }
     Ok(())
@@ -214,7 +214,7 @@ pub(crate) fn prompt_before(state: &mut AppState, command: &Command, is_automati
 }
 
 pub(super) fn open_prompt(state: &mut AppState, turn: Turn, line: Option<LineReplay>) {
-    state.ui.select_message(turn.note().map(|message| message.id));
+    state.ui.select_message(turn.message().map(|message| message.id));
     state.ui.focus_server(turn.server());
     // If a full-screen panel such as the room lobby or the lesson plan is open, leave it open so
     // that we do not interrupt the user.

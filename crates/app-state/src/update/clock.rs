@@ -1,6 +1,6 @@
 //! Handles [`ClockAction`]: ticks, play and pause, holding messages, and fault injection.
 
-use cluster::{Command, Mode, next_trouble_at};
+use cluster::{Command, Mode, next_fault_at};
 use raft::Micros;
 
 use super::base::{Outcome, advance, execute, execute_undoable, notify_script, resume_if};
@@ -53,7 +53,7 @@ fn tick(state: &mut AppState, now: Micros) -> Outcome {
 fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
     for _ in 0..MAX_EVENTS_PER_FRAME {
         let due = state.timeline.next_event_at();
-        let fault = next_fault_at(state).filter(|at| due.is_none_or(|due| due > *at));
+        let fault = next_fault(state).filter(|at| due.is_none_or(|due| due > *at));
         if let Some(at) = fault.filter(|at| *at <= now) {
             inject_fault(state, at)?;
         } else if due.is_none_or(|at| at > now) {
@@ -130,16 +130,17 @@ fn toggle_hold(state: &mut AppState) -> Outcome {
 
 /// Returns the next time at which a fault may be injected. We never inject faults during a lesson,
 /// while a script plays or while replaying recorded history.
-fn next_fault_at(state: &AppState) -> Option<Micros> {
+fn next_fault(state: &AppState) -> Option<Micros> {
     let is_enabled = state.playback.fault_percent().is_some()
         && state.timeline.is_at_end()
         && state.lessons.reading().is_none();
-    is_enabled.then(|| next_trouble_at(state.cluster().now()))
+    is_enabled.then(|| next_fault_at(state.cluster().now()))
 }
 
 fn inject_fault(state: &mut AppState, at: Micros) -> Outcome {
     state.timeline.run_to(at)?;
-    let fault = state.playback.fault_percent().and_then(|percent| state.cluster().trouble(percent));
+    let fault =
+        state.playback.fault_percent().and_then(|percent| state.cluster().next_fault(percent));
     fault.map_or(Ok(()), |command| execute(state, &command))
 }
 
@@ -147,7 +148,7 @@ fn inject_fault(state: &mut AppState, at: Micros) -> Outcome {
 fn set_fault_percent(state: &mut AppState, percent: Option<u8>) -> Outcome {
     let was_on = state.playback.set_fault_percent(percent).is_some();
     let repairs = was_on && percent.is_none() && state.timeline.is_at_end();
-    while repairs && let Some(repair) = state.cluster().mending() {
+    while repairs && let Some(repair) = state.cluster().next_repair() {
         step::submit(state, &repair)?;
     }
     Ok(())

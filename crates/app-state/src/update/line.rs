@@ -10,7 +10,7 @@ use std::slice;
 use cluster::{Cluster, Command, Mode};
 use lesson::seat::Turn;
 use raft::{Micros, ServerSet};
-use script::Played;
+use script::AppliedChange;
 
 use super::base::{
     Outcome, abandon_line, advance, execute_all, open_prompt, resume_if, return_to, seek,
@@ -18,8 +18,8 @@ use super::base::{
 };
 use crate::history::Cursor;
 use crate::lesson::{Reading, Replay};
-use crate::line::{CompletedLine, LineReplay, LineSource};
 use crate::notice::Notice;
+use crate::script_line::{CompletedLine, LineReplay, LineSource};
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
 
@@ -56,7 +56,7 @@ fn play_or_notify(state: &mut AppState, line: LineReplay) {
 
 /// Returns the questions that the user must answer before the line's next command.
 fn next_turn(state: &AppState, line: &LineReplay) -> Option<(Rc<Cluster>, Turn)> {
-    let Some(Played::Command(command)) = line.peek() else {
+    let Some(AppliedChange::Command(command)) = line.peek() else {
         return None;
     };
     let is_automatic = *command == Command::Step && state.cluster().mode() == Mode::Flow;

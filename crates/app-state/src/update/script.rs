@@ -20,9 +20,9 @@ use super::step::finish_animation;
 use super::{line, seat};
 use crate::action::{Action, RunAction, UiAction};
 use crate::history::{Program, time_of};
-use crate::line::{LineReplay, LineSource, takes_time};
 use crate::notice::Notice;
 use crate::playback::PendingStep;
+use crate::script_line::{LineReplay, LineSource, takes_time};
 use crate::state::{AppState, ScriptEvent, ScriptPlayer};
 use crate::undo_label::UndoLabel;
 
@@ -121,7 +121,8 @@ fn step(state: &mut AppState) -> Outcome {
 /// runs again instead of being replayed.
 fn return_to_line_start(state: &mut AppState) {
     let branch = state.history().branch();
-    if (state.position()..state.timeline.step_target()).any(|position| branch.is_act(position)) {
+    if (state.position()..state.timeline.step_target()).any(|position| branch.is_command(position))
+    {
         state.timeline.fork();
     }
     state.timeline.show_line_end();

@@ -12,8 +12,8 @@ use super::base::{Outcome, abandon_line, execute, open_prompt, resume_if, take_p
 use super::line::{self, set_seats};
 use super::step::finish_animation;
 use crate::action::SeatAction;
-use crate::line::LineReplay;
 use crate::notice::Notice;
+use crate::script_line::LineReplay;
 use crate::seat::{Prompt, Verdict};
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;

@@ -57,7 +57,7 @@ pub(super) fn step_back(state: &mut AppState) -> Outcome {
 }
 
 pub(super) fn seek_time(state: &mut AppState, time: Micros) {
-    seek_in_branch(state, state.history().branch().place_at(time));
+    seek_in_branch(state, state.history().branch().position_at(time));
     if !state.timeline.is_at_end() {
         state.timeline.idle_until(time);
     }

@@ -12,8 +12,8 @@ use cluster::Settings;
 use lesson::{Catalog, Curriculum, FROM_A_FILE, Lesson, Track};
 use role_play::Move;
 use room::{
-    Client, PageId, PageMessage, PageQueues, Poll, RoomAct, RoomHost, RoomQuestion, RoomToken,
-    ToHost, ToKeep,
+    Client, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomHost, RoomQuestion, RoomToken,
+    StoreOp, ToHost,
 };
 
 thread_local! {
@@ -67,7 +67,7 @@ impl Tab {
             return Vec::new();
         }
         let question = RoomQuestion::Exam(1);
-        self.session.conduct(RoomAct::Ask(Poll { question, choices: 2, several: false }))
+        self.session.conduct(RoomAction::Ask(Poll { question, choices: 2, several: false }))
     }
 
     /// Returns the ID of the open lesson and the index of its page.
@@ -81,7 +81,7 @@ impl Tab {
 pub struct Class {
     pub tabs: Vec<Tab>,
     host: RoomHost,
-    disk: Vec<ToKeep>,
+    disk: Vec<StoreOp>,
     track: Option<Track>,
     now_ms: u64,
     connections: u64,
@@ -124,7 +124,9 @@ impl Class {
             was_exam_open: false,
         };
         match self.tabs.get_mut(nth) {
-            Some(closed) => self.host.forget(self.now_ms, std::mem::replace(closed, tab).page),
+            Some(closed) => {
+                self.host.remove_client(self.now_ms, std::mem::replace(closed, tab).page)
+            }
             None => self.tabs.push(tab),
         }
         self.connect(nth);
@@ -161,7 +163,7 @@ impl Class {
                     let text = serde_json::to_string(&message).expect("the message serializes");
                     let (from, message) = (Ipv4Addr::LOCALHOST.into(), ToHost::read(&text));
                     let (now_ms, page) = (self.now_ms, tab.page);
-                    self.host.hear(PageMessage { now_ms, page, from, message, chance: 1 });
+                    self.host.handle(PageMessage { now_ms, page, from, message, chance: 1 });
                 }
                 Effect::Dispatch(action) => tab.apply(action),
                 Effect::ParseLesson(source) => {
@@ -192,7 +194,7 @@ impl Class {
         self.host.tick(self.now_ms);
         self.disk.extend(self.host.take_unsaved());
         let mut queues = Queues::default();
-        self.host.tell(&mut queues);
+        self.host.flush(&mut queues);
         for nth in 0..self.tabs.len() {
             for text in queues.0.remove(&self.tabs[nth].page).unwrap_or_default() {
                 is_busy = true;
@@ -226,14 +228,14 @@ impl Class {
     }
 
     /// Submits an action from a tab.
-    pub fn ask(&mut self, nth: usize, action: impl Into<RoomAct>) {
+    pub fn ask(&mut self, nth: usize, action: impl Into<RoomAction>) {
         self.with_session(nth, |session| session.ask(action.into()));
     }
 
     /// Adds another device of the presenter, and returns the index of its tab.
     pub fn add_device(&mut self) -> usize {
         let nth = self.tabs.len();
-        self.ask(0, RoomAct::Invite(Some(token(100 + nth))));
+        self.ask(0, RoomAction::Invite(Some(token(100 + nth))));
         let client = Client::invited(token(nth), &self.code(), token(100 + nth));
         self.open_tab(nth, client, None, new_state());
         nth
@@ -241,7 +243,12 @@ impl Class {
 
     fn returning(&self, nth: usize) -> Client {
         let client = self.tabs[nth].session.client();
-        Client::returning(client.token(), client.code(), client.you(), client.is_presenter())
+        Client::returning(
+            client.token(),
+            client.code(),
+            client.participant_id(),
+            client.is_presenter(),
+        )
     }
 
     /// Reloads a tab, which keeps what it has saved.
@@ -258,7 +265,7 @@ impl Class {
 
     /// Tells a tab that its connection is lost.
     pub fn disconnect(&mut self, nth: usize) {
-        self.host.forget(self.now_ms, self.tabs[nth].page);
+        self.host.remove_client(self.now_ms, self.tabs[nth].page);
         self.receive(nth, SessionEvent::Closed { is_outage: false });
     }
 
@@ -267,9 +274,9 @@ impl Class {
         let (mut snapshot, mut entries) = ("", Vec::new());
         for record in &self.disk {
             match record {
-                ToKeep::Room { text, .. } => (snapshot, entries) = (text, Vec::new()),
-                ToKeep::Entry { text, .. } => entries.push(text.as_str()),
-                ToKeep::Gone { .. } => panic!("the room was deleted"),
+                StoreOp::Room { text, .. } => (snapshot, entries) = (text, Vec::new()),
+                StoreOp::Entry { text, .. } => entries.push(text.as_str()),
+                StoreOp::Gone { .. } => panic!("the room was deleted"),
             }
         }
         let mut host = RoomHost::default();
@@ -296,7 +303,7 @@ impl Class {
         let Some(task) = seats.filter_map(|it| it.task.clone()).min_by_key(|it| it.delay_ms) else {
             return false;
         };
-        let is_player = |tab: &Tab| tab.session.client().you() == Some(task.player);
+        let is_player = |tab: &Tab| tab.session.client().participant_id() == Some(task.player);
         let phone = self.tabs.iter().position(is_player).expect("the player has a tab");
         let answers = vec![0; task.questions.len()];
         self.ask(phone, Move::Play { round: round.index, task: task.id, answers });
@@ -311,7 +318,7 @@ impl Class {
     /// Votes for the first choice from a phone, if a poll is open.
     pub fn vote(&mut self, phone: usize) {
         if let Some(poll) = self.tabs[phone].session.client().room().poll.clone() {
-            self.ask(phone, RoomAct::Vote { question: poll.question, chosen: [0].into() });
+            self.ask(phone, RoomAction::Vote { question: poll.question, chosen: [0].into() });
         }
     }
 }

@@ -269,7 +269,11 @@ fn fault_injection_runs_with_the_clock_and_repairs_when_turned_off() {
     app.apply(ClockAction::InjectFaults(None));
     assert!(app.cluster().network().is_whole());
     assert!(app.cluster().nodes().iter().all(cluster::Node::is_up));
-    let command_count = app.0.history().branch().acts().len();
+    let command_count = app.0.history().branch().commands().len();
     app.advance_clock(500_000);
-    assert_eq!(app.0.history().branch().acts().len(), command_count, "no more faults are injected");
+    assert_eq!(
+        app.0.history().branch().commands().len(),
+        command_count,
+        "no more faults are injected"
+    );
 }

@@ -9,7 +9,7 @@ use app_state::{
 };
 use cluster::{Command, Settings};
 use raft::ServerId;
-use script::{ActCounts, ActKind};
+use script::{ActionCounts, ActionKind};
 use test_support::lessons::{TASK, lesson_file};
 use test_support::s;
 
@@ -24,7 +24,7 @@ fn open(text: &str) -> AppState {
     state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson, 0))
 }
 
-fn commands_used(state: &AppState) -> ActCounts {
+fn commands_used(state: &AppState) -> ActionCounts {
     state.lessons().reading().expect("a lesson is open").commands_used(state.timeline())
 }
 
@@ -103,7 +103,7 @@ fn exceeding_the_limits_blocks_the_goal_until_it_is_undone() {
         deliver(deliver(time_out, s(3), s(2)), s(2), s(3))
     };
     let crashed = start.clone().after(ClusterAction::Execute(Command::Crash(s(1))));
-    assert_eq!(exceeded(&crashed), Some(ActKind::Crash));
+    assert_eq!(exceeded(&crashed), Some(ActionKind::Crash));
     assert!(goal_status(&elect_s3(crashed.clone())).0, "the limit was exceeded");
     let undone = crashed.after(TravelAction::Undo);
     assert_eq!(exceeded(&undone), None);
@@ -121,5 +121,5 @@ fn deliveries_older_than_the_cache_still_count_toward_the_limit() {
     for _ in 0..RECENT_MOMENTS {
         state = state.after(ClusterAction::Execute(Command::SetTimer(s(2), 150_000)));
     }
-    assert_eq!(commands_used(&state).of(ActKind::Deliver), 1);
+    assert_eq!(commands_used(&state).of(ActionKind::Deliver), 1);
 }

@@ -501,7 +501,10 @@ fn a_long_line_prompts_for_each_message_to_the_seat() {
             assert!(
                 !state.has_diverged() && state.lesson_has_next() && state.lesson_has_previous()
             );
-            asked.push((it.turn.server(), it.turn.note().map(|envelope| envelope.message.kind())));
+            asked.push((
+                it.turn.server(),
+                it.turn.message().map(|envelope| envelope.message.kind()),
+            ));
             state = answer(state, is_correct);
             assert_eq!(state.ui().notice(), None);
         }

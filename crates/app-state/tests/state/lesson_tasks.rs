@@ -8,7 +8,7 @@ use app_state::{
 };
 use cluster::{Cluster, Command};
 use lesson::Lesson;
-use script::{Instruction, Played, Runner};
+use script::{AppliedChange, Instruction, Runner};
 
 use super::lesson::{lesson_state, lessons};
 
@@ -19,8 +19,8 @@ fn commands_for(command: &Instruction, cluster: &Cluster) -> Option<Vec<Command>
     runner.record();
     runner.run(command, &mut Vec::new()).ok()?;
     let played = runner.take_record().into_iter().map(|played| match played {
-        Played::Command(command) => Some(command),
-        Played::Fresh(..) => None,
+        AppliedChange::Command(command) => Some(command),
+        AppliedChange::Fresh(..) => None,
     });
     played.collect()
 }

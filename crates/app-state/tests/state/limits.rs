@@ -5,7 +5,7 @@ use app_state::{
     Action, AppState, ClockAction, ClusterAction, Notice, RunAction, RunLimit, TravelAction,
     UndoLabel,
 };
-use cluster::history::{Act, MAX_ACTS, MAX_MOMENTS, Run};
+use cluster::history::{MAX_COMMANDS, MAX_MOMENTS, Run, TimedCommand};
 use cluster::{Command, Settings};
 use share::{Saved, Shown, View};
 use test_support::s;
@@ -15,7 +15,8 @@ use super::page::TestApp;
 /// Returns an app whose run has this many commands, each of which sets a timer.
 fn with_commands(count: usize) -> TestApp {
     let settings = Settings { servers: 3, ..Settings::default() };
-    let timer_command = |after| Act { after, at: 0, command: Command::SetTimer(s(1), 150_000) };
+    let timer_command =
+        |after| TimedCommand { after, at: 0, command: Command::SetTimer(s(1), 150_000) };
     let moments = count as u64;
     opened(Run { settings, start: None, acts: (0..moments).map(timer_command).collect(), moments })
 }
@@ -30,25 +31,25 @@ fn opened(run: Run) -> TestApp {
 }
 
 fn command_count(app: &TestApp) -> usize {
-    app.0.history().branch().acts().len()
+    app.0.history().branch().commands().len()
 }
 
 #[test]
 fn a_run_at_the_command_limit_can_still_step_and_play() {
-    let mut app = with_commands(MAX_ACTS);
+    let mut app = with_commands(MAX_COMMANDS);
     for _ in 0..100 {
         app.apply(ClockAction::Step);
     }
     app.apply(ClockAction::PlayPause);
     app.advance_clock(500_000);
     assert!(app.0.is_playing() && app.0.ui().notice().is_none());
-    assert!(app.0.position() > MAX_ACTS as u64 + 100);
-    assert_eq!(command_count(&app), MAX_ACTS);
+    assert!(app.0.position() > MAX_COMMANDS as u64 + 100);
+    assert_eq!(command_count(&app), MAX_COMMANDS);
 }
 
 #[test]
 fn a_run_at_the_command_limit_rejects_only_commands() {
-    let mut app = with_commands(MAX_ACTS);
+    let mut app = with_commands(MAX_COMMANDS);
     let full = Notice::LimitReached(RunLimit::Commands);
     let crash = ClusterAction::Execute(Command::Crash(s(2)));
     app.assert_rejected(crash.clone(), full.clone());
@@ -65,10 +66,10 @@ fn a_run_at_the_command_limit_rejects_only_commands() {
 
 #[test]
 fn the_command_limit_can_be_reached_exactly() {
-    let mut app = with_commands(MAX_ACTS - 2);
+    let mut app = with_commands(MAX_COMMANDS - 2);
     app.apply(ClockAction::ToggleHold);
     app.apply(ClusterAction::Execute(Command::Crash(s(2))));
-    assert_eq!(command_count(&app), MAX_ACTS);
+    assert_eq!(command_count(&app), MAX_COMMANDS);
     app.assert_rejected(
         ClusterAction::Execute(Command::Crash(s(3))),
         Notice::LimitReached(RunLimit::Commands),
@@ -154,7 +155,7 @@ fn a_new_run_from_here_keeps_the_whole_cluster_state() {
 
 #[test]
 fn a_new_run_from_a_full_one_has_capacity_again() {
-    let mut app = with_commands(MAX_ACTS);
+    let mut app = with_commands(MAX_COMMANDS);
     app.try_apply(ClusterAction::Execute(Command::Crash(s(2))));
     assert!(app.0.ui().notice().is_some_and(Notice::requires_new_run));
     app.apply(RunAction::FromHere);

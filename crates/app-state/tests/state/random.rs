@@ -225,7 +225,7 @@ fn assert_invariants(state: &AppState) {
     assert!(state.next_message().is_none_or(is_in_flight));
     if let Some(prompt) = state.playback().prompt() {
         assert!(!state.is_playing() && state.seats().taken().contains(prompt.turn.server()));
-        let is_input_pending = prompt.turn.note().is_none_or(|message| is_in_flight(message.id));
+        let is_input_pending = prompt.turn.message().is_none_or(|message| is_in_flight(message.id));
         assert!(is_input_pending, "the message is still in flight");
     }
     if let Some(message) = state.playback().animation().and_then(|animation| animation.message) {

@@ -17,8 +17,8 @@ use lesson::seat::Points;
 use proptest::prelude::*;
 use raft::{ServerId, ServerSet};
 use room::{
-    Answering, ParticipantId, Room, RoomAct, RoomEntry, RoomSeat, RoomTable, SeatedTogether,
-    ShownTable,
+    Answering, GroupView, ParticipantId, Room, RoomAction, RoomEntry, RoomGroup, RoomSeat,
+    SharedSeatRule,
 };
 use test_support::cases::cases;
 use test_support::s;
@@ -53,7 +53,7 @@ impl MirroredRoom {
     fn apply(&mut self, action: impl Into<Action>) {
         self.presenter.try_apply(action);
         while let Some(published) = self.publish() {
-            let room_action = RoomAct::Show(published);
+            let room_action = RoomAction::Show(published);
             assert_eq!(self.room.check(None, &room_action), Ok(()));
             let entry =
                 RoomEntry { number: self.room.number + 1, at_ms: 0, by: None, act: room_action };
@@ -62,11 +62,11 @@ impl MirroredRoom {
         }
     }
 
-    fn publish(&mut self) -> Option<ShownTable> {
-        let empty = RoomTable::default();
+    fn publish(&mut self) -> Option<GroupView> {
+        let empty = RoomGroup::default();
         let room_copy = self.room.tables.first().unwrap_or(&empty);
         let app = &self.presenter.0;
-        let update = self.writer.update(app, app.cluster().now(), (0, room_copy), 0);
+        let update = self.writer.update(app, app.cluster().now(), 0, room_copy, 0);
         update.expect("the run can be serialized")
     }
 
@@ -207,10 +207,10 @@ impl ConductedRoom {
         let mut it = Self { app, conductor: Conductor::new(0), room, connected, now_ms: 1_000 };
         let seat = Some(RoomSeat { table: 0, server: 3 });
         for id in it.connected.clone() {
-            it.receive(Some(id), RoomAct::Come { name: String::new() });
+            it.receive(Some(id), RoomAction::Come { name: String::new() });
         }
-        it.receive(None, RoomAct::Seat(it.connected.iter().map(|id| (*id, seat)).collect()));
-        it.receive(None, RoomAct::Answering(answering));
+        it.receive(None, RoomAction::Seat(it.connected.iter().map(|id| (*id, seat)).collect()));
+        it.receive(None, RoomAction::Answering(answering));
         it.app.apply(ClusterAction::Execute(Command::Timeout(s(1))));
         let in_flight = it.app.cluster().network().envelopes();
         let envelope = in_flight
@@ -223,7 +223,7 @@ impl ConductedRoom {
         it
     }
 
-    fn receive(&mut self, by: Option<ParticipantId>, room_action: RoomAct) {
+    fn receive(&mut self, by: Option<ParticipantId>, room_action: RoomAction) {
         assert_eq!(self.room.check(by, &room_action), Ok(()), "{room_action:?}");
         let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, act: room_action };
         self.room.apply(&entry);
@@ -234,7 +234,7 @@ impl ConductedRoom {
     fn settle(&mut self) {
         let now = self.app.cluster().now();
         while let Some(step) =
-            self.conductor.next(&self.app.0, &self.room, &self.connected, (now, self.now_ms))
+            self.conductor.next(&self.app.0, &self.room, &self.connected, now, self.now_ms)
         {
             for action in step.actions {
                 self.app.try_apply(action);
@@ -262,7 +262,7 @@ impl ConductedRoom {
         let position = self.app.0.position();
         self.receive(
             Some(ParticipantId(by)),
-            RoomAct::Answer { place: position, answers: answers.join(",") },
+            RoomAction::Answer { place: position, answers: answers.join(",") },
         );
     }
 
@@ -302,7 +302,7 @@ fn a_wrong_answer_can_be_executed() {
 
 #[test]
 fn the_majority_answer_counts_once_all_have_answered() {
-    let together = SeatedTogether::Majority;
+    let together = SharedSeatRule::Majority;
     let mut room = ConductedRoom::at_vote_prompt(
         3,
         Answering { happens: true, together, ..Answering::default() },
@@ -330,7 +330,7 @@ fn the_correct_answer_is_applied_after_the_time_limit() {
 fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
     let mut room = ConductedRoom::at_vote_prompt(2, Answering::default());
     let seat = Some(RoomSeat { table: 0, server: 1 });
-    room.receive(None, RoomAct::Seat(vec![(ParticipantId(2), seat)]));
+    room.receive(None, RoomAction::Seat(vec![(ParticipantId(2), seat)]));
     let in_flight = room.app.cluster().network().envelopes();
     let envelope = in_flight
         .iter()
@@ -338,7 +338,7 @@ fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
         .expect("S2 is asked for its vote")
         .id
         .0;
-    room.receive(Some(ParticipantId(2)), RoomAct::Hand { note: envelope });
+    room.receive(Some(ParticipantId(2)), RoomAction::Hand { note: envelope });
     let vote = |room: &ConductedRoom| room.app.cluster().nodes()[1].persistent().voted_for;
     assert_eq!((room.app.0.playback().prompt().is_some(), vote(&room)), (true, None));
     room.submit_answer(1, true);
@@ -347,10 +347,10 @@ fn a_delivery_requested_during_a_prompt_waits_for_the_answer() {
 
 #[test]
 fn answers_and_deliveries_survive_a_change_of_conductor() {
-    let together = SeatedTogether::Majority;
+    let together = SharedSeatRule::Majority;
     let mut room = ConductedRoom::at_vote_prompt(3, Answering { together, ..Answering::default() });
     let seat = Some(RoomSeat { table: 0, server: 1 });
-    room.receive(None, RoomAct::Seat(vec![(ParticipantId(3), seat)]));
+    room.receive(None, RoomAction::Seat(vec![(ParticipantId(3), seat)]));
     let in_flight = room.app.cluster().network().envelopes();
     let envelope = in_flight
         .iter()
@@ -358,7 +358,7 @@ fn answers_and_deliveries_survive_a_change_of_conductor() {
         .expect("S2 is asked for its vote")
         .id
         .0;
-    room.receive(Some(ParticipantId(3)), RoomAct::Hand { note: envelope });
+    room.receive(Some(ParticipantId(3)), RoomAction::Hand { note: envelope });
     room.submit_answer(1, true);
     room.switch_conductor();
     assert!(room.app.0.playback().prompt().is_some(), "one answer is still missing");
@@ -370,7 +370,7 @@ fn answers_and_deliveries_survive_a_change_of_conductor() {
 
 #[test]
 fn repeated_answers_count_once() {
-    let together = SeatedTogether::Majority;
+    let together = SharedSeatRule::Majority;
     let mut room = ConductedRoom::at_vote_prompt(
         3,
         Answering { happens: true, together, ..Answering::default() },
@@ -408,9 +408,9 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
     room.conductor = Conductor::new(0);
     room.receive(
         None,
-        RoomAct::Seat(vec![(ParticipantId(1), Some(RoomSeat { table: 0, server: 1 }))]),
+        RoomAction::Seat(vec![(ParticipantId(1), Some(RoomSeat { table: 0, server: 1 }))]),
     );
-    room.receive(None, RoomAct::Seat(vec![(ParticipantId(2), None)]));
+    room.receive(None, RoomAction::Seat(vec![(ParticipantId(2), None)]));
     room.app.apply(LessonAction::Forward);
     room.settle();
     room.submit_answer(1, true);
@@ -422,11 +422,11 @@ fn a_delivery_that_would_derail_the_lesson_waits() {
             .map(|envelope| envelope.id.0)
     };
     let early = envelope(&room, 3).expect("S1 sent a request to S3");
-    room.receive(Some(ParticipantId(1)), RoomAct::Hand { note: early });
+    room.receive(Some(ParticipantId(1)), RoomAction::Hand { note: early });
     assert_eq!(envelope(&room, 3), Some(early), "the lesson delivers to S2 first");
     assert_eq!(room.room.tables[0].wishes.len(), 1, "the request is still pending");
     let right = envelope(&room, 2).expect("S1 sent a request to S2");
-    room.receive(Some(ParticipantId(1)), RoomAct::Hand { note: right });
+    room.receive(Some(ParticipantId(1)), RoomAction::Hand { note: right });
     assert_eq!(envelope(&room, 2), None);
     assert!(!room.app.0.has_diverged());
     // Once the lesson is closed, the message no longer has to wait.

@@ -6,7 +6,7 @@ use app_state::{
     Action, AppState, ClockAction, ClusterAction, RunAction, SeatAction, TravelAction,
 };
 use cluster::{Command, Deviation, Mode};
-use lesson::seat::{Answer, Call, SeatResponse, Topic};
+use lesson::seat::{Answer, SeatInput, SeatResponse, Topic};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{MessageKind, ServerSet, Value};
@@ -67,7 +67,7 @@ fn a_message_to_a_seat_prompts_before_it_is_delivered() {
     let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
     assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
     assert_eq!(prompt.turn.server(), s(3));
-    assert_eq!(app.0.ui().selected_message(), prompt.turn.note().map(|envelope| envelope.id));
+    assert_eq!(app.0.ui().selected_message(), prompt.turn.message().map(|envelope| envelope.id));
     assert!(app.0.ui().selected_message().is_some());
     let present: Vec<bool> = prompt.answers.iter().map(Option::is_some).collect();
     assert_eq!(present, [false, true, true], "the current state is filled in");
@@ -320,14 +320,14 @@ fn seated_leader() -> TestApp {
 
 #[test]
 fn client_requests_and_timeouts_also_prompt() {
-    let actions: [(Action, Call); 4] = [
+    let actions: [(Action, SeatInput); 4] = [
         (
             Action::Cluster(ClusterAction::Request(None)),
-            Call::Request(Value::new("a").expect("the value is valid")),
+            SeatInput::Request(Value::new("a").expect("the value is valid")),
         ),
-        (Action::Cluster(ClusterAction::Read(None)), Call::Read),
-        (Action::Cluster(ClusterAction::Read(Some(s(2)))), Call::Read),
-        (Action::Cluster(ClusterAction::Execute(Command::Timeout(s(2)))), Call::Timeout),
+        (Action::Cluster(ClusterAction::Read(None)), SeatInput::Read),
+        (Action::Cluster(ClusterAction::Read(Some(s(2)))), SeatInput::Read),
+        (Action::Cluster(ClusterAction::Execute(Command::Timeout(s(2)))), SeatInput::Timeout),
     ];
     for (action, call) in actions {
         for is_correct in [true, false] {
@@ -337,7 +337,7 @@ fn client_requests_and_timeouts_also_prompt() {
             let (before, moment_count) = (app.cluster().clone(), app.moment_count());
             app.apply(action.clone());
             let prompt = app.0.playback().prompt().expect("a prompt is open").clone();
-            assert_eq!((prompt.turn.call(), app.0.ui().selected_message()), (&call, None));
+            assert_eq!((prompt.turn.input(), app.0.ui().selected_message()), (&call, None));
             assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
             choose(&mut app, is_correct);
             app.apply(SeatAction::Answer);
@@ -359,7 +359,7 @@ fn an_election_timeout_prompts_just_before_it_fires() {
         app.advance_clock(5_000);
     }
     let prompt = app.0.playback().prompt().expect("a prompt is open");
-    assert_eq!(prompt.turn.call(), &Call::Timeout);
+    assert_eq!(prompt.turn.input(), &SeatInput::Timeout);
     assert_eq!(app.cluster().now() + 1, prompt.turn.events()[0].at);
     assert!(app.cluster().nodes().iter().all(|node| node.persistent().current_term == 0));
 }
@@ -368,7 +368,7 @@ fn an_election_timeout_prompts_just_before_it_fires() {
 fn another_action_cancels_the_prompt() {
     let others = |app: &TestApp| {
         let prompt = app.0.playback().prompt().expect("a prompt is open");
-        let envelope = prompt.turn.note().expect("the input is a message").id;
+        let envelope = prompt.turn.message().expect("the input is a message").id;
         [
             Action::Cluster(ClusterAction::Execute(Command::Drop(envelope))),
             Action::Cluster(ClusterAction::Execute(Command::Duplicate(envelope))),
@@ -406,12 +406,15 @@ fn a_script_line_prompts_for_each_message_and_remains_one_line() {
     app.apply(Action::play_script(script));
     app.apply(SeatAction::TakeOnly(servers(&[1, 3])));
     app.apply(ClockAction::Step);
-    assert_eq!(app.0.playback().prompt().map(|prompt| prompt.turn.call()), Some(&Call::Timeout));
+    assert_eq!(
+        app.0.playback().prompt().map(|prompt| prompt.turn.input()),
+        Some(&SeatInput::Timeout)
+    );
     app.apply(SeatAction::Reveal);
     let start = app.0.position();
     let mut prompts = 0;
     app.apply(ClockAction::Step);
-    let kind = |app: &TestApp| Some(app.0.playback().prompt()?.turn.note()?.message.kind());
+    let kind = |app: &TestApp| Some(app.0.playback().prompt()?.turn.message()?.message.kind());
     while let Some(kind) = kind(&app) {
         assert_eq!(
             app.0.timeline().program().and_then(|program| program.next_line()).map(|it| it.number),

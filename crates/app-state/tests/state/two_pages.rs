@@ -4,7 +4,7 @@
 use app_state::sync::{RunMirror, RunWriter};
 use app_state::{Action, AppState, ClockAction, Forward, LessonAction, RunAction, TravelAction};
 use proptest::prelude::*;
-use room::{Room, RoomAct, RoomEntry, RoomTable};
+use room::{Room, RoomAction, RoomEntry, RoomGroup};
 use test_support::cases::cases;
 
 use super::page::TestApp;
@@ -43,14 +43,14 @@ impl TwoTabs {
 
     fn publish(&mut self) {
         let tab = &self.tabs[self.conductor];
-        let empty = RoomTable::default();
+        let empty = RoomGroup::default();
         loop {
             let room_copy = self.room.tables.first().unwrap_or(&empty);
-            let update = self.writer.update(tab, tab.cluster().now(), (0, room_copy), 0);
+            let update = self.writer.update(tab, tab.cluster().now(), 0, room_copy, 0);
             let Some(published) = update.expect("the run can be serialized") else {
                 break;
             };
-            let (number, room_action) = (self.room.number + 1, RoomAct::Show(published));
+            let (number, room_action) = (self.room.number + 1, RoomAction::Show(published));
             self.room.apply(&RoomEntry { number, at_ms: 0, by: None, act: room_action });
         }
         let other = 1 - self.conductor;

@@ -13,4 +13,4 @@ pub use reachable::Unreachable;
 pub(crate) use reachable::reason_unreachable;
 pub use safety::{ClientAnswer, DigestedEntry, Property, Safety, Violation};
 pub(crate) use summary::RestoreError;
-pub use summary::{Held, MAX_ELECTED, SafetyAccount};
+pub use summary::{LogPrefix, MAX_ELECTED, SafetySummary};

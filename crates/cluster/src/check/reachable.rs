@@ -25,6 +25,7 @@ pub enum Unreachable {
     TwoLeaders(Term),
     /// This term has entries, but the recorded votes rule out a majority for every candidate
     /// (§5.2).
+    #[doc(alias = "NoPossibleMajority")]
     VotesElsewhere(Term),
     /// Every server that could have led this term is missing some of the term's entries, although a
     /// leader never deletes its own entries (Leader Append-Only, Figure 3).

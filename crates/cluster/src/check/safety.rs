@@ -85,6 +85,7 @@ pub struct ClientAnswer {
     /// The virtual time of the response.
     pub at: Micros,
     /// Whether the request was a read.
+    #[doc(alias = "is_read")]
     pub to_read: bool,
     /// The last log index that the response reflects.
     pub index: Index,
@@ -328,7 +329,7 @@ impl Safety {
 
     /// Iterates over the applied commands that belong to a client session, each with the log index
     /// at which it was applied.
-    pub fn places_of_commands(&self) -> impl Iterator<Item = (ClientSession, Index)> {
+    pub fn command_indexes(&self) -> impl Iterator<Item = (ClientSession, Index)> {
         self.sessions.iter().flat_map(|(&client, indexes)| {
             indexes.iter().map(move |&(serial, index)| (ClientSession { client, serial }, index))
         })
@@ -353,12 +354,6 @@ impl Safety {
             Effect::TermAdvanced { .. } => server.is_leader(),
             _ => false,
         })
-    }
-
-    /// The former name of [`Safety::is_affected_by`].
-    #[deprecated(note = "use `is_affected_by`")]
-    pub fn is_moved_by(server: &Server, events: &[StepEvent]) -> bool {
-        Self::is_affected_by(server, events)
     }
 
     /// Records that `leader` won `term` with its current log.
@@ -390,12 +385,6 @@ impl Safety {
         chain.truncate(log.start().index as usize + common_len);
         let mut new_entries = log.iter().skip(common_len);
         new_entries.try_for_each(|(id, entry)| self.record_entry(server, id, entry.payload))
-    }
-
-    /// The former name of [`Safety::observe_crash`].
-    #[deprecated(note = "use `observe_crash`")]
-    pub fn follow_lost_log(&mut self, server: ServerId, log: &Log) -> Result<(), Violation> {
-        self.observe_crash(server, log)
     }
 
     /// Checks the events that a server produced in one step.

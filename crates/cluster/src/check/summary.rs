@@ -23,28 +23,28 @@ const MAX_COMMITS: usize = 100_000;
 
 /// A summary of the safety checker's record, from which a new run can restore the checker.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct SafetyAccount {
+pub struct SafetySummary {
     /// The leaders of recent terms, ordered by term. At most [`MAX_ELECTED`] are kept.
     pub elected: Vec<(Term, ServerId)>,
     /// The committed entries.
-    pub committed: Held,
+    pub committed: LogPrefix,
     /// The terms in which the entries were committed, as consecutive ranges. Each pair is a term
     /// and the last index committed in it. The final range ends at the last committed entry.
     pub committed_in: Vec<(Term, Index)>,
     /// The entries that at least one server has applied.
-    pub applied: Held,
+    pub applied: LogPrefix,
 }
 
 /// A sequence of entries, identified as a prefix of one server's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Held {
+pub struct LogPrefix {
     /// The server whose log contains the entries.
     pub by: ServerId,
     /// The last index of the prefix.
     pub up_to: Index,
 }
 
-impl Default for Held {
+impl Default for LogPrefix {
     fn default() -> Self {
         Self { by: ServerId::new(1).expect("S1 is a valid server ID"), up_to: 0 }
     }
@@ -91,7 +91,7 @@ fn placeholder_chain(last: EntryId) -> Chain {
 
 impl Safety {
     /// Summarizes the part of the record that future checks may need.
-    pub(crate) fn summarize(&self, nodes: &[Node]) -> SafetyAccount {
+    pub(crate) fn summarize(&self, nodes: &[Node]) -> SafetySummary {
         let lowest = nodes.iter().map(|node| node.persistent().current_term).min().unwrap_or(0);
         let elected = self.elected.iter().map(|(&term, elected)| (term, elected.leader));
         let before = self.earlier_leaders.iter().map(|(&term, &leader)| (term, leader));
@@ -108,7 +108,7 @@ impl Safety {
             }
         }
         let applied = self.longest_stored_prefix(self.applied.iter().map(|(_, link)| *link));
-        SafetyAccount {
+        SafetySummary {
             elected: all.into_iter().skip(excess).collect(),
             committed,
             committed_in,
@@ -120,17 +120,17 @@ impl Safety {
     fn longest_stored_prefix(
         &self,
         links: impl DoubleEndedIterator<Item = DigestedEntry> + ExactSizeIterator,
-    ) -> Held {
+    ) -> LogPrefix {
         for (at, link) in links.enumerate().rev() {
             let contains =
                 |chain: &Chain| chain.get(at).is_some_and(|stored| stored.digest == link.digest);
             let server =
                 self.chains.iter().position(contains).and_then(|slot| ServerId::new(slot + 1));
             if let Some(server) = server {
-                return Held { by: server, up_to: at as Index + 1 };
+                return LogPrefix { by: server, up_to: at as Index + 1 };
             }
         }
-        Held::default()
+        LogPrefix::default()
     }
 
     /// Restores the checker for a run that starts with these nodes.
@@ -140,7 +140,7 @@ impl Safety {
     pub(crate) fn restore(
         nodes: &[Node],
         envelopes: &[Envelope],
-        summary: &SafetyAccount,
+        summary: &SafetySummary,
     ) -> Result<Self, RestoreError> {
         let mut safety = Self::default();
         safety.restore_logs(nodes, envelopes).map_err(RestoreError::Violation)?;
@@ -206,7 +206,7 @@ impl Safety {
     fn restore_elections(
         &mut self,
         nodes: &[Node],
-        summary: &SafetyAccount,
+        summary: &SafetySummary,
     ) -> Result<(), RestoreError> {
         let servers: ServerSet = nodes.iter().map(Node::id).collect();
         let is_known = |(_, leader): &(Term, ServerId)| servers.contains(*leader);
@@ -234,7 +234,7 @@ impl Safety {
         Ok(())
     }
 
-    fn restore_commits(&mut self, summary: &SafetyAccount) -> Option<()> {
+    fn restore_commits(&mut self, summary: &SafetySummary) -> Option<()> {
         let links = self.chain_of(summary.committed)?;
         let ranges = &summary.committed_in;
         let is_in_order = ranges.is_sorted_by(|a, b| a.1 < b.1);
@@ -251,7 +251,7 @@ impl Safety {
         Some(())
     }
 
-    fn chain_of(&self, prefix: Held) -> Option<List<DigestedEntry>> {
+    fn chain_of(&self, prefix: LogPrefix) -> Option<List<DigestedEntry>> {
         let mut chain = self.chains[prefix.by.slot()].clone();
         let len = usize::try_from(prefix.up_to).ok().filter(|&len| len <= chain.len())?;
         chain.truncate(len);

@@ -11,10 +11,10 @@ use std::rc::Rc;
 
 use raft::{Micros, ServerId, ServerSet, Term};
 
-use super::mark::{Mark, concerned, highest_term, is_heartbeat, marks, stepped_down};
+use super::mark::{Mark, highest_term, is_heartbeat, marks, servers_involved, stepped_down};
 use super::run::{
-    Act, InitialConditions, MAX_ACTS, MAX_MOMENTS, Player, Run, RunError, actions_before,
-    mode_change,
+    InitialConditions, MAX_COMMANDS, MAX_MOMENTS, Player, Run, RunError, TimedCommand,
+    actions_before, mode_change,
 };
 use crate::{Cluster, Command, Event, Mode};
 
@@ -33,6 +33,7 @@ pub struct BranchId(pub u32);
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Moment {
     /// The moment's position: the number of moments before it.
+    #[doc(alias = "position")]
     pub place: u64,
     /// The cluster just before this moment.
     pub before: Rc<Cluster>,
@@ -44,6 +45,7 @@ pub struct Moment {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Bookmark {
     /// The bookmark's position: the number of moments before it.
+    #[doc(alias = "position")]
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
@@ -57,6 +59,7 @@ pub struct Fork {
     /// The parent branch.
     pub branch: BranchId,
     /// The position of the fork: the number of moments that the two branches share.
+    #[doc(alias = "position")]
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
@@ -90,7 +93,7 @@ pub struct Branch {
     /// Whether the user has named or bookmarked the branch.
     pub(super) is_pinned: bool,
     initial_conditions: InitialConditions,
-    actions: Rc<Vec<Act>>,
+    actions: Rc<Vec<TimedCommand>>,
     segments: Vec<Rc<Segment>>,
     spacing: u64,
     /// The highest term so far.
@@ -109,8 +112,8 @@ impl Branch {
         initial_conditions: InitialConditions,
         boots: &[Command],
     ) -> Result<Self, RunError> {
-        let boot = |command: &Command| Act { after: 0, at: 0, command: command.clone() };
-        let boots: Vec<Act> = boots.iter().map(boot).collect();
+        let boot = |command: &Command| TimedCommand { after: 0, at: 0, command: command.clone() };
+        let boots: Vec<TimedCommand> = boots.iter().map(boot).collect();
         let start =
             Rc::new(Player::new(initial_conditions.clone(), &boots, &mut Vec::new())?.cluster);
         let first = Segment {
@@ -249,7 +252,7 @@ impl Branch {
         if self.len == 0 && matches!(command, Command::Boot(..)) {
             return self.record_boot(command, after);
         }
-        let action = (*command != Command::Step).then(|| Act {
+        let action = (*command != Command::Step).then(|| TimedCommand {
             after: self.len,
             at: before.now(),
             command: command.clone(),
@@ -267,7 +270,11 @@ impl Branch {
 
     /// Records a server's initial state, before the first moment.
     fn record_boot(&mut self, boot: &Command, after: Rc<Cluster>) {
-        Rc::make_mut(&mut self.actions).push(Act { after: 0, at: 0, command: boot.clone() });
+        Rc::make_mut(&mut self.actions).push(TimedCommand {
+            after: 0,
+            at: 0,
+            command: boot.clone(),
+        });
         if let Some(first) = self.segments.first_mut() {
             Rc::make_mut(first).cluster = after.clone();
         }
@@ -282,7 +289,7 @@ impl Branch {
         let Some(segment) = self.segments.last_mut() else {
             return;
         };
-        let involved = events.iter().map(concerned).fold(segment.involved, ServerSet::union);
+        let involved = events.iter().map(servers_involved).fold(segment.involved, ServerSet::union);
         let marks = marks(self.len, &mut self.term, after, events);
         for event in events {
             if let Some(server) = stepped_down(event) {
@@ -421,16 +428,9 @@ impl Branch {
         self.initial_conditions.start.is_some()
     }
 
-    /// The former name of [`Branch::is_continuation`].
-    #[deprecated(note = "use `is_continuation`")]
-    #[must_use]
-    pub fn goes_on(&self) -> bool {
-        self.is_continuation()
-    }
-
     /// Returns the actions, in order.
     #[must_use]
-    pub fn acts(&self) -> &[Act] {
+    pub fn commands(&self) -> &[TimedCommand] {
         &self.actions
     }
 
@@ -453,7 +453,7 @@ impl Branch {
     /// Returns whether the moment at `position` was caused by an action rather than by the passage
     /// of time.
     #[must_use]
-    pub fn is_act(&self, position: u64) -> bool {
+    pub fn is_command(&self, position: u64) -> bool {
         let first = self.actions.partition_point(|action| action.after < position);
         let at_position =
             self.actions[first..].iter().take_while(|action| action.after == position);
@@ -470,7 +470,7 @@ impl Branch {
 
     /// Returns an empty run with the same settings and starting state.
     #[must_use]
-    pub fn unplayed(&self) -> Run {
+    pub fn empty_run(&self) -> Run {
         let InitialConditions { settings, start } = self.initial_conditions.clone();
         Run { settings, start, acts: Vec::new(), moments: 0 }
     }
@@ -585,7 +585,7 @@ impl Branch {
 
     /// Returns the number of moments that have happened by a given virtual time.
     #[must_use]
-    pub fn place_at(&self, time: Micros) -> u64 {
+    pub fn position_at(&self, time: Micros) -> u64 {
         if self.tip.now() <= time {
             return self.len;
         }
@@ -666,12 +666,12 @@ impl Branch {
         let actions = actions_before(&self.actions, position);
         // Recording a command takes up to two actions: the command itself and a change of clock
         // mode. If there is room for both, skip the seek that the exact count requires.
-        if actions + 2 <= MAX_ACTS {
+        if actions + 2 <= MAX_COMMANDS {
             return Ok(());
         }
         let changes_mode = mode_change(position, &self.seek(position), before).is_some();
         let needed = usize::from(changes_mode) + usize::from(*command != Command::Step);
-        if actions + needed > MAX_ACTS { Err(RunError::TooManyActs) } else { Ok(()) }
+        if actions + needed > MAX_COMMANDS { Err(RunError::TooManyActs) } else { Ok(()) }
     }
 
     /// Finds the next moment that involves `server`, or the previous one if `forward` is false, and
@@ -679,7 +679,7 @@ impl Branch {
     #[must_use]
     pub fn event_of(&self, server: ServerId, position: u64, forward: bool) -> Option<u64> {
         let is_relevant = |moment: &Rc<Moment>| {
-            moment.events.iter().any(|event| concerned(event).contains(server))
+            moment.events.iter().any(|event| servers_involved(event).contains(server))
         };
         let involves_server = |segment: &usize| self.segments[*segment].involved.contains(server);
         let moments = |segment: usize| {

@@ -12,6 +12,7 @@ use crate::{Cluster, Event, EventKind, Property};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mark {
     /// The position just after the moment that caused the mark.
+    #[doc(alias = "position")]
     pub place: u64,
     /// The virtual time.
     pub at: Micros,
@@ -25,6 +26,7 @@ pub enum MarkKind {
     /// A new term began: a server became the first to reach this term.
     Term(Term),
     /// A server started an election.
+    #[doc(alias = "Campaigned")]
     Stood(ServerId, Term),
     /// A server became leader.
     Elected(ServerId, Term),
@@ -47,10 +49,12 @@ pub enum MarkKind {
     /// A link was healed in one direction.
     LinkHealed(ServerId, ServerId),
     /// A client sent a request to this server.
+    #[doc(alias = "Requested")]
     Asked(ServerId),
     /// A leader committed everything up to this index.
     Committed(ServerId, Index),
     /// This server denied a vote or a pre-vote, or rejected entries.
+    #[doc(alias = "Rejected")]
     Refused(ServerId),
     /// A leader was asked to change the membership.
     Members(ServerId),
@@ -159,7 +163,7 @@ pub(super) fn is_heartbeat(event: &Event) -> bool {
 /// Returns the servers involved in an event, for example the receiver of a delivered or lost
 /// message, or the server that acted.
 #[must_use]
-pub fn concerned(event: &Event) -> ServerSet {
+pub fn servers_involved(event: &Event) -> ServerSet {
     let servers: &[ServerId] = match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(envelope) | NetworkEvent::Lost(envelope, _)) => {
             &[envelope.to]

@@ -6,13 +6,13 @@
 //! be reached by replaying from the preceding keyframe. If the user rewinds and then issues a
 //! different command, that command starts a new branch and leaves the old one intact.
 //!
-//! This module uses three terms. An *action* ([`Act`]) is a command together with its time. A
+//! This module uses three terms. An *action* ([`TimedCommand`]) is a command together with its time. A
 //! *moment* is one step of the simulation, caused either by an action or by the passage of time. A
 //! *position* identifies a point in a run by the number of moments before it. In public fields, a
 //! position is named `place`.
 //!
 //! Memory use is bounded. Once there are [`MAX_BRANCHES`] branches, a new one evicts an old one.
-//! Each branch has at most [`MAX_MOMENTS`] moments and [`MAX_ACTS`] actions. Only the [`MAX_AWAKE`]
+//! Each branch has at most [`MAX_MOMENTS`] moments and [`MAX_COMMANDS`] actions. Only the [`MAX_CACHED_BRANCHES`]
 //! most recently used branches keep their keyframes, and each of them keeps at most
 //! [`MAX_KEYFRAMES`].
 
@@ -23,17 +23,18 @@ mod run;
 use std::rc::Rc;
 
 use super::{Cluster, Command, Event, Settings, StartingState};
+pub use crate::compat::history::*;
 pub use branch::{Bookmark, Branch, BranchId, Fork, MAX_KEYFRAMES, Moment};
-pub use mark::{Mark, MarkKind, concerned};
+pub use mark::{Mark, MarkKind, servers_involved};
 use run::InitialConditions;
-pub use run::{Act, MAX_ACTS, MAX_MOMENTS, Run, RunError};
+pub use run::{MAX_COMMANDS, MAX_MOMENTS, Run, RunError, TimedCommand};
 
 /// The maximum number of branches. Adding another evicts the least recently used branch. Branches
 /// with a name or a bookmark are evicted last.
 pub const MAX_BRANCHES: usize = 100;
 
 /// The number of recently used branches that keep their keyframes.
-pub const MAX_AWAKE: usize = 4;
+pub const MAX_CACHED_BRANCHES: usize = 4;
 
 /// The maximum number of bookmarks in a branch.
 pub const MAX_BOOKMARKS: usize = 100;
@@ -118,7 +119,7 @@ impl History {
     ///
     /// # Errors
     /// Returns the limit that the run would exceed.
-    pub fn check_room(
+    pub fn check_capacity(
         &self,
         position: u64,
         before: &Cluster,
@@ -171,12 +172,6 @@ impl History {
         self.begin(InitialConditions { settings, start: Some(Rc::new(start)) }, &[])
     }
 
-    /// The former name of [`History::continue_from`].
-    #[deprecated(note = "use `continue_from`")]
-    pub fn go_on_from(&mut self, settings: Settings, start: StartingState) -> Result<(), RunError> {
-        self.continue_from(settings, start)
-    }
-
     fn begin(
         &mut self,
         initial_conditions: InitialConditions,
@@ -217,17 +212,6 @@ impl History {
         Ok(Self { branches: vec![Rc::new(branch)], last_id: id.0 })
     }
 
-    /// The former name of [`History::from_stored`].
-    #[deprecated(note = "use `from_stored`")]
-    pub fn of_kept(
-        (id, fork): (BranchId, Option<Fork>),
-        run: &Run,
-        name: Option<Rc<str>>,
-        bookmarks: Vec<Bookmark>,
-    ) -> Result<Self, RunError> {
-        Self::from_stored((id, fork), run, name, bookmarks)
-    }
-
     /// Replaces the contents of the current branch with `run`. Use this to track a run that someone
     /// else is recording. Only the part that differs is replayed. Returns the number of moments
     /// that were reused.
@@ -246,7 +230,7 @@ impl History {
     ///
     /// # Errors
     /// See [`History::follow`].
-    pub fn follow_beside(&mut self, run: &Run) -> Result<u64, RunError> {
+    pub fn follow_on_new_branch(&mut self, run: &Run) -> Result<u64, RunError> {
         let reused = self.branch().common_prefix_len(run);
         if !self.branch().is_prefix_of(run) {
             let prefixes = self.branches.iter().filter(|branch| branch.is_prefix_of(run));
@@ -266,12 +250,6 @@ impl History {
             self.last_id = self.last_id.max(branch.id().0);
             self.restore(branch.clone());
         }
-    }
-
-    /// The former name of [`History::merge`].
-    #[deprecated(note = "use `merge`")]
-    pub fn take_in(&mut self, other: &Self) {
-        self.merge(other);
     }
 
     /// Starts a new branch at `position` in the current one.
@@ -307,12 +285,6 @@ impl History {
         }
         self.drop_unused_keyframes();
         true
-    }
-
-    /// The former name of [`History::switch_to`].
-    #[deprecated(note = "use `switch_to`")]
-    pub fn look_at(&mut self, id: BranchId) -> bool {
-        self.switch_to(id)
     }
 
     /// Sets or clears the name of a branch. Returns the previous name, or `None` if there is no
@@ -400,7 +372,7 @@ impl History {
     }
 
     fn drop_unused_keyframes(&mut self) {
-        let recent_from = self.branches.len().saturating_sub(MAX_AWAKE);
+        let recent_from = self.branches.len().saturating_sub(MAX_CACHED_BRANCHES);
         let others = self.branches[..recent_from].iter_mut();
         others
             .filter(|branch| branch.has_keyframes())

@@ -19,7 +19,7 @@ use crate::{
 pub const MAX_MOMENTS: u64 = 2_000_000;
 
 /// The maximum number of actions in a run.
-pub const MAX_ACTS: usize = 10_000;
+pub const MAX_COMMANDS: usize = 10_000;
 
 /// An action: a command and the point in the run at which it was issued. Every moment that is not
 /// caused by an action is one [`Command::Step`].
@@ -27,7 +27,7 @@ pub const MAX_ACTS: usize = 10_000;
 /// A [`Command::Boot`] before the first moment is part of the initial state and does not count as a
 /// moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Act {
+pub struct TimedCommand {
     /// The number of moments before the action.
     pub after: u64,
     /// The virtual time.
@@ -37,7 +37,7 @@ pub struct Act {
     pub command: Command,
 }
 
-impl Act {
+impl TimedCommand {
     /// Returns whether the action counts as a moment.
     #[must_use]
     pub fn is_moment(&self) -> bool {
@@ -59,8 +59,10 @@ pub struct Run {
     /// The initial state, captured in another run, or `None` for a fresh cluster.
     pub start: Option<Rc<StartingState>>,
     /// The actions, in order.
-    pub acts: Vec<Act>,
+    #[doc(alias = "commands")]
+    pub acts: Vec<TimedCommand>,
     /// The number of moments.
+    #[doc(alias = "steps")]
     pub moments: u64,
 }
 
@@ -73,14 +75,17 @@ pub enum RunError {
     Start(StartError),
     /// The run has more than [`MAX_MOMENTS`] moments.
     TooLong,
-    /// The run has more than [`MAX_ACTS`] actions.
+    /// The run has more than [`MAX_COMMANDS`] actions.
+    #[doc(alias = "TooManyCommands")]
     TooManyActs,
     /// The action with this 1-based number is out of order or lies beyond the end of the run.
     OutOfOrder(usize),
     /// The cluster rejected the action with this 1-based number.
+    #[doc(alias = "Command")]
     Act(usize, Refusal),
     /// The moment with this 1-based number should be a [`Command::Step`], but the cluster rejected
     /// the step.
+    #[doc(alias = "Step")]
     Moment(u64, Refusal),
 }
 
@@ -90,7 +95,7 @@ impl fmt::Display for RunError {
             Self::Settings(error) => error.fmt(f),
             Self::Start(error) => write!(f, "invalid starting state: {error}"),
             Self::TooLong => write!(f, "a run can have at most {MAX_MOMENTS} events"),
-            Self::TooManyActs => write!(f, "a run can have at most {MAX_ACTS} commands"),
+            Self::TooManyActs => write!(f, "a run can have at most {MAX_COMMANDS} commands"),
             Self::OutOfOrder(number) => write!(f, "command {number} is out of order"),
             Self::Act(number, rejection) => write!(f, "command {number}: {rejection}"),
             Self::Moment(number, rejection) => write!(f, "event {number}: {rejection}"),
@@ -140,14 +145,14 @@ impl Run {
     ///
     /// # Errors
     /// Fails if the settings or a server's initial state are invalid.
-    pub fn stage(&self) -> Result<Vec<Event>, RunError> {
+    pub fn setup_events(&self) -> Result<Vec<Event>, RunError> {
         let mut events = Vec::new();
         Player::new(self.initial_conditions(), &self.acts, &mut events).map(|_| events)
     }
 
     /// Returns an empty run with the same settings and starting state.
     #[must_use]
-    pub fn unplayed(&self) -> Self {
+    pub fn emptied(&self) -> Self {
         Self { settings: self.settings, start: self.start.clone(), acts: Vec::new(), moments: 0 }
     }
 
@@ -165,12 +170,12 @@ impl Run {
         if self.moments > MAX_MOMENTS {
             return Err(RunError::TooLong);
         }
-        if self.acts.len() > MAX_ACTS { Err(RunError::TooManyActs) } else { Ok(()) }
+        if self.acts.len() > MAX_COMMANDS { Err(RunError::TooManyActs) } else { Ok(()) }
     }
 }
 
 /// Returns the number of actions before `position`. Boot commands precede every position.
-pub(super) fn actions_before(actions: &[Act], position: u64) -> usize {
+pub(super) fn actions_before(actions: &[TimedCommand], position: u64) -> usize {
     actions.partition_point(|action| action.after < position || action.is_initial_boot())
 }
 
@@ -208,7 +213,7 @@ impl Player {
     /// Creates a player at the start of a run.
     pub(super) fn new(
         initial_conditions: InitialConditions,
-        actions: &[Act],
+        actions: &[TimedCommand],
         events: &mut Vec<Event>,
     ) -> Result<Self, RunError> {
         let mut cluster = initial_conditions.cluster()?;
@@ -223,14 +228,14 @@ impl Player {
     }
 
     /// Creates a player at `position`, given the cluster at that position.
-    pub(super) fn at(cluster: Cluster, position: u64, actions: &[Act]) -> Self {
+    pub(super) fn at(cluster: Cluster, position: u64, actions: &[TimedCommand]) -> Self {
         Self { cluster, position, actions_done: actions_before(actions, position) }
     }
 
     /// Replays the next moment.
     pub(super) fn play(
         &mut self,
-        actions: &[Act],
+        actions: &[TimedCommand],
         events: &mut Vec<Event>,
     ) -> Result<(), RunError> {
         let command = self.prepare(actions)?;
@@ -238,7 +243,7 @@ impl Player {
     }
 
     /// Returns the final cluster. Fails if an action lies beyond the end of the run.
-    pub(super) fn finish(self, actions: &[Act]) -> Result<Cluster, RunError> {
+    pub(super) fn finish(self, actions: &[TimedCommand]) -> Result<Cluster, RunError> {
         if self.actions_done < actions.len() {
             return Err(RunError::OutOfOrder(self.actions_done + 1));
         }
@@ -263,7 +268,7 @@ impl Player {
     /// Prepares the cluster for the next moment. First, it applies any change of clock mode that
     /// precedes the moment. Then, if the moment is an action, it advances the clock to the time of
     /// that action. Returns the command that causes the moment, without executing it.
-    pub(super) fn prepare(&mut self, actions: &[Act]) -> Result<Command, RunError> {
+    pub(super) fn prepare(&mut self, actions: &[TimedCommand]) -> Result<Command, RunError> {
         while let Some(action) =
             actions.get(self.actions_done).filter(|action| action.after <= self.position)
         {
@@ -309,7 +314,11 @@ impl Player {
 /// Returns the action that records a change of clock mode between two moments, if one is needed.
 /// `after` is the position between them, `previous` is the cluster just after the first moment, and
 /// `before` is the cluster just before the second.
-pub(super) fn mode_change(after: u64, previous: &Cluster, before: &Cluster) -> Option<Act> {
+pub(super) fn mode_change(
+    after: u64,
+    previous: &Cluster,
+    before: &Cluster,
+) -> Option<TimedCommand> {
     let command = match before.mode() {
         Mode::Hold => Command::Hold,
         Mode::Flow => Command::Flow,
@@ -318,5 +327,5 @@ pub(super) fn mode_change(after: u64, previous: &Cluster, before: &Cluster) -> O
     // time. If the clock has advanced since the previous moment, the new time must be recorded too.
     let has_clock_advanced = before.mode() == Mode::Hold && before.now() > previous.now();
     let differs = before.mode() != previous.mode() || has_clock_advanced;
-    differs.then(|| Act { after, at: before.now(), command })
+    differs.then(|| TimedCommand { after, at: before.now(), command })
 }

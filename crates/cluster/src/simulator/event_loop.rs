@@ -153,7 +153,7 @@ impl Cluster {
             };
             let content = (message, reason);
             if has_disks {
-                self.send_if_written(server, (to, content, event.rule), events);
+                self.send_if_written(server, to, content, event.rule, events);
             } else {
                 self.send((server, to), content, Origin::Sent(event.rule), events);
             }

@@ -16,14 +16,14 @@ mod writes;
 use std::hash::{BuildHasher, Hash, Hasher};
 use std::rc::Rc;
 
-pub use faults::{SplitVote, USUAL_TROUBLE, next_trouble_at};
+pub use faults::{DEFAULT_FAULT_PERCENT, SplitVote, next_fault_at};
 use foldhash::quality::FixedState;
 use raft::{
     BrokenRules, Configuration, Micros, Persistent, Server, ServerId, ServerSet, Term, Timer,
 };
 use rand_pcg::Pcg32;
 pub use starting_state::{
-    Head, MAX_COUNTED, MAX_START_US, StartError, StartingNode, StartingState,
+    MAX_START_ID, MAX_START_US, ProcessState, StartError, StartingNode, StartingState,
 };
 
 use crate::check::{Corrections, Safety, Unreachable, Violation, reason_unreachable};
@@ -139,18 +139,6 @@ impl Cluster {
         Self { mode: Mode::Hold, violation, ..Self::from_nodes(settings, nodes, safety) }
     }
 
-    /// The former name of [`Cluster::for_inspection`].
-    #[deprecated(note = "use `for_inspection`")]
-    #[must_use]
-    pub fn picture(
-        settings: Settings,
-        nodes: Vec<Node>,
-        safety: Safety,
-        violation: Option<Violation>,
-    ) -> Self {
-        Self::for_inspection(settings, nodes, safety, violation)
-    }
-
     /// Creates a cluster at time 0, with no messages, client requests or simulated disks.
     fn from_nodes(settings: Settings, nodes: Vec<Node>, safety: Safety) -> Self {
         Self {
@@ -259,7 +247,7 @@ fn configuration_of<'a>(nodes: impl Iterator<Item = &'a Node> + Clone) -> Config
 /// at the voters in the server's own configuration. If a majority of them consider the server a
 /// voter, it counts as a member.
 #[must_use]
-pub fn is_forced_election_heeded<'a>(
+pub fn overrides_stickiness<'a>(
     mut nodes: impl Iterator<Item = &'a Node> + Clone,
     id: ServerId,
     broken: BrokenRules,
@@ -448,7 +436,7 @@ impl Cluster {
     /// Returns whether a message is blocked, either because its receiver is paused or because it is
     /// held back to force a split vote. A message that will be lost is never blocked.
     #[must_use]
-    pub fn waits(&self, envelope: &Envelope) -> bool {
+    pub fn is_blocked(&self, envelope: &Envelope) -> bool {
         envelope.fate == Fate::Arrives && !self.is_deliverable(envelope)
     }
 
@@ -484,7 +472,7 @@ impl Cluster {
     }
 
     fn oldest_envelope(&self) -> Option<&Rc<Envelope>> {
-        self.network.envelopes().iter().find(|envelope| !self.waits(envelope))
+        self.network.envelopes().iter().find(|envelope| !self.is_blocked(envelope))
     }
 
     /// Returns the earliest pending event. Events at the same time are ordered by kind: messages,
@@ -525,6 +513,6 @@ impl Cluster {
         if self.split_vote.is_none() && !self.nodes[earliest.to.slot()].is_paused() {
             return Some((at, earliest));
         }
-        ends.filter(|(_, it)| !self.waits(it)).min_by_key(|&(at, _)| at)
+        ends.filter(|(_, it)| !self.is_blocked(it)).min_by_key(|&(at, _)| at)
     }
 }

@@ -22,15 +22,15 @@ use std::fmt;
 use std::rc::Rc;
 
 use raft::{
-    Index, Lease, MAX_SERVERS, MAX_TIMER_US, Message, Micros, Persistent, Role, Server, ServerId,
-    ServerSet, Unsound, Volatile,
+    Index, InvariantViolation, Lease, MAX_SERVERS, MAX_TIMER_US, Message, Micros, Persistent, Role,
+    Server, ServerId, ServerSet, Volatile,
 };
 use rand_pcg::rand_core::Rng;
 
 use super::faults::SplitVote;
 use super::validate::check_forgery;
 use super::{Cluster, Deviations, Mode, random};
-use crate::check::{Corrections, Property, RestoreError, Safety, SafetyAccount};
+use crate::check::{Corrections, Property, RestoreError, Safety, SafetySummary};
 use crate::client::{Clients, MAX_CLIENTS};
 use crate::command::{MAX_INDEX, MAX_TERM};
 use crate::network::{Envelope, EnvelopeId, MAX_ENVELOPES, Network, Origin};
@@ -47,7 +47,7 @@ pub const MAX_START_US: Micros = MAX_TIMER_US + 1;
 const MAX_TIMESTAMP_US: Micros = MAX_START_US + MAX_TIMER_US;
 
 /// The maximum message ID, request ID or serial number in a starting state.
-pub const MAX_COUNTED: u64 = 1 << 31;
+pub const MAX_START_ID: u64 = 1 << 31;
 
 /// The exclusive upper bound for a new seed. It limits seeds to six digits, like the seeds that the
 /// web page generates.
@@ -61,18 +61,20 @@ const SEED_STREAM: usize = MAX_SERVERS + 1;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StartingNode {
     /// The cluster's initial voters.
+    #[doc(alias = "initial_members")]
     pub first_members: ServerSet,
     /// The persistent state.
     pub persistent: Persistent,
     /// The process state (running, paused or crashed), together with any volatile state.
-    pub head: Head,
+    #[doc(alias = "process")]
+    pub head: ProcessState,
 }
 
 /// A server's process state, with its volatile state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 // Crashed servers are rare, so boxing the other variants would save little.
 #[allow(clippy::large_enum_variant)]
-pub enum Head {
+pub enum ProcessState {
     /// The server is running.
     Up(Volatile),
     /// The server is paused.
@@ -81,7 +83,7 @@ pub enum Head {
     Crashed,
 }
 
-impl Head {
+impl ProcessState {
     /// Returns the volatile state unless the server is crashed.
     #[must_use]
     pub fn volatile(&self) -> Option<&Volatile> {
@@ -114,6 +116,7 @@ pub struct StartingState {
     /// The ID that will be assigned to the next new message.
     pub next_envelope: u64,
     /// The groups into which the network is partitioned. Empty if there is no partition.
+    #[doc(alias = "partitions")]
     pub sides: Vec<ServerSet>,
     /// For each sender, the set of receivers that it cannot reach because of a cut link. Cut links
     /// are tracked separately from the partition.
@@ -127,7 +130,8 @@ pub struct StartingState {
     /// The servers that have ever deviated from the protocol.
     pub deviators: ServerSet,
     /// A summary of the safety checker's state.
-    pub account: SafetyAccount,
+    #[doc(alias = "safety")]
+    pub account: SafetySummary,
 }
 
 /// The reason a [`StartingState`] is invalid.
@@ -140,16 +144,19 @@ pub enum StartError {
     /// A timestamp is out of range.
     Time,
     /// The partition, a cut link or the split vote is invalid.
+    #[doc(alias = "Partition")]
     Walls,
     /// This message cannot be in flight in this cluster.
     Envelope(EnvelopeId),
     /// There are too many messages or clients, or a counter is out of range.
     TooMany,
     /// This server violates an invariant.
-    Unsound(ServerId, Unsound),
+    #[doc(alias = "Invariant")]
+    Unsound(ServerId, InvariantViolation),
     /// A term exceeds [`MAX_TERM`], or an index exceeds [`MAX_INDEX`].
     TooHigh,
     /// The safety checker's summary is inconsistent with the logs.
+    #[doc(alias = "Summary")]
     Account,
     /// The state violates this property.
     Violates(Property),
@@ -278,9 +285,9 @@ impl StartingNode {
     fn of(node: &Node, now: Micros) -> Self {
         let has_lease = node.server().is_some_and(|server| server.lease_ends_at(now).is_some());
         let mut process_state = match node {
-            Node::Up(server) => Head::Up(server.volatile().clone()),
-            Node::Paused(server) => Head::Paused(server.volatile().clone()),
-            Node::Crashed { .. } => Head::Crashed,
+            Node::Up(server) => ProcessState::Up(server.volatile().clone()),
+            Node::Paused(server) => ProcessState::Paused(server.volatile().clone()),
+            Node::Crashed { .. } => ProcessState::Crashed,
         };
         // Pending reads are dropped, because their clients give up.
         if let Some(volatile) = process_state.volatile_mut() {
@@ -308,7 +315,7 @@ impl StartingNode {
         let server =
             Server::resume((id, servers), first_members, settings.config_of(id), state, random);
         let server = server.map_err(to_error)?;
-        let is_paused = matches!(self.head, Head::Paused(_));
+        let is_paused = matches!(self.head, ProcessState::Paused(_));
         Ok(if is_paused { Node::Paused(server) } else { Node::Up(server) })
     }
 }
@@ -376,7 +383,7 @@ impl StartingState {
         ensure(self.serials.len() <= MAX_CLIENTS + 1, StartError::TooMany)?;
         let serials = self.serials.iter().map(|&serial| u64::from(serial));
         let mut counters = serials.chain([self.requests, self.next_envelope]);
-        ensure(counters.all(|count| count <= MAX_COUNTED), StartError::TooMany)?;
+        ensure(counters.all(|count| count <= MAX_START_ID), StartError::TooMany)?;
         self.check_envelopes(servers)?;
         self.nodes.iter().try_for_each(check_size)?;
         self.split_vote.as_ref().map_or(Ok(()), |split| {

@@ -3,7 +3,7 @@
 use raft::{Input, MAX_TIMER_US, Micros, ServerId, Timer};
 
 use super::faults::SplitVote;
-use super::{Cluster, is_forced_election_heeded};
+use super::{Cluster, overrides_stickiness};
 use crate::event::{Event, EventKind, OperatorEvent};
 use crate::rejection::Refusal;
 
@@ -26,7 +26,7 @@ impl Cluster {
     /// gets an ordinary timeout instead, so that it cannot disrupt the remaining servers (§6).
     fn force_election(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let broken = self.settings.raft.broken;
-        let is_forced = is_forced_election_heeded(self.nodes.iter(), id, broken);
+        let is_forced = overrides_stickiness(self.nodes.iter(), id, broken);
         if is_forced && self.settings.raft.protects_leases() {
             let term = self.nodes[id.slot()].persistent().current_term;
             self.corrections.record_unforced(id, term + 1);

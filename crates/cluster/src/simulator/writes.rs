@@ -4,15 +4,15 @@
 //! disk can also be configured to *lie*, which means that it acknowledges writes without making
 //! them durable.
 
-use raft::{Index, Input, Message, Micros, Persistent, Reason, Rule, ServerId, Written};
+use raft::{DurablePoint, Index, Input, Message, Micros, Persistent, Reason, Rule, ServerId};
 use rand_pcg::rand_core::Rng;
 
 use super::{Cluster, Next, random};
 use crate::command::Command;
 use crate::disk::{
-    Disk, Disks, PendingMessage, Unwritten, common_index, covers_message, durable_position,
+    Disk, Disks, PendingMessage, PendingWrite, common_index, covers_message, durable_position,
 };
-use crate::event::{DiskNews, Event, EventKind, OperatorEvent, ServerEvent};
+use crate::event::{DiskEvent, Event, EventKind, OperatorEvent, ServerEvent};
 use crate::network::{MAX_BACKLOG, Origin};
 use crate::node::Node;
 use crate::rejection::Refusal;
@@ -120,7 +120,7 @@ impl Cluster {
         let is_slow = self.is_slow(id);
         if let Some(server) = self.nodes[id.slot()].server_mut() {
             let written = durable_position(server.persistent());
-            server.set_written(if is_slow { written } else { Written::EVERYTHING });
+            server.set_written(if is_slow { written } else { DurablePoint::EVERYTHING });
         }
     }
 
@@ -154,7 +154,9 @@ impl Cluster {
     pub(crate) fn send_if_written(
         &mut self,
         from: ServerId,
-        (to, content, rule): (ServerId, (Message, Option<Box<Reason>>), Rule),
+        to: ServerId,
+        content: (Message, Option<Box<Reason>>),
+        rule: Rule,
         events: &mut Vec<Event>,
     ) {
         let lies = self.settings.disk_lies.contains(from);
@@ -190,7 +192,7 @@ impl Cluster {
         let Some(disks) = &mut self.disks else { return };
         let disk = &mut disks.disks[id.slot()];
         let Some(change) =
-            Unwritten::between(current, &disk.written).filter(|_| disk.write.is_none())
+            PendingWrite::between(current, &disk.written).filter(|_| disk.write.is_none())
         else {
             return;
         };
@@ -201,7 +203,11 @@ impl Cluster {
         disk.write = Some((current.clone(), done_at));
         disk.queued.iter_mut().for_each(|message| message.is_being_written = true);
         let has_waiting_messages = !disk.queued.is_empty();
-        self.log_disk(events, id, DiskNews::Writes { what: change, answers: has_waiting_messages });
+        self.log_disk(
+            events,
+            id,
+            DiskEvent::Writes { what: change, answers: has_waiting_messages },
+        );
     }
 
     /// Completes a write. We send the messages that were waiting for it, notify the server and
@@ -211,15 +217,17 @@ impl Cluster {
         let Some(disks) = &mut self.disks else { return };
         let disk = &mut disks.disks[id.slot()];
         let Some((persistent, _)) = disk.write.take() else { return };
-        let change = Unwritten::between(&persistent, &disk.written).unwrap_or(Unwritten::Removal);
+        let change =
+            PendingWrite::between(&persistent, &disk.written).unwrap_or(PendingWrite::Removal);
         disk.written = persistent;
         let is_current = !is_slow || disk.written == *self.nodes[id.slot()].persistent();
-        let written = if is_slow { durable_position(&disk.written) } else { Written::EVERYTHING };
+        let written =
+            if is_slow { durable_position(&disk.written) } else { DurablePoint::EVERYTHING };
         let (ready, queued) = std::mem::take(&mut disk.queued)
             .into_iter()
             .partition(|message: &PendingMessage| message.is_being_written || is_current);
         disk.queued = queued;
-        self.log_disk(events, id, DiskNews::Wrote(change));
+        self.log_disk(events, id, DiskEvent::Wrote(change));
         for PendingMessage { to, content, rule, .. } in ready {
             self.send((id, to), content, Origin::Sent(rule), events);
         }
@@ -246,9 +254,9 @@ impl Cluster {
             disks.disks[id.slot()].written = persistent.clone();
         }
         let has_lost_entries = persistent.log != before.log;
-        let lost = Unwritten::between(before, persistent);
+        let lost = PendingWrite::between(before, persistent);
         if let Some(lost) = lost.filter(|_| has_lost_entries || self.disks.is_some()) {
-            self.log_disk(events, id, DiskNews::Lost(lost));
+            self.log_disk(events, id, DiskEvent::Lost(lost));
         }
         if has_lost_entries {
             self.report_log_loss(id, events);
@@ -258,7 +266,10 @@ impl Cluster {
     /// Notifies the safety checker and the leaders that a server has lost log entries. A leader's
     /// `matchIndex` for that server may now be too high.
     fn report_log_loss(&mut self, id: ServerId, events: &mut Vec<Event>) {
-        self.nodes.iter_mut().filter_map(Node::server_mut).for_each(|server| server.doubt(id));
+        self.nodes
+            .iter_mut()
+            .filter_map(Node::server_mut)
+            .for_each(|server| server.mark_log_lost(id));
         if let Some(safety) = &mut self.safety {
             let log = &self.nodes[id.slot()].persistent().log;
             if let Err(violation) = safety.observe_crash(id, log) {
@@ -272,11 +283,11 @@ impl Cluster {
     /// Retrying is unsafe: a later write may succeed even though this one was lost (Rebello et al.,
     /// "Can Applications Recover from fsync Failures?", 2020).
     fn stop_after_failed_write(&mut self, id: ServerId, events: &mut Vec<Event>) {
-        self.log_disk(events, id, DiskNews::Failed);
+        self.log_disk(events, id, DiskEvent::Failed);
         self.crash_node(id, events);
     }
 
-    fn log_disk(&self, events: &mut Vec<Event>, id: ServerId, event: DiskNews) {
+    fn log_disk(&self, events: &mut Vec<Event>, id: ServerId, event: DiskEvent) {
         self.log(events, EventKind::Server(ServerEvent::Disk(id, event)));
     }
 }

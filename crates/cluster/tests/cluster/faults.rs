@@ -122,7 +122,9 @@ fn a_resumed_leader_receives_its_messages_and_steps_down() {
     let waiting = sim.envelopes().iter().filter(|envelope| envelope.arrives_at < now).count();
     assert!(waiting > 0);
     assert!(
-        sim.envelopes().iter().all(|envelope| sim.cluster.waits(envelope) == (envelope.to == old))
+        sim.envelopes()
+            .iter()
+            .all(|envelope| sim.cluster.is_blocked(envelope) == (envelope.to == old))
     );
     sim.apply(Command::Resume(old));
     assert_eq!(sim.cluster.leaders().count(), 2, "it still believes that it leads");

@@ -5,8 +5,8 @@
 use std::rc::Rc;
 
 use cluster::history::{
-    Act, Bookmark, Branch, BranchId, History, MAX_ACTS, MAX_AWAKE, MAX_BOOKMARKS, MAX_BRANCHES,
-    MAX_MOMENTS, MarkKind, Run, RunError,
+    Bookmark, Branch, BranchId, History, MAX_BOOKMARKS, MAX_BRANCHES, MAX_CACHED_BRANCHES,
+    MAX_COMMANDS, MAX_MOMENTS, MarkKind, Run, RunError, TimedCommand,
 };
 use cluster::{Cluster, Command, Event, EventKind, Refusal, ServerEvent, Settings};
 use raft::{Log, Persistent, ServerId, Timer};
@@ -81,7 +81,8 @@ fn a_forked_branch_replays_as_a_standalone_run() {
     let mut history = with_steps(30);
     record(&mut history, 10, &crash(3));
     let run = history.branch().run();
-    let actions = [Act { after: 10, at: history.branch().seek(10).now(), command: crash(3) }];
+    let actions =
+        [TimedCommand { after: 10, at: history.branch().seek(10).now(), command: crash(3) }];
     assert_eq!((&run.acts[..], run.moments), (&actions[..], 11));
     let mut other = History::new(Settings::default()).expect("the default settings are valid");
     other.open(&run, None, Vec::new()).expect("a recorded run replays");
@@ -114,7 +115,7 @@ fn dropped_keyframes_are_rebuilt() {
     let mut history = with_steps(400);
     let (old, expected_cluster) = (history.branch().id(), history.branch().seek(390));
     let expected_marks = marks(history.branch());
-    for _ in 0..=MAX_AWAKE {
+    for _ in 0..=MAX_CACHED_BRANCHES {
         history.start_over(Settings::default(), &[]).expect("the default settings are valid");
         record(&mut history, 0, &Command::Step);
     }
@@ -170,7 +171,7 @@ fn imported_branches_drop_their_keyframes() {
     let mut history = stored(1);
     (2..20).for_each(|id| history.merge(&stored(id)));
     let with_keyframes = history.branches().iter().filter(|branch| branch.has_keyframes()).count();
-    assert_eq!((history.branches().len(), with_keyframes), (19, MAX_AWAKE));
+    assert_eq!((history.branches().len(), with_keyframes), (19, MAX_CACHED_BRANCHES));
 }
 
 #[test]
@@ -214,7 +215,7 @@ fn events_of_a_server_are_found_in_both_directions() {
             moments[0]
                 .events
                 .iter()
-                .any(|event| cluster::history::concerned(event).contains(server))
+                .any(|event| cluster::history::servers_involved(event).contains(server))
         };
         (1..=branch.len()).filter(involves_server).collect::<Vec<u64>>()
     };
@@ -264,8 +265,8 @@ fn a_fork_at_the_start_keeps_the_boot_commands() {
 #[test]
 fn an_invalid_run_reports_the_failing_action_or_moment() {
     let settings = Settings::default();
-    let action = |after, at, command| Act { after, at, command };
-    let play = |actions: Vec<Act>, moments| {
+    let action = |after, at, command| TimedCommand { after, at, command };
+    let play = |actions: Vec<TimedCommand>, moments| {
         Run { settings, start: None, acts: actions, moments }.play(|_, _| ()).err()
     };
     assert_eq!(play(Vec::new(), 100), None);
@@ -282,7 +283,7 @@ fn an_invalid_run_reports_the_failing_action_or_moment() {
     assert_eq!(play(steps, 5), Some(RunError::OutOfOrder(1)), "a step is not an action");
     let all_crash = (0..5).map(|nth| action(nth, 0, crash(nth as usize + 1))).collect();
     assert_eq!(play(all_crash, 6), Some(RunError::Moment(6, Refusal::NothingCanHappen)));
-    let many = vec![action(0, 0, Command::Hold); MAX_ACTS + 1];
+    let many = vec![action(0, 0, Command::Hold); MAX_COMMANDS + 1];
     assert_eq!(play(many, 6), Some(RunError::TooManyActs));
     let no_servers = Settings { servers: 0, ..settings };
     let none =

@@ -1,7 +1,7 @@
 //! Tests that the linearizability check reports a violation exactly when a read misses a command
 //! that a client had already seen.
 
-use cluster::{ClientEvent, Command, EventKind, Property, ReadNews, Settings, Violation};
+use cluster::{ClientEvent, Command, EventKind, Property, ReadEvent, Settings, Violation};
 use raft::{BreakableRule, Config};
 use test_support::harness::TestCluster;
 use test_support::{request, s, value};
@@ -37,7 +37,7 @@ fn answered(kind: &EventKind) -> Option<&str> {
         EventKind::Client(ClientEvent::Read(
             _,
             _,
-            ReadNews::Answered(text) | ReadNews::Stale(text),
+            ReadEvent::Answered(text) | ReadEvent::Stale(text),
         )) => Some(text),
         _ => None,
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use cluster::{Cluster, Command, Node, Settings, next_trouble_at};
+use cluster::{Cluster, Command, Node, Settings, next_fault_at};
 use raft::Micros;
 
 /// Returns the injected commands up to this time, and whether the cluster was healthy at the end of
@@ -12,9 +12,9 @@ fn run_with_faults(seed: u64, percent: u8, until: Micros) -> (Vec<Command>, Vec<
         Cluster::new(Settings { seed, ..Settings::default() }).expect("the settings are valid");
     let (mut events, mut injected, mut is_healthy) = (Vec::new(), Vec::new(), Vec::new());
     while cluster.now() < until {
-        let at = next_trouble_at(cluster.now());
+        let at = next_fault_at(cluster.now());
         cluster.apply(&Command::Run(at), &mut events).expect("the clock can advance");
-        if let Some(command) = cluster.trouble(percent) {
+        if let Some(command) = cluster.next_fault(percent) {
             cluster.apply(&command, &mut events).expect("injected commands are valid");
             injected.push(command);
         }

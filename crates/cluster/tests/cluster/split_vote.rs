@@ -256,10 +256,9 @@ fn held_back_messages_are_visible_but_cannot_be_delivered() {
         sim.assert_rejected(Command::Deliver(envelope.id), Refusal::HeldBack(envelope.id));
     }
     // Once a voter has voted, the requests held back from it are harmless and are released.
-    let free = sim
-        .envelopes()
-        .iter()
-        .find(|envelope| !sim.cluster.waits(envelope) && !split.candidates.contains(envelope.to));
+    let free = sim.envelopes().iter().find(|envelope| {
+        !sim.cluster.is_blocked(envelope) && !split.candidates.contains(envelope.to)
+    });
     let (id, voter) = free
         .map(|envelope| (envelope.id, envelope.to))
         .expect("one request to each voter is deliverable");
@@ -304,7 +303,7 @@ fn held_back_messages_are_released_after_the_term() {
     assert!(
         sim.envelopes()
             .iter()
-            .all(|envelope| envelope.arrives_at >= now && !sim.cluster.waits(envelope))
+            .all(|envelope| envelope.arrives_at >= now && !sim.cluster.is_blocked(envelope))
     );
 }
 
@@ -385,7 +384,7 @@ fn a_leader_elected_by_forged_votes_ends_the_split_vote() {
             .iter()
             .any(|event| matches!(event.kind, EventKind::Operator(OperatorEvent::VoteSplit(_))))
     );
-    assert!(sim.envelopes().iter().all(|envelope| !sim.cluster.waits(envelope)));
+    assert!(sim.envelopes().iter().all(|envelope| !sim.cluster.is_blocked(envelope)));
 }
 
 #[test]

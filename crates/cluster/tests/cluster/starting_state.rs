@@ -2,11 +2,12 @@
 //! new run can continue from there.
 
 use cluster::{
-    Cluster, Command, EnvelopeId, Head, MAX_COUNTED, MAX_ELECTED, MAX_START_US, Property, Refusal,
-    Settings, StartError, StartingState,
+    Cluster, Command, EnvelopeId, MAX_ELECTED, MAX_START_ID, MAX_START_US, ProcessState, Property,
+    Refusal, Settings, StartError, StartingState,
 };
 use raft::{
-    BreakableRule, Log, MAX_TIMER_US, Persistent, Role, ServerId, ServerSet, Unsound, Volatile,
+    BreakableRule, InvariantViolation, Log, MAX_TIMER_US, Persistent, Role, ServerId, ServerSet,
+    Volatile,
 };
 use test_support::harness::TestCluster;
 use test_support::{at, entry, granted, request, s, servers};
@@ -30,8 +31,8 @@ fn leader(state: &StartingState) -> usize {
 
 fn volatile(state: &mut StartingState, at: usize) -> &mut Volatile {
     match &mut state.nodes[at].head {
-        Head::Up(volatile) | Head::Paused(volatile) => volatile,
-        Head::Crashed => panic!("the server is crashed"),
+        ProcessState::Up(volatile) | ProcessState::Paused(volatile) => volatile,
+        ProcessState::Crashed => panic!("the server is crashed"),
     }
 }
 
@@ -156,7 +157,7 @@ fn times_partitions_and_counters_are_validated() {
     assert_rejected(StartError::Walls, |state| state.sides = vec![servers(&[1]), servers(&[9])]);
     assert_rejected(StartError::Walls, |state| state.cuts[0] = servers(&[1]));
     assert_rejected(StartError::Walls, |state| state.cuts[5] = servers(&[1]));
-    assert_rejected(StartError::TooMany, |state| state.requests = MAX_COUNTED + 1);
+    assert_rejected(StartError::TooMany, |state| state.requests = MAX_START_ID + 1);
     assert_rejected(StartError::TooMany, |state| state.next_envelope = 0);
     assert_rejected(StartError::TooMany, |state| state.serials = vec![1; 2_000]);
     assert_rejected(StartError::TooHigh, |state| state.nodes[0].persistent.current_term = u64::MAX);
@@ -183,24 +184,27 @@ fn messages_in_flight_are_validated() {
 fn server_invariants_are_validated() {
     let id = |at: usize| ServerId::new(at + 1).expect("the server number is valid");
     assert_rejected(
-        StartError::Unsound(s(1), Unsound::Applied { applied: 9, commit: 1 }),
+        StartError::Unsound(s(1), InvariantViolation::Applied { applied: 9, commit: 1 }),
         |state| volatile(state, 0).last_applied = 9,
     );
-    assert_rejected(StartError::Unsound(s(2), Unsound::SnapshotEnd(at(3, 1))), |state| {
-        state.nodes[1].head = Head::Crashed;
-        state.nodes[1].persistent.log = Log::after(at(3, 1), [entry(4, 1)]);
-    });
-    assert_rejected(StartError::Unsound(s(3), Unsound::Stranger(s(7))), |state| {
+    assert_rejected(
+        StartError::Unsound(s(2), InvariantViolation::SnapshotEnd(at(3, 1))),
+        |state| {
+            state.nodes[1].head = ProcessState::Crashed;
+            state.nodes[1].persistent.log = Log::after(at(3, 1), [entry(4, 1)]);
+        },
+    );
+    assert_rejected(StartError::Unsound(s(3), InvariantViolation::Stranger(s(7))), |state| {
         state.nodes[2].persistent.voted_for = Some(s(7));
     });
     let (_, unchanged) = state();
     let at = leader(&unchanged);
-    assert_rejected(StartError::Unsound(id(at), Unsound::OwnVote), |state| {
+    assert_rejected(StartError::Unsound(id(at), InvariantViolation::OwnVote), |state| {
         if let Role::Leader(leader) = &mut volatile(state, at).role {
             leader.votes = ServerSet::default();
         }
     });
-    assert_rejected(StartError::Unsound(id(at), Unsound::Progress), |state| {
+    assert_rejected(StartError::Unsound(id(at), InvariantViolation::Progress), |state| {
         if let Role::Leader(leader) = &mut volatile(state, at).role {
             leader.progress.truncate(2);
         }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use cluster::{ClientEvent, Cluster, Event, EventKind, Node, ReadNews, ServerEvent};
+use cluster::{ClientEvent, Cluster, Event, EventKind, Node, ReadEvent, ServerEvent};
 use raft::{Effect, Index, MAX_SERVERS, Message, Micros, Server, ServerId, ServerSet};
 
 use super::exceptions::connected_to;
@@ -149,19 +149,19 @@ impl Monitor {
         }
     }
 
-    fn observe_read(&mut self, cluster: &Cluster, id: u64, server: ServerId, news: &ReadNews) {
+    fn observe_read(&mut self, cluster: &Cluster, id: u64, server: ServerId, news: &ReadEvent) {
         match news {
-            ReadNews::Asked => {
+            ReadEvent::Asked => {
                 self.reads.entry(id).or_insert_with(|| (server, deadline(cluster))).0 = server;
                 if cluster.leader() == Some(server) {
                     self.answer_due.get_or_insert_with(|| deadline(cluster));
                 }
             }
-            ReadNews::Answered(_) | ReadNews::Stale(_) => {
+            ReadEvent::Answered(_) | ReadEvent::Stale(_) => {
                 self.reads.remove(&id);
                 self.answer_due = None;
             }
-            ReadNews::SentOn(_) | ReadNews::NoLeaderKnown | ReadNews::Unanswered => {
+            ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown | ReadEvent::Unanswered => {
                 self.reads.remove(&id);
             }
         }
@@ -245,7 +245,7 @@ fn is_established(cluster: &Cluster, leader: &Server, members: ServerSet) -> boo
         Message::RequestVote(request) => request.forced && request.term > term,
         _ => false,
     };
-    let mut in_flight = cluster.network().envelopes().iter().filter(|it| !cluster.waits(it));
+    let mut in_flight = cluster.network().envelopes().iter().filter(|it| !cluster.is_blocked(it));
     is_idle
         && leader.is_configuration_committed()
         && !leader.configuration().is_joint()

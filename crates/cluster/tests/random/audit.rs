@@ -8,7 +8,9 @@
 
 use std::collections::BTreeMap;
 
-use cluster::{ClientEvent, Cluster, Event, EventKind, MAX_ENVELOPES, Node, ReadNews, ServerEvent};
+use cluster::{
+    ClientEvent, Cluster, Event, EventKind, MAX_ENVELOPES, Node, ReadEvent, ServerEvent,
+};
 use raft::{
     BrokenRules, ClientId, Configuration, Effect, Entry, Index, MAX_SERVERS, Payload, Role, Rule,
     Server, ServerId, ServerSet, Term, Value,
@@ -398,10 +400,10 @@ impl Audit {
                         "{value} is acknowledged but not committed"
                     );
                 }
-                EventKind::Client(ClientEvent::Read(id, _, ReadNews::Asked)) => {
+                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Asked)) => {
                     self.reads.entry(*id).or_insert(self.machine.values.len());
                 }
-                EventKind::Client(ClientEvent::Read(id, server, ReadNews::Answered(text))) => {
+                EventKind::Client(ClientEvent::Read(id, server, ReadEvent::Answered(text))) => {
                     let min_len = self.reads.remove(id).expect("the read was requested");
                     let all = self.machine.values.iter().map(Value::as_str).collect::<String>();
                     let known = self.machine.values[..min_len]
@@ -435,7 +437,7 @@ impl Audit {
                     _ => {}
                 },
                 EventKind::Client(ClientEvent::Answered(..)) => self.coverage.answers += 1,
-                EventKind::Client(ClientEvent::Read(_, _, ReadNews::Answered(_))) => {
+                EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Answered(_))) => {
                     self.coverage.reads += 1
                 }
                 _ => {}

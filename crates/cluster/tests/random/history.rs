@@ -128,7 +128,7 @@ proptest! {
         let queries = times.iter().flat_map(|&time| [time.saturating_sub(1), time, time + 1]);
         for time in queries {
             let last = times.partition_point(|&at| at <= time).saturating_sub(1);
-            prop_assert_eq!(branch.place_at(time), last as u64, "at {}", time);
+            prop_assert_eq!(branch.position_at(time), last as u64, "at {}", time);
         }
     }
 

@@ -241,7 +241,7 @@ pub fn client(state: &AppState, claim: &ClientRpc) -> Checked {
     let cluster = state.cluster();
     // After an undo, the page offers a letter again, so two requests can have the same value.
     let is_repeated = |value: &str| {
-        let commands = state.history().branch().acts().iter().map(|it| &it.command);
+        let commands = state.history().branch().commands().iter().map(|it| &it.command);
         commands.filter(|it| matches!(it, Command::Request(_, it) if it.as_str() == value)).count()
             > 1
     };

@@ -4,7 +4,7 @@
 //! module first picks a class at random, and then scans the question numbers until it finds a
 //! question whose answer is in that class.
 
-use super::curated::CHOSEN;
+use super::curated::CURATED_COUNT;
 use super::random::{Generator, random, topic_of};
 use crate::task::{ExamAnswer, ExamQuestion, Task};
 use crate::topic::Topic;
@@ -40,7 +40,8 @@ fn class_of(task: &Task) -> Option<usize> {
 /// topic and answer class and is not in `taken`.
 fn find_question(
     from: u64,
-    (topic, class): (Topic, usize),
+    topic: Topic,
+    class: usize,
     taken: &[(u64, Task)],
 ) -> Option<(u64, Task)> {
     let is_new = |task: &Task| {
@@ -57,7 +58,7 @@ fn find_question(
 #[must_use]
 pub fn next_number(number: u64) -> u64 {
     let next = number.wrapping_add(1);
-    if next < CHOSEN {
+    if next < CURATED_COUNT {
         return next;
     }
     // Question `number` was itself generated from the seed `number`. Flip the bits, so that we get
@@ -65,7 +66,7 @@ pub fn next_number(number: u64) -> u64 {
     let mut generator = Generator::new(!number);
     let topic = Topic::ALL[generator.below(Topic::ALL.len())];
     let class = generator.below(class_count(topic));
-    find_question(next, (topic, class), &[]).map_or(next, |(number, _)| number)
+    find_question(next, topic, class, &[]).map_or(next, |(number, _)| number)
 }
 
 /// Returns `count` different questions, each with its number. They are spread evenly over the
@@ -82,8 +83,8 @@ pub(crate) fn select(topics: &[Topic], count: usize, seed: u64) -> Vec<(u64, Tas
         // previous one.
         let class =
             deal(&mut class_decks[topic_index], 2 * class_count, &mut generator) % class_count;
-        let from = CHOSEN + generator.below(1_000_000_000) as u64;
-        selected.extend(find_question(from, (topic, class), &selected));
+        let from = CURATED_COUNT + generator.below(1_000_000_000) as u64;
+        selected.extend(find_question(from, topic, class, &selected));
     }
     selected
 }

@@ -86,7 +86,7 @@ const ALL: &[Curated] = &[
 ];
 
 /// The number of curated questions.
-pub const CHOSEN: u64 = ALL.len() as u64;
+pub const CURATED_COUNT: u64 = ALL.len() as u64;
 
 /// Returns the curated question with this number, or `None` if there is no such question.
 pub(crate) fn curated(number: u64) -> Option<Task> {

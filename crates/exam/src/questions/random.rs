@@ -5,10 +5,10 @@ use raft::{Index, ServerSet, Term};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 
-use crate::judge::Forbidden;
+use crate::judge::ImpossibleLogs;
 use crate::scenario::leaders::{Reign, Reigns};
 use crate::scenario::replication::Copies;
-use crate::task::{ExamQuestion, Task, Why};
+use crate::task::{ExamQuestion, Justification, Task};
 use crate::topic::Topic;
 
 /// The maximum number of attempts to generate a question. About one attempt in three succeeds.
@@ -87,8 +87,10 @@ impl Generator {
         // Logs that imply two leaders in one term are easy to spot, so keep only one in eight of
         // them. That gives us more of the harder cases, in which some leader could not have won its
         // election.
-        let is_obvious =
-            matches!(task.why, Why::Forbidden(Forbidden::Table(Unreachable::TwoLeaders(_))));
+        let is_obvious = matches!(
+            task.why,
+            Justification::Forbidden(ImpossibleLogs::Table(Unreachable::TwoLeaders(_)))
+        );
         (!is_obvious || self.below(8) == 0).then_some(task)
     }
 

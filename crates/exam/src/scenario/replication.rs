@@ -16,6 +16,7 @@ pub struct Copies {
     /// The number of those followers whose acknowledgment reaches S1.
     pub confirmed: usize,
     /// Whether S1 crashes before replicating the entry and is then reelected.
+    #[doc(alias = "reelected")]
     pub led_again: bool,
 }
 

@@ -4,7 +4,7 @@
 //! If a reaction violates a rule, the usual explanation would be false. We instead say what the
 //! server did and why Raft forbids it, for example because the candidate's log is out of date.
 
-use cluster::{DiskNews, Envelope, Node, Unwritten};
+use cluster::{DiskEvent, Envelope, Node, PendingWrite};
 use raft::{
     AppendEntries, BreakableRule, BrokenRules, ClientSession, Configuration, Entry, EntryId, Index,
     Message, Payload, PreVote, RequestVote, RequestVoteReply, Role, Rule, ServerId, ServerSet,
@@ -36,14 +36,15 @@ impl Narrator<'_> {
     ) -> Explanation {
         let violated_rules = violations.iter().map(|violation| violation.rule).collect();
         let join_reasons = |first: String, second: String| {
-            self.texts.with(key!("tell-and"), &[("first", first.into()), ("second", second.into())])
+            self.texts
+                .with(key!("event-and"), &[("first", first.into()), ("second", second.into())])
         };
         let reason =
             violations.into_iter().map(|it| it.reason).reduce(join_reasons).unwrap_or_default();
         let behavior = self.texts.with(behavior, args);
         let text = self
             .texts
-            .with(key!("tell-though"), &[("behavior", behavior.into()), ("why", reason.into())]);
+            .with(key!("event-though"), &[("behavior", behavior.into()), ("why", reason.into())]);
         Explanation { violated_rules, ..Explanation::for_rule(rule, text).notable() }
     }
 
@@ -103,7 +104,7 @@ impl Narrator<'_> {
             }
             Message::AppendEntries(AppendEntries { prev, entries, .. }) => {
                 let is_needless =
-                    |(first, _)| self.needless_truncation(first, (*prev, entries)).is_some();
+                    |(first, _)| self.needless_truncation(first, *prev, entries).is_some();
                 self.skipped_consistency_check(reaction.server, *prev).is_some()
                     || effects.truncated.is_some_and(is_needless)
             }
@@ -157,12 +158,12 @@ impl Narrator<'_> {
         let recorded = persistent.voted_for.filter(|_| persistent.current_term == term);
         let (rule, key, other) = match recorded {
             Some(other) if other == voter => {
-                (BreakableRule::VoteOnce, key!("why-voted-itself"), other)
+                (BreakableRule::VoteOnce, key!("explanation-voted-itself"), other)
             }
-            Some(other) => (BreakableRule::VoteOnce, key!("why-voted"), other),
+            Some(other) => (BreakableRule::VoteOnce, key!("explanation-voted"), other),
             None => {
                 let forgotten = self.forgotten_vote(voter, term)?;
-                (BreakableRule::PersistVote, key!("why-forgot-vote"), forgotten)
+                (BreakableRule::PersistVote, key!("explanation-forgot-vote"), forgotten)
             }
         };
         (other != envelope.from).then(|| self.violation(rule, key, &[("other", other.into())]))
@@ -204,8 +205,9 @@ impl Narrator<'_> {
     ) -> Option<RuleViolation> {
         let ours = self.node(voter)?.persistent().log.last();
         let args = [("candidate", candidate.into())];
-        (!raft::is_up_to_date(last, ours))
-            .then(|| self.violation(BreakableRule::UpToDateCheck, key!("why-log-behind"), &args))
+        (!raft::is_up_to_date(last, ours)).then(|| {
+            self.violation(BreakableRule::UpToDateCheck, key!("explanation-log-behind"), &args)
+        })
     }
 
     /// Returns a violation if a leader or candidate adopted a newer term without stepping down.
@@ -215,7 +217,7 @@ impl Narrator<'_> {
             && reaction.effects.stepped_down.is_none()
             && !matches!(role, Role::Follower { .. });
         kept_role.then(|| {
-            self.violation(BreakableRule::StepDownOnNewerTerm, key!("why-newer-term"), &[])
+            self.violation(BreakableRule::StepDownOnNewerTerm, key!("explanation-newer-term"), &[])
         })
     }
 
@@ -244,7 +246,7 @@ impl Narrator<'_> {
     /// Returns a violation if the server just won an election without a majority.
     pub(crate) fn election_violation(&self, reaction: &Reaction<'_>) -> Option<RuleViolation> {
         let (_, votes) = reaction.effects.won?;
-        self.majority_violation(reaction.server, votes, key!("why-no-majority"))
+        self.majority_violation(reaction.server, votes, key!("explanation-no-majority"))
     }
 
     /// Returns a violation if the pre-votes so far, including `voter`'s, are not a majority.
@@ -256,7 +258,7 @@ impl Narrator<'_> {
         let role = self.node(reaction.server)?.server()?.role();
         let mut granted = role.as_campaigning()?.votes;
         granted.insert(voter);
-        self.majority_violation(reaction.server, granted, key!("why-no-majority"))
+        self.majority_violation(reaction.server, granted, key!("explanation-no-majority"))
     }
 
     /// Returns a violation if a leader treats its leadership as confirmed without replies from a
@@ -279,7 +281,7 @@ impl Narrator<'_> {
             }
             _ => ServerSet::from_iter([reaction.server]),
         };
-        self.majority_violation(reaction.server, answered, key!("why-no-answers"))
+        self.majority_violation(reaction.server, answered, key!("explanation-no-answers"))
     }
 
     /// Returns the rules that a leader violated when it advanced its commit index. The index can
@@ -299,7 +301,7 @@ impl Narrator<'_> {
         let ours = new_term.unwrap_or(persistent.current_term);
         let older_term = counted.iter().find(|id| id.term != ours).map(|&id| {
             let args = [("id", self.entry(id))];
-            self.violation(BreakableRule::CurrentTermCommit, key!("why-older-term"), &args)
+            self.violation(BreakableRule::CurrentTermCommit, key!("explanation-older-term"), &args)
         });
         let too_few = counted.iter().find_map(|&id| self.too_few_replicas(reaction, id));
         older_term.into_iter().chain(too_few).collect()
@@ -312,7 +314,7 @@ impl Narrator<'_> {
         reaction: &Reaction<'_>,
         id: EntryId,
     ) -> Option<RuleViolation> {
-        let too_few = key!("why-few-copies");
+        let too_few = key!("explanation-few-copies");
         // A configuration takes effect at the entry that contains it.
         let appended = reaction.effects.appended.iter().filter(|(at, _)| at.index <= id.index);
         let members = match appended.filter_map(|(_, payload)| payload.members()).next_back() {
@@ -368,7 +370,7 @@ impl Narrator<'_> {
         let node = self.node(leader)?;
         let has_diverged = reaction.effects.applied.iter().any(|(id, _)| !has_entry(node, *id));
         let args = [("leader", leader.into())];
-        has_diverged.then(|| self.violation(rule, key!("why-other-entry"), &args))
+        has_diverged.then(|| self.violation(rule, key!("explanation-other-entry"), &args))
     }
 
     /// Returns a violation if the leader wrongly believes that `follower`'s log matches its own up
@@ -383,7 +385,7 @@ impl Narrator<'_> {
         let term = self.node(reaction.server)?.persistent().log.term_at(index)?;
         let lacks_entry = !has_entry(self.node(follower)?, EntryId { index, term });
         let args = [("follower", follower.into())];
-        lacks_entry.then(|| self.violation(rule, key!("why-lacks-it"), &args))
+        lacks_entry.then(|| self.violation(rule, key!("explanation-lacks-it"), &args))
     }
 
     /// Returns a violation if `follower` accepted entries even though its log does not contain
@@ -395,8 +397,8 @@ impl Narrator<'_> {
     ) -> Option<RuleViolation> {
         let node = self.node(follower).filter(|node| !has_entry(node, prev))?;
         let key = match node.persistent().log.term_at(prev.index) {
-            None => key!("why-gap"),
-            Some(_) => key!("why-conflict"),
+            None => key!("explanation-gap"),
+            Some(_) => key!("explanation-conflict"),
         };
         let args = [("follower", follower.into()), ("prev", self.entry(prev))];
         Some(self.violation(BreakableRule::LogMatchingCheck, key, &args))
@@ -407,13 +409,14 @@ impl Narrator<'_> {
     pub(crate) fn needless_truncation(
         &self,
         first: EntryId,
-        (prev, entries): (EntryId, &[Entry]),
+        prev: EntryId,
+        entries: &[Entry],
     ) -> Option<RuleViolation> {
         let theirs = (prev.index + 1..).zip(entries).find(|(index, _)| *index == first.index);
         let conflicts = theirs.is_some_and(|(_, entry)| entry.term != first.term);
         let rule = BreakableRule::TruncateOnlyOnConflict;
         (self.is_disabled(rule) && !conflicts)
-            .then(|| self.violation(rule, key!("why-no-conflict"), &[]))
+            .then(|| self.violation(rule, key!("explanation-no-conflict"), &[]))
     }
 
     /// Returns a violation if the server accepted a client command that it has already applied.
@@ -424,9 +427,9 @@ impl Narrator<'_> {
     ) -> Option<RuleViolation> {
         let applied = &self.node(server)?.server()?.volatile().state_machine;
         let args = [("session", session.to_string().into())];
-        applied
-            .has_applied(session)
-            .then(|| self.violation(BreakableRule::SessionDedup, key!("why-applied"), &args))
+        applied.has_applied(session).then(|| {
+            self.violation(BreakableRule::SessionDedup, key!("explanation-applied"), &args)
+        })
     }
 
     /// Looks for a client command that the server had already applied and that it applied again in
@@ -439,9 +442,9 @@ impl Narrator<'_> {
         reaction.effects.applied.iter().find_map(|&(id, payload)| {
             let Payload::Command(session, _) = payload else { return None };
             let args = [("session", session.to_string().into())];
-            let in_this_step = seen
-                .contains(&session)
-                .then(|| self.violation(BreakableRule::SessionDedup, key!("why-applied"), &args));
+            let in_this_step = seen.contains(&session).then(|| {
+                self.violation(BreakableRule::SessionDedup, key!("explanation-applied"), &args)
+            });
             seen.push(session);
             let violation =
                 in_this_step.or_else(|| self.duplicate_request(reaction.server, session))?;
@@ -457,8 +460,11 @@ impl Narrator<'_> {
             (ServerSet::from_iter([reaction.server]), self.node(reaction.server)?);
         let is_sole_voter = node.is_leader()
             && node.configuration().has_quorum(only_itself, BrokenRules::default());
-        let reason =
-            if node.is_leader() { key!("why-asked-nobody") } else { key!("why-asked-no-leader") };
+        let reason = if node.is_leader() {
+            key!("explanation-asked-nobody")
+        } else {
+            key!("explanation-asked-no-leader")
+        };
         (self.is_disabled(rule) && reaction.effects.read_ready && !is_sole_voter)
             .then(|| self.violation(rule, reason, &[]))
     }
@@ -471,12 +477,12 @@ impl Narrator<'_> {
         let persistent = self.node(reaction.server)?.persistent();
         let is_older = persistent.log.term_at(index)? != persistent.current_term;
         (self.is_disabled(rule) && is_older)
-            .then(|| self.violation(rule, key!("why-nothing-of-term"), &[]))
+            .then(|| self.violation(rule, key!("explanation-nothing-of-term"), &[]))
     }
 
     /// Returns the violation for a membership change that skipped joint consensus.
     pub(crate) fn skipped_joint_consensus(&self) -> RuleViolation {
-        self.violation(BreakableRule::JointConsensus, key!("why-no-joint"), &[])
+        self.violation(BreakableRule::JointConsensus, key!("explanation-no-joint"), &[])
     }
 
     /// Returns a violation if a leader began a single-server change before committing an entry from
@@ -496,7 +502,7 @@ impl Narrator<'_> {
         let committed = reaction.effects.commit_before_change.unwrap_or(commit_index);
         let args = [("term", persistent.current_term.into())];
         (persistent.log.term_at(committed) != Some(persistent.current_term))
-            .then(|| self.violation(rule, key!("why-nothing-committed"), &args))
+            .then(|| self.violation(rule, key!("explanation-nothing-committed"), &args))
     }
 
     /// Returns a violation if a crash erased the server's term and vote.
@@ -504,14 +510,14 @@ impl Narrator<'_> {
         let persistent = self.node(server)?.persistent();
         let had_state = persistent.current_term > 0 || persistent.voted_for.is_some();
         (had_state && self.is_disabled(BreakableRule::PersistVote))
-            .then(|| self.violation(BreakableRule::PersistVote, key!("why-on-paper"), &[]))
+            .then(|| self.violation(BreakableRule::PersistVote, key!("explanation-on-paper"), &[]))
     }
 
     /// Returns a violation if a crash erased log entries that should have been persisted.
-    pub(crate) fn lost_log(&self, disk_event: DiskNews) -> Option<RuleViolation> {
-        let lost_entries = matches!(disk_event, DiskNews::Lost(Unwritten::Entries(..)));
+    pub(crate) fn lost_log(&self, disk_event: DiskEvent) -> Option<RuleViolation> {
+        let lost_entries = matches!(disk_event, DiskEvent::Lost(PendingWrite::Entries(..)));
         (lost_entries && self.is_disabled(BreakableRule::PersistLog))
-            .then(|| self.violation(BreakableRule::PersistLog, key!("why-on-disk"), &[]))
+            .then(|| self.violation(BreakableRule::PersistLog, key!("explanation-on-disk"), &[]))
     }
 }
 

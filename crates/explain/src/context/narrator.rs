@@ -24,8 +24,8 @@ impl<'a> Narrator<'a> {
     pub(crate) fn remark(&self, envelope: &Envelope) -> Option<String> {
         match envelope.origin {
             Origin::Sent(_) => None,
-            Origin::CopyOf(_) => Some(self.texts.get(key!("tell-is-copy"))),
-            Origin::Forged => Some(self.texts.get(key!("tell-is-forged"))),
+            Origin::CopyOf(_) => Some(self.texts.get(key!("event-is-copy"))),
+            Origin::Forged => Some(self.texts.get(key!("event-is-forged"))),
         }
     }
 

@@ -2,8 +2,8 @@
 //! did in response to one input, such as a message or a timeout.
 
 use cluster::{
-    ClientEvent, DiskNews, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
-    ReadNews, ServerEvent, Unwritten,
+    ClientEvent, DiskEvent, Envelope, EnvelopeId, Event, EventKind, NetworkEvent, OperatorEvent,
+    PendingWrite, ReadEvent, ServerEvent,
 };
 use raft::{
     self, ClientSession, Configuration, Effect, EntryId, Index, InstallSnapshot, LearnerChange,
@@ -42,7 +42,7 @@ pub(crate) enum Cause<'a> {
     Transfer(ServerId),
     Snapshot,
     /// The server's disk finished this write.
-    Disk(Unwritten),
+    Disk(PendingWrite),
 }
 
 /// The effects of a reaction on the server and on the rest of the cluster.
@@ -204,7 +204,7 @@ fn start_part(event: &Event) -> StepPart<'_> {
         EventKind::Client(ClientEvent::AskedAgain(server, session, value)) => {
             reaction(*server, Cause::ClientRetry(*session, *value))
         }
-        EventKind::Client(ClientEvent::Read(_, server, ReadNews::Asked)) => {
+        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Asked)) => {
             reaction(*server, Cause::Read)
         }
         EventKind::Operator(OperatorEvent::MembersAsked(server, target)) => {
@@ -219,7 +219,7 @@ fn start_part(event: &Event) -> StepPart<'_> {
         EventKind::Operator(OperatorEvent::SnapshotAsked(server)) => {
             reaction(*server, Cause::Snapshot)
         }
-        EventKind::Server(ServerEvent::Disk(server, DiskNews::Wrote(data))) => {
+        EventKind::Server(ServerEvent::Disk(server, DiskEvent::Wrote(data))) => {
             reaction(*server, Cause::Disk(*data))
         }
         EventKind::Network(_)
@@ -265,13 +265,13 @@ impl<'a> Effects<'a> {
         true
     }
 
-    fn record_read(&mut self, server: ServerId, read_event: &'a ReadNews) -> bool {
+    fn record_read(&mut self, server: ServerId, read_event: &'a ReadEvent) -> bool {
         match read_event {
-            ReadNews::Asked => return false,
-            ReadNews::SentOn(leader) => self.redirected_to = Some(*leader),
-            ReadNews::NoLeaderKnown => self.knows_no_leader = true,
-            ReadNews::Answered(text) | ReadNews::Stale(text) => self.reads_answered.push(text),
-            ReadNews::Unanswered => self.reads_unanswered.push(server),
+            ReadEvent::Asked => return false,
+            ReadEvent::SentOn(leader) => self.redirected_to = Some(*leader),
+            ReadEvent::NoLeaderKnown => self.knows_no_leader = true,
+            ReadEvent::Answered(text) | ReadEvent::Stale(text) => self.reads_answered.push(text),
+            ReadEvent::Unanswered => self.reads_unanswered.push(server),
         }
         true
     }

@@ -24,136 +24,135 @@ pub fn rejection(texts: &Texts, rejection: &Refusal) -> String {
     match *rejection {
         Refusal::Settings(error) => settings_error(texts, error),
         Refusal::NoSuchServer(server) => {
-            texts.with(key!("refusal-no-such-server"), &[("server", server.into())])
+            texts.with(key!("rejection-no-such-server"), &[("server", server.into())])
         }
         Refusal::NoSuchEnvelope(envelope) => {
-            texts.with(key!("refusal-no-such-note"), &[("note", text::Arg::of(envelope))])
+            texts.with(key!("rejection-no-such-message"), &[("note", text::Arg::of(envelope))])
         }
-        Refusal::Stopped(violated) => {
-            texts.with(key!("refusal-stopped"), &[("property", property(texts, violated).0.into())])
-        }
-        Refusal::AlreadyRunning => texts.get(key!("refusal-already-running")),
+        Refusal::Stopped(violated) => texts
+            .with(key!("rejection-stopped"), &[("property", property(texts, violated).0.into())]),
+        Refusal::AlreadyRunning => texts.get(key!("rejection-already-running")),
         Refusal::IsCrashed(server) => {
-            texts.with(key!("refusal-is-crashed"), &[("server", server.into())])
+            texts.with(key!("rejection-is-crashed"), &[("server", server.into())])
         }
         Refusal::IsNotCrashed(server) => {
-            texts.with(key!("refusal-is-not-crashed"), &[("server", server.into())])
+            texts.with(key!("rejection-is-not-crashed"), &[("server", server.into())])
         }
         Refusal::IsPaused(server) => {
-            texts.with(key!("refusal-is-paused"), &[("server", server.into())])
+            texts.with(key!("rejection-is-paused"), &[("server", server.into())])
         }
         Refusal::IsNotPaused(server) => {
-            texts.with(key!("refusal-is-not-paused"), &[("server", server.into())])
+            texts.with(key!("rejection-is-not-paused"), &[("server", server.into())])
         }
         Refusal::IsLeader(server) => {
-            texts.with(key!("refusal-is-leader"), &[("server", server.into())])
+            texts.with(key!("rejection-is-leader"), &[("server", server.into())])
         }
         Refusal::IsNotLeader(server) => {
-            texts.with(key!("refusal-is-not-leader"), &[("server", server.into())])
+            texts.with(key!("rejection-is-not-leader"), &[("server", server.into())])
         }
-        Refusal::NoLeader => texts.get(key!("refusal-no-leader")),
+        Refusal::NoLeader => texts.get(key!("rejection-no-leader")),
         Refusal::ReceiverPaused(envelope, server) => texts.with(
-            key!("refusal-receiver-paused"),
+            key!("rejection-receiver-paused"),
             &[("note", text::Arg::of(envelope)), ("server", server.into())],
         ),
         Refusal::HeldBack(envelope) => {
-            texts.with(key!("refusal-held-back"), &[("note", text::Arg::of(envelope))])
+            texts.with(key!("rejection-held-back"), &[("note", text::Arg::of(envelope))])
         }
         Refusal::TooManyEnvelopes => {
-            texts.with(key!("refusal-too-many-notes"), &[("most", MAX_ENVELOPES.into())])
+            texts.with(key!("rejection-too-many-messages"), &[("most", MAX_ENVELOPES.into())])
         }
         Refusal::LogFull(server) => texts.with(
-            key!("refusal-log-full"),
+            key!("rejection-log-full"),
             &[("server", server.into()), ("most", MAX_LOG_ENTRIES.into())],
         ),
         Refusal::TermTooHigh => {
-            texts.with(key!("refusal-term-too-high"), &[("most", MAX_TERM.into())])
+            texts.with(key!("rejection-term-too-high"), &[("most", MAX_TERM.into())])
         }
         Refusal::IndexTooHigh => {
-            texts.with(key!("refusal-index-too-high"), &[("most", MAX_INDEX.into())])
+            texts.with(key!("rejection-index-too-high"), &[("most", MAX_INDEX.into())])
         }
-        Refusal::ImpossibleState => texts.get(key!("refusal-impossible-sheet")),
+        Refusal::ImpossibleState => texts.get(key!("rejection-impossible-state")),
         Refusal::TimerTooLong => texts
-            .with(key!("refusal-timer-too-long"), &[("most", (MAX_TIMER_US / US_PER_S).into())]),
-        Refusal::TimeGoesOnlyForward => texts.get(key!("refusal-time-only-forward")),
+            .with(key!("rejection-timer-too-long"), &[("most", (MAX_TIMER_US / US_PER_S).into())]),
+        Refusal::TimeGoesOnlyForward => texts.get(key!("rejection-time-only-forward")),
         Refusal::TimeTooLong => texts
-            .with(key!("refusal-time-too-long"), &[("most", (MAX_TIME_US / US_PER_HOUR).into())]),
+            .with(key!("rejection-time-too-long"), &[("most", (MAX_TIME_US / US_PER_HOUR).into())]),
         Refusal::TooManyEvents => {
-            texts.with(key!("refusal-too-many-events"), &[("most", MAX_EVENTS_PER_RUN.into())])
+            texts.with(key!("rejection-too-many-events"), &[("most", MAX_EVENTS_PER_RUN.into())])
         }
-        Refusal::NothingCanHappen => texts.get(key!("refusal-nothing-can-happen")),
-        Refusal::NothingToHeal => texts.get(key!("refusal-nothing-to-heal")),
-        Refusal::OneSideOnly => texts.get(key!("refusal-one-side-only")),
+        Refusal::NothingCanHappen => texts.get(key!("rejection-nothing-can-happen")),
+        Refusal::NothingToHeal => texts.get(key!("rejection-nothing-to-heal")),
+        Refusal::OneSideOnly => texts.get(key!("rejection-one-side-only")),
         Refusal::OnTwoSides(server) => {
-            texts.with(key!("refusal-on-two-sides"), &[("server", server.into())])
+            texts.with(key!("rejection-on-two-sides"), &[("server", server.into())])
         }
-        Refusal::AlreadyCut => texts.get(key!("refusal-already-cut")),
-        Refusal::IsNotCut => texts.get(key!("refusal-is-not-cut")),
-        Refusal::SplitVoteAlone => texts.get(key!("refusal-split-vote-alone")),
-        Refusal::SplitVoteNoMajority => texts.get(key!("refusal-split-vote-no-majority")),
-        Refusal::SplitVoteNoCandidate => texts.get(key!("refusal-split-vote-no-candidate")),
-        Refusal::SplitVotePreVote => texts.get(key!("refusal-split-vote-pre-vote")),
-        Refusal::SplitVoteUnderWay => texts.get(key!("refusal-split-vote-under-way")),
+        Refusal::AlreadyCut => texts.get(key!("rejection-already-cut")),
+        Refusal::IsNotCut => texts.get(key!("rejection-is-not-cut")),
+        Refusal::SplitVoteAlone => texts.get(key!("rejection-split-vote-alone")),
+        Refusal::SplitVoteNoMajority => texts.get(key!("rejection-split-vote-no-majority")),
+        Refusal::SplitVoteNoCandidate => texts.get(key!("rejection-split-vote-no-candidate")),
+        Refusal::SplitVotePreVote => texts.get(key!("rejection-split-vote-pre-vote")),
+        Refusal::SplitVoteUnderWay => texts.get(key!("rejection-split-vote-under-way")),
         Refusal::NotAVoter(server) => {
-            texts.with(key!("refusal-not-a-voter"), &[("server", server.into())])
+            texts.with(key!("rejection-not-a-voter"), &[("server", server.into())])
         }
         Refusal::Change(rejection) => membership_change_rejection(texts, rejection),
         Refusal::NextServer(server) => {
-            texts.with(key!("refusal-next-server"), &[("server", server.into())])
+            texts.with(key!("rejection-next-server"), &[("server", server.into())])
         }
         Refusal::Transfer(server, rejection) => transfer_rejection(texts, server, rejection),
         Refusal::NothingToCompact(server) => {
-            texts.with(key!("refusal-nothing-to-compact"), &[("server", server.into())])
+            texts.with(key!("rejection-nothing-to-compact"), &[("server", server.into())])
         }
         Refusal::IsBroken(rule) => {
-            texts.with(key!("refusal-is-broken"), &[("rule", rule_name(texts, rule).into())])
+            texts.with(key!("rejection-is-broken"), &[("rule", rule_name(texts, rule).into())])
         }
         Refusal::IsNotBroken(rule) => {
-            texts.with(key!("refusal-is-not-broken"), &[("rule", rule_name(texts, rule).into())])
+            texts.with(key!("rejection-is-not-broken"), &[("rule", rule_name(texts, rule).into())])
         }
         Refusal::TooManyClients => {
-            texts.with(key!("refusal-too-many-clients"), &[("most", MAX_CLIENTS.into())])
+            texts.with(key!("rejection-too-many-clients"), &[("most", MAX_CLIENTS.into())])
         }
         Refusal::NotWriting(server) => {
-            texts.with(key!("refusal-not-writing"), &[("server", server.into())])
+            texts.with(key!("rejection-not-writing"), &[("server", server.into())])
         }
         Refusal::WillFailToWrite(server) => {
-            texts.with(key!("refusal-will-fail-to-write"), &[("server", server.into())])
+            texts.with(key!("rejection-will-fail-to-write"), &[("server", server.into())])
         }
         Refusal::DiskLies(server) => {
-            texts.with(key!("refusal-disk-lies"), &[("server", server.into())])
+            texts.with(key!("rejection-disk-lies"), &[("server", server.into())])
         }
     }
 }
 
 fn membership_change_rejection(texts: &Texts, rejection: ChangeRefusal) -> String {
     match rejection {
-        ChangeRefusal::NotLeader => texts.get(key!("refusal-change-not-leader")),
-        ChangeRefusal::NoMembers => texts.get(key!("refusal-change-no-members")),
-        ChangeRefusal::NoChange => texts.get(key!("refusal-change-no-change")),
+        ChangeRefusal::NotLeader => texts.get(key!("rejection-change-not-leader")),
+        ChangeRefusal::NoMembers => texts.get(key!("rejection-change-no-members")),
+        ChangeRefusal::NoChange => texts.get(key!("rejection-change-no-change")),
         ChangeRefusal::CatchingUp(learners) => {
             let learners = servers(texts, learners).into();
-            texts.with(key!("refusal-change-catching-up"), &[("servers", learners)])
+            texts.with(key!("rejection-change-catching-up"), &[("servers", learners)])
         }
         ChangeRefusal::Votes(server) => {
-            texts.with(key!("refusal-learner-votes"), &[("server", server.into())])
+            texts.with(key!("rejection-learner-votes"), &[("server", server.into())])
         }
         ChangeRefusal::HasNoVote(server) => {
-            texts.with(key!("refusal-learner-no-vote"), &[("server", server.into())])
+            texts.with(key!("rejection-learner-no-vote"), &[("server", server.into())])
         }
         ChangeRefusal::IsNoLearner(server) => {
-            texts.with(key!("refusal-no-learner"), &[("server", server.into())])
+            texts.with(key!("rejection-no-learner"), &[("server", server.into())])
         }
-        ChangeRefusal::NotCommitted(_) => texts.get(key!("refusal-change-not-committed")),
+        ChangeRefusal::NotCommitted(_) => texts.get(key!("rejection-change-not-committed")),
         ChangeRefusal::SeveralServers(changed) => {
             let changed = servers(texts, changed).into();
-            texts.with(key!("refusal-change-several"), &[("servers", changed)])
+            texts.with(key!("rejection-change-several"), &[("servers", changed)])
         }
         ChangeRefusal::NothingCommitted(term) => {
-            texts.with(key!("refusal-change-nothing-committed"), &[("term", term.into())])
+            texts.with(key!("rejection-change-nothing-committed"), &[("term", term.into())])
         }
         ChangeRefusal::HandingOver(target) => {
-            texts.with(key!("refusal-change-handing-over"), &[("target", target.into())])
+            texts.with(key!("rejection-change-handing-over"), &[("target", target.into())])
         }
     }
 }
@@ -161,16 +160,16 @@ fn membership_change_rejection(texts: &Texts, rejection: ChangeRefusal) -> Strin
 fn transfer_rejection(texts: &Texts, server: ServerId, rejection: TransferRefusal) -> String {
     match rejection {
         TransferRefusal::NotLeader => {
-            texts.with(key!("refusal-transfer-not-leader"), &[("server", server.into())])
+            texts.with(key!("rejection-transfer-not-leader"), &[("server", server.into())])
         }
         TransferRefusal::ToItself => {
-            texts.with(key!("refusal-transfer-to-itself"), &[("server", server.into())])
+            texts.with(key!("rejection-transfer-to-itself"), &[("server", server.into())])
         }
         TransferRefusal::NotAVoter(target) => {
-            texts.with(key!("refusal-transfer-not-a-voter"), &[("target", target.into())])
+            texts.with(key!("rejection-transfer-not-a-voter"), &[("target", target.into())])
         }
         TransferRefusal::UnderWay(target) => texts.with(
-            key!("refusal-transfer-under-way"),
+            key!("rejection-transfer-under-way"),
             &[("server", server.into()), ("target", target.into())],
         ),
     }
@@ -193,58 +192,72 @@ pub fn rule_sentences(texts: &Texts, rule: BreakableRule) -> (String, String) {
 /// while it is disabled.
 fn rule_keys(rule: BreakableRule) -> (Key, Key, Key) {
     match rule {
-        BreakableRule::VoteOnce => {
-            (key!("rule-vote-once"), key!("demand-vote-once"), key!("instead-vote-once"))
-        }
-        BreakableRule::PersistVote => {
-            (key!("rule-persist-vote"), key!("demand-persist-vote"), key!("instead-persist-vote"))
-        }
-        BreakableRule::UpToDateCheck => {
-            (key!("rule-up-to-date"), key!("demand-up-to-date"), key!("instead-up-to-date"))
-        }
-        BreakableRule::CurrentTermCommit => {
-            (key!("rule-current-term"), key!("demand-current-term"), key!("instead-current-term"))
-        }
-        BreakableRule::LogMatchingCheck => {
-            (key!("rule-log-matching"), key!("demand-log-matching"), key!("instead-log-matching"))
-        }
+        BreakableRule::VoteOnce => (
+            key!("rule-vote-once"),
+            key!("rule-statement-vote-once"),
+            key!("rule-disabled-vote-once"),
+        ),
+        BreakableRule::PersistVote => (
+            key!("rule-persist-vote"),
+            key!("rule-statement-persist-vote"),
+            key!("rule-disabled-persist-vote"),
+        ),
+        BreakableRule::UpToDateCheck => (
+            key!("rule-up-to-date"),
+            key!("rule-statement-up-to-date"),
+            key!("rule-disabled-up-to-date"),
+        ),
+        BreakableRule::CurrentTermCommit => (
+            key!("rule-current-term"),
+            key!("rule-statement-current-term"),
+            key!("rule-disabled-current-term"),
+        ),
+        BreakableRule::LogMatchingCheck => (
+            key!("rule-log-matching"),
+            key!("rule-statement-log-matching"),
+            key!("rule-disabled-log-matching"),
+        ),
         BreakableRule::TruncateOnlyOnConflict => {
-            (key!("rule-truncate"), key!("demand-truncate"), key!("instead-truncate"))
+            (key!("rule-truncate"), key!("rule-statement-truncate"), key!("rule-disabled-truncate"))
         }
         BreakableRule::RandomTimeouts => (
             key!("rule-random-timeouts"),
-            key!("demand-random-timeouts"),
-            key!("instead-random-timeouts"),
+            key!("rule-statement-random-timeouts"),
+            key!("rule-disabled-random-timeouts"),
         ),
         BreakableRule::Majority => {
-            (key!("rule-majority"), key!("demand-majority"), key!("instead-majority"))
+            (key!("rule-majority"), key!("rule-statement-majority"), key!("rule-disabled-majority"))
         }
-        BreakableRule::StepDownOnNewerTerm => {
-            (key!("rule-step-down"), key!("demand-step-down"), key!("instead-step-down"))
-        }
+        BreakableRule::StepDownOnNewerTerm => (
+            key!("rule-step-down"),
+            key!("rule-statement-step-down"),
+            key!("rule-disabled-step-down"),
+        ),
         BreakableRule::JointConsensus => {
-            (key!("rule-joint"), key!("demand-joint"), key!("instead-joint"))
+            (key!("rule-joint"), key!("rule-statement-joint"), key!("rule-disabled-joint"))
         }
         BreakableRule::SessionDedup => {
-            (key!("rule-dedup"), key!("demand-dedup"), key!("instead-dedup"))
+            (key!("rule-dedup"), key!("rule-statement-dedup"), key!("rule-disabled-dedup"))
         }
         BreakableRule::ReadConfirmation => (
             key!("rule-read-confirmation"),
-            key!("demand-read-confirmation"),
-            key!("instead-read-confirmation"),
+            key!("rule-statement-read-confirmation"),
+            key!("rule-disabled-read-confirmation"),
         ),
         BreakableRule::CommitBeforeRead => (
             key!("rule-commit-before-read"),
-            key!("demand-commit-before-read"),
-            key!("instead-commit-before-read"),
+            key!("rule-statement-commit-before-read"),
+            key!("rule-disabled-commit-before-read"),
         ),
-        BreakableRule::PersistLog => {
-            (key!("rule-persist-log"), key!("demand-persist-log"), key!("instead-persist-log"))
-        }
+        BreakableRule::PersistLog => (
+            key!("rule-persist-log"),
+            key!("rule-statement-persist-log"),
+            key!("rule-disabled-persist-log"),
+        ),
         BreakableRule::CommitBeforeChange => (
             key!("rule-commit-before-change"),
-            key!("demand-commit-before-change"),
-            key!("instead-commit-before-change"),
+            key!("rule-statement-commit-before-change"),
+            key!("rule-disabled-commit-before-change"),
         ),
     }
 }
@@ -269,23 +282,23 @@ pub fn value_error(texts: &Texts, error: ValueError) -> String {
 pub fn settings_error(texts: &Texts, error: SettingsError) -> String {
     match error {
         SettingsError::Servers => {
-            texts.with(key!("refusal-settings-servers"), &[("most", MAX_SERVERS.into())])
+            texts.with(key!("rejection-settings-servers"), &[("most", MAX_SERVERS.into())])
         }
-        SettingsError::LatencyReversed => texts.get(key!("refusal-settings-latency-reversed")),
+        SettingsError::LatencyReversed => texts.get(key!("rejection-settings-latency-reversed")),
         SettingsError::LatencyRange => {
             let max = (MAX_LATENCY_US / US_PER_S).into();
-            texts.with(key!("refusal-settings-latency-range"), &[("most", max)])
+            texts.with(key!("rejection-settings-latency-range"), &[("most", max)])
         }
-        SettingsError::Percent => texts.get(key!("refusal-settings-percent")),
-        SettingsError::ClockRange => texts.get(key!("refusal-settings-clock-range")),
+        SettingsError::Percent => texts.get(key!("rejection-settings-percent")),
+        SettingsError::ClockRange => texts.get(key!("rejection-settings-clock-range")),
         SettingsError::ClientRetryRange => {
             let min = (MIN_PERIOD_US / 1_000).into();
             let range = [("least", min), ("most", (MAX_TIMER_US / US_PER_S).into())];
-            texts.with(key!("refusal-settings-client-retry-range"), &range)
+            texts.with(key!("rejection-settings-client-retry-range"), &range)
         }
         SettingsError::DiskRange => {
             let max = (MAX_LATENCY_US / US_PER_S).into();
-            texts.with(key!("refusal-settings-disk-range"), &[("most", max)])
+            texts.with(key!("rejection-settings-disk-range"), &[("most", max)])
         }
         SettingsError::Raft(error) => config_error(texts, error),
     }
@@ -296,20 +309,22 @@ fn config_error(texts: &Texts, error: ConfigError) -> String {
         [("least", (MIN_PERIOD_US / 1_000).into()), ("most", (MAX_TIMER_US / US_PER_S).into())];
     match error {
         ConfigError::ElectionTimeoutReversed => {
-            texts.get(key!("refusal-settings-election-timeout-reversed"))
+            texts.get(key!("rejection-settings-election-timeout-reversed"))
         }
         ConfigError::ElectionTimeoutRange => {
-            texts.with(key!("refusal-settings-election-timeout-range"), &range)
+            texts.with(key!("rejection-settings-election-timeout-range"), &range)
         }
-        ConfigError::HeartbeatRange => texts.with(key!("refusal-settings-heartbeat-range"), &range),
-        ConfigError::RetryRange => texts.with(key!("refusal-settings-retry-range"), &range),
-        ConfigError::NoEntries => texts.get(key!("refusal-settings-no-entries")),
+        ConfigError::HeartbeatRange => {
+            texts.with(key!("rejection-settings-heartbeat-range"), &range)
+        }
+        ConfigError::RetryRange => texts.with(key!("rejection-settings-retry-range"), &range),
+        ConfigError::NoEntries => texts.get(key!("rejection-settings-no-entries")),
         ConfigError::PipelineRange => {
             let max = [("most", raft::MAX_PIPELINE.into())];
-            texts.with(key!("refusal-settings-pipeline"), &max)
+            texts.with(key!("rejection-settings-pipeline"), &max)
         }
-        ConfigError::NothingToSnapshot => texts.get(key!("refusal-settings-nothing-to-snapshot")),
-        ConfigError::EmptyChunk => texts.get(key!("refusal-settings-empty-chunk")),
+        ConfigError::NothingToSnapshot => texts.get(key!("rejection-settings-nothing-to-snapshot")),
+        ConfigError::EmptyChunk => texts.get(key!("rejection-settings-empty-chunk")),
     }
 }
 
@@ -386,21 +401,25 @@ fn in_ms(at: Micros) -> Arg {
 pub fn property(texts: &Texts, property: Property) -> (String, String) {
     let (name, sentence) = match property {
         Property::ElectionSafety => {
-            (key!("lamp-election-safety"), key!("property-election-safety"))
+            (key!("property-label-election-safety"), key!("property-election-safety"))
         }
         Property::LeaderAppendOnly => {
-            (key!("lamp-leader-append-only"), key!("property-leader-append-only"))
+            (key!("property-label-leader-append-only"), key!("property-leader-append-only"))
         }
-        Property::LogMatching => (key!("lamp-log-matching"), key!("property-log-matching")),
+        Property::LogMatching => {
+            (key!("property-label-log-matching"), key!("property-log-matching"))
+        }
         Property::LeaderCompleteness => {
-            (key!("lamp-leader-completeness"), key!("property-leader-completeness"))
+            (key!("property-label-leader-completeness"), key!("property-leader-completeness"))
         }
         Property::StateMachineSafety => {
-            (key!("lamp-state-machine-safety"), key!("property-state-machine-safety"))
+            (key!("property-label-state-machine-safety"), key!("property-state-machine-safety"))
         }
-        Property::ExactlyOnce => (key!("lamp-exactly-once"), key!("property-exactly-once")),
+        Property::ExactlyOnce => {
+            (key!("property-label-exactly-once"), key!("property-exactly-once"))
+        }
         Property::Linearizability => {
-            (key!("lamp-linearizability"), key!("property-linearizability"))
+            (key!("property-label-linearizability"), key!("property-linearizability"))
         }
     };
     (texts.get(name), texts.get(sentence))

@@ -2,7 +2,7 @@
 
 use script::Sentence;
 use share::file::FileError;
-use text::{Arg, Texts, small};
+use text::{Arg, Texts, to_lowercase_char};
 
 use super::commands::{rejection, rule_name, value_error, violation};
 
@@ -38,7 +38,7 @@ fn as_clause(sentence: &str) -> String {
     let mut chars = clause.chars();
     match (chars.next(), chars.next()) {
         (Some(first), Some(second)) if !second.is_ascii_digit() => {
-            [small(first)].into_iter().chain(clause.chars().skip(1)).collect()
+            [to_lowercase_char(first)].into_iter().chain(clause.chars().skip(1)).collect()
         }
         _ => clause.to_owned(),
     }

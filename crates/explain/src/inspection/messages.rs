@@ -218,7 +218,7 @@ impl Checklist<'_> {
         if let Some((first, _)) = self.effects.truncated {
             let args = [("index", first.index.into()), ("term", first.term.into())];
             let values = self.text(key!("step-value-deletes"), &args);
-            match self.narrator.needless_truncation(first, (request.prev, &request.entries)) {
+            match self.narrator.needless_truncation(first, request.prev, &request.entries) {
                 Some(_) => self.add_enforced(Condition::NoConflict, true, values),
                 None => self.add(Condition::NoConflict, Verdict::Unmet, values),
             }

@@ -1,7 +1,7 @@
 //! Builds the contents of the step inspector for a simulation step or for a message in flight.
 
 use cluster::{
-    Cluster, DiskNews, Envelope, Event, EventKind, Fate, Loss, NetworkEvent, Node, OperatorEvent,
+    Cluster, DiskEvent, Envelope, Event, EventKind, Fate, Loss, NetworkEvent, Node, OperatorEvent,
     ServerEvent,
 };
 use raft::{ServerId, ServerSet, Timer};
@@ -184,7 +184,7 @@ fn waits_for_disk(server: ServerId, events: &[Event]) -> bool {
     events.iter().any(|event| {
         matches!(
             event.kind,
-            EventKind::Server(ServerEvent::Disk(id, DiskNews::Writes { answers: true, .. }))
+            EventKind::Server(ServerEvent::Disk(id, DiskEvent::Writes { answers: true, .. }))
                 if id == server
         )
     })

@@ -2,7 +2,7 @@
 //! Most captions describe a *reaction*, which is everything that one server did in response to one
 //! input.
 
-use cluster::{Cluster, DiskNews, Envelope, Event, EventKind, OperatorEvent, ServerEvent};
+use cluster::{Cluster, DiskEvent, Envelope, Event, EventKind, OperatorEvent, ServerEvent};
 use raft::{
     InstallSnapshotReply, Message, ReadIndex, ReadIndexReply, Rule, ServerId, ServerSet, Tallies,
     Timer, Value,
@@ -89,7 +89,7 @@ impl Caption {
     fn with_rule_disabled(self, texts: &Texts) -> Self {
         let behavior = self.text.split(REASON_SEPARATOR).next().unwrap_or_default();
         Self {
-            text: format!("{behavior}{REASON_SEPARATOR}{}", texts.get(key!("cap-rule-broken"))),
+            text: format!("{behavior}{REASON_SEPARATOR}{}", texts.get(key!("caption-rule-broken"))),
             ..self
         }
     }
@@ -98,10 +98,10 @@ impl Caption {
     /// text that is still too long is truncated.
     fn fit(self) -> String {
         let Self { text, section } = self;
-        let length = text::letters(&text);
+        let length = text::display_width(&text);
         let with_section = length + section.chars().count() + 3;
         if length > MAX_CAPTION_CHARS {
-            text::shortened(&text, MAX_CAPTION_CHARS)
+            text::truncate(&text, MAX_CAPTION_CHARS)
         } else if section.is_empty() || with_section > MAX_CAPTION_CHARS {
             text
         } else {
@@ -115,7 +115,7 @@ fn override_caption(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<
     narrator.forced_reply(reaction)?;
     let Cause::Envelope(request) = reaction.cause else { return None };
     Some(Caption::new(
-        narrator.texts.with(key!("cap-overridden"), &[("from", request.from.into())]),
+        narrator.texts.with(key!("caption-overridden"), &[("from", request.from.into())]),
     ))
 }
 
@@ -130,16 +130,16 @@ fn reaction_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
         }
         Cause::Read => read_caption(texts, reaction),
         Cause::Members(_) | Cause::Learner(..) => {
-            Caption::for_rule(Rule::CatchUp, texts.get(key!("cap-catches-up")))
+            Caption::for_rule(Rule::CatchUp, texts.get(key!("caption-catches-up")))
         }
         Cause::Transfer(target) => {
-            let text = texts.with(key!("cap-transfer"), &[("target", target.into())]);
+            let text = texts.with(key!("caption-transfer"), &[("target", target.into())]);
             Caption::for_rule(Rule::TransferLeadership, text)
         }
         Cause::Snapshot => Caption::new(String::new()),
         Cause::Disk(data) => commit_caption(texts, reaction, Rule::AdvanceCommitIndex)
             .unwrap_or_else(|| {
-                Caption::new(disk::caption(texts, DiskNews::Wrote(data)).unwrap_or_default())
+                Caption::new(disk::caption(texts, DiskEvent::Wrote(data)).unwrap_or_default())
             }),
         Cause::Envelope(envelope) => message_caption(texts, reaction, envelope),
     }
@@ -151,13 +151,16 @@ fn reaction_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
 fn side_effect_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     let effects = &reaction.effects;
     if effects.stepped_down == Some(Rule::LeaveCluster) {
-        return Some(Caption::for_rule(Rule::LeaveCluster, texts.get(key!("cap-leaves-cluster"))));
+        return Some(Caption::for_rule(
+            Rule::LeaveCluster,
+            texts.get(key!("caption-leaves-cluster")),
+        ));
     }
     if let Some(change) = effects.latest_config() {
         let key = match (change.rule, change.to.is_joint()) {
-            (Rule::RollBackMembers, _) => key!("cap-members-back"),
-            (_, true) => key!("cap-joint"),
-            (_, false) => key!("cap-members"),
+            (Rule::RollBackMembers, _) => key!("caption-members-back"),
+            (_, true) => key!("caption-joint"),
+            (_, false) => key!("caption-members"),
         };
         let count = ("count", change.to.voters().len().into());
         let rule = match change.rule {
@@ -167,42 +170,44 @@ fn side_effect_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption
         return Some(Caption::for_rule(rule, texts.with(key, &[count])));
     }
     if let Some((last, _)) = effects.installed {
-        let text = texts.with(key!("cap-installs"), &[("last", last.index.into())]);
+        let text = texts.with(key!("caption-installs"), &[("last", last.index.into())]);
         return Some(Caption::for_rule(Rule::InstallSnapshot, text));
     }
     if let Some(last) = effects.snapshot {
-        let text = texts.with(key!("cap-takes-snapshot"), &[("last", last.index.into())]);
+        let text = texts.with(key!("caption-takes-snapshot"), &[("last", last.index.into())]);
         return Some(Caption::for_rule(Rule::TakeSnapshot, text));
     }
     if let Some(target) = effects.timeout_now_target() {
-        let text = texts.with(key!("cap-hands-over"), &[("target", target.into())]);
+        let text = texts.with(key!("caption-hands-over"), &[("target", target.into())]);
         return Some(Caption::for_rule(Rule::TransferLeadership, text));
     }
     if !effects.reads_answered.is_empty() {
         let key = if effects.lease_ends_at.is_some() {
-            key!("cap-read-by-lease")
+            key!("caption-read-by-lease")
         } else if crate::protocol::client::is_answered_by_follower(reaction) {
-            key!("cap-read-answered-here")
+            key!("caption-read-answered-here")
         } else {
-            key!("cap-read-answered")
+            key!("caption-read-answered")
         };
         return Some(Caption::for_rule(Rule::ReadIndex, texts.get(key)));
     }
     let (id, _) = effects.skipped.first()?;
-    let text = texts.with(key!("cap-skips"), &[("id", id.index.into())]);
+    let text = texts.with(key!("caption-skips"), &[("id", id.index.into())]);
     Some(Caption::for_rule(Rule::Deduplicate, text))
 }
 
 fn read_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
     match (reaction.effects.read_accepted, reaction.effects.redirected_to) {
-        (Some(Some(_)), _) => Caption::for_rule(Rule::ReadIndex, texts.get(key!("cap-reads"))),
-        (Some(None), _) => Caption::for_rule(Rule::ReadIndex, texts.get(key!("cap-reads-later"))),
+        (Some(Some(_)), _) => Caption::for_rule(Rule::ReadIndex, texts.get(key!("caption-reads"))),
+        (Some(None), _) => {
+            Caption::for_rule(Rule::ReadIndex, texts.get(key!("caption-reads-later")))
+        }
         (None, Some(leader)) => {
-            let text = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
+            let text = texts.with(key!("caption-sends-on"), &[("leader", leader.into())]);
             Caption::for_rule(Rule::RedirectClient, text)
         }
         (None, None) if let Some(leader) = reaction.effects.read_index_source => {
-            let text = texts.with(key!("cap-asks-index"), &[("leader", leader.into())]);
+            let text = texts.with(key!("caption-asks-index"), &[("leader", leader.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }
         (None, None) => unserved_client_caption(texts, reaction),
@@ -212,8 +217,8 @@ fn read_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
 /// Returns the caption for a server that can neither serve nor redirect a client.
 fn unserved_client_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
     let key = match () {
-        () if reaction.effects.knows_no_leader => key!("cap-knows-no-leader"),
-        () => key!("cap-client-in-vain"),
+        () if reaction.effects.knows_no_leader => key!("caption-knows-no-leader"),
+        () => key!("caption-client-unanswered"),
     };
     Caption::for_rule(Rule::RedirectClient, texts.get(key))
 }
@@ -226,35 +231,40 @@ fn timer_caption(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Captio
                 && reaction.effects.candidate_term.is_none() =>
         {
             let term = ("term", reaction.effects.pre_vote_term.unwrap_or_default().into());
-            Caption::for_rule(Rule::PreVote, texts.with(key!("cap-asks-first"), &[term]))
+            Caption::for_rule(Rule::PreVote, texts.with(key!("caption-asks-first"), &[term]))
         }
         Timer::Election if reaction.effects.candidate_term.is_none() => {
-            Caption::for_rule(Rule::ElectionTimeout, texts.get(key!("cap-may-not-stand")))
+            Caption::for_rule(Rule::ElectionTimeout, texts.get(key!("caption-may-not-campaign")))
         }
         Timer::CheckQuorum => {
             let lost = reaction.effects.stepped_down.is_some();
-            let key = if lost { key!("cap-loses-quorum") } else { key!("cap-keeps-quorum") };
+            let key =
+                if lost { key!("caption-loses-quorum") } else { key!("caption-keeps-quorum") };
             Caption::for_rule(Rule::CheckQuorum, texts.get(key))
         }
         Timer::Transfer => {
-            Caption::for_rule(Rule::TransferLeadership, texts.get(key!("cap-transfer-ended")))
+            Caption::for_rule(Rule::TransferLeadership, texts.get(key!("caption-transfer-ended")))
         }
         Timer::Election => election_win_caption(texts, reaction).unwrap_or_else(|| {
             let term = reaction.effects.candidate_term.unwrap_or_default();
-            let text = texts.with(key!("cap-stands"), &[("term", term.into())]);
+            let text = texts.with(key!("caption-campaigns"), &[("term", term.into())]);
             Caption::for_rule(Rule::ElectionTimeout, text)
         }),
         Timer::Heartbeat | Timer::Retry if reaction.effects.is_network_full() => {
-            Caption::new(texts.get(key!("cap-table-full")))
+            Caption::new(texts.get(key!("caption-cluster-full")))
         }
         Timer::Heartbeat if reaction.effects.sent.is_empty() => {
-            Caption::for_rule(Rule::Heartbeat, texts.get(key!("cap-heartbeat-nobody")))
+            Caption::for_rule(Rule::Heartbeat, texts.get(key!("caption-heartbeat-nobody")))
         }
-        Timer::Heartbeat => Caption::for_rule(Rule::Heartbeat, texts.get(key!("cap-heartbeat"))),
+        Timer::Heartbeat => {
+            Caption::for_rule(Rule::Heartbeat, texts.get(key!("caption-heartbeat")))
+        }
         Timer::Retry if reaction.effects.sent.is_empty() => {
-            Caption::for_rule(Rule::Retry, texts.get(key!("cap-retry-nobody")))
+            Caption::for_rule(Rule::Retry, texts.get(key!("caption-retry-nobody")))
         }
-        Timer::Retry => Caption::for_rule(Rule::Retry, texts.with(key!("cap-retry"), &receivers())),
+        Timer::Retry => {
+            Caption::for_rule(Rule::Retry, texts.with(key!("caption-retry"), &receivers()))
+        }
     }
 }
 
@@ -265,7 +275,7 @@ fn election_win_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Captio
         ("votes", votes.len().into()),
         ("members", reaction.effects.cluster_size().into()),
     ];
-    Some(Caption::for_rule(Rule::CountVotes, texts.with(key!("cap-leads"), &args)))
+    Some(Caption::for_rule(Rule::CountVotes, texts.with(key!("caption-leads"), &args)))
 }
 
 fn request_caption(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Caption {
@@ -274,19 +284,22 @@ fn request_caption(texts: &Texts, reaction: &Reaction<'_>, value: Value) -> Capt
     }
     let values = ("values", value.to_string().into());
     if let Some((id, _)) = reaction.effects.appended.first() {
-        let text = texts.with(key!("cap-takes"), &[values, ("index", id.index.into())]);
+        let text = texts.with(key!("caption-takes"), &[values, ("index", id.index.into())]);
         return Caption::for_rule(Rule::ClientRequest, text);
     }
     if reaction.effects.has_cached_reply {
-        return Caption::for_rule(Rule::Deduplicate, texts.get(key!("cap-knows-answer")));
+        return Caption::for_rule(Rule::Deduplicate, texts.get(key!("caption-knows-answer")));
     }
     if reaction.effects.is_transferring {
-        return Caption::for_rule(Rule::TransferLeadership, texts.get(key!("cap-is-handing-over")));
+        return Caption::for_rule(
+            Rule::TransferLeadership,
+            texts.get(key!("caption-is-handing-over")),
+        );
     }
     let Some(leader) = reaction.effects.redirected_to else {
         return unserved_client_caption(texts, reaction);
     };
-    let text = texts.with(key!("cap-sends-on"), &[("leader", leader.into())]);
+    let text = texts.with(key!("caption-sends-on"), &[("leader", leader.into())]);
     Caption::for_rule(Rule::RedirectClient, text)
 }
 
@@ -308,15 +321,16 @@ fn message_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) 
             replication_reply_caption(texts, reaction, envelope)
         }
         Message::PreVote(_) => {
-            let text = texts.with(key!("cap-promises"), &[("candidate", envelope.from.into())]);
+            let text =
+                texts.with(key!("caption-pre-votes"), &[("candidate", envelope.from.into())]);
             Caption::for_rule(Rule::GrantPreVote, text)
         }
         Message::PreVoteReply(_) => pre_vote_reply_caption(texts, reaction, envelope),
         Message::InstallSnapshot(_) => {
             let key = if reaction.effects.chunk.is_some() {
-                key!("cap-stores-chunk")
+                key!("caption-stores-chunk")
             } else {
-                key!("cap-snapshot-known")
+                key!("caption-snapshot-known")
             };
             let received = reaction.effects.chunk.map_or(0, |(_, received)| received).into();
             let args = [("leader", envelope.from.into()), ("received", received)];
@@ -325,28 +339,33 @@ fn message_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) 
         Message::InstallSnapshotReply(InstallSnapshotReply { received, done: false, .. }) => {
             newer_term_caption(texts, reaction).unwrap_or_else(|| {
                 let args = [("follower", envelope.from.into()), ("received", received.into())];
-                Caption::for_rule(Rule::InstallSnapshot, texts.with(key!("cap-next-chunk"), &args))
+                Caption::for_rule(
+                    Rule::InstallSnapshot,
+                    texts.with(key!("caption-next-chunk"), &args),
+                )
             })
         }
         Message::TimeoutNow(_) => {
             let term = ("term", reaction.effects.candidate_term.unwrap_or_default().into());
-            let text =
-                texts.with(key!("cap-stands-told"), &[("leader", envelope.from.into()), term]);
+            let text = texts.with(
+                key!("caption-campaigns-requested"),
+                &[("leader", envelope.from.into()), term],
+            );
             Caption::for_rule(Rule::TimeoutNow, text)
         }
         Message::ReadIndex(ReadIndex { follower: true, .. }) => {
             newer_term_caption(texts, reaction).unwrap_or_else(|| read_caption(texts, reaction))
         }
         Message::ReadIndex(_) => {
-            let text = texts.with(key!("cap-confirms"), &[("leader", envelope.from.into())]);
+            let text = texts.with(key!("caption-confirms"), &[("leader", envelope.from.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }
         Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. }) => {
-            let text = texts.with(key!("cap-index-told"), &[("index", index.into())]);
+            let text = texts.with(key!("caption-index-requested"), &[("index", index.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }
         Message::ReadIndexReply(_) => newer_term_caption(texts, reaction).unwrap_or_else(|| {
-            let text = texts.with(key!("cap-confirmed"), &[("follower", envelope.from.into())]);
+            let text = texts.with(key!("caption-confirmed"), &[("follower", envelope.from.into())]);
             Caption::for_rule(Rule::ReadIndex, text)
         }),
     }
@@ -357,16 +376,16 @@ fn pre_vote_reply_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Env
         return caption;
     }
     if let Some(term) = reaction.effects.candidate_term {
-        let text = texts.with(key!("cap-stands-promised"), &[("term", term.into())]);
+        let text = texts.with(key!("caption-campaigns-pre-voted"), &[("term", term.into())]);
         return Caption::for_rule(Rule::CountPreVotes, text);
     }
     let text = match &reaction.effects.vote_count {
         Some(count) => vote_count_text(
             texts,
             &count.tallies,
-            [key!("cap-counts-promise"), key!("cap-counts-joint")],
+            [key!("caption-counts-pre-vote"), key!("caption-counts-joint")],
         ),
-        None => texts.with(key!("cap-promise-refused"), &[("voter", envelope.from.into())]),
+        None => texts.with(key!("caption-pre-vote-rejected"), &[("voter", envelope.from.into())]),
     };
     Caption::for_rule(Rule::CountPreVotes, text)
 }
@@ -379,9 +398,9 @@ fn vote_count_text(texts: &Texts, tallies: &Tallies, [one, two]: [Key; 2]) -> St
 
 fn vote_request_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) -> Caption {
     let key = if reaction.effects.voted_for.is_some() {
-        key!("cap-votes")
+        key!("caption-votes")
     } else {
-        key!("cap-votes-again")
+        key!("caption-votes-again")
     };
     let text = texts.with(key, &[("candidate", envelope.from.into())]);
     Caption::for_rule(Rule::GrantVote, text)
@@ -394,10 +413,12 @@ fn vote_reply_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelop
         return caption;
     }
     let text = match &reaction.effects.vote_count {
-        Some(count) => {
-            vote_count_text(texts, &count.tallies, [key!("cap-counts"), key!("cap-counts-joint")])
-        }
-        None => texts.with(key!("cap-counts-refusal"), &[("voter", envelope.from.into())]),
+        Some(count) => vote_count_text(
+            texts,
+            &count.tallies,
+            [key!("caption-counts"), key!("caption-counts-joint")],
+        ),
+        None => texts.with(key!("caption-counts-rejection"), &[("voter", envelope.from.into())]),
     };
     Caption::for_rule(Rule::CountVotes, text)
 }
@@ -405,7 +426,7 @@ fn vote_reply_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelop
 fn newer_term_caption(texts: &Texts, reaction: &Reaction<'_>) -> Option<Caption> {
     let term = ("term", reaction.effects.newer_term?.into());
     let has_stepped_down = reaction.effects.stepped_down.is_some();
-    let key = if has_stepped_down { key!("cap-steps-down") } else { key!("cap-adopts") };
+    let key = if has_stepped_down { key!("caption-steps-down") } else { key!("caption-adopts") };
     Some(Caption::for_rule(Rule::NewerTerm, texts.with(key, &[term])))
 }
 
@@ -413,32 +434,32 @@ fn append_entries_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Env
     let effects = &reaction.effects;
     let leader = ("leader", envelope.from.into());
     if let Some((first, _)) = effects.truncated {
-        let text = texts.with(key!("cap-removes"), &[leader, ("first", first.index.into())]);
+        let text = texts.with(key!("caption-removes"), &[leader, ("first", first.index.into())]);
         return Caption::for_rule(Rule::TruncateConflict, text);
     }
     if !effects.appended.is_empty() {
         let values = effects.appended.iter().map(|(_, payload)| payload);
         let values = payloads(values, MAX_VALUE_CHARS).into();
-        let text = texts.with(key!("cap-writes"), &[leader, ("values", values)]);
+        let text = texts.with(key!("caption-writes"), &[leader, ("values", values)]);
         return Caption::for_rule(Rule::AppendEntries, text);
     }
     if let Some(committed) = commit_caption(texts, reaction, Rule::FollowCommitIndex) {
         return committed;
     }
     if effects.found_leader.is_some() {
-        let text =
-            texts.with(key!("cap-follows"), &[leader, ("term", envelope.message.term().into())]);
+        let text = texts
+            .with(key!("caption-follows"), &[leader, ("term", envelope.message.term().into())]);
         return Caption::for_rule(Rule::RecognizeLeader, text);
     }
-    Caption::for_rule(Rule::Heartbeat, texts.with(key!("cap-hears"), &[leader]))
+    Caption::for_rule(Rule::Heartbeat, texts.with(key!("caption-hears"), &[leader]))
 }
 
 fn commit_caption(texts: &Texts, reaction: &Reaction<'_>, rule: Rule) -> Option<Caption> {
     let (_, to) = reaction.effects.commit?;
     let key = if rule == Rule::FollowCommitIndex {
-        key!("cap-learns-commit")
+        key!("caption-learns-commit")
     } else {
-        key!("cap-commits")
+        key!("caption-commits")
     };
     Some(Caption::for_rule(rule, texts.with(key, &[("last", to.into())])))
 }
@@ -454,7 +475,7 @@ fn replication_reply_caption(
         return caption;
     }
     if let Some((id, _)) = reaction.effects.deferred_commit {
-        let text = texts.with(key!("cap-holds-back"), &[("id", id.index.into())]);
+        let text = texts.with(key!("caption-holds-back"), &[("id", id.index.into())]);
         return Caption::for_rule(Rule::CurrentTermOnly, text);
     }
     let follower = ("follower", envelope.from.into());
@@ -468,14 +489,17 @@ fn replication_reply_caption(
             // `rejected_index` is 0 only in a forged reply. In that case we cannot tell how far the
             // leader moved `nextIndex` back.
             let skips_entries = rejected_index > 0 && progress.next_index != rejected_index;
-            let key = if skips_entries { key!("cap-backs-up-far") } else { key!("cap-backs-up") };
+            let key =
+                if skips_entries { key!("caption-backs-up-far") } else { key!("caption-backs-up") };
             Caption::for_rule(Rule::BackUp, texts.with(key, &args))
         }
         Some(progress) => {
             let args = [follower, ("match", progress.match_index.into())];
-            Caption::for_rule(Rule::CountReplica, texts.with(key!("cap-replica"), &args))
+            Caption::for_rule(Rule::CountReplica, texts.with(key!("caption-replica"), &args))
         }
-        None => Caption::for_rule(Rule::CountReplica, texts.with(key!("cap-answer"), &[follower])),
+        None => {
+            Caption::for_rule(Rule::CountReplica, texts.with(key!("caption-answer"), &[follower]))
+        }
     }
 }
 
@@ -487,21 +511,23 @@ fn external_event_caption(texts: &Texts, event: &Event) -> Option<(ServerId, Cap
     let EventKind::Operator(event) = &event.kind else { return None };
     let plain_caption = |server: &ServerId, key| Some((*server, Caption::new(texts.get(key))));
     match event {
-        OperatorEvent::Crashed(server) => plain_caption(server, key!("cap-crashed")),
+        OperatorEvent::Crashed(server) => plain_caption(server, key!("caption-crashed")),
         OperatorEvent::Restarted(server) => {
-            Some((*server, Caption::for_rule(Rule::Start, texts.get(key!("cap-restarted")))))
+            Some((*server, Caption::for_rule(Rule::Start, texts.get(key!("caption-restarted")))))
         }
-        OperatorEvent::Paused(server) => plain_caption(server, key!("cap-paused")),
-        OperatorEvent::Resumed(server) => plain_caption(server, key!("cap-resumed")),
-        OperatorEvent::Joined(server) => plain_caption(server, key!("cap-joined")),
-        OperatorEvent::Booted(server) => plain_caption(server, key!("cap-booted")),
+        OperatorEvent::Paused(server) => plain_caption(server, key!("caption-paused")),
+        OperatorEvent::Resumed(server) => plain_caption(server, key!("caption-resumed")),
+        OperatorEvent::Joined(server) => plain_caption(server, key!("caption-joined")),
+        OperatorEvent::Booted(server) => plain_caption(server, key!("caption-booted")),
         OperatorEvent::TimerSet(server, in_us) => {
             let args = [("ms", crate::format::ms(texts, *in_us))];
-            Some((*server, Caption::new(texts.with(key!("cap-timer-set"), &args))))
+            Some((*server, Caption::new(texts.with(key!("caption-timer-set"), &args))))
         }
-        OperatorEvent::Deviates(server, _) => plain_caption(server, key!("cap-deviates")),
-        OperatorEvent::Wiped(server) => plain_caption(server, key!("cap-wiped")),
-        OperatorEvent::WriteWillFail(server) => plain_caption(server, key!("cap-write-will-fail")),
+        OperatorEvent::Deviates(server, _) => plain_caption(server, key!("caption-deviates")),
+        OperatorEvent::Wiped(server) => plain_caption(server, key!("caption-wiped")),
+        OperatorEvent::WriteWillFail(server) => {
+            plain_caption(server, key!("caption-write-will-fail"))
+        }
         OperatorEvent::Set(_)
         | OperatorEvent::DiskSet(..)
         | OperatorEvent::Split(_)

@@ -11,7 +11,7 @@ pub fn mark(texts: &Texts, kind: MarkKind) -> String {
     match kind {
         MarkKind::Term(term) => texts.with(key!("mark-term"), &[("term", term.into())]),
         MarkKind::Stood(server, term) => {
-            texts.with(key!("mark-stood"), &[("server", server.into()), ("term", term.into())])
+            texts.with(key!("mark-campaigned"), &[("server", server.into()), ("term", term.into())])
         }
         MarkKind::Elected(server, term) => {
             texts.with(key!("mark-elected"), &[("server", server.into()), ("term", term.into())])
@@ -38,7 +38,9 @@ pub fn mark(texts: &Texts, kind: MarkKind) -> String {
         MarkKind::Asked(server) => texts.with(key!("mark-asked"), &[("server", server.into())]),
         MarkKind::Committed(server, index) => texts
             .with(key!("mark-committed"), &[("server", server.into()), ("index", index.into())]),
-        MarkKind::Refused(server) => texts.with(key!("mark-refused"), &[("server", server.into())]),
+        MarkKind::Refused(server) => {
+            texts.with(key!("mark-rejected"), &[("server", server.into())])
+        }
         MarkKind::Members(server) => texts.with(key!("mark-members"), &[("server", server.into())]),
         MarkKind::Transfer(from, to) => {
             texts.with(key!("mark-transfer"), &[("from", from.into()), ("to", to.into())])

@@ -36,7 +36,7 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let why = envelope.reason.as_ref().and_then(|reason| rejection::detail(texts, **reason));
     let reply = reply(message, why.is_some());
     let title = reply.map_or_else(|| message.kind().name().to_owned(), |(key, _)| texts.get(key));
-    let term = texts.with(key!("note-term"), &[("term", message.term().into())]);
+    let term = texts.with(key!("message-term"), &[("term", message.term().into())]);
     let short = match reply {
         Some((_, false)) => why.clone().unwrap_or_default(),
         _ => main_value(texts, message)
@@ -71,20 +71,20 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
 /// request. Some kinds of reply have no success flag, and we treat those as rejections if they come
 /// with a reason.
 fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
-    let rejected = key!("note-rejected");
+    let rejected = key!("message-rejected");
     let (is_positive, yes, no) = match message {
         Message::RequestVoteReply(it) => {
-            (it.granted, key!("note-vote-granted"), key!("note-vote-refused"))
+            (it.granted, key!("message-vote-granted"), key!("message-vote-rejected"))
         }
         Message::PreVoteReply(it) => {
-            (it.granted, key!("note-promised"), key!("note-promise-refused"))
+            (it.granted, key!("message-pre-voted"), key!("message-pre-vote-rejected"))
         }
-        Message::AppendEntriesReply(it) => (it.accepted, key!("note-accepted"), rejected),
+        Message::AppendEntriesReply(it) => (it.accepted, key!("message-accepted"), rejected),
         Message::InstallSnapshotReply(it) if it.done => {
-            (!has_reason, key!("note-installed"), rejected)
+            (!has_reason, key!("message-installed"), rejected)
         }
-        Message::InstallSnapshotReply(_) => (!has_reason, key!("note-stored"), rejected),
-        Message::ReadIndexReply(_) => (!has_reason, key!("note-confirmed"), rejected),
+        Message::InstallSnapshotReply(_) => (!has_reason, key!("message-stored"), rejected),
+        Message::ReadIndexReply(_) => (!has_reason, key!("message-confirmed"), rejected),
         _ => return None,
     };
     Some((if is_positive { yes } else { no }, is_positive))
@@ -93,14 +93,14 @@ fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
 /// Returns the message's most informative value, or `None` if there is nothing more useful to show
 /// than its term.
 fn main_value(texts: &Texts, message: &Message) -> Option<String> {
-    let up_to = |index: u64| texts.with(key!("note-up-to"), &[("index", index.into())]);
+    let up_to = |index: u64| texts.with(key!("message-up-to"), &[("index", index.into())]);
     match message {
         Message::AppendEntries(it) if !it.entries.is_empty() => Some(values(it, MAX_GIST_CHARS)),
         Message::AppendEntries(it) if it.commit > 0 => {
-            Some(texts.with(key!("note-commit"), &[("commit", it.commit.into())]))
+            Some(texts.with(key!("message-commit"), &[("commit", it.commit.into())]))
         }
         Message::AppendEntries(it) => {
-            Some(texts.with(key!("note-heartbeat"), &[("term", it.term.into())]))
+            Some(texts.with(key!("message-heartbeat"), &[("term", it.term.into())]))
         }
         Message::AppendEntriesReply(it) if it.match_index > 0 => Some(up_to(it.match_index)),
         Message::InstallSnapshot(it) => Some(up_to(it.last.index)),

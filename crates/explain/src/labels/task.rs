@@ -4,22 +4,24 @@ use cluster::{Command, Settings};
 use raft::ServerId;
 use script::commands::{self, ButtonPlace};
 use script::switches::{Switch, Unit};
-use script::{ActCounts, ActKind, ActLimits, Honesty, Instruction, NoteAct, Selector, Setting};
+use script::{
+    ActionCounts, ActionKind, ActionLimits, Honesty, Instruction, MessageOp, Selector, Setting,
+};
 use text::{Key, Texts, key};
 
 /// Describes a script instruction as a task for the reader.
 #[must_use]
 pub fn sentence(texts: &Texts, command: &Instruction) -> String {
     match command {
-        Instruction::Apply { commands: actions, .. } => commands::task_words(actions).map_or_else(
+        Instruction::Apply { commands: actions, .. } => commands::task_text(actions).map_or_else(
             || script_task(texts, command),
             |it| crate::errors::input::sentence(texts, &it),
         ),
         Instruction::Notes(action, selector) => {
             let key = match action {
-                NoteAct::Deliver => key!("task-deliver"),
-                NoteAct::Drop => key!("task-drop"),
-                NoteAct::Duplicate => key!("task-duplicate"),
+                MessageOp::Deliver => key!("task-deliver"),
+                MessageOp::Drop => key!("task-drop"),
+                MessageOp::Duplicate => key!("task-duplicate"),
             };
             texts.with(key, &[("notes", messages(texts, selector).into())])
         }
@@ -38,7 +40,7 @@ pub fn sentence(texts: &Texts, command: &Instruction) -> String {
 fn messages(texts: &Texts, selector: &Selector) -> String {
     let (is_newest, filter) = match selector {
         Selector::Number(envelope) => {
-            return texts.with(key!("task-note"), &[("notes", envelope.to_string().into())]);
+            return texts.with(key!("task-message"), &[("notes", envelope.to_string().into())]);
         }
         Selector::Newest(filter) => (true, filter),
         Selector::Matching(filter) => (false, filter),
@@ -46,12 +48,12 @@ fn messages(texts: &Texts, selector: &Selector) -> String {
     let with_server = |key, server: ServerId| texts.with(key, &[("server", server.into())]);
     let messages = match (filter.from, filter.to) {
         (Some(from), Some(to)) => {
-            let key = if is_newest { key!("task-newest-note") } else { key!("task-note") };
+            let key = if is_newest { key!("task-newest-message") } else { key!("task-message") };
             texts.with(key, &[("notes", format!("{from} → {to}").into())])
         }
-        (Some(from), None) => with_server(key!("task-notes-from"), from),
-        (None, Some(to)) => with_server(key!("task-notes-to"), to),
-        (None, None) => texts.get(key!("task-all-notes")),
+        (Some(from), None) => with_server(key!("task-messages-from"), from),
+        (None, Some(to)) => with_server(key!("task-messages-to"), to),
+        (None, None) => texts.get(key!("task-all-messages")),
     };
     filter.kind.map_or(messages.clone(), |kind| format!("{messages} ({})", kind.name()))
 }
@@ -101,7 +103,7 @@ fn with_servers(texts: &Texts, key: Key, servers: impl Iterator<Item = ServerId>
 #[must_use]
 pub fn hint(texts: &Texts, command: &Instruction) -> String {
     let key = match command {
-        Instruction::Notes(..) => key!("hint-note"),
+        Instruction::Notes(..) => key!("hint-message"),
         Instruction::Add(_) | Instruction::Remove(_) => key!("hint-members"),
         Instruction::Set(Setting::DiskOf(..)) => key!("hint-more"),
         Instruction::Set(_) => key!("hint-settings"),
@@ -116,9 +118,9 @@ pub fn hint(texts: &Texts, command: &Instruction) -> String {
 /// Returns the key of the hint that says where a command's button is.
 fn button_hint(action: &Command) -> Key {
     match commands::button(action).map(|(location, _)| location) {
-        Some(ButtonPlace::Sheet(_)) => key!("hint-sheet"),
+        Some(ButtonPlace::Sheet(_)) => key!("hint-card"),
         Some(ButtonPlace::More(_)) => key!("hint-more"),
-        Some(ButtonPlace::Note) => key!("hint-note"),
+        Some(ButtonPlace::Note) => key!("hint-message"),
         Some(ButtonPlace::Split) => key!("hint-split"),
         Some(ButtonPlace::Links) => key!("hint-cut"),
         Some(ButtonPlace::Members) => key!("hint-members"),
@@ -130,11 +132,11 @@ fn button_hint(action: &Command) -> Key {
 /// Describes the actions that a task allows and how many more times the reader can use each one. If
 /// the reader has exceeded a limit, names that limit instead.
 #[must_use]
-pub fn limits(texts: &Texts, limits: &ActLimits, done: &ActCounts) -> String {
+pub fn limits(texts: &Texts, limits: &ActionLimits, done: &ActionCounts) -> String {
     if let Some(kind) = limits.exceeded_by(done) {
         return texts.with(key!("limits-exceeded"), &[("act", texts.get(kind_key(kind)).into())]);
     }
-    let remaining = |(kind, max): &(ActKind, Option<u64>)| {
+    let remaining = |(kind, max): &(ActionKind, Option<u64>)| {
         let name = texts.get(kind_key(*kind));
         max.map_or(name.clone(), |max| {
             let args = [("act", name.into()), ("left", (max - done.of(*kind)).into())];
@@ -146,20 +148,20 @@ pub fn limits(texts: &Texts, limits: &ActLimits, done: &ActCounts) -> String {
     texts.with(key, &[("acts", actions.join("; ").into())])
 }
 
-fn kind_key(kind: ActKind) -> Key {
+fn kind_key(kind: ActionKind) -> Key {
     match kind {
-        ActKind::Timeout => key!("limit-timeout"),
-        ActKind::Heartbeat => key!("limit-heartbeat"),
-        ActKind::Request => key!("limit-request"),
-        ActKind::Deliver => key!("limit-deliver"),
-        ActKind::Drop => key!("limit-drop"),
-        ActKind::Duplicate => key!("limit-duplicate"),
-        ActKind::Forge => key!("limit-forge"),
-        ActKind::Crash => key!("limit-crash"),
-        ActKind::Pause => key!("limit-pause"),
-        ActKind::Wipe => key!("limit-wipe"),
-        ActKind::Cut => key!("limit-cut"),
-        ActKind::Members => key!("limit-members"),
-        ActKind::Other => key!("limit-other"),
+        ActionKind::Timeout => key!("limit-timeout"),
+        ActionKind::Heartbeat => key!("limit-heartbeat"),
+        ActionKind::Request => key!("limit-request"),
+        ActionKind::Deliver => key!("limit-deliver"),
+        ActionKind::Drop => key!("limit-drop"),
+        ActionKind::Duplicate => key!("limit-duplicate"),
+        ActionKind::Forge => key!("limit-forge"),
+        ActionKind::Crash => key!("limit-crash"),
+        ActionKind::Pause => key!("limit-pause"),
+        ActionKind::Wipe => key!("limit-wipe"),
+        ActionKind::Cut => key!("limit-cut"),
+        ActionKind::Members => key!("limit-members"),
+        ActionKind::Other => key!("limit-other"),
     }
 }

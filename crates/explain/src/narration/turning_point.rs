@@ -58,7 +58,7 @@ pub(super) fn turning_point_text(texts: &Texts, cluster: &Cluster, point: &Turni
         }
         TurningPoint::Violation => {
             let found = cluster.violation().map(|found| violation(texts, found));
-            (key!("tell-violated"), vec![("violation", found.unwrap_or_default().into())])
+            (key!("event-violated"), vec![("violation", found.unwrap_or_default().into())])
         }
     };
     texts.with(key, &args)

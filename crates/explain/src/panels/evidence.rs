@@ -4,7 +4,7 @@
 
 use cluster::history::Moment;
 use cluster::{Envelope, Node};
-use lesson::{SheetPart, Target};
+use lesson::{CardPart, Target};
 use raft::{
     AppendEntries, EntryId, Index, Message, PreVote, Reason, RequestVote, Rule, ServerId, ServerSet,
 };
@@ -62,7 +62,7 @@ impl EvidenceBuilder<'_> {
     }
 
     /// Returns the highlight target for one part of this server's card.
-    fn card_part(&self, part: SheetPart) -> Target {
+    fn card_part(&self, part: CardPart) -> Target {
         Target::Server(self.reaction.server, Some(part))
     }
 
@@ -90,11 +90,11 @@ impl EvidenceBuilder<'_> {
             Reason::StaleTerm { theirs, ours } => {
                 let args = [("theirs", theirs.into()), ("ours", ours.into())];
                 let key = if theirs == ours { key!("figure-begun") } else { key!("figure-stale") };
-                (vec![self.card_part(SheetPart::Term)], self.format(key, &args))
+                (vec![self.card_part(CardPart::Term)], self.format(key, &args))
             }
             Reason::AlreadyVoted(other) => {
                 let args = [("other", other.into()), ("from", from.into())];
-                (vec![self.card_part(SheetPart::Vote)], self.format(key!("figure-voted"), &args))
+                (vec![self.card_part(CardPart::Vote)], self.format(key!("figure-voted"), &args))
             }
             Reason::LogBehind { theirs, ours } => {
                 let (key, theirs, ours) = match theirs.term == ours.term {
@@ -103,14 +103,14 @@ impl EvidenceBuilder<'_> {
                 };
                 let args = [("theirs", theirs.into()), ("ours", ours.into())];
                 (
-                    vec![self.card_part(SheetPart::Log), sender_part(SheetPart::Log)],
+                    vec![self.card_part(CardPart::Log), sender_part(CardPart::Log)],
                     self.format(key, &args),
                 )
             }
             Reason::PrevEntryMissing { prev, .. } => {
                 let condition = self.format(key!("figure-gap"), &[("index", prev.index.into())]);
                 (
-                    vec![self.card_part(SheetPart::Log), sender_part(SheetPart::Entry(prev.index))],
+                    vec![self.card_part(CardPart::Log), sender_part(CardPart::Entry(prev.index))],
                     condition,
                 )
             }
@@ -120,14 +120,14 @@ impl EvidenceBuilder<'_> {
                     ("theirs", prev.term.into()),
                     ("ours", ours.term.into()),
                 ];
-                let entry = SheetPart::Entry(prev.index);
+                let entry = CardPart::Entry(prev.index);
                 (
                     vec![self.card_part(entry), sender_part(entry)],
                     self.format(key!("figure-conflict"), &args),
                 )
             }
             Reason::LeaderAlive(leader) => (vec![Target::Server(leader, None)], None),
-            _ => (vec![self.card_part(SheetPart::Role)], None),
+            _ => (vec![self.card_part(CardPart::Role)], None),
         };
         Some(Evidence { deciding, condition })
     }
@@ -150,17 +150,17 @@ impl EvidenceBuilder<'_> {
             Rule::FollowCommitIndex => self.learned_commit(),
             Rule::BackUp => {
                 let progress = self.reaction.effects.progress?;
-                let follower = Target::Server(self.envelope()?.from, Some(SheetPart::Log));
+                let follower = Target::Server(self.envelope()?.from, Some(CardPart::Log));
                 let args = [("index", progress.next_index.into())];
                 let condition = self.format(key!("figure-back-up"), &args);
                 Some(Evidence {
-                    deciding: vec![self.card_part(SheetPart::Log), follower],
+                    deciding: vec![self.card_part(CardPart::Log), follower],
                     condition,
                 })
             }
             Rule::ClientRequest => {
                 let (id, _) = self.reaction.effects.appended.first()?;
-                let deciding = vec![self.card_part(SheetPart::Entry(id.index))];
+                let deciding = vec![self.card_part(CardPart::Entry(id.index))];
                 Some(Evidence { deciding, condition: None })
             }
             _ => None,
@@ -168,7 +168,7 @@ impl EvidenceBuilder<'_> {
     }
 
     fn timeout(&self) -> Evidence {
-        let deciding = vec![self.card_part(SheetPart::Role), self.card_part(SheetPart::Timer)];
+        let deciding = vec![self.card_part(CardPart::Role), self.card_part(CardPart::Timer)];
         let timer = self.before().and_then(Node::server).and_then(|it| it.role().election_timer());
         // A forced timeout fires before the timer has expired.
         let expired = timer.filter(|timer| timer.ends_at <= self.reaction.at);
@@ -195,7 +195,7 @@ impl EvidenceBuilder<'_> {
                 Reason::AlreadyVoted(other)
             } else {
                 // A crash erased the server's earlier vote, so all of its checks really passed.
-                let deciding = vec![self.card_part(SheetPart::Vote)];
+                let deciding = vec![self.card_part(CardPart::Vote)];
                 return Some(Evidence { deciding, condition: None });
             };
             return self.for_reason(reason).map(|evidence| self.with_rule_disabled(evidence));
@@ -206,8 +206,8 @@ impl EvidenceBuilder<'_> {
             ("ours", self.narrator.entry(ours)),
         ];
         let logs =
-            [self.card_part(SheetPart::Log), Target::Server(envelope.from, Some(SheetPart::Log))];
-        let deciding = [self.card_part(SheetPart::Vote)].into_iter().chain(logs).collect();
+            [self.card_part(CardPart::Log), Target::Server(envelope.from, Some(CardPart::Log))];
+        let deciding = [self.card_part(CardPart::Vote)].into_iter().chain(logs).collect();
         Some(Evidence { deciding, condition: self.format(key!("figure-grant"), &args) })
     }
 
@@ -225,7 +225,7 @@ impl EvidenceBuilder<'_> {
             .with(self.reaction.server)
             .iter()
             .chain(self.envelope().map(|envelope| envelope.from));
-        let deciding = voters.map(|it| Target::Server(it, Some(SheetPart::Vote))).collect();
+        let deciding = voters.map(|it| Target::Server(it, Some(CardPart::Vote))).collect();
         // Joint consensus has two vote counts. The explanation already gives both, so we show no
         // condition in that case.
         let condition =
@@ -248,7 +248,7 @@ impl EvidenceBuilder<'_> {
         let theirs = self.reaction.effects.newer_term?;
         let ours = self.before()?.persistent().current_term;
         let args = [("theirs", theirs.into()), ("ours", ours.into())];
-        let deciding = vec![self.card_part(SheetPart::Term), self.card_part(SheetPart::Role)];
+        let deciding = vec![self.card_part(CardPart::Term), self.card_part(CardPart::Role)];
         Some(Evidence { deciding, condition: self.format(key!("figure-newer-term"), &args) })
     }
 
@@ -258,7 +258,7 @@ impl EvidenceBuilder<'_> {
             return None;
         };
         let appended = self.reaction.effects.appended.iter();
-        let appended = appended.map(|(id, _)| self.card_part(SheetPart::Entry(id.index)));
+        let appended = appended.map(|(id, _)| self.card_part(CardPart::Entry(id.index)));
         let before =
             [envelope.from, self.reaction.server].map(|server| entry_target(server, prev.index));
         let args = [("index", prev.index.into()), ("theirs", prev.term.into())];
@@ -284,7 +284,7 @@ impl EvidenceBuilder<'_> {
                 ];
                 self.format(key!("figure-delete"), &args)
             });
-        let entry = SheetPart::Entry(first.index);
+        let entry = CardPart::Entry(first.index);
         let deciding = vec![self.card_part(entry), Target::Server(envelope.from, Some(entry))];
         Some(Evidence { deciding, condition })
     }
@@ -314,7 +314,7 @@ impl EvidenceBuilder<'_> {
         let ours = self.before().map_or(0, |node| node.persistent().current_term);
         let args = [("theirs", id.term.into()), ("ours", ours.into())];
         let deciding =
-            vec![self.card_part(SheetPart::Entry(id.index)), self.card_part(SheetPart::Term)];
+            vec![self.card_part(CardPart::Entry(id.index)), self.card_part(CardPart::Term)];
         Evidence { deciding, condition: self.format(key!("figure-no-commit"), &args) }
     }
 
@@ -326,12 +326,12 @@ impl EvidenceBuilder<'_> {
         };
         let args = [("theirs", commit.into()), ("ours", from.into()), ("index", to.into())];
         let deciding =
-            (from + 1..=to).map(|index| self.card_part(SheetPart::Entry(index))).collect();
+            (from + 1..=to).map(|index| self.card_part(CardPart::Entry(index))).collect();
         Some(Evidence { deciding, condition: self.format(key!("figure-follow-commit"), &args) })
     }
 }
 
 /// Returns the highlight target for a log entry on a server card, or `None` for index 0.
 fn entry_target(server: ServerId, index: Index) -> Option<Target> {
-    (index > 0).then_some(Target::Server(server, Some(SheetPart::Entry(index))))
+    (index > 0).then_some(Target::Server(server, Some(CardPart::Entry(index))))
 }

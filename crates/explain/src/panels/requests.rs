@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::{Branch, Moment};
-use cluster::{ClientEvent, EventKind, ReadNews, ServerEvent};
+use cluster::{ClientEvent, EventKind, ReadEvent, ServerEvent};
 use raft::{ClientSession, Effect, Index, Micros, Payload, ServerId, Value};
 use text::{Texts, key};
 
@@ -180,7 +180,7 @@ impl RequestLog {
         let (server, value, read_id, session) = match *event {
             ClientEvent::Asked(server, value) => (server, Some(value), None, None),
             ClientEvent::AskedAgain(server, id, value) => (server, Some(value), None, Some(id)),
-            ClientEvent::Read(id, server, ReadNews::Asked) => (server, None, Some(id), None),
+            ClientEvent::Read(id, server, ReadEvent::Asked) => (server, None, Some(id), None),
             _ => return None,
         };
         let existing = current.or_else(|| match session {
@@ -227,11 +227,11 @@ impl RequestLog {
             }
             ClientEvent::Read(id, _, read_event) => {
                 let state = match read_event {
-                    ReadNews::Asked => return None,
-                    ReadNews::SentOn(_) | ReadNews::NoLeaderKnown => after_rejection.clone(),
-                    ReadNews::Answered(text) => RequestState::Returned(text.clone()),
-                    ReadNews::Stale(text) => RequestState::Stale(text.clone()),
-                    ReadNews::Unanswered => RequestState::Unanswered,
+                    ReadEvent::Asked => return None,
+                    ReadEvent::SentOn(_) | ReadEvent::NoLeaderKnown => after_rejection.clone(),
+                    ReadEvent::Answered(text) => RequestState::Returned(text.clone()),
+                    ReadEvent::Stale(text) => RequestState::Stale(text.clone()),
+                    ReadEvent::Unanswered => RequestState::Unanswered,
                 };
                 Some((self.requests.iter().position(|it| it.read_id == Some(*id))?, state))
             }

@@ -98,15 +98,15 @@ pub fn role_key(role: RoleKind) -> Key {
 #[must_use]
 pub fn transition_key(from: Option<RoleKind>, to: RoleKind) -> Key {
     match (from, to) {
-        (None, _) => key!("way-starts"),
-        (Some(RoleKind::PreCandidate), RoleKind::Candidate) => key!("way-promised"),
-        (Some(RoleKind::PreCandidate), RoleKind::PreCandidate) => key!("way-asks-again"),
-        (Some(_), RoleKind::PreCandidate) => key!("way-asks-first"),
-        (Some(RoleKind::Candidate), RoleKind::Candidate) => key!("way-stands-again"),
-        (Some(_), RoleKind::Candidate) => key!("way-stands"),
-        (Some(_), RoleKind::Leader) => key!("way-wins"),
-        (Some(RoleKind::Leader), _) => key!("way-steps-down"),
-        (Some(_), _) => key!("way-gives-up"),
+        (None, _) => key!("transition-starts"),
+        (Some(RoleKind::PreCandidate), RoleKind::Candidate) => key!("transition-pre-voted"),
+        (Some(RoleKind::PreCandidate), RoleKind::PreCandidate) => key!("transition-asks-again"),
+        (Some(_), RoleKind::PreCandidate) => key!("transition-asks-first"),
+        (Some(RoleKind::Candidate), RoleKind::Candidate) => key!("transition-campaigns-again"),
+        (Some(_), RoleKind::Candidate) => key!("transition-campaigns"),
+        (Some(_), RoleKind::Leader) => key!("transition-wins"),
+        (Some(RoleKind::Leader), _) => key!("transition-steps-down"),
+        (Some(_), _) => key!("transition-gives-up"),
     }
 }
 
@@ -207,7 +207,7 @@ impl VariableCollector<'_> {
 
     fn candidate(&mut self, candidate: &Candidate) {
         self.add(key!("fact-votes"), self.servers(candidate.votes));
-        self.add(key!("fact-refusals"), self.servers(candidate.refusals));
+        self.add(key!("fact-rejections"), self.servers(candidate.refusals));
         self.add_timer(candidate.election_timer);
         if let Some(at) = candidate.retry_at {
             self.add_time(key!("fact-retry"), at);

@@ -21,20 +21,20 @@ pub(crate) fn request(
     let args = [("server", reaction.server.into()), ("values", value.to_string().into())];
     if let Some((id, _)) = reaction.effects.appended.first() {
         let is_only_server = reaction.effects.cluster_size() == 1;
-        let key = if is_only_server { key!("tell-takes-alone") } else { key!("tell-takes") };
+        let key = if is_only_server { key!("event-takes-alone") } else { key!("event-takes") };
         return appended(narrator, reaction, *id, key, value);
     }
     let mut lines = Vec::new();
     let (rule, key) = match reaction.effects.redirected_to {
-        Some(_) => (Rule::RedirectClient, key!("tell-sends-on")),
+        Some(_) => (Rule::RedirectClient, key!("event-sends-on")),
         None if reaction.effects.is_transferring => {
-            (Rule::TransferLeadership, key!("tell-is-handing-over"))
+            (Rule::TransferLeadership, key!("event-is-handing-over"))
         }
         None if reaction.effects.knows_no_leader => {
-            (Rule::RedirectClient, key!("tell-knows-no-leader"))
+            (Rule::RedirectClient, key!("event-knows-no-leader"))
         }
-        None if reaction.effects.has_cached_reply => (Rule::Deduplicate, key!("tell-asks-known")),
-        None => (Rule::RedirectClient, key!("tell-asks-in-vain")),
+        None if reaction.effects.has_cached_reply => (Rule::Deduplicate, key!("event-asks-known")),
+        None => (Rule::RedirectClient, key!("event-asks-unanswered")),
     };
     let [server, values] = args;
     let leader =
@@ -57,20 +57,20 @@ pub(crate) fn retried_request(
         ("values", value.to_string().into()),
         ("session", session.to_string().into()),
     ];
-    let retry_text = narrator.texts.with(key!("tell-asks-again"), &args);
+    let retry_text = narrator.texts.with(key!("event-asks-again"), &args);
     let mut lines = vec![Explanation::for_rule(Rule::Deduplicate, retry_text).notable()];
     let effects = &reaction.effects;
     if let Some((id, _)) = effects.appended.first() {
-        lines.extend(appended(narrator, reaction, *id, key!("tell-takes-again"), value));
+        lines.extend(appended(narrator, reaction, *id, key!("event-takes-again"), value));
         return lines;
     }
     let (rule, key) = match effects.redirected_to {
-        Some(_) => (Rule::RedirectClient, key!("tell-client-sent-on")),
-        None if effects.has_cached_reply => (Rule::Deduplicate, key!("tell-client-known")),
+        Some(_) => (Rule::RedirectClient, key!("event-client-sent-on")),
+        None if effects.has_cached_reply => (Rule::Deduplicate, key!("event-client-known")),
         None if effects.is_transferring => {
-            (Rule::TransferLeadership, key!("tell-client-handing-over"))
+            (Rule::TransferLeadership, key!("event-client-handing-over"))
         }
-        None if effects.knows_no_leader => (Rule::RedirectClient, key!("tell-client-no-leader")),
+        None if effects.knows_no_leader => (Rule::RedirectClient, key!("event-client-no-leader")),
         None => return lines,
     };
     let leader = effects.redirected_to.map_or_else(String::new, |leader| leader.to_string());
@@ -120,7 +120,7 @@ fn unresponsive(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explana
     let servers = values.chain(effects.reads_unanswered.iter().copied());
     let others = servers.filter(|&server| server != reaction.server);
     let sentence =
-        |unresponsive| narrator.texts.with(key!("tell-silent"), &[("server", unresponsive)]);
+        |unresponsive| narrator.texts.with(key!("event-silent"), &[("server", unresponsive)]);
     others.map(|server| Explanation::new(sentence(server.into())).notable()).collect()
 }
 
@@ -131,24 +131,24 @@ pub(crate) fn read(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Expl
         narrator.early_read(reaction).is_some() || narrator.unconfirmed_read(reaction).is_some();
     let (rule, key) = match (effects.read_accepted, effects.redirected_to) {
         (Some(Some(_)), _) if violates_rule || effects.lease_ends_at.is_some() => {
-            (Rule::ReadIndex, key!("tell-asked-to-read"))
+            (Rule::ReadIndex, key!("event-asked-to-read"))
         }
         (Some(Some(_)), _)
             if !effects.reads_answered.is_empty()
                 && narrator.leadership_violation(reaction).is_none() =>
         {
-            (Rule::ReadIndex, key!("tell-reads-alone"))
+            (Rule::ReadIndex, key!("event-reads-alone"))
         }
-        (Some(Some(_)), _) => (Rule::ReadIndex, key!("tell-reads")),
-        (Some(None), _) => (Rule::ReadIndex, key!("tell-reads-later")),
-        (None, Some(_)) => (Rule::RedirectClient, key!("tell-read-sent-on")),
+        (Some(Some(_)), _) => (Rule::ReadIndex, key!("event-reads")),
+        (Some(None), _) => (Rule::ReadIndex, key!("event-reads-later")),
+        (None, Some(_)) => (Rule::RedirectClient, key!("event-read-sent-on")),
         (None, None) if effects.read_index_source.is_some() => {
-            (Rule::ReadIndex, key!("tell-reads-here"))
+            (Rule::ReadIndex, key!("event-reads-here"))
         }
         (None, None) if effects.knows_no_leader => {
-            (Rule::RedirectClient, key!("tell-read-no-leader"))
+            (Rule::RedirectClient, key!("event-read-no-leader"))
         }
-        (None, None) => (Rule::RedirectClient, key!("tell-reads-in-vain")),
+        (None, None) => (Rule::RedirectClient, key!("event-reads-unanswered")),
     };
     let leader = effects.redirected_to.or(effects.read_index_source);
     let leader = leader.map_or_else(String::new, |leader| leader.to_string());
@@ -180,7 +180,7 @@ pub(crate) fn reads(
     let was_waiting = !is_new_read && !is_about_follower_read(reaction);
     if reaction.effects.read_accepted.is_some() && was_waiting && unconfirmed.is_none() {
         let args = [("server", reaction.server.into())];
-        let text = narrator.texts.with(key!("tell-reads-at-last"), &args);
+        let text = narrator.texts.with(key!("event-reads-at-last"), &args);
         lines.push(Explanation::for_rule(Rule::ReadIndex, text));
     }
     let answered = &reaction.effects.reads_answered;
@@ -218,15 +218,15 @@ pub(crate) fn reads(
                 let until = ("until", (until / 1_000).into());
                 let text = narrator
                     .texts
-                    .with(key!("tell-read-by-lease"), &[server, contents, text, until]);
+                    .with(key!("event-read-by-lease"), &[server, contents, text, until]);
                 Explanation::for_rule(Rule::ReadIndex, text).notable()
             }
             None if is_answered_by_follower(reaction) => {
-                let text = narrator.texts.with(key!("tell-read-answered-here"), &args);
+                let text = narrator.texts.with(key!("event-read-answered-here"), &args);
                 Explanation::for_rule(Rule::ReadIndex, text).notable()
             }
             None => {
-                let text = narrator.texts.with(key!("tell-read-answered"), &args);
+                let text = narrator.texts.with(key!("event-read-answered"), &args);
                 Explanation::for_rule(Rule::ReadIndex, text).notable()
             }
         });
@@ -239,7 +239,7 @@ pub(crate) fn reads(
 
 /// Explains that a client's read went unanswered.
 pub(crate) fn read_unanswered(narrator: &Narrator<'_>, server: raft::ServerId) -> Explanation {
-    let text = narrator.texts.with(key!("tell-read-unanswered"), &[("server", server.into())]);
+    let text = narrator.texts.with(key!("event-read-unanswered"), &[("server", server.into())]);
     Explanation::new(text).about(server).notable()
 }
 
@@ -293,8 +293,8 @@ fn read_index_request(
         return lines;
     }
     let key = match reaction.effects.read_accepted {
-        Some(None) => key!("tell-index-asked-early"),
-        _ => key!("tell-index-asked"),
+        Some(None) => key!("event-index-asked-early"),
+        _ => key!("event-index-asked"),
     };
     let args = [("server", reaction.server.into()), ("follower", envelope.from.into())];
     lines.push(Explanation::for_rule(Rule::ReadIndex, narrator.texts.with(key, &args)).notable());
@@ -322,7 +322,7 @@ pub(crate) fn read_index(
     let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
     lines.push(Explanation::for_rule(
         Rule::ReadIndex,
-        narrator.texts.with(key!("tell-confirms"), &args),
+        narrator.texts.with(key!("event-confirms"), &args),
     ));
     lines
 }
@@ -345,12 +345,12 @@ pub(crate) fn read_index_reply(
         (None, Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. })) => {
             let (server, leader) = (reaction.server.into(), envelope.from.into());
             let args = [("server", server), ("leader", leader), ("index", (*index).into())];
-            let text = narrator.texts.with(key!("tell-index-told"), &args);
+            let text = narrator.texts.with(key!("event-index-requested"), &args);
             Explanation::for_rule(Rule::ReadIndex, text)
         }
         (None, _) => {
             let args = [("server", reaction.server.into()), ("follower", envelope.from.into())];
-            let text = narrator.texts.with(key!("tell-confirmed"), &args);
+            let text = narrator.texts.with(key!("event-confirmed"), &args);
             Explanation::for_rule(Rule::ReadIndex, text)
         }
     });

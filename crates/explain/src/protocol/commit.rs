@@ -38,7 +38,7 @@ pub(crate) fn follower_commit(
             vec![violation],
         ));
     }
-    let text = narrator.texts.with(key!("tell-learns-commit"), &args);
+    let text = narrator.texts.with(key!("event-learns-commit"), &args);
     Some(Explanation::for_rule(Rule::FollowCommitIndex, text).notable())
 }
 
@@ -63,15 +63,15 @@ pub(crate) fn leader_commit(
     let [server, first, last, count, applied, values] = commit_args(reaction, (from, to));
     let Some(follower) = follower else {
         let args = [server, first, last, count, applied, values];
-        let text = narrator.texts.with(key!("tell-commits-alone"), &args);
+        let text = narrator.texts.with(key!("event-commits-alone"), &args);
         return Some(Explanation::for_rule(Rule::AdvanceCommitIndex, text).notable());
     };
     let term = reaction.effects.applied.last().map_or(0, |(id, _)| id.term);
     let commits_older_terms = reaction.effects.applied.iter().any(|(id, _)| id.term < term);
     let key = match commits_older_terms {
-        true => key!("tell-commits-older"),
-        false if narrator.was_joint(reaction.server) => key!("tell-commits-joint"),
-        false => key!("tell-commits"),
+        true => key!("event-commits-older"),
+        false if narrator.was_joint(reaction.server) => key!("event-commits-joint"),
+        false => key!("event-commits"),
     };
     let follower = ("follower", follower.into());
     let args = [server, first, last, count, applied, values, follower, ("term", term.into())];

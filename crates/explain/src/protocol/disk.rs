@@ -1,6 +1,6 @@
 //! Explanations for disk writes and for the replies that wait for them (Figure 2).
 
-use cluster::{DiskNews, Unwritten};
+use cluster::{DiskEvent, PendingWrite};
 use raft::{Rule, ServerId};
 use text::{Texts, key};
 
@@ -11,9 +11,9 @@ use crate::explanation::Explanation;
 
 /// Returns a phrase that names the data being written. The phrase fits a sentence such as "S1
 /// persists ...".
-pub(crate) fn describe(texts: &Texts, data: Unwritten) -> String {
+pub(crate) fn describe(texts: &Texts, data: PendingWrite) -> String {
     match data {
-        Unwritten::Entries(first, last) => {
+        PendingWrite::Entries(first, last) => {
             let args = [
                 ("first", first.into()),
                 ("last", last.into()),
@@ -21,11 +21,11 @@ pub(crate) fn describe(texts: &Texts, data: Unwritten) -> String {
             ];
             texts.with(key!("disk-entries"), &args)
         }
-        Unwritten::Vote(candidate) => {
+        PendingWrite::Vote(candidate) => {
             texts.with(key!("disk-vote"), &[("candidate", candidate.into())])
         }
-        Unwritten::Term(term) => texts.with(key!("disk-term"), &[("term", term.into())]),
-        Unwritten::Removal => texts.get(key!("disk-removal")),
+        PendingWrite::Term(term) => texts.with(key!("disk-term"), &[("term", term.into())]),
+        PendingWrite::Removal => texts.get(key!("disk-removal")),
     }
 }
 
@@ -33,10 +33,10 @@ pub(crate) fn describe(texts: &Texts, data: Unwritten) -> String {
 pub(crate) fn explain_event(
     narrator: &Narrator<'_>,
     server: ServerId,
-    disk_event: DiskNews,
+    disk_event: DiskEvent,
 ) -> Explanation {
     let line = match (narrator.lost_log(disk_event), disk_event) {
-        (Some(violation), DiskNews::Lost(lost)) => {
+        (Some(violation), DiskEvent::Lost(lost)) => {
             let args = [("server", server.into()), ("what", describe(narrator.texts, lost).into())];
             narrator.explain_violations(
                 Rule::Start,
@@ -51,19 +51,19 @@ pub(crate) fn explain_event(
 }
 
 /// Explains a disk event without considering disabled rules.
-fn explain_write(texts: &Texts, server: ServerId, disk_event: DiskNews) -> Explanation {
+fn explain_write(texts: &Texts, server: ServerId, disk_event: DiskEvent) -> Explanation {
     let server = ("server", server.into());
     let format = |key, it| texts.with(key, &[server.clone(), ("what", describe(texts, it).into())]);
     let (text, is_notable) = match disk_event {
-        DiskNews::Writes { what: data, answers: true } => {
-            (format(key!("tell-disk-writes-first"), data), true)
+        DiskEvent::Writes { what: data, answers: true } => {
+            (format(key!("event-disk-writes-first"), data), true)
         }
-        DiskNews::Writes { what: data, answers: false } => {
-            (format(key!("tell-disk-writes"), data), false)
+        DiskEvent::Writes { what: data, answers: false } => {
+            (format(key!("event-disk-writes"), data), false)
         }
-        DiskNews::Wrote(data) => (format(key!("tell-disk-wrote"), data), false),
-        DiskNews::Failed => (texts.with(key!("tell-disk-failed"), &[server]), true),
-        DiskNews::Lost(data) => (format(key!("tell-disk-lost"), data), true),
+        DiskEvent::Wrote(data) => (format(key!("event-disk-wrote"), data), false),
+        DiskEvent::Failed => (texts.with(key!("event-disk-failed"), &[server]), true),
+        DiskEvent::Lost(data) => (format(key!("event-disk-lost"), data), true),
     };
     Explanation { is_notable, ..Explanation::new(text) }
 }
@@ -72,9 +72,9 @@ fn explain_write(texts: &Texts, server: ServerId, disk_event: DiskNews) -> Expla
 pub(crate) fn write_completed(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
-    data: Unwritten,
+    data: PendingWrite,
 ) -> Vec<Explanation> {
-    let write_line = explain_write(narrator.texts, reaction.server, DiskNews::Wrote(data));
+    let write_line = explain_write(narrator.texts, reaction.server, DiskEvent::Wrote(data));
     let won = reaction
         .effects
         .won
@@ -86,13 +86,15 @@ pub(crate) fn write_completed(
 }
 
 /// Returns the caption for a disk event.
-pub(crate) fn caption(texts: &Texts, disk_event: DiskNews) -> Option<String> {
+pub(crate) fn caption(texts: &Texts, disk_event: DiskEvent) -> Option<String> {
     let format = |key, it| texts.with(key, &[("what", describe(texts, it).into())]);
     Some(match disk_event {
-        DiskNews::Writes { what: data, answers: true } => format(key!("cap-writes-first"), data),
-        DiskNews::Writes { answers: false, .. } => return None,
-        DiskNews::Wrote(data) => format(key!("cap-wrote"), data),
-        DiskNews::Failed => texts.get(key!("cap-write-failed")),
-        DiskNews::Lost(data) => format(key!("cap-lost-unwritten"), data),
+        DiskEvent::Writes { what: data, answers: true } => {
+            format(key!("caption-writes-first"), data)
+        }
+        DiskEvent::Writes { answers: false, .. } => return None,
+        DiskEvent::Wrote(data) => format(key!("caption-wrote"), data),
+        DiskEvent::Failed => texts.get(key!("caption-write-failed")),
+        DiskEvent::Lost(data) => format(key!("caption-lost-unwritten"), data),
     })
 }

@@ -21,8 +21,9 @@ pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
         return lines;
     }
     let Some(term) = reaction.effects.candidate_term else {
-        let text =
-            narrator.texts.with(key!("tell-may-not-stand"), &[("server", reaction.server.into())]);
+        let text = narrator
+            .texts
+            .with(key!("event-may-not-campaign"), &[("server", reaction.server.into())]);
         return vec![Explanation::for_rule(Rule::ElectionTimeout, text)];
     };
     let args = [("server", reaction.server.into()), ("term", term.into())];
@@ -33,11 +34,12 @@ pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
     let waited = waited_ms(narrator, reaction);
     let text = match waited {
         _ if narrator.is_forced_timeout(reaction) => {
-            narrator.texts.with(key!("tell-stands-forced"), &args)
+            narrator.texts.with(key!("event-campaigns-forced"), &args)
         }
-        None => narrator.texts.with(key!("tell-stands-untimed"), &args),
+        None => narrator.texts.with(key!("event-campaigns-untimed"), &args),
         Some(waited) => {
-            let key = if was_candidate { key!("tell-stands-again") } else { key!("tell-stands") };
+            let key =
+                if was_candidate { key!("event-campaigns-again") } else { key!("event-campaigns") };
             let [server, term] = args;
             narrator.texts.with(key, &[server, term, ("ms", waited)])
         }
@@ -60,7 +62,7 @@ pub(crate) fn won_alone(
             vec![violation],
         ),
         None => {
-            let text = narrator.texts.with(key!("tell-stands-alone"), &args);
+            let text = narrator.texts.with(key!("event-campaigns-alone"), &args);
             Explanation::for_rule(Rule::CountVotes, text).notable()
         }
     };
@@ -80,16 +82,16 @@ fn pre_vote_started(narrator: &Narrator<'_>, reaction: &Reaction<'_>, term: Term
     let server = ("server", reaction.server.into());
     let text = match waited_ms(narrator, reaction) {
         _ if narrator.is_forced_timeout(reaction) => {
-            narrator.texts.with(key!("tell-asks-first-forced"), &[server, ("term", term.into())])
+            narrator.texts.with(key!("event-asks-first-forced"), &[server, ("term", term.into())])
         }
         None => {
-            narrator.texts.with(key!("tell-asks-first-untimed"), &[server, ("term", term.into())])
+            narrator.texts.with(key!("event-asks-first-untimed"), &[server, ("term", term.into())])
         }
         Some(waited) => {
             let key = if was_pre_candidate {
-                key!("tell-asks-first-again")
+                key!("event-asks-first-again")
             } else {
-                key!("tell-asks-first")
+                key!("event-asks-first")
             };
             narrator.texts.with(key, &[server, ("term", term.into()), ("ms", waited)])
         }
@@ -116,12 +118,12 @@ pub(crate) fn pre_vote(
     if !violations.is_empty() {
         return narrator.explain_violations(
             Rule::GrantPreVote,
-            key!("behavior-promises"),
+            key!("behavior-pre-votes"),
             &args,
             violations,
         );
     }
-    Explanation::for_rule(Rule::GrantPreVote, narrator.texts.with(key!("tell-promises"), &args))
+    Explanation::for_rule(Rule::GrantPreVote, narrator.texts.with(key!("event-pre-votes"), &args))
 }
 
 /// Explains how a server handled a pre-vote reply.
@@ -148,14 +150,14 @@ fn pre_vote_counted(
     }
     let args = [("server", reaction.server.into()), ("voter", envelope.from.into())];
     let Some(count) = &reaction.effects.vote_count else {
-        let text = narrator.texts.with(key!("tell-promise-refused"), &args);
+        let text = narrator.texts.with(key!("event-pre-vote-rejected"), &args);
         return Explanation::for_rule(Rule::CountPreVotes, text);
     };
     let [server, voter] = args;
     if let Some(term) = reaction.effects.candidate_term {
         let args = [server, voter, ("term", term.into())];
         if let Some(violation) = narrator.pre_vote_violation(reaction, envelope.from) {
-            let behavior = key!("behavior-stands-promised");
+            let behavior = key!("behavior-campaigns-pre-voted");
             return narrator.explain_violations(
                 Rule::CountPreVotes,
                 behavior,
@@ -163,12 +165,12 @@ fn pre_vote_counted(
                 vec![violation],
             );
         }
-        let text = narrator.texts.with(key!("tell-stands-promised"), &args);
+        let text = narrator.texts.with(key!("event-campaigns-pre-voted"), &args);
         return Explanation::for_rule(Rule::CountPreVotes, text).notable();
     }
     let is_joint = count.tallies.len() > 1;
     let key =
-        if is_joint { key!("tell-counts-promise-joint") } else { key!("tell-counts-promise") };
+        if is_joint { key!("event-counts-pre-vote-joint") } else { key!("event-counts-pre-vote") };
     let args: Vec<_> = [server, voter].into_iter().chain(tallies(&count.tallies)).collect();
     Explanation::for_rule(Rule::CountPreVotes, narrator.texts.with(key, &args))
 }
@@ -181,7 +183,7 @@ pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explana
     if receivers.is_empty() {
         return Explanation::for_rule(
             Rule::Retry,
-            narrator.texts.with(key!("tell-retry-nobody"), &[server]),
+            narrator.texts.with(key!("event-retry-nobody"), &[server]),
         );
     }
     let unresponsive = servers(narrator.texts, receivers).into();
@@ -189,7 +191,7 @@ pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explana
     let is_pre_vote = |envelope: &&Envelope| matches!(envelope.message, Message::PreVote(_));
     let is_pre_vote_round = reaction.effects.sent.iter().any(is_pre_vote);
     let key =
-        if is_pre_vote_round { key!("tell-retry-promises") } else { key!("tell-retry-votes") };
+        if is_pre_vote_round { key!("event-retry-pre-votes") } else { key!("event-retry-votes") };
     Explanation::for_rule(Rule::Retry, narrator.texts.with(key, &args))
 }
 
@@ -229,9 +231,9 @@ pub(crate) fn request_vote(
     }
     let is_first_vote = effects.voted_for.is_some();
     let key = match is_first_vote {
-        true if narrator.is_disabled(BreakableRule::PersistVote) => key!("tell-votes-remembered"),
-        true => key!("tell-votes"),
-        false => key!("tell-votes-again"),
+        true if narrator.is_disabled(BreakableRule::PersistVote) => key!("event-votes-remembered"),
+        true => key!("event-votes"),
+        false => key!("event-votes-again"),
     };
     let line = Explanation::for_rule(Rule::GrantVote, narrator.texts.with(key, &args));
     lines.push(if is_first_vote { line.notable() } else { line });
@@ -262,7 +264,7 @@ pub(crate) fn request_vote_reply(
                 ("voter", envelope.from.into()),
                 ("term", term.into()),
             ];
-            let text = narrator.texts.with(key!("tell-counts-refusal"), &args);
+            let text = narrator.texts.with(key!("event-counts-rejection"), &args);
             lines.push(Explanation::for_rule(Rule::CountVotes, text));
         }
     }
@@ -275,9 +277,9 @@ fn vote_counted(
     count: &VoteCount,
 ) -> Explanation {
     let key = match narrator.had_counted_vote(reaction.server, count.voter) {
-        true => key!("tell-counts-again"),
-        false if count.tallies.len() > 1 => key!("tell-counts-joint"),
-        false => key!("tell-counts"),
+        true => key!("event-counts-again"),
+        false if count.tallies.len() > 1 => key!("event-counts-joint"),
+        false => key!("event-counts"),
     };
     let names = [("server", reaction.server.into()), ("voter", count.voter.into())];
     let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
@@ -297,7 +299,7 @@ fn won(
         ("term", term.into()),
     ];
     let args: Vec<_> = names.into_iter().chain(tallies(&count.tallies)).collect();
-    let key = if count.tallies.len() > 1 { key!("tell-wins-joint") } else { key!("tell-wins") };
+    let key = if count.tallies.len() > 1 { key!("event-wins-joint") } else { key!("event-wins") };
     let won = match narrator.election_violation(reaction) {
         Some(violation) => narrator.explain_violations(
             Rule::CountVotes,
@@ -309,9 +311,9 @@ fn won(
     };
     let server = ("server", reaction.server.into());
     let text = match reaction.effects.appended.first() {
-        None => narrator.texts.with(key!("tell-announces"), &[server]),
+        None => narrator.texts.with(key!("event-announces"), &[server]),
         Some((id, _)) => {
-            narrator.texts.with(key!("tell-opens"), &[server, ("id", narrator.entry(*id))])
+            narrator.texts.with(key!("event-opens"), &[server, ("id", narrator.entry(*id))])
         }
     };
     vec![won, Explanation::for_rule(Rule::BecomeLeader, text)]
@@ -347,9 +349,9 @@ pub(crate) fn newer_term(
         ));
     }
     Some(if reaction.effects.stepped_down.is_some() {
-        Explanation::for_rule(Rule::NewerTerm, narrator.texts.with(key!("tell-steps-down"), &args))
+        Explanation::for_rule(Rule::NewerTerm, narrator.texts.with(key!("event-steps-down"), &args))
             .notable()
     } else {
-        Explanation::for_rule(Rule::NewerTerm, narrator.texts.with(key!("tell-adopts"), &args))
+        Explanation::for_rule(Rule::NewerTerm, narrator.texts.with(key!("event-adopts"), &args))
     })
 }

@@ -2,8 +2,8 @@
 //! changed settings and safety violations.
 
 use cluster::{
-    ClientEvent, Cluster, Command, DiskNews, Envelope, EnvelopeId, Event, EventKind, Loss,
-    NetworkEvent, OperatorEvent, Property, ReadNews, ServerEvent, Settings, Violation,
+    ClientEvent, Cluster, Command, DiskEvent, Envelope, EnvelopeId, Event, EventKind, Loss,
+    NetworkEvent, OperatorEvent, Property, ReadEvent, ServerEvent, Settings, Violation,
 };
 use diagnosis::Side;
 use raft::{BreakableRule, Micros, Rule, ServerId, ServerSet, Term};
@@ -40,7 +40,7 @@ fn network(narrator: &Narrator<'_>, event: &NetworkEvent) -> Option<Explanation>
     match event {
         NetworkEvent::Lost(envelope, loss) => Some(lost(narrator, envelope, *loss)),
         NetworkEvent::Sent(envelope) => Some(
-            Explanation::new(texts.with(key!("tell-forged"), &message_args(envelope))).notable(),
+            Explanation::new(texts.with(key!("event-forged"), &message_args(envelope))).notable(),
         ),
         NetworkEvent::Duplicated(envelope, _) => Some(duplicated(narrator, *envelope)),
         NetworkEvent::Delivered(_) | NetworkEvent::NoRoom(_) => None,
@@ -55,42 +55,44 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
     match event {
         OperatorEvent::Crashed(server) => Some(crashed(narrator, *server, step)),
         OperatorEvent::Restarted(server) => Some(restarted(narrator, *server)),
-        OperatorEvent::Paused(server) => Some(about_server(key!("tell-paused"), *server)),
-        OperatorEvent::Resumed(server) => Some(about_server(key!("tell-resumed"), *server)),
-        OperatorEvent::Booted(server) => Some(about_server(key!("tell-booted"), *server)),
+        OperatorEvent::Paused(server) => Some(about_server(key!("event-paused"), *server)),
+        OperatorEvent::Resumed(server) => Some(about_server(key!("event-resumed"), *server)),
+        OperatorEvent::Booted(server) => Some(about_server(key!("event-booted"), *server)),
         OperatorEvent::Set(settings) => Some(settings_changed(narrator, settings)),
         OperatorEvent::TimerSet(server, in_us) => Some(timer_set(narrator, *server, *in_us)),
         OperatorEvent::Split(sides) => Some(partitioned(narrator, sides)),
         OperatorEvent::Cut(from, to) => {
             let args = [("from", (*from).into()), ("to", (*to).into())];
-            Some(Explanation::new(texts.with(key!("tell-cut"), &args)).notable())
+            Some(Explanation::new(texts.with(key!("event-cut"), &args)).notable())
         }
-        OperatorEvent::Healed => Some(Explanation::new(texts.get(key!("tell-healed"))).notable()),
+        OperatorEvent::Healed => Some(Explanation::new(texts.get(key!("event-healed"))).notable()),
         OperatorEvent::LinkHealed(from, to) => {
             let args = [("from", (*from).into()), ("to", (*to).into())];
-            Some(Explanation::new(texts.with(key!("tell-link-healed"), &args)).notable())
+            Some(Explanation::new(texts.with(key!("event-link-healed"), &args)).notable())
         }
-        OperatorEvent::Joined(server) => Some(about_server(key!("tell-joined"), *server)),
-        OperatorEvent::Broken(rule) => Some(rule_toggled(narrator, *rule, key!("tell-broken"))),
-        OperatorEvent::Mended(rule) => Some(rule_toggled(narrator, *rule, key!("tell-mended"))),
+        OperatorEvent::Joined(server) => Some(about_server(key!("event-joined"), *server)),
+        OperatorEvent::Broken(rule) => Some(rule_toggled(narrator, *rule, key!("event-broken"))),
+        OperatorEvent::Mended(rule) => Some(rule_toggled(narrator, *rule, key!("event-restored"))),
         OperatorEvent::SplittingVote(term, candidates) => {
             Some(forced_split_vote(narrator, *term, *candidates))
         }
         OperatorEvent::VoteSplit(term) => Some(split_vote_ended(narrator, *term)),
-        OperatorEvent::Deviates(server, _) => Some(about_server(key!("tell-deviates"), *server)),
-        OperatorEvent::Wiped(server) => Some(about_server(key!("tell-wiped"), *server)),
+        OperatorEvent::Deviates(server, _) => Some(about_server(key!("event-deviates"), *server)),
+        OperatorEvent::Wiped(server) => Some(about_server(key!("event-wiped"), *server)),
         OperatorEvent::DiskSet(server, Some((min, max))) => {
             let args =
                 [("server", (*server).into()), ("min", ms(texts, *min)), ("max", ms(texts, *max))];
             Some(
-                Explanation::new(texts.with(key!("tell-disk-set"), &args)).about(*server).notable(),
+                Explanation::new(texts.with(key!("event-disk-set"), &args))
+                    .about(*server)
+                    .notable(),
             )
         }
         OperatorEvent::DiskSet(server, None) => {
-            Some(about_server(key!("tell-disk-reset"), *server))
+            Some(about_server(key!("event-disk-reset"), *server))
         }
         OperatorEvent::WriteWillFail(server) => {
-            Some(about_server(key!("tell-write-will-fail"), *server))
+            Some(about_server(key!("event-write-will-fail"), *server))
         }
         OperatorEvent::MembersAsked(..)
         | OperatorEvent::LearnerAsked(..)
@@ -109,12 +111,12 @@ fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
                 ("count", 1_u64.into()),
             ];
             Some(
-                Explanation::new(texts.with(key!("tell-unanswered"), &args))
+                Explanation::new(texts.with(key!("event-unanswered"), &args))
                     .about(*server)
                     .notable(),
             )
         }
-        ClientEvent::Read(_, server, ReadNews::Unanswered) => {
+        ClientEvent::Read(_, server, ReadEvent::Unanswered) => {
             Some(super::client::read_unanswered(narrator, *server))
         }
         _ => None,
@@ -123,10 +125,10 @@ fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
 
 fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation {
     let key = match loss {
-        Loss::ByChance => key!("tell-lost-by-chance"),
-        Loss::AtWall => key!("tell-lost-at-wall"),
-        Loss::ReceiverCrashed => key!("tell-lost-receiver-crashed"),
-        Loss::Dropped => key!("tell-lost-dropped"),
+        Loss::ByChance => key!("event-lost-by-chance"),
+        Loss::AtWall => key!("event-lost-at-partition"),
+        Loss::ReceiverCrashed => key!("event-lost-receiver-crashed"),
+        Loss::Dropped => key!("event-lost-dropped"),
     };
     let line = Explanation::new(narrator.texts.with(key, &message_args(envelope)));
     // A message that the user dropped is notable. Random loss is routine.
@@ -136,9 +138,9 @@ fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation
 fn duplicated(narrator: &Narrator<'_>, envelope: EnvelopeId) -> Explanation {
     let original = narrator.before.and_then(|before| before.network().envelope(envelope));
     let text = match original {
-        Some(envelope) => narrator.texts.with(key!("tell-copied"), &message_args(envelope)),
+        Some(envelope) => narrator.texts.with(key!("event-copied"), &message_args(envelope)),
         None => {
-            narrator.texts.with(key!("tell-copied-unseen"), &[("note", text::Arg::of(envelope))])
+            narrator.texts.with(key!("event-copied-unseen"), &[("note", text::Arg::of(envelope))])
         }
     };
     Explanation::new(text).notable()
@@ -154,9 +156,9 @@ fn crashed(narrator: &Narrator<'_>, server: ServerId, step: &[Event]) -> Explana
         // If the crash loses data, a separate explanation reports the loss. In that case, choose
         // wording here that does not contradict it.
         let loses_data = step.iter().any(|event| {
-            matches!(event.kind, EventKind::Server(ServerEvent::Disk(id, DiskNews::Lost(_))) if id == server)
+            matches!(event.kind, EventKind::Server(ServerEvent::Disk(id, DiskEvent::Lost(_))) if id == server)
         });
-        let key = if loses_data { key!("tell-crashed-losing-data") } else { key!("tell-crashed") };
+        let key = if loses_data { key!("event-crashed-losing-data") } else { key!("event-crashed") };
         Explanation::new(narrator.texts.with(key, &args)).about(server).notable()
     })
 }
@@ -164,7 +166,7 @@ fn crashed(narrator: &Narrator<'_>, server: ServerId, step: &[Event]) -> Explana
 fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Explanation {
     let name = ("server", server.into());
     let text = match narrator.before.and_then(|before| before.node(server)) {
-        None => narrator.texts.with(key!("tell-restarted-unseen"), &[name]),
+        None => narrator.texts.with(key!("event-restarted-unseen"), &[name]),
         Some(node) => {
             let persistent = node.persistent();
             let args = [
@@ -173,12 +175,12 @@ fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Explanation {
                 ("voted", server_or_nobody(persistent.voted_for)),
                 ("count", persistent.log.last_index().into()),
             ];
-            let started = narrator.texts.with(key!("tell-restarted"), &args);
+            let started = narrator.texts.with(key!("event-restarted"), &args);
             let commit = match &persistent.snapshot {
-                None => narrator.texts.get(key!("tell-restarted-forgot")),
+                None => narrator.texts.get(key!("event-restarted-forgot")),
                 Some(snapshot) => {
                     let commit = [("commit", snapshot.last.index.into())];
-                    narrator.texts.with(key!("tell-restarted-snapshot"), &commit)
+                    narrator.texts.with(key!("event-restarted-snapshot"), &commit)
                 }
             };
             join_sentences(narrator.texts, started, commit)
@@ -201,7 +203,7 @@ fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation
         ("loss", u64::from(settings.loss_percent).into()),
         ("doubled", u64::from(settings.duplication_percent).into()),
     ];
-    Explanation::new(narrator.texts.with(key!("tell-set"), &args)).notable()
+    Explanation::new(narrator.texts.with(key!("event-set"), &args)).notable()
 }
 
 /// Describes a settings change if only one switch in the settings panel changed. Otherwise returns
@@ -212,11 +214,11 @@ fn switch_sentence(narrator: &Narrator<'_>, before: &Settings, now: &Settings) -
     let name = narrator.texts.get(switch.keys().0);
     let args = [("setting", name.into()), ("value", switch.value(now).unwrap_or(0).into())];
     let key = match (switch.value(now), switch.unit()) {
-        (None, _) => key!("tell-switched-off"),
-        (Some(_), Unit::None) => key!("tell-switched-on"),
-        (Some(_), Unit::Entries) => key!("tell-set-entries"),
-        (Some(_), Unit::Milliseconds) => key!("tell-set-ms"),
-        (Some(_), Unit::Notes) => key!("tell-set-notes"),
+        (None, _) => key!("event-switched-off"),
+        (Some(_), Unit::None) => key!("event-switched-on"),
+        (Some(_), Unit::Entries) => key!("event-set-entries"),
+        (Some(_), Unit::Milliseconds) => key!("event-set-ms"),
+        (Some(_), Unit::Notes) => key!("event-set-messages"),
     };
     Some(narrator.texts.with(key, &args))
 }
@@ -234,7 +236,7 @@ fn rule_toggled(narrator: &Narrator<'_>, rule: BreakableRule, key: Key) -> Expla
 
 fn timer_set(narrator: &Narrator<'_>, server: ServerId, in_us: Micros) -> Explanation {
     let args = [("server", server.into()), ("ms", ms(narrator.texts, in_us))];
-    Explanation::new(narrator.texts.with(key!("tell-timer-set"), &args)).about(server).notable()
+    Explanation::new(narrator.texts.with(key!("event-timer-set"), &args)).about(server).notable()
 }
 
 /// Explains that a term ended without a leader. If randomized timeouts are disabled, the text warns
@@ -242,7 +244,7 @@ fn timer_set(narrator: &Narrator<'_>, server: ServerId, in_us: Micros) -> Explan
 fn split_vote_ended(narrator: &Narrator<'_>, term: Term) -> Explanation {
     let rule = BreakableRule::RandomTimeouts;
     let is_disabled = narrator.is_disabled(rule);
-    let key = if is_disabled { key!("tell-vote-split-again") } else { key!("tell-vote-split") };
+    let key = if is_disabled { key!("event-vote-split-again") } else { key!("event-vote-split") };
     let text = narrator.texts.with(key, &[("term", term.into())]);
     let violated_rules = is_disabled.then_some(rule).into_iter().collect();
     Explanation { violated_rules, ..Explanation::new(text).section("§5.2").notable() }
@@ -254,7 +256,7 @@ fn partitioned(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
     if narrator.is_disabled(rule) {
         let text = narrator
             .texts
-            .with(key!("tell-split-half"), &[("sides", side_names.join(" | ").into())]);
+            .with(key!("event-split-half"), &[("sides", side_names.join(" | ").into())]);
         return Explanation {
             violated_rules: [rule].into_iter().collect(),
             ..Explanation::new(text).notable()
@@ -263,7 +265,7 @@ fn partitioned(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
     let majority = majority_side(narrator.before, sides);
     let majority =
         if majority.is_empty() { "none".into() } else { servers(narrator.texts, majority) };
-    Explanation::new(narrator.texts.with(key!("tell-split"), &[("majority", majority.into())]))
+    Explanation::new(narrator.texts.with(key!("event-split"), &[("majority", majority.into())]))
         .notable()
 }
 
@@ -289,12 +291,12 @@ fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet)
         ("count", candidates.len().into()),
         ("all", if all_are_candidates { "yes" } else { "no" }.into()),
     ];
-    Explanation::new(narrator.texts.with(key!("tell-splitting"), &args)).section("§5.2").notable()
+    Explanation::new(narrator.texts.with(key!("event-splitting"), &args)).section("§5.2").notable()
 }
 
 fn violated(narrator: &Narrator<'_>, violation: &Violation) -> Explanation {
     let violation_text = commands::violation(narrator.texts, violation);
-    let text = narrator.texts.with(key!("tell-violated"), &[("violation", violation_text.into())]);
+    let text = narrator.texts.with(key!("event-violated"), &[("violation", violation_text.into())]);
     Explanation::new(text).section(section(violation.property())).notable()
 }
 

@@ -75,57 +75,59 @@ pub(crate) fn sentence(
         Reason::StaleTerm { theirs, ours } => {
             let terms = [("theirs", theirs.into()), ("ours", ours.into())];
             let key = match (envelope.message.kind().is_reply(), theirs == ours) {
-                (true, true) => key!("tell-late-promise"),
-                (true, false) => key!("tell-late-term"),
-                (false, true) => key!("tell-refuses-begun"),
-                (false, false) => key!("tell-refuses-stale"),
+                (true, true) => key!("event-late-pre-vote"),
+                (true, false) => key!("event-late-term"),
+                (false, true) => key!("event-rejects-begun"),
+                (false, false) => key!("event-rejects-stale"),
             };
             format(key, &terms)
         }
-        Reason::AlreadyVoted(other) if other == server => format(key!("tell-refuses-stands"), &[]),
+        Reason::AlreadyVoted(other) if other == server => {
+            format(key!("event-rejects-campaigns"), &[])
+        }
         Reason::AlreadyVoted(other) => {
-            format(key!("tell-refuses-voted"), &[("other", other.into())])
+            format(key!("event-rejects-voted"), &[("other", other.into())])
         }
         Reason::LogBehind { theirs, ours } => {
             let (key, theirs, ours) = match theirs.term == ours.term {
-                true => (key!("tell-refuses-shorter"), theirs.index, ours.index),
-                false => (key!("tell-refuses-older"), theirs.term, ours.term),
+                true => (key!("event-rejects-shorter"), theirs.index, ours.index),
+                false => (key!("event-rejects-older"), theirs.term, ours.term),
             };
             format(key, &[("theirs", theirs.into()), ("ours", ours.into())])
         }
         Reason::PrevEntryMissing { prev, ours } => format(
-            key!("tell-refuses-gap"),
+            key!("event-rejects-gap"),
             &[("prev", prev.index.into()), ("ours", ours.index.into())],
         ),
         Reason::PrevEntryConflicts { prev, ours } => {
             let (theirs, ours) = (("theirs", prev.term.into()), ("ours", ours.term.into()));
-            format(key!("tell-refuses-conflict"), &[("index", prev.index.into()), theirs, ours])
+            format(key!("event-rejects-conflict"), &[("index", prev.index.into()), theirs, ours])
         }
-        Reason::NotCandidate => format(key!("tell-late-election"), &[]),
-        Reason::NotLeader => format(key!("tell-late-leadership"), &[]),
+        Reason::NotCandidate => format(key!("event-late-election"), &[]),
+        Reason::NotLeader => format(key!("event-late-leadership"), &[]),
         Reason::AlreadyMatched(index) => {
-            format(key!("tell-late-match"), &[("match", index.into())])
+            format(key!("event-late-match"), &[("match", index.into())])
         }
         Reason::AlreadyBackedUp(index) => {
-            format(key!("tell-late-place"), &[("index", index.into())])
+            format(key!("event-late-place"), &[("index", index.into())])
         }
         // With all rules enabled, a term has at most one leader, so a message from a second leader
         // must be forged.
         Reason::LeadsItself if narrator.all_rules_enabled() => {
-            format(key!("tell-leads-itself"), &[])
+            format(key!("event-leads-itself"), &[])
         }
-        Reason::LeadsItself => format(key!("tell-leads-too"), &[]),
+        Reason::LeadsItself => format(key!("event-leads-too"), &[]),
         Reason::LeaderAlive(leader) => return leader_alive(narrator, server, envelope, leader),
-        Reason::StaleRequest => format(key!("tell-stale-request"), &[]),
-        Reason::LeaseMayHold => format(key!("tell-lease-may-hold"), &[]),
-        Reason::NotAVoter => format(key!("tell-not-a-voter"), &[]),
+        Reason::StaleRequest => format(key!("event-stale-request"), &[]),
+        Reason::LeaseMayHold => format(key!("event-lease-may-hold"), &[]),
+        Reason::NotAVoter => format(key!("event-not-a-voter"), &[]),
         Reason::ChunkMissing { received } => {
-            format(key!("tell-chunk-missing"), &[("received", received.into())])
+            format(key!("event-chunk-missing"), &[("received", received.into())])
         }
         Reason::OtherSnapshot(last) => {
-            format(key!("tell-late-snapshot"), &[("last", narrator.entry(last))])
+            format(key!("event-late-snapshot"), &[("last", narrator.entry(last))])
         }
-        Reason::NoSuchRead(_) => format(key!("tell-late-read"), &[]),
+        Reason::NoSuchRead(_) => format(key!("event-late-read"), &[]),
     };
     Explanation::for_rule(rule(reason), text).section(section(reason))
 }
@@ -148,9 +150,9 @@ fn leader_alive(
         ("kind", kind(&envelope.message).into()),
     ];
     let (rule, key) = if is_pre_vote {
-        (Rule::RefusePreVote, key!("tell-refuses-leader-alive"))
+        (Rule::RefusePreVote, key!("event-rejects-leader-alive"))
     } else {
-        (Rule::StickToLeader, key!("tell-sticks-to-leader"))
+        (Rule::StickToLeader, key!("event-sticks-to-leader"))
     };
     Explanation::for_rule(rule, narrator.texts.with(key, &args))
 }
@@ -169,44 +171,44 @@ pub(crate) fn caption(
             // A pre-vote asks about a term that has not begun yet. If the receiver is already in
             // that term, the message is stale even though the two terms are equal.
             let key = match (envelope.message.kind().is_reply(), theirs == ours) {
-                (true, true) => key!("cap-late-promise"),
-                (true, false) => key!("cap-late-term"),
-                (false, true) => key!("cap-refuses-begun"),
-                (false, false) => key!("cap-refuses-stale"),
+                (true, true) => key!("caption-late-pre-vote"),
+                (true, false) => key!("caption-late-term"),
+                (false, true) => key!("caption-rejects-begun"),
+                (false, false) => key!("caption-rejects-stale"),
             };
             texts.with(key, &terms)
         }
         Reason::AlreadyVoted(other) if other == server => {
-            texts.with(key!("cap-refuses-stands"), &[from])
+            texts.with(key!("caption-rejects-campaigns"), &[from])
         }
         Reason::AlreadyVoted(other) => {
-            texts.with(key!("cap-refuses-voted"), &[from, ("other", other.into())])
+            texts.with(key!("caption-rejects-voted"), &[from, ("other", other.into())])
         }
-        Reason::LogBehind { .. } => texts.with(key!("cap-refuses-behind"), &[from]),
+        Reason::LogBehind { .. } => texts.with(key!("caption-rejects-behind"), &[from]),
         Reason::PrevEntryMissing { prev, .. } => {
-            texts.with(key!("cap-refuses-gap"), &[from, ("index", prev.index.into())])
+            texts.with(key!("caption-rejects-gap"), &[from, ("index", prev.index.into())])
         }
         Reason::PrevEntryConflicts { prev, .. } => {
-            texts.with(key!("cap-refuses-conflict"), &[from, ("index", prev.index.into())])
+            texts.with(key!("caption-rejects-conflict"), &[from, ("index", prev.index.into())])
         }
-        Reason::NotCandidate => texts.with(key!("cap-late-election"), &[from]),
-        Reason::NotLeader => texts.with(key!("cap-late-leadership"), &[from]),
+        Reason::NotCandidate => texts.with(key!("caption-late-election"), &[from]),
+        Reason::NotLeader => texts.with(key!("caption-late-leadership"), &[from]),
         Reason::AlreadyMatched(index) => {
-            texts.with(key!("cap-late-match"), &[from, ("match", index.into())])
+            texts.with(key!("caption-late-match"), &[from, ("match", index.into())])
         }
-        Reason::AlreadyBackedUp(_) => texts.with(key!("cap-late-place"), &[from]),
-        Reason::LeadsItself => texts.with(key!("cap-leads-itself"), &[from]),
+        Reason::AlreadyBackedUp(_) => texts.with(key!("caption-late-place"), &[from]),
+        Reason::LeadsItself => texts.with(key!("caption-leads-itself"), &[from]),
         Reason::LeaderAlive(leader) => {
-            texts.with(key!("cap-leader-alive"), &[from, ("leader", leader.into())])
+            texts.with(key!("caption-leader-alive"), &[from, ("leader", leader.into())])
         }
-        Reason::StaleRequest => texts.with(key!("cap-stale-request"), &[from]),
-        Reason::LeaseMayHold => texts.with(key!("cap-lease-may-hold"), &[from]),
-        Reason::NotAVoter => texts.with(key!("cap-not-a-voter"), &[from]),
+        Reason::StaleRequest => texts.with(key!("caption-stale-request"), &[from]),
+        Reason::LeaseMayHold => texts.with(key!("caption-lease-may-hold"), &[from]),
+        Reason::NotAVoter => texts.with(key!("caption-not-a-voter"), &[from]),
         Reason::ChunkMissing { received } => {
-            texts.with(key!("cap-chunk-missing"), &[from, ("received", received.into())])
+            texts.with(key!("caption-chunk-missing"), &[from, ("received", received.into())])
         }
-        Reason::OtherSnapshot(_) => texts.with(key!("cap-late-snapshot"), &[from]),
-        Reason::NoSuchRead(_) => texts.with(key!("cap-late-read"), &[from]),
+        Reason::OtherSnapshot(_) => texts.with(key!("caption-late-snapshot"), &[from]),
+        Reason::NoSuchRead(_) => texts.with(key!("caption-late-read"), &[from]),
     }
 }
 
@@ -215,20 +217,21 @@ pub(crate) fn caption(
 pub(crate) fn detail(texts: &Texts, reason: Reason) -> Option<String> {
     match reason {
         Reason::StaleTerm { theirs, ours } => {
-            let key = if theirs == ours { key!("note-why-begun") } else { key!("note-why-stale") };
+            let key =
+                if theirs == ours { key!("message-why-begun") } else { key!("message-why-stale") };
             Some(texts.with(key, &[("theirs", theirs.into()), ("ours", ours.into())]))
         }
         Reason::AlreadyVoted(other) => {
-            Some(texts.with(key!("note-why-voted"), &[("other", other.into())]))
+            Some(texts.with(key!("message-why-voted"), &[("other", other.into())]))
         }
-        Reason::LogBehind { .. } => Some(texts.get(key!("note-why-behind"))),
-        Reason::PrevEntryMissing { .. } => Some(texts.get(key!("note-why-gap"))),
-        Reason::PrevEntryConflicts { .. } => Some(texts.get(key!("note-why-conflict"))),
+        Reason::LogBehind { .. } => Some(texts.get(key!("message-why-behind"))),
+        Reason::PrevEntryMissing { .. } => Some(texts.get(key!("message-why-gap"))),
+        Reason::PrevEntryConflicts { .. } => Some(texts.get(key!("message-why-conflict"))),
         Reason::LeaderAlive(leader) => {
-            Some(texts.with(key!("note-why-leader"), &[("leader", leader.into())]))
+            Some(texts.with(key!("message-why-leader"), &[("leader", leader.into())]))
         }
         Reason::ChunkMissing { received } => {
-            Some(texts.with(key!("note-why-chunk"), &[("received", received.into())]))
+            Some(texts.with(key!("message-why-chunk"), &[("received", received.into())]))
         }
         Reason::NotCandidate
         | Reason::NotLeader

@@ -19,7 +19,7 @@ use crate::format::{entry_values, join_sentences, servers, values};
 pub(crate) fn heartbeat(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
     let server = ("server", reaction.server.into());
     let Some(envelope) = reaction.effects.sent.first() else {
-        let text = narrator.texts.with(key!("tell-heartbeat-nobody"), &[server]);
+        let text = narrator.texts.with(key!("event-heartbeat-nobody"), &[server]);
         return Explanation::for_rule(Rule::Heartbeat, text);
     };
     let term = ("term", envelope.message.term().into());
@@ -30,10 +30,10 @@ pub(crate) fn heartbeat(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Exp
     let lagging: ServerSet =
         reaction.effects.sent.iter().filter(has_entries).map(|envelope| envelope.to).collect();
     let text = if lagging.is_empty() {
-        narrator.texts.with(key!("tell-heartbeat"), &[server, term])
+        narrator.texts.with(key!("event-heartbeat"), &[server, term])
     } else {
         let lagging = ("lacking", servers(narrator.texts, lagging).into());
-        narrator.texts.with(key!("tell-heartbeat-entries"), &[server, term, lagging])
+        narrator.texts.with(key!("event-heartbeat-entries"), &[server, term, lagging])
     };
     Explanation::for_rule(Rule::Heartbeat, text)
 }
@@ -46,7 +46,7 @@ pub(crate) fn retry(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explana
         ("silent", servers(narrator.texts, unresponsive).into()),
         ("count", unresponsive.len().into()),
     ];
-    Explanation::for_rule(Rule::Retry, narrator.texts.with(key!("tell-retry-entries"), &args))
+    Explanation::for_rule(Rule::Retry, narrator.texts.with(key!("event-retry-entries"), &args))
 }
 
 /// Explains how a server handled an AppendEntries request.
@@ -54,7 +54,9 @@ pub(crate) fn append_entries(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     envelope: &Envelope,
-    (term, prev, entries): (Term, EntryId, &[Entry]),
+    term: Term,
+    prev: EntryId,
+    entries: &[Entry],
 ) -> Vec<Explanation> {
     let effects = &reaction.effects;
     let mut lines = leader_contact(narrator, reaction, envelope, term);
@@ -63,7 +65,7 @@ pub(crate) fn append_entries(
         return lines;
     }
     if let Some(truncated) = effects.truncated {
-        match narrator.needless_truncation(truncated.0, (prev, entries)) {
+        match narrator.needless_truncation(truncated.0, prev, entries) {
             Some(violation) => {
                 let args = truncation_args(reaction, envelope.from, truncated);
                 let behavior = key!("behavior-removes");
@@ -83,7 +85,7 @@ pub(crate) fn append_entries(
         lines.push(appended_entries(narrator, reaction, envelope.from, prev));
     } else if !entries.is_empty() {
         let args = [("server", reaction.server.into()), ("count", entries.len().into())];
-        let text = narrator.texts.with(key!("tell-holds-already"), &args);
+        let text = narrator.texts.with(key!("event-holds-already"), &args);
         lines.push(Explanation::for_rule(Rule::AppendEntries, text));
     }
     if let Some(violation) = narrator.skipped_consistency_check(reaction.server, prev) {
@@ -101,7 +103,7 @@ pub(crate) fn append_entries(
         let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
         lines.push(Explanation::for_rule(
             Rule::Heartbeat,
-            narrator.texts.with(key!("tell-hears"), &args),
+            narrator.texts.with(key!("event-hears"), &args),
         ));
     }
     lines
@@ -136,12 +138,12 @@ fn found_leader(
     ];
     match reaction.effects.stepped_down {
         Some(rule) => {
-            Explanation::for_rule(rule, narrator.texts.with(key!("tell-gives-way"), &args))
+            Explanation::for_rule(rule, narrator.texts.with(key!("event-gives-way"), &args))
                 .notable()
         }
         None => Explanation::for_rule(
             Rule::RecognizeLeader,
-            narrator.texts.with(key!("tell-follows"), &args),
+            narrator.texts.with(key!("event-follows"), &args),
         ),
     }
 }
@@ -171,10 +173,10 @@ fn truncated_entries(
 ) -> Explanation {
     let count = last.index + 1 - first.index;
     let args = truncation_args(reaction, envelope.from, (first, last));
-    let mut text = narrator.texts.with(key!("tell-removes"), &args);
+    let mut text = narrator.texts.with(key!("event-removes"), &args);
     if narrator.conflicts_are_uncommitted(envelope) {
         let remark =
-            narrator.texts.with(key!("tell-removes-uncommitted"), &[("count", count.into())]);
+            narrator.texts.with(key!("event-removes-uncommitted"), &[("count", count.into())]);
         text = join_sentences(narrator.texts, text, remark);
     }
     Explanation::for_rule(Rule::TruncateConflict, text).notable()
@@ -204,7 +206,7 @@ fn appended_entries(
         ("count", appended.len().into()),
         ("values", entry_values(appended).into()),
     ];
-    Explanation::for_rule(Rule::AppendEntries, narrator.texts.with(key!("tell-writes"), &args))
+    Explanation::for_rule(Rule::AppendEntries, narrator.texts.with(key!("event-writes"), &args))
         .notable()
 }
 
@@ -245,7 +247,7 @@ pub(crate) fn append_entries_reply(
             ("term", term.into()),
             ("held", replicas.into()),
         ];
-        let text = narrator.texts.with(key!("tell-holds-back"), &args);
+        let text = narrator.texts.with(key!("event-holds-back"), &args);
         let violated_rules = too_few.iter().map(|violation| violation.rule).collect();
         lines.push(Explanation {
             violated_rules,
@@ -294,7 +296,7 @@ fn backed_up_by_term(
         ("place", index.into()),
         ("next", progress.next_index.into()),
     ];
-    let text = narrator.texts.with(key!("tell-backs-up-far"), &args);
+    let text = narrator.texts.with(key!("event-backs-up-far"), &args);
     let round_trips =
         narrator.node(leader).zip(narrator.node(follower)).and_then(|(leader, follower)| {
             let before = leader.server()?.role().as_leader()?.progress[follower.id().slot()];
@@ -308,7 +310,7 @@ fn backed_up_by_term(
             join_sentences(
                 narrator.texts,
                 text,
-                narrator.texts.with(key!("tell-backs-up-saved"), &args),
+                narrator.texts.with(key!("event-backs-up-saved"), &args),
             )
         }
         None => text,
@@ -337,7 +339,7 @@ fn updated_progress(
             ("follower", follower.into()),
             ("next", progress.next_index.into()),
         ];
-        let text = narrator.texts.with(key!("tell-falls-back"), &args);
+        let text = narrator.texts.with(key!("event-falls-back"), &args);
         return Explanation::for_rule(Rule::BackUp, text).notable();
     }
     if let Some(hint) = back_up_hint(envelope).filter(|_| progress.rule == Rule::BackUp) {
@@ -346,7 +348,7 @@ fn updated_progress(
     if progress.rule == Rule::BackUp {
         return Explanation::for_rule(
             Rule::BackUp,
-            narrator.texts.with(key!("tell-backs-up"), &args),
+            narrator.texts.with(key!("event-backs-up"), &args),
         )
         .notable();
     }
@@ -358,7 +360,7 @@ fn updated_progress(
             vec![violation],
         );
     }
-    Explanation::for_rule(Rule::CountReplica, narrator.texts.with(key!("tell-replica"), &args))
+    Explanation::for_rule(Rule::CountReplica, narrator.texts.with(key!("event-replica"), &args))
 }
 
 fn unchanged_progress(
@@ -367,7 +369,7 @@ fn unchanged_progress(
     follower: ServerId,
 ) -> Explanation {
     let args = [("server", reaction.server.into()), ("follower", follower.into())];
-    Explanation::for_rule(Rule::CountReplica, narrator.texts.with(key!("tell-answer"), &args))
+    Explanation::for_rule(Rule::CountReplica, narrator.texts.with(key!("event-answer"), &args))
 }
 
 /// Explains that a leader replied to the clients whose commands it just applied.
@@ -382,7 +384,7 @@ pub(crate) fn answered(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Opti
         ("values", values(answered).into()),
     ];
     Some(
-        Explanation::for_rule(Rule::Apply, narrator.texts.with(key!("tell-answers"), &args))
+        Explanation::for_rule(Rule::Apply, narrator.texts.with(key!("event-answers"), &args))
             .notable(),
     )
 }

@@ -21,7 +21,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
             ("id", narrator.entry(*id)),
             ("session", session.to_string().into()),
         ];
-        Explanation::for_rule(Rule::Deduplicate, narrator.texts.with(key!("tell-skips"), &args))
+        Explanation::for_rule(Rule::Deduplicate, narrator.texts.with(key!("event-skips"), &args))
             .notable()
     }));
     lines.extend(narrator.applied_twice(reaction).map(|(id, payload, violation)| {
@@ -52,7 +52,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
     lines.extend(effects.latest_config().map(|change| config_changed(narrator, reaction, *change)));
     if effects.stepped_down == Some(Rule::LeaveCluster) {
         lines.push(
-            about_server(narrator, reaction, Rule::LeaveCluster, key!("tell-leaves-cluster"))
+            about_server(narrator, reaction, Rule::LeaveCluster, key!("event-leaves-cluster"))
                 .notable(),
         );
     }
@@ -64,7 +64,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
         && lost.is_some_and(|new_servers| new_servers.contains(envelope.from))
     {
         let args = [("newcomer", envelope.from.into())];
-        let text = narrator.texts.with(key!("tell-newcomer-deposes"), &args);
+        let text = narrator.texts.with(key!("event-newcomer-deposes"), &args);
         lines.push(Explanation::for_rule(Rule::CatchUp, text).notable());
     }
     lines.extend(effects.snapshot.map(|last| snapshot(narrator, reaction, last)));
@@ -73,7 +73,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
     );
     lines.extend(effects.timeout_now_target().map(|target| {
         let args = [("server", reaction.server.into()), ("target", target.into())];
-        let text = narrator.texts.with(key!("tell-hands-over"), &args);
+        let text = narrator.texts.with(key!("event-hands-over"), &args);
         Explanation::for_rule(Rule::TransferLeadership, text).notable()
     }));
     lines
@@ -88,7 +88,7 @@ fn pending_change_lost(
 ) -> Explanation {
     let args =
         [("server", leader.into()), ("newcomers", servers(narrator.texts, new_servers).into())];
-    Explanation::for_rule(Rule::CatchUp, narrator.texts.with(key!("tell-catch-up-lost"), &args))
+    Explanation::for_rule(Rule::CatchUp, narrator.texts.with(key!("event-catch-up-lost"), &args))
         .notable()
 }
 
@@ -101,7 +101,7 @@ pub(crate) fn crash_with_pending_change(
     let catch_up = narrator.node(server)?.server()?.role().as_leader()?.catch_up?;
     let new_servers = servers(narrator.texts, catch_up.learners).into();
     let args = [("server", server.into()), ("newcomers", new_servers)];
-    let text = narrator.texts.with(key!("tell-crashed-with-wish"), &args);
+    let text = narrator.texts.with(key!("event-crashed-with-deviation"), &args);
     Some(Explanation::new(text).about(server).notable())
 }
 
@@ -146,16 +146,16 @@ fn config_changed(
             learners => servers(narrator.texts, learners),
         };
         let args = [("server", reaction.server.into()), ("learners", learners.into())];
-        return Explanation::for_rule(rule, narrator.texts.with(key!("tell-learners"), &args))
+        return Explanation::for_rule(rule, narrator.texts.with(key!("event-learners"), &args))
             .notable();
     }
     let key = match (rule, to.is_joint()) {
-        (Rule::RollBackMembers, _) => key!("tell-members-back"),
-        (Rule::ChangeMembers, _) => key!("tell-joint"),
-        (Rule::ChangeOneServer, _) => key!("tell-one-server"),
-        (Rule::LeaveJoint, _) => key!("tell-leaves-joint"),
-        (_, true) => key!("tell-joint-follows"),
-        (_, false) => key!("tell-members-follow"),
+        (Rule::RollBackMembers, _) => key!("event-members-back"),
+        (Rule::ChangeMembers, _) => key!("event-joint"),
+        (Rule::ChangeOneServer, _) => key!("event-one-server"),
+        (Rule::LeaveJoint, _) => key!("event-leaves-joint"),
+        (_, true) => key!("event-joint-follows"),
+        (_, false) => key!("event-members-follow"),
     };
     // A separate sentence explains that the follower appended the entry. This one is about the new
     // configuration, so it cites §6.
@@ -172,7 +172,7 @@ fn snapshot(narrator: &Narrator<'_>, reaction: &Reaction<'_>, last: EntryId) -> 
     let args = [("server", reaction.server.into()), ("last", narrator.entry(last))];
     Explanation::for_rule(
         Rule::TakeSnapshot,
-        narrator.texts.with(key!("tell-takes-snapshot"), &args),
+        narrator.texts.with(key!("event-takes-snapshot"), &args),
     )
     .notable()
 }
@@ -190,7 +190,7 @@ fn snapshot_sent(
     ];
     Explanation::for_rule(
         Rule::InstallSnapshot,
-        narrator.texts.with(key!("tell-sends-snapshot"), &args),
+        narrator.texts.with(key!("event-sends-snapshot"), &args),
     )
     .notable()
 }
@@ -215,7 +215,7 @@ pub(crate) fn learner_request(
 ) -> Vec<Explanation> {
     let args =
         [("server", reaction.server.into()), ("target", target.into()), learner_change(change)];
-    let text = narrator.texts.with(key!("tell-asked-for-learner"), &args);
+    let text = narrator.texts.with(key!("event-asked-for-learner"), &args);
     let request_line = Explanation::for_rule(Rule::ChangeMembers, text).notable();
     [request_line].into_iter().chain(violating_commit(narrator, reaction)).collect()
 }
@@ -232,12 +232,12 @@ pub(crate) fn membership_request(
         ("joined", servers(narrator.texts, reaction.effects.joined).into()),
         ("count", reaction.effects.joined.len().into()),
     ];
-    let text = narrator.texts.with(key!("tell-asked-for-members"), &args);
+    let text = narrator.texts.with(key!("event-asked-for-members"), &args);
     let mut lines = vec![Explanation::for_rule(Rule::ChangeMembers, text).notable()];
     lines.extend(violating_commit(narrator, reaction));
     let learners = [
-        (reaction.effects.catch_up, key!("tell-catch-up")),
-        (reaction.effects.catch_up_ended, key!("tell-catch-up-ended")),
+        (reaction.effects.catch_up, key!("event-catch-up")),
+        (reaction.effects.catch_up_ended, key!("event-catch-up-ended")),
     ];
     for (catching_up, key) in learners {
         // If the configuration has already changed, the new servers had nothing to catch up on, so
@@ -263,9 +263,9 @@ pub(crate) fn transfer_request(
     target: ServerId,
 ) -> Explanation {
     let key = if reaction.effects.timeout_now_target().is_some() {
-        key!("tell-transfer-now")
+        key!("event-transfer-now")
     } else {
-        key!("tell-transfer")
+        key!("event-transfer")
     };
     let args = [("server", reaction.server.into()), ("target", target.into())];
     Explanation::for_rule(Rule::TransferLeadership, narrator.texts.with(key, &args)).notable()
@@ -276,7 +276,7 @@ pub(crate) fn transfer_request(
 pub(crate) fn transfer_ended(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
     let Some(target) = reaction.effects.transfer_ended else { return Vec::new() };
     let args = [("server", reaction.server.into()), ("target", target.into())];
-    let text = narrator.texts.with(key!("tell-transfer-ended"), &args);
+    let text = narrator.texts.with(key!("event-transfer-ended"), &args);
     let ended = Explanation::for_rule(Rule::TransferLeadership, text).notable();
     [ended].into_iter().chain(violating_commit(narrator, reaction)).collect()
 }
@@ -291,7 +291,7 @@ fn violating_commit(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Option<
 /// Explains the result of a leader's periodic check that it can still reach a majority.
 pub(crate) fn quorum_checked(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Explanation {
     if reaction.effects.stepped_down.is_some() {
-        about_server(narrator, reaction, Rule::CheckQuorum, key!("tell-loses-quorum")).notable()
+        about_server(narrator, reaction, Rule::CheckQuorum, key!("event-loses-quorum")).notable()
     } else if let Some(violation) = narrator.leadership_violation(reaction) {
         let args = [("server", reaction.server.into())];
         narrator.explain_violations(
@@ -301,7 +301,7 @@ pub(crate) fn quorum_checked(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -
             vec![violation],
         )
     } else {
-        about_server(narrator, reaction, Rule::CheckQuorum, key!("tell-keeps-quorum"))
+        about_server(narrator, reaction, Rule::CheckQuorum, key!("event-keeps-quorum"))
     }
 }
 
@@ -310,7 +310,8 @@ pub(crate) fn install_snapshot(
     narrator: &Narrator<'_>,
     reaction: &Reaction<'_>,
     envelope: &Envelope,
-    (term, last): (Term, EntryId),
+    term: Term,
+    last: EntryId,
 ) -> Vec<Explanation> {
     let mut lines = super::replication::leader_contact(narrator, reaction, envelope, term);
     if let Some(reason) = reaction.effects.rejected.or(reaction.effects.ignored) {
@@ -320,10 +321,10 @@ pub(crate) fn install_snapshot(
         return lines;
     }
     let (key, received) = match (reaction.effects.installed, reaction.effects.chunk) {
-        (Some((_, true)), _) => (key!("tell-installs-and-keeps"), 0),
-        (Some((_, false)), _) => (key!("tell-installs"), 0),
-        (None, Some((_, received))) => (key!("tell-stores-chunk"), received),
-        (None, None) => (key!("tell-snapshot-known"), 0),
+        (Some((_, true)), _) => (key!("event-installs-and-keeps"), 0),
+        (Some((_, false)), _) => (key!("event-installs"), 0),
+        (None, Some((_, received))) => (key!("event-stores-chunk"), received),
+        (None, None) => (key!("event-snapshot-known"), 0),
     };
     let args = [
         ("server", reaction.server.into()),
@@ -352,7 +353,7 @@ pub(crate) fn next_chunk(
         ];
         Explanation::for_rule(
             Rule::InstallSnapshot,
-            narrator.texts.with(key!("tell-next-chunk"), &args),
+            narrator.texts.with(key!("event-next-chunk"), &args),
         )
     })
 }
@@ -380,7 +381,7 @@ pub(crate) fn timeout_now(
         ("leader", envelope.from.into()),
         ("term", term.into()),
     ];
-    let text = narrator.texts.with(key!("tell-stands-told"), &args);
+    let text = narrator.texts.with(key!("event-campaigns-requested"), &args);
     lines.push(Explanation::for_rule(Rule::TimeoutNow, text).notable());
     lines
 }

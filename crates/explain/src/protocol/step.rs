@@ -108,8 +108,8 @@ impl Narrator<'_> {
     fn explain_message(&self, reaction: &Reaction<'_>, envelope: &Envelope) -> Vec<Explanation> {
         if let Some(deviation) = self.forced_reply(reaction) {
             let key = match deviation {
-                Deviation::No => key!("tell-overridden-no"),
-                Deviation::Yes | Deviation::Silence => key!("tell-overridden-silence"),
+                Deviation::No => key!("event-overridden-no"),
+                Deviation::Yes | Deviation::Silence => key!("event-overridden-silence"),
             };
             let [from, _, kind] = format::message_args(envelope);
             let args = [("server", reaction.server.into()), from, kind];
@@ -123,7 +123,7 @@ impl Narrator<'_> {
                 election::request_vote_reply(self, reaction, envelope, term)
             }
             Message::AppendEntries(AppendEntries { term, prev, ref entries, .. }) => {
-                replication::append_entries(self, reaction, envelope, (term, prev, entries))
+                replication::append_entries(self, reaction, envelope, term, prev, entries)
             }
             Message::AppendEntriesReply(AppendEntriesReply { accepted, .. }) => {
                 replication::append_entries_reply(self, reaction, envelope, accepted)
@@ -133,7 +133,7 @@ impl Narrator<'_> {
             }
             Message::PreVoteReply(_) => election::pre_vote_reply(self, reaction, envelope),
             Message::InstallSnapshot(InstallSnapshot { term, last, .. }) => {
-                side_effects::install_snapshot(self, reaction, envelope, (term, last))
+                side_effects::install_snapshot(self, reaction, envelope, term, last)
             }
             Message::InstallSnapshotReply(InstallSnapshotReply {
                 done: false, received, ..
@@ -169,17 +169,20 @@ impl Narrator<'_> {
                 ("values", format::values(&unanswered).into()),
                 ("count", unanswered.len().into()),
             ];
-            lines.push(Explanation::new(self.texts.with(key!("tell-unanswered"), &args)).notable());
+            lines
+                .push(Explanation::new(self.texts.with(key!("event-unanswered"), &args)).notable());
         }
         if !effects.duplicated.is_empty() {
             let messages =
                 format::list(self.texts, effects.duplicated.iter().map(ToString::to_string));
             let args = [("notes", messages.into()), ("count", effects.duplicated.len().into())];
-            lines.push(Explanation::new(self.texts.with(key!("tell-doubled"), &args)));
+            lines.push(Explanation::new(self.texts.with(key!("event-doubled"), &args)));
         }
         if effects.unsent > 0 {
             let args = [("server", reaction.server.into()), ("count", effects.unsent.into())];
-            lines.push(Explanation::new(self.texts.with(key!("tell-table-full"), &args)).notable());
+            lines.push(
+                Explanation::new(self.texts.with(key!("event-cluster-full"), &args)).notable(),
+            );
         }
         lines
     }

@@ -305,7 +305,7 @@ fn captions_replace_the_reason_with_the_violation() {
 /// rule is explained as a violation. Returns the number of such steps.
 fn check_violations(schedule: &Schedule, rule: BreakableRule) -> usize {
     let texts = Texts::english();
-    let marker = texts.get(key!("cap-rule-broken"));
+    let marker = texts.get(key!("caption-rule-broken"));
     let mut cluster = schedule.cluster();
     cluster.apply(&Command::Break(rule), &mut Vec::new()).expect("the rule was enabled");
     let mut violations = 0;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use cluster::{
-    ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, OperatorEvent, ReadNews,
+    ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, OperatorEvent, ReadEvent,
     ServerEvent, Settings,
 };
 use explain::{Explanation, MAX_CAPTION_CHARS};
@@ -59,7 +59,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
                 | EventKind::Server(ServerEvent::TimedOut(..))
                 | EventKind::Client(ClientEvent::Asked(..))
                 | EventKind::Client(ClientEvent::AskedAgain(..))
-                | EventKind::Client(ClientEvent::Read(_, _, ReadNews::Asked))
+                | EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Asked))
                 | EventKind::Operator(
                     OperatorEvent::MembersAsked(..) | OperatorEvent::LearnerAsked(..)
                 )
@@ -81,7 +81,7 @@ fn check_lines(lines: &[Explanation], events: &[Event]) {
 
 fn is_part_of_reaction(kind: &EventKind) -> bool {
     // An unanswered read can be caused by a crash, and then it gets its own sentence.
-    if matches!(kind, EventKind::Client(ClientEvent::Read(_, _, ReadNews::Unanswered))) {
+    if matches!(kind, EventKind::Client(ClientEvent::Read(_, _, ReadEvent::Unanswered))) {
         return false;
     }
     matches!(

@@ -84,7 +84,7 @@ pub fn assert_sentence(text: &str) {
 #[track_caller]
 pub fn assert_filled(text: &str) {
     assert!(!text.is_empty() && !text.contains(['{', '}']), "{text:?}");
-    let keys = ["tell-", "cap-", "label-", "refusal-", "violation-", "list-"];
+    let keys = ["event-", "caption-", "label-", "rejection-", "violation-", "list-"];
     assert!(!keys.iter().any(|key| text.contains(key)), "{text:?}");
     assert!(!text.contains("none") && !text.contains("unknown"), "{text:?}");
     assert!(!text.contains("  ") && text.trim() == text, "{text:?}");

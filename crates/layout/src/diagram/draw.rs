@@ -373,7 +373,7 @@ impl Drawing<'_> {
         let line = if is_violation { lines.last() } else { lines.first() };
         let text = line.map_or("", |line| line.text.as_str());
         let available = self.geometry.chars_that_fit(self.geometry.right() - gutter - font * 2.0);
-        let text = text::shortened(text, available);
+        let text = text::truncate(text, available);
         let at = Point { x: gutter + font, y };
         let color = if is_violation { Color::Error } else { Color::Text };
         labels.push(Shape::Label { at, side: Side::Right, text, size: font, color, bold: true });

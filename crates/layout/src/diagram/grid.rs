@@ -42,7 +42,7 @@ impl Grid<'_> {
         available: f64,
     ) -> Option<String> {
         let max_chars = self.geometry.chars_that_fit(available);
-        let fits = |text: &String| !text.is_empty() && text::letters(text) <= max_chars;
+        let fits = |text: &String| !text.is_empty() && text::display_width(text) <= max_chars;
         texts.into_iter().find(fits)
     }
 

@@ -231,12 +231,12 @@ impl TraceDrawing<'_> {
         // programs' logs use more capital letters, which are wider.
         let available = |px: f64| self.geometry.chars_that_fit((px - font) * 0.85);
         let (left, right) = (available(x - gutter), available(width - x));
-        let (side, x, available) = match right >= left.min(text::letters(message)) {
+        let (side, x, available) = match right >= left.min(text::display_width(message)) {
             true => (Side::Right, x + font, right),
             false => (Side::Left, x - font, left),
         };
         let at = Point { x, y: self.y(moment) };
-        Some(self.grid().label(at, side, text::shortened(message, available), Color::Text))
+        Some(self.grid().label(at, side, text::truncate(message, available), Color::Text))
     }
 
     /// Returns a message's label. The label goes beside the arrowhead, or beside the sender's lane
@@ -395,7 +395,7 @@ fn symbol(moment: &ObservedMoment, change: &StateChange) -> Option<LaneSymbol> {
         ObservedEvent::TimedOut => LaneSymbol::BecameCandidate(term),
         ObservedEvent::Restarted => LaneSymbol::Restarted,
         ObservedEvent::Crashed => LaneSymbol::Crashed,
-        _ if moment.begins_to_lead() => LaneSymbol::Elected(term),
+        _ if moment.became_leader() => LaneSymbol::Elected(term),
         _ if change.role && is_follower => LaneSymbol::SteppedDown(term),
         _ if casts_vote(moment, change) => return None,
         _ => match (&change.torn, &change.written) {

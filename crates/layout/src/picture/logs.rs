@@ -63,7 +63,7 @@ fn labels(canvas: &mut Canvas<'_>, subject: Subject<'_>, LogRow { server, .. }: 
     let (texts, y) = (subject.texts, ROW / 2.0);
     let name = Font::new(REM * 1.2, Color::Text).bold().aligned(Align::Start);
     canvas.text(Point { x: REM, y }, &server.id.to_string(), name, REM * 2.0);
-    let term = format!("{} {}", texts.get(key!("sheet-term")), server.term);
+    let term = format!("{} {}", texts.get(key!("card-term")), server.term);
     let small = Font::new(REM * 0.8, Color::Muted).aligned(Align::Start);
     for (text, shift) in [((subject.status)(texts, server), -0.45), (term, 0.45)] {
         canvas.text(Point { x: REM * 3.2, y: y + shift * REM }, &text, small, NAMES - REM * 3.5);

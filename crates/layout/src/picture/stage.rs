@@ -102,7 +102,7 @@ fn card(canvas: &mut Canvas<'_>, subject: Subject<'_>, server: &ServerView, rect
     canvas.text(left.offset(name_width / 2.0, 0.0), &name, font, name_width * 0.9);
     let lines = [
         ((subject.status)(texts, server), Font::new(em * 1.05, ink).bold()),
-        (format!("{} {}", texts.get(key!("sheet-term")), server.term), Font::new(em, ink)),
+        (format!("{} {}", texts.get(key!("card-term")), server.term), Font::new(em, ink)),
         (vote(texts, server), Font::new(em * 0.85, ink)),
     ];
     for ((text, font), row) in lines.iter().zip([-1.0, 0.0, 1.0]) {
@@ -117,8 +117,8 @@ fn vote(texts: &Texts, server: &ServerView) -> String {
         (Some(Votes { granted, .. }), _) => {
             texts.with(key!("card-votes"), &[("count", granted.into())])
         }
-        (None, Some(candidate)) => texts.with(key!("sheet-voted"), &[("server", candidate.into())]),
-        (None, None) => texts.get(key!("sheet-voted-nobody")),
+        (None, Some(candidate)) => texts.with(key!("card-voted"), &[("server", candidate.into())]),
+        (None, None) => texts.get(key!("card-voted-nobody")),
     }
 }
 

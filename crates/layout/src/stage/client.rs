@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use cluster::{ClientEvent, Cluster, EventKind, ReadNews};
+use cluster::{ClientEvent, Cluster, EventKind, ReadEvent};
 use diagnosis::committed_term;
 use raft::{ClientSession, Micros, ServerId};
 
@@ -128,13 +128,13 @@ pub(crate) fn client_message(kind: &EventKind) -> Option<(ServerId, ClientRpc)> 
     })
 }
 
-fn read(event: &ReadNews) -> ClientRpc {
+fn read(event: &ReadEvent) -> ClientRpc {
     match event {
-        ReadNews::Asked => ClientRpc::Read,
-        ReadNews::SentOn(leader) => ClientRpc::Redirect(*leader),
-        ReadNews::NoLeaderKnown => ClientRpc::NoLeader,
-        ReadNews::Answered(text) => ClientRpc::ReadResult(text.clone()),
-        ReadNews::Stale(text) => ClientRpc::StaleRead(text.clone()),
-        ReadNews::Unanswered => ClientRpc::Unanswered,
+        ReadEvent::Asked => ClientRpc::Read,
+        ReadEvent::SentOn(leader) => ClientRpc::Redirect(*leader),
+        ReadEvent::NoLeaderKnown => ClientRpc::NoLeader,
+        ReadEvent::Answered(text) => ClientRpc::ReadResult(text.clone()),
+        ReadEvent::Stale(text) => ClientRpc::StaleRead(text.clone()),
+        ReadEvent::Unanswered => ClientRpc::Unanswered,
     }
 }

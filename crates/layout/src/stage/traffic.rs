@@ -305,7 +305,7 @@ fn continue_flight(
         lane,
         form: Form::Speck,
         is_minor: is_blocked || on_same_lane.map_or_else(is_minor, |it| it.is_minor),
-        waits: cluster.waits(envelope),
+        waits: cluster.is_blocked(envelope),
         area: None,
         tag: None,
         home: on_same_lane.and_then(|it| it.home.filter(|_| it.is_resting)),

@@ -364,7 +364,7 @@ fn a_partition_is_drawn_between_adjacent_lanes_until_it_heals() {
         labels.iter().any(|label| ["S3", "S4", "S5"].iter().all(|name| label.contains(name))),
         "the majority is named: {labels:?}"
     );
-    assert!(labels.contains(&Texts::english().get(key!("tell-healed"))), "{labels:?}");
+    assert!(labels.contains(&Texts::english().get(key!("event-healed"))), "{labels:?}");
 }
 
 /// Returns a long run with a partition, a pause, a crash, and lost and duplicated messages.

@@ -426,7 +426,8 @@ fn a_very_long_run_is_laid_out_quickly_with_few_shapes() {
     let mut recorded = RecordedRun::new(5, 42);
     recorded.elect();
     while recorded.branch().len() < 100_000 {
-        if recorded.branch().len().is_multiple_of(10) && recorded.branch().acts().len() < 9_900 {
+        if recorded.branch().len().is_multiple_of(10) && recorded.branch().commands().len() < 9_900
+        {
             recorded.try_apply(&request("x"));
         }
         recorded.apply(&Command::Step);

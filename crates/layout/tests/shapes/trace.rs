@@ -115,7 +115,7 @@ fn labels_stay_inside_the_diagram() {
         let geometry = Geometry::for_trace(width, 16.0, 3, 8);
         for shape in render_with(&geometry, &trace, 0..8, draw_trace) {
             if let Shape::Label { at, side: Side::Right, text, size, .. } = shape {
-                let end = at.x + text::letters(&text) as f64 * size * 0.5;
+                let end = at.x + text::display_width(&text) as f64 * size * 0.5;
                 assert!(end <= width - size * 0.5, "“{text}” ends at {end} of {width}");
             }
         }

@@ -20,7 +20,7 @@ pub struct Catalog {
 
 /// A learner's question and the lesson that answers it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct AnswerPlace {
+pub struct AnswerLocation {
     /// The learner's question.
     pub question: LearnerQuestion,
     /// The lesson that answers it.
@@ -73,8 +73,8 @@ impl Catalog {
     /// # Errors
     ///
     /// Returns an error if the text is truncated, malformed or from another version.
-    pub fn unpack_to_read(packed: &str) -> Result<Self, PackError> {
-        packed::unpack_course(packed, Statement::to_read).map(Self::from_unpacked)
+    pub fn unpack_for_display(packed: &str) -> Result<Self, PackError> {
+        packed::unpack_course(packed, Statement::for_display).map(Self::from_unpacked)
     }
 
     /// Returns the lessons in course order.
@@ -125,9 +125,9 @@ impl Catalog {
     }
 
     /// Iterates over all learner questions in course order, each with the lesson that answers it.
-    pub fn answers(&self) -> impl Iterator<Item = AnswerPlace> {
+    pub fn answers(&self) -> impl Iterator<Item = AnswerLocation> {
         self.lessons.iter().flat_map(|lesson| {
-            let answer = |question: &LearnerQuestion| AnswerPlace {
+            let answer = |question: &LearnerQuestion| AnswerLocation {
                 question: question.clone(),
                 lesson: lesson.clone(),
             };

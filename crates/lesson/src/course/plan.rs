@@ -18,7 +18,7 @@ pub struct Plan {
 
 /// The slugs that were dropped while parsing a plan.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct LeftOut {
+pub struct DroppedSlugs {
     /// The slugs that match no lesson.
     pub unknown: Vec<String>,
     /// The number of slugs beyond the first [`MAX_PLAN`].
@@ -29,9 +29,9 @@ impl Plan {
     /// Parses a plan, and also returns the slugs that had to be dropped. If a lesson has been
     /// removed and the catalog has a redirect for it, the plan gets the replacement lesson instead.
     #[must_use]
-    pub fn read(text: &str, catalog: &Catalog) -> (Self, LeftOut) {
+    pub fn read(text: &str, catalog: &Catalog) -> (Self, DroppedSlugs) {
         let mut slugs = Vec::new();
-        let mut omitted = LeftOut::default();
+        let mut omitted = DroppedSlugs::default();
         for slug in text.split(',').map(str::trim).filter(|slug| !slug.is_empty()) {
             let slug = catalog.current_slug(slug);
             if slugs.len() == MAX_PLAN {

@@ -7,24 +7,24 @@ use crate::lesson::Lesson;
 
 /// The maximum number of finished lessons that are remembered. The course has fewer lessons than
 /// this.
-pub const MAX_READ: usize = 200;
+pub const MAX_COMPLETED: usize = 200;
 
 /// The lessons that the reader has finished, in the order in which they were finished. They are
 /// stored as a comma-separated list of slugs (lesson IDs), such as `problem,terms`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct ReadLessons {
+pub struct CompletedLessons {
     slugs: Vec<String>,
 }
 
-impl ReadLessons {
+impl CompletedLessons {
     /// Parses the stored text. Slugs of lessons that no longer exist are harmless.
     #[must_use]
     pub fn from_text(text: &str) -> Self {
-        let slugs = text.split(',').filter(|slug| !slug.is_empty()).take(MAX_READ);
+        let slugs = text.split(',').filter(|slug| !slug.is_empty()).take(MAX_COMPLETED);
         slugs.fold(Self::default(), |finished, slug| finished.with(slug))
     }
 
-    /// Serializes the list for [`ReadLessons::from_text`].
+    /// Serializes the list for [`CompletedLessons::from_text`].
     #[must_use]
     pub fn to_text(&self) -> String {
         self.slugs.join(",")
@@ -50,7 +50,7 @@ impl ReadLessons {
     #[must_use]
     pub fn with(mut self, slug: &str) -> Self {
         self.slugs.retain(|it| it != slug);
-        if self.slugs.len() >= MAX_READ {
+        if self.slugs.len() >= MAX_COMPLETED {
             self.slugs.remove(0);
         }
         self.slugs.push(slug.to_owned());

@@ -1,7 +1,7 @@
 //! Parsing and matching of lesson search queries. The words of a query are stemmed, because people
 //! rarely type the exact form that a lesson uses.
 
-use text::in_small_letters;
+use text::to_lowercase;
 
 /// The lowest code point that is treated as Chinese. Chinese is written without spaces between
 /// words.
@@ -91,7 +91,7 @@ pub(super) fn normalize(text: &str) -> String {
         c if PUNCTUATION.contains(c) => ' ',
         c => c,
     };
-    in_small_letters(text).chars().map(normalize_char).collect()
+    to_lowercase(text).chars().map(normalize_char).collect()
 }
 
 /// Strips an English plural or a Russian case ending from a word.

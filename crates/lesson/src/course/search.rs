@@ -8,7 +8,7 @@ use cluster::Command;
 use raft::BreakableRule;
 use script::Instruction;
 
-use super::catalog::{AnswerPlace, Catalog};
+use super::catalog::{AnswerLocation, Catalog};
 use super::query::{Query, has_prefix, normalize};
 use crate::format::glossary::{Glossary, GlossaryEntry};
 use crate::lesson::{Lesson, Page};
@@ -50,7 +50,7 @@ pub struct FoundPage {
 pub struct LessonIndex {
     lessons: Vec<IndexedLesson>,
     /// The learner questions, normalized by [`normalize`].
-    questions: Vec<(String, AnswerPlace)>,
+    questions: Vec<(String, AnswerLocation)>,
     /// The glossary entries. Each is paired with its term and synonyms, normalized by
     /// [`normalize`].
     terms: Vec<(Vec<String>, GlossaryEntry)>,
@@ -79,7 +79,7 @@ impl LessonIndex {
             lesson: lesson.clone(),
             passages: passages(lesson, catalog.glossary(), rule_name),
         };
-        let question = |answer: AnswerPlace| (normalize(&answer.question.text), answer);
+        let question = |answer: AnswerLocation| (normalize(&answer.question.text), answer);
         Self {
             lessons: catalog.lessons().iter().map(lesson).collect(),
             questions: catalog.answers().map(question).collect(),
@@ -116,7 +116,7 @@ impl LessonIndex {
     }
 
     /// Returns the common questions that contain every word in the query, in course order.
-    pub fn answers(&self, query: &str) -> impl Iterator<Item = &AnswerPlace> {
+    pub fn answers(&self, query: &str) -> impl Iterator<Item = &AnswerLocation> {
         let query = Query::parse(query);
         self.questions
             .iter()

@@ -17,9 +17,9 @@ use script::{Instruction, Statement};
 use super::glossary::{Glossary, GlossaryEntry};
 use super::parse::split_list;
 use super::redirects::Redirects;
-use crate::error::Mistake;
+use crate::error::LessonErrorKind;
 use crate::lesson::{LearnerQuestion, Lesson, Page};
-use crate::markdown::TextMistake;
+use crate::markdown::MarkdownError;
 use crate::markdown::{self, Block, Inline, Link, PageChoice};
 use crate::target::Target;
 
@@ -145,8 +145,8 @@ pub fn unpack(packed: &str) -> Result<Vec<Lesson>, PackError> {
 ///
 /// Returns an error if the input is truncated, is malformed or uses a different version of the
 /// format.
-pub fn unpack_to_read(packed: &str) -> Result<Vec<Lesson>, PackError> {
-    unpack_course(packed, Statement::to_read).map(|course| course.lessons)
+pub fn unpack_for_display(packed: &str) -> Result<Vec<Lesson>, PackError> {
+    unpack_course(packed, Statement::for_display).map(|course| course.lessons)
 }
 
 /// A function that builds a statement from its line number and instruction.
@@ -189,14 +189,14 @@ pub fn pack_text(markdown: &str) -> String {
     let mut packer = Packer::default();
     match markdown::read(markdown) {
         Ok(blocks) => packer.blocks(&blocks),
-        Err(TextMistake { before: lines_before, mistake: kind }) => {
+        Err(MarkdownError { before: lines_before, mistake: kind }) => {
             let (tag, detail) = match &kind {
-                Mistake::Link(to) => (ERROR_LINK, to.as_str()),
-                Mistake::NoSuchTarget(name) => (ERROR_TARGET, name.as_str()),
-                Mistake::Picture => (ERROR_IMAGE, ""),
-                Mistake::ChoiceCount => (ERROR_CHOICE_COUNT, ""),
-                Mistake::ChoiceWithoutWhy => (ERROR_CHOICE_WITHOUT_FEEDBACK, ""),
-                Mistake::ChoicesMixed => (ERROR_CHOICES_MIXED, ""),
+                LessonErrorKind::Link(to) => (ERROR_LINK, to.as_str()),
+                LessonErrorKind::NoSuchTarget(name) => (ERROR_TARGET, name.as_str()),
+                LessonErrorKind::Picture => (ERROR_IMAGE, ""),
+                LessonErrorKind::ChoiceCount => (ERROR_CHOICE_COUNT, ""),
+                LessonErrorKind::ChoiceWithoutWhy => (ERROR_CHOICE_WITHOUT_FEEDBACK, ""),
+                LessonErrorKind::ChoicesMixed => (ERROR_CHOICES_MIXED, ""),
                 _ => (ERROR_DEPTH, ""),
             };
             packer.line(tag, &format!("{lines_before} {detail}"));
@@ -209,22 +209,23 @@ pub fn pack_text(markdown: &str) -> String {
 ///
 /// # Errors
 ///
-/// If [`pack_text`] packed a Markdown error, returns that error. Returns [`Mistake::NoReader`] if
+/// If [`pack_text`] packed a Markdown error, returns that error. Returns [`LessonErrorKind::NoReader`] if
 /// the input is malformed or uses a different version of the format.
-pub fn unpack_text(packed: &str) -> Result<Vec<Block>, TextMistake> {
-    try_unpack_text(packed).unwrap_or(Err(TextMistake { before: 0, mistake: Mistake::NoReader }))
+pub fn unpack_text(packed: &str) -> Result<Vec<Block>, MarkdownError> {
+    try_unpack_text(packed)
+        .unwrap_or(Err(MarkdownError { before: 0, mistake: LessonErrorKind::NoReader }))
 }
 
-fn try_unpack_text(packed: &str) -> Result<Result<Vec<Block>, TextMistake>, PackError> {
+fn try_unpack_text(packed: &str) -> Result<Result<Vec<Block>, MarkdownError>, PackError> {
     let mut lines = Lines::new(packed, TEXT_FORMAT)?;
-    let make_kind: fn(&str) -> Mistake = match lines.tag() {
-        Some(ERROR_LINK) => |to| Mistake::Link(to.to_owned()),
-        Some(ERROR_TARGET) => |name| Mistake::NoSuchTarget(name.to_owned()),
-        Some(ERROR_IMAGE) => |_| Mistake::Picture,
-        Some(ERROR_DEPTH) => |_| Mistake::TooDeep,
-        Some(ERROR_CHOICE_COUNT) => |_| Mistake::ChoiceCount,
-        Some(ERROR_CHOICE_WITHOUT_FEEDBACK) => |_| Mistake::ChoiceWithoutWhy,
-        Some(ERROR_CHOICES_MIXED) => |_| Mistake::ChoicesMixed,
+    let make_kind: fn(&str) -> LessonErrorKind = match lines.tag() {
+        Some(ERROR_LINK) => |to| LessonErrorKind::Link(to.to_owned()),
+        Some(ERROR_TARGET) => |name| LessonErrorKind::NoSuchTarget(name.to_owned()),
+        Some(ERROR_IMAGE) => |_| LessonErrorKind::Picture,
+        Some(ERROR_DEPTH) => |_| LessonErrorKind::TooDeep,
+        Some(ERROR_CHOICE_COUNT) => |_| LessonErrorKind::ChoiceCount,
+        Some(ERROR_CHOICE_WITHOUT_FEEDBACK) => |_| LessonErrorKind::ChoiceWithoutWhy,
+        Some(ERROR_CHOICES_MIXED) => |_| LessonErrorKind::ChoicesMixed,
         _ => {
             let blocks = lines.blocks(0)?;
             return lines.end().map(|()| Ok(blocks));
@@ -234,7 +235,7 @@ fn try_unpack_text(packed: &str) -> Result<Result<Vec<Block>, TextMistake>, Pack
     let (lines_before, detail) = text.split_once(' ').ok_or(lines.error())?;
     let lines_before = lines_before.parse().map_err(|_| lines.error())?;
     let kind = make_kind(&lines.unescape(detail)?);
-    lines.end().map(|()| Err(TextMistake { before: lines_before, mistake: kind }))
+    lines.end().map(|()| Err(MarkdownError { before: lines_before, mistake: kind }))
 }
 
 /// A writer for packed lines.

@@ -2,10 +2,10 @@
 
 use script::{Instruction, Statement};
 
-use crate::error::{LessonError, Mistake};
+use crate::error::{LessonError, LessonErrorKind};
 use crate::lesson::{LearnerQuestion, Lesson, Page};
 use crate::limits::{MAX_LESSON_BYTES, MAX_MINUTES, MAX_PAGES};
-use crate::markdown::{self, Block, TextMistake};
+use crate::markdown::{self, Block, MarkdownError};
 
 /// The line that separates pages and delimits the front matter.
 pub(super) const PAGE_SEPARATOR: &str = "---";
@@ -33,7 +33,7 @@ pub fn read(slug: &str, text: &str) -> Result<Lesson, LessonError> {
 }
 
 /// A parser for the Markdown of a page.
-type MarkdownParser<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, TextMistake>;
+type MarkdownParser<'a> = &'a dyn Fn(&str) -> Result<Vec<Block>, MarkdownError>;
 
 /// Does the same as [`read`], but uses `reader` to parse the Markdown. See
 /// [`pack_text`](crate::pack_text).
@@ -47,7 +47,7 @@ pub fn read_with(
     reader: MarkdownParser<'_>,
 ) -> Result<Lesson, LessonError> {
     if text.len() > MAX_LESSON_BYTES {
-        return Err(LessonError { line: 1, mistake: Mistake::TooLong });
+        return Err(LessonError { line: 1, mistake: LessonErrorKind::TooLong });
     }
     let mut lines = numbered_lines(text);
     let front = parse_front_matter(&mut lines)?;
@@ -62,7 +62,7 @@ pub(super) fn numbered_lines(text: &str) -> impl Iterator<Item = NumberedLine<'_
     (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim_end))
 }
 
-fn at_line<T>(line: usize, result: Result<T, Mistake>) -> Result<T, LessonError> {
+fn at_line<T>(line: usize, result: Result<T, LessonErrorKind>) -> Result<T, LessonError> {
     result.map_err(|kind| LessonError { line, mistake: kind })
 }
 
@@ -85,7 +85,7 @@ fn parse_front_matter<'a>(
     lines: &mut impl Iterator<Item = NumberedLine<'a>>,
 ) -> Result<FrontMatter, LessonError> {
     if lines.next().is_none_or(|(_, line)| line != PAGE_SEPARATOR) {
-        return Err(LessonError { line: 1, mistake: Mistake::NoFront });
+        return Err(LessonError { line: 1, mistake: LessonErrorKind::NoFront });
     }
     let mut front = FrontMatter::default();
     for (number, line) in lines {
@@ -95,12 +95,12 @@ fn parse_front_matter<'a>(
             _ => at_line(number, front.add_line(number, line))?,
         }
     }
-    Err(LessonError { line: 1, mistake: Mistake::FrontWithoutEnd })
+    Err(LessonError { line: 1, mistake: LessonErrorKind::FrontWithoutEnd })
 }
 
 impl FrontMatter {
-    fn add_line(&mut self, number: usize, line: &str) -> Result<(), Mistake> {
-        let (key, value) = line.split_once(':').ok_or(Mistake::NoKey)?;
+    fn add_line(&mut self, number: usize, line: &str) -> Result<(), LessonErrorKind> {
+        let (key, value) = line.split_once(':').ok_or(LessonErrorKind::NoKey)?;
         let (key, value) = (key.trim(), unquoted(value.trim()));
         let field = match key {
             "title" => &mut self.title,
@@ -116,21 +116,26 @@ impl FrontMatter {
         set_once(field, key, value.to_owned())
     }
 
-    fn add_question(&mut self, number: usize, key: &str, text: &str) -> Result<(), Mistake> {
+    fn add_question(
+        &mut self,
+        number: usize,
+        key: &str,
+        text: &str,
+    ) -> Result<(), LessonErrorKind> {
         let page = key.strip_prefix("question ");
-        let page = page.ok_or_else(|| Mistake::UnknownKey(key.to_owned()))?;
+        let page = page.ok_or_else(|| LessonErrorKind::UnknownKey(key.to_owned()))?;
         let page = parse_integer(page.trim())? as usize;
-        let page = page.checked_sub(1).ok_or(Mistake::NoSuchPage(page))?;
+        let page = page.checked_sub(1).ok_or(LessonErrorKind::NoSuchPage(page))?;
         self.questions.push((number, LearnerQuestion { page, text: text.to_owned() }));
         Ok(())
     }
 
     fn into_lesson(self, slug: &str, pages: Vec<Page>) -> Result<Lesson, LessonError> {
-        let missing = |key| LessonError { line: 1, mistake: Mistake::Missing(key) };
+        let missing = |key| LessonError { line: 1, mistake: LessonErrorKind::Missing(key) };
         let non_empty = |text: Option<String>| text.filter(|text| !text.is_empty());
         for (line, question) in &self.questions {
             if question.page >= pages.len() {
-                let kind = Mistake::NoSuchPage(question.page + 1);
+                let kind = LessonErrorKind::NoSuchPage(question.page + 1);
                 return Err(LessonError { line: *line, mistake: kind });
             }
         }
@@ -159,18 +164,18 @@ fn unquoted(value: &str) -> &str {
     inside('"').or_else(|| inside('\'')).unwrap_or(value)
 }
 
-fn set_once<T>(slot: &mut Option<T>, key: &str, value: T) -> Result<(), Mistake> {
+fn set_once<T>(slot: &mut Option<T>, key: &str, value: T) -> Result<(), LessonErrorKind> {
     match slot.replace(value) {
         None => Ok(()),
-        Some(_) => Err(Mistake::Twice(key.to_owned())),
+        Some(_) => Err(LessonErrorKind::Twice(key.to_owned())),
     }
 }
 
-fn parse_yes_no(key: &str, value: &str) -> Result<bool, Mistake> {
+fn parse_yes_no(key: &str, value: &str) -> Result<bool, LessonErrorKind> {
     match value {
         "yes" => Ok(true),
         "no" => Ok(false),
-        _ => Err(Mistake::UnknownKey(format!("{key}: {value}"))),
+        _ => Err(LessonErrorKind::UnknownKey(format!("{key}: {value}"))),
     }
 }
 
@@ -180,9 +185,9 @@ pub(crate) fn split_list(text: &str) -> Vec<String> {
     items.map(str::to_owned).collect()
 }
 
-fn parse_integer(text: &str) -> Result<u32, Mistake> {
+fn parse_integer(text: &str) -> Result<u32, LessonErrorKind> {
     let number = text.parse().ok().filter(|&number| number <= MAX_MINUTES);
-    number.ok_or_else(|| Mistake::NoNumber(text.to_owned()))
+    number.ok_or_else(|| LessonErrorKind::NoNumber(text.to_owned()))
 }
 
 /// A page whose Markdown has not been parsed yet.
@@ -210,7 +215,7 @@ impl PageDraft {
     fn into_page(self, reader: MarkdownParser<'_>) -> Result<Page, LessonError> {
         let (notes_first_line, notes) = self.notes.unwrap_or_default();
         let parse_text = |first_line: usize, text: &str| {
-            let error = |TextMistake { before: lines_before, mistake: kind }| LessonError {
+            let error = |MarkdownError { before: lines_before, mistake: kind }| LessonError {
                 line: first_line + lines_before,
                 mistake: kind,
             };
@@ -220,13 +225,13 @@ impl PageDraft {
         let mut notes = parse_text(notes_first_line, &notes)?;
         markdown::explanation::move_to_notes(&mut body, &mut notes);
         if body.is_empty() {
-            return Err(LessonError { line: self.first_line, mistake: Mistake::EmptyPage });
+            return Err(LessonError { line: self.first_line, mistake: LessonErrorKind::EmptyPage });
         }
         let page = Page { body, notes, lines: self.lines.into() };
         let is_limit = |line: &&Statement| matches!(line.command, Instruction::Limit(_));
         match page.lines.iter().find(is_limit).filter(|_| page.goal().is_none()) {
             Some(line) => {
-                Err(LessonError { line: line.number, mistake: Mistake::LimitWithoutGoal })
+                Err(LessonError { line: line.number, mistake: LessonErrorKind::LimitWithoutGoal })
             }
             None => Ok(page),
         }
@@ -256,26 +261,32 @@ fn parse_pages<'a>(
             PAGE_SEPARATOR => {
                 pages.extend(draft.take().map(|draft| draft.into_page(reader)).transpose()?);
                 if pages.len() >= MAX_PAGES {
-                    return Err(LessonError { line: number, mistake: Mistake::TooManyPages });
+                    return Err(LessonError {
+                        line: number,
+                        mistake: LessonErrorKind::TooManyPages,
+                    });
                 }
                 draft = Some(PageDraft::new(number + 1));
             }
             NOTES_SEPARATOR if page.notes.is_some() => {
-                return Err(LessonError { line: number, mistake: Mistake::NotesTwice });
+                return Err(LessonError { line: number, mistake: LessonErrorKind::NotesTwice });
             }
             NOTES_SEPARATOR => page.notes = Some((number + 1, String::new())),
             _ => {
                 fence = Fence::opened_by(number, line);
                 let is_raft = fence.as_ref().is_some_and(Fence::is_raft);
                 if is_raft && page.notes.is_some() {
-                    return Err(LessonError { line: number, mistake: Mistake::CommandsInNotes });
+                    return Err(LessonError {
+                        line: number,
+                        mistake: LessonErrorKind::CommandsInNotes,
+                    });
                 }
                 page.add(if is_raft { "" } else { line });
             }
         }
     }
     if let Some(open) = fence {
-        return Err(LessonError { line: open.line, mistake: Mistake::FenceWithoutEnd });
+        return Err(LessonError { line: open.line, mistake: LessonErrorKind::FenceWithoutEnd });
     }
     let page = draft.unwrap_or_else(|| PageDraft::new(last));
     pages.push(page.into_page(reader)?);
@@ -322,7 +333,7 @@ impl<'a> Fence<'a> {
         line: &str,
         is_last: bool,
         page: &mut PageDraft,
-    ) -> Result<(), Mistake> {
+    ) -> Result<(), LessonErrorKind> {
         if !self.is_raft() {
             page.add(line);
             return Ok(());
@@ -333,7 +344,7 @@ impl<'a> Fence<'a> {
         if is_last {
             return Ok(());
         }
-        let command = script::parse_line(line).map_err(Mistake::Script)?;
+        let command = script::parse_line(line).map_err(LessonErrorKind::Script)?;
         page.lines.extend(command.map(|command| Statement::new(number, command)));
         Ok(())
     }

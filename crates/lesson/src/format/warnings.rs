@@ -3,7 +3,7 @@
 //! This module does not use the Markdown parser, because the web app's binary does not include it.
 
 use script::{Runner, Sentence};
-use text::{Key, key, shortened};
+use text::{Key, key, truncate};
 
 use super::glossary::Glossary;
 use super::parse::{Fence, NumberedLine, PAGE_SEPARATOR, numbered_lines};
@@ -54,7 +54,7 @@ pub fn warnings(
             broken.extend(problem.filter(|problem| !broken.contains(problem)));
         }
         for (key, to) in broken {
-            let quoted = shortened(&to, MAX_QUOTED_CHARS);
+            let quoted = truncate(&to, MAX_QUOTED_CHARS);
             let sentence = Sentence::with(key, [("to", quoted.into())]);
             let warning = |line| LessonWarning { line, sentence: sentence.clone() };
             warnings.extend(source.lines_linking_to(&to).into_iter().map(warning));
@@ -172,7 +172,7 @@ fn has_html(text: &str) -> bool {
 /// `None`, and discards the runner, once a command has failed.
 fn run_page(runner: &mut Option<Runner>, page: &Page) -> Option<usize> {
     let mut running = runner.take()?;
-    let (opening, mut most) = (page.opening(), running.cluster().nodes().len());
+    let (opening, mut most) = (page.setup_len(), running.cluster().nodes().len());
     for (nth, line) in page.lines.iter().enumerate() {
         running.run_line(line, &mut Vec::new()).ok()?;
         let servers = running.cluster().nodes().len();

@@ -14,7 +14,7 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 pub(crate) use self::tree::plain_text;
 pub use self::tree::{Block, Inline, Link, PageChoice};
-use crate::error::Mistake;
+use crate::error::LessonErrorKind;
 use crate::limits::MAX_CHOICES;
 use crate::target::Target;
 
@@ -23,22 +23,23 @@ const MAX_DEPTH: usize = 6;
 
 /// An error in the Markdown of a page.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct TextMistake {
+pub struct MarkdownError {
     /// The number of lines before the error.
     pub before: usize,
     /// The kind of error.
-    pub mistake: Mistake,
+    #[doc(alias = "kind")]
+    pub mistake: LessonErrorKind,
 }
 
 /// Parses the Markdown of a page.
-pub(super) fn read(text: &str) -> Result<Vec<Block>, TextMistake> {
+pub(super) fn read(text: &str) -> Result<Vec<Block>, MarkdownError> {
     let mut builder = Builder::default();
     let options = Options::ENABLE_SMART_PUNCTUATION | Options::ENABLE_TASKLISTS;
     for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
         builder.handle(event).map_err(|kind| {
             let prefix = text.as_bytes().get(..range.start).unwrap_or_default();
             let lines_before = prefix.iter().filter(|&&byte| byte == b'\n').count();
-            TextMistake { before: lines_before, mistake: kind }
+            MarkdownError { before: lines_before, mistake: kind }
         })?;
     }
     Ok(builder.blocks)
@@ -71,7 +72,7 @@ enum SpanKind {
 }
 
 impl Builder {
-    fn handle(&mut self, event: Event<'_>) -> Result<(), Mistake> {
+    fn handle(&mut self, event: Event<'_>) -> Result<(), LessonErrorKind> {
         match event {
             Event::Start(tag) => self.start(tag)?,
             Event::End(tag) => self.end(tag)?,
@@ -90,7 +91,7 @@ impl Builder {
         Ok(())
     }
 
-    fn start(&mut self, tag: Tag<'_>) -> Result<(), Mistake> {
+    fn start(&mut self, tag: Tag<'_>) -> Result<(), LessonErrorKind> {
         let open = match tag {
             Tag::Heading { .. } => OpenElement::Line(SpanKind::Heading, Vec::new()),
             Tag::Strong => OpenElement::Line(SpanKind::Strong, Vec::new()),
@@ -98,7 +99,7 @@ impl Builder {
             Tag::Link { dest_url, .. } => {
                 OpenElement::Line(SpanKind::Link(link(&dest_url)?), Vec::new())
             }
-            Tag::Image { .. } => return Err(Mistake::Picture),
+            Tag::Image { .. } => return Err(LessonErrorKind::Picture),
             Tag::CodeBlock(_) => OpenElement::Code(String::new()),
             Tag::List(start) => OpenElement::List(start.is_some(), Vec::new()),
             Tag::Item | Tag::BlockQuote(_) => OpenElement::Blocks(Vec::new()),
@@ -113,10 +114,10 @@ impl Builder {
         }
         self.open.push(open);
         // A list and its item each take one stack entry.
-        if self.open.len() > 2 * MAX_DEPTH { Err(Mistake::TooDeep) } else { Ok(()) }
+        if self.open.len() > 2 * MAX_DEPTH { Err(LessonErrorKind::TooDeep) } else { Ok(()) }
     }
 
-    fn end(&mut self, tag: TagEnd) -> Result<(), Mistake> {
+    fn end(&mut self, tag: TagEnd) -> Result<(), LessonErrorKind> {
         if matches!(tag, TagEnd::Item | TagEnd::BlockQuote(_)) {
             self.close_bare_text();
         }
@@ -144,7 +145,7 @@ impl Builder {
 
     /// Validates the list that was just closed. A list that contains choices must contain nothing
     /// else, and is converted to a [`Block::Choices`].
-    fn check_choices(&mut self) -> Result<(), Mistake> {
+    fn check_choices(&mut self) -> Result<(), LessonErrorKind> {
         let blocks = match self.open.last_mut() {
             Some(OpenElement::Blocks(blocks)) => blocks,
             _ => &mut self.blocks,
@@ -163,16 +164,16 @@ impl Builder {
         let choices: Option<Vec<PageChoice>> = items.iter().map(choice).collect();
         blocks.pop();
         let is_only_question = !blocks.iter().any(|block| matches!(block, Block::Choices(_)));
-        let choices = choices.filter(|_| is_only_question).ok_or(Mistake::ChoicesMixed)?;
+        let choices = choices.filter(|_| is_only_question).ok_or(LessonErrorKind::ChoicesMixed)?;
         let is_correct = |choice: &PageChoice| choice.is_right;
         if !(2..=MAX_CHOICES).contains(&choices.len()) || !choices.iter().any(is_correct) {
-            return Err(Mistake::ChoiceCount);
+            return Err(LessonErrorKind::ChoiceCount);
         }
         if choices.iter().any(|choice| !choice.is_right && choice.why.is_empty()) {
-            return Err(Mistake::ChoiceWithoutWhy);
+            return Err(LessonErrorKind::ChoiceWithoutWhy);
         }
         blocks.push(Block::Choices(choices));
-        if self.open.is_empty() { Ok(()) } else { Err(Mistake::ChoicesMixed) }
+        if self.open.is_empty() { Ok(()) } else { Err(LessonErrorKind::ChoicesMixed) }
     }
 
     /// Closes the text of an item in a tight list (one with no blank lines between items). The
@@ -277,10 +278,10 @@ fn link_sections_in_text(text: &str) -> Vec<Inline> {
     parts
 }
 
-fn link(to: &str) -> Result<Link, Mistake> {
+fn link(to: &str) -> Result<Link, LessonErrorKind> {
     if let Some(name) = to.strip_prefix('#') {
         let target = Target::from_name(name);
-        return target.map(Link::Stage).ok_or_else(|| Mistake::NoSuchTarget(to.to_owned()));
+        return target.map(Link::Stage).ok_or_else(|| LessonErrorKind::NoSuchTarget(to.to_owned()));
     }
     let lower = to.to_ascii_lowercase();
     if lower.starts_with("https://") || lower.starts_with("http://") {
@@ -296,7 +297,7 @@ fn link(to: &str) -> Result<Link, Mistake> {
     if is_slug(slug) {
         Ok(Link::Lesson(slug.to_owned()))
     } else {
-        Err(Mistake::Link(to.to_owned()))
+        Err(LessonErrorKind::Link(to.to_owned()))
     }
 }
 

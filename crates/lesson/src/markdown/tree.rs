@@ -25,8 +25,10 @@ pub struct PageChoice {
     /// The text of the answer.
     pub answer: Vec<Inline>,
     /// The feedback shown once the choice has been selected.
+    #[doc(alias = "feedback")]
     pub why: Vec<Inline>,
     /// Whether the choice is correct.
+    #[doc(alias = "is_correct")]
     pub is_right: bool,
 }
 

@@ -8,14 +8,14 @@ use raft::{
 };
 
 use super::question::{
-    Answer, Call, MAX_QUESTIONS, Question, Receivers, SeatResponse, Service, Topic,
+    Answer, ClientHandling, MAX_QUESTIONS, Question, Receivers, SeatInput, SeatResponse, Topic,
 };
 
 /// A builder for the questions about one server. It compares the server's state before and after
 /// the input.
 pub(super) struct QuestionBuilder<'a> {
     pub(super) cluster: &'a Cluster,
-    pub(super) input: &'a Call,
+    pub(super) input: &'a SeatInput,
     pub(super) before: &'a Server,
     pub(super) after: &'a Server,
     pub(super) events: &'a [Event],
@@ -37,10 +37,10 @@ impl QuestionBuilder<'_> {
     /// away the answers.
     fn topics(&self) -> Vec<Topic> {
         match self.input {
-            Call::Envelope(envelope) => self.message_topics(envelope),
-            Call::Timeout => vec![Topic::Role, Topic::Term, Topic::Vote, Topic::Message],
-            Call::Request(_) => vec![Topic::Client, Topic::Log, Topic::Commit, Topic::Message],
-            Call::Read => vec![Topic::Client, Topic::Message],
+            SeatInput::Envelope(envelope) => self.message_topics(envelope),
+            SeatInput::Timeout => vec![Topic::Role, Topic::Term, Topic::Vote, Topic::Message],
+            SeatInput::Request(_) => vec![Topic::Client, Topic::Log, Topic::Commit, Topic::Message],
+            SeatInput::Read => vec![Topic::Client, Topic::Message],
         }
     }
 
@@ -120,7 +120,7 @@ impl QuestionBuilder<'_> {
             Topic::Vote => {
                 let current = self.before.persistent().voted_for;
                 let other = match self.input {
-                    Call::Envelope(envelope) => Some(envelope.from),
+                    SeatInput::Envelope(envelope) => Some(envelope.from),
                     _ => self.before.known_leader(),
                 };
                 [None, current, other, Some(self.server_id())].map(Answer::Server).into()
@@ -156,20 +156,23 @@ impl QuestionBuilder<'_> {
     /// Returns the message kinds to offer as choices.
     fn message_kind_choices(&self) -> Vec<MessageKind> {
         let input_specific = match self.input {
-            Call::Read => MessageKind::ReadIndex,
-            Call::Timeout if self.uses_pre_vote() => MessageKind::PreVote,
+            SeatInput::Read => MessageKind::ReadIndex,
+            SeatInput::Timeout if self.uses_pre_vote() => MessageKind::PreVote,
             _ => MessageKind::RequestVote,
         };
         vec![MessageKind::RequestVote, MessageKind::AppendEntries, input_specific]
     }
 
     /// Returns the choices for how the server handles a client request.
-    fn client_choices(&self) -> Vec<Service> {
+    fn client_choices(&self) -> Vec<ClientHandling> {
         let others = || self.cluster.servers().without(self.server_id()).iter();
         let known = self.before.known_leader().filter(|leader| *leader != self.server_id());
         let other = others().find(|server| Some(*server) != known);
         let leaders = [known, other].into_iter().flatten().map(Some).chain([None]);
-        [Service::Take, Service::AtOnce].into_iter().chain(leaders.map(Service::SendOn)).collect()
+        [ClientHandling::Take, ClientHandling::AtOnce]
+            .into_iter()
+            .chain(leaders.map(ClientHandling::SendOn))
+            .collect()
     }
 
     /// Returns whether the server runs a pre-vote before an election.
@@ -182,8 +185,10 @@ impl QuestionBuilder<'_> {
         let current = &self.before.persistent().log;
         let mut logs = vec![current.clone()];
         match self.input {
-            Call::Envelope(envelope) => self.add_logs_after_message(&envelope.message, &mut logs),
-            Call::Request(value) => {
+            SeatInput::Envelope(envelope) => {
+                self.add_logs_after_message(&envelope.message, &mut logs)
+            }
+            SeatInput::Request(value) => {
                 let term = self.before.current_term();
                 let payload = self.appended_payload().unwrap_or(Payload::Value(*value));
                 for term in [term, term + 1, current.last().term].into_iter().filter(|it| *it > 0) {
@@ -192,7 +197,7 @@ impl QuestionBuilder<'_> {
                     logs.push(log);
                 }
             }
-            Call::Timeout | Call::Read => {}
+            SeatInput::Timeout | SeatInput::Read => {}
         }
         logs
     }
@@ -265,7 +270,7 @@ impl QuestionBuilder<'_> {
     fn receivers(&self) -> Receivers {
         let receivers: ServerSet = self.sent_messages().map(|envelope| envelope.to).collect();
         let from = match self.input {
-            Call::Envelope(envelope) => Some(envelope.from),
+            SeatInput::Envelope(envelope) => Some(envelope.from),
             _ => None,
         };
         if receivers.is_empty() {
@@ -285,7 +290,7 @@ impl QuestionBuilder<'_> {
         sent().find(is_offered).or_else(|| sent().next())
     }
 
-    fn client_handling(&self) -> Option<Service> {
+    fn client_handling(&self) -> Option<ClientHandling> {
         let is_ready = |step: &raft::StepEvent| {
             matches!(
                 step.effect,
@@ -295,15 +300,15 @@ impl QuestionBuilder<'_> {
             )
         };
         if self.step_events().any(is_ready) {
-            return Some(Service::AtOnce);
+            return Some(ClientHandling::AtOnce);
         }
         self.step_events().find_map(|step| match step.effect {
             Effect::Appended { .. } | Effect::ReadTaken { .. } | Effect::IndexAsked { .. } => {
-                Some(Service::Take)
+                Some(ClientHandling::Take)
             }
-            Effect::KnowsAnswer { .. } => Some(Service::AtOnce),
+            Effect::KnowsAnswer { .. } => Some(ClientHandling::AtOnce),
             Effect::Redirected { leader, .. } | Effect::ReadRedirected { leader, .. } => {
-                Some(Service::SendOn(leader))
+                Some(ClientHandling::SendOn(leader))
             }
             _ => None,
         })

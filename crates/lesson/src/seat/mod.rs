@@ -13,7 +13,8 @@ mod score;
 mod turn;
 
 pub use self::question::{
-    Answer, Call, MAX_QUESTIONS, Question, Receivers, SeatResponse, Service, Topic,
+    Answer, ClientHandling, MAX_QUESTIONS, Question, Receivers, SeatInput, SeatResponse, Topic,
 };
-pub use self::score::{MAX_COUNTED, Points, Score};
+pub use self::score::{MAX_SCORED_TURNS, Points, Score};
 pub use self::turn::{Turn, may_reach};
+pub use crate::compat::seat::*;

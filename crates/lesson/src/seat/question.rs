@@ -11,7 +11,7 @@ pub const MAX_QUESTIONS: usize = 4;
 
 /// An input to the server that the reader is acting as.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Call {
+pub enum SeatInput {
     /// A message arrives.
     Envelope(Rc<Envelope>),
     /// The server's election timer expires.
@@ -73,13 +73,16 @@ pub enum Receivers {
 
 /// A way in which a server handles a client's request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Service {
+pub enum ClientHandling {
     /// The server accepts the request. The client waits while its value is replicated or the leader
     /// confirms its leadership.
+    #[doc(alias = "Accept")]
     Take,
     /// The client gets an immediate reply.
+    #[doc(alias = "ReplyNow")]
     AtOnce,
     /// The client is redirected to the leader, or told that no leader is known.
+    #[doc(alias = "Redirect")]
     SendOn(Option<ServerId>),
 }
 
@@ -101,7 +104,7 @@ pub enum Answer {
     /// The kind of message sent, if any.
     Message(Option<MessageKind>),
     /// A way to handle a client's request.
-    Client(Service),
+    Client(ClientHandling),
 }
 
 /// A question about how a server handles an input.
@@ -110,10 +113,12 @@ pub struct Question {
     /// The subject of the question.
     pub topic: Topic,
     /// The value before the input, if the question asks how a value changes.
+    #[doc(alias = "previous")]
     pub present: Option<Answer>,
     /// The answers to choose from. The list is empty if the reader has to type a number.
     pub choices: Vec<Answer>,
     /// The correct answer, which is what Raft does.
+    #[doc(alias = "correct")]
     pub right: Answer,
     /// The rule from the paper that determines the answer.
     pub rule: Option<Rule>,

@@ -11,6 +11,7 @@ use super::turn::Turn;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Points {
     /// The number of correct answers.
+    #[doc(alias = "correct")]
     pub right: usize,
     /// The total number of answers.
     pub asked: usize,
@@ -18,7 +19,7 @@ pub struct Points {
 
 /// The maximum number of turns that a [`Score`] remembers. It remembers them so that no turn is
 /// scored twice, and forgets the oldest first.
-pub const MAX_COUNTED: usize = 1_000;
+pub const MAX_SCORED_TURNS: usize = 1_000;
 
 /// The points for each seat. A turn counts only once, even if the reader rewinds and answers again.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -35,32 +36,25 @@ impl Score {
         Self { points, counted }
     }
 
-    /// The former name of [`Self::from_stored`].
-    #[deprecated(note = "use `from_stored`")]
-    #[must_use]
-    pub fn of_kept(points: BTreeMap<ServerId, Points>, counted: Vec<u64>) -> Self {
-        Self::from_stored(points, counted)
-    }
-
     /// Returns the points for each seat.
     #[must_use]
     pub fn points(&self) -> &BTreeMap<ServerId, Points> {
         &self.points
     }
 
-    /// Returns the fingerprints of the scored turns, at most [`MAX_COUNTED`] of them.
+    /// Returns the fingerprints of the scored turns, at most [`MAX_SCORED_TURNS`] of them.
     #[must_use]
     pub fn counted(&self) -> &[u64] {
         &self.counted
     }
 
-    /// Adds the results of [`Turn::marks`] to the score, unless that turn has already been scored.
+    /// Adds the results of [`Turn::grade`] to the score, unless that turn has already been scored.
     pub fn count(&mut self, turn: &Turn, grades: &[bool]) {
         let fingerprint = turn.fingerprint();
         if self.counted.contains(&fingerprint) {
             return;
         }
-        let excess = (self.counted.len() + 1).saturating_sub(MAX_COUNTED);
+        let excess = (self.counted.len() + 1).saturating_sub(MAX_SCORED_TURNS);
         self.counted.drain(..excess);
         self.counted.push(fingerprint);
         let points = self.points.entry(turn.server()).or_default();

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use cluster::{
     ClientEvent, Cluster, Command, Deviation, Envelope, Event, EventKind, NetworkEvent, Next,
-    ReadNews, ServerEvent,
+    ReadEvent, ServerEvent,
 };
 use raft::{
     AppendEntries, AppendEntriesReply, Effect, Message, MessageKind, Server, ServerId, ServerSet,
@@ -14,7 +14,7 @@ use raft::{
 };
 
 use super::builder::QuestionBuilder;
-use super::question::{Answer, Call, Question};
+use super::question::{Answer, Question, SeatInput};
 
 const READ_INDEX: Answer = Answer::Message(Some(MessageKind::ReadIndex));
 const HEARTBEATS: Answer = Answer::Message(Some(MessageKind::AppendEntries));
@@ -25,7 +25,7 @@ pub struct Turn {
     before: Rc<Cluster>,
     command: Command,
     server: ServerId,
-    input: Call,
+    input: SeatInput,
     events: Rc<[Event]>,
     questions: Vec<Question>,
 }
@@ -52,18 +52,20 @@ pub fn may_reach(seats: ServerSet, cluster: &Cluster, command: &Command) -> bool
 }
 
 /// Returns the input that this event delivers, if any, and the server that receives it.
-fn delivered_input(event: &Event) -> Option<(ServerId, Call)> {
+fn delivered_input(event: &Event) -> Option<(ServerId, SeatInput)> {
     Some(match &event.kind {
         EventKind::Network(NetworkEvent::Delivered(envelope)) => {
-            (envelope.to, Call::Envelope(envelope.clone()))
+            (envelope.to, SeatInput::Envelope(envelope.clone()))
         }
         EventKind::Server(ServerEvent::TimedOut(server, Timer::Election)) => {
-            (*server, Call::Timeout)
+            (*server, SeatInput::Timeout)
         }
         EventKind::Client(
             ClientEvent::Asked(server, value) | ClientEvent::AskedAgain(server, _, value),
-        ) => (*server, Call::Request(*value)),
-        EventKind::Client(ClientEvent::Read(_, server, ReadNews::Asked)) => (*server, Call::Read),
+        ) => (*server, SeatInput::Request(*value)),
+        EventKind::Client(ClientEvent::Read(_, server, ReadEvent::Asked)) => {
+            (*server, SeatInput::Read)
+        }
         _ => return None,
     })
 }
@@ -108,15 +110,15 @@ impl Turn {
 
     /// Returns the input that reaches the seat.
     #[must_use]
-    pub fn call(&self) -> &Call {
+    pub fn input(&self) -> &SeatInput {
         &self.input
     }
 
     /// Returns the incoming message, or `None` if the input is not a message.
     #[must_use]
-    pub fn note(&self) -> Option<&Envelope> {
+    pub fn message(&self) -> Option<&Envelope> {
         match &self.input {
-            Call::Envelope(envelope) => Some(envelope),
+            SeatInput::Envelope(envelope) => Some(envelope),
             _ => None,
         }
     }
@@ -129,7 +131,7 @@ impl Turn {
 
     /// Returns the server's state before the input arrives.
     #[must_use]
-    pub fn sheet(&self) -> Option<&Server> {
+    pub fn state_before(&self) -> Option<&Server> {
         self.before.node(self.server)?.server()
     }
 
@@ -148,7 +150,7 @@ impl Turn {
     /// Returns whether the input is a heartbeat or heartbeat reply that changes nothing.
     #[must_use]
     pub fn is_routine(&self) -> bool {
-        let is_heartbeat = match self.note().map(|envelope| &envelope.message) {
+        let is_heartbeat = match self.message().map(|envelope| &envelope.message) {
             Some(Message::AppendEntries(AppendEntries { entries, .. })) => entries.is_empty(),
             Some(Message::AppendEntriesReply(AppendEntriesReply { accepted, .. })) => *accepted,
             _ => false,
@@ -168,7 +170,7 @@ impl Turn {
     /// has a separate `ReadIndex` message.
     #[must_use]
     pub fn confirms_read(&self) -> bool {
-        self.sheet().is_some_and(Server::is_leader)
+        self.state_before().is_some_and(Server::is_leader)
             && self.questions.iter().any(|question| question.right == READ_INDEX)
     }
 
@@ -205,7 +207,7 @@ impl Turn {
     /// [confirms a read](Self::confirms_read), answering with heartbeats instead of `ReadIndex`
     /// also counts as correct.
     #[must_use]
-    pub fn marks(&self, answers: &[Answer]) -> Vec<bool> {
+    pub fn grade(&self, answers: &[Answer]) -> Vec<bool> {
         let is_correct = |(nth, question): (usize, &Question)| match answers.get(nth) {
             Some(given) if *given == HEARTBEATS && question.right == READ_INDEX => {
                 self.confirms_read()
@@ -222,13 +224,13 @@ impl Turn {
         let mut hasher = DefaultHasher::new();
         match &self.input {
             // Another branch of the timeline can reuse a message ID, so hash the send time too.
-            Call::Envelope(envelope) => {
+            SeatInput::Envelope(envelope) => {
                 (envelope.id, envelope.from, envelope.sent_at, &envelope.message).hash(&mut hasher);
             }
             // Other inputs are distinguished by the step at which they arrive.
-            Call::Timeout => ("timeout", self.before.steps()).hash(&mut hasher),
-            Call::Request(value) => ("request", value, self.before.steps()).hash(&mut hasher),
-            Call::Read => ("read", self.before.steps()).hash(&mut hasher),
+            SeatInput::Timeout => ("timeout", self.before.steps()).hash(&mut hasher),
+            SeatInput::Request(value) => ("request", value, self.before.steps()).hash(&mut hasher),
+            SeatInput::Read => ("read", self.before.steps()).hash(&mut hasher),
         }
         (&self.questions, self.server).hash(&mut hasher);
         hasher.finish()

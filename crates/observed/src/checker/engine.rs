@@ -21,11 +21,11 @@ use crate::format::{Applied, LineContent, MAX_NAMES};
 use crate::model::location::Position;
 use crate::model::observation::{Observation, ObservedEvent, ObservedState};
 use crate::model::options::TraceOptions;
-use crate::model::reason::{TraceMistake, TraceReason};
+use crate::model::reason::{TraceError, TraceReason};
 
 /// A violation of one of Raft's rules by a step in the trace.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct TraceBreach {
+pub struct TraceViolation {
     /// The line number, starting at 1, or 0 if the step did not come from a file.
     pub line: usize,
     /// The server at fault.
@@ -37,7 +37,7 @@ pub struct TraceBreach {
     pub reason: TraceReason,
 }
 
-impl TraceBreach {
+impl TraceViolation {
     /// Returns the index of the log entry that the violation is about, if any.
     #[must_use]
     pub fn entry(&self) -> Option<u64> {
@@ -76,10 +76,12 @@ pub struct TraceSummary {
     /// The number of lines that report an event.
     pub lines: usize,
     /// The number of violations.
+    #[doc(alias = "violations")]
     pub breaches: usize,
     /// Whether the trace is a vector clock log. Such a log has no Raft state to check.
     pub has_clocks: bool,
     /// The largest number of possible states that the checker had to track for one server.
+    #[doc(alias = "max_states")]
     pub most_states: usize,
     /// The number of the first line that left a server with more than [`MAX_STATES`] possible
     /// states.
@@ -169,7 +171,7 @@ impl TraceChecker {
         &mut self,
         content: &LineContent,
         position: Position,
-    ) -> Result<Vec<(Position, TraceBreach)>, TraceMistake> {
+    ) -> Result<Vec<(Position, TraceViolation)>, TraceError> {
         let too_many = || {
             TraceReason::new(key!("trace-names-many"))
                 .with("max", MAX_NAMES)
@@ -220,11 +222,11 @@ impl TraceChecker {
     }
 
     /// Checks one event and returns its violations.
-    pub fn observe(&mut self, observation: &Observation) -> Vec<TraceBreach> {
+    pub fn observe(&mut self, observation: &Observation) -> Vec<TraceViolation> {
         self.locate_violations(observation).into_iter().map(|(_, violation)| violation).collect()
     }
 
-    fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceBreach)> {
+    fn locate_violations(&mut self, observation: &Observation) -> Vec<(Position, TraceViolation)> {
         let Observation { server, event, .. } = observation;
         self.cluster.register(server, event);
         if matches!(event, ObservedEvent::Noted { .. }) {
@@ -253,7 +255,7 @@ impl TraceChecker {
         &mut self,
         observation: &Observation,
         known: &mut KnownServer,
-    ) -> Vec<(Position, TraceBreach)> {
+    ) -> Vec<(Position, TraceViolation)> {
         let Observation { server, event, .. } = observation;
         let after = &*observation.implied_state(known.last_known.term);
         known.enter_term(after.term, event);
@@ -319,8 +321,8 @@ fn is_whole_rule(rule: &RaftRule) -> bool {
 }
 
 /// Evaluates every rule on a step, and records in `coverage` whether the step has the data for it.
-fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position, TraceBreach)> {
-    let mut found: Vec<(Position, TraceBreach)> = Vec::new();
+fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position, TraceViolation)> {
+    let mut found: Vec<(Position, TraceViolation)> = Vec::new();
     let mut bit = 1;
     for rule in checks() {
         let reason = (rule.check)(step);
@@ -341,10 +343,10 @@ fn evaluate_rules(step: &ObservedStep, coverage: &mut Coverage) -> Vec<(Position
         let gap = gap.and_then(|index| step.before.applied_entries.gap_at(index));
         let at = gap.map_or(step.cluster.line.position, |gap| gap.at);
         let server = reason.server().unwrap_or(step.server).to_owned();
-        found.push((at, TraceBreach { line: at.location.line, server, rule, reason }));
+        found.push((at, TraceViolation { line: at.location.line, server, rule, reason }));
     }
     // A follower is not at fault for obeying a server that poses as the leader.
-    let is_forged = |(_, it): &(Position, TraceBreach)| it.rule.name == ONLY_LEADER_SENDS;
+    let is_forged = |(_, it): &(Position, TraceViolation)| it.rule.name == ONLY_LEADER_SENDS;
     if step.received().is_some() && !step.is_leader() && found.iter().any(is_forged) {
         found.retain(is_forged);
     }

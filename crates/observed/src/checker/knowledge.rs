@@ -10,7 +10,8 @@ use super::states::PossibleStates;
 use crate::format::{Applied, SnapshotRequest, SnapshotStep, System};
 use crate::model::location::Position;
 use crate::model::observation::{
-    ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
+    ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
+    ObservedState,
 };
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
@@ -49,7 +50,7 @@ pub(crate) struct KnownServer {
     /// `u64::MAX` if the follower sent an acknowledgment that has no index.
     pub(crate) match_indexes: BTreeMap<String, u64>,
     /// The term and last log entry in each candidate's latest `RequestVote`.
-    pub(crate) vote_requests: BTreeMap<String, (u64, Place)>,
+    pub(crate) vote_requests: BTreeMap<String, (u64, ObservedEntryId)>,
     /// The time when the election timer was last reset, and the timeout that was chosen then.
     pub(crate) timer: Option<(f64, f64)>,
     /// The number of `AppendEntries` received in the current term.
@@ -344,7 +345,7 @@ impl ObservedStep<'_> {
         let log =
             known.previous_line.log.as_ref().filter(|_| known.last_known.term <= self.term())?;
         Some(match self.after.log.as_ref().and_then(|own| own.term_at(index)) {
-            Some(term) => log.has(Place { term, index }),
+            Some(term) => log.has(ObservedEntryId { term, index }),
             None => log.last_index() >= index,
         })
     }

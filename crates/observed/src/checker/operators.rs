@@ -101,5 +101,5 @@ impl OperatorView {
 }
 
 fn list(names: &BTreeSet<String>) -> String {
-    text::shortened(&names.iter().map(String::as_str).collect::<Vec<_>>().join(", "), 200)
+    text::truncate(&names.iter().map(String::as_str).collect::<Vec<_>>().join(", "), 200)
 }

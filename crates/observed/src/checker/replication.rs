@@ -3,13 +3,13 @@
 use text::{Key, key};
 
 use super::knowledge::ObservedStep;
-use crate::model::observation::{ObservedLog, ObservedRole, ObservedRpc, Place};
+use crate::model::observation::{ObservedEntryId, ObservedLog, ObservedRole, ObservedRpc};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
 /// A received `AppendEntries`, and the receiver's log before and after it.
 struct Append<'a> {
-    prev: Place,
+    prev: ObservedEntryId,
     entries: &'a [u64],
     before: &'a ObservedLog,
     after: &'a ObservedLog,

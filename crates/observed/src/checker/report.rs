@@ -22,6 +22,7 @@ pub struct TraceWarning {
     pub location: Option<TraceLocation>,
     /// The position of that line among the trace's events, if the line reports an event. For a
     /// test failure, it is the position of the test's last event before that line.
+    #[doc(alias = "position")]
     pub place: Option<usize>,
     /// The run's index in [`TraceReport::runs`], if the warning is about one run.
     pub run: Option<usize>,

@@ -7,7 +7,7 @@
 use text::{Key, key};
 
 use super::knowledge::{KnownServer, ObservedStep, SenderLog};
-use crate::model::observation::{ObservedMessage, ObservedRole, ObservedRpc, Place};
+use crate::model::observation::{ObservedEntryId, ObservedMessage, ObservedRole, ObservedRpc};
 use crate::model::reason::TraceReason;
 
 /// A request, and what is known about its sender in the request's term.
@@ -48,7 +48,11 @@ impl<'a> Request<'a> {
     }
 
     /// Checks the term that `field` gives for an entry.
-    fn check_term(&self, field: &str, Place { term, index }: Place) -> Option<TraceReason> {
+    fn check_term(
+        &self,
+        field: &str,
+        ObservedEntryId { term, index }: ObservedEntryId,
+    ) -> Option<TraceReason> {
         let own = self.term_at(index).filter(|own| *own != term && index > 0)?;
         let latest = &self.sender.last_known;
         let log = latest.log.as_ref().filter(|_| latest.term == Some(self.term));
@@ -60,7 +64,7 @@ impl<'a> Request<'a> {
     }
 }
 
-fn vote_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, Place)> {
+fn vote_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEntryId)> {
     let ObservedRpc::RequestVote { last } = step.event.message()?.rpc else { return None };
     Some((Request::of(step, ObservedRole::Candidate)?, last?))
 }
@@ -83,7 +87,7 @@ pub(super) fn vote_request_matches(step: &ObservedStep) -> Option<TraceReason> {
     request.check_term("lastLogTerm", last)
 }
 
-fn append_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, Place, &'a [u64])> {
+fn append_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEntryId, &'a [u64])> {
     let ObservedRpc::AppendEntries { prev, entries, .. } = &step.event.message()?.rpc else {
         return None;
     };
@@ -102,16 +106,16 @@ pub(super) fn can_compare_append(step: &ObservedStep) -> Option<bool> {
 pub(super) fn append_matches(step: &ObservedStep) -> Option<TraceReason> {
     let (request, prev, entries) = append_request(step)?;
     let mut entries =
-        (prev.index + 1..).zip(entries).map(|(index, term)| Place { term: *term, index });
+        (prev.index + 1..).zip(entries).map(|(index, term)| ObservedEntryId { term: *term, index });
     let check_entries = || entries.find_map(|entry| request.check_term("entries[].term", entry));
     request.check_term("prevLogTerm", prev).or_else(check_entries)
 }
 
-fn snapshot_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, Place)> {
+fn snapshot_request<'a>(step: &'a ObservedStep) -> Option<(Request<'a>, ObservedEntryId)> {
     let snapshot = step.snapshot_request()?;
     Some((
         Request::of(step, ObservedRole::Leader)?,
-        Place::of(snapshot.last_term, snapshot.last_index)?,
+        ObservedEntryId::of(snapshot.last_term, snapshot.last_index)?,
     ))
 }
 

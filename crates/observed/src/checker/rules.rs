@@ -15,7 +15,9 @@ use super::knowledge::{ObservedStep, newly_committed};
 use super::replication::append_entries;
 use super::{requests, snapshots, voting};
 use crate::format::SnapshotStep;
-use crate::model::observation::{ObservedEvent, ObservedLog, ObservedRole, ObservedRpc, Place};
+use crate::model::observation::{
+    ObservedEntryId, ObservedEvent, ObservedLog, ObservedRole, ObservedRpc,
+};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
@@ -29,6 +31,7 @@ pub struct RaftRule {
     /// The ID of the lesson that teaches the rule.
     pub lesson: &'static str,
     /// The key, in the text catalog, of the sentence that states the rule.
+    #[doc(alias = "description_key")]
     pub says: Key,
     needs: Needs,
     /// Checks a step and returns the reason if it violates the rule.
@@ -127,7 +130,7 @@ static CLAUSES: [RaftRule; 6] = [
 pub static RULES: [RaftRule; 32] = [
     rule(
         ("term-never-falls", "§5.1", "terms"),
-        key!("trace-rule-term-never-falls"),
+        key!("trace-rule-term-never-decreases"),
         needs::TWO_TERMS,
         term_never_decreases,
     ),
@@ -211,7 +214,7 @@ pub static RULES: [RaftRule; 32] = [
     ),
     rule(
         ("commit-never-falls", "§5.3", "state-machine-safety"),
-        key!("trace-rule-commit-never-falls"),
+        key!("trace-rule-commit-never-decreases"),
         needs::TWO_COMMITS,
         commit_never_decreases,
     ),
@@ -322,7 +325,8 @@ pub static RULES: [RaftRule; 32] = [
 /// Checks that the term never decreases, even across a crash (Figure 2: currentTerm is persistent).
 fn term_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last_known.term?, step.after.term?);
-    let key = if step.is_restart() { key!("trace-restart-term") } else { key!("trace-term-falls") };
+    let key =
+        if step.is_restart() { key!("trace-restart-term") } else { key!("trace-term-decreases") };
     (after < before).then(|| TraceReason::new(key).with("before", before).with("after", after))
 }
 
@@ -610,7 +614,7 @@ fn majority_commits(step: &ObservedStep) -> Option<TraceReason> {
 fn commit_never_decreases(step: &ObservedStep) -> Option<TraceReason> {
     let (before, after) = (step.before.last_known.commit?, step.after.commit?);
     (after < before).then(|| {
-        TraceReason::new(key!("trace-commit-falls")).with("before", before).with("after", after)
+        TraceReason::new(key!("trace-commit-decreases")).with("before", before).with("after", after)
     })
 }
 
@@ -769,7 +773,9 @@ fn members_change(step: &ObservedStep) -> Option<TraceReason> {
     step.change.new_entries(log).next()?;
     let key = match before.symmetric_difference(after).count() {
         0 => return None,
-        1 if log.has(Place::of(step.term(), step.after.commit)?) && step.after.commit > Some(0) => {
+        1 if log.has(ObservedEntryId::of(step.term(), step.after.commit)?)
+            && step.after.commit > Some(0) =>
+        {
             return None;
         }
         1 => key!("trace-changes-early"),

@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use text::key;
 
-use super::engine::{TraceBreach, TraceChecker, TraceSummary};
+use super::engine::{TraceChecker, TraceSummary, TraceViolation};
 use super::report::{TEST_FAILURE, TraceReport, TraceRun, TraceWarning, UNREADABLE_LINE};
 use super::stalls::NO_LEADER;
 use crate::format::{LineMetadata, MAX_NAMES, Notice, ParsedLine};
 use crate::input::go_test::{TestId, TestResult};
 use crate::model::location::{Position, TraceLocation};
-use crate::model::reason::{TraceMistake, TraceReason};
+use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum number of runs in a trace.
 const MAX_RUNS: usize = 100_000;
@@ -31,10 +31,12 @@ const MAX_SUMMARIZED_RUNS: usize = 4;
 #[non_exhaustive]
 pub struct TraceFinding {
     /// The violation.
-    pub breach: TraceBreach,
+    #[doc(alias = "violation")]
+    pub breach: TraceViolation,
     /// The index of the file that contains the offending line.
     pub file: usize,
     /// The position of the offending line among the trace's events.
+    #[doc(alias = "position")]
     pub place: usize,
     /// The run's index in [`TraceReport::runs`].
     pub run: usize,
@@ -72,7 +74,7 @@ impl Session {
     pub(crate) fn check_line(
         &mut self,
         line: &ParsedLine,
-    ) -> Result<Vec<TraceFinding>, TraceMistake> {
+    ) -> Result<Vec<TraceFinding>, TraceError> {
         let (origin, content) = line;
         let (metadata, location) =
             (&content.metadata, TraceLocation { file: origin.file, line: origin.number });
@@ -121,7 +123,7 @@ impl Session {
         if run.test.is_none() {
             run.test = metadata.test_name.as_deref().map(str::to_owned);
         }
-        let finding = |(at, violation): (Position, TraceBreach)| TraceFinding {
+        let finding = |(at, violation): (Position, TraceViolation)| TraceFinding {
             breach: violation,
             file: at.location.file,
             place: at.event_index,
@@ -181,7 +183,7 @@ impl Session {
     fn notice(&mut self, notice: &Notice, location: TraceLocation, (_, content): &ParsedLine) {
         let list = |names: &mut BTreeSet<String>, name: &String| {
             if names.len() < MAX_UNKNOWN_NAMES && !names.contains(name) {
-                names.insert(text::shortened(name, 40));
+                names.insert(text::truncate(name, 40));
             }
         };
         let this_line = || format!("{location:?}");

@@ -12,7 +12,8 @@ use serde_json::Value;
 use super::json::{read_object, unquoted};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::{
-    Observation, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState, Place,
+    Observation, ObservedEntryId, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc,
+    ObservedState,
 };
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
@@ -167,7 +168,7 @@ impl CcfPacket {
         let rpc = match (unquoted(&self.msg).as_str(), self.vote_granted) {
             _ if self.is_pre_vote() => ObservedRpc::Other,
             ("raft_append_entries" | "0", _) => ObservedRpc::AppendEntries {
-                prev: Place::of(self.prev_term, self.prev_idx),
+                prev: ObservedEntryId::of(self.prev_term, self.prev_idx),
                 entries: None,
                 commit: self.leader_commit_idx,
             },

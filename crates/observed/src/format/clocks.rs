@@ -64,7 +64,8 @@ impl ClockedEvents {
     pub(super) fn push(
         &mut self,
         origin: LineOrigin,
-        (host, clock): (&str, &VectorClock),
+        host: &str,
+        clock: &VectorClock,
         text: &str,
     ) -> Result<(), TraceReason> {
         if !clock.contains_key(host) {
@@ -73,7 +74,7 @@ impl ClockedEvents {
         let clock = clock.iter().map(|(host, count)| Ok((self.host_index(host)?, *count)));
         let mut clock = clock.collect::<Result<Vec<_>, TraceReason>>()?;
         clock.sort_unstable();
-        let text = text::shortened(text.trim(), MAX_CHARS);
+        let text = text::truncate(text.trim(), MAX_CHARS);
         self.bytes += size_of::<ClockedEvent>() + size_of_val(&clock[..]) + text.len();
         if self.bytes > MAX_BUFFERED_BYTES {
             return Err(TraceReason::new(key!("trace-full")).with("max", MAX_BUFFERED_BYTES >> 20));

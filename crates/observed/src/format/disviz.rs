@@ -32,7 +32,7 @@ impl TraceFormat for DisVizFormat {
         read_object(line, |DisVizLine { host, message, clock }| {
             let clock =
                 parse_clock(&unquoted(&clock)).ok_or(TraceReason::new(key!("trace-clock")))?;
-            self.0.push(origin.clone(), (&unquoted(&host), &clock), &message)?;
+            self.0.push(origin.clone(), &unquoted(&host), &clock, &message)?;
             Ok(LineContent::buffered())
         })
     }

@@ -8,7 +8,8 @@ use super::raft_rs::{lost_entries, number_after};
 use crate::input::time;
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
-    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState, Place,
+    Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc,
+    ObservedState,
 };
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
@@ -133,7 +134,8 @@ fn vote(line: &str) -> Option<Vec<Observation>> {
     };
     let voted_for = granted.map(Some).or_else(|| before.voted_for.clone());
     let after = ObservedState { voted_for, ..before.clone() };
-    let last = Place::of(number_after(request, "logterm"), number_after(request, "index"));
+    let last =
+        ObservedEntryId::of(number_after(request, "logterm"), number_after(request, "index"));
     let rpc = ObservedRpc::RequestVote { last };
     let message = ObservedMessage { id: None, from, to: server.clone(), term: before.term, rpc };
     Some(vec![

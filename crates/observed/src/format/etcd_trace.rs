@@ -10,8 +10,8 @@ use serde_json::Value;
 use super::json::{read_object, unquoted};
 use super::line::{LineContent, LineOrigin, TraceFormat};
 use crate::model::observation::{
-    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place,
+    Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
+    ObservedRpc, ObservedState,
 };
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
@@ -157,7 +157,7 @@ fn observations(event: EtcdEvent) -> Vec<Observation> {
 
 impl EtcdMessage {
     fn into_observed(self) -> ObservedMessage {
-        let entry = Place::of(Some(self.log_term), Some(self.index));
+        let entry = ObservedEntryId::of(Some(self.log_term), Some(self.index));
         let rpc = match self.kind.as_str() {
             "MsgVote" => ObservedRpc::RequestVote { last: entry },
             "MsgVoteResp" => ObservedRpc::RequestVoteReply { granted: !self.reject },

@@ -15,7 +15,7 @@ const MAX_LISTED_FIELDS: usize = 8;
 /// Guesses what kind of file this is from its first lines, and returns advice on turning it into a
 /// trace.
 #[must_use]
-pub fn guess_at(beginning: &str) -> TraceReason {
+pub fn guess_format(beginning: &str) -> TraceReason {
     let lines = beginning.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines: Vec<&str> = lines.take(SAMPLED_LINES).collect();
     let most_lines_match = |predicate: fn(&str) -> bool| {
@@ -44,7 +44,7 @@ fn describe_unknown_json(lines: &[&str]) -> TraceReason {
     let mut missing = vec!["server", "event"];
     missing.retain(|name| !keys(first).any(|field| field == *name));
     let reason = TraceReason::new(key!("trace-guess-objects"));
-    reason.with("has", text::shortened(&present.join(", "), 100)).with("lacks", missing.join(", "))
+    reason.with("has", text::truncate(&present.join(", "), 100)).with("lacks", missing.join(", "))
 }
 
 /// Matches lines such as `008258 VOTE S1 …`: time, topic and server.

@@ -20,17 +20,17 @@ mod shiviz;
 mod tla_model;
 mod tla_trace;
 
-pub use self::guess::guess_at;
+pub use self::guess::guess_format;
 use self::json::has_keys;
 pub use self::line::MAX_NAMES;
 pub(crate) use self::line::{
     Applied, LineContent, LineMetadata, LineOrigin, Notice, ParsedLine, SnapshotRequest,
     SnapshotStep, System, TraceFormat,
 };
-pub use self::patterns::{MAX_DESCRIPTION_BYTES, RecognizedFields, TraceDescription, pattern_for};
+pub use self::patterns::{MAX_DESCRIPTION_BYTES, PatternSet, RecognizedFields, pattern_for};
 use self::shiviz::ShiVizFormat;
 pub use self::shiviz::is_parser;
-use crate::model::reason::TraceMistake;
+use crate::model::reason::TraceError;
 
 /// The number of recognized lines that we look at to detect the format.
 const DETECTION_LINES: usize = 50;
@@ -81,7 +81,7 @@ pub(crate) fn detect_line_format<'a>(
 pub(crate) fn detect_format(
     lines: &[String],
     beginning: &str,
-) -> Result<Option<Box<dyn TraceFormat>>, TraceMistake> {
+) -> Result<Option<Box<dyn TraceFormat>>, TraceError> {
     match detect_line_format(lines.iter().map(String::as_str)) {
         None => Ok(ShiVizFormat::detect(beginning)?.map(|format| Box::new(format) as _)),
         format => Ok(format),

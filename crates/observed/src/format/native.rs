@@ -14,8 +14,8 @@ use super::line::{
     TraceFormat,
 };
 use crate::model::observation::{
-    MAX_INDEX, Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place,
+    MAX_INDEX, Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage,
+    ObservedRole, ObservedRpc, ObservedState,
 };
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
@@ -301,7 +301,7 @@ impl Step<'_> {
         let reason = TraceReason::new(key).with("field", field);
         self.notice(Notice::Unusable(
             field,
-            reason.with("actual", text::shortened(&value.to_string(), 40)),
+            reason.with("actual", text::truncate(&value.to_string(), 40)),
         ));
     }
 
@@ -317,7 +317,8 @@ impl Step<'_> {
     /// Converts a field's value, and warns if that fails.
     fn convert<T>(
         &self,
-        (fields, field): (&Fields, &'static str),
+        fields: &Fields,
+        field: &'static str,
         expected: Key,
         convert: impl Fn(&Value) -> Option<T>,
     ) -> Option<T> {
@@ -329,7 +330,7 @@ impl Step<'_> {
     }
 
     fn number(&self, fields: &Fields, field: &'static str) -> Option<u64> {
-        self.convert((fields, field), key!("trace-value-number"), integer)
+        self.convert(fields, field, key!("trace-value-number"), integer)
     }
 
     fn flag(&self, fields: &Fields, field: &'static str) -> Option<bool> {
@@ -339,11 +340,11 @@ impl Step<'_> {
             _ => None,
         };
         let parse = |value: &Value| value.as_bool().or_else(|| flag(value));
-        self.require(field, self.convert((fields, field), key!("trace-value-flag"), parse))
+        self.require(field, self.convert(fields, field, key!("trace-value-flag"), parse))
     }
 
     fn name(&self, field: &'static str) -> Option<String> {
-        self.convert((self.fields, field), key!("trace-value-name"), name)
+        self.convert(self.fields, field, key!("trace-value-name"), name)
     }
 
     /// Reads a log index and the term at that index.
@@ -353,7 +354,7 @@ impl Step<'_> {
         [index, term]: [&'static str; 2],
     ) -> (Option<u64>, Option<u64>) {
         let bounded = |value: &Value| integer(value).filter(|index| *index <= MAX_INDEX);
-        let index = self.convert((fields, index), key!("trace-value-index"), bounded);
+        let index = self.convert(fields, index, key!("trace-value-index"), bounded);
         // Many implementations write -1 as the term at index 0, which comes before the first entry.
         let is_start = index == Some(0) && fields.json(term).is_some_and(|it| *it == -1);
         (index, if is_start { Some(0) } else { self.number(fields, term) })
@@ -411,7 +412,7 @@ impl Step<'_> {
         }
         if let Some(Value::Array(names)) = self.fields.json("fieldsNotFound") {
             let names =
-                text::shortened(&names.iter().map(unquoted).collect::<Vec<_>>().join(", "), 100);
+                text::truncate(&names.iter().map(unquoted).collect::<Vec<_>>().join(", "), 100);
             let reason =
                 TraceReason::new(key!("trace-fields-not-found")).with("names", names.as_str());
             self.notice(Notice::FieldsNotFound(names, reason));
@@ -501,7 +502,7 @@ impl Step<'_> {
         let kind = self.require("type", fields.json("type").and_then(Value::as_str))?;
         let entry_id = |names| {
             let (index, term) = self.entry(fields, names);
-            Place::of(term, index)
+            ObservedEntryId::of(term, index)
         };
         Some(match NormalizedName::new(kind).bytes() {
             b"requestvote" | b"requestvoteargs" | b"requestvoterequest" => {
@@ -541,13 +542,13 @@ impl Step<'_> {
         let names =
             |value: &Value| value.as_array()?.iter().map(name).collect::<Option<BTreeSet<_>>>();
         let members = ["members", "newMembers"]
-            .map(|it| self.convert((fields, it), key!("trace-value-names"), names));
+            .map(|it| self.convert(fields, it, key!("trace-value-names"), names));
         let voted_for = match fields.get("votedFor") {
             Some(Parsed::Json(Value::Null)) => Some(None),
-            _ => self.convert((fields, "votedFor"), key!("trace-value-name"), vote),
+            _ => self.convert(fields, "votedFor", key!("trace-value-name"), vote),
         };
         let timeout = |value: &Value| value.as_f64().or_else(|| value.as_str()?.parse().ok());
-        let timeout = self.convert((fields, "newTimeout"), key!("trace-value-number"), timeout);
+        let timeout = self.convert(fields, "newTimeout", key!("trace-value-number"), timeout);
         ObservedState {
             term: self.number(fields, "term"),
             role,
@@ -565,7 +566,7 @@ impl Step<'_> {
         let valid = |value: &Value| integer(value).filter(|first| (1..=MAX_INDEX).contains(first));
         let first = match self.fields.json("logFrom") {
             None => 1,
-            Some(_) => self.convert((self.fields, "logFrom"), key!("trace-value-index"), valid)?,
+            Some(_) => self.convert(self.fields, "logFrom", key!("trace-value-index"), valid)?,
         };
         if let Some(mut terms) = self.terms(self.fields, "log") {
             // No real entry has term 0, so this is the placeholder at index 0.

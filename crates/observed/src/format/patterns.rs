@@ -17,7 +17,7 @@ use super::line::{LineContent, LineOrigin, TraceFormat};
 use super::native::NativeFormat;
 use super::regex::{MAX_PATTERN_BYTES, compile};
 use super::shiviz::{self, ShiVizFormat};
-use crate::model::reason::{TraceMistake, TraceReason};
+use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum size of a pattern file, in bytes.
 pub const MAX_DESCRIPTION_BYTES: usize = 1 << 16;
@@ -30,7 +30,7 @@ const MAX_MATCHED_BYTES: usize = 1 << 11;
 
 /// A set of patterns that turns a plain-text log into a trace.
 #[derive(Debug)]
-pub struct TraceDescription {
+pub struct PatternSet {
     lines: Vec<Pattern>,
     /// A ShiViz parser expression (the regular expression that ShiViz uses to split a log into
     /// events). If it is set, there are no other patterns.
@@ -124,13 +124,13 @@ fn field(name: &str) -> Result<TraceField, TraceReason> {
     })
 }
 
-impl TraceDescription {
+impl PatternSet {
     /// Parses a pattern file. Each line has the form `event name=value … pattern`. A line that
     /// starts with `#` is a comment.
     ///
     /// # Errors
     /// Fails if the file is too large or has an invalid line. The error gives the line number.
-    pub fn of(text: &str) -> Result<Self, TraceMistake> {
+    pub fn of(text: &str) -> Result<Self, TraceError> {
         Self::parse(text, true)
     }
 
@@ -139,11 +139,11 @@ impl TraceDescription {
     ///
     /// # Errors
     /// Fails if the file is too large or has an invalid line. The error gives the line number.
-    pub fn for_server_files(text: &str) -> Result<Self, TraceMistake> {
+    pub fn for_server_files(text: &str) -> Result<Self, TraceError> {
         Self::parse(text, false)
     }
 
-    fn parse(text: &str, needs_server: bool) -> Result<Self, TraceMistake> {
+    fn parse(text: &str, needs_server: bool) -> Result<Self, TraceError> {
         if text.len() > MAX_DESCRIPTION_BYTES {
             let reason = TraceReason::new(key!("trace-patterns-long"));
             return Err(reason.with("max", MAX_DESCRIPTION_BYTES).at(1));
@@ -174,7 +174,7 @@ impl TraceDescription {
     /// Returns whether the pattern file holds a ShiViz parser expression. If so, one event in the
     /// log may span several lines.
     #[must_use]
-    pub fn is_of_clocks(&self) -> bool {
+    pub fn is_shiviz(&self) -> bool {
         self.parser.is_some()
     }
 
@@ -214,7 +214,7 @@ impl TraceDescription {
 
 /// Parses one file with a set of patterns.
 struct PatternFormat {
-    description: Rc<TraceDescription>,
+    description: Rc<PatternSet>,
     native: NativeFormat,
 }
 

@@ -9,7 +9,8 @@ use text::key;
 use super::line::{LineContent, LineMetadata, LineOrigin, Notice, System, TraceFormat};
 use crate::model::observation::ObservedRole::{Candidate, Follower, Leader};
 use crate::model::observation::{
-    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc, ObservedState, Place,
+    Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRpc,
+    ObservedState,
 };
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
@@ -88,7 +89,8 @@ fn vote(line: &str, server: &str, mut before: ObservedState) -> Option<Steps> {
     if line.contains("MsgRequestPreVote") {
         return None;
     }
-    let last_entry = |text| Place::of(number_after(text, "logterm"), number_after(text, "index"));
+    let last_entry =
+        |text| ObservedEntryId::of(number_after(text, "logterm"), number_after(text, "index"));
     before.log = last_entry(voter)
         .and_then(|it| ObservedLog::ending_at(it.index, Some(it.term)))
         .map(Into::into);

@@ -11,7 +11,7 @@ use text::key;
 use super::clocks::{ClockedEvents, VectorClock, parse_clock};
 use super::line::{LineContent, LineOrigin, ParsedLine, TraceFormat};
 use super::regex::compile_javascript;
-use crate::model::reason::{TraceMistake, TraceReason};
+use crate::model::reason::{TraceError, TraceReason};
 
 /// The capture groups that a parser expression must have.
 const GROUPS: [&str; 3] = ["host", "clock", "event"];
@@ -84,7 +84,7 @@ impl ShiVizFormat {
 
     /// Detects a ShiViz log from its beginning. The first two lines may hold a parser expression
     /// and a delimiter.
-    pub(super) fn detect(beginning: &str) -> Result<Option<Self>, TraceMistake> {
+    pub(super) fn detect(beginning: &str) -> Result<Option<Self>, TraceError> {
         let lines: Vec<&str> = beginning.lines().map(str::trim).take(SAMPLED_LINES).collect();
         let Some(first) = lines.first().filter(|first| is_parser(first)) else {
             return Ok(EventLayout::detect(&lines).map(Self::new));
@@ -117,7 +117,7 @@ impl TraceFormat for ShiVizFormat {
         if let Some(RawEvent { host, clock, text }) = self.layout.event(&lines)? {
             let first = &self.window[0].1;
             let bytes = first.bytes.start..origin.bytes.end;
-            self.events.push(LineOrigin { bytes, ..first.clone() }, (&host, &clock), &text)?;
+            self.events.push(LineOrigin { bytes, ..first.clone() }, &host, &clock, &text)?;
             self.window.clear();
         }
         Ok(LineContent::buffered())

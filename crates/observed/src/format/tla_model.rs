@@ -11,7 +11,7 @@ use text::key;
 
 use crate::model::observation::ObservedRole::{self, Candidate, Follower, Leader};
 use crate::model::observation::{
-    Observation, ObservedLog, ObservedMessage, ObservedRpc, ObservedState, Place,
+    Observation, ObservedEntryId, ObservedLog, ObservedMessage, ObservedRpc, ObservedState,
 };
 use crate::model::reason::TraceReason;
 
@@ -185,7 +185,7 @@ impl ModelServer {
                 guard(*last == self.log.last(), "mlastLogTerm = LastTerm(log[i])")
             }
             ObservedRpc::AppendEntries {
-                prev: Some(Place { index, term }),
+                prev: Some(ObservedEntryId { index, term }),
                 entries: Some(entries),
                 commit: Some(commit),
             } => {

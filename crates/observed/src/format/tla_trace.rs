@@ -8,8 +8,8 @@ use super::json::read_object;
 use super::line::{LineContent, LineMetadata, LineOrigin, TraceFormat};
 use super::tla_model::{Specification, TlaAction};
 use crate::model::observation::{
-    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place,
+    Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
+    ObservedRpc, ObservedState,
 };
 use crate::model::options::TraceOptions;
 use crate::model::reason::TraceReason;
@@ -171,12 +171,12 @@ impl TlaMessage {
     fn into_observed(self) -> ObservedMessage {
         let rpc = match self.rpc {
             TlaRpc::RequestVote { last_index: index, last_term: term } => {
-                ObservedRpc::RequestVote { last: Place::of(Some(term), Some(index)) }
+                ObservedRpc::RequestVote { last: ObservedEntryId::of(Some(term), Some(index)) }
             }
             TlaRpc::RequestVoteReply { granted } => ObservedRpc::RequestVoteReply { granted },
             TlaRpc::AppendEntries { prev_index: index, prev_term: term, entries, commit } => {
                 ObservedRpc::AppendEntries {
-                    prev: Place::of(Some(term), Some(index)),
+                    prev: ObservedEntryId::of(Some(term), Some(index)),
                     entries: Some(entries),
                     commit: Some(commit),
                 }

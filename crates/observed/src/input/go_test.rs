@@ -73,7 +73,7 @@ impl TestTracker {
     pub(crate) fn read(&mut self, line: &str) -> Option<TestResult> {
         // Skip the container name that `docker compose logs` puts before each line.
         let line = line.split_once(" | ").map_or(line, |(_, rest)| rest).trim();
-        let shorten = |text: &str| text::shortened(text.trim(), MAX_CHARS);
+        let shorten = |text: &str| text::truncate(text.trim(), MAX_CHARS);
         if let Some(name) = line.strip_prefix("=== RUN") {
             self.start(Some(shorten(name).into()));
         } else if line.starts_with("Test (") || line.starts_with("Test: ") {
@@ -124,7 +124,7 @@ impl TestTracker {
             return *ordinal < self.id.ordinal && has_own_servers;
         }
         if self.instances.len() < MAX_INSTANCES {
-            self.instances.insert(text::shortened(instance, MAX_CHARS), self.id.ordinal);
+            self.instances.insert(text::truncate(instance, MAX_CHARS), self.id.ordinal);
         }
         false
     }

@@ -47,13 +47,16 @@ pub enum ObservedEvent {
     /// The server applied the command with this request ID at this log index.
     Applied(String, u64),
     /// The server received a client's read request with this ID.
+    #[doc(alias = "ReadReceived")]
     Asked(String),
     /// The server replied to the client request with this ID. The reply reflects its state machine
     /// as of this log index.
     Answered(String, u64),
     /// A free-text event in a vector clock log, which need not come from Raft.
+    #[doc(alias = "FreeText")]
     Noted {
         /// The event's text in the log.
+        #[doc(alias = "text")]
         words: String,
         /// This event's direct causal predecessors on other hosts. Each pair holds the
         /// predecessor's host name and its position in the trace.
@@ -144,7 +147,7 @@ impl From<PackedLog> for ObservedLog {
 
 /// The term and index of a log entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-pub struct Place {
+pub struct ObservedEntryId {
     /// The entry's term. This field comes first so that the derived `Ord` implements the paper's
     /// "more up-to-date" comparison (§5.4.1).
     pub term: u64,
@@ -155,7 +158,7 @@ pub struct Place {
 /// The largest index accepted in a trace. It leaves room for arithmetic without overflow.
 pub(crate) const MAX_INDEX: u64 = 1 << 53;
 
-impl Place {
+impl ObservedEntryId {
     /// Returns `None` if either part is missing or the index exceeds [`MAX_INDEX`].
     pub(crate) fn of(term: Option<u64>, index: Option<u64>) -> Option<Self> {
         let index = index.filter(|index| *index <= MAX_INDEX)?;
@@ -185,7 +188,7 @@ pub enum ObservedRpc {
     /// RequestVote.
     RequestVote {
         /// The last entry of the candidate's log.
-        last: Option<Place>,
+        last: Option<ObservedEntryId>,
     },
     /// The reply to RequestVote.
     RequestVoteReply {
@@ -195,7 +198,7 @@ pub enum ObservedRpc {
     /// AppendEntries.
     AppendEntries {
         /// prevLogTerm and prevLogIndex.
-        prev: Option<Place>,
+        prev: Option<ObservedEntryId>,
         /// The terms of the new entries.
         entries: Option<Vec<u64>>,
         /// leaderCommit.
@@ -323,10 +326,10 @@ impl ObservedLog {
     }
 
     /// Returns the last entry, or `None` if its term is unknown.
-    pub(crate) fn last(&self) -> Option<Place> {
+    pub(crate) fn last(&self) -> Option<ObservedEntryId> {
         match self.last_index() {
-            0 => Some(Place { term: 0, index: 0 }),
-            index => self.term_at(index).map(|term| Place { term, index }),
+            0 => Some(ObservedEntryId { term: 0, index: 0 }),
+            index => self.term_at(index).map(|term| ObservedEntryId { term, index }),
         }
     }
 
@@ -363,7 +366,7 @@ impl ObservedLog {
 
     /// Returns whether the log contains this entry. Entries before `first` are unknown, so we
     /// assume that they match.
-    pub(crate) fn has(&self, Place { term, index }: Place) -> bool {
+    pub(crate) fn has(&self, ObservedEntryId { term, index }: ObservedEntryId) -> bool {
         index < self.first || self.term_at(index) == Some(term)
     }
 
@@ -374,7 +377,9 @@ impl ObservedLog {
             return true;
         };
         let terms = iter::once(&prev.term).chain(entries.iter().flatten());
-        (prev.index..).zip(terms).all(|(index, term)| self.has(Place { term: *term, index }))
+        (prev.index..)
+            .zip(terms)
+            .all(|(index, term)| self.has(ObservedEntryId { term: *term, index }))
     }
 
     /// Returns whether the two logs match wherever both are known.

@@ -43,7 +43,7 @@ impl TraceOption {
 
     /// Returns the key of the option's description in the translation catalog.
     #[must_use]
-    pub fn says(self) -> Key {
+    pub fn description_key(self) -> Key {
         self.name_and_description().1
     }
 
@@ -101,7 +101,7 @@ impl TraceOptions {
                 ("all", _) => Ok(Self::default()),
                 ("none" | "", _) => Ok(options),
                 _ => Err(TraceReason::new(key!("trace-option-unknown"))
-                    .with("option", text::shortened(name, 40))
+                    .with("option", text::truncate(name, 40))
                     .with("options", Self::default().to_string())),
             }
         })

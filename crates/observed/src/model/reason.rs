@@ -26,7 +26,7 @@ enum PackedArg {
 
 /// A fatal error in a trace or a pattern file.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct TraceMistake {
+pub struct TraceError {
     /// The line number, starting at 1.
     pub line: usize,
     /// The error in that line.
@@ -61,9 +61,9 @@ impl TraceReason {
         })
     }
 
-    /// Turns the reason into a [`TraceMistake`] at this line number.
-    pub(crate) fn at(self, line: usize) -> TraceMistake {
-        TraceMistake { line, reason: self }
+    /// Turns the reason into a [`TraceError`] at this line number.
+    pub(crate) fn at(self, line: usize) -> TraceError {
+        TraceError { line, reason: self }
     }
 
     /// Returns the translated sentence.
@@ -74,7 +74,7 @@ impl TraceReason {
     }
 }
 
-impl TraceMistake {
+impl TraceError {
     /// Formats the error as `line: sentence`.
     #[must_use]
     pub fn sentence(&self, texts: &Texts) -> String {

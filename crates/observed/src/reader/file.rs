@@ -8,7 +8,7 @@ use text::key;
 
 use crate::format::{
     LineContent, LineOrigin, Notice, ParsedLine, System, TraceFormat, detect_format,
-    detect_line_format, guess_at,
+    detect_line_format, guess_format,
 };
 use crate::input::decode::{Decoded, MAX_DECOMPRESSED_BYTES, decode, decode_text};
 use crate::input::go_test::TestTracker;
@@ -16,10 +16,10 @@ use crate::input::records::{MAX_LINE_BYTES, MAX_REVERSED_BYTES, Records};
 use crate::input::time::{self, Clock};
 use crate::input::wrappers;
 use crate::model::observation::ObservedEvent;
-use crate::model::reason::{TraceMistake, TraceReason};
+use crate::model::reason::{TraceError, TraceReason};
 
 /// The number of bytes at the start of a file that are used to detect its format.
-pub const BEGINNING_BYTES: u32 = 1 << 20;
+pub const SNIFF_BYTES: u32 = 1 << 20;
 
 const BUFFER_BYTES: usize = 1 << 16;
 
@@ -41,14 +41,14 @@ pub fn is_known(beginning: &str) -> bool {
     !matches!(detect_format(&sample(beginning), beginning), Ok(None))
 }
 
-/// Decodes the first bytes of a possibly compressed file into at most [`BEGINNING_BYTES`] of text.
+/// Decodes the first bytes of a possibly compressed file into at most [`SNIFF_BYTES`] of text.
 #[must_use]
-pub fn decode_beginning(bytes: &[u8]) -> String {
+pub fn decode_prefix(bytes: &[u8]) -> String {
     let mut text = Vec::new();
     if let Ok(decoded) = decode(Box::new(bytes)) {
         // Decompressing only the start of a gzip file ends in an error. Ignore it, because the text
         // decoded up to that point is valid.
-        let _ = decoded.text.take(BEGINNING_BYTES.into()).read_to_end(&mut text);
+        let _ = decoded.text.take(SNIFF_BYTES.into()).read_to_end(&mut text);
     }
     decode_text(&text)
 }
@@ -140,16 +140,16 @@ impl<'a> FileLines<'a> {
         name: String,
         format: Option<Box<dyn TraceFormat>>,
         is_merged: bool,
-    ) -> Result<Self, TraceMistake> {
+    ) -> Result<Self, TraceError> {
         let read_error = |error| read_error(&error).at(1);
         let Decoded { mut text, is_verbatim } = decode(content).map_err(read_error)?;
         let mut bytes = Vec::new();
-        (&mut text).take(BEGINNING_BYTES.into()).read_to_end(&mut bytes).map_err(read_error)?;
+        (&mut text).take(SNIFF_BYTES.into()).read_to_end(&mut bytes).map_err(read_error)?;
         let beginning = String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').to_owned();
         let sample = sample(&beginning);
         let mut format = match format {
             Some(format) => Ok(format),
-            None => detect_format(&sample, &beginning)?.ok_or_else(|| guess_at(&beginning)),
+            None => detect_format(&sample, &beginning)?.ok_or_else(|| guess_format(&beginning)),
         };
         let name = if name.is_empty() { UNNAMED.to_owned() } else { name };
         format.iter_mut().for_each(|format| format.begin_file(&name, &sample));
@@ -199,7 +199,7 @@ impl<'a> FileLines<'a> {
 
     /// Returns the next line, whether or not it reports an event. Returns `None` at the end of the
     /// file.
-    pub(super) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceMistake> {
+    pub(super) fn next_line(&mut self) -> Result<Option<ParsedLine>, TraceError> {
         if self.rest.is_none() && !self.is_exhausted {
             let advanced = self.records.advance();
             self.is_exhausted =
@@ -218,7 +218,7 @@ impl<'a> FileLines<'a> {
     }
 
     /// Returns a synthetic line that carries the warnings about the file as a whole.
-    fn end_of_file(&mut self) -> Result<ParsedLine, TraceMistake> {
+    fn end_of_file(&mut self) -> Result<ParsedLine, TraceError> {
         let mut content = LineContent::default();
         let problem = match &self.format {
             Err(guess) if !self.is_merged => return Err(guess.clone().at(1)),
@@ -252,7 +252,7 @@ impl<'a> FileLines<'a> {
             self.format = Ok(format);
         }
         if !self.is_verbatim || !is_first_step {
-            origin.text = Some(text::shortened(
+            origin.text = Some(text::truncate(
                 &line[..line.floor_char_boundary(4 * MAX_STORED_CHARS)],
                 MAX_STORED_CHARS,
             ));

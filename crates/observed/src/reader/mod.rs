@@ -12,11 +12,11 @@ use std::rc::Rc;
 use text::key;
 
 use self::file::FileLines;
-pub use self::file::{BEGINNING_BYTES, decode_beginning, is_known};
+pub use self::file::{SNIFF_BYTES, decode_prefix, is_known};
 use self::order::{Duplicates, TimedEvent};
-use crate::format::{LineContent, LineOrigin, Notice, ParsedLine, TraceDescription};
+use crate::format::{LineContent, LineOrigin, Notice, ParsedLine, PatternSet};
 use crate::model::options::TraceOptions;
-use crate::model::reason::{TraceMistake, TraceReason};
+use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum number of files in one trace.
 pub const MAX_FILES: usize = 256;
@@ -40,19 +40,19 @@ impl<'a> TraceFile<'a> {
 }
 
 /// The index of a file, and the error that stopped the reader in that file.
-pub(crate) type FileError = (usize, TraceMistake);
+pub(crate) type FileError = (usize, TraceError);
 
 /// The settings for reading a trace. By default, the format is detected automatically.
 #[derive(Debug, Default)]
 pub struct TraceReader {
-    description: Option<TraceDescription>,
+    description: Option<PatternSet>,
     options: Option<TraceOptions>,
 }
 
 impl TraceReader {
     /// Creates a reader that parses a plain-text log with these patterns.
     #[must_use]
-    pub fn described(description: TraceDescription) -> Self {
+    pub fn with_patterns(description: PatternSet) -> Self {
         Self { description: Some(description), options: None }
     }
 
@@ -74,7 +74,7 @@ impl TraceReader {
         let mut sources = Vec::new();
         for (index, (file, name)) in files.into_iter().zip(names).enumerate() {
             let content = Box::new(CountingReader { inner: file.content, bytes: bytes.clone() });
-            let format = description.clone().map(TraceDescription::into_format);
+            let format = description.clone().map(PatternSet::into_format);
             let lines = FileLines::open(content, index, name, format, is_merged);
             let lines = lines.map_err(|error| (index, error))?;
             sources.push(Source::new(lines));
@@ -138,7 +138,7 @@ struct Source<'a> {
     /// The time of the file's first event.
     start: Option<f64>,
     /// The result of reading the file, once it has ended.
-    end: Option<Result<(), TraceMistake>>,
+    end: Option<Result<(), TraceError>>,
 }
 
 impl<'a> Source<'a> {
@@ -148,7 +148,7 @@ impl<'a> Source<'a> {
 
     /// Reads until an event is ready or the file ends. Stops early to return a line that reports no
     /// event, because such a line needs no ordering.
-    fn fill(&mut self) -> Result<Option<ParsedLine>, TraceMistake> {
+    fn fill(&mut self) -> Result<Option<ParsedLine>, TraceError> {
         while self.ready.is_empty() {
             if let Some(end) = &self.end {
                 return end.clone().map(|()| None);
@@ -188,7 +188,7 @@ pub(crate) struct TraceLines<'a> {
     options: Option<TraceOptions>,
     /// The user's patterns. At the end of the trace, we report the ones that never matched and set
     /// this to `None`.
-    description: Option<Rc<TraceDescription>>,
+    description: Option<Rc<PatternSet>>,
 }
 
 impl TraceLines<'_> {

@@ -58,7 +58,7 @@ impl LineBlock {
             if position < positions.start {
                 line.1.observations.iter().for_each(|observation| servers.learn(observation));
             } else {
-                moments.push(ObservedMoment::after((position, self.run), line, &mut servers));
+                moments.push(ObservedMoment::after(position, self.run, line, &mut servers));
             }
         }
         moments

@@ -17,6 +17,7 @@ pub struct StateChange {
     /// same candidate as before.
     pub vote: bool,
     /// The indexes of the truncated entries.
+    #[doc(alias = "truncated")]
     pub torn: Option<RangeInclusive<u64>>,
     /// The indexes of the appended entries.
     pub written: Option<RangeInclusive<u64>>,

@@ -33,6 +33,7 @@ pub struct TraceDifference {
     pub there: Option<usize>,
     /// The position that the viewer shows in this trace. It is that of the differing line, or of
     /// the server's last line if `here` is `None`.
+    #[doc(alias = "position")]
     pub place: usize,
 }
 

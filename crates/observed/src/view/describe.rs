@@ -58,7 +58,7 @@ impl ObservedMoment {
                     Arg::from(after.and_then(of).unwrap_or_default())
                 };
                 match change.written {
-                    _ if self.begins_to_lead() => {
+                    _ if self.became_leader() => {
                         format(key!("trace-event-leader"), &[("term", number(|it| it.term))])
                     }
                     Some(appended) => {
@@ -76,7 +76,7 @@ impl ObservedMoment {
     /// Returns the catalog key of the Raft rule that explains this step, if the line reveals which
     /// rule applied.
     #[must_use]
-    pub fn why(&self) -> Option<Key> {
+    pub fn rule_key(&self) -> Option<Key> {
         let (after, change) = (self.state(&self.server)?, self.change());
         let is_leader = after.role == Some(ObservedRole::Leader);
         Some(match &self.event {
@@ -84,7 +84,7 @@ impl ObservedMoment {
             ObservedEvent::Received(it) if self.consent == Some(false) => {
                 rejection_reason(it, after)?
             }
-            _ if self.begins_to_lead() => key!("trace-rule-majority-elects"),
+            _ if self.became_leader() => key!("trace-rule-majority-elects"),
             ObservedEvent::Received(_)
                 if change.vote && self.consent == Some(true) && self.is_vote_request() =>
             {
@@ -133,7 +133,7 @@ impl ObservedMoment {
         let parts = [
             change.term.then(|| from_to(key!("trace-term"), before.term, after.term)),
             after.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
-            votes.then(|| voted(after, texts)),
+            votes.then(|| describe_vote(after, texts)),
             change.torn.as_ref().map(|truncated| entries(key!("trace-truncated"), truncated)),
             change.written.as_ref().map(|appended| entries(key!("trace-appended"), appended)),
             change.commit.then(|| from_to(key!("trace-commit"), before.commit, after.commit)),
@@ -160,7 +160,7 @@ impl ObservedMoment {
             detail(self).filter(|ours| detail(other).as_ref() != Some(ours)),
             change.term.then(|| number(key!("diagram-term"), "term", ours.term)),
             ours.role.filter(|_| change.role).map(|role| texts.get(role_key(role))),
-            change.vote.then(|| voted(ours, texts)),
+            change.vote.then(|| describe_vote(ours, texts)),
             first.min().map(|entry| describe_entry(ours, entry, texts)),
             change.commit.then(|| number(key!("diagram-commit"), "index", ours.commit)),
         ];
@@ -173,7 +173,7 @@ impl ObservedRun {
     /// `other`. Each pair holds the moment at which the traces differ and a description of that
     /// moment. The two descriptions can be identical, because they do not mention every detail.
     #[must_use]
-    pub fn tell_difference(
+    pub fn describe_difference(
         &self,
         other: &Self,
         difference: &TraceDifference,
@@ -236,16 +236,16 @@ impl ObservedMessage {
     #[must_use]
     pub fn title(&self) -> (Key, Option<bool>) {
         match &self.rpc {
-            ObservedRpc::RequestVote { .. } => (key!("note-request-vote"), None),
-            ObservedRpc::AppendEntries { .. } => (key!("note-append-entries"), None),
+            ObservedRpc::RequestVote { .. } => (key!("message-request-vote"), None),
+            ObservedRpc::AppendEntries { .. } => (key!("message-append-entries"), None),
             ObservedRpc::RequestVoteReply { granted: true } => {
-                (key!("note-vote-granted"), Some(true))
+                (key!("message-vote-granted"), Some(true))
             }
-            ObservedRpc::RequestVoteReply { .. } => (key!("note-vote-refused"), Some(false)),
+            ObservedRpc::RequestVoteReply { .. } => (key!("message-vote-rejected"), Some(false)),
             ObservedRpc::AppendEntriesReply { success: true, .. } => {
-                (key!("note-accepted"), Some(true))
+                (key!("message-accepted"), Some(true))
             }
-            ObservedRpc::AppendEntriesReply { .. } => (key!("note-rejected"), Some(false)),
+            ObservedRpc::AppendEntriesReply { .. } => (key!("message-rejected"), Some(false)),
             ObservedRpc::Other => (key!("trace-message"), None),
         }
     }
@@ -256,7 +256,7 @@ impl ObservedMessage {
         let Some(term) = self.term else {
             return String::new();
         };
-        let term = texts.with(key!("note-term"), &[("term", term.into())]);
+        let term = texts.with(key!("message-term"), &[("term", term.into())]);
         match &self.rpc {
             ObservedRpc::RequestVote { last: Some(last) } => {
                 format!("{term}, lastLogIndex {}, lastLogTerm {}", last.index, last.term)
@@ -285,11 +285,11 @@ pub fn role_key(role: ObservedRole) -> Key {
 
 /// Describes a server's vote.
 #[must_use]
-pub fn voted(state: &ObservedState, texts: &Texts) -> String {
-    let voted = |name: &str| texts.with(key!("sheet-voted"), &[("server", name.into())]);
+pub fn describe_vote(state: &ObservedState, texts: &Texts) -> String {
+    let voted = |name: &str| texts.with(key!("card-voted"), &[("server", name.into())]);
     match &state.voted_for {
         None => voted("?"),
-        Some(None) => texts.get(key!("sheet-voted-nobody")),
+        Some(None) => texts.get(key!("card-voted-nobody")),
         Some(Some(other)) => voted(other),
     }
 }
@@ -297,12 +297,12 @@ pub fn voted(state: &ObservedState, texts: &Texts) -> String {
 /// Returns the `message` argument for a sentence about this message.
 fn message_arg(message: &ObservedMessage, texts: &Texts) -> (&'static str, Arg) {
     let name = match &message.rpc {
-        ObservedRpc::RequestVote { .. } => texts.get(key!("note-request-vote")),
-        ObservedRpc::AppendEntries { .. } => texts.get(key!("note-append-entries")),
+        ObservedRpc::RequestVote { .. } => texts.get(key!("message-request-vote")),
+        ObservedRpc::AppendEntries { .. } => texts.get(key!("message-append-entries")),
         ObservedRpc::RequestVoteReply { granted: true } => texts.get(key!("trace-vote")),
         ObservedRpc::AppendEntriesReply { success: true, .. } => texts.get(key!("trace-success")),
         ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. } => {
-            texts.get(key!("trace-refusal"))
+            texts.get(key!("trace-rejection"))
         }
         ObservedRpc::Other => texts.get(key!("trace-message")),
     };

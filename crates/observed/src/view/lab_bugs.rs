@@ -6,7 +6,7 @@ use text::{Key, key};
 /// Returns the catalog key of the explanation for the exercise called `name`. The explanation
 /// describes the bug, its effect and how to fix it.
 #[must_use]
-pub fn mistake_behind(name: &str) -> Option<Key> {
+pub fn exercise_explanation(name: &str) -> Option<Key> {
     Some(match name {
         "vote-not-persisted" => key!("trace-lab-vote-not-persisted"),
         "logs-not-compared" => key!("trace-lab-logs-not-compared"),

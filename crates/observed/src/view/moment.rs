@@ -45,6 +45,7 @@ impl ObservedServers {
 pub struct ObservedMoment {
     /// The line's position in the trace, starting at 0. Only lines that report an event are
     /// counted.
+    #[doc(alias = "position")]
     pub place: usize,
     /// The line number in the file, starting at 1.
     pub number: usize,
@@ -70,6 +71,7 @@ pub struct ObservedMoment {
     pub was_crashed: bool,
     servers: ObservedServers,
     /// Whether the server granted the vote or accepted the entries, if the line shows it.
+    #[doc(alias = "granted")]
     pub consent: Option<bool>,
     /// The position of the line at the other end of the message. If this line sends the message,
     /// that is the line where it is received or lost. Otherwise it is the line that sent it.
@@ -79,7 +81,8 @@ pub struct ObservedMoment {
 impl ObservedMoment {
     /// Applies a line to `servers` and returns the resulting moment.
     pub(crate) fn after(
-        (position, run): (usize, usize),
+        position: usize,
+        run: usize,
         (origin, content): ParsedLine,
         servers: &mut ObservedServers,
     ) -> Self {
@@ -150,7 +153,7 @@ impl ObservedMoment {
 
     /// Returns whether the server became leader in this line.
     #[must_use]
-    pub fn begins_to_lead(&self) -> bool {
+    pub fn became_leader(&self) -> bool {
         let after = self.state(&self.server);
         let is_leader = after.is_some_and(|after| after.role == Some(ObservedRole::Leader));
         let was_leader = self.before.role == Some(ObservedRole::Leader);

@@ -12,11 +12,11 @@ use super::block::LineBlock;
 use super::compare::TraceDigests;
 use super::moment::ObservedServers;
 use super::pairing::MessagesInFlight;
-use crate::checker::engine::{TraceBreach, TraceSummary};
+use crate::checker::engine::{TraceSummary, TraceViolation};
 use crate::checker::report::TraceReport;
 use crate::checker::session::{Session, TraceFinding};
 use crate::format::ParsedLine;
-use crate::model::reason::{TraceMistake, TraceReason};
+use crate::model::reason::{TraceError, TraceReason};
 use crate::reader::{FileError, TraceFile, TraceLines, TraceReader};
 
 /// The memory limit for a trace's stored lines, in bytes.
@@ -49,14 +49,15 @@ pub struct TraceProgress {
     /// Whether reading has finished.
     pub is_over: bool,
     /// The error that stopped the reader, if any. The lines before it remain valid.
-    pub mistake: Option<TraceMistake>,
+    #[doc(alias = "error")]
+    pub mistake: Option<TraceError>,
 }
 
 /// The part of a trace read since the previous piece.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct TracePiece {
+pub struct TraceChunk {
     pub(crate) blocks: Vec<LineBlock>,
-    pub(crate) violations: Vec<(usize, TraceBreach)>,
+    pub(crate) violations: Vec<(usize, TraceViolation)>,
     /// One pair of line positions per message: where it was sent, and where it was received or
     /// lost.
     pub(crate) message_pairs: Vec<(usize, usize)>,
@@ -69,7 +70,7 @@ pub struct TracePiece {
     pub(crate) failed_file: Option<usize>,
 }
 
-impl TracePiece {
+impl TraceChunk {
     /// Serializes the piece. Only the same build of the program can deserialize it.
     #[must_use]
     pub fn pack(&self) -> Vec<u8> {
@@ -115,11 +116,11 @@ impl<'a> TraceReading<'a> {
     }
 
     /// Reads until `is_due` returns true or the trace ends. Returns `None` after the last piece.
-    pub fn next_piece(&mut self, is_due: &dyn Fn() -> bool) -> Option<TracePiece> {
+    pub fn next_piece(&mut self, is_due: &dyn Fn() -> bool) -> Option<TraceChunk> {
         if self.progress.is_over {
             return None;
         }
-        let mut piece = TracePiece::default();
+        let mut piece = TraceChunk::default();
         for count in 1.. {
             let read = self.read_line(&mut piece);
             self.progress.is_over = read != Ok(true);
@@ -134,12 +135,12 @@ impl<'a> TraceReading<'a> {
         self.progress.summary = self.session.summary;
         let (names, report) =
             (self.session.names.iter().cloned().collect(), self.session.report.clone());
-        Some(TracePiece { names, report, progress: self.progress.clone(), ..piece })
+        Some(TraceChunk { names, report, progress: self.progress.clone(), ..piece })
     }
 
     /// Reads and checks the next line, and adds it to `piece`. Returns false at the end of the
     /// trace.
-    fn read_line(&mut self, piece: &mut TracePiece) -> Result<bool, FileError> {
+    fn read_line(&mut self, piece: &mut TraceChunk) -> Result<bool, FileError> {
         let lines = self.lines.as_mut().map_err(|error| error.clone())?;
         let Some(line) = lines.next_line()? else {
             return Ok(false);
@@ -164,7 +165,7 @@ impl<'a> TraceReading<'a> {
         Ok(true)
     }
 
-    fn store_line(&mut self, position: usize, line: ParsedLine, piece: &mut TracePiece) {
+    fn store_line(&mut self, position: usize, line: ParsedLine, piece: &mut TraceChunk) {
         let run = self.session.run;
         let servers = self.servers.entry(run).or_default();
         let open = piece.blocks.pop_if(|block| block.has_room_for(position, run));

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::format::TraceDescription;
+use crate::format::PatternSet;
 use crate::model::options::TraceOptions;
 use crate::reader::TraceReader;
 
@@ -31,7 +31,9 @@ impl ReadRequest {
     /// Creates a reader with these settings. Returns `None` if the patterns are invalid.
     #[must_use]
     pub fn reader(&self) -> Option<TraceReader> {
-        let patterns = self.patterns.as_deref().map(TraceDescription::of).transpose().ok()?;
-        Some(patterns.map(TraceReader::described).unwrap_or_default().with_options(self.options))
+        let patterns = self.patterns.as_deref().map(PatternSet::of).transpose().ok()?;
+        Some(
+            patterns.map(TraceReader::with_patterns).unwrap_or_default().with_options(self.options),
+        )
     }
 }

@@ -9,8 +9,8 @@ use std::ops::Range;
 use super::block::LineBlock;
 use super::compare::{TraceDifference, TraceDigests};
 use super::moment::ObservedMoment;
-use super::reading::{TracePiece, TraceProgress, TraceReading};
-use crate::checker::engine::TraceBreach;
+use super::reading::{TraceChunk, TraceProgress, TraceReading};
+use crate::checker::engine::TraceViolation;
 use crate::checker::report::TraceReport;
 use crate::checker::rules::{ANY_ACTION, ANY_OPTION, RULES, RaftRule};
 use crate::reader::TraceReader;
@@ -19,7 +19,7 @@ use crate::reader::TraceReader;
 #[derive(Debug, Default)]
 pub struct ObservedRun {
     blocks: Vec<LineBlock>,
-    violations: Vec<(usize, TraceBreach)>,
+    violations: Vec<(usize, TraceViolation)>,
     /// Links the line that sends a message with the line that receives it. The element for each of
     /// the two lines holds the position of the other. For an unpaired line, the element holds that
     /// line's own position.
@@ -35,19 +35,19 @@ impl ObservedRun {
     /// Reads a whole trace in one of the built-in formats.
     #[must_use]
     pub fn of(trace: &str) -> Self {
-        Self::read_by(TraceReader::default(), trace.as_bytes())
+        Self::read_with(TraceReader::default(), trace.as_bytes())
     }
 
     /// Reads a whole trace with a custom reader.
     #[must_use]
-    pub fn read_by(reader: TraceReader, mut trace: &[u8]) -> Self {
+    pub fn read_with(reader: TraceReader, mut trace: &[u8]) -> Self {
         let mut run = Self::default();
         run.add(TraceReading::new(reader, &mut trace).next_piece(&|| false).unwrap_or_default());
         run
     }
 
     /// Appends the next batch of lines from the reader.
-    pub fn add(&mut self, piece: TracePiece) {
+    pub fn add(&mut self, piece: TraceChunk) {
         (self.progress, self.names) = (piece.progress, piece.names);
         self.names.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
         self.blocks.extend(piece.blocks);
@@ -108,7 +108,7 @@ impl ObservedRun {
 
     /// Returns the violations, each with the position of its line.
     #[must_use]
-    pub fn breaches(&self) -> &[(usize, TraceBreach)] {
+    pub fn violations(&self) -> &[(usize, TraceViolation)] {
         &self.violations
     }
 

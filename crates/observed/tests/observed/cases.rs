@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::fs;
 
 use expect_test::expect;
-use observed::{TraceDescription, TraceFile, TraceOptions, TraceOutcome, TraceReader, check_files};
+use observed::{PatternSet, TraceFile, TraceOptions, TraceOutcome, TraceReader, check_files};
 use text::Texts;
 
 /// Checks named files. Returns the outcome, and a line for each violation and warning.
@@ -158,7 +158,7 @@ fn each_test_in_a_file_is_a_run() {
 fn a_pattern_next_to_a_shiviz_expression_is_reported_as_unused() {
     let patterns = "leader S{server} leads\n(?<host>\\S*) (?<clock>{.*}) (?<event>.*)";
     let reader =
-        TraceReader::described(TraceDescription::of(patterns).expect("the patterns are valid"));
+        TraceReader::with_patterns(PatternSet::of(patterns).expect("the patterns are valid"));
     expect![[r#"
         unused-pattern: the pattern on line 1 of the pattern file matches nothing
     "#]]
@@ -167,8 +167,8 @@ fn a_pattern_next_to_a_shiviz_expression_is_reported_as_unused() {
 
 #[test]
 fn a_pattern_that_matches_nothing_is_reported() {
-    let patterns = TraceDescription::of(&observed::decode_text(&case("24.words")));
-    let reader = TraceReader::described(patterns.expect("the patterns are valid"));
+    let patterns = PatternSet::of(&observed::decode_text(&case("24.words")));
+    let reader = TraceReader::with_patterns(patterns.expect("the patterns are valid"));
     expect![[r#"
         unused-pattern: the pattern on line 2 of the pattern file matches nothing
     "#]]

@@ -1,7 +1,7 @@
 //! Tests the parsing and causal ordering of vector clock logs, such as those for ShiViz.
 
 use expect_test::expect;
-use observed::{ObservedEvent, ObservedMoment, ObservedRun, TraceDescription, TraceReader};
+use observed::{ObservedEvent, ObservedMoment, ObservedRun, PatternSet, TraceReader};
 use proptest::prelude::*;
 
 use super::formats::error_message;
@@ -57,9 +57,8 @@ fn the_expression_comes_from_the_first_line_or_a_pattern_file() {
     let parser = r#"^<(?<event>.*)> \d{1,2}\n\/ "(?<clock>{.*})"\n(?<host>\S*)"#;
     let log = log("<WORDS> 12\n/ QUOTED\nHOST");
     assert_eq!(events(&ObservedRun::of(&format!("{parser}\n\n{log}"))), IN_ORDER);
-    let description =
-        TraceDescription::of(&format!("shiviz {parser}")).expect("the input is valid");
-    let run = ObservedRun::read_by(TraceReader::described(description), log.as_bytes());
+    let description = PatternSet::of(&format!("shiviz {parser}")).expect("the input is valid");
+    let run = ObservedRun::read_with(TraceReader::with_patterns(description), log.as_bytes());
     assert_eq!((events(&run), run.number(0)), (IN_ORDER.map(String::from).into(), Some(10)));
 }
 

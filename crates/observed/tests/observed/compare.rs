@@ -43,7 +43,7 @@ fn the_traces_are_realigned_after_a_difference() {
 fn a_difference_is_described() {
     let (one, other) = (run(&["1 1", "1 2"]), run(&["1 1", "1 3"]));
     let difference = &one.differences_from(&other)[0];
-    let sides = one.tell_difference(&other, difference, &Texts::english());
+    let sides = one.describe_difference(&other, difference, &Texts::english());
     let sides =
         sides.map(|(moment, description)| (moment.map(|moment| moment.number), description));
     expect![[r#"[(Some(2), "Server 1 commits up to entry 2"), (Some(2), "Server 1 commits up to entry 3")]"#]].assert_eq(&format!("{sides:?}"));

@@ -42,7 +42,7 @@ fn a_line_describes_its_event_outcome_and_changes() {
 #[test]
 fn a_line_names_the_rule_that_explains_it() {
     let run = ObservedRun::of(TRACE);
-    let why = |position| Some(run.at(position)?.why()?.name());
+    let why = |position| Some(run.at(position)?.rule_key()?.name());
     let rules = ["trace-why-votes", "trace-rule-append-entries", "trace-why-old"];
     assert_eq!([1, 2, 3].map(why), rules.map(Some));
     assert_eq!(why(7), None);

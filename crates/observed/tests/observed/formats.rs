@@ -1,7 +1,7 @@
 //! Tests the supported trace formats, and the error messages for other input.
 
 use expect_test::expect;
-use observed::{MAX_LINE_BYTES, TraceDescription, TraceReader, check, check_read_by};
+use observed::{MAX_LINE_BYTES, PatternSet, TraceReader, check, check_with};
 use text::Texts;
 
 /// Returns the error message for an unreadable trace.
@@ -116,13 +116,12 @@ fn a_plain_text_log_is_read_with_its_patterns() {
     let log =
         "S1 campaigns in T1\nnothing\nS1: S2 refuses T1\nS1 leads T1, log [1 1]\nS2 log [] T1\n";
     let reader =
-        TraceReader::described(TraceDescription::of(description).expect("the input is valid"));
+        TraceReader::with_patterns(PatternSet::of(description).expect("the input is valid"));
     let mut found = Vec::new();
     let on_violation =
-        |line, violation: observed::TraceBreach| found.push((line, violation.rule.name));
-    let lines = check_read_by(reader, &mut log.as_bytes(), on_violation)
-        .expect("the input is readable")
-        .lines;
+        |line, violation: observed::TraceViolation| found.push((line, violation.rule.name));
+    let lines =
+        check_with(reader, &mut log.as_bytes(), on_violation).expect("the input is readable").lines;
     assert_eq!((lines, found), (4, vec![(4, "majority-elects")]));
 }
 
@@ -147,9 +146,8 @@ fn an_invalid_pattern_is_reported_with_its_line() {
         1: invalid regular expression; escape a literal special character with \
         1: unknown field `who`; the fields are server, event, group, term, role, votedFor, log, logFrom, commit, applied, lastIndex, lastTerm, time, newTimeout, request, index, from, to, type, id, messageTerm, lastLogIndex, lastLogTerm, prevLogIndex, prevLogTerm, entries, leaderCommit, matchIndex, lastIncludedIndex, lastIncludedTerm, voteGranted, success
         1: `term` must be a number, but it is “x”"#]].assert_eq(&files.map(super::patterns::pattern_error).join("\n"));
-    let patterns =
-        TraceDescription::of("state (?<server>S1) (?<term>.*)").expect("the input is valid");
-    let read = check_read_by(TraceReader::described(patterns), &mut "S1 x".as_bytes(), |_, _| ());
+    let patterns = PatternSet::of("state (?<server>S1) (?<term>.*)").expect("the input is valid");
+    let read = check_with(TraceReader::with_patterns(patterns), &mut "S1 x".as_bytes(), |_, _| ());
     expect!["1: `term` must be a number, but it is “x”"]
         .assert_eq(&read.expect_err("the trace is invalid").sentence(&Texts::english()));
 }

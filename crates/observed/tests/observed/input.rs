@@ -7,7 +7,7 @@ use expect_test::expect;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use observed::{
-    MAX_FILES, ObservedRun, TraceDescription, TraceReader, decode_beginning, decode_text, is_known,
+    MAX_FILES, ObservedRun, PatternSet, TraceReader, decode_prefix, decode_text, is_known,
     short_names,
 };
 use serde_json::{Value, json};
@@ -48,7 +48,7 @@ fn every_encoding_and_line_ending_gives_the_same_result() {
             let (first, second) = bytes.split_at(1_001);
             for file in [bytes.clone(), gzip(&bytes), [gzip(first), gzip(second)].concat()] {
                 assert_eq!(findings(&file), expected);
-                assert!(is_known(&decode_beginning(&file)));
+                assert!(is_known(&decode_prefix(&file)));
             }
         }
     }
@@ -163,12 +163,12 @@ fn files_are_merged_by_time_and_name_their_servers() {
         empty:1 file: the file is empty
     "#]].assert_eq(&check(TraceReader::default(), &files).1);
     let patterns =
-        TraceDescription::for_server_files("leader won term {term}").expect("the pattern is valid");
+        PatternSet::for_server_files("leader won term {term}").expect("the pattern is valid");
     let files: [(&str, &[u8]); 2] =
         [("a/raft.log", b"10:00:02 won term 8"), ("b/raft.log", b"10:00:01 won term 8")];
     expect![[r#"
         a/raft.log:1 election-safety: server a/raft.log becomes leader of term 8, but b/raft.log already leads that term
-    "#]].assert_eq(&check(TraceReader::described(patterns), &files).1);
+    "#]].assert_eq(&check(TraceReader::with_patterns(patterns), &files).1);
     let (outcome, _) = check(TraceReader::default(), &[("f", ONE.as_bytes()); MAX_FILES + 1]);
     assert_eq!(outcome.error.map(|(file, _)| file), Some(MAX_FILES));
 }
@@ -252,7 +252,7 @@ fn a_server_that_bootstraps_under_its_node_id_is_one_server() {
 
 #[test]
 fn a_decompressed_line_keeps_its_text() {
-    let run = ObservedRun::read_by(TraceReader::default(), &gzip(ONE.as_bytes()));
+    let run = ObservedRun::read_with(TraceReader::default(), &gzip(ONE.as_bytes()));
     assert_eq!(run.at(0).and_then(|it| it.text).as_deref(), Some(ONE));
 }
 

@@ -8,7 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use expect_test::expect_file;
-use observed::{TraceBreach, TraceFile, TraceReader, check_files};
+use observed::{TraceFile, TraceReader, TraceViolation, check_files};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
@@ -480,7 +480,7 @@ const SNAPSHOTS: [(&str, Mutation); 12] = [
     }),
 ];
 
-fn violations(files: &[String]) -> Vec<TraceBreach> {
+fn violations(files: &[String]) -> Vec<TraceViolation> {
     let files = files.iter().map(|text| TraceFile::new("", text.as_bytes())).collect();
     let mut found = Vec::new();
     let outcome =

@@ -55,11 +55,12 @@ const USES: [(&str, &str, &str); 17] = [
 ];
 
 fn violation_messages(trace: &str, options: Option<TraceOptions>) -> Vec<String> {
-    let run = ObservedRun::read_by(TraceReader::default().with_options(options), trace.as_bytes());
+    let run =
+        ObservedRun::read_with(TraceReader::default().with_options(options), trace.as_bytes());
     assert_eq!(run.progress().mistake, None);
     assert!(options.is_none_or(|options| options == run.progress().summary.options));
     let texts = Texts::english();
-    run.breaches().iter().map(|(_, it)| format!("{}: {}", it.line, it.sentence(&texts))).collect()
+    run.violations().iter().map(|(_, it)| format!("{}: {}", it.line, it.sentence(&texts))).collect()
 }
 
 #[test]

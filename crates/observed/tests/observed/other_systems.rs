@@ -102,7 +102,7 @@ const TIKV: &str = r#"[2024/01/02 10:00:00.100 +00:00] [INFO] [raft.rs:1] ["beca
 #[test]
 fn tikv_elections_are_checked() {
     let run = ObservedRun::of(TIKV);
-    assert_eq!((run.len(), run.breaches().len()), (7, 0));
+    assert_eq!((run.len(), run.violations().len()), (7, 0));
     assert!(run.report().runs.iter().map(|run| run.group.as_deref()).eq([Some("2"), Some("8")]));
     let start = run.at(1).expect("the line exists");
     let state = start.state("3").expect("the server is known");

@@ -1,24 +1,24 @@
 //! Tests the user-defined patterns that turn a plain-text log into a trace.
 
 use expect_test::expect;
-use observed::{ObservedRun, TraceDescription, TraceReader, is_known, pattern_for};
+use observed::{ObservedRun, PatternSet, TraceReader, is_known, pattern_for};
 use text::Texts;
 
 const LOG: &str =
     "008258 VOTE S1: grants its vote to S0 at T3\n008315 LEAD S2 leads T3 (log [1 3])\n";
 
-fn parse_patterns(text: &str) -> TraceDescription {
-    TraceDescription::of(text).unwrap_or_else(|error| panic!("{error:?}"))
+fn parse_patterns(text: &str) -> PatternSet {
+    PatternSet::of(text).unwrap_or_else(|error| panic!("{error:?}"))
 }
 
 /// Returns the error message for an invalid pattern file.
 pub fn pattern_error(text: &str) -> String {
-    TraceDescription::of(text).expect_err("the input is invalid").sentence(&Texts::english())
+    PatternSet::of(text).expect_err("the input is invalid").sentence(&Texts::english())
 }
 
 fn read(description: &str, log: &str) -> ObservedRun {
-    let reader = TraceReader::described(parse_patterns(description));
-    let run = ObservedRun::read_by(reader, log.as_bytes());
+    let reader = TraceReader::with_patterns(parse_patterns(description));
+    let run = ObservedRun::read_with(reader, log.as_bytes());
     assert_eq!(run.progress().mistake, None);
     run
 }
@@ -100,5 +100,5 @@ fn a_plain_text_log_is_not_mistaken_for_a_trace() {
 fn one_pattern_reads_tab_separated_columns() {
     let run =
         read(r"state ^{time}\t{server}\t{event}\t{term}", "0.5\ta\tleader\t1\n0.7\tb\tleader\t1\n");
-    assert_eq!(run.breaches()[0].1.rule.name, "election-safety");
+    assert_eq!(run.violations()[0].1.rule.name, "election-safety");
 }

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use observed::{MAX_LINE_BYTES, ObservedRole, ObservedRun, TracePiece, TraceReader, TraceReading};
+use observed::{MAX_LINE_BYTES, ObservedRole, ObservedRun, TraceChunk, TraceReader, TraceReading};
 
 /// Builds a trace with one leader per term. The last leader loses an entry.
 fn trace(terms: usize) -> String {
@@ -22,7 +22,7 @@ fn every_line_is_accessible_by_position() {
     let run = ObservedRun::of(&trace(2_000));
     assert_eq!(run.len(), 2_000);
     let first =
-        run.breaches().first().map(|(position, violation)| (*position, violation.rule.name));
+        run.violations().first().map(|(position, violation)| (*position, violation.rule.name));
     assert_eq!(first, Some((1_999, "commit-never-falls")));
     for position in [1_999, 0, 63, 64, 1_234] {
         let moment = run.at(position).expect("the line exists");
@@ -49,7 +49,7 @@ fn every_exercise_has_a_violation_and_exactly_one_correct_choice() {
     for entry in fs::read_dir(folder).expect("the directory exists") {
         let path = entry.expect("the input is readable").path();
         let run = ObservedRun::of(&fs::read_to_string(&path).expect("the input is readable"));
-        let (position, violation) = run.breaches().first().expect("the trace has a violation");
+        let (position, violation) = run.violations().first().expect("the trace has a violation");
         assert!(*position > 0, "{}", path.display());
         let choices = run.rules_to_choose_from(4);
         let right = choices.iter().filter(|rule| rule.name == violation.rule.name);
@@ -107,12 +107,12 @@ fn serialized_pieces_add_up_to_the_same_run() {
     let mut reading = TraceReading::new(TraceReader::default(), &mut source);
     while let Some(piece) = reading.next_piece(&|| true) {
         assert!(!run.progress().is_over);
-        run.add(TracePiece::unpack(&piece.pack()).expect("the piece deserializes"));
+        run.add(TraceChunk::unpack(&piece.pack()).expect("the piece deserializes"));
         read.push(run.progress().bytes as usize);
     }
     assert!(read.len() > 5 && read.is_sorted() && read.ends_with(&[text.len()]), "{read:?}");
     assert_eq!(run.between(0..300), whole.between(0..300));
-    assert_eq!(run.breaches()[0].1.reason, whole.breaches()[0].1.reason);
+    assert_eq!(run.violations()[0].1.reason, whole.violations()[0].1.reason);
     assert_eq!(run.differences_from(&whole), []);
     let bytes = run.at(41).expect("the line exists").bytes;
     assert!(text[bytes.start as usize..bytes.end as usize].contains(r#""term":42,"#));
@@ -129,7 +129,7 @@ fn long_lines_take_little_memory() {
 fn all_violations_are_counted_and_the_first_of_each_rule_is_kept() {
     let early = "{\"server\":1,\"event\":\"apply\",\"commit\":1,\"applied\":2}\n".repeat(1_500);
     let run = ObservedRun::of(&(early + r#"{"server":1,"event":"state","commit":0}"#));
-    assert_eq!((run.progress().summary.breaches, run.breaches().len()), (1_501, 1_001));
+    assert_eq!((run.progress().summary.breaches, run.violations().len()), (1_501, 1_001));
 }
 
 #[test]

@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use cluster::{
-    ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, Node, OperatorEvent, ReadNews,
+    ClientEvent, Cluster, Command, Event, EventKind, NetworkEvent, Node, OperatorEvent, ReadEvent,
     ServerEvent,
 };
 use expect_test::expect;
 use observed::{
-    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place, TraceChecker, TraceOption, TraceOptions,
+    Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
+    ObservedRpc, ObservedState, TraceChecker, TraceOption, TraceOptions,
 };
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, BrokenRules, Effect, EntryId, Message, Payload, Role, ServerSet, Timer};
-use script::{Played, Runner};
+use script::{AppliedChange, Runner};
 use test_support::schedule::{
     RandomAction, Schedule, concurrent_reads, contested_elections, leader_churn,
 };
@@ -72,13 +72,13 @@ fn observations(cluster: &Cluster, events: &[Event]) -> Vec<Observation> {
             }
             _ => None,
         },
-        EventKind::Client(ClientEvent::Read(read, server, ReadNews::Asked)) => {
+        EventKind::Client(ClientEvent::Read(read, server, ReadEvent::Asked)) => {
             Some((*server, ObservedEvent::Asked(read.to_string())))
         }
         EventKind::Client(ClientEvent::Read(
             read,
             server,
-            ReadNews::Answered(_) | ReadNews::Stale(_),
+            ReadEvent::Answered(_) | ReadEvent::Stale(_),
         )) => answered(*server, read.to_string()),
         EventKind::Client(ClientEvent::Answered(server, _)) => answered(*server, String::new()),
         _ => None,
@@ -119,7 +119,7 @@ fn state(node: &Node) -> ObservedState {
 }
 
 fn message(message: &Message) -> Option<(u64, ObservedRpc)> {
-    let entry = |id: EntryId| Place { term: id.term, index: id.index };
+    let entry = |id: EntryId| ObservedEntryId { term: id.term, index: id.index };
     let rpc = match message {
         Message::RequestVote(it) => ObservedRpc::RequestVote { last: Some(entry(it.last)) },
         Message::RequestVoteReply(it) => ObservedRpc::RequestVoteReply { granted: it.granted },
@@ -223,18 +223,18 @@ fn first_violation_in_script(name: &str) -> Option<String> {
         };
         let mut events = Vec::new();
         match played {
-            Played::Fresh(settings, commands) => {
+            AppliedChange::Fresh(settings, commands) => {
                 (cluster, checker) = (Cluster::new(settings).ok()?, TraceChecker::default());
                 commands.iter().try_for_each(|command| cluster.apply(command, &mut events)).ok()?;
             }
-            Played::Command(Command::Run(until)) => {
+            AppliedChange::Command(Command::Run(until)) => {
                 RandomAction::Run(until - cluster.now()).apply(
                     &mut cluster,
                     &mut events,
                     &mut observe,
                 );
             }
-            Played::Command(command) => {
+            AppliedChange::Command(command) => {
                 cluster.apply(&command, &mut events).ok()?;
                 observe(&cluster, &events);
             }

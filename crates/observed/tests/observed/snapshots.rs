@@ -101,8 +101,8 @@ fn the_viewer_keeps_the_section_of_a_snapshot_violation() {
         observed::TraceReading::new(TraceReader::default(), &mut bytes).next_piece(&|| false);
     let mut run = ObservedRun::default();
     run.add(
-        piece.and_then(|it| observed::TracePiece::unpack(&it.pack())).expect("there is a piece"),
+        piece.and_then(|it| observed::TraceChunk::unpack(&it.pack())).expect("there is a piece"),
     );
-    let rule = run.breaches()[0].1.rule;
+    let rule = run.violations()[0].1.rule;
     assert_eq!((rule.name, rule.section, rule.lesson), ("append-entries", "§7", "snapshots"));
 }

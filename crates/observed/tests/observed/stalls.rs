@@ -5,7 +5,7 @@ use observed::ObservedRun;
 
 fn stalls(trace: &str) -> Vec<String> {
     let run = ObservedRun::of(trace);
-    assert!(run.breaches().is_empty(), "{:?}", run.breaches());
+    assert!(run.violations().is_empty(), "{:?}", run.violations());
     run.report().warnings.iter().map(|warning| warning.kind.clone()).collect()
 }
 

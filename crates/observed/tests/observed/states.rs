@@ -17,7 +17,7 @@ fn run(is_complete: bool, lines: &[&str]) -> ObservedRun {
 
 fn violation_messages(is_complete: bool, lines: &[&str]) -> Vec<String> {
     let (run, texts) = (run(is_complete, lines), Texts::english());
-    run.breaches().iter().map(|(_, it)| format!("{}: {}", it.line, it.sentence(&texts))).collect()
+    run.violations().iter().map(|(_, it)| format!("{}: {}", it.line, it.sentence(&texts))).collect()
 }
 
 /// Returns a line that receives the entry after `prev` and reports no state.

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use cluster::{ClientEvent, Event, EventKind, ReadNews};
+use cluster::{ClientEvent, Event, EventKind, ReadEvent};
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 
 /// The sequential specification: a list of values that can be appended to and read.
@@ -68,13 +68,13 @@ impl History {
                 EventKind::Client(ClientEvent::Answered(_, value)) => {
                     self.record_response(&value.to_string(), Response::Done)
                 }
-                EventKind::Client(ClientEvent::Read(id, _, ReadNews::Asked)) => {
+                EventKind::Client(ClientEvent::Read(id, _, ReadEvent::Asked)) => {
                     self.record_invocation(format!("read {id}"), Operation::Read)
                 }
                 EventKind::Client(ClientEvent::Read(
                     id,
                     _,
-                    ReadNews::Answered(text) | ReadNews::Stale(text),
+                    ReadEvent::Answered(text) | ReadEvent::Stale(text),
                 )) => {
                     self.record_response(&format!("read {id}"), Response::Contents(text.clone()));
                 }

@@ -5,8 +5,8 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use observed::{
-    Observation, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState, Place, TraceChecker, TraceOptions,
+    Observation, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
+    ObservedRpc, ObservedState, TraceChecker, TraceOptions,
 };
 use proptest::prelude::*;
 use test_support::cases::cases;
@@ -131,7 +131,7 @@ impl Node for Recorded {
 }
 
 fn observed_message(message: &Message) -> ObservedMessage {
-    let entry = Some(Place { term: message.log_term, index: message.index });
+    let entry = Some(ObservedEntryId { term: message.log_term, index: message.index });
     let rpc = match message.get_msg_type() {
         MessageType::MsgRequestVote => ObservedRpc::RequestVote { last: entry },
         MessageType::MsgRequestVoteResponse => {

@@ -182,7 +182,7 @@ impl Server {
         };
         let tally = if granted { &mut candidate.votes } else { &mut candidate.refusals };
         tally.insert(voter);
-        if candidate.silent(peers).is_empty() {
+        if candidate.pending_voters(peers).is_empty() {
             candidate.retry_at = None;
         }
         if !granted {
@@ -262,12 +262,12 @@ impl Server {
         match &mut self.volatile.role {
             Role::Candidate(candidate) => {
                 candidate.retry_at = Some(retry_at);
-                let (unanswered, forced) = (candidate.silent(peers), candidate.forced);
+                let (unanswered, forced) = (candidate.pending_voters(peers), candidate.forced);
                 self.request_votes(step, Rule::Retry, unanswered, forced);
             }
             Role::PreCandidate(candidate) => {
                 candidate.retry_at = Some(retry_at);
-                let unanswered = candidate.silent(peers);
+                let unanswered = candidate.pending_voters(peers);
                 self.request_pre_votes(step, Rule::Retry, unanswered);
             }
             Role::Follower { .. } | Role::Leader(_) => {}

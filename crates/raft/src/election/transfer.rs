@@ -14,10 +14,12 @@ pub enum TransferRefusal {
     /// The server is not the leader.
     NotLeader,
     /// The target is the leader itself.
+    #[doc(alias = "ToSelf")]
     ToItself,
     /// The target is not a voter, or will not be one after the current membership change.
     NotAVoter(ServerId),
     /// A transfer to the given server is already in progress.
+    #[doc(alias = "InProgress")]
     UnderWay(ServerId),
 }
 

@@ -47,13 +47,6 @@ impl BackUpHint {
             }
         }
     }
-
-    /// The former name of [`BackUpHint::next_index_to_try`].
-    #[deprecated(note = "renamed to `next_index_to_try`")]
-    #[must_use]
-    pub fn pass_over(self, log: &Log, rejected_index: Index) -> Index {
-        self.next_index_to_try(log, rejected_index)
-    }
 }
 
 /// Counts the rejections that a leader receives while it backs up from `next_index` to a point

@@ -28,13 +28,6 @@ impl Log {
         Self { start, entries: entries.into_iter().collect() }
     }
 
-    /// The former name of [`Log::after`].
-    #[deprecated(note = "use `after`")]
-    #[must_use]
-    pub fn behind(start: EntryId, entries: impl IntoIterator<Item = Entry>) -> Self {
-        Self::after(start, entries)
-    }
-
     /// Returns the last compacted entry, or `0@0` if nothing has been compacted.
     #[must_use]
     pub fn start(&self) -> EntryId {

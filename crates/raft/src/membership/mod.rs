@@ -39,6 +39,7 @@ pub enum ChangeRefusal {
     /// Another change is in progress, and the given configuration is not committed yet.
     NotCommitted(Configuration),
     /// The leader is transferring leadership and cannot append entries (dissertation §3.10).
+    #[doc(alias = "TransferInProgress")]
     HandingOver(ServerId),
     /// The change affects several servers, but single-server changes are on (dissertation §4.1).
     SeveralServers(ServerSet),
@@ -46,10 +47,13 @@ pub enum ChangeRefusal {
     /// change.
     NothingCommitted(Term),
     /// The server cannot be added as a learner because it is a voter. It has to be demoted instead.
+    #[doc(alias = "AlreadyVoter")]
     Votes(ServerId),
     /// The server cannot be demoted because it is not a voter.
+    #[doc(alias = "NotVoter")]
     HasNoVote(ServerId),
     /// The server is not a learner.
+    #[doc(alias = "NotLearner")]
     IsNoLearner(ServerId),
 }
 
@@ -303,13 +307,6 @@ impl Server {
     pub fn never_campaigns(&self) -> bool {
         let is_learner = self.configuration.learners().contains(self.id);
         (is_learner || self.configuration.voters().is_empty()) && !self.may_campaign()
-    }
-
-    /// The former name of [`Server::never_campaigns`].
-    #[deprecated(note = "renamed to `never_campaigns`")]
-    #[must_use]
-    pub fn never_stands(&self) -> bool {
-        self.never_campaigns()
     }
 
     /// Returns the servers that a leader replicates to: the other voters, the learners, and new

@@ -69,7 +69,8 @@ impl Server {
         &mut self,
         step: &mut Step<'_>,
         leader: ServerId,
-        (term, id): (Term, u64),
+        term: Term,
+        id: u64,
         index: Index,
     ) {
         let ours = self.persistent.current_term;

@@ -152,7 +152,7 @@ impl Server {
         reply @ ReadIndexReply { term, round, commit }: ReadIndexReply,
     ) {
         if let Some(index) = commit {
-            return self.record_read_index(step, follower, (term, round), index);
+            return self.record_read_index(step, follower, term, round, index);
         }
         let kind = MessageKind::ReadIndexReply;
         if let Some(reason) = self.reason_to_ignore_reply(follower, &reply.into()) {

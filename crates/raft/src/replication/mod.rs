@@ -7,7 +7,7 @@ use crate::event::{Effect, Reason, Rule};
 use crate::log::{BackUpHint, Entry, Payload};
 use crate::message::{AppendEntries, AppendEntriesReply, MessageKind};
 use crate::server::{Server, Step};
-use crate::state::{Leader, Progress, Role, Written};
+use crate::state::{DurablePoint, Leader, Progress, Role};
 use crate::types::{EntryId, Index, MAX_SERVERS, ServerId, ServerSet, Value};
 
 impl Server {
@@ -163,8 +163,9 @@ impl Server {
             return;
         };
         let progress = &mut leader.progress[follower.slot()];
-        let wanted = (progress.next_index, self.config.max_entries);
-        let Some((prev, entries)) = self.pinned.batch(&self.persistent.log, follower, wanted)
+        let (next_index, limit) = (progress.next_index, self.config.max_entries);
+        let Some((prev, entries)) =
+            self.pinned.batch(&self.persistent.log, follower, next_index, limit)
         else {
             return self.send_snapshot_chunk(step, rule, follower);
         };
@@ -186,7 +187,7 @@ impl Server {
         let ours = self.persistent.current_term;
         if term < ours {
             let reason = Reason::StaleTerm { theirs: term, ours };
-            return self.reject_entries(step, Rule::StaleTerm, leader, (0, reason));
+            return self.reject_entries(step, Rule::StaleTerm, leader, 0, reason);
         }
         if self.is_leader() {
             let kind = MessageKind::AppendEntries;
@@ -194,7 +195,7 @@ impl Server {
         }
         self.recognize_leader(step, leader);
         if let Some(reason) = self.check_consistency(prev) {
-            return self.reject_entries(step, Rule::ConsistencyCheck, leader, (prev.index, reason));
+            return self.reject_entries(step, Rule::ConsistencyCheck, leader, prev.index, reason);
         }
         self.store_entries(step, prev.index, entries);
         let match_index = prev.index + entries.len() as Index;
@@ -247,7 +248,8 @@ impl Server {
         step: &mut Step<'_>,
         rule: Rule,
         leader: ServerId,
-        (prev_index, reason): (Index, Reason),
+        prev_index: Index,
+        reason: Reason,
     ) {
         let kind = MessageKind::AppendEntries;
         step.emit(rule, Effect::Refused { from: leader, kind, reason });
@@ -440,7 +442,7 @@ impl Server {
     /// while it is still writing them to disk, but its own copy does not count toward a majority
     /// until the write is durable. Likewise, a candidate cannot win until its own vote is durable.
     /// If that took longer than its election timeout, the timer starts over.
-    pub(crate) fn handle_written(&mut self, step: &mut Step<'_>, written: Written) {
+    pub(crate) fn handle_written(&mut self, step: &mut Step<'_>, written: DurablePoint) {
         let timer = self.volatile.role.election_timer();
         let was_held_up =
             self.is_writing_own_vote() && timer.is_some_and(|it| it.ends_at <= step.now);

@@ -8,7 +8,7 @@
 use crate::event::{Effect, Reason, Rule};
 use crate::message::{AppendEntries, MessageKind};
 use crate::server::{Server, Step};
-use crate::state::{EntriesUnderWay, Leader, Progress};
+use crate::state::{Inflight, Leader, Progress};
 use crate::types::{Index, Micros, ServerId};
 
 impl Leader {
@@ -107,15 +107,15 @@ impl Server {
             return false;
         };
         let progress = &mut leader.progress[follower.slot()];
-        let wanted = (progress.next_index, self.config.max_entries);
-        let batch = self.pinned.batch(&self.persistent.log, follower, wanted);
+        let (next_index, limit) = (progress.next_index, self.config.max_entries);
+        let batch = self.pinned.batch(&self.persistent.log, follower, next_index, limit);
         let Some((prev, entries)) = batch.filter(|(_, entries)| !entries.is_empty()) else {
             return false;
         };
         let last = prev.index + entries.len() as Index;
         progress.next_index = last + 1;
         progress.retry_at.get_or_insert(step.now + self.config.retry_us);
-        leader.under_way.push(EntriesUnderWay { follower, prev: prev.index, last });
+        leader.under_way.push(Inflight { follower, prev: prev.index, last });
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
         self.send(step, rule, follower, AppendEntries { term, prev, entries, commit }, None);
         true
@@ -157,9 +157,8 @@ impl Server {
             leader.fall_back(follower);
             return false;
         }
-        let is_rejected = |request: &EntriesUnderWay| {
-            request.follower == follower && request.prev == rejected_index
-        };
+        let is_rejected =
+            |request: &Inflight| request.follower == follower && request.prev == rejected_index;
         let obsolete = if rejected_index <= match_index {
             Some(Reason::AlreadyMatched(match_index))
         } else {

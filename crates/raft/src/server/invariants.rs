@@ -6,18 +6,13 @@
 
 use std::fmt;
 
-use rand_pcg::Pcg32;
-
-use crate::config::Config;
-use crate::pinned::PinnedSnapshots;
-use crate::quorum::Configuration;
 use crate::server::Server;
-use crate::state::{Candidate, CatchUpRound, Leader, Persistent, Role, Volatile, Written};
+use crate::state::{Candidate, Leader, Persistent, Role, Volatile};
 use crate::types::{EntryId, Index, MAX_SERVERS, ServerId, ServerSet};
 
 /// A violated server invariant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Unsound {
+pub enum InvariantViolation {
     /// `last_applied` exceeds `commit_index`.
     Applied {
         /// `last_applied`.
@@ -50,10 +45,11 @@ pub enum Unsound {
         end: Index,
     },
     /// The state refers to a server that does not exist.
+    #[doc(alias = "UnknownServer")]
     Stranger(ServerId),
 }
 
-impl fmt::Display for Unsound {
+impl fmt::Display for InvariantViolation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Applied { applied, commit } => {
@@ -79,55 +75,9 @@ impl fmt::Display for Unsound {
     }
 }
 
-impl std::error::Error for Unsound {}
+impl std::error::Error for InvariantViolation {}
 
 impl Server {
-    /// Reconstructs a running server from its persistent and volatile state. `servers` is the set
-    /// of all existing servers, and `random` generates future election timeouts.
-    ///
-    /// That state omits some of a leader's bookkeeping. A leader starts a new round for any servers
-    /// that are catching up. Without check quorum, it also assumes that every server replied to its
-    /// last heartbeat.
-    ///
-    /// # Errors
-    /// Fails if the state violates an invariant or refers to a server outside `servers`.
-    pub fn resume(
-        (id, servers): (ServerId, ServerSet),
-        first_members: ServerSet,
-        config: Config,
-        (persistent, volatile): (Persistent, Volatile),
-        random: Pcg32,
-    ) -> Result<Self, Unsound> {
-        persistent.check(first_members, servers)?;
-        let mut server = Self {
-            id,
-            first_members,
-            configuration: Configuration::default(),
-            configuration_index: 0,
-            config,
-            random,
-            persistent,
-            volatile,
-            written: Written::EVERYTHING,
-            pinned: PinnedSnapshots::default(),
-            replied_at: [0; MAX_SERVERS],
-            round: CatchUpRound::default(),
-            last_outdated_round: 0,
-            next_timer: None,
-        };
-        server.find_configuration();
-        if let Some(leader) = server.volatile.role.as_leader() {
-            let sent_at = leader.heartbeat_at.saturating_sub(config.heartbeat_us);
-            let learners = leader.catch_up.map_or_else(ServerSet::default, |it| it.learners);
-            server.replied_at = leader.quorum_watch.map_or([sent_at; _], |it| it.answered_at);
-            server.round = server.first_round(sent_at, learners);
-        }
-        server.next_timer = server.find_next_timer();
-        server.check_invariants()?;
-        server.volatile.check_servers(servers)?;
-        Ok(server)
-    }
-
     /// Panics if an invariant is violated. Does nothing without debug assertions.
     pub(crate) fn debug_assert_invariants(&self) {
         if cfg!(debug_assertions)
@@ -137,15 +87,15 @@ impl Server {
         }
     }
 
-    fn check_invariants(&self) -> Result<(), Unsound> {
+    pub(super) fn check_invariants(&self) -> Result<(), InvariantViolation> {
         let (persistent, volatile) = (&self.persistent, &self.volatile);
         let (applied, commit) = (volatile.last_applied, volatile.commit_index);
         let start = persistent.log.start();
-        ensure(applied <= commit, Unsound::Applied { applied, commit })?;
-        ensure(start.index <= applied, Unsound::SnapshotNotApplied(start))?;
+        ensure(applied <= commit, InvariantViolation::Applied { applied, commit })?;
+        ensure(start.index <= applied, InvariantViolation::SnapshotNotApplied(start))?;
         persistent.check_snapshot()?;
         if let Some(timer) = volatile.role.election_timer() {
-            ensure(timer.started_at <= timer.ends_at, Unsound::Timer)?;
+            ensure(timer.started_at <= timer.ends_at, InvariantViolation::Timer)?;
         }
         match &volatile.role {
             Role::Follower { .. } => Ok(()),
@@ -157,19 +107,19 @@ impl Server {
     }
 
     /// Checks that a candidate has voted for itself (§5.2).
-    fn check_campaign(&self, candidate: &Candidate) -> Result<(), Unsound> {
-        ensure(candidate.votes.contains(self.id), Unsound::OwnVote)
+    fn check_campaign(&self, candidate: &Candidate) -> Result<(), InvariantViolation> {
+        ensure(candidate.votes.contains(self.id), InvariantViolation::OwnVote)
     }
 
     /// Checks `match_index < next_index <= last_index + 1` for each follower (§5.3).
-    fn check_leadership(&self, leader: &Leader) -> Result<(), Unsound> {
-        ensure(leader.votes.contains(self.id), Unsound::OwnVote)?;
-        ensure(leader.progress.len() == MAX_SERVERS, Unsound::Progress)?;
+    fn check_leadership(&self, leader: &Leader) -> Result<(), InvariantViolation> {
+        ensure(leader.votes.contains(self.id), InvariantViolation::OwnVote)?;
+        ensure(leader.progress.len() == MAX_SERVERS, InvariantViolation::Progress)?;
         let end = self.persistent.log.last_index() + 1;
         leader.progress.iter().try_for_each(|progress| {
             let (next, matched) = (progress.next_index, progress.match_index);
-            ensure(matched < next, Unsound::Match { matched, next })?;
-            ensure(next <= end, Unsound::Next { next, end })
+            ensure(matched < next, InvariantViolation::Match { matched, next })?;
+            ensure(next <= end, InvariantViolation::Next { next, end })
         })
     }
 }
@@ -179,7 +129,11 @@ impl Persistent {
     ///
     /// # Errors
     /// Returns the first violated invariant.
-    pub fn check(&self, first_members: ServerSet, servers: ServerSet) -> Result<(), Unsound> {
+    pub fn check(
+        &self,
+        first_members: ServerSet,
+        servers: ServerSet,
+    ) -> Result<(), InvariantViolation> {
         self.check_snapshot()?;
         let in_log = self.log.entries().filter_map(|entry| entry.payload.members());
         let in_snapshot = self.snapshot.as_ref().map(|snapshot| snapshot.configuration);
@@ -189,15 +143,15 @@ impl Persistent {
     }
 
     /// Checks that the log begins where the snapshot ends (§7).
-    fn check_snapshot(&self) -> Result<(), Unsound> {
+    fn check_snapshot(&self) -> Result<(), InvariantViolation> {
         let start = self.log.start();
         let end = self.snapshot.as_ref().map_or_else(Default::default, |snapshot| snapshot.last);
-        ensure(end == start, Unsound::SnapshotEnd(start))
+        ensure(end == start, InvariantViolation::SnapshotEnd(start))
     }
 }
 
 impl Volatile {
-    fn check_servers(&self, servers: ServerSet) -> Result<(), Unsound> {
+    pub(super) fn check_servers(&self, servers: ServerSet) -> Result<(), InvariantViolation> {
         let referenced = match &self.role {
             Role::Follower { leader, .. } => leader.iter().copied().collect(),
             Role::PreCandidate(candidate) | Role::Candidate(candidate) => {
@@ -215,11 +169,15 @@ impl Volatile {
     }
 }
 
-fn check_known(referenced: ServerSet, servers: ServerSet) -> Result<(), Unsound> {
-    referenced.difference(servers).iter().next().map_or(Ok(()), |it| Err(Unsound::Stranger(it)))
+fn check_known(referenced: ServerSet, servers: ServerSet) -> Result<(), InvariantViolation> {
+    referenced
+        .difference(servers)
+        .iter()
+        .next()
+        .map_or(Ok(()), |it| Err(InvariantViolation::Stranger(it)))
 }
 
-fn ensure(holds: bool, error: Unsound) -> Result<(), Unsound> {
+fn ensure(holds: bool, error: InvariantViolation) -> Result<(), InvariantViolation> {
     if holds { Ok(()) } else { Err(error) }
 }
 

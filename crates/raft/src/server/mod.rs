@@ -3,7 +3,7 @@
 mod invariants;
 mod reply;
 
-pub use invariants::Unsound;
+pub use invariants::InvariantViolation;
 
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
@@ -15,7 +15,7 @@ use crate::log::{Entry, Payload};
 use crate::message::{Message, MessageKind};
 use crate::pinned::PinnedSnapshots;
 use crate::quorum::{Configuration, LearnerChange};
-use crate::state::{CatchUpRound, Countdown, Lease, Persistent, Role, Volatile, Written};
+use crate::state::{CatchUpRound, Countdown, DurablePoint, Lease, Persistent, Role, Volatile};
 use crate::state_machine::{ClientSession, StateMachine};
 use crate::types::{EntryId, Index, MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
 
@@ -25,7 +25,7 @@ use crate::types::{EntryId, Index, MAX_SERVERS, Micros, ServerId, ServerSet, Ter
 /// [`Server::step`] runs the protocol and is the only method that produces events. A simulator can
 /// also adjust a server with [`reconfigure`](Self::reconfigure),
 /// [`set_election_timer`](Self::set_election_timer), [`set_written`](Self::set_written) and
-/// [`doubt`](Self::doubt).
+/// [`mark_log_lost`](Self::doubt).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Server {
     pub(crate) id: ServerId,
@@ -39,7 +39,7 @@ pub struct Server {
     pub(crate) random: Pcg32,
     pub(crate) persistent: Persistent,
     pub(crate) volatile: Volatile,
-    pub(crate) written: Written,
+    pub(crate) written: DurablePoint,
     /// Older snapshots and compacted entries that a leader retains for followers that are catching
     /// up. Empty in other roles.
     pub(crate) pinned: PinnedSnapshots,
@@ -79,6 +79,7 @@ pub enum Input<'a> {
     /// A client reads the state machine (§8). The ID is echoed in the resulting events.
     Read(u64),
     /// Like `Read`, but a follower serves the read instead of redirecting it (dissertation §6.4).
+    #[doc(alias = "FollowerRead")]
     ReadHere(u64),
     /// An operator asks the leader to change the voters to this set (§6).
     ChangeMembers(ServerSet),
@@ -90,7 +91,7 @@ pub enum Input<'a> {
     Transfer(ServerId),
     /// The disk reports the term and index that are now durable. The server assumes that nothing
     /// newer is durable until the disk reports again.
-    Written(Written),
+    Written(DurablePoint),
 }
 
 /// A server's timers.
@@ -169,7 +170,7 @@ impl Server {
                     election_timer: Countdown { started_at: now, ends_at: now },
                 },
             },
-            written: Written::EVERYTHING,
+            written: DurablePoint::EVERYTHING,
             pinned: PinnedSnapshots::default(),
             replied_at: [0; MAX_SERVERS],
             round: CatchUpRound::default(),
@@ -181,6 +182,52 @@ impl Server {
         server.volatile.role = Role::Follower { leader: None, election_timer };
         server.next_timer = server.find_next_timer();
         server
+    }
+
+    /// Reconstructs a running server from its persistent and volatile state. `servers` is the set
+    /// of all existing servers, and `random` generates future election timeouts.
+    ///
+    /// That state omits some of a leader's bookkeeping. A leader starts a new round for any servers
+    /// that are catching up. Without check quorum, it also assumes that every server replied to its
+    /// last heartbeat.
+    ///
+    /// # Errors
+    /// Fails if the state violates an invariant or refers to a server outside `servers`.
+    pub fn resume(
+        (id, servers): (ServerId, ServerSet),
+        first_members: ServerSet,
+        config: Config,
+        (persistent, volatile): (Persistent, Volatile),
+        random: Pcg32,
+    ) -> Result<Self, InvariantViolation> {
+        persistent.check(first_members, servers)?;
+        let mut server = Self {
+            id,
+            first_members,
+            configuration: Configuration::default(),
+            configuration_index: 0,
+            config,
+            random,
+            persistent,
+            volatile,
+            written: DurablePoint::EVERYTHING,
+            pinned: PinnedSnapshots::default(),
+            replied_at: [0; MAX_SERVERS],
+            round: CatchUpRound::default(),
+            last_outdated_round: 0,
+            next_timer: None,
+        };
+        server.find_configuration();
+        if let Some(leader) = server.volatile.role.as_leader() {
+            let sent_at = leader.heartbeat_at.saturating_sub(config.heartbeat_us);
+            let learners = leader.catch_up.map_or_else(ServerSet::default, |it| it.learners);
+            server.replied_at = leader.quorum_watch.map_or([sent_at; _], |it| it.answered_at);
+            server.round = server.first_round(sent_at, learners);
+        }
+        server.next_timer = server.find_next_timer();
+        server.check_invariants()?;
+        server.volatile.check_servers(servers)?;
+        Ok(server)
     }
 
     /// Processes one input at time `now` and appends the resulting events to `events`.
@@ -265,7 +312,7 @@ impl Server {
     /// Sets the durable term and index. Use this only when no write is pending. A completed write
     /// must be reported with [`Input::Written`], which can also trigger a commit or an election
     /// win.
-    pub fn set_written(&mut self, written: Written) {
+    pub fn set_written(&mut self, written: DurablePoint) {
         self.written = written;
         self.next_timer = self.find_next_timer();
     }
@@ -274,7 +321,7 @@ impl Server {
     /// leader assumes that a rejection at the follower's `matchIndex` is a delayed reply and
     /// ignores it. After this call, it acts on such a rejection. Has no effect unless this server
     /// is a leader.
-    pub fn doubt(&mut self, follower: ServerId) {
+    pub fn mark_log_lost(&mut self, follower: ServerId) {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
             leader.progress[follower.slot()].doubted = true;
         }

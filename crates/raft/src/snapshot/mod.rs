@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::event::{Effect, Reason, Rule};
 use crate::message::{InstallSnapshot, InstallSnapshotReply, MessageKind};
 use crate::server::{Server, Step};
-use crate::state::{Incoming, Snapshot};
+use crate::state::{PartialSnapshot, Snapshot};
 use crate::types::{EntryId, Index, ServerId};
 
 impl Server {
@@ -100,7 +100,7 @@ impl Server {
     ) -> Result<u64, Reason> {
         let incoming = &mut self.volatile.incoming;
         if offset == 0 && incoming.as_ref().is_none_or(|it| it.last != last) {
-            *incoming = Some(Incoming { last, values: Vec::new() });
+            *incoming = Some(PartialSnapshot { last, values: Vec::new() });
         }
         let Some(incoming) = incoming.as_mut().filter(|it| it.last == last) else {
             return Err(Reason::ChunkMissing { received: 0 });
@@ -131,7 +131,7 @@ impl Server {
         step: &mut Step<'_>,
         &InstallSnapshot { last, configuration, ref chunk, .. }: &InstallSnapshot,
     ) {
-        let Some(Incoming { values, .. }) = self.volatile.incoming.take() else {
+        let Some(PartialSnapshot { values, .. }) = self.volatile.incoming.take() else {
             return;
         };
         // The last chunk carries the client sessions.

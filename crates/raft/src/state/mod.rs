@@ -40,7 +40,7 @@ impl Persistent {
 /// The term and log index up to which a server's state is durable. A server does not count its own
 /// vote or entries toward a quorum until they are durable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Written {
+pub struct DurablePoint {
     /// The latest term for which `currentTerm` and `votedFor` are durable.
     pub term: Term,
     /// The last durable log index. Only a leader uses it. When a server is elected, its entire log
@@ -48,7 +48,7 @@ pub struct Written {
     pub index: Index,
 }
 
-impl Written {
+impl DurablePoint {
     /// Marks all state as durable, for callers that persist synchronously. This is the default.
     pub const EVERYTHING: Self = Self { term: Term::MAX, index: Index::MAX };
 }
@@ -78,7 +78,7 @@ pub struct Volatile {
     /// `None`, unless the server still has to honor a lease (§6).
     pub leader_contact_at: Option<Micros>,
     /// The partially received snapshot (§7).
-    pub incoming: Option<Incoming>,
+    pub incoming: Option<PartialSnapshot>,
     /// The pending reads that this server is serving as a follower (dissertation §6.4). Empty in
     /// other roles.
     pub reads: Vec<FollowerRead>,
@@ -108,7 +108,7 @@ pub enum Role {
 
 /// A partially received snapshot.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Incoming {
+pub struct PartialSnapshot {
     /// The last entry that the snapshot covers.
     pub last: EntryId,
     /// The values received so far.
@@ -121,6 +121,7 @@ pub struct Candidate {
     /// The servers that voted for the candidate, including the candidate itself.
     pub votes: ServerSet,
     /// The servers that refused to vote for the candidate.
+    #[doc(alias = "rejections")]
     pub refusals: ServerSet,
     /// The timer that starts a new election when it expires.
     pub election_timer: Countdown,
@@ -140,7 +141,8 @@ pub struct Leader {
     /// unused.
     pub progress: ArrayVec<Progress, MAX_SERVERS>,
     /// The pipelined requests in flight (dissertation §10.2.2). Empty without pipelining.
-    pub under_way: Vec<EntriesUnderWay>,
+    #[doc(alias = "inflights")]
+    pub under_way: Vec<Inflight>,
     /// The time of the next heartbeat.
     pub heartbeat_at: Micros,
     /// The membership change that is waiting for new servers to catch up (§6).
@@ -168,6 +170,7 @@ pub enum Lease {
     Since(Micros),
     /// The leader has given up its lease for the rest of its term, because it has sent `TimeoutNow`
     /// and cannot know when the recipient will start an election.
+    #[doc(alias = "Released")]
     GivenUp,
 }
 
@@ -209,9 +212,11 @@ pub struct Transfer {
 pub struct QuorumWatch {
     /// The time of each server's last reply, indexed by [`ServerId::slot`]. For a server that has
     /// not replied yet, this is the time at which tracking started.
+    #[doc(alias = "replied_at")]
     pub answered_at: [Micros; MAX_SERVERS],
     /// The time of the next check. At that time, the leader steps down unless a majority has
     /// replied within the maximum election timeout.
+    #[doc(alias = "check_at")]
     pub looks_at: Micros,
 }
 
@@ -224,6 +229,7 @@ pub struct FollowerRead {
     /// until the leader has replied.
     pub index: Option<Index>,
     /// The time at which the follower last asked the leader for the read index.
+    #[doc(alias = "requested_at")]
     pub asked_at: Micros,
 }
 
@@ -240,6 +246,7 @@ pub struct PendingRead {
     /// The earliest `ReadIndex` round that can confirm this read, or 0 if none has started.
     pub round: u64,
     /// The time at which `round` started.
+    #[doc(alias = "started_at")]
     pub asked_at: Micros,
     /// The servers that have confirmed that this server is still the leader, including the leader
     /// itself.
@@ -248,7 +255,7 @@ pub struct PendingRead {
 
 /// A pipelined `AppendEntries` request that has not been acknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct EntriesUnderWay {
+pub struct Inflight {
     /// The receiver.
     pub follower: ServerId,
     /// The request's `prevLogIndex`.
@@ -273,6 +280,7 @@ pub struct Progress {
     pub snapshot: Option<(EntryId, u64)>,
     /// Whether the follower is known to have lost entries that it had acknowledged. If so, a
     /// rejection at `match_index` may be genuine rather than a delayed reply.
+    #[doc(alias = "log_lost")]
     pub doubted: bool,
 }
 
@@ -297,7 +305,7 @@ impl QuorumWatch {
 impl Candidate {
     /// Returns the peers that have not replied.
     #[must_use]
-    pub fn silent(&self, peers: ServerSet) -> ServerSet {
+    pub fn pending_voters(&self, peers: ServerSet) -> ServerSet {
         let answered = |peer| self.votes.contains(peer) || self.refusals.contains(peer);
         peers.iter().filter(|&peer| !answered(peer)).collect()
     }

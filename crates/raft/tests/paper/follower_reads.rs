@@ -1,6 +1,6 @@
 //! Dissertation §6.4: follower reads.
 
-use cluster::{ClientEvent, Command, EventKind, ReadNews};
+use cluster::{ClientEvent, Command, EventKind, ReadEvent};
 use raft::{Effect, Input, Message, ReadIndex, ReadIndexReply, Timer};
 use test_support::harness::TestCluster;
 use test_support::single::TestServer;
@@ -125,7 +125,7 @@ fn a_new_candidate_abandons_its_reads() {
     sim.apply(Command::ReadHere(s(3)));
     sim.clear();
     let events = sim.apply(Command::Timeout(s(3)));
-    let unanswered = ClientEvent::Read(1, s(3), ReadNews::Unanswered);
+    let unanswered = ClientEvent::Read(1, s(3), ReadEvent::Unanswered);
     assert!(events.contains(&EventKind::Client(unanswered)), "{events:?}");
     assert_eq!(sim.cluster.clients().waiting(), 0);
 }

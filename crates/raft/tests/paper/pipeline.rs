@@ -84,7 +84,7 @@ fn a_follower_that_lost_its_log_receives_it_again() {
     requests(&mut leader, &["a", "b"]);
     leader.receive(2, accepted(1, 2));
     requests(&mut leader, &["c", "d"]);
-    leader.server.doubt(s(2));
+    leader.server.mark_log_lost(s(2));
     assert_eq!(to_s2(&leader.receive(2, rejected_at(1, 2))), [(1, 1)]);
     assert_eq!(to_s2(&leader.receive(2, rejected_at(1, 1))), [(0, 1)]);
     assert_eq!(leader.progress(2).1, 0);

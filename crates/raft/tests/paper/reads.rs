@@ -168,7 +168,7 @@ fn a_leader_in_the_minority_answers_no_read() {
     assert_eq!(sim.cluster.leaders().count(), 2);
     assert!(!events.iter().any(|kind| matches!(
         kind,
-        EventKind::Client(ClientEvent::Read(_, _, cluster::ReadNews::Answered(_)))
+        EventKind::Client(ClientEvent::Read(_, _, cluster::ReadEvent::Answered(_)))
     )));
     assert_eq!(sim.cluster.clients().waiting(), 1);
 }

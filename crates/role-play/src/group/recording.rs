@@ -1,6 +1,6 @@
 //! A cluster together with the commands that produced it.
 
-use cluster::history::{Act, Run};
+use cluster::history::{Run, TimedCommand};
 use cluster::{Cluster, Command, Event, Fate, Node, Settings};
 
 /// The number of commands after which a group's game is abandoned. A typical game takes about 100.
@@ -56,8 +56,11 @@ impl Recording {
     }
 
     pub(super) fn run(&self) -> Run {
-        let entry =
-            |(after, command): (u64, &Command)| Act { after, at: 0, command: command.clone() };
+        let entry = |(after, command): (u64, &Command)| TimedCommand {
+            after,
+            at: 0,
+            command: command.clone(),
+        };
         let entries = [(0, &Command::Hold)].into_iter().chain((0..).zip(&self.commands)).map(entry);
         let moments = self.commands.len() as u64;
         Run { settings: *self.cluster.settings(), start: None, acts: entries.collect(), moments }

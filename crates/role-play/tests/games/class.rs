@@ -3,7 +3,7 @@
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use role_play::{Game, Group, Move, Outcome, RolePlay, Round, Rules, Task};
-use room::{Journal, ParticipantId, Room, RoomAct, RoomEntry};
+use room::{Journal, ParticipantId, Room, RoomAction, RoomEntry};
 
 /// A simulated class in a room. Its moves pass through the room's journal, as they do in
 /// production.
@@ -28,7 +28,7 @@ impl Class {
 
     pub fn admit(&mut self) -> ParticipantId {
         let id = ParticipantId(self.room.came + 1);
-        self.post(Some(id), RoomAct::Come { name: String::new() });
+        self.post(Some(id), RoomAction::Come { name: String::new() });
         id
     }
 
@@ -44,7 +44,7 @@ impl Class {
         self.post(None, Move::Start { game, seed, players, uncorrected, rules });
     }
 
-    pub fn post(&mut self, by: Option<ParticipantId>, action: impl Into<RoomAct>) {
+    pub fn post(&mut self, by: Option<ParticipantId>, action: impl Into<RoomAction>) {
         let entry = RoomEntry { number: self.room.number + 1, at_ms: 0, by, act: action.into() };
         assert_eq!(self.room.check(by, &entry.act), Ok(()));
         self.journal.record(&self.room, &entry);

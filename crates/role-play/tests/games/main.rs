@@ -10,7 +10,7 @@ use role_play::results::{self, Subject, Tally};
 use role_play::{
     Choice, Fault, Game, Input, Move, Outcome, Question, RolePlay, Rules, Task, Topic,
 };
-use room::{ParticipantId, RoomAct};
+use room::{ParticipantId, RoomAction};
 
 use self::class::{Class, logs};
 
@@ -156,7 +156,7 @@ fn invalid_and_repeated_moves_change_nothing() {
     for forbidden in [Move::Stop, Move::Pause(true), Move::Away(task.player)] {
         class.post(player, forbidden);
     }
-    class.post(player, RoomAct::post("{".to_owned()));
+    class.post(player, RoomAction::post("{".to_owned()));
     class.post(None, Move::Fault { group: 7, fault: Fault::Crash(1) });
     class.post(None, Move::Fault { group: 0, fault: Fault::Crash(9) });
     class.post(
@@ -182,7 +182,7 @@ fn invalid_and_repeated_moves_change_nothing() {
 fn a_latecomer_gets_a_free_server_and_a_new_page_computes_the_same_state() {
     let mut class = Class::start(Game::Election, 2, 1, false);
     let late = ParticipantId(3);
-    class.post(Some(late), RoomAct::Come { name: String::new() });
+    class.post(Some(late), RoomAction::Come { name: String::new() });
     class.post(Some(late), Move::Join);
     assert_eq!(
         class.round().find_seat(late).map(|(_, seat)| seat.players.clone()),
@@ -201,7 +201,7 @@ fn the_ranking_uses_the_share_of_correct_answers() {
     for (id, right, answered) in answers {
         class.post(
             None,
-            RoomAct::Score((0..answered).map(|n| (ParticipantId(id), n < right)).collect()),
+            RoomAction::Score((0..answered).map(|n| (ParticipantId(id), n < right)).collect()),
         );
     }
     let ranking = results::ranking(&class.room, &class.play);
@@ -216,7 +216,7 @@ fn rank(answers: &[(u32, u32)]) -> Vec<(u32, Option<usize>)> {
     let mut class = Class::gather(answers.len() as u32, 1);
     for (id, &(right, answered)) in (1..).zip(answers) {
         let points = (0..answered).map(|n| (ParticipantId(id), n < right));
-        class.post(None, RoomAct::Score(points.collect()));
+        class.post(None, RoomAction::Score(points.collect()));
     }
     let ranking = results::ranking(&class.room, &class.play);
     assert!(ranking.iter().map(|it| it.rank).eq(1..=answers.len()));

@@ -2,7 +2,7 @@
 //! the same moves into the same state.
 
 use role_play::{Fault, Game, Move};
-use room::{ParticipantId, RoomAct};
+use room::{ParticipantId, RoomAction};
 
 use crate::class::Class;
 
@@ -17,7 +17,7 @@ fn fingerprint(game: Game, rules: &str) -> u64 {
         let players: Vec<u32> = (1..=count).collect();
         let fields = format!(r#""game":{game},"seed":{seed},"players":{players:?}"#);
         let start = format!(r#"{{"start":{{{fields},"uncorrected":{uncorrected}{rules}}}}}"#);
-        class.post(None, RoomAct::post(start));
+        class.post(None, RoomAction::post(start));
         for _ in 0..60 {
             disturb(&mut class);
             class.step(20);

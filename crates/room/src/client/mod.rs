@@ -5,18 +5,18 @@
 //! the simulation for everyone.
 //!
 //! This module does no I/O. The caller owns the socket, passes incoming messages to
-//! [`Client::hear`] and sends whatever [`Client::next_message`] returns.
+//! [`Client::handle`] and sends whatever [`Client::next_message`] returns.
 
 pub mod watchdog;
 
 use std::collections::VecDeque;
 
-use crate::model::action::{ParticipantId, RoomAct};
+use crate::model::action::{ParticipantId, RoomAction};
 use crate::model::journal::Journal;
 use crate::model::rejection::RoomRefusal;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
-use crate::protocol::{FromHost, FullSnapshot, HostTrouble, PROTOCOL, ToHost};
+use crate::protocol::{FromHost, FullSnapshot, HostError, PROTOCOL, ToHost};
 
 /// The maximum number of queued actions, so that a page does not flood the host after a long
 /// outage.
@@ -61,7 +61,7 @@ pub struct Client {
     /// The id of the last action that the host has accepted or rejected.
     last_id: u64,
     /// The queued actions. If `is_in_flight` is set, the first one is in flight.
-    queue: VecDeque<RoomAct>,
+    queue: VecDeque<RoomAction>,
     is_in_flight: bool,
     /// Whether the first action in the queue has ever been sent, even on an earlier connection.
     was_sent: bool,
@@ -71,13 +71,16 @@ pub struct Client {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reception {
     /// The room or the list of connected pages may have changed.
+    #[doc(alias = "Updated")]
     News,
     /// The host rejected an action. The fields are the action and the reason.
-    Refused(RoomAct, RoomRefusal),
+    #[doc(alias = "Rejected")]
+    Refused(RoomAction, RoomRefusal),
     /// A log entry is missing, so the page must reconnect.
     Gap,
     /// The host reported a fatal error and is closing the connection.
-    Trouble(HostTrouble),
+    #[doc(alias = "Error")]
+    Trouble(HostError),
 }
 
 impl Client {
@@ -153,14 +156,8 @@ impl Client {
         (self.is_admitted, self.is_in_flight) = (false, false);
     }
 
-    /// The former name of [`Client::mark_disconnected`].
-    #[deprecated(note = "use `mark_disconnected`")]
-    pub fn lose_line(&mut self) {
-        self.mark_disconnected();
-    }
-
     /// Queues an action. Returns `false` if the queue is full.
-    pub fn ask(&mut self, action: RoomAct) -> bool {
+    pub fn submit(&mut self, action: RoomAction) -> bool {
         let has_space = self.queue.len() < MAX_QUEUED;
         if has_space {
             self.queue.push_back(action);
@@ -178,7 +175,7 @@ impl Client {
         Some(ToHost::Do { id: self.last_id + 1, act: action })
     }
 
-    /// Parses and processes a message from the host. Unlike [`Client::hear`], this method also
+    /// Parses and processes a message from the host. Unlike [`Client::handle`], this method also
     /// accepts snapshots that include the journal. A page gets those if it connects with
     /// [`JOURNAL_QUERY`](crate::JOURNAL_QUERY). An unknown message is reported as a version
     /// mismatch.
@@ -189,9 +186,9 @@ impl Client {
                 Reception::News
             })
         } else {
-            serde_json::from_str(text).map(|message| self.hear(message))
+            serde_json::from_str(text).map(|message| self.handle(message))
         };
-        reception.unwrap_or(Reception::Trouble(HostTrouble::Version))
+        reception.unwrap_or(Reception::Trouble(HostError::Version))
     }
 
     /// Serializes the room and its journal as a message for [`Client::receive`].
@@ -210,7 +207,7 @@ impl Client {
     }
 
     /// Handles a message from the host.
-    pub fn hear(&mut self, message: FromHost) -> Reception {
+    pub fn handle(&mut self, message: FromHost) -> Reception {
         match message {
             FromHost::Welcome {
                 room,
@@ -267,7 +264,7 @@ impl Client {
     }
 
     /// Removes and returns the in-flight action if its id matches `id`, the id in the host's reply.
-    fn complete(&mut self, id: u64) -> Option<RoomAct> {
+    fn complete(&mut self, id: u64) -> Option<RoomAction> {
         if id != self.last_id + 1 {
             return None;
         }
@@ -303,7 +300,7 @@ impl Client {
 
     /// Returns how many hours the host keeps the room after everyone has disconnected.
     #[must_use]
-    pub fn kept_hours(&self) -> u32 {
+    pub fn retention_hours(&self) -> u32 {
         self.retention_hours
     }
 
@@ -315,7 +312,7 @@ impl Client {
 
     /// Returns whether this page is the conductor.
     #[must_use]
-    pub fn conducts(&self) -> bool {
+    pub fn is_conductor(&self) -> bool {
         self.is_presenter && self.room.conductor == self.participant_id
     }
 
@@ -324,28 +321,22 @@ impl Client {
         let conductor = self.room.conductor;
         let is_connected =
             conductor.map_or(self.is_opener_connected, |id| self.connected.contains(&id));
-        if is_connected || !self.knows_room() {
+        if is_connected || !self.is_caught_up() {
             self.absent_since = None;
             return false;
         }
         now_ms.saturating_sub(*self.absent_since.get_or_insert(now_ms)) >= MAX_ABSENCE_MS
     }
 
-    /// The former name of [`Client::is_conductor_gone`].
-    #[deprecated(note = "use `is_conductor_gone`")]
-    pub fn misses_conductor(&mut self, now_ms: u64) -> bool {
-        self.is_conductor_gone(now_ms)
-    }
-
     /// Returns this page's participant id, or `None` if this is the page that opened the room.
     #[must_use]
-    pub fn you(&self) -> Option<ParticipantId> {
+    pub fn participant_id(&self) -> Option<ParticipantId> {
         self.participant_id
     }
 
     /// Returns the participants who are connected.
     #[must_use]
-    pub fn here(&self) -> &[ParticipantId] {
+    pub fn connected(&self) -> &[ParticipantId] {
         &self.connected
     }
 
@@ -357,13 +348,13 @@ impl Client {
 
     /// Returns whether the page is connected and in the room.
     #[must_use]
-    pub fn is_in(&self) -> bool {
+    pub fn is_connected(&self) -> bool {
         self.is_admitted
     }
 
     /// Returns whether the page is in the room and has caught up with the room's log.
     #[must_use]
-    pub fn knows_room(&self) -> bool {
+    pub fn is_caught_up(&self) -> bool {
         self.is_admitted && self.room.number >= self.welcome_number
     }
 

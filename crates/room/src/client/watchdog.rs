@@ -5,7 +5,7 @@
 //! a page that was suspended or busy can read its pending messages before it gives up on the
 //! connection.
 
-use crate::protocol::{FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostTrouble, ToHost};
+use crate::protocol::{FromHost, HEARTBEAT, HEARTBEAT_INTERVAL_MS, HostError, ToHost};
 
 /// The number of ticks allowed for the socket to open. Once the socket is open, the host gets the
 /// same number of ticks to send its welcome message.
@@ -112,7 +112,7 @@ impl Watchdog {
             Ok(FromHost::Accepted { .. } | FromHost::Refused { .. }) => {
                 connection.has_action_in_flight = false;
             }
-            Ok(FromHost::Trouble(HostTrouble::TooManyTries)) => return !connection.is_joining,
+            Ok(FromHost::Trouble(HostError::TooManyTries)) => return !connection.is_joining,
             _ => {}
         }
         true

@@ -147,7 +147,7 @@ impl LiveRoom {
         if let Some(target) = target.filter(|_| queues.space(page) >= space) {
             let recipient = match queues.wants_journal(page) {
                 false => Recipient::WithoutJournal,
-                true if self.stored.room().is_led_by(target.member) => Recipient::Presenter,
+                true if self.stored.room().is_presenter(target.member) => Recipient::Presenter,
                 true => Recipient::Participant,
             };
             queues.push(page, Arc::make_mut(&mut self.stored).update_after(target.seen, recipient));

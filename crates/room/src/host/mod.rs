@@ -2,8 +2,8 @@
 //! tabs) submit to their rooms. The caller supplies time, randomness and connections; the host
 //! returns the records to persist and the messages to send.
 //!
-//! The caller runs a loop: pass every pending message to [`RoomHost::hear`], persist the records
-//! from [`RoomHost::take_unsaved`], and only then call [`RoomHost::tell`] to send the replies.
+//! The caller runs a loop: pass every pending message to [`RoomHost::handle`], persist the records
+//! from [`RoomHost::take_unsaved`], and only then call [`RoomHost::flush`] to send the replies.
 //!
 //! Several hosts can serve the same rooms if their writes are totally ordered. Each host clones its
 //! state before it processes a batch of messages. If its write then conflicts with another host's
@@ -27,15 +27,15 @@ use serde::de::Error as _;
 use self::live_room::{HOUR_MS, LiveRoom, RoomPage};
 pub use self::page_queues::{PageId, PageQueues};
 use self::rate_limit::RateLimit;
+pub use self::record::StoreOp;
 use self::record::StoredEntry;
-pub use self::record::ToKeep;
 use self::stored_room::{Member, StoredRoom, to_json};
-use crate::limits::{MAX_ROOMS, MAX_TRIES_AT_ONCE, TRY_COST_MS};
-use crate::model::action::{ParticipantId, RoomAct};
+use crate::limits::{MAX_ROOMS, WRONG_CODE_BURST, WRONG_CODE_INTERVAL_MS};
+use crate::model::action::{ParticipantId, RoomAction};
 use crate::model::rejection::RoomRefusal;
 use crate::model::state::Room;
 use crate::model::token::RoomToken;
-use crate::protocol::{FromHost, HostTrouble, ToHost};
+use crate::protocol::{FromHost, HostError, ToHost};
 
 /// A message from a page, with the nondeterministic inputs needed to process it.
 #[derive(Clone, Debug)]
@@ -47,25 +47,27 @@ pub struct PageMessage {
     /// The page's IP address.
     pub from: IpAddr,
     /// The message, as parsed by [`ToHost::read`].
-    pub message: Result<ToHost, HostTrouble>,
+    pub message: Result<ToHost, HostError>,
     /// An unpredictable number, from which a new room's code is derived.
+    #[doc(alias = "entropy")]
     pub chance: u64,
 }
 
 /// The host's configuration, which is sent to every page that enters a room.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct HostFacts {
+pub struct HostConfig {
     /// The host's public URL, for use in join links. If the string is empty, each page uses its own
     /// URL instead.
     pub address: String,
     /// The number of hours after which an empty room expires.
+    #[doc(alias = "retention_hours")]
     pub kept_hours: u32,
 }
 
 /// The state of all rooms on one host.
 #[derive(Clone, Debug, Default)]
 pub struct RoomHost {
-    config: HostFacts,
+    config: HostConfig,
     rooms: BTreeMap<String, LiveRoom>,
     /// The code of the room that each page has entered.
     page_rooms: BTreeMap<PageId, String>,
@@ -76,7 +78,7 @@ pub struct RoomHost {
     /// The codes of stored rooms that could not be loaded. These codes are never given to new
     /// rooms.
     reserved_codes: BTreeSet<String>,
-    unsaved: Vec<ToKeep>,
+    unsaved: Vec<StoreOp>,
     replies: Vec<(PageId, FromHost)>,
 }
 
@@ -87,7 +89,7 @@ const OPEN_ROOM_COST: u64 = 2;
 
 impl RoomHost {
     /// Creates a host with no rooms.
-    pub fn new(config: HostFacts) -> Self {
+    pub fn new(config: HostConfig) -> Self {
         Self { config, ..Self::default() }
     }
 
@@ -143,29 +145,20 @@ impl RoomHost {
         Ok(())
     }
 
-    /// The former name of [`RoomHost::apply_remote_entry`].
-    ///
-    /// # Errors
-    /// Fails if the entry is malformed.
-    #[deprecated(note = "use `apply_remote_entry`")]
-    pub fn go_on(&mut self, code: &str, text: &str) -> Result<(), serde_json::Error> {
-        self.apply_remote_entry(code, text)
-    }
-
     /// Removes a room that another host has ended, and disconnects its pages.
     pub fn end(&mut self, code: &str) {
         self.reserved_codes.remove(code);
-        self.unload(code, HostTrouble::Refused(RoomRefusal::Over));
+        self.unload(code, HostError::Refused(RoomRefusal::Over));
     }
 
     /// Stops serving a room whose records cannot be read. The room's code stays reserved, so that
     /// no new room overwrites those records. Returns `false` if the room was already set aside.
-    pub fn set_aside(&mut self, code: &str) -> bool {
-        self.unload(code, HostTrouble::NoRoom);
+    pub fn quarantine(&mut self, code: &str) -> bool {
+        self.unload(code, HostError::NoRoom);
         self.reserved_codes.insert(code.to_owned())
     }
 
-    fn unload(&mut self, code: &str, reason: HostTrouble) {
+    fn unload(&mut self, code: &str, reason: HostError) {
         for page in self.rooms.remove(code).into_iter().flat_map(|room| room.pages.into_keys()) {
             self.disconnect(page, reason);
         }
@@ -179,8 +172,8 @@ impl RoomHost {
     }
 
     /// Serializes the list of connected pages, which the other hosts pass to
-    /// [`RoomHost::hear_host`].
-    pub fn pages_here(&self) -> String {
+    /// [`RoomHost::record_remote_clients`].
+    pub fn local_clients(&self) -> String {
         let pages = |room: &LiveRoom| -> Vec<(Member, u64)> {
             room.pages.values().map(|page| (page.member, page.since_ms)).collect()
         };
@@ -189,7 +182,7 @@ impl RoomHost {
     }
 
     /// Records which pages are connected to another host. `host` is that host's unique id.
-    pub fn hear_host(&mut self, now_ms: u64, host: u64, pages: &str) {
+    pub fn record_remote_clients(&mut self, now_ms: u64, host: u64, pages: &str) {
         // Ignore reports in another version's format.
         let Ok(mut pages) = serde_json::from_str::<BTreeMap<String, Vec<(Member, u64)>>>(pages)
         else {
@@ -200,7 +193,7 @@ impl RoomHost {
             let pages = pages.remove(code).unwrap_or_default();
             replaced.extend(room.record_remote_pages(now_ms, host, pages.into_iter().collect()));
         }
-        replaced.into_iter().for_each(|page| self.disconnect(page, HostTrouble::Elsewhere));
+        replaced.into_iter().for_each(|page| self.disconnect(page, HostError::Elsewhere));
     }
 
     /// Returns the number of rooms and the total number of pages that are in a room on this host.
@@ -218,7 +211,7 @@ impl RoomHost {
     }
 
     /// Processes a message from a page.
-    pub fn hear(&mut self, received: PageMessage) {
+    pub fn handle(&mut self, received: PageMessage) {
         let PageMessage { now_ms, page, from, message, chance: random } = received;
         let network = network_of(from);
         let has_entered = self.page_rooms.contains_key(&page);
@@ -233,10 +226,10 @@ impl RoomHost {
                 .map(|code| self.welcome(page, &code, room_page(None, 0))),
             Ok(ToHost::Enter { room, token, name, seen, invitation, .. }) if !has_entered => {
                 let code = code::normalize(&room);
-                let member = self.enter(now_ms, network, &code, token, (name, invitation));
+                let member = self.enter(now_ms, network, &code, token, name, invitation);
                 member.map(|member| self.welcome(page, &code, room_page(member, seen)))
             }
-            Ok(_) => Err(HostTrouble::Unreadable),
+            Ok(_) => Err(HostError::Unreadable),
             Err(error) => Err(error),
         };
         if let Err(error) = result {
@@ -245,7 +238,7 @@ impl RoomHost {
     }
 
     /// Records that a page has disconnected.
-    pub fn forget(&mut self, now_ms: u64, page: PageId) {
+    pub fn remove_client(&mut self, now_ms: u64, page: PageId) {
         let Some(room) = self.page_rooms.remove(&page).and_then(|code| self.rooms.get_mut(&code))
         else {
             return;
@@ -261,38 +254,26 @@ impl RoomHost {
         let retention_ms = self.retention_ms();
         self.rooms.values_mut().for_each(|room| room.expire_hosts(now_ms));
         let ended = self.rooms.extract_if(.., |_, room| room.has_ended(now_ms, retention_ms));
-        self.unsaved.extend(ended.map(|(code, _)| ToKeep::Gone { code }));
+        self.unsaved.extend(ended.map(|(code, _)| StoreOp::Gone { code }));
         self.wrong_codes.retain(|_, limit| !limit.is_full(now_ms));
         self.new_rooms.retain(|_, limit| !limit.is_full(now_ms));
         for room in self.rooms.values_mut().filter(|room| room.presence_changed) {
             room.presence_changed = false;
             let presence = FromHost::Here(room.connected_members().into_iter().collect());
-            let is_presenter = |page: &RoomPage| room.stored().room().is_led_by(page.member);
+            let is_presenter = |page: &RoomPage| room.stored().room().is_presenter(page.member);
             let presenters = room.pages.iter().filter(|(_, page)| is_presenter(page));
             self.replies.extend(presenters.map(|(page, _)| (*page, presence.clone())));
         }
     }
 
-    /// The former name of [`RoomHost::tick`].
-    #[deprecated(note = "use `tick`")]
-    pub fn look_round(&mut self, now_ms: u64) {
-        self.tick(now_ms);
-    }
-
-    /// Takes the unsaved records, which must be persisted before [`RoomHost::tell`] is called.
-    pub fn take_unsaved(&mut self) -> Vec<ToKeep> {
+    /// Takes the unsaved records, which must be persisted before [`RoomHost::flush`] is called.
+    pub fn take_unsaved(&mut self) -> Vec<StoreOp> {
         mem::take(&mut self.unsaved)
-    }
-
-    /// The former name of [`RoomHost::take_unsaved`].
-    #[deprecated(note = "use `take_unsaved`")]
-    pub fn take_unkept(&mut self) -> Vec<ToKeep> {
-        self.take_unsaved()
     }
 
     /// Sends the pending replies and updates. If a page's queue is full, its updates are sent
     /// later, merged into one message.
-    pub fn tell(&mut self, queues: &mut impl PageQueues) {
+    pub fn flush(&mut self, queues: &mut impl PageQueues) {
         for (page, message) in mem::take(&mut self.replies) {
             if matches!(message, FromHost::Accepted { .. }) {
                 self.send_update(page, queues);
@@ -324,7 +305,7 @@ impl RoomHost {
         network: IpAddr,
         token: RoomToken,
         random: u64,
-    ) -> Result<String, HostTrouble> {
+    ) -> Result<String, HostError> {
         let is_opened_by_sender = |room: &LiveRoom| {
             !room.stored().room().over && room.stored().member_with(token) == Some(None)
         };
@@ -332,14 +313,14 @@ impl RoomHost {
             return Ok(code.clone());
         }
         if self.rooms.len() >= MAX_ROOMS {
-            return Err(HostTrouble::TooManyRooms);
+            return Err(HostError::TooManyRooms);
         }
         charge_attempts(self.new_rooms.entry(network).or_default(), now_ms, OPEN_ROOM_COST)?;
         let mut codes =
             (0..=MAX_ROOMS as u64).map(|offset| code::generate(random.wrapping_add(offset)));
         let code = codes
             .find(|code| !self.rooms.contains_key(code) && !self.reserved_codes.contains(code));
-        let code = code.ok_or(HostTrouble::TooManyRooms)?;
+        let code = code.ok_or(HostError::TooManyRooms)?;
         let mut stored = StoredRoom::new(now_ms, token);
         self.unsaved.push(take_snapshot(&code, &mut stored));
         self.rooms.insert(code.clone(), LiveRoom::new(stored, now_ms));
@@ -353,15 +334,16 @@ impl RoomHost {
         network: IpAddr,
         code: &str,
         token: RoomToken,
-        (name, invitation): (String, Option<RoomToken>),
-    ) -> Result<Member, HostTrouble> {
+        name: String,
+        invitation: Option<RoomToken>,
+    ) -> Result<Member, HostError> {
         if let Some(room) = self.rooms.get(code)
             && let Some(member) = room.stored().member_with(token)
         {
             return if room.stored().room().has_member(member) {
                 Ok(member)
             } else {
-                Err(HostTrouble::Refused(RoomRefusal::SentOut))
+                Err(HostError::Refused(RoomRefusal::SentOut))
             };
         }
         // Once a network exceeds the rate limit, even correct codes are rejected. Otherwise an
@@ -374,12 +356,12 @@ impl RoomHost {
             let limit = self.wrong_codes.entry(network).or_default();
             charge_attempts(limit, now_ms, 1)?;
             if self.rooms.contains_key(code) {
-                limit.refund(TRY_COST_MS);
+                limit.refund(WRONG_CODE_INTERVAL_MS);
             }
         }
-        let room = self.rooms.get_mut(code).ok_or(HostTrouble::NoRoom)?;
+        let room = self.rooms.get_mut(code).ok_or(HostError::NoRoom)?;
         let admitted = room.stored_mut().admit(now_ms, token, name, invitation);
-        let (newcomer, entry) = admitted.map_err(HostTrouble::Refused)?;
+        let (newcomer, entry) = admitted.map_err(HostError::Refused)?;
         self.append_entry(code, entry);
         Ok(Some(newcomer))
     }
@@ -401,12 +383,12 @@ impl RoomHost {
             address: self.config.address.clone(),
             kept_hours: self.config.kept_hours,
         };
-        previous.into_iter().for_each(|previous| self.disconnect(previous, HostTrouble::Elsewhere));
+        previous.into_iter().for_each(|previous| self.disconnect(previous, HostError::Elsewhere));
         self.page_rooms.insert(page, code.to_owned());
         self.replies.push((page, welcome));
     }
 
-    fn handle_action(&mut self, now_ms: u64, page: PageId, id: u64, action: RoomAct) {
+    fn handle_action(&mut self, now_ms: u64, page: PageId, id: u64, action: RoomAction) {
         let Some(code) = self.page_rooms.get(&page).cloned() else { return };
         let Some(room) = self.rooms.get_mut(&code) else { return };
         let Some(member) = room.pages.get(&page).map(|page| page.member) else { return };
@@ -430,7 +412,7 @@ impl RoomHost {
         let removed = removed_by(&record.entry.act);
         room.stored_mut().push(record.entry, text.len());
         room.has_updates = true;
-        self.unsaved.push(ToKeep::Entry { code: code.to_owned(), number, text });
+        self.unsaved.push(StoreOp::Entry { code: code.to_owned(), number, text });
         if room.stored().needs_snapshot() {
             self.unsaved.push(take_snapshot(code, room.stored_mut()));
         }
@@ -438,7 +420,7 @@ impl RoomHost {
     }
 
     /// Removes a page from its room and sends it the reason.
-    fn disconnect(&mut self, page: PageId, reason: HostTrouble) {
+    fn disconnect(&mut self, page: PageId, reason: HostError) {
         self.page_rooms.remove(&page);
         self.replies.push((page, FromHost::Trouble(reason)));
     }
@@ -447,27 +429,31 @@ impl RoomHost {
     fn notify_removed(&mut self, code: &str, id: Option<ParticipantId>) {
         let Some(room) = self.rooms.get(code).filter(|_| id.is_some()) else { return };
         let pages = room.pages.iter().filter(|(_, page)| page.member == id);
-        let notice = FromHost::Trouble(HostTrouble::Refused(RoomRefusal::SentOut));
+        let notice = FromHost::Trouble(HostError::Refused(RoomRefusal::SentOut));
         self.replies.extend(pages.map(|(page, _)| (*page, notice.clone())));
     }
 }
 
 /// Counts `attempts` against a network's rate limit, and fails if that exceeds the limit.
-fn charge_attempts(limit: &mut RateLimit, now_ms: u64, attempts: u64) -> Result<(), HostTrouble> {
-    let is_allowed = limit.spend(now_ms, attempts * TRY_COST_MS, MAX_TRIES_AT_ONCE * TRY_COST_MS);
-    if is_allowed { Ok(()) } else { Err(HostTrouble::TooManyTries) }
+fn charge_attempts(limit: &mut RateLimit, now_ms: u64, attempts: u64) -> Result<(), HostError> {
+    let is_allowed = limit.spend(
+        now_ms,
+        attempts * WRONG_CODE_INTERVAL_MS,
+        WRONG_CODE_BURST * WRONG_CODE_INTERVAL_MS,
+    );
+    if is_allowed { Ok(()) } else { Err(HostError::TooManyTries) }
 }
 
 /// Returns the participant that an action removes, if any.
-fn removed_by(action: &RoomAct) -> Option<ParticipantId> {
-    if let RoomAct::Remove(id) = action { Some(*id) } else { None }
+fn removed_by(action: &RoomAction) -> Option<ParticipantId> {
+    if let RoomAction::Remove(id) = action { Some(*id) } else { None }
 }
 
 /// Takes a snapshot of a room. In the store, the snapshot replaces the room's log entries.
-fn take_snapshot(code: &str, stored: &mut StoredRoom) -> ToKeep {
+fn take_snapshot(code: &str, stored: &mut StoredRoom) -> StoreOp {
     let text = to_json(stored);
     stored.record_snapshot(text.len());
-    ToKeep::Room { code: code.to_owned(), text }
+    StoreOp::Room { code: code.to_owned(), text }
 }
 
 /// Returns the address that rate limits apply to. An IPv6 /64 network counts as one address.

@@ -8,7 +8,7 @@ use crate::model::token::RoomToken;
 /// A change to the store. Changes must be persisted in order, before any page (browser tab) is
 /// notified of them.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ToKeep {
+pub enum StoreOp {
     /// A snapshot, which replaces everything that is stored for the room.
     Room {
         /// The room's code.
@@ -26,13 +26,14 @@ pub enum ToKeep {
         text: String,
     },
     /// The deletion of a room.
+    #[doc(alias = "Delete")]
     Gone {
         /// The room's code.
         code: String,
     },
 }
 
-impl ToKeep {
+impl StoreOp {
     /// Returns the code of the room that this change applies to.
     #[must_use]
     pub fn code(&self) -> &str {

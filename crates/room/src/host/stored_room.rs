@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use super::rate_limit::RateLimit;
 use super::record::StoredEntry;
-use crate::limits::{MAX_ACTS_A_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTS_A_SECOND};
-use crate::model::action::{ParticipantId, RoomAct, RoomEntry};
+use crate::limits::{MAX_ACTIONS_PER_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTIONS_PER_SECOND};
+use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
 use crate::model::journal::Journal;
 use crate::model::rejection::RoomRefusal;
 use crate::model::state::Room;
@@ -136,9 +136,9 @@ impl StoredRoom {
     /// the token of a member who has just joined.
     fn record_token(&mut self, entry: &RoomEntry, token: Option<RoomToken>) {
         match (&entry.act, entry.by, token) {
-            (RoomAct::Invite(_), ..) => self.invitation = token,
+            (RoomAction::Invite(_), ..) => self.invitation = token,
             (action, Some(newcomer), Some(token)) => {
-                self.invitation.take_if(|_| *action == RoomAct::ComeToLead);
+                self.invitation.take_if(|_| *action == RoomAction::ComeToLead);
                 if self.members.len() >= MAX_MEMBER_RECORDS {
                     self.members.retain(|id, _| self.room.has_member(Some(*id)));
                 }
@@ -189,8 +189,8 @@ impl StoredRoom {
     ) -> Result<(ParticipantId, StoredEntry), RoomRefusal> {
         let newcomer = ParticipantId(self.room.came + 1);
         let action = match invitation {
-            None => RoomAct::Come { name },
-            Some(_) if invitation == self.invitation => RoomAct::ComeToLead,
+            None => RoomAction::Come { name },
+            Some(_) if invitation == self.invitation => RoomAction::ComeToLead,
             Some(_) => return Err(RoomRefusal::NotInvited),
         };
         self.room.check(Some(newcomer), &action)?;
@@ -209,16 +209,17 @@ impl StoredRoom {
         now_ms: u64,
         member: Member,
         id: u64,
-        action: RoomAct,
+        action: RoomAction,
     ) -> Option<(ActionOutcome, Option<StoredEntry>)> {
-        let is_presenter = self.room.is_led_by(member);
+        let is_presenter = self.room.is_presenter(member);
         let Some(record) = self.record_mut(member) else {
             return Some((Err(RoomRefusal::Nobody), None));
         };
         if id <= record.last_id {
             return (id == record.last_id).then_some((record.outcome, None));
         }
-        let per_second = if is_presenter { MAX_PRESENTER_ACTS_A_SECOND } else { MAX_ACTS_A_SECOND };
+        let per_second =
+            if is_presenter { MAX_PRESENTER_ACTIONS_PER_SECOND } else { MAX_ACTIONS_PER_SECOND };
         let is_within_limit =
             record.rate_limit.spend(now_ms, 1_000 / u64::from(per_second), BURST_MS);
         let checked = if is_within_limit {
@@ -233,7 +234,7 @@ impl StoredRoom {
         }
         let stored = outcome.is_ok().then(|| {
             let (action, token) = match action {
-                RoomAct::Invite(secret) => (RoomAct::Invite(None), secret),
+                RoomAction::Invite(secret) => (RoomAction::Invite(None), secret),
                 action => (action, None),
             };
             let entry = self.next_entry(now_ms, member, action);
@@ -243,7 +244,7 @@ impl StoredRoom {
         Some((outcome, stored))
     }
 
-    fn next_entry(&self, now_ms: u64, by: Member, action: RoomAct) -> RoomEntry {
+    fn next_entry(&self, now_ms: u64, by: Member, action: RoomAction) -> RoomEntry {
         let at_ms = now_ms.saturating_sub(self.opened_ms);
         RoomEntry { number: self.room.number + 1, at_ms, by, act: action }
     }

@@ -22,6 +22,7 @@ pub struct ParticipantId(pub u32);
 #[serde(deny_unknown_fields)]
 pub struct RoomSeat {
     /// The index of the cluster, from 0.
+    #[doc(alias = "group")]
     pub table: u8,
     /// The server's number, such as 3 for S3.
     pub server: u8,
@@ -39,19 +40,22 @@ pub struct RoomEntry {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by: Option<ParticipantId>,
     /// The accepted action.
-    pub act: RoomAct,
+    #[doc(alias = "action")]
+    pub act: RoomAction,
 }
 
 /// An action in a room.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
-pub enum RoomAct {
+pub enum RoomAction {
     /// A participant joined. Only the host can create this action.
+    #[doc(alias = "Join")]
     Come {
         /// The display name, which may be empty.
         name: String,
     },
     /// Another presenter page joined. Only the host can create this action.
+    #[doc(alias = "JoinAsPresenter")]
     ComeToLead,
     /// Changes the participant's name.
     Rename {
@@ -64,17 +68,21 @@ pub enum RoomAct {
     Sit(RoomSeat),
     /// Reports that the participant's simulation has diverged: its checksum differs from the
     /// conductor's.
+    #[doc(alias = "ReportDivergence")]
     Differ,
     /// Answers the pending question about what the participant's server should do.
     Answer {
         /// The position in the run at which the question was asked.
+        #[doc(alias = "position")]
         place: u64,
         /// The answers, in a format that only pages interpret.
         answers: String,
     },
     /// Delivers a message that the participant's server has sent.
+    #[doc(alias = "Deliver")]
     Hand {
         /// The message's id.
+        #[doc(alias = "message")]
         note: u64,
     },
     /// Votes in the current poll, replacing any earlier vote.
@@ -91,7 +99,7 @@ pub enum RoomAct {
     /// the secret before it broadcasts the entry.
     Invite(Option<RoomToken>),
     /// Publishes the current position in a cluster's run, along with any changes to that run.
-    Show(ShownTable),
+    Show(GroupView),
     /// Selects which cluster the presenter's screen shows. The value is the cluster's index.
     Stage(u8),
     /// Locks or unlocks the room. New participants cannot join a locked room.
@@ -105,22 +113,25 @@ pub enum RoomAct {
     /// Records whether each listed participant answered correctly on behalf of their server.
     Score(Vec<(ParticipantId, bool)>),
     /// Starts a poll.
+    #[doc(alias = "StartPoll")]
     Ask(Poll),
     /// Closes the poll and shows its results.
     Reveal {
         /// The indexes of the correct choices, or `None` if the poll is not scored.
+        #[doc(alias = "correct")]
         right: Option<BTreeSet<u8>>,
     },
     /// Dismisses the poll.
+    #[doc(alias = "DismissPoll")]
     PutAway,
     /// Ends the room.
     End,
 }
 
-/// The `place` that marks a [`RoomAct::Answer`] as a post. No real run reaches this position.
+/// The `place` that marks a [`RoomAction::Answer`] as a post. No real run reaches this position.
 const POST_POSITION: u64 = u32::MAX as u64;
 
-impl RoomAct {
+impl RoomAction {
     /// Returns the action that appends `text` to the room's [`Journal`](crate::Journal) as a
     /// *post*.
     ///
@@ -157,18 +168,21 @@ impl RoomAct {
 /// The state of a cluster as the presenter shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct ShownTable {
+pub struct GroupView {
     /// The index of the cluster, from 0.
+    #[doc(alias = "group")]
     pub table: u8,
     /// The changes to the run, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edit: Option<RunEdit>,
     /// The position in the run, counted in moments (simulation steps).
+    #[doc(alias = "position")]
     pub place: u64,
     /// The virtual time in microseconds.
     pub at_us: u64,
     /// The factor by which playback is slowed down, or 0 while paused.
     #[serde(default)]
+    #[doc(alias = "slowdown")]
     pub slowness: u32,
     /// Whether messages are held for manual delivery.
     #[serde(default)]
@@ -184,6 +198,7 @@ pub struct ShownTable {
     /// is none. The string has two parts, separated by a space. The first names the server whose
     /// player must answer. The second is the pending command, written as a script line.
     #[serde(default, skip_serializing_if = "String::is_empty")]
+    #[doc(alias = "pending_question")]
     pub waits: String,
     /// The checksum of the cluster's state. Empty while a long run is being sent in parts.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -191,6 +206,7 @@ pub struct ShownTable {
     /// The number of an entry in the room's log. The conductor has processed all the participants'
     /// requests up to and including that entry.
     #[serde(default)]
+    #[doc(alias = "processed_through")]
     pub dealt_with: u64,
 }
 
@@ -206,6 +222,7 @@ pub struct ShownLesson {
     /// The number of that page's script lines that have been executed.
     pub line: usize,
     /// The position in the run after those lines.
+    #[doc(alias = "position")]
     pub place: u64,
     /// The virtual time after those lines, in microseconds.
     pub at_us: u64,
@@ -216,6 +233,7 @@ pub struct ShownLesson {
     pub is_answered: bool,
     /// Whether the run has diverged from the lesson's script since those lines were executed.
     #[serde(default)]
+    #[doc(alias = "has_diverged")]
     pub is_left: bool,
 }
 
@@ -233,9 +251,11 @@ impl ShownLesson {
 pub struct Answering {
     /// Whether the server does what the participant says even if the answer is wrong. Otherwise, a
     /// wrong answer is corrected and scored.
+    #[doc(alias = "applies_wrong_answers")]
     pub happens: bool,
     /// The rule that picks the answer when several people share a seat.
-    pub together: SeatedTogether,
+    #[doc(alias = "shared_seat_rule")]
+    pub together: SharedSeatRule,
     /// The time limit in seconds, or 0 for no limit. When it expires, the server does what Raft
     /// prescribes.
     pub limit_s: u16,
@@ -247,7 +267,7 @@ pub struct Answering {
 /// The rule that picks the answer when several people share a seat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum SeatedTogether {
+pub enum SharedSeatRule {
     /// The first answer.
     #[default]
     First,

@@ -8,13 +8,13 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::action::{ParticipantId, RoomAct, RoomEntry, RoomQuestion};
+use super::action::{ParticipantId, RoomAction, RoomEntry, RoomQuestion};
 use super::post::{OpenRound, Post, count_rounds};
 use super::rejection::RoomRefusal;
 use super::state::Room;
 use crate::limits::{
-    MAX_JOURNAL_BYTES, MAX_KEPT_ANSWERS, MAX_PRESENTER_JOURNAL_BYTES, MAX_RESERVED_ROUNDS,
-    MAX_ROUND_BYTES,
+    MAX_JOURNAL_BYTES, MAX_PRESENTER_JOURNAL_BYTES, MAX_RESERVED_ROUNDS, MAX_ROUND_BYTES,
+    MAX_SCORED_ANSWERS,
 };
 
 /// A room's posts and scored answers, which are kept separately from [`Room`]. The host and every
@@ -37,6 +37,7 @@ pub struct ScoredQuestion {
     /// The poll's question, or `None` for a seat question.
     pub question: Option<RoomQuestion>,
     /// The poll's correct choices.
+    #[doc(alias = "correct")]
     pub right: BTreeSet<u8>,
     /// Each participant's choices, and whether the answer was correct. The choices are empty for a
     /// seat question.
@@ -66,13 +67,13 @@ impl Journal {
     /// Records the next entry of the log. `room` is the state before that entry.
     pub fn record(&mut self, room: &Room, entry: &RoomEntry) {
         if let Some(text) = entry.act.as_post() {
-            let by = entry.by.filter(|_| !room.is_led_by(entry.by));
+            let by = entry.by.filter(|_| !room.is_presenter(entry.by));
             let post = Post { by, text: text.to_owned() };
             self.bytes += post.bytes();
             Arc::make_mut(&mut self.posts).push(post);
         } else if let Some(scored) = scored_by(room, &entry.act) {
             let stored: usize = self.scored.iter().map(|it| it.answers.len()).sum();
-            if !scored.answers.is_empty() && stored + scored.answers.len() <= MAX_KEPT_ANSWERS {
+            if !scored.answers.is_empty() && stored + scored.answers.len() <= MAX_SCORED_ANSWERS {
                 Arc::make_mut(&mut self.scored).push(scored);
             }
         }
@@ -83,7 +84,7 @@ impl Journal {
     /// Participants can post only while a round is open, and only as much as one round may use. So
     /// whatever happens in one round, the next one has space. The presenter has a higher size limit
     /// than participants do, and so can always stop a game or start another.
-    pub(crate) fn check(&self, is_presenter: bool, action: &RoomAct) -> Result<(), RoomRefusal> {
+    pub(crate) fn check(&self, is_presenter: bool, action: &RoomAction) -> Result<(), RoomRefusal> {
         let Some(text) = action.as_post() else {
             return Ok(());
         };
@@ -112,14 +113,14 @@ impl Journal {
 }
 
 /// Returns the question and its scored answers if the action scores a question.
-fn scored_by(room: &Room, action: &RoomAct) -> Option<ScoredQuestion> {
+fn scored_by(room: &Room, action: &RoomAction) -> Option<ScoredQuestion> {
     match action {
-        RoomAct::Reveal { right: Some(correct) } => {
+        RoomAction::Reveal { right: Some(correct) } => {
             let answers = room.votes.iter().map(|(id, it)| (*id, it.clone(), it == correct));
             let question = Some(room.poll.as_ref()?.question.clone());
             Some(ScoredQuestion { question, right: correct.clone(), answers: answers.collect() })
         }
-        RoomAct::Score(points) => {
+        RoomAction::Score(points) => {
             let answers =
                 points.iter().map(|(id, correct)| (*id, BTreeSet::new(), *correct)).collect();
             Some(ScoredQuestion { question: None, right: BTreeSet::new(), answers })

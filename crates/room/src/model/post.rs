@@ -19,7 +19,7 @@ const STOP: &str = r#""stop""#;
 /// The beginning of a post that is not part of any game.
 const CUE: &str = r#"{"cue":"#;
 
-/// A string that a member appended to the journal with [`RoomAct::post`](crate::RoomAct::post).
+/// A string that a member appended to the journal with [`RoomAction::post`](crate::RoomAction::post).
 /// Only pages interpret its content.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]

@@ -22,10 +22,13 @@ pub enum RoomRefusal {
     /// The room is locked.
     Locked,
     /// The presenter removed this member.
+    #[doc(alias = "Removed")]
     SentOut,
     /// The room has ended.
+    #[doc(alias = "Ended")]
     Over,
     /// No member has this id.
+    #[doc(alias = "NoSuchMember")]
     Nobody,
     /// The name is too long or contains invisible characters.
     Name,
@@ -43,5 +46,6 @@ pub enum RoomRefusal {
     /// The sender exceeded the action rate limit.
     TooFast,
     /// The participant has reached their total action limit.
+    #[doc(alias = "QuotaExceeded")]
     TooMuch,
 }

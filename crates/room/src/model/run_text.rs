@@ -13,12 +13,15 @@ use crate::limits::MAX_RUN_BYTES;
 #[serde(deny_unknown_fields)]
 pub struct RunText {
     /// The initial state, encoded as a share link with no commands.
+    #[doc(alias = "header")]
     pub beginning: String,
     /// The run's commands in order. Each string has three space-separated parts: the number of
     /// moments before the command, the virtual time in microseconds and the command itself as a
     /// script line.
+    #[doc(alias = "commands")]
     pub acts: Vec<String>,
     /// The run's length in moments.
+    #[doc(alias = "steps")]
     pub moments: u64,
 }
 
@@ -28,12 +31,15 @@ pub struct RunText {
 pub struct RunEdit {
     /// The new initial state, or `None` if it is unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[doc(alias = "header")]
     pub beginning: Option<String>,
     /// The number of existing commands to keep. The rest were undone or belong to another branch.
     pub keep: usize,
     /// The commands to append.
+    #[doc(alias = "commands")]
     pub acts: Vec<String>,
     /// The run's new length in moments.
+    #[doc(alias = "steps")]
     pub moments: u64,
 }
 

@@ -9,15 +9,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::action::{
-    Answering, ParticipantId, Poll, RoomAct, RoomEntry, RoomQuestion, RoomSeat, ShownTable,
+    Answering, GroupView, ParticipantId, Poll, RoomAction, RoomEntry, RoomQuestion, RoomSeat,
 };
 use super::name::check_name;
 use super::rejection::RoomRefusal;
 use super::run_text::RunText;
 use crate::limits::{
-    MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES, MAX_LEADING_PAGES,
-    MAX_PARTICIPANTS, MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES, MAX_SEATS, MAX_TABLES, MAX_WISHES,
-    MAX_WISHES_EACH, RESERVED_ACTS_EACH,
+    MAX_ACTIONS_PER_PARTICIPANT, MAX_ACTIONS_PER_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES,
+    MAX_EXTRA_PRESENTERS, MAX_GROUPS, MAX_PARTICIPANTS, MAX_POST_BYTES, MAX_PRESENTER_POST_BYTES,
+    MAX_SEAT_REQUESTS, MAX_SEAT_REQUESTS_PER_PARTICIPANT, MAX_SEATS, RESERVED_ACTS_EACH,
 };
 
 /// The state of a room after applying its log up to some entry.
@@ -26,7 +26,8 @@ use crate::limits::{
 pub struct Room {
     /// The number of the last entry.
     pub number: u64,
-    /// The number of entries that count toward [`MAX_ACTS_IN_ROOM`].
+    /// The number of entries that count toward [`MAX_ACTIONS_PER_ROOM`].
+    #[doc(alias = "action_count")]
     pub acts: u64,
     /// Whether new participants are rejected.
     pub locked: bool,
@@ -35,9 +36,11 @@ pub struct Room {
     /// The current participants.
     pub participants: BTreeMap<ParticipantId, Participant>,
     /// The number of members who have ever joined.
+    #[doc(alias = "joined_count")]
     pub came: u32,
     /// The presenter pages besides the one that opened the room.
     #[serde(default)]
+    #[doc(alias = "presenters")]
     pub leading: BTreeSet<ParticipantId>,
     /// The presenter page that publishes the runs. `None` stands for the page that opened the room.
     #[serde(default)]
@@ -48,7 +51,8 @@ pub struct Room {
     /// The rules for how seated participants answer.
     pub answering: Answering,
     /// The room's clusters.
-    pub tables: Vec<RoomTable>,
+    #[doc(alias = "groups")]
+    pub tables: Vec<RoomGroup>,
     /// The current poll, if any.
     pub poll: Option<Poll>,
     /// Each participant's choices in the poll.
@@ -56,6 +60,7 @@ pub struct Room {
     /// Whether the poll's results are shown.
     pub revealed: bool,
     /// The correct choices, once revealed.
+    #[doc(alias = "correct")]
     pub right: Option<BTreeSet<u8>>,
 }
 
@@ -68,44 +73,49 @@ pub struct Participant {
     /// The participant's seat, if any.
     pub seat: Option<RoomSeat>,
     /// The number of correct answers, whether given in a poll or on behalf of a server.
+    #[doc(alias = "correct")]
     pub right: u32,
     /// The number of scored answers.
     pub answered: u32,
     /// The number of actions by this participant, including joining.
     #[serde(default)]
+    #[doc(alias = "action_count")]
     pub acts: u64,
     /// Whether this participant's simulation has ever diverged from the conductor's.
     #[serde(default)]
+    #[doc(alias = "has_diverged")]
     pub has_differed: bool,
 }
 
 /// One cluster in a room.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct RoomTable {
+pub struct RoomGroup {
     /// The cluster's run.
     pub run: RunText,
     /// The state that the conductor last published. Its `edit` is always `None`, because edits are
     /// applied to `run`.
-    pub shown: ShownTable,
+    pub shown: GroupView,
     /// The number of the last log entry that updated this cluster.
     pub number: u64,
     /// The requests from seated participants that the conductor has not processed yet.
-    pub wishes: Vec<Wish>,
+    #[doc(alias = "requests")]
+    pub wishes: Vec<SeatRequest>,
 }
 
 /// A request from a seated participant, for the conductor to execute.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Wish {
+pub struct SeatRequest {
     /// The number of the log entry that contains the request.
     pub number: u64,
     /// The participant who made it.
     pub by: ParticipantId,
     /// The participant's seat at that time.
     pub seat: RoomSeat,
-    /// [`RoomAct::Answer`] or [`RoomAct::Hand`].
-    pub act: RoomAct,
+    /// [`RoomAction::Answer`] or [`RoomAction::Hand`].
+    #[doc(alias = "action")]
+    pub act: RoomAction,
 }
 
 impl Room {
@@ -147,20 +157,20 @@ impl Room {
 
     /// Returns the number of correct votes, once the answer is revealed.
     #[must_use]
-    pub fn right_votes(&self) -> Option<usize> {
+    pub fn correct_votes(&self) -> Option<usize> {
         let correct = self.right.as_ref()?;
         Some(self.votes.values().filter(|chosen| *chosen == correct).count())
     }
 
     /// Returns whether `member` is a presenter page.
     #[must_use]
-    pub fn is_led_by(&self, member: Option<ParticipantId>) -> bool {
+    pub fn is_presenter(&self, member: Option<ParticipantId>) -> bool {
         member.is_none_or(|id| self.leading.contains(&id))
     }
 
     /// Returns whether this member is still in the room.
     pub(crate) fn has_member(&self, member: Option<ParticipantId>) -> bool {
-        self.is_led_by(member) || member.is_some_and(|id| self.participants.contains_key(&id))
+        self.is_presenter(member) || member.is_some_and(|id| self.participants.contains_key(&id))
     }
 
     /// Checks that a member may perform an action now. [`Room::apply`] assumes that this check has
@@ -168,17 +178,17 @@ impl Room {
     ///
     /// # Errors
     /// Returns the reason for rejecting the action.
-    pub fn check(&self, by: Option<ParticipantId>, action: &RoomAct) -> Result<(), RoomRefusal> {
+    pub fn check(&self, by: Option<ParticipantId>, action: &RoomAction) -> Result<(), RoomRefusal> {
         if self.over {
             return Err(RoomRefusal::Over);
         }
         // The action limit does not apply to the presenter, who must be able to run and end the
         // room.
-        let is_presenter = self.is_led_by(by);
+        let is_presenter = self.is_presenter(by);
         let participant = by.and_then(|id| self.participants.get(&id));
-        let is_reserved =
-            participant.is_some_and(|it| it.acts < RESERVED_ACTS_EACH || *action == RoomAct::Leave);
-        if !is_presenter && !is_reserved && self.acts >= MAX_ACTS_IN_ROOM {
+        let is_reserved = participant
+            .is_some_and(|it| it.acts < RESERVED_ACTS_EACH || *action == RoomAction::Leave);
+        if !is_presenter && !is_reserved && self.acts >= MAX_ACTIONS_PER_ROOM {
             return Err(RoomRefusal::Full);
         }
         if let Some(text) = action.as_post() {
@@ -194,9 +204,9 @@ impl Room {
     }
 
     fn check_post(&self, by: Option<ParticipantId>, text: &str) -> Result<(), RoomRefusal> {
-        let limit = match by.filter(|_| !self.is_led_by(by)) {
+        let limit = match by.filter(|_| !self.is_presenter(by)) {
             None => MAX_PRESENTER_POST_BYTES,
-            Some(id) if self.participant(id)?.acts >= MAX_ACTS_EACH => {
+            Some(id) if self.participant(id)?.acts >= MAX_ACTIONS_PER_PARTICIPANT => {
                 return Err(RoomRefusal::TooMuch);
             }
             Some(_) => MAX_POST_BYTES,
@@ -204,55 +214,55 @@ impl Room {
         if text.len() <= limit { Ok(()) } else { Err(RoomRefusal::TooLong) }
     }
 
-    fn check_presenter(&self, action: &RoomAct) -> Result<(), RoomRefusal> {
+    fn check_presenter(&self, action: &RoomAction) -> Result<(), RoomRefusal> {
         match action {
-            RoomAct::Show(shown) => self.check_show(shown),
-            RoomAct::Stage(cluster) if usize::from(*cluster) >= MAX_TABLES => {
+            RoomAction::Show(shown) => self.check_show(shown),
+            RoomAction::Stage(cluster) if usize::from(*cluster) >= MAX_GROUPS => {
                 Err(RoomRefusal::Full)
             }
-            RoomAct::Remove(id) if self.has_member(Some(*id)) => Ok(()),
-            RoomAct::Remove(_) => Err(RoomRefusal::Nobody),
+            RoomAction::Remove(id) if self.has_member(Some(*id)) => Ok(()),
+            RoomAction::Remove(_) => Err(RoomRefusal::Nobody),
             // The list may include participants who have left. We accept it anyway, so that the
             // others still get their seats.
-            RoomAct::Seat(seats) => seats.iter().try_for_each(|(_, seat)| {
-                let exists = |seat: &RoomSeat| usize::from(seat.table) < MAX_TABLES;
+            RoomAction::Seat(seats) => seats.iter().try_for_each(|(_, seat)| {
+                let exists = |seat: &RoomSeat| usize::from(seat.table) < MAX_GROUPS;
                 if seat.as_ref().is_none_or(exists) { Ok(()) } else { Err(RoomRefusal::Full) }
             }),
-            RoomAct::Ask(poll) if poll.choices > MAX_CHOICES => Err(RoomRefusal::Full),
-            RoomAct::Ask(Poll { question: RoomQuestion::Page { lesson, .. }, .. })
+            RoomAction::Ask(poll) if poll.choices > MAX_CHOICES => Err(RoomRefusal::Full),
+            RoomAction::Ask(Poll { question: RoomQuestion::Page { lesson, .. }, .. })
                 if lesson.len() > MAX_ANSWER_BYTES =>
             {
                 Err(RoomRefusal::TooLong)
             }
-            RoomAct::Reveal { .. } if self.revealed => Err(RoomRefusal::Revealed),
-            RoomAct::Reveal { right } => match &self.poll {
+            RoomAction::Reveal { .. } if self.revealed => Err(RoomRefusal::Revealed),
+            RoomAction::Reveal { right } => match &self.poll {
                 Some(poll) if right.as_ref().is_none_or(|right| poll.accepts(right)) => Ok(()),
                 _ => Err(RoomRefusal::NoSuchChoice),
             },
-            RoomAct::Conduct
-            | RoomAct::Invite(_)
-            | RoomAct::Stage(_)
-            | RoomAct::Lock(_)
-            | RoomAct::Score(_)
-            | RoomAct::Answering(_)
-            | RoomAct::Ask(_)
-            | RoomAct::PutAway
-            | RoomAct::End => Ok(()),
-            RoomAct::Come { .. }
-            | RoomAct::ComeToLead
-            | RoomAct::Rename { .. }
-            | RoomAct::Leave
-            | RoomAct::Sit(_)
-            | RoomAct::Differ
-            | RoomAct::Answer { .. }
-            | RoomAct::Hand { .. }
-            | RoomAct::Vote { .. } => Err(RoomRefusal::OnlyParticipant),
+            RoomAction::Conduct
+            | RoomAction::Invite(_)
+            | RoomAction::Stage(_)
+            | RoomAction::Lock(_)
+            | RoomAction::Score(_)
+            | RoomAction::Answering(_)
+            | RoomAction::Ask(_)
+            | RoomAction::PutAway
+            | RoomAction::End => Ok(()),
+            RoomAction::Come { .. }
+            | RoomAction::ComeToLead
+            | RoomAction::Rename { .. }
+            | RoomAction::Leave
+            | RoomAction::Sit(_)
+            | RoomAction::Differ
+            | RoomAction::Answer { .. }
+            | RoomAction::Hand { .. }
+            | RoomAction::Vote { .. } => Err(RoomRefusal::OnlyParticipant),
         }
     }
 
-    fn check_show(&self, shown: &ShownTable) -> Result<(), RoomRefusal> {
+    fn check_show(&self, shown: &GroupView) -> Result<(), RoomRefusal> {
         let index = usize::from(shown.table);
-        if index > self.tables.len() || index >= MAX_TABLES {
+        if index > self.tables.len() || index >= MAX_GROUPS {
             return Err(RoomRefusal::Full);
         }
         let lesson = shown.lesson.as_ref().map(|lesson| &lesson.name);
@@ -270,12 +280,12 @@ impl Room {
         if fits { Ok(()) } else { Err(RoomRefusal::TooLong) }
     }
 
-    fn check_participant(&self, id: ParticipantId, action: &RoomAct) -> Result<(), RoomRefusal> {
-        if let RoomAct::Come { name } = action {
+    fn check_participant(&self, id: ParticipantId, action: &RoomAction) -> Result<(), RoomRefusal> {
+        if let RoomAction::Come { name } = action {
             return self.check_newcomer(name);
         }
-        if *action == RoomAct::ComeToLead {
-            let has_space = self.leading.len() < MAX_LEADING_PAGES;
+        if *action == RoomAction::ComeToLead {
+            let has_space = self.leading.len() < MAX_EXTRA_PRESENTERS;
             return if has_space { Ok(()) } else { Err(RoomRefusal::Full) };
         }
         let participant = self.participant(id)?;
@@ -284,23 +294,23 @@ impl Room {
             self.tables.get(usize::from(seat.table)).ok_or(RoomRefusal::TooLate)
         };
         match action {
-            RoomAct::Leave => Ok(()),
-            _ if participant.acts >= MAX_ACTS_EACH => Err(RoomRefusal::TooMuch),
-            RoomAct::Rename { name } => check_name(name),
-            RoomAct::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRefusal::SeatTaken),
-            RoomAct::Sit(_) | RoomAct::Differ => Ok(()),
-            RoomAct::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
+            RoomAction::Leave => Ok(()),
+            _ if participant.acts >= MAX_ACTIONS_PER_PARTICIPANT => Err(RoomRefusal::TooMuch),
+            RoomAction::Rename { name } => check_name(name),
+            RoomAction::Sit(seat) if !self.can_take(id, *seat) => Err(RoomRefusal::SeatTaken),
+            RoomAction::Sit(_) | RoomAction::Differ => Ok(()),
+            RoomAction::Answer { answers, .. } if answers.len() > MAX_ANSWER_BYTES => {
                 Err(RoomRefusal::TooLong)
             }
-            RoomAct::Answer { place: position, .. } => {
+            RoomAction::Answer { place: position, .. } => {
                 let cluster = cluster()?;
                 let is_pending =
                     cluster.shown.place == *position && !cluster.shown.waits.is_empty();
                 if is_pending { Ok(()) } else { Err(RoomRefusal::TooLate) }
             }
-            RoomAct::Hand { .. } => cluster()?.check_request_limit(id),
-            RoomAct::Vote { .. } if self.revealed => Err(RoomRefusal::Revealed),
-            RoomAct::Vote { question, chosen } => match &self.poll {
+            RoomAction::Hand { .. } => cluster()?.check_request_limit(id),
+            RoomAction::Vote { .. } if self.revealed => Err(RoomRefusal::Revealed),
+            RoomAction::Vote { question, chosen } => match &self.poll {
                 Some(poll) if poll.question != *question => Err(RoomRefusal::TooLate),
                 Some(poll) if poll.accepts(chosen) => Ok(()),
                 _ => Err(RoomRefusal::NoSuchChoice),
@@ -328,81 +338,82 @@ impl Room {
         self.number = entry.number;
         self.acts += u64::from(counts_toward_limit(&entry.act));
         match entry.by {
-            Some(id) if !self.is_led_by(entry.by) => {
+            Some(id) if !self.is_presenter(entry.by) => {
                 self.apply_participant(entry.number, id, &entry.act);
             }
-            _ if entry.act == RoomAct::Conduct => self.conductor = entry.by,
+            _ if entry.act == RoomAction::Conduct => self.conductor = entry.by,
             _ => self.apply_presenter(entry.number, &entry.act),
         }
     }
 
-    fn apply_presenter(&mut self, number: u64, action: &RoomAct) {
+    fn apply_presenter(&mut self, number: u64, action: &RoomAction) {
         match action {
-            RoomAct::Show(shown) => self.apply_show(number, shown),
-            RoomAct::Stage(cluster) => self.stage = *cluster,
-            RoomAct::Lock(locked) => self.locked = *locked,
-            RoomAct::Remove(id) => self.remove_member(*id),
-            RoomAct::Seat(seats) => {
+            RoomAction::Show(shown) => self.apply_show(number, shown),
+            RoomAction::Stage(cluster) => self.stage = *cluster,
+            RoomAction::Lock(locked) => self.locked = *locked,
+            RoomAction::Remove(id) => self.remove_member(*id),
+            RoomAction::Seat(seats) => {
                 for (id, seat) in seats {
                     if let Some(participant) = self.participants.get_mut(id) {
                         participant.seat = *seat;
                     }
                 }
             }
-            RoomAct::Answering(answering) => self.answering = answering.clone(),
-            RoomAct::Score(points) => {
+            RoomAction::Answering(answering) => self.answering = answering.clone(),
+            RoomAction::Score(points) => {
                 for (id, is_correct) in points {
                     self.score(*id, *is_correct);
                 }
             }
-            RoomAct::Ask(poll) => self.set_poll(Some(poll.clone())),
-            RoomAct::Reveal { right } => self.reveal(right.as_ref()),
-            RoomAct::PutAway => self.set_poll(None),
-            RoomAct::End => self.over = true,
+            RoomAction::Ask(poll) => self.set_poll(Some(poll.clone())),
+            RoomAction::Reveal { right } => self.reveal(right.as_ref()),
+            RoomAction::PutAway => self.set_poll(None),
+            RoomAction::End => self.over = true,
             _ => {}
         }
     }
 
-    fn apply_participant(&mut self, number: u64, id: ParticipantId, action: &RoomAct) {
+    fn apply_participant(&mut self, number: u64, id: ParticipantId, action: &RoomAction) {
         if let Some(participant) = self.participants.get_mut(&id) {
             participant.apply(action);
         }
         match action {
-            RoomAct::Come { name } => {
+            RoomAction::Come { name } => {
                 self.came = id.0;
                 self.participants
                     .insert(id, Participant { name: name.clone(), acts: 1, ..Default::default() });
             }
-            RoomAct::ComeToLead => {
+            RoomAction::ComeToLead => {
                 self.came = id.0;
                 self.leading.insert(id);
             }
-            RoomAct::Leave => self.remove_member(id),
+            RoomAction::Leave => self.remove_member(id),
             _ if action.as_post().is_some() => {}
-            RoomAct::Answer { .. } | RoomAct::Hand { .. } => {
+            RoomAction::Answer { .. } | RoomAction::Hand { .. } => {
                 let seat = self.participants.get(&id).and_then(|participant| participant.seat);
                 if let Some(seat) = seat
                     && let Some(cluster) = self.tables.get_mut(usize::from(seat.table))
                 {
                     // A new answer replaces the participant's previous one.
-                    let is_answer = |action: &RoomAct| matches!(action, RoomAct::Answer { .. });
+                    let is_answer =
+                        |action: &RoomAction| matches!(action, RoomAction::Answer { .. });
                     cluster
                         .wishes
                         .retain(|it| it.by != id || !is_answer(&it.act) || !is_answer(action));
-                    cluster.wishes.push(Wish { number, by: id, seat, act: action.clone() });
+                    cluster.wishes.push(SeatRequest { number, by: id, seat, act: action.clone() });
                 }
             }
-            RoomAct::Vote { chosen, .. } => {
+            RoomAction::Vote { chosen, .. } => {
                 self.votes.insert(id, chosen.clone());
             }
             _ => {}
         }
     }
 
-    fn apply_show(&mut self, number: u64, shown: &ShownTable) {
+    fn apply_show(&mut self, number: u64, shown: &GroupView) {
         let index = usize::from(shown.table);
         if index == self.tables.len() {
-            self.tables.push(RoomTable::default());
+            self.tables.push(RoomGroup::default());
         }
         let Some(cluster) = self.tables.get_mut(index) else {
             return;
@@ -411,7 +422,7 @@ impl Room {
         if let Some(edit) = &shown.edit {
             cluster.run.edit(edit);
         }
-        cluster.shown = ShownTable { edit: None, ..shown.clone() };
+        cluster.shown = GroupView { edit: None, ..shown.clone() };
         cluster.wishes.retain(|request| request.number > shown.dealt_with);
     }
 
@@ -454,30 +465,31 @@ impl Room {
 
 impl Participant {
     /// Applies one of the participant's own actions.
-    fn apply(&mut self, action: &RoomAct) {
+    fn apply(&mut self, action: &RoomAction) {
         self.acts += 1;
         match action {
-            RoomAct::Rename { name } => self.name.clone_from(name),
-            RoomAct::Sit(seat) => self.seat = Some(*seat),
-            RoomAct::Differ => self.has_differed = true,
+            RoomAction::Rename { name } => self.name.clone_from(name),
+            RoomAction::Sit(seat) => self.seat = Some(*seat),
+            RoomAction::Differ => self.has_differed = true,
             _ => {}
         }
     }
 }
 
-impl RoomTable {
+impl RoomGroup {
     fn check_request_limit(&self, by: ParticipantId) -> Result<(), RoomRefusal> {
         let by_participant = self.wishes.iter().filter(|request| request.by == by).count();
-        let has_space = self.wishes.len() < MAX_WISHES && by_participant < MAX_WISHES_EACH;
+        let has_space = self.wishes.len() < MAX_SEAT_REQUESTS
+            && by_participant < MAX_SEAT_REQUESTS_PER_PARTICIPANT;
         if has_space { Ok(()) } else { Err(RoomRefusal::Full) }
     }
 }
 
-/// Returns whether an action counts toward [`MAX_ACTS_IN_ROOM`]. An action that only reports
+/// Returns whether an action counts toward [`MAX_ACTIONS_PER_ROOM`]. An action that only reports
 /// playback progress does not count.
-fn counts_toward_limit(action: &RoomAct) -> bool {
+fn counts_toward_limit(action: &RoomAction) -> bool {
     match action {
-        RoomAct::Show(shown) => shown.edit.as_ref().is_some_and(|edit| !edit.acts.is_empty()),
+        RoomAction::Show(shown) => shown.edit.as_ref().is_some_and(|edit| !edit.acts.is_empty()),
         _ => true,
     }
 }

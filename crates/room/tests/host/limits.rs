@@ -1,27 +1,28 @@
 //! Tests that exceeding a room limit returns the matching error and changes nothing.
 
 use room::limits::{
-    MAX_ACTS_A_SECOND, MAX_ACTS_EACH, MAX_ACTS_IN_ROOM, MAX_ANSWER_BYTES, MAX_CHOICES,
-    MAX_LEADING_PAGES, MAX_MESSAGE_BYTES, MAX_NAME_CHARS, MAX_PARTICIPANTS, MAX_ROOMS,
-    MAX_RUN_BYTES, MAX_TABLES, MAX_TRIES_AT_ONCE, MAX_WISHES_EACH, TRY_COST_MS,
+    MAX_ACTIONS_PER_PARTICIPANT, MAX_ACTIONS_PER_ROOM, MAX_ACTIONS_PER_SECOND, MAX_ANSWER_BYTES,
+    MAX_CHOICES, MAX_EXTRA_PRESENTERS, MAX_GROUPS, MAX_MESSAGE_BYTES, MAX_NAME_CHARS,
+    MAX_PARTICIPANTS, MAX_ROOMS, MAX_RUN_BYTES, MAX_SEAT_REQUESTS_PER_PARTICIPANT,
+    WRONG_CODE_BURST, WRONG_CODE_INTERVAL_MS,
 };
 use room::{
-    HostTrouble, ParticipantId, Poll, RoomAct, RoomQuestion, RoomRefusal, RoomSeat, RunEdit,
-    ShownTable, ToHost,
+    GroupView, HostError, ParticipantId, Poll, RoomAction, RoomQuestion, RoomRefusal, RoomSeat,
+    RunEdit, ToHost,
 };
 
 use crate::replies::{host_error, received, submit};
 use crate::simulation::{Simulation, token};
 
-fn rename(name: &str) -> RoomAct {
-    RoomAct::Rename { name: name.to_owned() }
+fn rename(name: &str) -> RoomAction {
+    RoomAction::Rename { name: name.to_owned() }
 }
 
 /// Returns an action that keeps a cluster's first `keep` commands and appends `commands`.
-fn show(cluster: usize, keep: usize, commands: &[String]) -> RoomAct {
+fn show(cluster: usize, keep: usize, commands: &[String]) -> RoomAction {
     let edit = RunEdit { beginning: None, keep, acts: commands.to_vec(), moments: 0 };
     let cluster = cluster.try_into().expect("the index fits in a u8");
-    RoomAct::Show(ShownTable { table: cluster, edit: Some(edit), ..ShownTable::default() })
+    RoomAction::Show(GroupView { table: cluster, edit: Some(edit), ..GroupView::default() })
 }
 
 #[test]
@@ -29,26 +30,26 @@ fn guessing_codes_is_rate_limited() {
     let mut sim = Simulation::default();
     sim.open(1);
     sim.wait(3_600_000);
-    for n in 0..MAX_TRIES_AT_ONCE {
+    for n in 0..WRONG_CODE_BURST {
         let guesser = sim.enter_room("222222", n.into(), "");
         // Entering with a correct code does not earn extra guesses.
         sim.enter(1_000 + u128::from(n), "");
-        assert_eq!(received(&mut sim, &guesser, host_error), HostTrouble::NoRoom);
+        assert_eq!(received(&mut sim, &guesser, host_error), HostError::NoRoom);
     }
     let guesser = sim.enter_room("222222", 0, "");
-    assert_eq!(received(&mut sim, &guesser, host_error), HostTrouble::TooManyTries);
-    sim.wait(TRY_COST_MS);
+    assert_eq!(received(&mut sim, &guesser, host_error), HostError::TooManyTries);
+    sim.wait(WRONG_CODE_INTERVAL_MS);
     let guesser = sim.enter_room("222222", 0, "");
-    assert_eq!(received(&mut sim, &guesser, host_error), HostTrouble::NoRoom);
+    assert_eq!(received(&mut sim, &guesser, host_error), HostError::NoRoom);
 }
 
 /// Sends wrong codes from the current address until the host rate-limits it.
 fn exhaust_attempts(sim: &mut Simulation) {
-    for _ in 0..MAX_TRIES_AT_ONCE {
+    for _ in 0..WRONG_CODE_BURST {
         sim.enter_room("222222", 0, "");
     }
     let page = sim.enter_room("222222", 0, "");
-    assert_eq!(received(sim, &page, host_error), HostTrouble::TooManyTries);
+    assert_eq!(received(sim, &page, host_error), HostError::TooManyTries);
 }
 
 #[test]
@@ -73,8 +74,8 @@ fn a_rate_limited_address_cannot_discover_rooms_on_other_networks() {
     sim.address = [192, 0, 2, 2].into();
     exhaust_attempts(&mut sim);
     let page = sim.enter(2, "");
-    assert_eq!(received(&mut sim, &page, host_error), HostTrouble::TooManyTries);
-    sim.wait(TRY_COST_MS);
+    assert_eq!(received(&mut sim, &page, host_error), HostError::TooManyTries);
+    sim.wait(WRONG_CODE_INTERVAL_MS);
     sim.enter(2, "");
     assert_eq!(sim.room().participants.len(), 1);
 }
@@ -84,15 +85,12 @@ fn a_rate_limited_address_cannot_discover_rooms_on_other_networks() {
 fn a_correct_code_does_not_count_toward_the_rate_limit() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
-    submit(&mut sim, &presenter, 1, RoomAct::Lock(true)).expect("the action is accepted");
-    for n in 0..=MAX_TRIES_AT_ONCE {
+    submit(&mut sim, &presenter, 1, RoomAction::Lock(true)).expect("the action is accepted");
+    for n in 0..=WRONG_CODE_BURST {
         let early = sim.enter(10 + u128::from(n), "");
-        assert_eq!(
-            received(&mut sim, &early, host_error),
-            HostTrouble::Refused(RoomRefusal::Locked)
-        );
+        assert_eq!(received(&mut sim, &early, host_error), HostError::Refused(RoomRefusal::Locked));
     }
-    submit(&mut sim, &presenter, 2, RoomAct::Lock(false)).expect("the action is accepted");
+    submit(&mut sim, &presenter, 2, RoomAction::Lock(false)).expect("the action is accepted");
     sim.enter(5, "Anna");
     assert_eq!(sim.room().participants.len(), 1);
 }
@@ -102,10 +100,10 @@ fn the_number_of_rooms_is_limited() {
     let mut sim = Simulation::default();
     for token in 0..MAX_ROOMS as u128 {
         sim.open(token);
-        sim.wait(10 * TRY_COST_MS);
+        sim.wait(10 * WRONG_CODE_INTERVAL_MS);
     }
     let one_more = sim.open(MAX_ROOMS as u128);
-    assert_eq!(received(&mut sim, &one_more, host_error), HostTrouble::TooManyRooms);
+    assert_eq!(received(&mut sim, &one_more, host_error), HostError::TooManyRooms);
 }
 
 #[test]
@@ -117,9 +115,9 @@ fn a_full_room_admits_a_participant_after_one_is_removed() {
         sim.disconnect(&page);
     }
     let one_more = sim.enter(2, "");
-    assert_eq!(received(&mut sim, &one_more, host_error), HostTrouble::Refused(RoomRefusal::Full));
+    assert_eq!(received(&mut sim, &one_more, host_error), HostError::Refused(RoomRefusal::Full));
     assert_eq!(sim.room().participants.len(), MAX_PARTICIPANTS);
-    submit(&mut sim, &presenter, 1, RoomAct::Remove(ParticipantId(1)))
+    submit(&mut sim, &presenter, 1, RoomAction::Remove(ParticipantId(1)))
         .expect("the removal is accepted");
     sim.enter(2, "");
     assert_eq!(sim.room().participants.len(), MAX_PARTICIPANTS);
@@ -129,17 +127,17 @@ fn a_full_room_admits_a_participant_after_one_is_removed() {
 fn the_number_of_presenter_pages_is_limited() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
-    for number in 0..MAX_LEADING_PAGES as u64 {
+    for number in 0..MAX_EXTRA_PRESENTERS as u64 {
         let (id, secret) = (number + 1, u128::from(number) + 100);
-        submit(&mut sim, &presenter, id, RoomAct::Invite(Some(token(secret))))
+        submit(&mut sim, &presenter, id, RoomAction::Invite(Some(token(secret))))
             .expect("the action is accepted");
         sim.enter_as_presenter(secret + 100, secret);
     }
-    let id = MAX_LEADING_PAGES as u64 + 1;
-    submit(&mut sim, &presenter, id, RoomAct::Invite(Some(token(2))))
+    let id = MAX_EXTRA_PRESENTERS as u64 + 1;
+    submit(&mut sim, &presenter, id, RoomAction::Invite(Some(token(2))))
         .expect("the action is accepted");
     let one_more = sim.enter_as_presenter(3, 2);
-    assert_eq!(received(&mut sim, &one_more, host_error), HostTrouble::Refused(RoomRefusal::Full));
+    assert_eq!(received(&mut sim, &one_more, host_error), HostError::Refused(RoomRefusal::Full));
 }
 
 #[test]
@@ -148,19 +146,19 @@ fn the_presenter_can_end_a_room_at_its_action_limit() {
     let presenter = sim.open(1);
     let anna = sim.enter(2, "Anna");
     // Joining counts as an action.
-    for id in 1..MAX_ACTS_IN_ROOM {
+    for id in 1..MAX_ACTIONS_PER_ROOM {
         sim.wait(10);
-        submit(&mut sim, &presenter, id, RoomAct::Lock(true))
+        submit(&mut sim, &presenter, id, RoomAction::Lock(true))
             .expect("the limit is not reached yet");
     }
     // Anna has a reserve that nobody else can use up, and she can always leave.
-    let refusal = (1..MAX_ACTS_EACH).find_map(|id| {
+    let refusal = (1..MAX_ACTIONS_PER_PARTICIPANT).find_map(|id| {
         sim.wait(50);
         Some((id, submit(&mut sim, &anna, id, rename("Ann")).err()?))
     });
     assert_eq!(refusal, Some((500, RoomRefusal::Full)));
-    submit(&mut sim, &anna, 501, RoomAct::Leave).expect("leaving is accepted");
-    submit(&mut sim, &presenter, MAX_ACTS_IN_ROOM, RoomAct::End)
+    submit(&mut sim, &anna, 501, RoomAction::Leave).expect("leaving is accepted");
+    submit(&mut sim, &presenter, MAX_ACTIONS_PER_ROOM, RoomAction::End)
         .expect("the presenter can end the room");
 }
 
@@ -170,12 +168,15 @@ fn one_participant_cannot_fill_a_room() {
     let presenter = sim.open(1);
     let eve = sim.enter(2, "Eve");
     // Joining counts as an action.
-    for id in 1..MAX_ACTS_EACH {
+    for id in 1..MAX_ACTIONS_PER_PARTICIPANT {
         sim.wait(50);
         submit(&mut sim, &eve, id, rename("E")).expect("the limit is not reached yet");
     }
-    assert_eq!(submit(&mut sim, &eve, MAX_ACTS_EACH, rename("E")), Err(RoomRefusal::TooMuch));
-    submit(&mut sim, &presenter, 1, RoomAct::Remove(ParticipantId(1)))
+    assert_eq!(
+        submit(&mut sim, &eve, MAX_ACTIONS_PER_PARTICIPANT, rename("E")),
+        Err(RoomRefusal::TooMuch)
+    );
+    submit(&mut sim, &presenter, 1, RoomAction::Remove(ParticipantId(1)))
         .expect("the removal is accepted");
     assert_eq!(sim.room().acts, 1, "only the removal still counts");
 }
@@ -186,10 +187,10 @@ fn a_departed_participant_uses_no_quota_and_is_skipped_in_seating() {
     let presenter = sim.open(1);
     sim.enter(2, "Anna");
     let eve = sim.enter(3, "Eve");
-    submit(&mut sim, &eve, 1, RoomAct::Leave).expect("leaving is accepted");
+    submit(&mut sim, &eve, 1, RoomAction::Leave).expect("leaving is accepted");
     assert_eq!(sim.room().acts, 1, "only Anna's arrival counts");
     let seat = Some(RoomSeat { table: 0, server: 1 });
-    let seating = RoomAct::Seat(vec![(ParticipantId(1), seat), (ParticipantId(2), seat)]);
+    let seating = RoomAction::Seat(vec![(ParticipantId(1), seat), (ParticipantId(2), seat)]);
     submit(&mut sim, &presenter, 1, seating).expect("the seating is accepted");
     assert_eq!(sim.room().seats_at(0).count(), 1);
 }
@@ -201,13 +202,13 @@ fn only_a_free_seat_in_a_cluster_with_players_can_be_taken() {
     sim.enter(2, "Anna");
     let boris = sim.enter(3, "Boris");
     let seat = |server| RoomSeat { table: 0, server };
-    assert_eq!(submit(&mut sim, &boris, 1, RoomAct::Sit(seat(2))), Err(RoomRefusal::SeatTaken));
-    let seating = RoomAct::Seat(vec![(ParticipantId(1), Some(seat(1)))]);
+    assert_eq!(submit(&mut sim, &boris, 1, RoomAction::Sit(seat(2))), Err(RoomRefusal::SeatTaken));
+    let seating = RoomAction::Seat(vec![(ParticipantId(1), Some(seat(1)))]);
     submit(&mut sim, &presenter, 1, seating).expect("the seating is accepted");
-    assert_eq!(submit(&mut sim, &boris, 2, RoomAct::Sit(seat(1))), Err(RoomRefusal::SeatTaken));
-    assert_eq!(submit(&mut sim, &boris, 3, RoomAct::Sit(seat(0))), Err(RoomRefusal::SeatTaken));
-    submit(&mut sim, &boris, 4, RoomAct::Sit(seat(2))).expect("the seat is free");
-    assert_eq!(submit(&mut sim, &boris, 5, RoomAct::Sit(seat(3))), Err(RoomRefusal::SeatTaken));
+    assert_eq!(submit(&mut sim, &boris, 2, RoomAction::Sit(seat(1))), Err(RoomRefusal::SeatTaken));
+    assert_eq!(submit(&mut sim, &boris, 3, RoomAction::Sit(seat(0))), Err(RoomRefusal::SeatTaken));
+    submit(&mut sim, &boris, 4, RoomAction::Sit(seat(2))).expect("the seat is free");
+    assert_eq!(submit(&mut sim, &boris, 5, RoomAction::Sit(seat(3))), Err(RoomRefusal::SeatTaken));
     assert_eq!(sim.room().seat_of(ParticipantId(2)), Some(seat(2)));
 }
 
@@ -229,7 +230,7 @@ fn actions_are_rate_limited() {
     // Use up the burst allowance.
     count_accepted(&mut sim, 100);
     sim.wait(1_000);
-    assert_eq!(count_accepted(&mut sim, 100), MAX_ACTS_A_SECOND as usize);
+    assert_eq!(count_accepted(&mut sim, 100), MAX_ACTIONS_PER_SECOND as usize);
 }
 
 #[test]
@@ -239,7 +240,7 @@ fn long_names_and_invisible_characters_are_rejected() {
     for (token, name) in ["a\u{202E}b", "a\nb", &"a".repeat(MAX_NAME_CHARS + 1)].iter().enumerate()
     {
         let page = sim.enter(9 + token as u128, name);
-        assert_eq!(received(&mut sim, &page, host_error), HostTrouble::Refused(RoomRefusal::Name));
+        assert_eq!(received(&mut sim, &page, host_error), HostError::Refused(RoomRefusal::Name));
     }
     assert_eq!(sim.room().number, 0);
     let anna = sim.enter(2, &"я".repeat(MAX_NAME_CHARS));
@@ -252,17 +253,17 @@ fn the_number_of_clusters_is_limited() {
     let mut sim = Simulation::default();
     let presenter = sim.open(1);
     sim.enter(2, "Anna");
-    for cluster in 0..MAX_TABLES {
+    for cluster in 0..MAX_GROUPS {
         submit(&mut sim, &presenter, 1 + cluster as u64, show(cluster, 0, &[]))
             .expect("the limit is not reached yet");
     }
-    let outcome = submit(&mut sim, &presenter, 50, show(MAX_TABLES, 0, &[]));
+    let outcome = submit(&mut sim, &presenter, 50, show(MAX_GROUPS, 0, &[]));
     assert_eq!(outcome, Err(RoomRefusal::Full));
-    let seat = RoomSeat { table: MAX_TABLES as u8, server: 1 };
+    let seat = RoomSeat { table: MAX_GROUPS as u8, server: 1 };
     let outcome =
-        submit(&mut sim, &presenter, 51, RoomAct::Seat(vec![(ParticipantId(1), Some(seat))]));
+        submit(&mut sim, &presenter, 51, RoomAction::Seat(vec![(ParticipantId(1), Some(seat))]));
     assert_eq!(outcome, Err(RoomRefusal::Full));
-    assert_eq!(sim.room().tables.len(), MAX_TABLES);
+    assert_eq!(sim.room().tables.len(), MAX_GROUPS);
 }
 
 #[test]
@@ -302,19 +303,20 @@ fn seat_requests_are_limited() {
     let anna = sim.enter(2, "Anna");
     let seat = RoomSeat { table: 0, server: 1 };
     submit(&mut sim, &presenter, 1, show(0, 0, &[])).expect("the cluster is created");
-    let seats = RoomAct::Seat(vec![(ParticipantId(1), Some(seat))]);
+    let seats = RoomAction::Seat(vec![(ParticipantId(1), Some(seat))]);
     submit(&mut sim, &presenter, 2, seats).expect("the seating is accepted");
-    for id in 1..=MAX_WISHES_EACH as u64 {
-        submit(&mut sim, &anna, id, RoomAct::Hand { note: id }).expect("the request is accepted");
+    for id in 1..=MAX_SEAT_REQUESTS_PER_PARTICIPANT as u64 {
+        submit(&mut sim, &anna, id, RoomAction::Hand { note: id })
+            .expect("the request is accepted");
     }
-    assert_eq!(submit(&mut sim, &anna, 50, RoomAct::Hand { note: 0 }), Err(RoomRefusal::Full));
+    assert_eq!(submit(&mut sim, &anna, 50, RoomAction::Hand { note: 0 }), Err(RoomRefusal::Full));
     let answers = "a".repeat(MAX_ANSWER_BYTES + 1);
-    let outcome = submit(&mut sim, &anna, 51, RoomAct::Answer { place: 0, answers });
+    let outcome = submit(&mut sim, &anna, 51, RoomAction::Answer { place: 0, answers });
     assert_eq!(outcome, Err(RoomRefusal::TooLong));
     // Pending deliveries never keep out the answer that the whole group is waiting for.
-    let waiting = ShownTable { waits: "S1 step".to_owned(), ..ShownTable::default() };
-    submit(&mut sim, &presenter, 3, RoomAct::Show(waiting)).expect("the question is published");
-    let answer = RoomAct::Answer { place: 0, answers: "yes".to_owned() };
+    let waiting = GroupView { waits: "S1 step".to_owned(), ..GroupView::default() };
+    submit(&mut sim, &presenter, 3, RoomAction::Show(waiting)).expect("the question is published");
+    let answer = RoomAction::Answer { place: 0, answers: "yes".to_owned() };
     submit(&mut sim, &anna, 52, answer).expect("the answer is accepted");
 }
 
@@ -324,7 +326,7 @@ fn the_size_of_a_poll_is_limited() {
     let presenter = sim.open(1);
     let ask = |bytes, choices| {
         let question = RoomQuestion::Page { lesson: "a".repeat(bytes), page: 0 };
-        RoomAct::Ask(Poll { question, choices, several: false })
+        RoomAction::Ask(Poll { question, choices, several: false })
     };
     let outcome = submit(&mut sim, &presenter, 1, ask(1, MAX_CHOICES + 1));
     assert_eq!(outcome, Err(RoomRefusal::Full));
@@ -337,11 +339,11 @@ fn the_size_of_a_poll_is_limited() {
 #[test]
 fn the_size_of_a_message_is_limited() {
     let message = |bytes: usize| {
-        let text = serde_json::to_string(&ToHost::Do { id: 1, act: RoomAct::Leave });
+        let text = serde_json::to_string(&ToHost::Do { id: 1, act: RoomAction::Leave });
         let text = text.expect("the message serializes");
         format!("{}{text}", " ".repeat(bytes - text.len()))
     };
     assert!(ToHost::read(&message(MAX_MESSAGE_BYTES)).is_ok());
     let outcome = ToHost::read(&message(MAX_MESSAGE_BYTES + 1));
-    assert_eq!(outcome, Err(HostTrouble::Refused(RoomRefusal::TooLong)));
+    assert_eq!(outcome, Err(HostError::Refused(RoomRefusal::TooLong)));
 }

@@ -1,7 +1,7 @@
 //! Tests a presenter with two pages: a laptop at the projector and a tablet. Only one of them at a
 //! time is the *conductor*, which runs the simulation.
 
-use room::{Client, FromHost, HostTrouble, ParticipantId, Room, RoomAct, RoomRefusal, ToHost};
+use room::{Client, FromHost, HostError, ParticipantId, Room, RoomAction, RoomRefusal, ToHost};
 
 use crate::ask;
 use crate::replies::{host_error, received, submit};
@@ -13,7 +13,7 @@ const SECRET: u128 = 100;
 fn laptop_and_tablet(hosts: usize) -> (Simulation, Connection, Connection) {
     let mut sim = Simulation::with_hosts(hosts);
     let laptop = sim.open(1);
-    submit(&mut sim, &laptop, 1, RoomAct::Invite(Some(token(SECRET))))
+    submit(&mut sim, &laptop, 1, RoomAction::Invite(Some(token(SECRET))))
         .expect("the invitation is accepted");
     let tablet = sim.enter_as_presenter(2, SECRET);
     (sim, laptop, tablet)
@@ -24,11 +24,11 @@ fn presenter_pages_have_separate_action_ids_and_one_conductor() {
     let (mut sim, laptop, tablet) = laptop_and_tablet(1);
     assert!(sim.room().participants.is_empty(), "a presenter page is not a participant");
     // A page that is not the conductor can still manage the room.
-    assert_eq!(submit(&mut sim, &tablet, 1, RoomAct::Lock(true)), Ok(3));
+    assert_eq!(submit(&mut sim, &tablet, 1, RoomAction::Lock(true)), Ok(3));
     assert_eq!(submit(&mut sim, &tablet, 2, ask(1)), Err(RoomRefusal::NotConducting));
     assert_eq!(submit(&mut sim, &laptop, 2, ask(1)), Ok(4));
 
-    assert_eq!(submit(&mut sim, &tablet, 3, RoomAct::Conduct), Ok(5));
+    assert_eq!(submit(&mut sim, &tablet, 3, RoomAction::Conduct), Ok(5));
     assert_eq!(submit(&mut sim, &laptop, 3, ask(2)), Err(RoomRefusal::NotConducting));
     assert_eq!(submit(&mut sim, &tablet, 4, ask(3)), Ok(6));
     assert_eq!(sim.room().exam_number(), Some(3));
@@ -37,30 +37,30 @@ fn presenter_pages_have_separate_action_ids_and_one_conductor() {
 #[test]
 fn an_invitation_works_once_and_can_be_revoked() {
     let (mut sim, laptop, tablet) = laptop_and_tablet(1);
-    let rejected = HostTrouble::Refused(RoomRefusal::NotInvited);
+    let rejected = HostError::Refused(RoomRefusal::NotInvited);
     let uninvited = sim.enter_as_presenter(3, SECRET);
     assert_eq!(
         received(&mut sim, &uninvited, host_error),
         rejected,
         "the invitation was already used"
     );
-    submit(&mut sim, &laptop, 2, RoomAct::Invite(Some(token(101))))
+    submit(&mut sim, &laptop, 2, RoomAction::Invite(Some(token(101))))
         .expect("the action is accepted");
-    submit(&mut sim, &laptop, 3, RoomAct::Invite(None)).expect("the action is accepted");
+    submit(&mut sim, &laptop, 3, RoomAction::Invite(None)).expect("the action is accepted");
     let uninvited = sim.enter_as_presenter(3, 101);
     assert_eq!(received(&mut sim, &uninvited, host_error), rejected, "the invitation was revoked");
     // An admitted page can reconnect, even after the host has crashed.
     sim.kill();
     let tablet_again = sim.enter(2, "");
     assert!(!sim.is_closed(&tablet_again) && sim.is_closed(&tablet));
-    assert_eq!(submit(&mut sim, &tablet_again, 1, RoomAct::Conduct), Ok(5));
+    assert_eq!(submit(&mut sim, &tablet_again, 1, RoomAction::Conduct), Ok(5));
 }
 
 #[test]
 fn an_invitation_survives_a_crash_and_works_on_another_host() {
     let mut sim = Simulation::with_hosts(2);
     let laptop = sim.open(1);
-    submit(&mut sim, &laptop, 1, RoomAct::Invite(Some(token(SECRET))))
+    submit(&mut sim, &laptop, 1, RoomAction::Invite(Some(token(SECRET))))
         .expect("the invitation is accepted");
     (0..2).for_each(|_| sim.kill());
     sim.enter_as_presenter(2, SECRET);
@@ -73,12 +73,12 @@ fn the_invitation_secret_is_not_broadcast() {
     let laptop = sim.open(1);
     let guest = sim.enter(3, "Anna");
     sim.take_messages(&guest);
-    sim.send(&laptop, ToHost::Do { id: 1, act: RoomAct::Invite(Some(token(SECRET))) });
+    sim.send(&laptop, ToHost::Do { id: 1, act: RoomAction::Invite(Some(token(SECRET))) });
     let entries = received(&mut sim, &guest, |message| match message {
         FromHost::News(entries) => Some(entries.clone()),
         _ => None,
     });
-    assert_eq!(entries[0].act, RoomAct::Invite(None));
+    assert_eq!(entries[0].act, RoomAction::Invite(None));
 }
 
 #[test]
@@ -86,7 +86,9 @@ fn a_participant_cannot_perform_presenter_actions() {
     let mut sim = Simulation::default();
     sim.open(1);
     let guest = sim.enter(3, "Anna");
-    for (id, action) in (1..).zip([RoomAct::Conduct, RoomAct::Invite(None), RoomAct::Stage(1)]) {
+    for (id, action) in
+        (1..).zip([RoomAction::Conduct, RoomAction::Invite(None), RoomAction::Stage(1)])
+    {
         assert_eq!(submit(&mut sim, &guest, id, action), Err(RoomRefusal::OnlyPresenter));
     }
 }
@@ -94,10 +96,10 @@ fn a_participant_cannot_perform_presenter_actions() {
 #[test]
 fn removing_the_conductor_makes_the_first_page_the_conductor() {
     let (mut sim, laptop, tablet) = laptop_and_tablet(1);
-    submit(&mut sim, &tablet, 1, RoomAct::Conduct).expect("the action is accepted");
-    submit(&mut sim, &laptop, 2, RoomAct::Remove(ParticipantId(1)))
+    submit(&mut sim, &tablet, 1, RoomAction::Conduct).expect("the action is accepted");
+    submit(&mut sim, &laptop, 2, RoomAction::Remove(ParticipantId(1)))
         .expect("the action is accepted");
-    assert_eq!(received(&mut sim, &tablet, host_error), HostTrouble::Refused(RoomRefusal::SentOut));
+    assert_eq!(received(&mut sim, &tablet, host_error), HostError::Refused(RoomRefusal::SentOut));
     assert_eq!(submit(&mut sim, &laptop, 3, ask(1)), Ok(5));
 }
 
@@ -105,7 +107,7 @@ fn removing_the_conductor_makes_the_first_page_the_conductor() {
 fn another_page_takes_over_from_an_absent_conductor() {
     let mut tablet = Client::invited(token(2), "222222", token(SECRET));
     let you = Some(ParticipantId(1));
-    tablet.hear(FromHost::Welcome {
+    tablet.handle(FromHost::Welcome {
         room: "222222".into(),
         you,
         last_id: 0,
@@ -114,14 +116,14 @@ fn another_page_takes_over_from_an_absent_conductor() {
         kept_hours: 24,
     });
     let leading = [ParticipantId(1)].into();
-    tablet.hear(FromHost::Short(Box::new(Room { number: 2, leading, ..Room::default() })));
-    tablet.hear(FromHost::Here(vec![None, you]));
-    assert!(!tablet.conducts() && !tablet.is_conductor_gone(0));
-    tablet.hear(FromHost::Here(vec![you]));
+    tablet.handle(FromHost::Short(Box::new(Room { number: 2, leading, ..Room::default() })));
+    tablet.handle(FromHost::Here(vec![None, you]));
+    assert!(!tablet.is_conductor() && !tablet.is_conductor_gone(0));
+    tablet.handle(FromHost::Here(vec![you]));
     assert!(!tablet.is_conductor_gone(1_000) && !tablet.is_conductor_gone(10_999));
     // The conductor was only reloading.
-    tablet.hear(FromHost::Here(vec![None, you]));
+    tablet.handle(FromHost::Here(vec![None, you]));
     assert!(!tablet.is_conductor_gone(11_000));
-    tablet.hear(FromHost::Here(vec![you]));
+    tablet.handle(FromHost::Here(vec![you]));
     assert!(!tablet.is_conductor_gone(12_000) && tablet.is_conductor_gone(22_000));
 }

@@ -1,6 +1,6 @@
 //! Helpers that inspect the host's replies.
 
-use room::{FromHost, HostTrouble, RoomAct, RoomRefusal, ToHost};
+use room::{FromHost, HostError, RoomAction, RoomRefusal, ToHost};
 
 use crate::simulation::{Connection, Simulation};
 
@@ -14,7 +14,7 @@ pub fn received<T>(
     messages.iter().find_map(pick).unwrap_or_else(|| panic!("no match in {messages:?}"))
 }
 
-pub fn host_error(message: &FromHost) -> Option<HostTrouble> {
+pub fn host_error(message: &FromHost) -> Option<HostError> {
     if let FromHost::Trouble(error) = message { Some(*error) } else { None }
 }
 
@@ -27,7 +27,7 @@ pub fn submit(
     sim: &mut Simulation,
     page: &Connection,
     id: u64,
-    action: RoomAct,
+    action: RoomAction,
 ) -> Result<u64, RoomRefusal> {
     sim.take_messages(page);
     sim.send(page, ToHost::Do { id, act: action });

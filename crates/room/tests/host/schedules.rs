@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use proptest::prelude::*;
-use room::{Client, FromHost, PageId, Reception, RoomAct, RoomRefusal, ToHost};
+use room::{Client, FromHost, PageId, Reception, RoomAction, RoomRefusal, ToHost};
 use test_support::cases::cases;
 
 use crate::replies::submit;
@@ -62,11 +62,11 @@ struct Page {
     /// The messages that have not reached the host yet.
     in_flight: VecDeque<ToHost>,
     /// The actions that have no reply yet.
-    pending: VecDeque<RoomAct>,
+    pending: VecDeque<RoomAction>,
     /// The acknowledged actions and their entry numbers.
-    acknowledged: Vec<(u64, RoomAct)>,
+    acknowledged: Vec<(u64, RoomAction)>,
     /// The actions rejected because the other presenter page was the conductor.
-    rejected: Vec<RoomAct>,
+    rejected: Vec<RoomAction>,
 }
 
 impl Page {
@@ -88,7 +88,7 @@ impl Page {
             assert!(self.client.room().number >= number, "the entry precedes the acknowledgment");
             self.acknowledged.push((number, action));
         }
-        match self.client.hear(message) {
+        match self.client.handle(message) {
             Reception::News => {}
             Reception::Refused(action, RoomRefusal::NotConducting) => {
                 assert_eq!(self.pending.pop_front().as_ref(), Some(&action));
@@ -108,7 +108,7 @@ impl Page {
 struct World {
     sim: Simulation,
     pages: [Page; PAGES],
-    log: BTreeMap<u64, RoomAct>,
+    log: BTreeMap<u64, RoomAction>,
     submitted: u64,
 }
 
@@ -116,7 +116,7 @@ impl World {
     fn new(hosts: usize) -> Self {
         let mut sim = Simulation::with_hosts(hosts);
         let presenter = sim.open(0);
-        let invite = RoomAct::Invite(Some(token(SECRET)));
+        let invite = RoomAction::Invite(Some(token(SECRET)));
         submit(&mut sim, &presenter, 1, invite).expect("the invitation is accepted");
         sim.disconnect(&presenter);
         let pages = std::array::from_fn(|index| Page::new(index, &sim.code));
@@ -168,13 +168,13 @@ impl World {
         let page = &mut self.pages[index];
         let action = match index {
             // Sometimes submit a conductor's action without being the conductor.
-            0..PRESENTERS if page.client.conducts() || self.submitted.is_multiple_of(3) => {
+            0..PRESENTERS if page.client.is_conductor() || self.submitted.is_multiple_of(3) => {
                 crate::ask(self.submitted)
             }
-            0..PRESENTERS => RoomAct::Conduct,
-            _ => RoomAct::Rename { name: text },
+            0..PRESENTERS => RoomAction::Conduct,
+            _ => RoomAction::Rename { name: text },
         };
-        assert!(page.client.ask(action.clone()));
+        assert!(page.client.submit(action.clone()));
         page.pending.push_back(action);
         page.send();
     }
@@ -237,7 +237,7 @@ impl World {
                     "page {index}: {number} was lost"
                 );
                 let count = self.log.values().filter(|entry| *entry == action).count();
-                let may_repeat = *action == RoomAct::Conduct;
+                let may_repeat = *action == RoomAction::Conduct;
                 assert!(
                     may_repeat || count <= 1,
                     "page {index}: entry {number} was applied {count} times"

@@ -7,8 +7,8 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use room::{
-    FromHost, HostFacts, HostTrouble, PROTOCOL, PageId, PageMessage, PageQueues, Room, RoomHost,
-    RoomToken, ToHost, ToKeep,
+    FromHost, HostConfig, HostError, PROTOCOL, PageId, PageMessage, PageQueues, Room, RoomHost,
+    RoomToken, StoreOp, ToHost,
 };
 
 /// The capacity of a page's queue.
@@ -69,19 +69,19 @@ impl RunningHost {
         }
         self.unsaved.push(event.clone());
         match event {
-            HostEvent::Received(message) => self.host.hear(*message),
-            HostEvent::Disconnected(now_ms, page) => self.host.forget(now_ms, page),
+            HostEvent::Received(message) => self.host.handle(*message),
+            HostEvent::Disconnected(now_ms, page) => self.host.remove_client(now_ms, page),
             HostEvent::Tick(now_ms) => self.host.tick(now_ms),
         }
     }
 
     /// Applies the records that other hosts have written.
-    fn read(&mut self, now_ms: u64, log: &[ToKeep]) {
+    fn read(&mut self, now_ms: u64, log: &[StoreOp]) {
         for record in &log[self.read..] {
             let read = match record {
-                ToKeep::Room { code, text } => self.host.restore(now_ms, code, text, []),
-                ToKeep::Entry { code, text, .. } => self.host.apply_remote_entry(code, text),
-                ToKeep::Gone { code } => {
+                StoreOp::Room { code, text } => self.host.restore(now_ms, code, text, []),
+                StoreOp::Entry { code, text, .. } => self.host.apply_remote_entry(code, text),
+                StoreOp::Gone { code } => {
                     self.host.end(code);
                     Ok(())
                 }
@@ -97,7 +97,7 @@ pub struct Simulation {
     hosts: Vec<RunningHost>,
     disk: BTreeMap<String, StoredRoom>,
     /// Every record ever written, in order.
-    log: Vec<ToKeep>,
+    log: Vec<StoreOp>,
     pub queues: Queues,
     /// The address that messages appear to come from.
     pub address: IpAddr,
@@ -116,8 +116,8 @@ impl Default for Simulation {
     }
 }
 
-fn host_config() -> HostFacts {
-    HostFacts { address: String::new(), kept_hours: 24 }
+fn host_config() -> HostConfig {
+    HostConfig { address: String::new(), kept_hours: 24 }
 }
 
 pub fn token(number: u128) -> RoomToken {
@@ -222,7 +222,7 @@ impl Simulation {
     }
 
     /// Delivers a message to a host without persisting or broadcasting anything.
-    pub fn deliver(&mut self, page: PageId, message: Result<ToHost, HostTrouble>) {
+    pub fn deliver(&mut self, page: PageId, message: Result<ToHost, HostError>) {
         if !self.queues.0.contains_key(&page) {
             return;
         }
@@ -257,21 +257,21 @@ impl Simulation {
         self.log.extend(records);
     }
 
-    fn write(&mut self, record: &ToKeep) {
+    fn write(&mut self, record: &StoreOp) {
         match record.clone() {
-            ToKeep::Room { code, text } => drop(self.disk.insert(code, (text, BTreeMap::new()))),
-            ToKeep::Entry { code, number, text } => {
+            StoreOp::Room { code, text } => drop(self.disk.insert(code, (text, BTreeMap::new()))),
+            StoreOp::Entry { code, number, text } => {
                 let (_, entries) = self.disk.get_mut(&code).expect("the room is on disk");
                 assert!(entries.insert(number, text).is_none(), "entry {number} was written twice");
             }
-            ToKeep::Gone { code } => drop(self.disk.remove(&code)),
+            StoreOp::Gone { code } => drop(self.disk.remove(&code)),
         }
     }
 
     pub fn broadcast(&mut self) {
         for running in &mut self.hosts {
             running.read(self.now_ms, &self.log);
-            running.host.tell(&mut self.queues);
+            running.host.flush(&mut self.queues);
         }
     }
 
@@ -290,10 +290,10 @@ impl Simulation {
         self.hosts.iter_mut().for_each(|running| running.handle(HostEvent::Tick(self.now_ms)));
         self.persist();
         let pages: Vec<String> =
-            self.hosts.iter().map(|running| running.host.pages_here()).collect();
+            self.hosts.iter().map(|running| running.host.local_clients()).collect();
         for (host, running) in self.hosts.iter_mut().enumerate() {
             for (other, pages) in pages.iter().enumerate().filter(|(other, _)| *other != host) {
-                running.host.hear_host(self.now_ms, other as u64, pages);
+                running.host.record_remote_clients(self.now_ms, other as u64, pages);
             }
         }
         self.broadcast();

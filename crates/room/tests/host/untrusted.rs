@@ -5,8 +5,8 @@
 use proptest::prelude::*;
 use proptest::sample::Index;
 use room::{
-    Answering, Client, FromHost, HostTrouble, PROTOCOL, ParticipantId, Poll, RoomAct, RoomQuestion,
-    RoomSeat, RunEdit, ShownTable, ToHost,
+    Answering, Client, FromHost, GroupView, HostError, PROTOCOL, ParticipantId, Poll, RoomAction,
+    RoomQuestion, RoomSeat, RunEdit, ToHost,
 };
 use test_support::cases::cases;
 
@@ -17,28 +17,28 @@ fn question() -> RoomQuestion {
 }
 
 /// Returns a sample of the actions that a page can submit.
-fn actions() -> Vec<RoomAct> {
+fn actions() -> Vec<RoomAction> {
     let anna = ParticipantId(1);
     let edit = RunEdit { beginning: Some("b".into()), keep: 0, acts: vec!["a".into()], moments: 1 };
-    let shown = ShownTable { edit: Some(edit), waits: "S1 step".into(), ..Default::default() };
+    let shown = GroupView { edit: Some(edit), waits: "S1 step".into(), ..Default::default() };
     vec![
-        RoomAct::Rename { name: "Ann".into() },
-        RoomAct::Leave,
-        RoomAct::Answer { place: 0, answers: "yes".into() },
-        RoomAct::Hand { note: 3 },
-        RoomAct::Vote { question: question(), chosen: [1].into() },
-        RoomAct::Vote { question: RoomQuestion::Exam(4), chosen: [0, 2].into() },
-        RoomAct::Show(shown),
-        RoomAct::Lock(false),
-        RoomAct::Remove(anna),
-        RoomAct::Seat(vec![(anna, Some(RoomSeat { table: 0, server: 1 }))]),
-        RoomAct::Answering(Answering { limit_s: 30, ..Answering::default() }),
-        RoomAct::Score(vec![(anna, true)]),
-        RoomAct::Ask(Poll { question: question(), choices: 3, several: false }),
-        RoomAct::Ask(Poll { question: RoomQuestion::Exam(4), choices: 5, several: true }),
-        RoomAct::Reveal { right: Some([1].into()) },
-        RoomAct::PutAway,
-        RoomAct::End,
+        RoomAction::Rename { name: "Ann".into() },
+        RoomAction::Leave,
+        RoomAction::Answer { place: 0, answers: "yes".into() },
+        RoomAction::Hand { note: 3 },
+        RoomAction::Vote { question: question(), chosen: [1].into() },
+        RoomAction::Vote { question: RoomQuestion::Exam(4), chosen: [0, 2].into() },
+        RoomAction::Show(shown),
+        RoomAction::Lock(false),
+        RoomAction::Remove(anna),
+        RoomAction::Seat(vec![(anna, Some(RoomSeat { table: 0, server: 1 }))]),
+        RoomAction::Answering(Answering { limit_s: 30, ..Answering::default() }),
+        RoomAction::Score(vec![(anna, true)]),
+        RoomAction::Ask(Poll { question: question(), choices: 3, several: false }),
+        RoomAction::Ask(Poll { question: RoomQuestion::Exam(4), choices: 5, several: true }),
+        RoomAction::Reveal { right: Some([1].into()) },
+        RoomAction::PutAway,
+        RoomAction::End,
     ]
 }
 
@@ -101,7 +101,7 @@ proptest! {
         let error = match ToHost::read(&text) {
             Err(error) => error,
             // A page that has not entered a room cannot act.
-            Ok(ToHost::Do { .. }) => HostTrouble::Unreadable,
+            Ok(ToHost::Do { .. }) => HostError::Unreadable,
             Ok(_) => return Ok(()),
         };
         prop_assert_eq!(replies, [FromHost::Trouble(error)]);
@@ -126,7 +126,7 @@ proptest! {
             let replies = send_text(&mut sim, if is_presenter { &presenter } else { &anna }, &text);
             let is_accepted = |it: &FromHost| matches!(it, FromHost::Accepted { .. });
             prop_assert!(replies.iter().any(is_accepted) || sim.room() == before, "{text}: {replies:?}");
-            sim.take_messages(&observer).into_iter().for_each(|message| drop(client.hear(message)));
+            sim.take_messages(&observer).into_iter().for_each(|message| drop(client.handle(message)));
             // A page that was disconnected for a malformed message reconnects.
             if sim.is_closed(&presenter) {
                 presenter = sim.enter(1, "");

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use proptest::prelude::*;
-use room::{ParticipantId, Poll, Room, RoomAct, RoomEntry, RoomQuestion, RoomRefusal};
+use room::{ParticipantId, Poll, Room, RoomAction, RoomEntry, RoomQuestion, RoomRefusal};
 use test_support::cases::cases;
 
 const CHOICES: u8 = 4;
@@ -14,12 +14,12 @@ fn poll(multi_select: bool) -> Poll {
     Poll { question: QUESTION, choices: CHOICES, several: multi_select }
 }
 
-fn vote(chosen: &[u8]) -> RoomAct {
-    RoomAct::Vote { question: QUESTION, chosen: chosen.iter().copied().collect() }
+fn vote(chosen: &[u8]) -> RoomAction {
+    RoomAction::Vote { question: QUESTION, chosen: chosen.iter().copied().collect() }
 }
 
 /// Checks an action and applies it if it is allowed.
-fn submit(room: &mut Room, by: Option<u32>, action: RoomAct) -> Result<(), RoomRefusal> {
+fn submit(room: &mut Room, by: Option<u32>, action: RoomAction) -> Result<(), RoomRefusal> {
     let by = by.map(ParticipantId);
     room.check(by, &action)?;
     room.apply(&RoomEntry { number: room.number + 1, at_ms: 0, by, act: action });
@@ -30,10 +30,10 @@ fn submit(room: &mut Room, by: Option<u32>, action: RoomAct) -> Result<(), RoomR
 fn room_with_poll(participants: u32, multi_select: bool) -> Room {
     let mut room = Room::default();
     for id in 1..=participants {
-        submit(&mut room, Some(id), RoomAct::Come { name: String::new() })
+        submit(&mut room, Some(id), RoomAction::Come { name: String::new() })
             .expect("joining is accepted");
     }
-    submit(&mut room, None, RoomAct::Ask(poll(multi_select))).expect("the poll is accepted");
+    submit(&mut room, None, RoomAction::Ask(poll(multi_select))).expect("the poll is accepted");
     room
 }
 
@@ -49,14 +49,17 @@ fn a_vote_has_one_choice_unless_the_poll_allows_several() {
     assert_eq!(submit(&mut room, Some(1), vote(&[])), Ok(()), "an empty selection is valid");
     assert_eq!(submit(&mut room, Some(1), vote(&[0, 3])), Ok(()));
     let right = Some([0, CHOICES].into());
-    assert_eq!(submit(&mut room, None, RoomAct::Reveal { right }), Err(RoomRefusal::NoSuchChoice));
+    assert_eq!(
+        submit(&mut room, None, RoomAction::Reveal { right }),
+        Err(RoomRefusal::NoSuchChoice)
+    );
 }
 
 #[test]
 fn a_vote_on_the_previous_question_is_rejected() {
     let mut room = room_with_poll(1, false);
     let next = Poll { question: RoomQuestion::Exam(18), ..poll(false) };
-    submit(&mut room, None, RoomAct::Ask(next)).expect("the poll is accepted");
+    submit(&mut room, None, RoomAction::Ask(next)).expect("the poll is accepted");
     assert_eq!(submit(&mut room, Some(1), vote(&[0])), Err(RoomRefusal::TooLate));
 }
 
@@ -84,8 +87,8 @@ proptest! {
                 choices.iter().all(|it| *it < CHOICES) && (multi_select || choices.len() == 1);
             let (question, shown) = (QUESTION, Some(choices.clone()));
             let outcome = submit(&mut room, by, match by {
-                Some(_) => RoomAct::Vote { question, chosen: choices.clone() },
-                None => RoomAct::Reveal { right: shown },
+                Some(_) => RoomAction::Vote { question, chosen: choices.clone() },
+                None => RoomAction::Reveal { right: shown },
             });
             let expected = match (&correct, is_valid) {
                 (Some(_), _) => Err(RoomRefusal::Revealed),
@@ -106,6 +109,6 @@ proptest! {
             prop_assert_eq!((participant.right, participant.answered), score);
         }
         let count = correct.map(|correct| chosen.values().filter(|it| **it == correct).count());
-        prop_assert_eq!(room.right_votes(), count);
+        prop_assert_eq!(room.correct_votes(), count);
     }
 }

@@ -7,7 +7,7 @@ use cluster::{Cluster, Command};
 
 /// A kind of action that a lesson can limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ActKind {
+pub enum ActionKind {
     /// An election timer is fired.
     Timeout,
     /// A heartbeat is sent early.
@@ -37,21 +37,21 @@ pub enum ActKind {
     Other,
 }
 
-/// The script keyword for each kind of action, in the same order as the variants of [`ActKind`].
-pub(crate) const KINDS: [(&str, ActKind); 13] = [
-    ("timeout", ActKind::Timeout),
-    ("heartbeat", ActKind::Heartbeat),
-    ("request", ActKind::Request),
-    ("deliver", ActKind::Deliver),
-    ("drop", ActKind::Drop),
-    ("duplicate", ActKind::Duplicate),
-    ("forge", ActKind::Forge),
-    ("crash", ActKind::Crash),
-    ("pause", ActKind::Pause),
-    ("wipe", ActKind::Wipe),
-    ("cut", ActKind::Cut),
-    ("members", ActKind::Members),
-    ("others", ActKind::Other),
+/// The script keyword for each kind of action, in the same order as the variants of [`ActionKind`].
+pub(crate) const KINDS: [(&str, ActionKind); 13] = [
+    ("timeout", ActionKind::Timeout),
+    ("heartbeat", ActionKind::Heartbeat),
+    ("request", ActionKind::Request),
+    ("deliver", ActionKind::Deliver),
+    ("drop", ActionKind::Drop),
+    ("duplicate", ActionKind::Duplicate),
+    ("forge", ActionKind::Forge),
+    ("crash", ActionKind::Crash),
+    ("pause", ActionKind::Pause),
+    ("wipe", ActionKind::Wipe),
+    ("cut", ActionKind::Cut),
+    ("members", ActionKind::Members),
+    ("others", ActionKind::Other),
 ];
 
 /// The keyword that forbids all actions that are not listed.
@@ -59,30 +59,31 @@ pub(crate) const ONLY: &str = "only";
 
 /// The limits on how many times the reader may use each kind of action to reach a goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ActLimits {
+pub struct ActionLimits {
     /// Whether actions that are not listed are forbidden.
+    #[doc(alias = "is_exclusive")]
     pub is_only: bool,
     /// The listed kinds of action, each with its maximum count if it has one.
-    pub named: Vec<(ActKind, Option<u64>)>,
+    pub named: Vec<(ActionKind, Option<u64>)>,
 }
 
-impl ActLimits {
+impl ActionLimits {
     /// Returns the limit for this kind, or `None` if it is unlimited.
-    fn limit(&self, kind: ActKind) -> Option<u64> {
+    fn limit(&self, kind: ActionKind) -> Option<u64> {
         let named = self.named.iter().find(|(it, _)| *it == kind);
         named.map_or(self.is_only.then_some(0), |(_, limit)| *limit)
     }
 
     /// Returns the first kind of action whose limit is exceeded.
     #[must_use]
-    pub fn exceeded_by(&self, done: &ActCounts) -> Option<ActKind> {
+    pub fn exceeded_by(&self, done: &ActionCounts) -> Option<ActionKind> {
         let is_over =
-            |kind: &ActKind| self.limit(*kind).is_some_and(|limit| done.of(*kind) > limit);
+            |kind: &ActionKind| self.limit(*kind).is_some_and(|limit| done.of(*kind) > limit);
         KINDS.into_iter().map(|(_, kind)| kind).find(is_over)
     }
 }
 
-impl fmt::Display for ActLimits {
+impl fmt::Display for ActionLimits {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(if self.is_only { ONLY } else { "" })?;
         for (nth, (kind, limit)) in self.named.iter().enumerate() {
@@ -96,12 +97,12 @@ impl fmt::Display for ActLimits {
 
 /// The number of times that each kind of action was used.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct ActCounts([u64; KINDS.len()]);
+pub struct ActionCounts([u64; KINDS.len()]);
 
-impl ActCounts {
+impl ActionCounts {
     /// Returns the count for this kind.
     #[must_use]
-    pub fn of(&self, kind: ActKind) -> u64 {
+    pub fn of(&self, kind: ActionKind) -> u64 {
         self.0[kind as usize]
     }
 
@@ -109,17 +110,17 @@ impl ActCounts {
     /// instead.
     pub fn count(&mut self, command: &Command) {
         let kind = match command {
-            Command::Timeout(_) => ActKind::Timeout,
-            Command::Heartbeat(_) => ActKind::Heartbeat,
-            Command::Request(..) => ActKind::Request,
-            Command::Drop(_) => ActKind::Drop,
-            Command::Duplicate(_) => ActKind::Duplicate,
-            Command::Forge(..) => ActKind::Forge,
-            Command::Crash(_) => ActKind::Crash,
-            Command::Pause(_) => ActKind::Pause,
-            Command::Wipe(_) => ActKind::Wipe,
-            Command::Split(_) | Command::Cut(..) => ActKind::Cut,
-            Command::ChangeMembers(_) | Command::ChangeLearner(..) => ActKind::Members,
+            Command::Timeout(_) => ActionKind::Timeout,
+            Command::Heartbeat(_) => ActionKind::Heartbeat,
+            Command::Request(..) => ActionKind::Request,
+            Command::Drop(_) => ActionKind::Drop,
+            Command::Duplicate(_) => ActionKind::Duplicate,
+            Command::Forge(..) => ActionKind::Forge,
+            Command::Crash(_) => ActionKind::Crash,
+            Command::Pause(_) => ActionKind::Pause,
+            Command::Wipe(_) => ActionKind::Wipe,
+            Command::Split(_) | Command::Cut(..) => ActionKind::Cut,
+            Command::ChangeMembers(_) | Command::ChangeLearner(..) => ActionKind::Members,
             Command::Deliver(_)
             | Command::Hold
             | Command::Flow
@@ -130,13 +131,14 @@ impl ActCounts {
             | Command::Heal
             | Command::HealLink(..)
             | Command::FinishWrite(_) => return,
-            _ => ActKind::Other,
+            _ => ActionKind::Other,
         };
         self.0[kind as usize] += 1;
     }
 
     /// Counts the messages that arrived between the states `before` and `after`.
     pub fn count_arrivals(&mut self, before: &Cluster, after: &Cluster) {
-        self.0[ActKind::Deliver as usize] += after.deliveries().saturating_sub(before.deliveries());
+        self.0[ActionKind::Deliver as usize] +=
+            after.deliveries().saturating_sub(before.deliveries());
     }
 }

@@ -10,7 +10,7 @@ use raft::{
 };
 use text::{Key, key};
 
-use crate::language::notation::{Comparison, Field, MessageText, NoteFilter, Number, Span};
+use crate::language::notation::{Comparison, Field, MessageFilter, MessageText, Number, Span};
 use crate::sentence::{Sentence, SentencePart};
 
 /// The maximum number of characters to show when an error message quotes a log or a list.
@@ -68,9 +68,11 @@ pub enum Fact {
     /// The term has ended without a leader.
     Leaderless(Number),
     /// The number of in-flight messages that match the filter. Scripts call a message a `note`.
-    Notes(NoteFilter, Number),
+    #[doc(alias = "MessageCount")]
+    Notes(MessageFilter, Number),
     /// At least one in-flight message matches the filter and has all these fields.
-    Note(NoteFilter, Vec<Field>),
+    #[doc(alias = "Message")]
+    Note(MessageFilter, Vec<Field>),
     /// The virtual time.
     Time(Number),
     /// The time left on the server's election timer.
@@ -120,7 +122,7 @@ impl Conditions {
     /// Returns the next time at which a condition could become true just because the clock has
     /// advanced.
     #[must_use]
-    pub fn next_moment(&self, cluster: &Cluster) -> Option<Micros> {
+    pub fn next_deadline(&self, cluster: &Cluster) -> Option<Micros> {
         self.0.iter().filter_map(|condition| condition.next_change_at(cluster)).min()
     }
 
@@ -344,9 +346,9 @@ impl Fact {
             }
             Self::Leaderless(number) => describe_term(cluster, *number),
             Self::Notes(filter, _) => match envelopes(cluster, *filter).count() {
-                0 => Sentence::of(key!("actual-no-notes")),
-                1 => Sentence::of(key!("actual-one-note")),
-                count => Sentence::with(key!("actual-notes"), [("count", count.into())]),
+                0 => Sentence::of(key!("actual-no-messages")),
+                1 => Sentence::of(key!("actual-one-message")),
+                count => Sentence::with(key!("actual-messages"), [("count", count.into())]),
             },
             Self::Note(filter, _) => describe_messages(cluster, *filter),
             Self::Time(_) => {
@@ -457,13 +459,13 @@ fn live_server(cluster: &Cluster, server: ServerId) -> Option<&Server> {
     cluster.node(server).and_then(Node::server)
 }
 
-fn envelopes(cluster: &Cluster, filter: NoteFilter) -> impl Iterator<Item = &Envelope> {
+fn envelopes(cluster: &Cluster, filter: MessageFilter) -> impl Iterator<Item = &Envelope> {
     cluster
         .network()
         .envelopes()
         .iter()
         .map(Rc::as_ref)
-        .filter(move |envelope| filter.fits(envelope))
+        .filter(move |envelope| filter.matches(envelope))
 }
 
 fn committed(cluster: &Cluster) -> impl Iterator<Item = &Payload> {
@@ -593,7 +595,7 @@ fn describe_term(cluster: &Cluster, number: Number) -> Sentence {
     }
 }
 
-fn describe_messages(cluster: &Cluster, filter: NoteFilter) -> Sentence {
+fn describe_messages(cluster: &Cluster, filter: MessageFilter) -> Sentence {
     let mut texts: Vec<String> = envelopes(cluster, filter)
         .map(|envelope| {
             format!("{}->{} {}", envelope.from, envelope.to, MessageText(&envelope.message))
@@ -602,16 +604,17 @@ fn describe_messages(cluster: &Cluster, filter: NoteFilter) -> Sentence {
         .collect();
     if texts.is_empty() {
         let envelopes = filter.to_string().into();
-        return Sentence::with(key!("actual-no-such-note"), [("notes", envelopes)]);
+        return Sentence::with(key!("actual-no-such-message"), [("notes", envelopes)]);
     }
     let more = texts.len().saturating_sub(MAX_LISTED_MESSAGES);
     texts.truncate(MAX_LISTED_MESSAGES);
     let envelopes = ("notes", texts.join("; ").into());
     match more {
-        0 => Sentence::with(key!("actual-these-notes"), [envelopes]),
-        more => {
-            Sentence::with(key!("actual-these-notes-and-more"), [envelopes, ("more", more.into())])
-        }
+        0 => Sentence::with(key!("actual-these-messages"), [envelopes]),
+        more => Sentence::with(
+            key!("actual-these-messages-and-more"),
+            [envelopes, ("more", more.into())],
+        ),
     }
 }
 

@@ -6,9 +6,9 @@
 use cluster::{ClockDrifts, Command, EnvelopeId, Settings};
 use raft::{MAX_SERVERS, Micros, Persistent, ServerId, ServerSet};
 
-use crate::language::action_limits::ActLimits;
+use crate::language::action_limits::ActionLimits;
 use crate::language::condition::Conditions;
-use crate::language::notation::NoteFilter;
+use crate::language::notation::MessageFilter;
 
 /// The instruction on one line of a script. If you format an instruction and parse the result, you
 /// get the same instruction back.
@@ -38,13 +38,16 @@ pub enum Instruction {
     },
     /// Starts a server from this persistent state, without checking that Raft could produce such a
     /// state. Scripts write this as `boot!`.
+    #[doc(alias = "BootUnchecked")]
     BootAnyway(ServerId, Persistent),
     /// Delivers, drops or duplicates messages.
-    Notes(NoteAct, Selector),
+    #[doc(alias = "Messages")]
+    Notes(MessageOp, Selector),
     /// Delivers messages, oldest first, until no deliverable message is left.
     Settle,
     /// Injects random faults at this rate, in percent, while the clock runs. `None` stops the
     /// injection and repairs the faults.
+    #[doc(alias = "InjectFaults")]
     Trouble(Option<u8>),
     /// Forces a split vote and runs the clock until the term of that election has ended.
     ///
@@ -61,7 +64,7 @@ pub enum Instruction {
     /// sample solution.
     Goal(Conditions),
     /// Limits the actions that the reader may use to reach the next goal.
-    Limit(ActLimits),
+    Limit(ActionLimits),
     /// Lets the reader of a lesson control these servers. Each message to one of them is held until
     /// the reader decides how to respond. The instruction has no effect outside a lesson.
     Ask(ServerSet),
@@ -96,7 +99,7 @@ impl Instruction {
     /// Returns whether the instruction only configures the cluster, without advancing the
     /// simulation.
     #[must_use]
-    pub fn sets_the_stage(&self) -> bool {
+    pub fn is_setup(&self) -> bool {
         match self {
             Self::Cluster(_)
             | Self::Seed(_)
@@ -113,7 +116,7 @@ impl Instruction {
     /// Returns whether the instruction starts the simulation. Before such an instruction, the
     /// runner checks that Raft can reach the state given by the `boot` lines.
     #[must_use]
-    pub fn begins(&self) -> bool {
+    pub fn starts_simulation(&self) -> bool {
         let is_setup = |command: &Command| {
             let is_rule = matches!(command, Command::Break(_) | Command::Mend(_));
             is_rule || matches!(command, Command::Flow | Command::Hold | Command::Boot(..))
@@ -122,14 +125,14 @@ impl Instruction {
             Self::Apply { commands } => !commands.iter().all(is_setup),
             // The instruction inside `you` is checked when it is executed.
             Self::Expect(_) | Self::Goal(_) | Self::Limit(_) | Self::Ask(_) | Self::You(_) => false,
-            _ => !self.sets_the_stage(),
+            _ => !self.is_setup(),
         }
     }
 }
 
 /// An operation on messages in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum NoteAct {
+pub enum MessageOp {
     /// Delivers the messages to their receivers.
     Deliver,
     /// Drops the messages.
@@ -138,7 +141,7 @@ pub enum NoteAct {
     Duplicate,
 }
 
-impl NoteAct {
+impl MessageOp {
     /// All operations.
     pub const ALL: [Self; 3] = [Self::Deliver, Self::Drop, Self::Duplicate];
 
@@ -300,13 +303,6 @@ impl Setting {
         }
     }
 
-    /// The former name of [`Self::is_omitted`].
-    #[deprecated(note = "use `is_omitted`")]
-    #[must_use]
-    pub fn goes_without_saying(self) -> bool {
-        self.is_omitted()
-    }
-
     /// Returns the individual settings that turn `before` into `after`.
     #[must_use]
     pub fn changes(before: &Settings, after: &Settings) -> Vec<Self> {
@@ -375,7 +371,7 @@ pub enum Selector {
     Number(EnvelopeId),
     /// The messages that match the filter. If the filter names both a sender and a receiver, only
     /// the oldest match is selected.
-    Matching(NoteFilter),
+    Matching(MessageFilter),
     /// The newest matching message.
-    Newest(NoteFilter),
+    Newest(MessageFilter),
 }

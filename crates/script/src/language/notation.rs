@@ -1,7 +1,7 @@
 //! The script notation for numbers, durations and messages. Commands, conditions and transcripts
 //! share it, so text from a transcript can be pasted into a script.
 //!
-//! The script language calls a message a *note*, as in [`NoteFilter`].
+//! The script language calls a message a *note*, as in [`MessageFilter`].
 
 use std::fmt;
 
@@ -90,7 +90,7 @@ impl fmt::Display for Number {
 /// A filter that selects messages by sender, receiver and kind. A field that is `None` matches
 /// anything.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct NoteFilter {
+pub struct MessageFilter {
     /// The sender.
     pub from: Option<ServerId>,
     /// The receiver.
@@ -99,10 +99,10 @@ pub struct NoteFilter {
     pub kind: Option<MessageKind>,
 }
 
-impl NoteFilter {
+impl MessageFilter {
     /// Returns whether the message matches.
     #[must_use]
-    pub fn fits(&self, envelope: &Envelope) -> bool {
+    pub fn matches(&self, envelope: &Envelope) -> bool {
         self.from.is_none_or(|from| from == envelope.from)
             && self.to.is_none_or(|to| to == envelope.to)
             && self.kind.is_none_or(|kind| kind == envelope.message.kind())
@@ -121,7 +121,7 @@ impl NoteFilter {
     }
 }
 
-impl fmt::Display for NoteFilter {
+impl fmt::Display for MessageFilter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let end = |server: Option<ServerId>| server.map_or("*".to_string(), |s| s.to_string());
         write!(f, "{}->{}", end(self.from), end(self.to))?;
@@ -150,6 +150,7 @@ pub enum Field {
     /// The follower accepted the entries.
     Accepted,
     /// The vote is denied or the entries are rejected.
+    #[doc(alias = "Rejected")]
     Refused,
     /// The index up to which the logs are known to match.
     Match(Number),
@@ -308,13 +309,6 @@ impl Field {
     pub fn all_match(expected: &[Self], message: &Message) -> bool {
         let actual = Self::all_of(message);
         expected.iter().all(|expected| actual.iter().any(|actual| expected.is_satisfied_by(actual)))
-    }
-
-    /// The former name of [`Self::all_match`].
-    #[deprecated(note = "use `all_match`")]
-    #[must_use]
-    pub fn are_said_by(expected: &[Self], message: &Message) -> bool {
-        Self::all_match(expected, message)
     }
 
     /// Returns whether `actual`, a field of a real message, satisfies this expected field.

@@ -6,7 +6,7 @@ use raft::{Entry, Persistent, ServerSet};
 
 use crate::language::condition::{Condition, Conditions, Fact};
 use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
-use crate::language::notation::{NoteFilter, Number, Span};
+use crate::language::notation::{MessageFilter, Number, Span};
 
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -64,7 +64,7 @@ impl fmt::Display for Selector {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Number(envelope) => write!(f, "{envelope}"),
-            Self::Matching(filter) if *filter == NoteFilter::default() => write!(f, "all"),
+            Self::Matching(filter) if *filter == MessageFilter::default() => write!(f, "all"),
             Self::Matching(filter) => write!(f, "{filter}"),
             Self::Newest(filter) => write!(f, "newest {filter}"),
         }
@@ -107,7 +107,7 @@ impl fmt::Display for Fact {
             Self::Match(leader, other, number) => write!(f, "{leader} match {other} {number}"),
             Self::Next(leader, other, number) => write!(f, "{leader} next {other} {number}"),
             Self::Leaderless(number) => write!(f, "leaderless {number}"),
-            Self::Notes(filter, number) if *filter == NoteFilter::default() => {
+            Self::Notes(filter, number) if *filter == MessageFilter::default() => {
                 write!(f, "notes {number}")
             }
             Self::Notes(filter, number) => write!(f, "notes {filter} {number}"),

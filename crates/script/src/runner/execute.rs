@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use cluster::{
     self, ClientEvent, Cluster, Envelope, EnvelopeId, Event, EventKind, MAX_TIME_US, Mode,
-    NetworkEvent, Node, ReadNews, Refusal, Settings, SettingsError, next_trouble_at,
+    NetworkEvent, Node, ReadEvent, Refusal, Settings, SettingsError, next_fault_at,
 };
 use raft::{
     AppendEntries, InstallSnapshot, LearnerChange, Message, Micros, Persistent, ServerId, ServerSet,
@@ -17,8 +17,8 @@ use raft::{
 use text::key;
 
 use crate::language::condition::{Conditions, no_such_server};
-use crate::language::instruction::{Instruction, NoteAct, Selector, Setting};
-use crate::language::notation::NoteFilter;
+use crate::language::instruction::{Instruction, MessageOp, Selector, Setting};
+use crate::language::notation::MessageFilter;
 use crate::limits::{MAX_EVENTS_PER_SCRIPT, MAX_RUN_US, MAX_STEPS_PER_LINE, MAX_UNTIL_US};
 use crate::runner::sink::{EarlyExit, EventSink, Listener};
 use crate::runner::statement::{Error, Statement};
@@ -51,12 +51,12 @@ pub struct Runner {
     /// The work limit, measured in events.
     limit: usize,
     /// The changes made to the cluster since [`Runner::record`] was called.
-    record: Option<Vec<Played>>,
+    record: Option<Vec<AppliedChange>>,
 }
 
 /// A change that a script line made to the cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Played {
+pub enum AppliedChange {
     /// The cluster was recreated with these settings. The commands restore the servers' initial
     /// states and the clock mode.
     Fresh(Settings, Vec<cluster::Command>),
@@ -112,7 +112,7 @@ impl Runner {
 
     /// Returns the changes made to the cluster since [`Runner::record`] was called, and stops
     /// recording.
-    pub fn take_record(&mut self) -> Vec<Played> {
+    pub fn take_record(&mut self) -> Vec<AppliedChange> {
         self.record.take().unwrap_or_default()
     }
 
@@ -165,7 +165,7 @@ impl Runner {
         events: &mut EventSink<'_>,
     ) -> Result<(), EarlyExit> {
         self.charge(1)?;
-        if command.begins() {
+        if command.starts_simulation() {
             self.check_reachable()?;
         }
         match command {
@@ -187,7 +187,7 @@ impl Runner {
                 self.skips_reachability_check = true;
                 self.apply_all(&[cluster::Command::Boot(*server, persistent.clone())], events)
             }
-            Instruction::Notes(NoteAct::Deliver, selector) => self.deliver(selector, events),
+            Instruction::Notes(MessageOp::Deliver, selector) => self.deliver(selector, events),
             Instruction::Notes(action, selector) => {
                 let envelopes = self.select(selector)?;
                 envelopes
@@ -226,7 +226,7 @@ impl Runner {
     ) -> Result<(), EarlyExit> {
         let before = events.events.len();
         let applied = self.apply_and_record(command, events);
-        self.charge(work(&self.cluster, &events.events[before..]))?;
+        self.charge(work_cost(&self.cluster, &events.events[before..]))?;
         applied?;
         events.flush_if_full(&self.cluster)
     }
@@ -238,7 +238,7 @@ impl Runner {
     ) -> Result<(), Refusal> {
         self.cluster.apply(command, events.events)?;
         if let Some(record) = &mut self.record {
-            record.push(Played::Command(command.clone()));
+            record.push(AppliedChange::Command(command.clone()));
         }
         Ok(())
     }
@@ -285,12 +285,6 @@ impl Runner {
         })
     }
 
-    /// The former name of [`Self::check_reachable`].
-    #[deprecated(note = "use `check_reachable`")]
-    pub fn check_table(&self) -> Result<(), Sentence> {
-        self.check_reachable()
-    }
-
     fn ensure_not_stopped(&self) -> Result<(), Sentence> {
         match self.cluster.violation() {
             Some(violation) => Err(Refusal::Stopped(violation.property()).into()),
@@ -324,7 +318,7 @@ impl Runner {
         }
         self.cluster = cluster;
         if let Some(record) = &mut self.record {
-            record.push(Played::Fresh(settings, setup));
+            record.push(AppliedChange::Fresh(settings, setup));
         }
         Ok(())
     }
@@ -453,9 +447,9 @@ impl Runner {
     ) -> Result<(), EarlyExit> {
         while !self.is_stopped() && !self.is_reached(goal)? {
             let next = self.cluster.next().map(|(at, _)| at).filter(|at| *at <= end);
-            let goal_at = goal.and_then(|goal| goal.next_moment(&self.cluster));
+            let goal_at = goal.and_then(|goal| goal.next_deadline(&self.cluster));
             let stop_at = goal_at.filter(|goal_at| *goal_at <= end).unwrap_or(end);
-            let next_fault_at = self.fault_percent.map(|_| next_trouble_at(self.cluster.now()));
+            let next_fault_at = self.fault_percent.map(|_| next_fault_at(self.cluster.now()));
             let stop_at = next_fault_at.map_or(stop_at, |at| at.min(stop_at));
             if next.is_some_and(|at| at <= stop_at) {
                 self.apply(&cluster::Command::Step, events)?;
@@ -485,7 +479,7 @@ impl Runner {
         while was_on
             && percent.is_none()
             && !self.is_stopped()
-            && let Some(repair) = self.cluster.mending()
+            && let Some(repair) = self.cluster.next_repair()
         {
             self.apply(&repair, events)?;
         }
@@ -493,7 +487,7 @@ impl Runner {
     }
 
     fn inject_fault(&mut self, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
-        let command = self.fault_percent.and_then(|percent| self.cluster.trouble(percent));
+        let command = self.fault_percent.and_then(|percent| self.cluster.next_fault(percent));
         command.map_or(Ok(()), |command| self.apply(&command, events))
     }
 
@@ -537,7 +531,7 @@ impl Runner {
         self.check_servers(filter.servers())?;
         let envelopes = || self.envelopes(filter);
         // When picking a single message, we only pick a blocked one if there is no other.
-        let is_ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
+        let is_ready = |envelope: &&Envelope| !self.cluster.is_blocked(envelope);
         let selected: Vec<EnvelopeId> = match selector {
             Selector::Newest(_) => {
                 let newest = envelopes().rev().find(is_ready).or_else(|| envelopes().next_back());
@@ -555,9 +549,9 @@ impl Runner {
         Ok(selected)
     }
 
-    fn envelopes(&self, filter: NoteFilter) -> impl DoubleEndedIterator<Item = &Envelope> {
+    fn envelopes(&self, filter: MessageFilter) -> impl DoubleEndedIterator<Item = &Envelope> {
         let envelopes = self.cluster.network().envelopes().iter().map(Rc::as_ref);
-        envelopes.filter(move |envelope| filter.fits(envelope))
+        envelopes.filter(move |envelope| filter.matches(envelope))
     }
 
     /// Delivers the selected messages, skipping any that cannot be delivered yet. Fails if none of
@@ -585,15 +579,15 @@ impl Runner {
         self.cluster
             .network()
             .envelope(envelope)
-            .is_some_and(|envelope| self.cluster.waits(envelope))
+            .is_some_and(|envelope| self.cluster.is_blocked(envelope))
     }
 
     fn settle(&mut self, events: &mut EventSink<'_>) -> Result<(), EarlyExit> {
         self.ensure_not_stopped()?;
         for _ in 0..MAX_STEPS_PER_LINE {
-            let is_ready = |envelope: &&Envelope| !self.cluster.waits(envelope);
+            let is_ready = |envelope: &&Envelope| !self.cluster.is_blocked(envelope);
             let oldest =
-                self.envelopes(NoteFilter::default()).find(is_ready).map(|envelope| envelope.id);
+                self.envelopes(MessageFilter::default()).find(is_ready).map(|envelope| envelope.id);
             // Once no message is left, complete a pending disk write, which may release a reply.
             let is_up = |server: &ServerId| self.cluster.node(*server).is_some_and(Node::is_up);
             let pending_write =
@@ -628,17 +622,17 @@ fn mode_command(mode: Mode) -> cluster::Command {
     }
 }
 
-fn no_matching_message(filter: NoteFilter) -> Sentence {
-    if filter == NoteFilter::default() {
-        Sentence::of(key!("error-no-notes"))
+fn no_matching_message(filter: MessageFilter) -> Sentence {
+    if filter == MessageFilter::default() {
+        Sentence::of(key!("error-no-messages"))
     } else {
-        Sentence::with(key!("error-no-such-notes"), [("notes", filter.to_string().into())])
+        Sentence::with(key!("error-no-such-messages"), [("notes", filter.to_string().into())])
     }
 }
 
 /// Returns how much these events count toward the work limit. The cost is higher while many
 /// messages are in flight.
-pub fn work(cluster: &Cluster, events: &[Event]) -> usize {
+pub fn work_cost(cluster: &Cluster, events: &[Event]) -> usize {
     let total: usize = events.iter().map(event_cost).sum();
     total + cluster.network().envelopes().len() / ITEMS_PER_EVENT
 }
@@ -660,7 +654,7 @@ fn event_cost(event: &Event) -> usize {
         EventKind::Client(ClientEvent::Read(
             _,
             _,
-            ReadNews::Answered(text) | ReadNews::Stale(text),
+            ReadEvent::Answered(text) | ReadEvent::Stale(text),
         )) => 1 + text.len() / BYTES_PER_EVENT,
         _ => 1,
     }

@@ -64,7 +64,7 @@ impl Statement {
     /// Creates a statement that can be inspected but returns an error when it is run. Unlike
     /// [`Self::new`], this does not link in the interpreter.
     #[must_use]
-    pub fn to_read(number: usize, command: Instruction) -> Self {
+    pub fn for_display(number: usize, command: Instruction) -> Self {
         fn reject() -> Result<(), Sentence> {
             Err(Sentence::of(key!("error-display-only")))
         }
@@ -81,12 +81,6 @@ impl Statement {
         let result = (self.interpreter.check_reachable)(runner);
         result.map_err(|sentence| Error { line: self.number, sentence })
     }
-
-    /// The former name of [`Self::check_reachable`].
-    #[deprecated(note = "use `check_reachable`")]
-    pub fn check_table(&self, runner: &Runner) -> Result<(), Error> {
-        self.check_reachable(runner)
-    }
 }
 
 /// An error in a script. It displays as `line: message`.
@@ -95,6 +89,7 @@ pub struct Error {
     /// The line number, starting at 1.
     pub line: usize,
     /// The error message.
+    #[doc(alias = "message")]
     pub sentence: Sentence,
 }
 
@@ -117,6 +112,6 @@ mod tests {
         let run = |line: Statement| Runner::default().run_line(&line, &mut Vec::new());
         assert_eq!(run(Statement::new(3, Instruction::Step(1))), Ok(()));
         let error = Error { line: 3, sentence: Sentence::of(key!("error-display-only")) };
-        assert_eq!(run(Statement::to_read(3, Instruction::Step(1))), Err(error));
+        assert_eq!(run(Statement::for_display(3, Instruction::Step(1))), Err(error));
     }
 }

@@ -12,10 +12,10 @@ use raft::{
 };
 use text::key;
 
-use crate::language::action_limits::{ActLimits, KINDS, ONLY};
+use crate::language::action_limits::{ActionLimits, KINDS, ONLY};
 use crate::language::condition::{Condition, Conditions, Fact};
 use crate::language::instruction::{ClockRates, Honesty, Selector, Setting};
-use crate::language::notation::{Comparison, Field, NoteFilter, Number};
+use crate::language::notation::{Comparison, Field, MessageFilter, Number};
 use crate::sentence::Sentence;
 use crate::syntax::cursor::{
     AND, Cursor, ENTRY_DESCRIPTION, documented, keyword, out_of_range, unknown,
@@ -142,7 +142,7 @@ const BOOT_PARTS: [(&str, BootPart); 3] =
 pub(crate) fn persistent(cursor: &mut Cursor<'_>) -> Result<Persistent, Sentence> {
     let (mut term, mut voted, mut log) = (None, None, None);
     while !cursor.is_done() {
-        match cursor.one_of(key!("error-what-sheet-part"), &BOOT_PARTS)? {
+        match cursor.one_of(key!("error-what-state-part"), &BOOT_PARTS)? {
             BootPart::Term => set_once(&mut term, cursor.integer()?, || duplicate_field("term"))?,
             BootPart::Voted => {
                 set_once(&mut voted, candidate(cursor)?, || duplicate_field("voted"))?
@@ -153,7 +153,7 @@ pub(crate) fn persistent(cursor: &mut Cursor<'_>) -> Result<Persistent, Sentence
         }
     }
     Ok(Persistent {
-        current_term: term.ok_or_else(|| Sentence::of(key!("error-sheet-without-term")))?,
+        current_term: term.ok_or_else(|| Sentence::of(key!("error-state-without-term")))?,
         voted_for: voted.flatten(),
         log: log.unwrap_or_default(),
         snapshot: None,
@@ -215,7 +215,8 @@ fn link_endpoint(cursor: &mut Cursor<'_>) -> Result<Option<ServerId>, Sentence> 
 }
 
 fn kind(cursor: &mut Cursor<'_>) -> Result<MessageKind, Sentence> {
-    cursor.one_of(key!("error-what-note-kind"), &MessageKind::ALL.map(|kind| (kind.name(), kind)))
+    cursor
+        .one_of(key!("error-what-message-kind"), &MessageKind::ALL.map(|kind| (kind.name(), kind)))
 }
 
 /// Parses a message kind if the next word is not a number.
@@ -226,11 +227,11 @@ fn optional_kind(cursor: &mut Cursor<'_>) -> Result<Option<MessageKind>, Sentenc
 }
 
 /// Parses a link such as `S1->S2` or `S1->*`, followed by an optional message kind.
-fn filter(cursor: &mut Cursor<'_>) -> Result<NoteFilter, Sentence> {
+fn filter(cursor: &mut Cursor<'_>) -> Result<MessageFilter, Sentence> {
     let from = link_endpoint(cursor)?;
     arrow(cursor)?;
     let to = link_endpoint(cursor)?;
-    Ok(NoteFilter { from, to, kind: optional_kind(cursor)? })
+    Ok(MessageFilter { from, to, kind: optional_kind(cursor)? })
 }
 
 pub(crate) fn selector(cursor: &mut Cursor<'_>) -> Result<Selector, Sentence> {
@@ -239,11 +240,11 @@ pub(crate) fn selector(cursor: &mut Cursor<'_>) -> Result<Selector, Sentence> {
     }
     if cursor.eat_word("all") {
         let kind = optional_kind(cursor)?;
-        return Ok(Selector::Matching(NoteFilter { kind, ..NoteFilter::default() }));
+        return Ok(Selector::Matching(MessageFilter { kind, ..MessageFilter::default() }));
     }
     let newest = cursor.eat_word("newest");
     if !cursor.at_server() && cursor.peek() != "*" {
-        return Err(cursor.expected(key!("error-what-notes")));
+        return Err(cursor.expected(key!("error-what-messages")));
     }
     let filter = filter(cursor)?;
     Ok(if newest { Selector::Newest(filter) } else { Selector::Matching(filter) })
@@ -387,7 +388,7 @@ impl MessageFields {
                 Field::Refused => set_once(&mut message.answer, false, conflicting_results)?,
             }
         }
-        message.term = term.ok_or_else(|| Sentence::of(key!("error-note-without-term")))?;
+        message.term = term.ok_or_else(|| Sentence::of(key!("error-message-without-term")))?;
         Ok(message)
     }
 
@@ -395,7 +396,7 @@ impl MessageFields {
     /// `keyword`, which is `granted` or `accepted`.
     fn answer(&self, keyword: &str) -> Result<bool, Sentence> {
         let missing =
-            || Sentence::with(key!("error-note-without-answer"), [("yes", keyword.into())]);
+            || Sentence::with(key!("error-message-without-answer"), [("yes", keyword.into())]);
         self.answer.ok_or_else(missing)
     }
 }
@@ -572,7 +573,7 @@ fn terms(cursor: &mut Cursor<'_>) -> Result<Vec<Term>, Sentence> {
 /// Parses the rest of `notes 4`, `notes S1->S2 1` or `notes S2->S1 AppendEntriesReply 1`.
 fn message_count(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
     let filtered = cursor.at_server() || cursor.peek() == "*";
-    let filter = if filtered { filter(cursor)? } else { NoteFilter::default() };
+    let filter = if filtered { filter(cursor)? } else { MessageFilter::default() };
     Ok(Fact::Notes(filter, cursor.number()?))
 }
 
@@ -587,11 +588,11 @@ fn message_pattern(cursor: &mut Cursor<'_>) -> Result<Fact, Sentence> {
 }
 
 /// Parses the rest of a `limit` line, such as `crash 2 forge 0` or `only timeout 1 deliver`.
-pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActLimits, Sentence> {
+pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActionLimits, Sentence> {
     let is_only = cursor.eat_word(ONLY);
     let mut named = Vec::new();
     while named.is_empty() || !cursor.is_done() {
-        let kind = cursor.one_of(key!("error-what-act"), &KINDS)?;
+        let kind = cursor.one_of(key!("error-what-action"), &KINDS)?;
         // Two limits for one kind would be ambiguous.
         if named.iter().any(|(other, _)| *other == kind) {
             let action = KINDS[kind as usize].0;
@@ -601,5 +602,5 @@ pub(crate) fn action_limits(cursor: &mut Cursor<'_>) -> Result<ActLimits, Senten
         let limit = if has_number || !is_only { Some(cursor.integer()?) } else { None };
         named.push((kind, limit));
     }
-    Ok(ActLimits { is_only, named })
+    Ok(ActionLimits { is_only, named })
 }

@@ -11,7 +11,8 @@ use raft::{LearnerChange, ServerId, ServerSet};
 use text::{Key, key};
 
 use self::ButtonPlace::{More, Sheet};
-use crate::language::instruction::{Instruction, NoteAct};
+pub use crate::compat::commands::*;
+use crate::language::instruction::{Instruction, MessageOp};
 use crate::language::notation::{MessageText, Span};
 use crate::language::print::{Groups, PersistentText};
 use crate::sentence::{Sentence, SentencePart};
@@ -27,10 +28,12 @@ pub(crate) type Parser = fn(&mut Cursor<'_>) -> Result<Instruction, Sentence>;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ButtonPlace {
     /// On this server's card.
+    #[doc(alias = "Card")]
     Sheet(ServerId),
     /// In this server's details panel.
     More(ServerId),
     /// On the message that the command applies to.
+    #[doc(alias = "Message")]
     Note,
     /// In the toolbar below the drawing of the cluster.
     Bar,
@@ -123,8 +126,8 @@ macro_rules! commands {
         fn undo_key(command: &Command) -> Key {
             match *command {
                 $($($command => $undo,)?)*
-                Command::Set(_) | Command::SetDisk(..) => key!("did-settings"),
-                _ => key!("did-something"),
+                Command::Set(_) | Command::SetDisk(..) => key!("undo-settings"),
+                _ => key!("undo-something"),
             }
         }
 
@@ -150,12 +153,12 @@ commands! {
     Command::Flow => {
         name: "flow", read: |_| apply(Command::Flow), print: (""),
         button: ButtonPlace::Bar, key!("button-hold"),
-        undo: key!("did-flow"), task: key!("task-flow"),
+        undo: key!("undo-flow"), task: key!("task-flow"),
     }
     Command::Hold => {
         name: "hold", read: |_| apply(Command::Hold), print: (""),
         button: ButtonPlace::Bar, key!("button-hold"),
-        undo: key!("did-hold"), task: key!("task-hold"),
+        undo: key!("undo-hold"), task: key!("task-hold"),
     }
     Command::Boot(server, ref persistent) => {
         name: "boot", read: boot, print: (" {server}{}", PersistentText(persistent)),
@@ -163,7 +166,7 @@ commands! {
     Command::Timeout(server) => {
         name: "timeout", read: |cursor| each(cursor, Command::Timeout), print: (" {server}"),
         button: Sheet(server), key!("server-timeout"),
-        undo: key!("did-timeout"), task: key!("task-timeout"), with: (server),
+        undo: key!("undo-timeout"), task: key!("task-timeout"), with: (server),
     }
     Command::SetTimer(server, time) => {
         name: "timer",
@@ -175,39 +178,39 @@ commands! {
         read: |cursor| apply(Command::Heartbeat(cursor.server()?)),
         print: (" {server}"),
         button: Sheet(server), key!("server-heartbeat"),
-        undo: key!("did-heartbeat"), task: key!("task-heartbeat"), with: (server),
+        undo: key!("undo-heartbeat"), task: key!("task-heartbeat"), with: (server),
     }
     Command::Request(None, value) => {
         name: "request", read: request, print: (" \"{value}\""),
         button: ButtonPlace::Bar, key!("button-request"),
-        undo: key!("did-request"), task: key!("task-request"), with: (value = value.as_str()),
+        undo: key!("undo-request"), task: key!("task-request"), with: (value = value.as_str()),
     }
     Command::Request(Some(server), value) => {
         name: "request", read: request, print: (" {server} \"{value}\""),
         button: Sheet(server), key!("server-request"),
-        undo: key!("did-request"), task: key!("task-request-of"),
+        undo: key!("undo-request"), task: key!("task-request-of"),
         with: (server, value = value.as_str()),
     }
     Command::Deliver(envelope) => {
-        name: NoteAct::Deliver.word(),
-        read: |cursor| messages(cursor, NoteAct::Deliver),
+        name: MessageOp::Deliver.word(),
+        read: |cursor| messages(cursor, MessageOp::Deliver),
         print: (" {envelope}"),
-        button: ButtonPlace::Note, key!("note-deliver"),
-        undo: key!("did-deliver"),
+        button: ButtonPlace::Note, key!("message-deliver"),
+        undo: key!("undo-deliver"),
     }
     Command::Drop(envelope) => {
-        name: NoteAct::Drop.word(),
-        read: |cursor| messages(cursor, NoteAct::Drop),
+        name: MessageOp::Drop.word(),
+        read: |cursor| messages(cursor, MessageOp::Drop),
         print: (" {envelope}"),
-        button: ButtonPlace::Note, key!("note-drop"),
-        undo: key!("did-drop"),
+        button: ButtonPlace::Note, key!("message-drop"),
+        undo: key!("undo-drop"),
     }
     Command::Duplicate(envelope) => {
-        name: NoteAct::Duplicate.word(),
-        read: |cursor| messages(cursor, NoteAct::Duplicate),
+        name: MessageOp::Duplicate.word(),
+        read: |cursor| messages(cursor, MessageOp::Duplicate),
         print: (" {envelope}"),
-        button: ButtonPlace::Note, key!("note-duplicate"),
-        undo: key!("did-duplicate"),
+        button: ButtonPlace::Note, key!("message-duplicate"),
+        undo: key!("undo-duplicate"),
     }
     Command::Forge(from, to, ref message) => {
         name: "forge", read: forge, print: (" {from}->{to} {}", MessageText(message)),
@@ -215,152 +218,152 @@ commands! {
     Command::Crash(server) => {
         name: "crash", read: |cursor| each(cursor, Command::Crash), print: (" {server}"),
         button: Sheet(server), key!("server-crash"),
-        undo: key!("did-crash"), task: key!("task-crash"), with: (server),
+        undo: key!("undo-crash"), task: key!("task-crash"), with: (server),
     }
     Command::Restart(server) => {
         name: "restart", read: |cursor| each(cursor, Command::Restart), print: (" {server}"),
         button: Sheet(server), key!("server-restart"),
-        undo: key!("did-restart"), task: key!("task-restart"), with: (server),
+        undo: key!("undo-restart"), task: key!("task-restart"), with: (server),
     }
     Command::Pause(server) => {
         name: "pause", read: |cursor| each(cursor, Command::Pause), print: (" {server}"),
         button: Sheet(server), key!("server-pause"),
-        undo: key!("did-pause"), task: key!("task-pause"), with: (server),
+        undo: key!("undo-pause"), task: key!("task-pause"), with: (server),
     }
     Command::Resume(server) => {
         name: "resume", read: |cursor| each(cursor, Command::Resume), print: (" {server}"),
         button: Sheet(server), key!("server-resume"),
-        undo: key!("did-resume"), task: key!("task-resume"), with: (server),
+        undo: key!("undo-resume"), task: key!("task-resume"), with: (server),
     }
     Command::Split(ref partition) => {
         name: "split",
         read: |cursor| apply(Command::Split(groups(cursor)?)),
         print: (" {}", Groups(partition)),
         button: ButtonPlace::Split, key!("button-split"),
-        undo: key!("did-split"), task: key!("task-split"),
+        undo: key!("undo-split"), task: key!("task-split"),
         with: (groups = Groups(partition).to_string()),
     }
     Command::Cut(from, to) => {
         name: "cut", read: |cursor| on_link(cursor, Command::Cut), print: (" {from}->{to}"),
         button: ButtonPlace::Links, key!("button-split"),
-        undo: key!("did-cut"), task: key!("task-cut"), with: (from, to),
+        undo: key!("undo-cut"), task: key!("task-cut"), with: (from, to),
     }
     Command::Heal => {
         name: "heal", read: heal, print: (""),
         button: ButtonPlace::Bar, key!("button-heal"),
-        undo: key!("did-heal"), task: key!("task-heal"),
+        undo: key!("undo-heal"), task: key!("task-heal"),
     }
     Command::HealLink(from, to) => {
         name: "heal", read: heal, print: (" {from}->{to}"),
         button: ButtonPlace::Links, key!("button-split"),
-        undo: key!("did-heal-link"), task: key!("task-heal-link"), with: (from, to),
+        undo: key!("undo-heal-link"), task: key!("task-heal-link"), with: (from, to),
     }
     Command::SplitVote => {
         name: "split-vote", read: split_vote, print: (" begin"),
         button: ButtonPlace::Bar, key!("button-split-vote"),
-        undo: key!("did-split-vote"), task: key!("task-split-vote"),
+        undo: key!("undo-split-vote"), task: key!("task-split-vote"),
     }
     Command::Read(None) => {
         name: "read", read: read, print: (""),
         button: ButtonPlace::Bar, key!("button-read"),
-        undo: key!("did-read"), task: key!("task-read"),
+        undo: key!("undo-read"), task: key!("task-read"),
     }
     Command::Read(Some(server)) => {
         name: "read", read: read, print: (" {server}"),
         button: More(server), key!("server-read"),
-        undo: key!("did-read"), task: key!("task-read-of"), with: (server),
+        undo: key!("undo-read"), task: key!("task-read-of"), with: (server),
     }
     Command::ReadHere(server) => {
         name: "read", read: read, print: (" {server} follower"),
         button: More(server), key!("server-read-itself"),
-        undo: key!("did-read"), task: key!("task-read-here"), with: (server),
+        undo: key!("undo-read"), task: key!("task-read-here"), with: (server),
     }
     Command::ChangeLearner(LearnerChange::Add, server) => {
         name: "add",
         read: |cursor| members(cursor, LearnerChange::Add, Instruction::Add),
         print: (" learner {server}"),
         button: ButtonPlace::Members, key!("button-members"),
-        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "add"),
+        undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "add"),
     }
     Command::ChangeLearner(LearnerChange::Remove, server) => {
         name: "remove",
         read: |cursor| members(cursor, LearnerChange::Remove, Instruction::Remove),
         print: (" learner {server}"),
         button: ButtonPlace::Members, key!("button-members"),
-        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "remove"),
+        undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "remove"),
     }
     Command::ChangeLearner(LearnerChange::Promote, server) => {
         name: "promote", read: |cursor| learner(cursor, LearnerChange::Promote),
         print: (" {server}"),
         button: ButtonPlace::Members, key!("button-members"),
-        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "promote"),
+        undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "promote"),
     }
     Command::ChangeLearner(LearnerChange::Demote, server) => {
         name: "demote", read: |cursor| learner(cursor, LearnerChange::Demote),
         print: (" {server}"),
         button: ButtonPlace::Members, key!("button-members"),
-        undo: key!("did-learner"), task: key!("task-learner"), with: (server, change = "demote"),
+        undo: key!("undo-learner"), task: key!("task-learner"), with: (server, change = "demote"),
     }
     Command::ChangeMembers(servers) => {
         name: "members",
         read: |cursor| apply(Command::ChangeMembers(server_set(cursor)?)),
         print: (" {servers}"),
         button: ButtonPlace::Members, key!("button-members"),
-        undo: key!("did-members"), task: key!("task-members"),
+        undo: key!("undo-members"), task: key!("task-members"),
         with: (servers = join_servers(servers.iter())),
     }
     Command::TakeSnapshot(server) => {
         name: "snapshot", read: |cursor| each(cursor, Command::TakeSnapshot), print: (" {server}"),
         button: More(server), key!("server-snapshot"),
-        undo: key!("did-snapshot"), task: key!("task-snapshot"), with: (server),
+        undo: key!("undo-snapshot"), task: key!("task-snapshot"), with: (server),
     }
     Command::Transfer(from, to) => {
         name: "transfer",
         read: |cursor| apply(Command::Transfer(cursor.server()?, cursor.server()?)),
         print: (" {from} {to}"),
         button: More(from), key!("server-transfer"),
-        undo: key!("did-transfer"), task: key!("task-transfer"), with: (from, to, server = to),
+        undo: key!("undo-transfer"), task: key!("task-transfer"), with: (from, to, server = to),
     }
     Command::Break(broken) => {
         name: "break",
         read: |cursor| apply(Command::Break(rule(cursor)?)),
         print: (" {}", broken.name()),
         button: ButtonPlace::Rules, key!("button-rules"),
-        undo: key!("did-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
+        undo: key!("undo-break"), task: key!("task-break"), with: (rule = Sentence::Rule(broken)),
     }
     Command::Mend(restored) => {
         name: "mend",
         read: |cursor| apply(Command::Mend(rule(cursor)?)),
         print: (" {}", restored.name()),
         button: ButtonPlace::Rules, key!("button-rules"),
-        undo: key!("did-mend"), task: key!("task-mend"), with: (rule = Sentence::Rule(restored)),
+        undo: key!("undo-restore"), task: key!("task-restore"), with: (rule = Sentence::Rule(restored)),
     }
     Command::Deviate(server, deviation) => {
         name: "deviate", read: deviate, print: (" {server} {}", deviation_keyword(deviation)),
         button: More(server), key!("server-more"),
-        undo: key!("did-deviate"), task: key!("task-deviate"), with: (server),
+        undo: key!("undo-deviate"), task: key!("task-deviate"), with: (server),
     }
     Command::Wipe(server) => {
         name: "wipe", read: |cursor| each(cursor, Command::Wipe), print: (" {server}"),
         button: More(server), key!("server-wipe"),
-        undo: key!("did-wipe"), task: key!("task-wipe"), with: (server),
+        undo: key!("undo-wipe"), task: key!("task-wipe"), with: (server),
     }
     Command::FailWrite(server) => {
         name: "fail-write", read: |cursor| each(cursor, Command::FailWrite), print: (" {server}"),
         button: More(server), key!("server-fail-write"),
-        undo: key!("did-fail-write"), task: key!("task-fail-write"), with: (server),
+        undo: key!("undo-fail-write"), task: key!("task-fail-write"), with: (server),
     }
     Command::FinishWrite(server) => {
         name: "write", read: |cursor| each(cursor, Command::FinishWrite), print: (" {server}"),
         button: More(server), key!("server-write"),
-        undo: key!("did-write"), task: key!("task-write"), with: (server),
+        undo: key!("undo-write"), task: key!("task-write"), with: (server),
     }
 }
 
 /// Returns the command's label in the undo history. The label is a phrase that the page shows after
 /// a colon.
 #[must_use]
-pub fn undo_words(command: &Command) -> Sentence {
+pub fn undo_label(command: &Command) -> Sentence {
     Sentence::Text(undo_key(command), parts(command))
 }
 
@@ -368,7 +371,7 @@ pub fn undo_words(command: &Command) -> Sentence {
 /// one command or the same command for several servers. Returns `None` if the command has no such
 /// text.
 #[must_use]
-pub fn task_words(commands: &[Command]) -> Option<Sentence> {
+pub fn task_text(commands: &[Command]) -> Option<Sentence> {
     let first = commands.first()?;
     let mut parts = parts(first);
     if first.server().is_some() {
@@ -380,7 +383,7 @@ pub fn task_words(commands: &[Command]) -> Option<Sentence> {
 
 /// Returns the label of the command's button, if it has one.
 #[must_use]
-pub fn button_words(command: &Command) -> Option<Sentence> {
+pub fn button_label(command: &Command) -> Option<Sentence> {
     button(command).map(|(_, label)| Sentence::Text(label, parts(command)))
 }
 
@@ -461,7 +464,7 @@ fn learner(cursor: &mut Cursor<'_>, change: LearnerChange) -> Result<Instruction
     apply(Command::ChangeLearner(change, cursor.server()?))
 }
 
-fn messages(cursor: &mut Cursor<'_>, action: NoteAct) -> Result<Instruction, Sentence> {
+fn messages(cursor: &mut Cursor<'_>, action: MessageOp) -> Result<Instruction, Sentence> {
     Ok(Instruction::Notes(action, selector(cursor)?))
 }
 

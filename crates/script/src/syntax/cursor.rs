@@ -6,7 +6,7 @@ use std::str::FromStr;
 
 use cluster::CLOCK_PERCENT;
 use raft::{Entry, EntryId, Micros, Payload, ServerId, Value};
-use text::{Key, in_small_letters, key};
+use text::{Key, key, to_lowercase};
 
 use crate::language::notation::{Comparison, Number, Span};
 use crate::sentence::Sentence;
@@ -440,7 +440,7 @@ fn closest_keyword<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
         return None;
     }
     let distance =
-        |name: &str| strsim::damerau_levenshtein(&in_small_letters(word), &in_small_letters(name));
+        |name: &str| strsim::damerau_levenshtein(&to_lowercase(word), &to_lowercase(name));
     let (near, typos) =
         known.iter().map(|name| (*name, distance(name))).min_by_key(|(_, typos)| *typos)?;
     (typos <= word.chars().count().div_ceil(3)).then_some(near)

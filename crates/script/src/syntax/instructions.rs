@@ -6,7 +6,7 @@
 
 use std::fmt;
 
-use cluster::{Command, USUAL_TROUBLE};
+use cluster::{Command, DEFAULT_FAULT_PERCENT};
 use raft::ServerSet;
 use text::key;
 
@@ -33,7 +33,7 @@ const INSTRUCTIONS: &[(&str, Parser)] = &[
     ("settle", |_| Ok(Instruction::Settle)),
     ("trouble", |cursor| {
         let percent = |cursor: &mut Cursor<'_>| {
-            if cursor.eat_word("on") { Ok(USUAL_TROUBLE) } else { cursor.percent() }
+            if cursor.eat_word("on") { Ok(DEFAULT_FAULT_PERCENT) } else { cursor.percent() }
         };
         off_or(cursor, percent).map(Instruction::Trouble)
     }),
@@ -83,7 +83,7 @@ fn you(cursor: &mut Cursor<'_>) -> Result<Instruction, Sentence> {
     if instruction.has_a_button() {
         return Ok(Instruction::You(Box::new(instruction)));
     }
-    Err(Sentence::with(key!("error-no-act"), [("act", instruction.to_string().into())]))
+    Err(Sentence::with(key!("error-no-action"), [("act", instruction.to_string().into())]))
 }
 
 impl Instruction {

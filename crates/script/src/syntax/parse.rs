@@ -5,7 +5,7 @@ use std::ops::Range;
 use text::{Key, key};
 
 use crate::language::condition::Conditions;
-use crate::language::instruction::{Instruction, NoteAct};
+use crate::language::instruction::{Instruction, MessageOp};
 use crate::limits::{MAX_LINE_BYTES, MAX_LINES, MAX_SCRIPT_BYTES};
 use crate::runner::statement::{Error, Script, Statement};
 use crate::sentence::Sentence;
@@ -93,12 +93,6 @@ pub fn parse_stages(text: &str) -> Result<Vec<Conditions>, Sentence> {
     Ok(stages)
 }
 
-/// The former name of [`parse_stages`].
-#[deprecated(note = "use `parse_stages`")]
-pub fn parse_course(text: &str) -> Result<Vec<Conditions>, Sentence> {
-    parse_stages(text)
-}
-
 /// The errors that are reported while the cursor is still at the offending token.
 const TOKEN_ERRORS: [Key; 7] = [
     key!("error-expected"),
@@ -162,7 +156,7 @@ fn is_message_number(before: &str, after: &str) -> bool {
     let mut words = before.split_whitespace();
     let verb = words.next().filter(|&verb| verb != "you").or_else(|| words.next());
     let takes_messages =
-        verb.is_some_and(|verb| NoteAct::ALL.iter().any(|action| action.word() == verb));
+        verb.is_some_and(|verb| MessageOp::ALL.iter().any(|action| action.word() == verb));
     let number = after.split_whitespace().next().unwrap_or_default();
     takes_messages
         && words.all(|word| word.starts_with('#'))

@@ -14,9 +14,9 @@ use raft::{
     Persistent, PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply,
     RoleKind, ServerId, ServerSet, StateMachine, TimeoutNow, Value,
 };
-use script::commands::{button_words, task_words, undo_words};
+use script::commands::{button_label, task_text, undo_label};
 use script::{
-    Comparison, Condition, Conditions, Fact, Field, Instruction, NoteAct, NoteFilter, Number,
+    Comparison, Condition, Conditions, Fact, Field, Instruction, MessageFilter, MessageOp, Number,
     Selector, Setting, parse_line,
 };
 
@@ -151,10 +151,10 @@ fn number() -> impl Strategy<Value = Number> {
     (comparison, any::<u64>()).prop_map(|(comparison, value)| Number { comparison, value })
 }
 
-fn filter() -> impl Strategy<Value = NoteFilter> {
+fn filter() -> impl Strategy<Value = MessageFilter> {
     let kind = select(MessageKind::ALL.to_vec());
     (option::of(server()), option::of(server()), option::of(kind))
-        .prop_map(|(from, to, kind)| NoteFilter { from, to, kind })
+        .prop_map(|(from, to, kind)| MessageFilter { from, to, kind })
 }
 
 fn selector() -> impl Strategy<Value = Selector> {
@@ -207,7 +207,7 @@ fn message_condition() -> impl Strategy<Value = Fact> {
                 Field::Term(_) => Field::Term(number),
                 field => field,
             });
-            let filter = NoteFilter { kind: Some(message.kind()), ..filter };
+            let filter = MessageFilter { kind: Some(message.kind()), ..filter };
             Fact::Note(filter, fields.collect())
         },
     )
@@ -237,7 +237,7 @@ fn fact() -> impl Strategy<Value = Fact> {
         number().prop_map(Fact::Leaderless),
         (filter(), number()).prop_map(|(filter, number)| Fact::Notes(filter, number)),
         message_condition(),
-        filter().prop_map(|filter| Fact::Note(NoteFilter { kind: None, ..filter }, vec![])),
+        filter().prop_map(|filter| Fact::Note(MessageFilter { kind: None, ..filter }, vec![])),
         number().prop_map(Fact::Time),
         (server(), number()).prop_map(|(server, number)| Fact::Timer(server, number)),
         configuration().prop_map(Fact::Members),
@@ -301,7 +301,7 @@ fn to_each() -> impl Strategy<Value = Instruction> {
 }
 
 fn message_operation() -> impl Strategy<Value = Instruction> {
-    (select(NoteAct::ALL.to_vec()), selector())
+    (select(MessageOp::ALL.to_vec()), selector())
         .prop_map(|(operation, selector)| Instruction::Notes(operation, selector))
 }
 
@@ -350,9 +350,9 @@ proptest! {
         line in prop_oneof![cluster_command().prop_map(Instruction::apply), to_each()],
     ) {
         let Instruction::Apply { commands, .. } = &line else { panic!("{line} is not a command") };
-        let (button, task) = (button_words(&commands[0]), task_words(commands));
+        let (button, task) = (button_label(&commands[0]), task_text(commands));
         prop_assert_eq!(button.is_some(), task.is_some(), "{}", line);
-        for label in [Some(undo_words(&commands[0])), button, task].into_iter().flatten() {
+        for label in [Some(undo_label(&commands[0])), button, task].into_iter().flatten() {
             let label = label.to_string();
             // A client value may itself look like a placeholder.
             let has_placeholder = label.contains("{$") && !line.to_string().contains("{$");

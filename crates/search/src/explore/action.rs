@@ -1,7 +1,7 @@
 //! Lists the actions that the model checker can take from a given state.
 //!
-//! An [`Action`] is one step of the search; a [`Happening`](crate::Happening) is one event in the
-//! cluster. With [`Grain::SingleEvents`], every action is one event. Otherwise an action is a short
+//! An [`Action`] is one step of the search; a [`ScheduleEvent`](crate::ScheduleEvent) is one event in the
+//! cluster. With [`Granularity::SingleEvents`], every action is one event. Otherwise an action is a short
 //! sequence of related events. Any message that such an action does not deliver is lost, unless the
 //! model allows messages to arrive late.
 
@@ -11,7 +11,7 @@ use raft::{BreakableRule, Server, ServerId, ServerSet};
 
 use crate::explore::cache::StepCache;
 use crate::model::extras::Extra;
-use crate::model::{Grain, Model};
+use crate::model::{Granularity, Model};
 use crate::replay::Simulation;
 use crate::state::{DigestedEnvelope, SearchState};
 
@@ -39,7 +39,7 @@ pub(crate) enum Action {
     Members(ServerSet),
     /// The delayed message with this index is delivered. Its reply is not delivered in this action.
     DeliverLate(u16),
-    /// The in-flight message with this index is delivered. With [`Grain::Acts`], the reply is
+    /// The in-flight message with this index is delivered. With [`Granularity::Acts`], the reply is
     /// delivered too.
     Deliver(u16),
     /// The in-flight message with this index is duplicated.
@@ -104,7 +104,7 @@ pub(crate) fn enabled_actions(state: &SearchState, cache: &StepCache, actions: &
         add_disk_actions(state, simulation, model, actions);
     }
     match model.grain {
-        Grain::Acts => {
+        Granularity::Acts => {
             add_faults(state, cache, actions);
             add_elections(state, cache, actions);
             add_client_actions(state, cache, actions);
@@ -118,7 +118,7 @@ pub(crate) fn enabled_actions(state: &SearchState, cache: &StepCache, actions: &
                 add_late_deliveries(state, model, actions);
             }
         }
-        Grain::SingleEvents => {
+        Granularity::SingleEvents => {
             add_faults(state, cache, actions);
             add_client_actions(state, cache, actions);
             add_timer_actions(state, cache, actions);
@@ -138,7 +138,8 @@ fn live_peers(server: &Server, state: &SearchState) -> ServerSet {
 /// Adds the elections that stop halfway and leave their messages in flight.
 fn add_partial_elections(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>) {
     let model = &cache.model;
-    if model.grain != Grain::Acts || state.used.lost_elections == model.bounds.lost_elections {
+    if model.grain != Granularity::Acts || state.used.lost_elections == model.bounds.lost_elections
+    {
         return;
     }
     let may_campaign =
@@ -162,7 +163,7 @@ fn add_reads(state: &SearchState, model: &Model, actions: &mut Vec<Action>) {
         || model.broken.contains(BreakableRule::ReadConfirmation);
     for server in state.all_up().filter(|it| followers_serve_reads || it.is_leader()) {
         let sets = subsets(live_peers(server, state));
-        let sets = sets.filter(|asked| model.grain == Grain::Acts || asked.is_empty());
+        let sets = sets.filter(|asked| model.grain == Granularity::Acts || asked.is_empty());
         actions.extend(sets.map(|asked| Action::ReadAmong { server: server.id(), asked }));
     }
 }
@@ -471,7 +472,7 @@ impl Action {
     }
 
     /// Returns the servers whose state this action reads or changes.
-    fn touched_servers(self, state: &SearchState, grain: Grain) -> ServerSet {
+    fn touched_servers(self, state: &SearchState, grain: Granularity) -> ServerSet {
         let only = |server: ServerId| ServerSet::from_iter([server]);
         match self {
             Self::Elect { candidate, asked, .. } => {
@@ -483,7 +484,7 @@ impl Action {
             Self::DeliverLate(nth) => only(state.envelopes[usize::from(nth)].to),
             Self::Deliver(nth) => {
                 let envelope = &state.envelopes[usize::from(nth)];
-                let is_answered = grain == Grain::Acts && !envelope.message.kind().is_reply();
+                let is_answered = grain == Granularity::Acts && !envelope.message.kind().is_reply();
                 let requester = is_answered.then_some(envelope.from);
                 only(envelope.to).union(requester.into_iter().collect())
             }

@@ -12,7 +12,9 @@ use std::sync::Arc;
 
 use cluster::{Cluster, Node, Safety, Settings, Violation};
 use foldhash::fast::FixedState;
-use raft::{self, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term, Written};
+use raft::{
+    self, DurablePoint, Effect, Input, Micros, Persistent, Server, ServerId, ServerSet, Term,
+};
 use rand_pcg::Pcg32;
 
 use crate::explore::log_pruning::RequiredLogs;
@@ -342,7 +344,9 @@ impl SearchState {
             // Complete any pending writes, because writes complete immediately when a schedule is
             // replayed.
             let mut node = node.clone();
-            node.up_mut().into_iter().for_each(|server| server.set_written(Written::EVERYTHING));
+            node.up_mut()
+                .into_iter()
+                .for_each(|server| server.set_written(DurablePoint::EVERYTHING));
             cache.server_state(&node)
         };
         let envelopes = cluster.network().envelopes();
@@ -441,7 +445,7 @@ impl SearchState {
         let leaders: Vec<Node> = self.leaders().map(|leader| Node::Up(leader.clone())).collect();
         for mut leader in leaders {
             if let Some(server) = leader.up_mut() {
-                server.doubt(id);
+                server.mark_log_lost(id);
             }
             let slot = leader.id().slot();
             self.servers[slot] = cache.server_state(&leader);

@@ -8,17 +8,17 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use cluster::{ClientAnswer, Envelope, Node, Violation, is_forced_election_heeded};
+use cluster::{ClientAnswer, Envelope, Node, Violation, overrides_stickiness};
 use raft::{
     self, AppendEntriesReply, Candidate, ClientId, ClientSession, Effect, Input, Message,
     MessageKind, Micros, Progress, RequestVoteReply, Role, Server, ServerId, ServerSet, Term,
     Timer, Value,
 };
 
-use crate::event::Happening;
+use crate::event::ScheduleEvent;
 use crate::explore::action::{Action, newest_leader};
 use crate::explore::cache::StepCache;
-use crate::model::{Grain, Model};
+use crate::model::{Granularity, Model};
 use crate::state::{DigestedEnvelope, SearchState};
 
 /// Messages to deliver, each with its sender and receiver.
@@ -55,7 +55,7 @@ impl Action {
         self,
         state: &mut SearchState,
         cache: &mut StepCache,
-        recorded: Option<&mut Vec<Happening>>,
+        recorded: Option<&mut Vec<ScheduleEvent>>,
     ) -> ActionResult {
         cache.sent.clear();
         let mut ignored = Vec::new();
@@ -73,7 +73,7 @@ impl Action {
 struct Execution<'a> {
     state: &'a mut SearchState,
     cache: &'a mut StepCache,
-    recorded: &'a mut Vec<Happening>,
+    recorded: &'a mut Vec<ScheduleEvent>,
 }
 
 impl Execution<'_> {
@@ -93,7 +93,7 @@ impl Execution<'_> {
     /// `step_directly` instead.
     fn apply_event(
         &mut self,
-        event: Happening,
+        event: ScheduleEvent,
         step_directly: impl FnOnce(&mut Self) -> Result<(), ActionResult>,
     ) -> Result<(), ActionResult> {
         if self.state.simulation.is_some() {
@@ -127,7 +127,7 @@ impl Execution<'_> {
                 self.state.used.late += 1;
                 self.deliver_at(nth)?;
             }
-            Action::Deliver(nth) if self.cache.model.grain == Grain::SingleEvents => {
+            Action::Deliver(nth) if self.cache.model.grain == Granularity::SingleEvents => {
                 self.deliver_at(nth)?;
             }
             Action::Deliver(nth) => self.deliver_with_reply(nth)?,
@@ -152,17 +152,17 @@ impl Execution<'_> {
                 self.partial_election(candidate, asked, answered)?;
             }
             Action::ReadAmong { server, asked } => self.read_among(server, asked)?,
-            Action::Snapshot(server) => self.simulate(Happening::Snapshot(server))?,
-            Action::Transfer(from, to) => self.simulate(Happening::Transfer(from, to))?,
+            Action::Snapshot(server) => self.simulate(ScheduleEvent::Snapshot(server))?,
+            Action::Transfer(from, to) => self.simulate(ScheduleEvent::Transfer(from, to))?,
             Action::Demote(server) => {
                 self.state.used.changes += 1;
-                self.simulate(Happening::Demote(server))?;
+                self.simulate(ScheduleEvent::Demote(server))?;
             }
             Action::Stall(server) => {
                 self.state.used.stalls += 1;
-                self.simulate(Happening::Stall(server))?;
+                self.simulate(ScheduleEvent::Stall(server))?;
             }
-            Action::Write(server) => self.simulate(Happening::Write(server))?,
+            Action::Write(server) => self.simulate(ScheduleEvent::Write(server))?,
             Action::PassTime => {
                 self.wait(self.cache.time_to_next_stage(self.state).unwrap_or(0))?
             }
@@ -182,13 +182,13 @@ impl Execution<'_> {
         server: ServerId,
         late: Option<MessageQueue>,
     ) -> Result<ActionResult, ActionResult> {
-        self.recorded.push(Happening::Read(server));
+        self.recorded.push(ScheduleEvent::Read(server));
         let known = self.state.history.safety.furthest_answer(0);
         let number = u64::from(self.state.used.requests) + 1;
         let mut nodes: Vec<Node> = self.state.servers.iter().map(|it| it.node.clone()).collect();
         let mut step_events = Vec::new();
         let now = self.state.now;
-        step_node(&mut nodes[server.slot()], (now, Input::ReadHere(number)), &mut step_events);
+        step_node(&mut nodes[server.slot()], now, Input::ReadHere(number), &mut step_events);
         let delivers_new_messages = late.is_none();
         let mut queue = late.unwrap_or_default();
         loop {
@@ -216,8 +216,8 @@ impl Execution<'_> {
             };
             if nodes[to.slot()].is_up() {
                 let input = Input::Receive { from, message: &message };
-                step_node(&mut nodes[to.slot()], (now, input), &mut step_events);
-                self.recorded.push(Happening::Deliver(from, to, message));
+                step_node(&mut nodes[to.slot()], now, input, &mut step_events);
+                self.recorded.push(ScheduleEvent::Deliver(from, to, message));
             }
         }
     }
@@ -228,7 +228,7 @@ impl Execution<'_> {
         // Count down from `u64::MAX`, so that the ID never collides with one from `probe_read`.
         let id = u64::MAX - u64::from(self.state.used.reads);
         self.state.used.reads += 1;
-        self.apply_event(Happening::Read(leader), |it| it.step(leader, Input::Read(id)))?;
+        self.apply_event(ScheduleEvent::Read(leader), |it| it.step(leader, Input::Read(id)))?;
         Ok(if self.cache.sent.is_empty() { ActionResult::Skipped } else { ActionResult::Continues })
     }
 
@@ -248,7 +248,7 @@ impl Execution<'_> {
         leader: ServerId,
         asked: ServerSet,
     ) -> Result<ActionResult, ActionResult> {
-        self.apply_event(Happening::Read(leader), |it| it.step(leader, Input::Read(0)))?;
+        self.apply_event(ScheduleEvent::Read(leader), |it| it.step(leader, Input::Read(0)))?;
         for follower in asked.iter() {
             for (from, to) in [(leader, follower), (follower, leader)] {
                 self.take_last(from, to).map_or(Ok(()), |envelope| self.deliver(&envelope))?;
@@ -266,7 +266,7 @@ impl Execution<'_> {
     }
 
     fn wait(&mut self, span: Micros) -> Result<(), ActionResult> {
-        self.apply_event(Happening::Wait(span), |it| {
+        self.apply_event(ScheduleEvent::Wait(span), |it| {
             it.state.now += span;
             Ok(())
         })
@@ -409,14 +409,14 @@ impl Execution<'_> {
         if self.cache.model.has_sessions() {
             self.state.used.last_value_index = nth;
         }
-        self.apply_event(Happening::Request(leader, value(nth, self.cache)), |it| {
+        self.apply_event(ScheduleEvent::Request(leader, value(nth, self.cache)), |it| {
             it.submit(leader, nth)
         })
     }
 
     fn repeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
         self.state.used.repeats += 1;
-        self.apply_event(Happening::Repeat(leader), |it| {
+        self.apply_event(ScheduleEvent::Repeat(leader), |it| {
             it.submit(leader, it.state.used.last_value_index)
         })
     }
@@ -439,13 +439,13 @@ impl Execution<'_> {
         // If the goal depends only on the logs, we do not count crashes. Such a search crashes only
         // leaders, so the bound on terms already limits the number of crashes.
         self.state.used.crashes += u8::from(!self.cache.only_logs_matter);
-        self.apply_event(Happening::Crash(server), |it| it.change_node(server, Node::crashed))
+        self.apply_event(ScheduleEvent::Crash(server), |it| it.change_node(server, Node::crashed))
     }
 
     fn restart(&mut self, server: ServerId) -> Result<(), ActionResult> {
         let (config, now) = (self.cache.settings.config_of(server), self.state.now);
         let restarted = |node: Node| node.restarted(config, now);
-        self.apply_event(Happening::Restart(server), |it| it.change_node(server, restarted))
+        self.apply_event(ScheduleEvent::Restart(server), |it| it.change_node(server, restarted))
     }
 
     fn wipe(&mut self, server: ServerId) -> Result<(), ActionResult> {
@@ -454,7 +454,7 @@ impl Execution<'_> {
         let wiped = |node: Node| {
             if node.is_up() { node.wiped().restarted(config, now) } else { node.wiped() }
         };
-        self.apply_event(Happening::Wipe(server), |it| it.change_node(server, wiped))
+        self.apply_event(ScheduleEvent::Wipe(server), |it| it.change_node(server, wiped))
     }
 
     fn change_node(
@@ -476,7 +476,7 @@ impl Execution<'_> {
             return Ok(ActionResult::Skipped);
         }
         self.state.used.changes += 1;
-        self.apply_event(Happening::Members(target), |it| {
+        self.apply_event(ScheduleEvent::Members(target), |it| {
             it.step(leader, Input::ChangeMembers(target))
         })?;
         Ok(ActionResult::Continues)
@@ -497,7 +497,7 @@ impl Execution<'_> {
         self.state.used.duplicates += 1;
         let envelope = self.state.envelopes[usize::from(nth)].clone();
         let duplication =
-            Happening::Duplicate(envelope.from, envelope.to, envelope.message.clone());
+            ScheduleEvent::Duplicate(envelope.from, envelope.to, envelope.message.clone());
         self.cache.sent.push(envelope);
         self.apply_event(duplication, |_| Ok(()))
     }
@@ -512,21 +512,21 @@ impl Execution<'_> {
         // timeout instead.
         let nodes = self.state.servers.iter().map(|it| &it.node);
         let Model { leases, broken, .. } = self.cache.model;
-        let forced = leases.is_none() && is_forced_election_heeded(nodes, server, broken);
+        let forced = leases.is_none() && overrides_stickiness(nodes, server, broken);
         let input = if forced { Input::ForceElection } else { Input::Timer(Timer::Election) };
-        self.apply_event(Happening::Timeout(server), |it| it.step(server, input))
+        self.apply_event(ScheduleEvent::Timeout(server), |it| it.step(server, input))
     }
 
     fn heartbeat(&mut self, leader: ServerId) -> Result<(), ActionResult> {
         let due = Input::Timer(Timer::Heartbeat);
-        self.apply_event(Happening::Heartbeat(leader), |it| it.step(leader, due))
+        self.apply_event(ScheduleEvent::Heartbeat(leader), |it| it.step(leader, due))
     }
 
     fn deliver(&mut self, envelope: &DigestedEnvelope) -> Result<(), ActionResult> {
         if self.state.simulation.is_some() {
             return self.deliver_simulated(envelope);
         }
-        self.recorded.push(Happening::Deliver(
+        self.recorded.push(ScheduleEvent::Deliver(
             envelope.from,
             envelope.to,
             envelope.message.clone(),
@@ -548,8 +548,8 @@ impl Execution<'_> {
     fn retain_messages(&mut self) {
         let Self { state, cache, .. } = self;
         match cache.model.grain {
-            Grain::SingleEvents => state.envelopes.append(&mut cache.sent),
-            Grain::Acts if state.used.late < cache.model.bounds.late => {
+            Granularity::SingleEvents => state.envelopes.append(&mut cache.sent),
+            Granularity::Acts if state.used.late < cache.model.bounds.late => {
                 for envelope in cache.sent.drain(..) {
                     if !state.envelopes.iter().any(|other| other.equals(&envelope)) {
                         state.envelopes.push(envelope);
@@ -570,8 +570,8 @@ impl Execution<'_> {
                         && envelope.message.term() >= receiver.current_term
                 });
             }
-            Grain::Acts if cache.has_initial_messages => {}
-            Grain::Acts => state.envelopes.clear(),
+            Granularity::Acts if cache.has_initial_messages => {}
+            Granularity::Acts => state.envelopes.clear(),
         }
         // Drop the replies that can no longer have an effect. This is unsound if a crash can lower
         // a server's term, because a stale reply could then become current again.
@@ -587,12 +587,12 @@ impl Execution<'_> {
 /// Methods for states that hold a full simulation.
 impl Execution<'_> {
     /// Applies an event and checks the result. Skips the action if the simulator rejects the event.
-    fn simulate(&mut self, event: Happening) -> Result<(), ActionResult> {
+    fn simulate(&mut self, event: ScheduleEvent) -> Result<(), ActionResult> {
         if self.perform(event) { self.check_simulation(true) } else { Err(ActionResult::Skipped) }
     }
 
     /// Applies an event to the full simulation, and returns whether the simulator accepted it.
-    fn perform(&mut self, event: Happening) -> bool {
+    fn perform(&mut self, event: ScheduleEvent) -> bool {
         let Some(simulation) = self.state.simulation.as_mut().map(Rc::make_mut) else {
             return false;
         };
@@ -642,14 +642,14 @@ impl Execution<'_> {
             self.envelopes().iter().find(|it| envelope.matches(it)).ok_or(ActionResult::Skipped)?;
         let DigestedEnvelope { from, to, ref message, .. } = *envelope;
         if self.message_class(in_flight).is_some() {
-            self.perform(Happening::Duplicate(from, to, message.clone()));
+            self.perform(ScheduleEvent::Duplicate(from, to, message.clone()));
         }
-        self.simulate(Happening::Deliver(from, to, message.clone()))
+        self.simulate(ScheduleEvent::Deliver(from, to, message.clone()))
     }
 
     fn read_among(&mut self, server: ServerId, asked: ServerSet) -> Result<(), ActionResult> {
         self.state.used.reads += 1;
-        self.simulate(Happening::Read(server))?;
+        self.simulate(ScheduleEvent::Read(server))?;
         let receivers = asked.with(server);
         while let Some(nth) =
             self.cache.sent.iter().position(|envelope| receivers.contains(envelope.to))
@@ -675,7 +675,11 @@ impl Execution<'_> {
             {
                 message_classes.push(new);
             } else if !self.state.envelopes.iter().any(|retained| retained.matches(envelope)) {
-                lost.push(Happening::Drop(envelope.from, envelope.to, envelope.message.clone()));
+                lost.push(ScheduleEvent::Drop(
+                    envelope.from,
+                    envelope.to,
+                    envelope.message.clone(),
+                ));
             }
         }
         for drop_event in lost {
@@ -689,7 +693,8 @@ impl Execution<'_> {
 /// Steps a temporary copy of a server, without affecting any search state.
 fn step_node(
     node: &mut Node,
-    (now, input): (Micros, Input<'_>),
+    now: Micros,
+    input: Input<'_>,
     step_events: &mut Vec<(ServerId, raft::StepEvent)>,
 ) {
     let id = node.id();

@@ -10,7 +10,7 @@ use cluster::{Cluster, Envelope, Node, Safety, Settings, Violation};
 use raft::{MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
 use script::{Condition, Conditions, Fact};
 
-use crate::event::Happening;
+use crate::event::ScheduleEvent;
 use crate::goal::SearchGoal;
 use crate::goal::arrange::{
     arrangement, counts_message, needs_messages, server_to_pause, time_until_satisfied,
@@ -178,7 +178,7 @@ impl GoalMonitor {
         simulation: &mut Rc<Simulation>,
         stages_reached: &mut u16,
         is_mid_action: bool,
-        recorded: &mut Vec<Happening>,
+        recorded: &mut Vec<ScheduleEvent>,
     ) -> bool {
         while let Some(Stage { all_conditions, .. }) = self.stages.get(usize::from(*stages_reached))
         {
@@ -191,7 +191,7 @@ impl GoalMonitor {
             };
             let has_later_stage =
                 is_mid_action && usize::from(*stages_reached) + 1 < self.stages.len();
-            if has_later_stage && events.iter().any(|it| matches!(it, Happening::Drop(..))) {
+            if has_later_stage && events.iter().any(|it| matches!(it, ScheduleEvent::Drop(..))) {
                 return false;
             }
             let mut arranged = Simulation::clone(simulation);
@@ -202,7 +202,7 @@ impl GoalMonitor {
             // Resume the servers that were paused for this stage. This rules out no schedule,
             // because a running server can do everything that a paused one can.
             let resumed =
-                all_conditions.0.iter().filter_map(server_to_pause).map(Happening::Resume);
+                all_conditions.0.iter().filter_map(server_to_pause).map(ScheduleEvent::Resume);
             recorded.extend(events.into_iter().chain(resumed.filter(|it| arranged.perform(it))));
             *simulation = Rc::new(arranged);
             *stages_reached += 1;

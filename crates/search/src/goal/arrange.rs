@@ -6,7 +6,7 @@ use cluster::{Cluster, Envelope, NodeState};
 use raft::{Micros, ServerId};
 use script::{Condition, Conditions, Fact, Field, Number};
 
-use crate::event::Happening;
+use crate::event::ScheduleEvent;
 use crate::model::extras::fields_in;
 
 /// The maximum number of messages that we put in flight to satisfy a goal.
@@ -64,7 +64,7 @@ pub(crate) fn counts_message(condition: &Condition, envelope: &Envelope) -> bool
     let (Fact::Note(filter, _) | Fact::Notes(filter, _)) = &condition.fact else {
         return false;
     };
-    filter.fits(envelope) && Field::all_match(fields_in(&condition.fact), &envelope.message)
+    filter.matches(envelope) && Field::all_match(fields_in(&condition.fact), &envelope.message)
 }
 
 /// Returns whether the condition requires at least one message.
@@ -78,7 +78,7 @@ pub(crate) fn arrangement(
     conditions: &Conditions,
     cluster: &Cluster,
     is_needed_later: impl Fn(&Envelope) -> bool,
-) -> Option<Vec<Happening>> {
+) -> Option<Vec<ScheduleEvent>> {
     let unmet = || conditions.0.iter().filter(|condition| !condition.holds(cluster));
     let pauses_servers = conditions.0.iter().any(|condition| server_to_pause(condition).is_some());
     let can_be_arranged = |condition: &Condition| match condition.fact {
@@ -98,10 +98,13 @@ pub(crate) fn arrangement(
     };
     for condition in unmet() {
         if let Fact::Timer(server, _) = condition.fact {
-            events.push(Happening::SetTimer(server, required_timer_duration(conditions, server)?));
+            events.push(ScheduleEvent::SetTimer(
+                server,
+                required_timer_duration(conditions, server)?,
+            ));
         }
     }
-    events.extend(unmet().filter_map(server_to_pause).map(Happening::Pause));
+    events.extend(unmet().filter_map(server_to_pause).map(ScheduleEvent::Pause));
     Some(events)
 }
 
@@ -127,13 +130,13 @@ fn arrange_messages(
     conditions: &Conditions,
     cluster: &Cluster,
     is_needed_later: impl Fn(&Envelope) -> bool,
-) -> Option<Vec<Happening>> {
+) -> Option<Vec<ScheduleEvent>> {
     let mut events = Vec::new();
     let needed = copies_needed(conditions, cluster, is_needed_later)?;
     for (envelope, copies) in cluster.network().envelopes().iter().zip(needed) {
         let Envelope { from, to, ref message, .. } = **envelope;
-        events.extend((copies == 0).then(|| Happening::Drop(from, to, message.clone())));
-        events.extend((1..copies).map(|_| Happening::Duplicate(from, to, message.clone())));
+        events.extend((copies == 0).then(|| ScheduleEvent::Drop(from, to, message.clone())));
+        events.extend((1..copies).map(|_| ScheduleEvent::Duplicate(from, to, message.clone())));
     }
     Some(events)
 }

@@ -35,7 +35,7 @@ impl SearchGoal {
     ///
     /// # Errors
     /// Fails if the conditions do not parse, or if they name a server that is not in the cluster.
-    pub fn read(text: &str, servers: usize) -> Result<Self, Sentence> {
+    pub fn parse(text: &str, servers: usize) -> Result<Self, Sentence> {
         let preset = GoalPreset::ALL.into_iter().find(|preset| preset.name() == text.trim());
         let conditions = preset.map(|preset| preset.conditions(servers));
         let goal = Self { stages: parse_stages(conditions.as_deref().unwrap_or(text))? };
@@ -56,13 +56,6 @@ impl SearchGoal {
     #[must_use]
     pub fn is_any_violation(&self) -> bool {
         self.stages.is_empty()
-    }
-
-    /// The former name of [`Self::is_any_violation`].
-    #[deprecated(note = "use `is_any_violation`")]
-    #[must_use]
-    pub fn is_any_fall(&self) -> bool {
-        self.is_any_violation()
     }
 
     /// Returns the conditions that must hold, one stage after another.
@@ -91,7 +84,7 @@ impl SearchGoal {
     /// Returns the maximum number of messages that the search will put in flight to satisfy the
     /// goal, or `None` if the goal does not require a number of messages.
     #[must_use]
-    pub fn most_notes(&self) -> Option<usize> {
+    pub fn max_messages(&self) -> Option<usize> {
         let counts_messages =
             |it: &Condition| matches!(it.fact, Fact::Notes(..)) && needs_messages(it);
         self.conditions().any(counts_messages).then_some(MAX_ARRANGED_MESSAGES)
@@ -198,7 +191,7 @@ impl SearchGoal {
 }
 
 impl fmt::Display for SearchGoal {
-    /// Formats the goal in the syntax that [`SearchGoal::read`] accepts.
+    /// Formats the goal in the syntax that [`SearchGoal::parse`] accepts.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.stages.iter().enumerate().try_for_each(|(nth, conditions)| {
             write!(f, "{}{conditions}", if nth == 0 { "" } else { " then " })

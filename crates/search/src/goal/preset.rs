@@ -25,7 +25,7 @@ impl GoalPreset {
         Self::LostEntry,
     ];
 
-    /// Returns the name that [`SearchGoal::read`](crate::SearchGoal::read) accepts for this preset.
+    /// Returns the name that [`SearchGoal::parse`](crate::SearchGoal::parse) accepts for this preset.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

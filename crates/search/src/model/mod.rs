@@ -56,10 +56,11 @@ const WRITE_US: Micros = 10_000;
 
 /// The granularity of a search step.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub enum Grain {
+pub enum Granularity {
     /// Each step is an action: a short sequence of related events, such as an election with its
     /// votes.
     #[default]
+    #[doc(alias = "Actions")]
     Acts,
     /// Each step is a single event, such as a message delivery or a timeout.
     SingleEvents,
@@ -75,29 +76,34 @@ pub struct Bounds {
     pub requests: u8,
     /// The maximum number of crashes. Restarts are not counted.
     pub crashes: u8,
-    /// The maximum number of messages that are delivered late. Applies only to [`Grain::Acts`],
+    /// The maximum number of messages that are delivered late. Applies only to [`Granularity::Acts`],
     /// because a single-event search can delay any message.
+    #[doc(alias = "late_messages")]
     pub late: u8,
     /// The maximum number of times that clients retry an unanswered request (§8).
+    #[doc(alias = "client_retries")]
     pub repeats: u8,
     /// The maximum number of membership changes (§6). The new membership can be any nonempty subset
     /// of the servers.
+    #[doc(alias = "membership_changes")]
     pub changes: u8,
-    /// The maximum number of heartbeats. Applies only to [`Grain::SingleEvents`], because an action
+    /// The maximum number of heartbeats. Applies only to [`Granularity::SingleEvents`], because an action
     /// sends as many heartbeats as it needs.
     pub heartbeats: u8,
-    /// The maximum number of duplicated messages. Applies only to [`Grain::SingleEvents`].
+    /// The maximum number of duplicated messages. Applies only to [`Granularity::SingleEvents`].
     pub duplicates: u8,
     /// The maximum number of elections that the candidate does not win. Applies only to
-    /// [`Grain::Acts`], because any election can fail in a single-event search.
+    /// [`Granularity::Acts`], because any election can fail in a single-event search.
     pub lost_elections: u8,
     /// The maximum number of heartbeats that are delivered but whose reply is lost. Applies only to
-    /// [`Grain::Acts`], because any reply can be lost in a single-event search.
+    /// [`Granularity::Acts`], because any reply can be lost in a single-event search.
+    #[doc(alias = "lost_replies")]
     pub unanswered: u8,
     /// The maximum number of restarts with an empty disk.
     pub wipes: u8,
     /// The maximum number of times that the search waits for a lease to expire so that a server can
     /// vote again. Applies only with leases.
+    #[doc(alias = "lease_waits")]
     pub waits: u8,
     /// The maximum number of client reads.
     pub reads: u8,
@@ -185,7 +191,8 @@ pub struct Model {
     /// The number of servers, from [`MIN_SEARCH_SERVERS`] to [`MAX_SEARCH_SERVERS`].
     pub servers: usize,
     /// The granularity of a search step.
-    pub grain: Grain,
+    #[doc(alias = "granularity")]
+    pub grain: Granularity,
     /// The limits on each kind of event.
     pub bounds: Bounds,
     /// The clocks for lease reads, or `None` if a majority confirms every read.
@@ -208,6 +215,7 @@ pub enum ModelError {
     /// The maximum term is 0, so no election can start.
     NoTerms,
     /// The state limit or the memory limit is 0.
+    #[doc(alias = "ZeroLimit")]
     NoRoom,
     /// The resulting cluster settings are invalid.
     Settings(SettingsError),
@@ -240,7 +248,7 @@ impl Model {
         Self {
             broken,
             servers,
-            grain: Grain::Acts,
+            grain: Granularity::Acts,
             bounds: bounds.unwrap_or(default),
             leases: None,
             extras: Extras::default(),
@@ -262,7 +270,7 @@ impl Model {
         [small, large].map(|bounds| Self {
             broken: settings.raft.broken,
             servers: cluster.nodes().len(),
-            grain: Grain::Acts,
+            grain: Granularity::Acts,
             bounds,
             leases: None,
             extras: Extras::default(),
@@ -271,18 +279,11 @@ impl Model {
         })
     }
 
-    /// The former name of [`Self::from_cluster`].
-    #[deprecated(note = "use `from_cluster`")]
-    #[must_use]
-    pub fn from_table(cluster: &Cluster) -> [Self; 2] {
-        Self::from_cluster(cluster)
-    }
-
     /// Returns this model with one event per step. Heartbeats then count against their own bound,
     /// so that bound is raised to at least 1.
     #[must_use]
     pub fn in_single_events(mut self) -> Self {
-        self.grain = Grain::SingleEvents;
+        self.grain = Granularity::SingleEvents;
         self.bounds.heartbeats = self.bounds.heartbeats.max(1);
         self
     }
@@ -333,7 +334,7 @@ impl Model {
     /// the shortest in the full model.
     #[must_use]
     pub fn delays_reads(&self) -> bool {
-        self.grain == Grain::Acts && self.bounds.reads > 0 && self.bounds.late > 0
+        self.grain == Granularity::Acts && self.bounds.reads > 0 && self.bounds.late > 0
     }
 
     /// Returns whether all rules are enabled and the only actions are client requests, crashes,
@@ -343,7 +344,7 @@ impl Model {
         let plain = Bounds { terms, requests, crashes, ..Bounds::default() };
         self.broken.is_empty()
             && self.leases.is_none()
-            && self.grain == Grain::Acts
+            && self.grain == Granularity::Acts
             && self.bounds == plain
             && !self.extras.has(Extra::NoOp)
     }

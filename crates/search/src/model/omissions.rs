@@ -6,7 +6,7 @@ use std::fmt;
 use script::Sentence;
 use text::{Key, key};
 
-use crate::model::Grain::Acts;
+use crate::model::Granularity::Acts;
 use crate::model::Model;
 use crate::model::extras::Extra;
 

@@ -14,9 +14,9 @@ use cluster::{
     ServerEvent, Settings, Violation,
 };
 use raft::{Effect, LearnerChange, Message, Micros, ServerId, ServerSet, Value};
-use script::{MAX_RUN_US, NoteAct, NoteFilter, Selector, Setting};
+use script::{MAX_RUN_US, MessageFilter, MessageOp, Selector, Setting};
 
-use crate::event::Happening;
+use crate::event::ScheduleEvent;
 use crate::goal::SearchGoal;
 use crate::model::{CLIENT_RETRY_US, Model};
 
@@ -34,7 +34,7 @@ const MAX_UNPAUSED_US: Micros = 1_000_000;
 /// Call this before converting a cluster to a starting state. Otherwise the conversion would lose
 /// the replies that are waiting for those writes.
 #[must_use]
-pub fn written_out(cluster: &Cluster) -> (Cluster, String) {
+pub fn flush_disks(cluster: &Cluster) -> (Cluster, String) {
     let mut simulation = Simulation::with_cluster(cluster.clone());
     simulation.prepare(cluster.writing().map(Command::Resume));
     let lines = simulation.setup.iter().map(|line| line.to_string() + "\n").collect();
@@ -198,7 +198,7 @@ impl Simulation {
 
     /// Applies an event and returns whether it was possible. An impossible event changes nothing,
     /// except that time may have passed while a client waited.
-    pub(crate) fn perform(&mut self, event: &Happening) -> bool {
+    pub(crate) fn perform(&mut self, event: &ScheduleEvent) -> bool {
         let is_applied = self.apply_event(event);
         self.finish_writes();
         is_applied
@@ -217,46 +217,48 @@ impl Simulation {
     }
 
     /// Applies an event, but does not complete the disk writes that it causes.
-    fn apply_event(&mut self, event: &Happening) -> bool {
+    fn apply_event(&mut self, event: &ScheduleEvent) -> bool {
         match *event {
-            Happening::Timeout(server) if self.respects_leases => {
+            ScheduleEvent::Timeout(server) if self.respects_leases => {
                 self.expire_election_timer(server)
             }
-            Happening::Timeout(server) => self.try_command(Command::Timeout(server)),
-            Happening::Heartbeat(leader) => self.try_command(Command::Heartbeat(leader)),
-            Happening::Deliver(from, to, ref message) => {
-                self.with_message(from, to, message, NoteAct::Deliver)
+            ScheduleEvent::Timeout(server) => self.try_command(Command::Timeout(server)),
+            ScheduleEvent::Heartbeat(leader) => self.try_command(Command::Heartbeat(leader)),
+            ScheduleEvent::Deliver(from, to, ref message) => {
+                self.with_message(from, to, message, MessageOp::Deliver)
             }
-            Happening::Duplicate(from, to, ref message) => {
-                self.with_message(from, to, message, NoteAct::Duplicate)
+            ScheduleEvent::Duplicate(from, to, ref message) => {
+                self.with_message(from, to, message, MessageOp::Duplicate)
             }
-            Happening::Request(leader, value) => self.request(leader, value),
-            Happening::Repeat(leader) => self.repeat(leader),
-            Happening::Crash(server) => {
+            ScheduleEvent::Request(leader, value) => self.request(leader, value),
+            ScheduleEvent::Repeat(leader) => self.repeat(leader),
+            ScheduleEvent::Crash(server) => {
                 self.stalled = self.stalled.without(server);
                 self.try_command(Command::Crash(server))
             }
-            Happening::Restart(server) => self.try_command(Command::Restart(server)),
-            Happening::Read(server) if self.leads(server) => {
+            ScheduleEvent::Restart(server) => self.try_command(Command::Restart(server)),
+            ScheduleEvent::Read(server) if self.leads(server) => {
                 self.try_command(Command::Read(Some(server)))
             }
-            Happening::Read(server) => self.try_command(Command::ReadHere(server)),
-            Happening::Wipe(server) => self.try_command(Command::Wipe(server)),
-            Happening::Members(target) => self.try_command(Command::ChangeMembers(target)),
-            Happening::Wait(span) => self.wait(span),
-            Happening::Drop(from, to, ref message) => {
-                self.with_message(from, to, message, NoteAct::Drop)
+            ScheduleEvent::Read(server) => self.try_command(Command::ReadHere(server)),
+            ScheduleEvent::Wipe(server) => self.try_command(Command::Wipe(server)),
+            ScheduleEvent::Members(target) => self.try_command(Command::ChangeMembers(target)),
+            ScheduleEvent::Wait(span) => self.wait(span),
+            ScheduleEvent::Drop(from, to, ref message) => {
+                self.with_message(from, to, message, MessageOp::Drop)
             }
-            Happening::SetTimer(server, left) => self.try_command(Command::SetTimer(server, left)),
-            Happening::Pause(server) => self.try_command(Command::Pause(server)),
-            Happening::Resume(server) => self.try_command(Command::Resume(server)),
-            Happening::Snapshot(server) => self.try_command(Command::TakeSnapshot(server)),
-            Happening::Transfer(from, to) => self.try_command(Command::Transfer(from, to)),
-            Happening::Demote(server) => {
+            ScheduleEvent::SetTimer(server, left) => {
+                self.try_command(Command::SetTimer(server, left))
+            }
+            ScheduleEvent::Pause(server) => self.try_command(Command::Pause(server)),
+            ScheduleEvent::Resume(server) => self.try_command(Command::Resume(server)),
+            ScheduleEvent::Snapshot(server) => self.try_command(Command::TakeSnapshot(server)),
+            ScheduleEvent::Transfer(from, to) => self.try_command(Command::Transfer(from, to)),
+            ScheduleEvent::Demote(server) => {
                 self.try_command(Command::ChangeLearner(LearnerChange::Demote, server))
             }
-            Happening::Stall(server) => self.set_stalled(self.stalled.with(server)),
-            Happening::Write(server) => self.set_stalled(self.stalled.without(server)),
+            ScheduleEvent::Stall(server) => self.set_stalled(self.stalled.with(server)),
+            ScheduleEvent::Write(server) => self.set_stalled(self.stalled.without(server)),
         }
     }
 
@@ -280,8 +282,8 @@ impl Simulation {
         while let Some(id) = self.cluster.network().envelopes().first().map(|envelope| envelope.id)
             && self.cluster.apply(&Command::Drop(id), &mut events).is_ok()
         {}
-        let all = Selector::Matching(NoteFilter::default());
-        let command = script::Instruction::Notes(NoteAct::Drop, all);
+        let all = Selector::Matching(MessageFilter::default());
+        let command = script::Instruction::Notes(MessageOp::Drop, all);
         self.lines.extend((!events.is_empty()).then_some(Line { command, events }));
     }
 
@@ -354,7 +356,7 @@ impl Simulation {
         from: ServerId,
         to: ServerId,
         message: &Message,
-        action: NoteAct,
+        action: MessageOp,
     ) -> bool {
         let is_match = |envelope: &&Rc<Envelope>| {
             (envelope.from, envelope.to) == (from, to) && envelope.message == *message
@@ -365,7 +367,7 @@ impl Simulation {
             return false;
         };
         let kind = Some(message.kind());
-        let filter = NoteFilter { from: Some(from), to: Some(to), kind };
+        let filter = MessageFilter { from: Some(from), to: Some(to), kind };
         self.try_command_as(
             script::Instruction::Notes(action, self.selector(id, filter)),
             &action.to(id),
@@ -374,9 +376,9 @@ impl Simulation {
 
     /// Returns a script selector for this message. If it is the oldest or the newest message that
     /// matches `filter`, the selector uses the filter. Otherwise it uses the message's number.
-    fn selector(&self, id: EnvelopeId, filter: NoteFilter) -> Selector {
+    fn selector(&self, id: EnvelopeId, filter: MessageFilter) -> Selector {
         let mut matching =
-            self.cluster.network().envelopes().iter().filter(|envelope| filter.fits(envelope));
+            self.cluster.network().envelopes().iter().filter(|envelope| filter.matches(envelope));
         let oldest = matching.next().map(|envelope| envelope.id);
         let newest = matching.next_back().map(|envelope| envelope.id).or(oldest);
         if oldest == Some(id) {

@@ -3,7 +3,7 @@
 
 use cluster::Violation;
 
-use crate::event::Happening;
+use crate::event::ScheduleEvent;
 use crate::goal::SearchGoal;
 use crate::model::Model;
 use crate::replay::Simulation;
@@ -17,7 +17,8 @@ const MAX_REPLAYED_EVENTS: usize = 300_000;
 pub struct PlayedSchedule {
     /// The events that were applied. The replay skips impossible events, and stops when it reaches
     /// the goal or violates a safety property.
-    pub happened: Vec<Happening>,
+    #[doc(alias = "events")]
+    pub happened: Vec<ScheduleEvent>,
     /// The safety violation, if any.
     pub violation: Option<Violation>,
     /// Whether the goal was reached.
@@ -30,7 +31,7 @@ pub struct PlayedSchedule {
 /// # Panics
 /// Panics if the model is invalid.
 #[must_use]
-pub fn play(model: &Model, goal: &SearchGoal, schedule: &[Happening]) -> PlayedSchedule {
+pub fn play(model: &Model, goal: &SearchGoal, schedule: &[ScheduleEvent]) -> PlayedSchedule {
     play_from(&Simulation::new(model), goal, schedule)
 }
 
@@ -38,7 +39,7 @@ pub fn play(model: &Model, goal: &SearchGoal, schedule: &[Happening]) -> PlayedS
 pub(crate) fn play_from(
     start: &Simulation,
     goal: &SearchGoal,
-    schedule: &[Happening],
+    schedule: &[ScheduleEvent],
 ) -> PlayedSchedule {
     let (simulation, applied) = perform(start, goal, schedule);
     PlayedSchedule {
@@ -53,8 +54,8 @@ pub(crate) fn play_from(
 pub(crate) fn perform(
     start: &Simulation,
     goal: &SearchGoal,
-    schedule: &[Happening],
-) -> (Simulation, Vec<Happening>) {
+    schedule: &[ScheduleEvent],
+) -> (Simulation, Vec<ScheduleEvent>) {
     let mut simulation = start.clone();
     simulation.record_stages(goal);
     let mut applied = Vec::new();
@@ -80,7 +81,7 @@ struct ReplayBudget<'a> {
 
 impl ReplayBudget<'_> {
     /// Replays a schedule, or returns `None` if the budget is exhausted.
-    fn play(&mut self, schedule: &[Happening]) -> Option<PlayedSchedule> {
+    fn play(&mut self, schedule: &[ScheduleEvent]) -> Option<PlayedSchedule> {
         self.events_left = self.events_left.saturating_sub(schedule.len());
         (self.events_left > 0).then(|| play_from(self.start, self.goal, schedule))
     }
@@ -91,8 +92,8 @@ impl ReplayBudget<'_> {
 pub(crate) fn shrink(
     start: &Simulation,
     goal: &SearchGoal,
-    schedule: Vec<Happening>,
-) -> Option<(Vec<Happening>, bool)> {
+    schedule: Vec<ScheduleEvent>,
+) -> Option<(Vec<ScheduleEvent>, bool)> {
     let played = play_from(start, goal, &schedule);
     let mut schedule = played.is_reached.then_some(played.happened)?;
     let mut budget = ReplayBudget { start, goal, events_left: MAX_REPLAYED_EVENTS };
@@ -110,8 +111,8 @@ pub(crate) fn shrink(
 /// consecutive events, then smaller and smaller ones.
 fn remove_unnecessary_events(
     budget: &mut ReplayBudget<'_>,
-    mut schedule: Vec<Happening>,
-) -> Vec<Happening> {
+    mut schedule: Vec<ScheduleEvent>,
+) -> Vec<ScheduleEvent> {
     let mut window = schedule.len() / 2;
     while window > 0 {
         let shorter = remove_windows(budget, &schedule, window);
@@ -130,11 +131,12 @@ fn remove_unnecessary_events(
 /// removed by itself.
 fn remove_duplication(
     budget: &mut ReplayBudget<'_>,
-    schedule: &[Happening],
-) -> Option<Vec<Happening>> {
-    let copies = (0..schedule.len()).filter(|&at| matches!(schedule[at], Happening::Duplicate(..)));
+    schedule: &[ScheduleEvent],
+) -> Option<Vec<ScheduleEvent>> {
+    let copies =
+        (0..schedule.len()).filter(|&at| matches!(schedule[at], ScheduleEvent::Duplicate(..)));
     let consumes =
-        |&at: &usize| matches!(schedule[at], Happening::Deliver(..) | Happening::Drop(..));
+        |&at: &usize| matches!(schedule[at], ScheduleEvent::Deliver(..) | ScheduleEvent::Drop(..));
     copies
         .flat_map(|copy| (copy + 1..schedule.len()).filter(consumes).map(move |end| (copy, end)))
         .map(|(copy, end)| {
@@ -149,10 +151,10 @@ fn remove_duplication(
 /// was removed.
 fn remove_windows(
     budget: &mut ReplayBudget<'_>,
-    schedule: &[Happening],
+    schedule: &[ScheduleEvent],
     window: usize,
-) -> Option<Vec<Happening>> {
-    let mut shortest: Option<Vec<Happening>> = None;
+) -> Option<Vec<ScheduleEvent>> {
+    let mut shortest: Option<Vec<ScheduleEvent>> = None;
     let mut at = 0;
     loop {
         let current = shortest.as_deref().unwrap_or(schedule);

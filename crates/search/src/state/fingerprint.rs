@@ -38,7 +38,7 @@ use std::hash::{BuildHasher, Hash};
 use cluster::{ClockDrifts, DigestedEntry, Node, Safety};
 use foldhash::quality::FixedState;
 use raft::{
-    AppendEntries, Configuration, EntriesUnderWay, Entry, Input, MAX_SERVERS, Message, Payload,
+    AppendEntries, Configuration, Entry, Inflight, Input, MAX_SERVERS, Message, Payload,
     Persistent, Role, Server, ServerId, Term,
 };
 
@@ -233,7 +233,7 @@ fn add_role(role: &Role, id: ServerId, tracks_leaders: bool, about: &mut ServerD
                     about[slot] = mix(about[slot], position) ^ u64::from(progress.doubted);
                 }
             }
-            for EntriesUnderWay { follower, prev, last } in &leader.under_way {
+            for Inflight { follower, prev, last } in &leader.under_way {
                 about[follower.slot()] = mix(about[follower.slot()], mix(*prev, *last));
             }
             if let Some(catch_up) = leader.catch_up {
@@ -326,7 +326,7 @@ pub(crate) fn of_history(safety: &Safety, model: &Model) -> (u64, ServerDigests)
     }
     local = mix(local, safety.applications().len() as u64);
     safety.applications().for_each(|link| add_link(&mut local, &mut about, link));
-    for command in safety.places_of_commands() {
+    for command in safety.command_indexes() {
         local = mix(local, hash_of(&command));
     }
     (local, about)

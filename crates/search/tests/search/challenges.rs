@@ -4,7 +4,7 @@
 use cluster::{Cluster, Command};
 use lesson::Page;
 use raft::Value;
-use script::{ActCounts, Runner};
+use script::{ActionCounts, Runner};
 use search::{Model, Outcome, Search, SearchGoal};
 
 fn pages(slug: &str) -> Vec<Page> {
@@ -36,7 +36,7 @@ fn commands(cluster: &Cluster) -> impl Iterator<Item = Command> {
 
 /// Returns whether the goal is reachable in `steps` steps, by trying every command that the lesson
 /// page allows.
-fn is_reachable_in(steps: u64, cluster: &Cluster, page: &Page, counts: ActCounts) -> bool {
+fn is_reachable_in(steps: u64, cluster: &Cluster, page: &Page, counts: ActionCounts) -> bool {
     if page.limits().is_some_and(|limits| limits.exceeded_by(&counts).is_some()) {
         return false;
     }
@@ -63,12 +63,12 @@ fn par(page: &Page, runner: &mut Runner) -> Option<(u64, u64)> {
     if cluster.nodes().iter().any(|node| node.persistent().current_term > 0) {
         // A `Search` for a goal can only start from a fresh cluster, so use brute force.
         let sample = page.steps_to_goal()?;
-        let shorter =
-            (0..sample).find(|&steps| is_reachable_in(steps, cluster, page, ActCounts::default()));
+        let shorter = (0..sample)
+            .find(|&steps| is_reachable_in(steps, cluster, page, ActionCounts::default()));
         return Some((sample, shorter.unwrap_or(sample)));
     }
     let (servers, broken) = (cluster.nodes().len(), cluster.settings().raft.broken);
-    let goal = SearchGoal::read(&goal.to_string(), servers).expect("the goal parses");
+    let goal = SearchGoal::parse(&goal.to_string(), servers).expect("the goal parses");
     let model = Model::for_goal(&goal, broken, servers);
     let mut search = Search::until(goal, model).expect("the model is valid");
     match search.advance(u64::MAX) {

@@ -1,6 +1,6 @@
 //! With every rule enabled, exhaustive searches of small models find nothing.
 
-use search::{Bounds, Grain, Model, Outcome, SearchGoal, SearchProgress};
+use search::{Bounds, Granularity, Model, Outcome, SearchGoal, SearchProgress};
 
 use super::{correct_model, outcome_of};
 
@@ -15,7 +15,7 @@ fn exhaust(model: Model) -> SearchProgress {
 #[test]
 fn every_order_of_single_events_is_safe() {
     let bounds = Bounds { terms: 2, requests: 1, ..Bounds::default() };
-    let model = Model { bounds, grain: Grain::SingleEvents, ..correct_model() };
+    let model = Model { bounds, grain: Granularity::SingleEvents, ..correct_model() };
     let progress = exhaust(model);
     assert!(progress.states > 100_000, "{progress}");
 }
@@ -31,7 +31,7 @@ fn every_order_of_single_events_with_faults_is_safe() {
         duplicates: 1,
         ..Bounds::default()
     };
-    let model = Model { bounds, grain: Grain::SingleEvents, ..correct_model() };
+    let model = Model { bounds, grain: Granularity::SingleEvents, ..correct_model() };
     let progress = exhaust(model);
     assert!(progress.states > 10_000, "{progress}");
 }

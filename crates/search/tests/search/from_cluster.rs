@@ -3,7 +3,7 @@
 
 use cluster::{Cluster, Property};
 use script::{Runner, lines};
-use search::{FoundSchedule, Limit, Outcome, Search, SearchProgress, written_out};
+use search::{FoundSchedule, Limit, Outcome, Search, SearchProgress, flush_disks};
 
 /// Runs a script, on `before` if given, and returns the resulting cluster.
 fn cluster_after(before: Option<&Cluster>, script: &str) -> Cluster {
@@ -27,7 +27,7 @@ fn outcome(cluster: &Cluster) -> Outcome {
         if matches!(outcome, Outcome::Found(_)) {
             return outcome;
         }
-        last = last.into_iter().chain([outcome]).reduce(Outcome::together_with);
+        last = last.into_iter().chain([outcome]).reduce(Outcome::combine);
     }
     last.expect("there are two searches")
 }
@@ -82,7 +82,7 @@ fn a_wrongly_denied_vote_is_safe() {
 /// an exported copy of the cluster's state, which gets different random numbers.
 fn violated_after(script: &str) -> Property {
     let after = cluster_after(None, script);
-    let (written, lines) = written_out(&after);
+    let (written, lines) = flush_disks(&after);
     let (settings, start) = written.starting_state().expect("no property is violated");
     let found = counterexample(
         &Cluster::starting_from(settings, &start).expect("the starting state is valid"),
@@ -148,7 +148,7 @@ fn combining_outcomes_keeps_the_search_that_gave_up_earliest() {
     };
     let gave_up = |depth| Outcome::GaveUp(Limit::States(9), at(depth));
     for other in [gave_up(7), Outcome::Nothing(at(2)), Outcome::Nothing(at(7))] {
-        assert_eq!(gave_up(4).together_with(other.clone()), gave_up(4));
-        assert_eq!(other.together_with(gave_up(4)), gave_up(4));
+        assert_eq!(gave_up(4).combine(other.clone()), gave_up(4));
+        assert_eq!(other.combine(gave_up(4)), gave_up(4));
     }
 }

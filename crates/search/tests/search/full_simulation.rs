@@ -117,7 +117,7 @@ fn slow_disks_and_crashes_violate_no_property() {
 fn a_full_simulation_adds_no_states() {
     let [without, with] = ["leaders 3", "leaders 3 and notes 0"].map(|text| {
         let bounds = Bounds { terms: 2, requests: 1, crashes: 1, ..Bounds::default() };
-        let goal = SearchGoal::read(text, 3).expect("the goal parses");
+        let goal = SearchGoal::parse(text, 3).expect("the goal parses");
         let mut search =
             Search::until(goal, Model { bounds, ..correct_model() }).expect("the model is valid");
         assert!(matches!(search.advance(u64::MAX), Some(Outcome::Nothing(_))));

@@ -9,7 +9,7 @@ use search::{FoundSchedule, GoalPreset, Limit, Model, Outcome, Search, SearchGoa
 use super::summary;
 
 pub fn search_for(text: &str, broken: BrokenRules, servers: usize) -> (SearchGoal, Model, Outcome) {
-    let goal = SearchGoal::read(text, servers).unwrap_or_else(|error| panic!("{text}: {error}"));
+    let goal = SearchGoal::parse(text, servers).unwrap_or_else(|error| panic!("{text}: {error}"));
     let model = Model::for_goal(&goal, broken, servers);
     let mut search = Search::until(goal.clone(), model).expect("the model is valid");
     let outcome = search.advance(u64::MAX).expect("the search ends").clone();
@@ -130,7 +130,7 @@ fn impossible_goals_are_not_found() {
 
 #[test]
 fn a_search_for_a_condition_gives_up_at_its_limit() {
-    let goal = SearchGoal::read("S1 leader and S1 follower", 3).expect("the goal parses");
+    let goal = SearchGoal::parse("S1 leader and S1 follower", 3).expect("the goal parses");
     let model = Model { max_states: 50, ..Model::for_goal(&goal, BrokenRules::default(), 3) };
     let mut search = Search::until(goal.clone(), model).expect("the model is valid");
     let outcome = search.advance(u64::MAX).expect("the search ends");
@@ -141,7 +141,7 @@ fn a_search_for_a_condition_gives_up_at_its_limit() {
 #[test]
 fn invalid_goals_are_rejected() {
     let goals = ["S4 leader", "S1 leads", "leader then", "", "S1 leader leader"];
-    let errors = goals.map(|text| SearchGoal::read(text, 3).expect_err(text).to_string());
+    let errors = goals.map(|text| SearchGoal::parse(text, 3).expect_err(text).to_string());
     expect![[r#"
         server S4 does not exist
         unknown server condition `leads`; did you mean `leader`?
@@ -166,7 +166,7 @@ fn any_goal_that_parses_can_be_searched() {
         "S1 next S2 2 and S3 applied \"ab\"",
     ] {
         for broken in [BrokenRules::default(), [BreakableRule::Majority].into_iter().collect()] {
-            let goal = SearchGoal::read(text, 3).unwrap_or_else(|error| panic!("{text}: {error}"));
+            let goal = SearchGoal::parse(text, 3).unwrap_or_else(|error| panic!("{text}: {error}"));
             let model = Model::for_goal(&goal, broken, 3);
             let mut search = Search::until(goal, model).expect("the model is valid");
             search.advance(20_000);

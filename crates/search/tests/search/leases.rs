@@ -70,7 +70,7 @@ fn only_goals_about_stale_reads_depend_on_leases() {
         ("not violated linearizability", false),
         ("violated election-safety", false),
     ] {
-        let goal = SearchGoal::read(text, 3).unwrap_or_else(|error| panic!("{text}: {error}"));
+        let goal = SearchGoal::parse(text, 3).unwrap_or_else(|error| panic!("{text}: {error}"));
         assert_eq!(goal.depends_on_leases(broken), expected, "{text}");
     }
 }

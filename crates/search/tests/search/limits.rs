@@ -76,7 +76,7 @@ fn a_search_with_delayed_reads_still_covers_the_whole_model() {
     let mut sliced = Search::new(model).expect("the model is valid");
     while sliced.advance(100).is_none() {}
     assert_eq!(sliced.outcome(), Some(&outcome_of(model)));
-    let goal = SearchGoal::read("leaders 2", 3).expect("the goal parses");
+    let goal = SearchGoal::parse("leaders 2", 3).expect("the goal parses");
     let mut single_pass = Search::until(goal, model).expect("the model is valid");
     assert!(matches!(single_pass.advance(u64::MAX), Some(Outcome::Nothing(_))));
     assert_eq!(sliced.progress().states, single_pass.progress().states);

@@ -6,7 +6,7 @@
 //! identifies the kind of command and the server that it applies to. The command's arguments come
 //! last.
 
-use cluster::history::{Act, MAX_MOMENTS};
+use cluster::history::{MAX_MOMENTS, TimedCommand};
 use cluster::{Command, EnvelopeId, MAX_TIME_US, Settings};
 use raft::{BreakableRule, Micros, ServerId};
 use script::MAX_LINE_BYTES;
@@ -58,7 +58,7 @@ impl ActionCodec {
     }
 
     /// Encodes the next action, or returns `None` if it has no encoding.
-    pub(crate) fn write(&mut self, out: &mut ByteWriter, action: &Act) -> Option<()> {
+    pub(crate) fn write(&mut self, out: &mut ByteWriter, action: &TimedCommand) -> Option<()> {
         let moments = action
             .after
             .checked_sub(self.previous_position)
@@ -75,17 +75,17 @@ impl ActionCodec {
         Some(())
     }
 
-    pub(crate) fn read(&mut self, bytes: &mut ByteReader<'_>) -> Option<Act> {
+    pub(crate) fn read(&mut self, bytes: &mut ByteReader<'_>) -> Option<TimedCommand> {
         let moments = bytes.number()?;
         let time = if moments & 1 == 1 { bytes.number()? } else { 0 };
         let after = self.previous_position.checked_add(moments >> 1)?;
         let at = self.previous_at.checked_add(time).filter(|&at| at <= MAX_TIME_US)?;
-        let action = Act { after, at, command: self.read_command(bytes)? };
+        let action = TimedCommand { after, at, command: self.read_command(bytes)? };
         self.advance(&action);
         Some(action)
     }
 
-    fn advance(&mut self, action: &Act) {
+    fn advance(&mut self, action: &TimedCommand) {
         (self.previous_position, self.previous_at) = (action.after, action.at);
         self.settings = settings_after(self.settings, &action.command);
         if let Command::Deliver(message) | Command::Drop(message) | Command::Duplicate(message) =

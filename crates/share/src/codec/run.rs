@@ -1,13 +1,13 @@
 //! The binary encoding of a *run*: the settings and timed commands that define a simulation. This
 //! module also encodes the run's display state, bookmarks and name.
 //!
-//! A *moment* is one step of the simulation. A *position* identifies a point in the run: position
-//! 10 is the point after the first ten moments.
+//! A *position* identifies a point in the run: position 10 is the point after the first ten
+//! moments.
 
 use std::rc::Rc;
 
 use cluster::MAX_TIME_US;
-use cluster::history::{Bookmark, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS, Run};
+use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS, Run};
 use raft::Micros;
 
 use super::action::ActionCodec;
@@ -57,7 +57,7 @@ pub(crate) fn read_run(bytes: &mut ByteReader<'_>, start_support: StartSupport) 
         }
     };
     let moments = bytes.number_up_to(MAX_MOMENTS)?;
-    let count = bytes.count(MAX_ACTS)?;
+    let count = bytes.count(MAX_COMMANDS)?;
     let mut codec = ActionCodec::new(settings);
     let actions = (0..count).map(|_| codec.read(bytes)).collect::<Option<_>>()?;
     Some(Run { settings, start, acts: actions, moments })

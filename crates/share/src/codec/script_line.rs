@@ -41,7 +41,7 @@ pub(crate) fn from_lines<'a>(
             command if settings.is_none() && lines.peek().is_none() => {
                 return command_of(&command).ok_or_else(|| {
                     let command = command.to_string().into();
-                    Sentence::with(key!("error-not-one-act"), [("command", command)])
+                    Sentence::with(key!("error-not-one-action"), [("command", command)])
                 });
             }
             _ => return Err(Sentence::of(key!("error-only-set"))),

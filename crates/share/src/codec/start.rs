@@ -10,14 +10,14 @@
 //! field is handled here.
 
 use cluster::{
-    Envelope, EnvelopeId, Fate, Head, Held, MAX_CLIENTS, MAX_COUNTED, MAX_ELECTED, MAX_ENVELOPES,
-    MAX_INDEX, MAX_TERM, MAX_TIME_US, Mode, Origin, SafetyAccount, Settings, SplitVote,
-    StartingNode, StartingState,
+    Envelope, EnvelopeId, Fate, LogPrefix, MAX_CLIENTS, MAX_ELECTED, MAX_ENVELOPES, MAX_INDEX,
+    MAX_START_ID, MAX_TERM, MAX_TIME_US, Mode, Origin, ProcessState, SafetySummary, Settings,
+    SplitVote, StartingNode, StartingState,
 };
 use raft::{
-    Candidate, CatchUp, Countdown, EntriesUnderWay, Entry, EntryId, Incoming, Index, Leader, Lease,
-    Log, MAX_PIPELINE, MAX_SERVERS, Micros, Persistent, Progress, QuorumWatch, Role, Rule,
-    ServerId, ServerSet, Snapshot, StateMachine, Term, Transfer, Volatile,
+    Candidate, CatchUp, Countdown, Entry, EntryId, Index, Inflight, Leader, Lease, Log,
+    MAX_PIPELINE, MAX_SERVERS, Micros, PartialSnapshot, Persistent, Progress, QuorumWatch, Role,
+    Rule, ServerId, ServerSet, Snapshot, StateMachine, Term, Transfer, Volatile,
 };
 
 use super::bytes::{ByteReader, ByteWriter};
@@ -105,7 +105,7 @@ pub(crate) fn read_start(bytes: &mut ByteReader<'_>, settings: &Settings) -> Opt
     let count = Some(settings.servers).filter(|&servers| servers <= MAX_SERVERS)?;
     let mut base = DeltaBase::default();
     let nodes = (0..count).map(|_| read_node(bytes, &mut base)).collect::<Option<_>>()?;
-    let next_envelope = bytes.number_up_to(MAX_COUNTED)?;
+    let next_envelope = bytes.number_up_to(MAX_START_ID)?;
     let envelopes = bytes.count(MAX_ENVELOPES)?;
     let envelopes = (0..envelopes).map(|_| read_envelope(bytes, &mut base));
     let envelopes = envelopes.collect::<Option<_>>()?;
@@ -115,7 +115,7 @@ pub(crate) fn read_start(bytes: &mut ByteReader<'_>, settings: &Settings) -> Opt
     for cut in &mut cuts {
         *cut = bytes.servers()?;
     }
-    let requests = bytes.number_up_to(MAX_COUNTED)?;
+    let requests = bytes.number_up_to(MAX_START_ID)?;
     let serials = bytes.count(MAX_CLIENTS + 1)?;
     let serials = (0..serials).map(|_| read_counter(bytes)).collect::<Option<_>>()?;
     let split_vote = bytes.optional(read_split_vote)?;
@@ -154,15 +154,15 @@ fn write_node(out: &mut ByteWriter, base: &mut DeltaBase, node: &StartingNode) {
     });
     write_log(out, base, log);
     match status {
-        Head::Up(volatile) => {
+        ProcessState::Up(volatile) => {
             out.byte(0);
             write_volatile(out, base, volatile);
         }
-        Head::Paused(volatile) => {
+        ProcessState::Paused(volatile) => {
             out.byte(1);
             write_volatile(out, base, volatile);
         }
-        Head::Crashed => out.byte(2),
+        ProcessState::Crashed => out.byte(2),
     }
 }
 
@@ -177,9 +177,9 @@ fn read_node(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Startin
     })?;
     let log = read_log(bytes, base)?;
     let status = match bytes.byte()? {
-        0 => Head::Up(read_volatile(bytes, base)?),
-        1 => Head::Paused(read_volatile(bytes, base)?),
-        2 => Head::Crashed,
+        0 => ProcessState::Up(read_volatile(bytes, base)?),
+        1 => ProcessState::Paused(read_volatile(bytes, base)?),
+        2 => ProcessState::Crashed,
         _ => return None,
     };
     let persistent = Persistent { current_term, voted_for, log, snapshot };
@@ -232,7 +232,7 @@ fn write_volatile(out: &mut ByteWriter, base: &mut DeltaBase, volatile: &Volatil
     out.number(*last_applied);
     write_machine(out, &mut base.machine, state_machine);
     out.optional(leader_contact_at.as_ref(), |out, at| out.number(*at));
-    out.optional(incoming.as_ref(), |out, Incoming { last, values }| {
+    out.optional(incoming.as_ref(), |out, PartialSnapshot { last, values }| {
         write_id(out, *last);
         out.number(values.len() as u64);
         values.iter().for_each(|value| out.bytes(value.as_str().as_bytes()));
@@ -262,7 +262,7 @@ fn read_volatile(bytes: &mut ByteReader<'_>, base: &mut DeltaBase) -> Option<Vol
     let incoming = bytes.optional(|bytes| {
         let (last, count) = (read_id(bytes)?, bytes.count(MAX_ITEMS)?);
         let values = (0..count).map(|_| read_value(bytes)).collect::<Option<_>>()?;
-        Some(Incoming { last, values })
+        Some(PartialSnapshot { last, values })
     })?;
     let role = match bytes.byte()? {
         0 => Role::Follower {
@@ -316,9 +316,9 @@ fn read_candidate(bytes: &mut ByteReader<'_>, forced: bool) -> Option<Candidate>
     })
 }
 
-fn read_entries_in_flight(bytes: &mut ByteReader<'_>) -> Option<EntriesUnderWay> {
+fn read_entries_in_flight(bytes: &mut ByteReader<'_>) -> Option<Inflight> {
     let follower = read_server(bytes)?;
-    Some(EntriesUnderWay { follower, prev: bytes.number()?, last: bytes.number()? })
+    Some(Inflight { follower, prev: bytes.number()?, last: bytes.number()? })
 }
 
 /// Writes a leader's state. The tag says which optional parts follow, so an older release can read
@@ -373,7 +373,7 @@ fn write_leader(out: &mut ByteWriter, leader: &Leader) {
     out.number(*read_round);
     if kind >= TAG_PIPELINED {
         out.number(in_flight.len() as u64);
-        for EntriesUnderWay { follower, prev, last } in in_flight {
+        for Inflight { follower, prev, last } in in_flight {
             write_server(out, *follower);
             out.number(*prev);
             out.number(*last);
@@ -425,7 +425,7 @@ fn read_leader(bytes: &mut ByteReader<'_>, kind: u8) -> Option<Leader> {
         transfer: bytes.optional(transfer)?,
         quorum_watch: read_quorum_watch(bytes)?,
         reads: Vec::new(),
-        read_round: bytes.number_up_to(MAX_COUNTED)?,
+        read_round: bytes.number_up_to(MAX_START_ID)?,
         lease: if matches!(kind, 6 | 8 | 10) { Lease::GivenUp } else { Lease::None },
     };
     if kind >= TAG_PIPELINED {
@@ -542,8 +542,8 @@ fn read_split_vote(bytes: &mut ByteReader<'_>) -> Option<SplitVote> {
 
 /// Writes what the safety checker remembers: the leader of each term, and the committed and applied
 /// entries.
-fn write_safety_record(out: &mut ByteWriter, record: &SafetyAccount) {
-    let SafetyAccount { elected, committed, committed_in, applied } = record;
+fn write_safety_record(out: &mut ByteWriter, record: &SafetySummary) {
+    let SafetySummary { elected, committed, committed_in, applied } = record;
     out.number(elected.len() as u64);
     let mut previous_term = 0;
     for &(term, server) in elected {
@@ -560,7 +560,7 @@ fn write_safety_record(out: &mut ByteWriter, record: &SafetyAccount) {
     write_log_prefix(out, *applied);
 }
 
-fn read_safety_record(bytes: &mut ByteReader<'_>) -> Option<SafetyAccount> {
+fn read_safety_record(bytes: &mut ByteReader<'_>) -> Option<SafetySummary> {
     let count = bytes.count(MAX_ELECTED)?;
     let mut elected = Vec::new();
     let mut term = 0;
@@ -573,14 +573,14 @@ fn read_safety_record(bytes: &mut ByteReader<'_>) -> Option<SafetyAccount> {
     let run = |_| Some((bytes.number()?, bytes.number()?));
     let committed_in: Vec<(Term, Index)> = (0..count).map(run).collect::<Option<_>>()?;
     let applied = read_log_prefix(bytes)?;
-    Some(SafetyAccount { elected, committed, committed_in, applied })
+    Some(SafetySummary { elected, committed, committed_in, applied })
 }
 
-fn write_log_prefix(out: &mut ByteWriter, prefix: Held) {
+fn write_log_prefix(out: &mut ByteWriter, prefix: LogPrefix) {
     write_server(out, prefix.by);
     out.number(prefix.up_to);
 }
 
-fn read_log_prefix(bytes: &mut ByteReader<'_>) -> Option<Held> {
-    Some(Held { by: read_server(bytes)?, up_to: bytes.number_up_to(MAX_INDEX)? })
+fn read_log_prefix(bytes: &mut ByteReader<'_>) -> Option<LogPrefix> {
+    Some(LogPrefix { by: read_server(bytes)?, up_to: bytes.number_up_to(MAX_INDEX)? })
 }

@@ -1,6 +1,6 @@
 //! The binary encoding of Raft values: ids, log entries, configurations and state machines.
 
-use cluster::{MAX_COUNTED, MAX_INDEX, Mode};
+use cluster::{MAX_INDEX, MAX_START_ID, Mode};
 use raft::{
     ClientId, ClientSession, Configuration, Entry, EntryId, MAX_VALUE_BYTES, Payload, ServerId,
     ServerSet, StateMachine, Term, Value,
@@ -23,7 +23,7 @@ pub(crate) fn read_mode(bytes: &mut ByteReader<'_>) -> Option<Mode> {
 }
 
 pub(crate) fn read_counter(bytes: &mut ByteReader<'_>) -> Option<u32> {
-    bytes.number_up_to(MAX_COUNTED)?.try_into().ok()
+    bytes.number_up_to(MAX_START_ID)?.try_into().ok()
 }
 
 pub(crate) fn write_server(out: &mut ByteWriter, server: ServerId) {

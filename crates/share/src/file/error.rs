@@ -16,8 +16,10 @@ use crate::replay::ReplayError;
 pub struct FileError {
     /// The JSON path of the offending value, such as `acts[3].do`. It is empty if the error
     /// concerns the whole file.
+    #[doc(alias = "path")]
     pub place: String,
     /// The description of the error.
+    #[doc(alias = "message")]
     pub sentence: Sentence,
 }
 

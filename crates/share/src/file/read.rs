@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use cluster::history::{Act, Bookmark, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS, Run};
+use cluster::history::{Bookmark, MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS, Run, TimedCommand};
 use cluster::{MAX_TIME_US, Mode, Settings, StartingState};
 use lesson::MAX_LESSON_BYTES;
 use raft::{BreakableRule, Config, MAX_SERVERS};
@@ -240,7 +240,7 @@ impl JsonNode<'_> {
             known @ LAST_VERSION_WITHOUT_START..=VERSION => Ok(known),
             other => {
                 let versions = [("known", VERSION.into()), ("version", other.into())];
-                Err(version.error(Sentence::with(key!("file-from-the-future"), versions)))
+                Err(version.error(Sentence::with(key!("file-newer-version"), versions)))
             }
         }
     }
@@ -297,9 +297,9 @@ impl JsonNode<'_> {
         }
     }
 
-    fn actions(&self, mut settings: Settings) -> Result<Vec<Act>, FileError> {
+    fn actions(&self, mut settings: Settings) -> Result<Vec<TimedCommand>, FileError> {
         let mut actions = Vec::new();
-        for item in self.items(MAX_ACTS)? {
+        for item in self.items(MAX_COMMANDS)? {
             let action = item.action(&settings)?;
             settings = settings_after(settings, &action.command);
             actions.push(action);
@@ -307,7 +307,7 @@ impl JsonNode<'_> {
         Ok(actions)
     }
 
-    fn action(&self, settings: &Settings) -> Result<Act, FileError> {
+    fn action(&self, settings: &Settings) -> Result<TimedCommand, FileError> {
         let after = self.required("after")?.number(MAX_MOMENTS)?;
         let at = self.required("at_us")?.number(MAX_TIME_US)?;
         let command_json = self.required("do")?;
@@ -317,7 +317,11 @@ impl JsonNode<'_> {
         };
         let lines = lines.iter().map(JsonNode::text).collect::<Result<Vec<_>, _>>()?;
         let command = script_line::from_lines(lines.into_iter(), settings);
-        Ok(Act { after, at, command: command.map_err(|sentence| command_json.error(sentence))? })
+        Ok(TimedCommand {
+            after,
+            at,
+            command: command.map_err(|sentence| command_json.error(sentence))?,
+        })
     }
 
     fn shown(&self, moments: u64) -> Result<Shown, FileError> {
@@ -348,7 +352,7 @@ impl JsonNode<'_> {
 /// Readers for the attachments.
 impl JsonNode<'_> {
     fn attachments(&self) -> Result<Attachments, FileError> {
-        let scripts = self.field("scripts")?.map(|it| it.items(MAX_ACTS)).transpose()?;
+        let scripts = self.field("scripts")?.map(|it| it.items(MAX_COMMANDS)).transpose()?;
         Ok(Attachments {
             scripts: scripts.iter().flatten().map(Self::script).collect::<Result<_, _>>()?,
             lesson: self.field("lesson")?.map(|it| it.lesson()).transpose()?,

@@ -14,10 +14,10 @@
 //! Message ids shift when the events change. A command that refers to a message is therefore
 //! applied to the in-flight message whose id is closest to the one we expect.
 
-use cluster::history::{Act, Run, RunError};
+use cluster::history::{Run, RunError, TimedCommand};
 use cluster::{Cluster, Command, Mode, Refusal};
 use raft::Micros;
-use script::work;
+use script::work_cost;
 
 use super::trial::{ReplayError, Waypoint, is_idle_until, play};
 use super::warning::SkippedCommand;
@@ -35,9 +35,10 @@ pub(super) fn retime(
     waypoints: &mut [Waypoint<'_>],
     max_work: usize,
 ) -> Result<(Run, Vec<SkippedCommand>), ReplayError> {
-    let is_boot = |action: &&Act| action.after == 0 && matches!(action.command, Command::Boot(..));
+    let is_boot =
+        |action: &&TimedCommand| action.after == 0 && matches!(action.command, Command::Boot(..));
     let boots = run.acts.iter().take_while(is_boot).count();
-    let mut retimed = Run { acts: run.acts[..boots].to_vec(), ..run.unplayed() };
+    let mut retimed = Run { acts: run.acts[..boots].to_vec(), ..run.emptied() };
     let cluster = retimed.play(|_, _| {}).map_err(ReplayError::Run)?;
     let mut replayer = Replayer {
         cluster,
@@ -63,7 +64,7 @@ pub(super) fn retime(
             positions.push((replayer.position, replayer.cluster.now()));
         }
         replayer.advance(after, action.map(|action| action.at))?;
-        let Some(Act { command, .. }) = action else { break };
+        let Some(TimedCommand { command, .. }) = action else { break };
         match replayer.issue(command, at)? {
             Ok(action) => retimed.acts.push(action),
             Err(rejection) => {
@@ -76,7 +77,8 @@ pub(super) fn retime(
     }
     // Pausing or resuming the clock is recorded as part of the next moment, so a run cannot end
     // with such a command. Add one more moment if possible, and otherwise drop the command.
-    let is_dangling = |action: &Act, end| action.after == end && is_mode_change(&action.command);
+    let is_dangling =
+        |action: &TimedCommand, end| action.after == end && is_mode_change(&action.command);
     if retimed.acts.last().is_some_and(|action| is_dangling(action, replayer.position)) {
         replayer.step()?;
     }
@@ -155,7 +157,7 @@ impl Replayer {
         &mut self,
         command: &Command,
         at: Micros,
-    ) -> Result<Result<Act, Refusal>, ReplayError> {
+    ) -> Result<Result<TimedCommand, Refusal>, ReplayError> {
         if is_mode_change(command) {
             self.idle_until(at + self.delay);
         } else {
@@ -207,11 +209,12 @@ impl Replayer {
         Ok(self.apply(&Command::Step)?.is_ok())
     }
 
-    fn apply(&mut self, command: &Command) -> Result<Result<Act, Refusal>, ReplayError> {
-        let action = Act { after: self.position, at: self.cluster.now(), command: command.clone() };
+    fn apply(&mut self, command: &Command) -> Result<Result<TimedCommand, Refusal>, ReplayError> {
+        let action =
+            TimedCommand { after: self.position, at: self.cluster.now(), command: command.clone() };
         let mut events = Vec::new();
         let applied = self.cluster.apply(command, &mut events);
-        let work_left = self.work_left.checked_sub(work(&self.cluster, &events).max(1));
+        let work_left = self.work_left.checked_sub(work_cost(&self.cluster, &events).max(1));
         self.work_left = work_left.ok_or(ReplayError::TooMuchWork)?;
         if applied.is_ok() && !is_mode_change(command) {
             self.position += 1;

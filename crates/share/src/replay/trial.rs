@@ -6,7 +6,7 @@
 use cluster::history::{Bookmark, Run, RunError};
 use cluster::{Cluster, Command, Mode};
 use raft::Micros;
-use script::work;
+use script::work_cost;
 
 use crate::saved::Shown;
 
@@ -100,7 +100,7 @@ impl Trial {
                 }
                 waypoints = rest;
             }
-            work_left = work_left.and_then(|left| left.checked_sub(work(cluster, events)));
+            work_left = work_left.and_then(|left| left.checked_sub(work_cost(cluster, events)));
             work_left.is_some()
         });
         let end = match work_left {

@@ -61,6 +61,7 @@ pub struct SkippedCommand {
     /// The command in the script language.
     pub line: String,
     /// The reason why the cluster rejected it.
+    #[doc(alias = "rejection")]
     pub refusal: Refusal,
 }
 

@@ -22,7 +22,8 @@ pub use self::seats::StoredSeats;
 use crate::attachments::Attachments;
 use crate::codec::bytes::{ByteReader, ByteWriter, FrameError, decode_frame, encode_frame};
 use crate::codec::run::{self as codec, StartSupport};
-pub use crate::progress::{StoredReading, StoredTurn};
+pub use crate::compat::store::*;
+pub use crate::progress::{StoredCheckpoint, StoredLesson};
 use crate::replay::{self, ReplayWarning, Stamp, Waypoint};
 use crate::saved::Shown;
 
@@ -79,13 +80,15 @@ pub struct Stored {
     /// The branches.
     pub branches: Vec<StoredBranch>,
     /// The current branch.
+    #[doc(alias = "current_branch")]
     pub here: BranchId,
     /// The position in the current branch that was on screen, and the view that showed it.
     pub shown: Shown,
     /// The servers that the learner was controlling.
     pub seats: StoredSeats,
     /// The learner's progress through the lesson that was open.
-    pub reading: Option<StoredReading>,
+    #[doc(alias = "lesson")]
+    pub reading: Option<StoredLesson>,
 }
 
 /// A saved branch.
@@ -116,7 +119,7 @@ impl StoreText {
     /// Returns a warning if any branch was left out. The warning is different if the current
     /// branch, `current_id`, is among them.
     #[must_use]
-    pub fn trouble(&self, current_id: BranchId) -> Option<Sentence> {
+    pub fn warning(&self, current_id: BranchId) -> Option<Sentence> {
         let others = self.left_out.iter().filter(|id| **id != current_id).count();
         if self.left_out.contains(&current_id) {
             let parts = [("most", MAX_STORE_BYTES.into()), ("others", others.into())];
@@ -131,6 +134,7 @@ impl StoreText {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StoreError {
     /// The format version is newer than this release supports.
+    #[doc(alias = "UnsupportedVersion")]
     FromTheFuture(u64),
     /// The text is truncated, or its checksum or content is invalid.
     Damaged,
@@ -138,6 +142,7 @@ pub enum StoreError {
     TooLarge,
     /// An action (a recorded command) cannot be encoded. The fields are the branch and the action's
     /// number in that branch, counting from 1.
+    #[doc(alias = "Unencodable")]
     Unsayable(BranchId, usize),
 }
 
@@ -148,7 +153,7 @@ impl StoreError {
         match self {
             Self::FromTheFuture(version) => {
                 let versions = [("version", version.into()), ("known", VERSION.into())];
-                Sentence::with(key!("store-from-the-future"), versions)
+                Sentence::with(key!("store-newer-version"), versions)
             }
             Self::Damaged => Sentence::of(key!("store-damaged")),
             Self::TooLarge => {
@@ -156,7 +161,7 @@ impl StoreError {
             }
             Self::Unsayable(branch, action) => {
                 let parts = [("run", u64::from(branch.0).into()), ("act", action.into())];
-                Sentence::with(key!("store-unsayable"), parts)
+                Sentence::with(key!("store-unencodable"), parts)
             }
         }
     }
@@ -329,7 +334,7 @@ impl Stored {
         out.number(branches.len() as u64);
         branches.iter().for_each(|(_, bytes)| out.bytes(bytes));
         seats.write(&mut out);
-        StoredReading::write(self.reading.as_ref(), &mut out);
+        StoredLesson::write(self.reading.as_ref(), &mut out);
         let (mut body, mut version) = (out.into_bytes(), LAST_VERSION_WITHOUT_ATTACHMENTS);
         let mut all_fit = true;
         while !attachments.is_empty() {
@@ -429,7 +434,7 @@ impl Stored {
             ..=LAST_VERSION_WITHOUT_SEATS => (StoredSeats::default(), None),
             _ => {
                 let seats = StoredSeats::read(bytes)?;
-                (seats, StoredReading::read(bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
+                (seats, StoredLesson::read(bytes, version > LAST_VERSION_WITHOUT_ANSWERS)?)
             }
         };
         let mut ids = branches.iter().map(|branch| branch.id).enumerate();

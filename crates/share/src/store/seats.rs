@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use cluster::Command;
-use lesson::seat::{MAX_COUNTED, Points, Score};
+use lesson::seat::{MAX_SCORED_TURNS, Points, Score};
 use raft::{ServerId, ServerSet};
 
 use crate::codec::action::ActionCodec;
@@ -30,6 +30,7 @@ pub struct StoredSeats {
     /// The score of each seat.
     pub score: Score,
     /// The command to execute once the learner has answered the pending question.
+    #[doc(alias = "pending")]
     pub asked: Option<Command>,
 }
 
@@ -54,7 +55,7 @@ impl StoredSeats {
         let taken = bytes.servers()?;
         let seats = bytes.count(usize::from(u8::MAX))?;
         let points = (0..seats).map(|_| read_points(bytes)).collect::<Option<BTreeMap<_, _>>>()?;
-        let counted = bytes.count(MAX_COUNTED)?;
+        let counted = bytes.count(MAX_SCORED_TURNS)?;
         let counted = (0..counted).map(|_| bytes.number()).collect::<Option<_>>()?;
         let pending = bytes.bytes(MAX_PENDING_BYTES)?;
         let pending = if pending.is_empty() { None } else { Some(decode_command(pending)?) };

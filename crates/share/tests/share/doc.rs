@@ -1,6 +1,6 @@
 //! Checks `docs/run-format.md` against the implementation.
 
-use cluster::history::{Act, MAX_ACTS, MAX_BOOKMARKS, MAX_MOMENTS};
+use cluster::history::{MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS, TimedCommand};
 use cluster::{Command, Settings};
 use raft::ServerSet;
 use serde_json::Value;
@@ -82,7 +82,7 @@ fn the_documented_fields_are_exactly_the_written_ones() {
     saved.run.settings.raft.pipeline = 2;
     saved.run.settings.raft.single_server_changes = true;
     saved.run.acts.truncate(1);
-    saved.run.acts[0] = Act { after: 0, at: 0, command: Command::Crash(s(1)) };
+    saved.run.acts[0] = TimedCommand { after: 0, at: 0, command: Command::Crash(s(1)) };
     saved.run.settings.clocks = saved.run.settings.clocks.with(s(1), 10);
     let text = to_json_with_attachments(&saved, &attachments()).expect("the run can be saved");
     let file: Value = serde_json::from_str(&text).expect("a file is JSON");
@@ -157,7 +157,7 @@ fn the_limits_are_as_described() {
     let limits = [
         (MAX_FILE_BYTES as u64, "bytes"),
         (MAX_NAME_BYTES as u64, "bytes"),
-        (MAX_ACTS as u64, "commands"),
+        (MAX_COMMANDS as u64, "commands"),
         (MAX_MOMENTS, "events"),
         (MAX_BOOKMARKS as u64, "bookmarks"),
         (MAX_LINK_CHARS as u64, "characters"),

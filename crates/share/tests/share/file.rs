@@ -1,6 +1,6 @@
 //! Tests of run files, the JSON form of a saved simulation.
 
-use cluster::history::{Act, Run, RunError};
+use cluster::history::{Run, RunError, TimedCommand};
 use cluster::{Command, Mode, Refusal, Settings};
 use expect_test::expect;
 use proptest::prelude::*;
@@ -58,7 +58,7 @@ fn error_with(pointer: &str, value: Value) -> FileError {
 
 #[test]
 fn a_minimal_file_opens() {
-    let action = |after, at, command| Act { after, at, command };
+    let action = |after, at, command| TimedCommand { after, at, command };
     let actions = vec![action(0, 10, Command::Crash(s(1))), action(1, 20, Command::Restart(s(1)))];
     let settings = Settings { servers: 1, ..Settings::default() };
     let shown = Shown { place: 0, at: 0, mode: Mode::Flow, view: View::Table };
@@ -146,7 +146,7 @@ fn a_malformed_value_is_reported_with_its_path() {
 fn an_invalid_setting_or_command_is_reported_with_its_path() {
     let parse_error = |line| parse_line(line).expect_err("the line is invalid");
     let not_one_command =
-        |line: &str| Sentence::with(key!("error-not-one-act"), [("command", line.into())]);
+        |line: &str| Sentence::with(key!("error-not-one-action"), [("command", line.into())]);
     let no_servers = Settings { servers: 0, ..Settings::default() }.validate();
     let no_servers = no_servers.expect_err("a cluster needs a server");
     let (no_command, only_set) = (key!("error-no-command"), key!("error-only-set"));

@@ -3,7 +3,7 @@
 use cluster::Settings;
 use cluster::history::Run;
 use proptest::prelude::*;
-use share::lines::{ActLines, read_beginning, write_beginning};
+use share::lines::{CommandLines, read_header, write_header};
 
 use super::cases;
 use super::runs::runs;
@@ -13,11 +13,11 @@ proptest! {
 
     #[test]
     fn lines_round_trip(run in runs(0..80)) {
-        let header = write_beginning(&run).expect("the header fits in a link");
+        let header = write_header(&run).expect("the header fits in a link");
         prop_assert!(header.starts_with("#r1."), "room protocol 1 requires an r1 header");
-        let mut read_back = read_beginning(&header).expect("the output parses");
-        let mut writer = ActLines::after(run.settings, &[]);
-        let mut reader = ActLines::after(read_back.settings, &[]);
+        let mut read_back = read_header(&header).expect("the output parses");
+        let mut writer = CommandLines::after(run.settings, &[]);
+        let mut reader = CommandLines::after(read_back.settings, &[]);
         for action in &run.acts {
             let line = writer.write(action).expect("the action has a script line");
             prop_assert!(!line.contains('\n'), "{}", line);
@@ -28,13 +28,13 @@ proptest! {
 
     #[test]
     fn arbitrary_lines_are_rejected(line in "[^0-9+r#].{0,40}") {
-        prop_assert!(ActLines::after(Settings::default(), &[]).read(&line).is_err());
-        prop_assert!(read_beginning(&line).is_err());
+        prop_assert!(CommandLines::after(Settings::default(), &[]).read(&line).is_err());
+        prop_assert!(read_header(&line).is_err());
     }
 
     #[test]
     fn a_line_with_arbitrary_text_keeps_its_position_or_is_rejected(command in ".{0,40}") {
-        let mut reader = ActLines::after(Settings::default(), &[]);
+        let mut reader = CommandLines::after(Settings::default(), &[]);
         if let Ok(action) = reader.read(&format!("3 7 {command}")) {
             prop_assert_eq!((action.after, action.at), (3, 7));
         }

@@ -1,6 +1,6 @@
 //! Tests of share links, which encode a recorded simulation (a *run*) in a URL fragment.
 
-use cluster::history::{Act, Bookmark, Run, RunError};
+use cluster::history::{Bookmark, Run, RunError, TimedCommand};
 use cluster::{ClockDrifts, Command, EnvelopeId, Mode, Refusal, Settings};
 use expect_test::expect;
 use proptest::prelude::*;
@@ -9,7 +9,7 @@ use raft::{
     BreakableRule, BrokenRules, Config, Micros, Persistent, ServerSet, Snapshot, StateMachine,
 };
 use script::Sentence;
-use share::lines::write_beginning;
+use share::lines::write_header;
 use share::link::{LinkError, MAX_LINK_CHARS, MAX_LINK_MOMENTS, from_fragment, open, to_fragment};
 use share::{Opened, Saved, Shown, View};
 use test_support::{at, granted, persistent_state, s, servers, value};
@@ -25,7 +25,7 @@ fn bare(run: Run) -> Saved {
 }
 
 fn one_action(command: Command) -> Saved {
-    let actions = vec![Act { after: 0, at: 0, command }];
+    let actions = vec![TimedCommand { after: 0, at: 0, command }];
     bare(Run { settings: Settings::default(), start: None, acts: actions, moments: 1 })
 }
 
@@ -99,7 +99,7 @@ const VERSION_1_LINKS: [Link; 3] = [
 fn in_sequence(settings: Settings, commands: &[Command]) -> Run {
     let mut moments = 0;
     let action = |(at, command): (Micros, &Command)| {
-        let action = Act { after: moments, at, command: command.clone() };
+        let action = TimedCommand { after: moments, at, command: command.clone() };
         moments += u64::from(action.is_moment());
         action
     };
@@ -187,7 +187,7 @@ fn version_1_links_still_open() {
         assert_eq!(to_fragment(&saved()).and_then(|link| from_fragment(&link)), Ok(saved()));
     }
     let (empty, saved) = VERSION_1_LINKS[0];
-    assert_eq!(write_beginning(&saved().run).as_deref(), Ok(empty), "rooms still write version 1");
+    assert_eq!(write_header(&saved().run).as_deref(), Ok(empty), "rooms still write version 1");
 }
 
 /// The encoding is frozen. If you add a format version, add a new test for it: these links must
@@ -261,7 +261,7 @@ fn other_fragments_are_not_links() {
 #[test]
 fn a_newer_link_version_is_reported() {
     assert_eq!(from_fragment("#r5.anything"), Err(LinkError::FromTheFuture(5)));
-    assert_eq!(key_of(&LinkError::FromTheFuture(4).sentence()), key!("link-from-the-future"));
+    assert_eq!(key_of(&LinkError::FromTheFuture(4).sentence()), key!("link-newer-version"));
 }
 
 #[test]

@@ -255,7 +255,11 @@ fn replaying_by_time_is_bounded() {
     let run = Run { acts: Vec::new(), moments: 30, ..presentation().run };
     let mut saved = Saved { shown: shown_at_the_end(&run), run, bookmarks: Vec::new(), name: None };
     let at = cluster::MAX_TIME_US;
-    saved.run.acts.push(cluster::history::Act { after: 29, at, command: Command::Crash(s(1)) });
+    saved.run.acts.push(cluster::history::TimedCommand {
+        after: 29,
+        at,
+        command: Command::Crash(s(1)),
+    });
     let (mut stored, history) = session(&[presentation_run(1, 1), presentation_run(1, 2)]);
     stored.branches[0].run = saved.run;
     let text = stored.to_checked_text(&history).expect("the runs are short").text;

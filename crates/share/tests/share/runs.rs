@@ -1,5 +1,5 @@
 //! Generates recorded simulations (*runs*) for tests: random ones, and ones that resemble a
-//! presentation. A *moment* is one recorded step of a run.
+//! presentation.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use test_support::{s, servers, value};
 
 /// Returns all events of a run.
 pub fn events_of(run: &Run) -> Vec<Event> {
-    let mut all = run.stage().expect("the initial state is valid");
+    let mut all = run.setup_events().expect("the initial state is valid");
     let played = run.play(|_, events| all.extend_from_slice(events));
     played.expect("a recorded run replays");
     all

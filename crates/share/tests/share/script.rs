@@ -1,6 +1,6 @@
 //! Tests of exporting a recorded simulation (a *run*) as a script.
 
-use cluster::history::{Act, Run};
+use cluster::history::{Run, TimedCommand};
 use cluster::{Cluster, Command, Event, EventKind, OperatorEvent, Refusal, Settings};
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config};
@@ -108,7 +108,7 @@ fn a_run_over_the_script_limits_is_rejected() {
         0 => Command::Crash(s(1)),
         _ => Command::Restart(s(1)),
     };
-    let action = |nth| Act { after: nth, at: nth, command: toggle(nth) };
+    let action = |nth| TimedCommand { after: nth, at: nth, command: toggle(nth) };
     let run = Run { settings, start: None, acts: (0..6_000).map(action).collect(), moments: 6_000 };
     let error = to_script(&run).expect_err("the script has too many lines");
     assert_eq!(key_of(&error.sentence), key!("error-too-many-lines"));
@@ -116,7 +116,7 @@ fn a_run_over_the_script_limits_is_rejected() {
 
 #[test]
 fn a_rejected_command_is_reported_with_its_line() {
-    let actions = vec![Act { after: 0, at: 0, command: Command::Restart(s(2)) }];
+    let actions = vec![TimedCommand { after: 0, at: 0, command: Command::Restart(s(2)) }];
     let run = Run { settings: Settings::default(), start: None, acts: actions, moments: 1 };
     let error = to_script(&run).expect_err("S2 is up");
     assert_eq!((error.line, error.sentence), (3, Refusal::IsNotCrashed(s(2)).into()));

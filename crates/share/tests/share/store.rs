@@ -1,9 +1,9 @@
 //! Tests of saving a session in browser storage. A session holds the branches of the timeline, the
 //! lesson progress, and the *seats* (the servers that the learner plays).
 
-use cluster::history::{Act, BranchId, Fork, Run};
+use cluster::history::{BranchId, Fork, Run, TimedCommand};
 use cluster::{Command, EnvelopeId, Mode, Settings};
-use lesson::seat::{MAX_COUNTED, Points, Score};
+use lesson::seat::{MAX_SCORED_TURNS, Points, Score};
 use lesson::{Answers, PageAnswer};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -11,7 +11,7 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 use raft::{AppendEntries, Message};
 use share::store::{
-    MAX_STORE_BYTES, StoreError, Stored, StoredBranch, StoredReading, StoredSeats, StoredTurn,
+    MAX_STORE_BYTES, StoreError, Stored, StoredBranch, StoredCheckpoint, StoredLesson, StoredSeats,
 };
 use share::{Saved, Shown, View};
 use test_support::{append_entries, at, request, s, servers};
@@ -47,10 +47,10 @@ fn seats() -> impl Strategy<Value = StoredSeats> {
     )
 }
 
-fn reading() -> impl Strategy<Value = Option<StoredReading>> {
+fn reading() -> impl Strategy<Value = Option<StoredLesson>> {
     let modes = prop_oneof![Just(Mode::Flow), Just(Mode::Hold)];
     let turn = (0..200_usize, 0..200_usize, any::<u32>(), any::<u64>(), 0..1_000_000_u64, modes);
-    let turn = turn.prop_map(|(page, line, branch, position, at, mode)| StoredTurn {
+    let turn = turn.prop_map(|(page, line, branch, position, at, mode)| StoredCheckpoint {
         page,
         line,
         branch: BranchId(branch),
@@ -67,7 +67,7 @@ fn reading() -> impl Strategy<Value = Option<StoredReading>> {
         is_shown,
     });
     let read = ("[a-z-]{0,20}", any::<bool>(), vec(turn, 0..30), vec(answer, 0..10));
-    option::of(read.prop_map(|(slug, is_closed, turns, answers)| StoredReading {
+    option::of(read.prop_map(|(slug, is_closed, turns, answers)| StoredLesson {
         slug: slug.into(),
         shut: is_closed,
         turns,
@@ -126,7 +126,7 @@ fn large_run(messages: u64) -> Run {
             entries: entries.clone(),
             commit: 0,
         });
-        Act { after, at: 0, command: Command::Forge(s(1), s(2), message) }
+        TimedCommand { after, at: 0, command: Command::Forge(s(1), s(2), message) }
     };
     Run {
         settings: Settings::default(),
@@ -186,7 +186,7 @@ fn small_branches_are_saved_when_the_current_one_is_too_large() {
     let decoded = Stored::from_text(&encoded.text).expect("the stored text decodes");
     assert_eq!((decoded.here, decoded.shown.place), (BranchId(1), 1), "the fork point");
     assert_eq!(decoded.branches, branches[..2]);
-    let warning = encoded.trouble(BranchId(3)).expect("there is a warning");
+    let warning = encoded.warning(BranchId(3)).expect("there is a warning");
     assert_eq!(key_of(&warning), key!("store-shown-left-out"));
 
     let orphan = new_branch(3, None, large_run(900));
@@ -240,7 +240,7 @@ fn version_3_opens_without_answers() {
 #[test]
 fn the_largest_score_takes_little_space() {
     let points = (1..=9).map(|seat| (s(seat), Points { right: 4_000, asked: 9_000 })).collect();
-    let score = Score::from_stored(points, vec![u64::MAX; MAX_COUNTED]);
+    let score = Score::from_stored(points, vec![u64::MAX; MAX_SCORED_TURNS]);
     let branches = vec![new_branch(1, None, large_run(1))];
     let without_seats = session_with(branches, 1);
     let seats = StoredSeats { taken: servers(&[1, 9]), score, asked: Some(Command::Step) };

@@ -8,7 +8,7 @@ use fluent_syntax::ast;
 use fluent_syntax::parser::{ParserError, parse_runtime};
 use fluent_syntax::unicode::unescape_unicode_to_string;
 
-use super::deferred::comes_later;
+use super::deferred::is_deferred;
 use super::pattern::{self, Pattern, PatternPart, VariantKey};
 use super::sources::ENGLISH;
 use crate::keys::{COUNT, Key};
@@ -30,6 +30,7 @@ pub enum TextError {
         /// The 1-based line number of the first error.
         line: usize,
         /// The parser's error message, in English.
+        #[doc(alias = "message")]
         mistake: String,
     },
     /// A text uses an unsupported Fluent feature, such as a function.
@@ -40,8 +41,10 @@ pub enum TextError {
         part: &'static str,
     },
     /// This key is defined twice.
+    #[doc(alias = "Duplicate")]
     Twice(String),
     /// This key is unused: it is not in the English catalog, so no code can refer to it.
+    #[doc(alias = "Unused")]
     Idle(String),
     /// A text references a text that does not exist.
     NoSuchText {
@@ -59,6 +62,7 @@ pub enum TextError {
     },
     /// Following the references from the text with this key leads into a cycle. A chain of
     /// references that is too long is reported in the same way.
+    #[doc(alias = "Cycle")]
     Circle(String),
 }
 
@@ -149,8 +153,8 @@ pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
             );
         }
     }
-    let table = |is_deferred: bool| {
-        let is_included = |key: Key| comes_later(key.name()) == is_deferred;
+    let table = |deferred: bool| {
+        let is_included = |key: Key| is_deferred(key.name()) == deferred;
         pattern::table(lang, &patterns, is_included)
     };
     Ok([table(false), table(true)])

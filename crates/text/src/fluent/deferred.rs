@@ -1,50 +1,30 @@
 //! Decides which texts are deferred. At startup, the page downloads only the texts that it needs
 //! for its first paint. It downloads the deferred texts later, along with the code that uses them.
+//!
+//! In the English catalog, the line `## [startup]` or `## [deferred]` applies to the texts below it.
 
-/// The key prefixes of deferred texts.
-const DEFERRED_PREFIXES: &[&str] = &[
-    "actual-",
-    "bookmark",
-    "diagram-",
-    "exam-",
-    "experiment-",
-    "figure-",
-    "futures-",
-    "game-",
-    "glossary-",
-    "handout-",
-    "hint-",
-    "inspector-",
-    "jump-",
-    "keys-",
-    "legend-",
-    "lesson",
-    "limit-",
-    "logs-",
-    "narration-",
-    "outlook-",
-    "plan-",
-    "presenter-",
-    "props-",
-    "room-",
-    "search-",
-    "seat-",
-    "share-",
-    "step-",
-    "story-",
-    "tape-",
-    "task-",
-    "tell-",
-    "trace-",
-    "track-",
-    "what-",
-];
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
-/// Keys that match one of `DEFERRED_PREFIXES` but are needed for the first paint.
-const NOT_DEFERRED: [&str; 3] = ["presenter-blocked", "props-button", "share-drop"];
+use crate::language::Language;
+
+static DEFERRED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
+    let (mut names, mut is_deferred) = (BTreeSet::new(), false);
+    for line in Language::English.catalog().lines() {
+        match line {
+            "## [startup]" => is_deferred = false,
+            "## [deferred]" => is_deferred = true,
+            _ if is_deferred && line.starts_with(|c: char| c.is_ascii_lowercase()) => {
+                names.extend(line.split([' ', '=']).next());
+            }
+            _ => {}
+        }
+    }
+    names
+});
 
 /// Returns whether the text with this key is deferred.
 #[must_use]
-pub fn comes_later(name: &str) -> bool {
-    !NOT_DEFERRED.contains(&name) && DEFERRED_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+pub fn is_deferred(name: &str) -> bool {
+    DEFERRED.contains(name)
 }

@@ -79,7 +79,7 @@ fn every_text_is_formatted_like_fluent_in_every_language() {
 
 #[test]
 fn plural_rules_match_fluent_in_every_language() {
-    let key = key!("refusal-too-many-notes");
+    let key = key!("rejection-too-many-messages");
     let source = "\
 refusal-too-many-notes =
     { $most ->

@@ -76,9 +76,9 @@ fn the_stable_control_labels_do_not_change() {
         (key!("button-heal"), "Heal network"),
         (key!("button-split-vote"), "Force split vote"),
         (key!("button-request"), "Client request"),
-        (key!("note-deliver"), "Deliver"),
-        (key!("note-drop"), "Drop"),
-        (key!("note-duplicate"), "Duplicate"),
+        (key!("message-deliver"), "Deliver"),
+        (key!("message-drop"), "Drop"),
+        (key!("message-duplicate"), "Duplicate"),
     ];
     for (key, name) in names {
         assert_eq!(texts.get(key), name);

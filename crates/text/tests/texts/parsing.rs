@@ -9,7 +9,7 @@ fn missing_texts_fall_back_to_english() {
     assert_eq!(texts.get(key!("button-play")), "Пуск");
     assert_eq!(texts.get(key!("button-pause")), Texts::english().get(key!("button-pause")));
     let args = [("most", Arg::from(1_u64))];
-    let key = key!("refusal-too-many-notes");
+    let key = key!("rejection-too-many-messages");
     assert_eq!(texts.with(key, &args), Texts::english().with(key, &args));
 }
 
@@ -20,7 +20,7 @@ button-play = { \"\\u0041\" }{ \"{\" } { 7 }
 refusal-is-crashed = { button-play }: { button-play }, { $server }
 ";
     let texts = Texts::from_ftl("en", source).expect("valid Fluent");
-    let sentence = texts.with(key!("refusal-is-crashed"), &[("server", "S1".into())]);
+    let sentence = texts.with(key!("rejection-is-crashed"), &[("server", "S1".into())]);
     assert_eq!(sentence, "A{ 7: A{ 7, S1");
 }
 
@@ -70,7 +70,7 @@ fn a_translation_cannot_use_variables_that_english_lacks() {
     for source in sources {
         match Texts::from_ftl("ru", source).err() {
             Some(TextError::NoSuchArg { key, named }) => {
-                assert_eq!(key, "refusal-is-crashed");
+                assert_eq!(key, "rejection-is-crashed");
                 assert!(["servant", "note"].contains(&&*named), "{named}");
             }
             other => panic!("{source}: {other:?}"),

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use expect_test::expect;
 use proptest::prelude::*;
-use text::{Arg, ENGLISH, Key, RUSSIAN, TableError, TextError, Texts, comes_later, key, tables};
+use text::{Arg, ENGLISH, Key, RUSSIAN, TableError, TextError, Texts, is_deferred, key, tables};
 
 fn english() -> String {
     static TABLES: LazyLock<[String; 2]> =
@@ -36,7 +36,7 @@ fn the_two_tables_together_have_every_text() {
     assert_eq!(texts.lang(), "ru");
     expect!["Шаг"].assert_eq(&texts.get(key!("button-step")));
     let missing = || Key::all().filter(|key| texts.get(*key).is_empty());
-    assert!(missing().all(|key| comes_later(key.name())) && missing().count() > 300);
+    assert!(missing().all(|key| is_deferred(key.name())) && missing().count() > 300);
     let [_, english] = tables("en", ENGLISH).expect("the English catalog is valid");
     texts.complete(english).expect_err("the languages differ");
     texts.complete(deferred).expect("the deferred table is valid");
@@ -68,7 +68,7 @@ fn the_first_paint_uses_no_deferred_text() {
         }
         let code = fs::read_to_string(&file).expect("the file is UTF-8");
         for key in code.split("key!(\"").skip(1).filter_map(|rest| rest.split('"').next()) {
-            assert!(!comes_later(key), "{} uses the deferred text {key}", file.display());
+            assert!(!is_deferred(key), "{} uses the deferred text {key}", file.display());
             checked += 1;
         }
     }

@@ -27,7 +27,7 @@ fn plural_forms(lang: &str) -> BTreeSet<String> {
     let source = format!("refusal-too-many-notes = {{ $most ->\n {variants} }}\n");
     let texts = Texts::from_ftl(lang, &source).expect("valid Fluent");
     let form =
-        |number| texts.with(key!("refusal-too-many-notes"), &[("most", Arg::Number(number))]);
+        |number| texts.with(key!("rejection-too-many-messages"), &[("most", Arg::Number(number))]);
     (0..200).map(form).filter(|form| form != "other").collect()
 }
 

@@ -65,7 +65,7 @@ fn replay(schedule: Schedule) -> Replayed {
 pub fn first_violation(lines: &[impl Display]) -> Option<(usize, &'static str)> {
     let trace: String = lines.iter().map(|line| format!("{line}\n")).collect();
     let mut first = None;
-    let found = |line, violation: observed::TraceBreach| {
+    let found = |line, violation: observed::TraceViolation| {
         first = first.or(Some((line, violation.rule.name)))
     };
     let error = observed::check(&mut trace.as_bytes(), found).err().filter(|_| !lines.is_empty());

@@ -34,7 +34,7 @@
 use std::collections::HashMap;
 use std::fmt;
 
-use room::ToKeep;
+use room::StoreOp;
 
 /// The current stream format.
 pub const FORMAT: u64 = 2;
@@ -87,14 +87,14 @@ impl Change {
     /// Packs one room's records into changes, combining entries as long as the body fits in
     /// `max_bytes`. A snapshot that exceeds this size is skipped, which is safe because the entries
     /// that it would replace remain in the stream.
-    pub fn pack(records: &[&ToKeep], max_bytes: usize) -> Vec<Self> {
+    pub fn pack(records: &[&StoreOp], max_bytes: usize) -> Vec<Self> {
         let mut changes: Vec<Self> = Vec::new();
         for record in records {
             let (kind, body) = match record {
-                ToKeep::Room { text, .. } if text.len() > max_bytes => continue,
-                ToKeep::Room { text, .. } => (Kind::Snapshot, text.as_str()),
-                ToKeep::Entry { text, .. } => (Kind::Entries, text.as_str()),
-                ToKeep::Gone { .. } => (Kind::End, ""),
+                StoreOp::Room { text, .. } if text.len() > max_bytes => continue,
+                StoreOp::Room { text, .. } => (Kind::Snapshot, text.as_str()),
+                StoreOp::Entry { text, .. } => (Kind::Entries, text.as_str()),
+                StoreOp::Gone { .. } => (Kind::End, ""),
             };
             let last = changes.last_mut().filter(|last| last.kind == kind && kind == Kind::Entries);
             match last.filter(|last| last.body.len() + body.len() < max_bytes) {
@@ -336,8 +336,8 @@ mod tests {
     #[test]
     fn entries_share_a_message_while_they_fit() {
         let code = || CODE.to_owned();
-        let entry = |text: &str| ToKeep::Entry { code: code(), number: 1, text: text.to_owned() };
-        let room = |text: &str| ToKeep::Room { code: code(), text: text.to_owned() };
+        let entry = |text: &str| StoreOp::Entry { code: code(), number: 1, text: text.to_owned() };
+        let room = |text: &str| StoreOp::Room { code: code(), text: text.to_owned() };
         let records =
             [entry("aaa"), entry("bbb"), entry("ccc"), room("d"), room("too long"), entry("e")];
         let changes = Change::pack(&records.iter().collect::<Vec<_>>(), 7);

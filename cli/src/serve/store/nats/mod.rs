@@ -24,7 +24,7 @@ use async_nats::jetstream::{self, Context};
 use async_nats::{Client, Subscriber};
 use futures_util::StreamExt;
 use futures_util::future::try_join_all;
-use room::{RoomHost, ToKeep};
+use room::{RoomHost, StoreOp};
 use tokio::time;
 
 use self::ledger::{Change, END_MARKER_LIFETIME_MS, Kind, Ledger, Message, Verdict};
@@ -133,8 +133,8 @@ impl NatsStore {
     }
 
     /// Appends the records and reads them back. Returns whether all of them won.
-    pub async fn save(&mut self, records: &[ToKeep]) -> Result<bool> {
-        let mut by_room: BTreeMap<&str, Vec<&ToKeep>> = BTreeMap::new();
+    pub async fn save(&mut self, records: &[StoreOp]) -> Result<bool> {
+        let mut by_room: BTreeMap<&str, Vec<&StoreOp>> = BTreeMap::new();
         for record in records {
             by_room.entry(record.code()).or_default().push(record);
         }
@@ -217,7 +217,7 @@ impl NatsStore {
     pub async fn handle(&mut self, event: Event, host: &mut RoomHost) -> Result<()> {
         match event {
             Event::Appended(sequence) => self.read_through(sequence).await?,
-            Event::Presence { host: id, pages } => host.hear_host(now_ms(), id, &pages),
+            Event::Presence { host: id, pages } => host.record_remote_clients(now_ms(), id, &pages),
         }
         self.apply_pending(host);
         Ok(())
@@ -310,7 +310,7 @@ impl NatsStore {
         }
         // Errors are ignored, because the next report follows in a second.
         let subject = format!("{PRESENCE_SUBJECTS}{}", self.id);
-        let _ = self.client.publish(subject, host.pages_here().into()).await;
+        let _ = self.client.publish(subject, host.local_clients().into()).await;
     }
 }
 

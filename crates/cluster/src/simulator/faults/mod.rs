@@ -6,5 +6,5 @@ mod process;
 mod random;
 mod split_vote;
 
-pub use random::{USUAL_TROUBLE, next_trouble_at};
+pub use random::{DEFAULT_FAULT_PERCENT, next_fault_at};
 pub use split_vote::SplitVote;

@@ -16,7 +16,7 @@ impl Cluster {
     ) -> Result<(), Refusal> {
         self.ensure_not_stopped()?;
         let envelope = self.network.envelope(id).ok_or(Refusal::NoSuchEnvelope(id))?;
-        if self.waits(envelope) {
+        if self.is_blocked(envelope) {
             let paused = self.nodes[envelope.to.slot()].is_paused();
             let rejection = if paused {
                 Refusal::ReceiverPaused(id, envelope.to)

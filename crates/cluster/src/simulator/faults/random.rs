@@ -14,7 +14,7 @@ use crate::node::Node;
 use crate::simulator::Cluster;
 
 /// The default fault rate, in percent.
-pub const USUAL_TROUBLE: u8 = 20;
+pub const DEFAULT_FAULT_PERCENT: u8 = 20;
 
 /// The length of a tick. At most one fault is injected per tick.
 const TICK_US: Micros = 100_000;
@@ -27,7 +27,7 @@ const STREAM: u64 = MAX_SERVERS as u64 + 3;
 
 /// Returns the first time after `now` at which a fault may be injected.
 #[must_use]
-pub fn next_trouble_at(now: Micros) -> Micros {
+pub fn next_fault_at(now: Micros) -> Micros {
     (now / TICK_US + 1) * TICK_US
 }
 
@@ -35,13 +35,13 @@ impl Cluster {
     /// Returns the fault injector's command for the current tick, if any. During the fault phase,
     /// `percent` is the chance that the injector acts on any given tick.
     #[must_use]
-    pub fn trouble(&self, percent: u8) -> Option<Command> {
+    pub fn next_fault(&self, percent: u8) -> Option<Command> {
         let tick = self.now() / TICK_US;
         if self.violation().is_some() || percent == 0 {
             return None;
         }
         if tick % (FAULT_TICKS + self.recovery_ticks()) >= FAULT_TICKS {
-            return self.mending();
+            return self.next_repair();
         }
         let seed = self.settings().seed ^ tick.wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let mut rng = FaultRng(Pcg32::new(seed, STREAM));
@@ -58,7 +58,7 @@ impl Cluster {
     /// Returns the next command that undoes a fault, or `None` if the cluster is healthy. The
     /// network is healed first, and then each server is restarted or resumed.
     #[must_use]
-    pub fn mending(&self) -> Option<Command> {
+    pub fn next_repair(&self) -> Option<Command> {
         let heal = (!self.network().is_whole()).then_some(Command::Heal);
         let recover = |node: &Node| match node {
             Node::Up(_) => None,

@@ -25,6 +25,7 @@ pub struct SplitVote {
     pub candidates: ServerSet,
     /// For each voter, the candidate whose request it receives first. `None` means that the voter
     /// receives no request until the term is over.
+    #[doc(alias = "first_candidate")]
     pub first_caller: [Option<ServerId>; MAX_SERVERS],
 }
 

@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use layout::diagram::{Geometry, REACH, Sample, TraceDrawing, trace_strip};
-use observed::{ObservedMoment, ObservedState, TraceBreach, short_names};
+use observed::{ObservedMoment, ObservedState, TraceViolation, short_names};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
@@ -14,8 +14,8 @@ use crate::diagram::legend::legend_list;
 use crate::diagram::run::Target;
 use crate::diagram::scroll::{self, STRIP_ROWS, ScrollPosition, ScrollWindow, StripRange};
 use crate::diagram::selection::{KeyCallbacks, PointerCallbacks, use_selection};
-use crate::trace::playback::Playback;
-use crate::trace::reader::SharedRun;
+use crate::trace_viewer::playback::Playback;
+use crate::trace_viewer::reader::SharedRun;
 use crate::ui::names::{role_symbol, term_class};
 use crate::ui::space::use_space;
 
@@ -36,13 +36,13 @@ const SYMBOLS: [(Sample, Key); 11] = [
     (Sample::Candidate, key!("role-candidate")),
     (Sample::Follower, key!("role-follower")),
     (Sample::Crashed, key!("state-crashed")),
-    (Sample::Unknown, key!("trace-sign-unknown")),
-    (Sample::Voted, key!("diagram-sign-voted")),
-    (Sample::Appended, key!("diagram-sign-wrote")),
-    (Sample::Committed, key!("diagram-sign-committed")),
-    (Sample::Received, key!("trace-sign-joined")),
-    (Sample::Lost, key!("diagram-sign-lost")),
-    (Sample::InFlight, key!("trace-sign-one-end")),
+    (Sample::Unknown, key!("trace-symbol-unknown")),
+    (Sample::Voted, key!("diagram-symbol-voted")),
+    (Sample::Appended, key!("diagram-symbol-wrote")),
+    (Sample::Committed, key!("diagram-symbol-committed")),
+    (Sample::Received, key!("trace-symbol-joined")),
+    (Sample::Lost, key!("diagram-symbol-lost")),
+    (Sample::InFlight, key!("trace-symbol-one-end")),
 ];
 
 /// Properties of [`TraceDiagram`].
@@ -102,7 +102,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
             <div class="trace-lanes" style={width}>
                 <div class="diagram-heads">{ lane_headers(props, &geometry, lanes) }</div>
                 <div class="diagram-scroll" ref={node} tabindex="0" role="listbox"
-                    aria-label={texts.get(key!("trace-tape"))}
+                    aria-label={texts.get(key!("trace-timeline"))}
                     aria-activedescendant={selection.focus().map(row_id)}
                     {onscroll} {onkeydown} {onclick} {onmousemove} {onmouseleave} {onfocus} {onblur}>
                     <div class="diagram-content" style={format!("height: {height:.0}px")} role="presentation">
@@ -122,7 +122,7 @@ pub fn TraceDiagram(props: &TraceDiagramProps) -> Html {
 pub(crate) fn legend(texts: &Texts) -> Html {
     html! {
         <details class="trace-signs">
-            <summary>{ texts.get(key!("diagram-signs")) }</summary>{ legend_list(texts, &SYMBOLS) }
+            <summary>{ texts.get(key!("diagram-symbols")) }</summary>{ legend_list(texts, &SYMBOLS) }
         </details>
     }
 }
@@ -136,7 +136,8 @@ fn lane_headers(props: &TraceDiagramProps, geometry: &Geometry, lanes: usize) ->
         let state = props.moment.state(name).unwrap_or(&unknown);
         let role_name = role_label(&props.texts, state, props.moment.is_crashed(name));
         // Fall back to the role's symbol if its name does not fit.
-        let has_room = text::letters(&role_name) as f64 * geometry.font * 0.55 <= geometry.pitch;
+        let has_room =
+            text::display_width(&role_name) as f64 * geometry.font * 0.55 <= geometry.pitch;
         let symbol = state.role.map_or("✗", |role| role_symbol(role_kind(role)));
         let role = has_roles.then(|| if has_room { role_name } else { symbol.to_owned() });
         let style =
@@ -263,9 +264,11 @@ fn tooltip(
     let (texts, run, row) = (&props.texts, props.run.borrow(), target.row());
     let moment = run.at(position as usize)?;
     let shows_violations = props.playback.violations.contains(&moment.place);
-    let current =
-        run.breaches().iter().filter(|(position, _)| shows_violations && *position == moment.place);
-    let paragraph = |(_, violation): &(usize, TraceBreach)| {
+    let current = run
+        .violations()
+        .iter()
+        .filter(|(position, _)| shows_violations && *position == moment.place);
+    let paragraph = |(_, violation): &(usize, TraceViolation)| {
         html! { <p class="trace-no">{ "✗ " }{ violation.sentence(texts) }</p> }
     };
     let (top, shift) = match window.is_in_lower_half(row) {

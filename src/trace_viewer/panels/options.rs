@@ -17,7 +17,7 @@ pub(crate) fn option_list(
         html! {
             <label>
                 <input type="checkbox" name={option.name()} {checked} {onchange} />
-                <span><b>{ option.name() }</b>{ " · " }{ texts.get(option.says()) }</span>
+                <span><b>{ option.name() }</b>{ " · " }{ texts.get(option.description_key()) }</span>
             </label>
         }
     };

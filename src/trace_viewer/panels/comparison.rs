@@ -8,10 +8,10 @@ use text::{Texts, key};
 use yew::prelude::*;
 
 use super::findings::interruption;
-use crate::trace::files::chosen_files;
-use crate::trace::playback::Playback;
-use crate::trace::reader::{LineSource, RawLine, ReadStatus, SharedRun, use_reading};
-use crate::trace::stage::server_card::ServerCard;
+use crate::trace_viewer::files::chosen_files;
+use crate::trace_viewer::playback::Playback;
+use crate::trace_viewer::reader::{LineSource, RawLine, ReadStatus, SharedRun, use_reading};
+use crate::trace_viewer::stage::server_card::ServerCard;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 
@@ -112,7 +112,7 @@ fn ComparedTrace(props: &ComparedTraceProps) -> Html {
 /// Renders one difference. For each of the two traces, it shows the step that the server took and
 /// the server's state after that step.
 fn render_difference(texts: &Texts, runs: [&SharedRun; 2], difference: &TraceDifference) -> Html {
-    let descriptions = runs[0].borrow().tell_difference(&runs[1].borrow(), difference, texts);
+    let descriptions = runs[0].borrow().describe_difference(&runs[1].borrow(), difference, texts);
     let state = |(moment, _): &(Option<ObservedMoment>, String)| {
         moment.as_ref().and_then(|moment| moment.state(&difference.server).cloned())
     };

@@ -34,14 +34,14 @@ pub(crate) fn message_card(texts: &Texts, moment: &ObservedMoment, style: Option
 /// `None` if the trace line does not reveal the outcome.
 pub(crate) fn answer(texts: &Texts, moment: &ObservedMoment) -> Option<(&'static str, String)> {
     if matches!(moment.event, ObservedEvent::Lost(_)) {
-        return Some(("trace-no", format!("✕ {}", texts.get(key!("diagram-sign-lost")))));
+        return Some(("trace-no", format!("✕ {}", texts.get(key!("diagram-symbol-lost")))));
     }
     let is_vote = matches!(moment.message()?.rpc, ObservedRpc::RequestVote { .. });
     let (class, key) = match (is_vote, moment.consent?) {
-        (true, true) => ("trace-yes", key!("note-vote-granted")),
-        (true, false) => ("trace-no", key!("note-vote-refused")),
-        (false, true) => ("trace-yes", key!("note-accepted")),
-        (false, false) => ("trace-no", key!("note-rejected")),
+        (true, true) => ("trace-yes", key!("message-vote-granted")),
+        (true, false) => ("trace-no", key!("message-vote-rejected")),
+        (false, true) => ("trace-yes", key!("message-accepted")),
+        (false, false) => ("trace-no", key!("message-rejected")),
     };
     Some((class, texts.get(key)))
 }

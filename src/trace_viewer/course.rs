@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use lesson::ReadLessons;
-use observed::{ObservedRun, RULES, mistake_behind};
+use lesson::CompletedLessons;
+use observed::{ObservedRun, RULES, exercise_explanation};
 use text::{Key, Texts, key};
 use web_sys::File;
 use yew::prelude::*;
@@ -36,7 +36,7 @@ pub struct CourseTrace {
 impl CourseTrace {
     fn new(name: &str, text: &str) -> Option<Self> {
         let run = ObservedRun::of(text);
-        let violated = run.breaches().first()?.1.rule;
+        let violated = run.violations().first()?.1.rule;
         let order = RULES.iter().position(|rule| rule.name == violated.name);
         Some(Self {
             name: name.to_owned(),
@@ -103,8 +103,11 @@ pub fn Course(props: &CourseProps) -> Html {
         Callback::from(move |()| solved.set(mark_solved(&solved, &name)))
     };
     let next = Some(nth + 1).filter(|next| *next < traces.len());
-    let exercise =
-        TraceExercise { explanation: mistake_behind(&trace.name), onsolved, onnext: select(next) };
+    let exercise = TraceExercise {
+        explanation: exercise_explanation(&trace.name),
+        onsolved,
+        onnext: select(next),
+    };
     let title = texts.with(key!("trace-exercise"), &[("number", (nth + 1).into())]);
     html! {
         <TraceView key={nth} texts={texts.clone()} run={(*run).clone()} name={title} {exercise}
@@ -115,7 +118,7 @@ pub fn Course(props: &CourseProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 struct CourseListProps {
     course: CourseProps,
-    solved: ReadLessons,
+    solved: CompletedLessons,
     onchoose: Callback<usize>,
 }
 
@@ -179,14 +182,14 @@ fn CourseList(props: &CourseListProps) -> Html {
 const EXAMPLE: &str = r#"{"server":2,"event":"receive","from":1,"message":{"type":"RequestVote","term":4},"term":4,"votedFor":1,"log":[1,1,3],"commit":2}"#;
 
 /// Loads the names of the exercises that the user has solved in this browser.
-fn load_solved() -> ReadLessons {
+fn load_solved() -> CompletedLessons {
     let text = local_storage().and_then(|storage| storage.get_item(STORAGE_KEY).ok()?);
-    ReadLessons::from_text(&text.unwrap_or_default())
+    CompletedLessons::from_text(&text.unwrap_or_default())
 }
 
 /// Marks an exercise as solved and returns the updated set. `known` holds the exercises solved so
 /// far, which may be missing from storage if it is full.
-fn mark_solved(known: &ReadLessons, name: &str) -> ReadLessons {
+fn mark_solved(known: &CompletedLessons, name: &str) -> CompletedLessons {
     let solved = load_solved().merged(known).with(name);
     if let Some(storage) = local_storage() {
         let _ = storage.set_item(STORAGE_KEY, &solved.to_text());

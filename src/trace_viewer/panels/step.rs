@@ -2,13 +2,13 @@
 //! line. The functions here take a *moment*, which is a line together with the state of every
 //! server after it.
 
-use observed::{ObservedMoment, ObservedState, StateChange, TraceBreach};
+use observed::{ObservedMoment, ObservedState, StateChange, TraceViolation};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-use crate::trace::reader::{LineSource, RawLine, SharedRun};
-use crate::trace::stage::message_card::answer;
-use crate::trace::stage::server_card::ServerCard;
+use crate::trace_viewer::reader::{LineSource, RawLine, SharedRun};
+use crate::trace_viewer::stage::message_card::answer;
+use crate::trace_viewer::stage::server_card::ServerCard;
 
 /// Renders a line's description, with the raw line in a collapsed section.
 pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> Html {
@@ -37,9 +37,9 @@ pub(crate) fn step(texts: &Texts, moment: &ObservedMoment, run: &SharedRun) -> H
 pub(crate) fn violation_details<'a>(
     texts: &Texts,
     moment: &ObservedMoment,
-    violations: impl Iterator<Item = &'a TraceBreach>,
+    violations: impl Iterator<Item = &'a TraceViolation>,
 ) -> Html {
-    let reason = |violation: &TraceBreach| {
+    let reason = |violation: &TraceViolation| {
         let rule = violation.rule;
         html! {
             <li>
@@ -69,7 +69,7 @@ pub(crate) fn violation_details<'a>(
         html! { <figure><figcaption>{ texts.get(title) }</figcaption>{ card.render_compared(texts, &change) }</figure> }
     };
     html! {
-        <div class="trace-breach">
+        <div class="trace-violation">
             <h2>{ "✗ " }{ texts.get(key!("trace-forbidden")) }</h2>
             <ul>{ reasons }</ul>
             <div class="trace-compared">

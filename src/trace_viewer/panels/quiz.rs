@@ -7,7 +7,7 @@ use observed::{ObservedRun, RaftRule};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-use crate::trace::playback::Playback;
+use crate::trace_viewer::playback::Playback;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 
@@ -59,7 +59,7 @@ pub(crate) struct Quiz<'a> {
 
 impl Quiz<'_> {
     fn correct_position(&self) -> Option<usize> {
-        self.run.breaches().first().map(|(position, _)| *position)
+        self.run.violations().first().map(|(position, _)| *position)
     }
 
     /// Returns a callback that submits the current line as the answer.
@@ -126,7 +126,7 @@ impl Quiz<'_> {
     }
 
     fn ask_rule(&self, wrong: &[&'static str]) -> Html {
-        let correct = self.run.breaches().first().map(|(_, violation)| violation.rule.name);
+        let correct = self.run.violations().first().map(|(_, violation)| violation.rule.name);
         let choice = |rule: &'static RaftRule| {
             let (step, onsolved) = (self.step.setter(), self.exercise.onsolved.clone());
             let (is_correct, is_wrong) = (Some(rule.name) == correct, wrong.contains(&rule.name));

@@ -29,7 +29,7 @@ pub(super) fn timeline(texts: &Texts, playback: &Playback) -> Html {
         (key!("button-play"), Icon::Play)
     };
     html! {
-        <footer class="trace-tape">
+        <footer class="trace-timeline">
             <Button name={texts.get(key!("button-back"))} icon={Icon::Back} key_name="←"
                 onclick={seek.reform(move |_| at.saturating_sub(1))} />
             <Button name={texts.get(key)} {icon} key_name="␣" onclick={play.reform(|_| ())} />
@@ -37,7 +37,7 @@ pub(super) fn timeline(texts: &Texts, playback: &Playback) -> Html {
                 onclick={seek.reform(move |_| at + 1)} />
             <div class="trace-slider">
                 <input type="range" min="0" max={last.to_string()} value={at.to_string()} {oninput}
-                    aria-label={texts.get(key!("trace-tape"))} />
+                    aria-label={texts.get(key!("trace-timeline"))} />
                 <div class="trace-marks" aria-hidden="true">
                     { for violations.iter().map(mark) }
                 </div>

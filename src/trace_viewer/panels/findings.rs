@@ -1,13 +1,13 @@
 //! The results of checking a trace: the safety properties, the violations, and explanations of
 //! recent steps.
 
-use observed::{ObservedMoment, ObservedRun, RULES, TraceBreach};
+use observed::{ObservedMoment, ObservedRun, RULES, TraceViolation};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
 use super::coverage::is_failure_unexplained;
-use crate::trace::playback::Playback;
-use crate::trace::reader::{ReadStatus, SharedRun};
+use crate::trace_viewer::playback::Playback;
+use crate::trace_viewer::reader::{ReadStatus, SharedRun};
 
 /// The maximum number of violations to list. Later violations are often consequences of the first.
 const MAX_LISTED: usize = 50;
@@ -20,11 +20,11 @@ const EXPLAINED_WINDOW: usize = 100;
 
 /// The five safety properties from Figure 3 of the Raft paper, each with its rule name and label.
 const PROPERTIES: [(&str, Key); 5] = [
-    ("election-safety", key!("lamp-election-safety")),
-    ("leader-append-only", key!("lamp-leader-append-only")),
-    ("log-matching", key!("lamp-log-matching")),
-    ("leader-completeness", key!("lamp-leader-completeness")),
-    ("state-machine-safety", key!("lamp-state-machine-safety")),
+    ("election-safety", key!("property-label-election-safety")),
+    ("leader-append-only", key!("property-label-leader-append-only")),
+    ("log-matching", key!("property-label-log-matching")),
+    ("leader-completeness", key!("property-label-leader-completeness")),
+    ("state-machine-safety", key!("property-label-state-machine-safety")),
 ];
 
 /// Renders the verdict: the list of violations, and any caveats about the check.
@@ -35,8 +35,8 @@ pub(crate) fn findings(
     playback: &Playback,
 ) -> Html {
     let run = &*shared.borrow();
-    let (violations, progress) = (run.breaches(), run.progress());
-    let violation = |(position, violation): &(usize, TraceBreach)| {
+    let (violations, progress) = (run.violations(), run.progress());
+    let violation = |(position, violation): &(usize, TraceViolation)| {
         let is_single_run = run.report().runs.len() == 1 && shared.file_name(0).is_none();
         let moment = (!is_single_run).then(|| run.at(*position)).flatten();
         let (file, run_index) = moment.map_or((0, None), |it| (it.file, Some(it.run)));
@@ -79,7 +79,7 @@ pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus
     let message = match (status, &run.progress().mistake) {
         (_, Some(error)) => {
             let reason = ("reason", error.reason.sentence(texts).into());
-            texts.with(key!("trace-mistake"), &[("line", error.line.into()), reason])
+            texts.with(key!("trace-error"), &[("line", error.line.into()), reason])
         }
         (ReadStatus::Canceled, _) => texts.get(key!("trace-canceled")),
         (ReadStatus::Failed, _) => texts.get(key!("trace-failed")),
@@ -96,31 +96,31 @@ pub(crate) fn safety_properties(texts: &Texts, run: &ObservedRun, at: usize) -> 
     let current = current.filter(|it| !it.has_failed() || it.violations > 0);
     let property = |(name, property): (&'static str, Key)| {
         let holds =
-            !run.breaches().iter().any(|(position, it)| *position <= at && it.rule.name == name);
+            !run.violations().iter().any(|(position, it)| *position <= at && it.rule.name == name);
         let (symbol, state, holds) = match holds {
-            false => ("✗", key!("lamp-violated"), "false"),
+            false => ("✗", key!("property-label-violated"), "false"),
             true if current.is_some_and(|it| it.has_checked(name)) => {
-                ("✓", key!("lamp-holds"), "true")
+                ("✓", key!("property-label-holds"), "true")
             }
             true => ("?", key!("trace-property-unchecked"), "unknown"),
         };
         let description =
             RULES.iter().find(|rule| rule.name == name).map(|rule| texts.get(rule.says));
         html! {
-            <li class="lamp" data-property={name} data-holds={holds} title={description}>
-                <span class="lamp-sign" aria-hidden="true">{ symbol }</span>{ texts.get(property) }
+            <li class="property" data-property={name} data-holds={holds} title={description}>
+                <span class="property-sign" aria-hidden="true">{ symbol }</span>{ texts.get(property) }
                 <span class="only-heard">{ texts.get(state) }</span>
             </li>
         }
     };
-    html! { <ul class="trace-lamps" aria-label={texts.get(key!("lamps-label"))}>{ for PROPERTIES.map(property) }</ul> }
+    html! { <ul class="trace-properties" aria-label={texts.get(key!("properties-label"))}>{ for PROPERTIES.map(property) }</ul> }
 }
 
 /// Renders the latest elections, rejections and commits, each with the rule that explains it.
 pub(crate) fn recent_explanations(texts: &Texts, shared: &SharedRun, playback: &Playback) -> Html {
     let run = shared.borrow();
     let reason = |moment: &ObservedMoment| {
-        let rule = moment.why().filter(|_| !playback.violations.contains(&moment.place))?;
+        let rule = moment.rule_key().filter(|_| !playback.violations.contains(&moment.place))?;
         let content = html! { <>{ moment.sentence(texts) }<small>{ texts.get(rule) }</small></> };
         let label = shared.line_label(texts, moment.file, moment.number, None);
         Some(line_link(playback, (moment.place, label), content))
@@ -129,7 +129,7 @@ pub(crate) fn recent_explanations(texts: &Texts, shared: &SharedRun, playback: &
     let reasons: Vec<Html> = moments.iter().rev().filter_map(reason).take(MAX_EXPLAINED).collect();
     html! {
         if !reasons.is_empty() {
-            <div class="trace-found"><h3>{ texts.get(key!("why-title")) }</h3><ol>{ for reasons }</ol></div>
+            <div class="trace-found"><h3>{ texts.get(key!("explanation-title")) }</h3><ol>{ for reasons }</ol></div>
         }
     }
 }

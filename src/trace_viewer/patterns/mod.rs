@@ -8,8 +8,7 @@ use std::rc::Rc;
 use std::slice;
 
 use observed::{
-    MAX_DESCRIPTION_BYTES, TraceDescription, TraceReason, guess_at, is_known, is_parser,
-    pattern_for,
+    MAX_DESCRIPTION_BYTES, PatternSet, TraceReason, guess_format, is_known, is_parser, pattern_for,
 };
 use text::{Key, Texts, key};
 use wasm_bindgen_futures::spawn_local;
@@ -17,10 +16,10 @@ use web_sys::{File, HtmlInputElement, HtmlSelectElement, Url};
 use yew::prelude::*;
 
 use self::preview::LogPreview;
-use crate::trace::files::use_file_drop;
-use crate::trace::open::PARAM;
-use crate::trace::reader::{SharedRun, read_text};
-use crate::trace::view::{STYLE, TraceView, use_dialog_focus};
+use crate::trace_viewer::files::use_file_drop;
+use crate::trace_viewer::open::PARAM;
+use crate::trace_viewer::reader::{SharedRun, read_text};
+use crate::trace_viewer::view::{STYLE, TraceView, use_dialog_focus};
 use crate::ui::browser::{local_storage, query_param, set_query_param};
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all};
@@ -95,7 +94,7 @@ impl PatternRow {
     }
 
     fn error(&self) -> Option<TraceReason> {
-        TraceDescription::of(&text_of(slice::from_ref(self))).err().map(|error| error.reason)
+        PatternSet::of(&text_of(slice::from_ref(self))).err().map(|error| error.reason)
     }
 }
 
@@ -168,7 +167,7 @@ pub fn TracePatterns(props: &TracePatternsProps) -> Html {
     let onread = {
         let (run, set_text) = (run.setter(), text.setter());
         Callback::from(move |text: String| {
-            if TraceDescription::of(&text).is_err() {
+            if PatternSet::of(&text).is_err() {
                 return;
             }
             if let Some(storage) = local_storage() {
@@ -206,10 +205,10 @@ fn PatternFields(props: &PatternFieldsProps) -> Html {
     let rows = use_state_eq(|| rows_of(text));
     let drop_handlers = use_file_drop(&on_drop(&rows, onopen));
     let text = text_of(&rows);
-    let is_valid = !text.is_empty() && TraceDescription::of(&text).is_ok();
+    let is_valid = !text.is_empty() && PatternSet::of(&text).is_ok();
     // Preview only the valid patterns, so that a half-typed one does not hide the other matches.
     let valid = rows.iter().filter(|row| row.error().is_none()).cloned().collect::<Vec<_>>();
-    let description = use_memo(text_of(&valid), |text| TraceDescription::of(text).ok());
+    let description = use_memo(text_of(&valid), |text| PatternSet::of(text).ok());
     let read = {
         let (onread, text) = (onread.clone(), text.clone());
         Callback::from(move |()| onread.emit(text.clone()))
@@ -247,7 +246,7 @@ fn PatternFields(props: &PatternFieldsProps) -> Html {
             </header>
             <div class="trace-list" tabindex="0" role="group" aria-labelledby="trace-title">
                 <h2>{ texts.get(key!("trace-editor")) }</h2>
-                if !is_parser(&text) { <p class="trace-guess">{ guess_at(log).sentence(texts) }</p> }
+                if !is_parser(&text) { <p class="trace-guess">{ guess_format(log).sentence(texts) }</p> }
                 <p>{ texts.with(key!("trace-editor-about"), &[("fields", FIELDS.into())]) }</p>
                 <ol class="trace-patterns">
                     { for rows.iter().enumerate().map(|(nth, row)| fields(texts, &rows, nth, row)) }
@@ -279,7 +278,7 @@ fn on_drop(
             let text =
                 read_text(file, 0..MAX_DESCRIPTION_BYTES as u64 + 1).await.unwrap_or_default();
             let loaded = rows_of(&text);
-            if TraceDescription::of(&text).is_ok() && !text_of(&loaded).is_empty() {
+            if PatternSet::of(&text).is_ok() && !text_of(&loaded).is_empty() {
                 rows.set(loaded);
             } else {
                 onopen.emit(files);

@@ -8,7 +8,7 @@ mod progress;
 use std::rc::Rc;
 
 use raft::ServerSet;
-use script::{Instruction, Played, Runner};
+use script::{AppliedChange, Instruction, Runner};
 
 pub(crate) use self::progress::{PageProgress, count_steps};
 use crate::history::{Cursor, Program};
@@ -16,7 +16,7 @@ use crate::history::{Cursor, Program};
 /// The commands of a line, and how many of them have been executed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct LineReplay {
-    played: Rc<[Played]>,
+    played: Rc<[AppliedChange]>,
     done: usize,
     /// One entry for each answered prompt, holding the value of `done` and the cursor at that
     /// prompt.
@@ -58,7 +58,7 @@ impl PartialEq for CompletedLine {
 impl Eq for CompletedLine {}
 
 impl LineReplay {
-    pub(crate) fn new(played: Vec<Played>, start: Cursor, source: LineSource) -> Self {
+    pub(crate) fn new(played: Vec<AppliedChange>, start: Cursor, source: LineSource) -> Self {
         let played = since_last_reset(&played).into();
         Self { played, done: 0, stops: Vec::new(), start, source }
     }
@@ -73,7 +73,7 @@ impl LineReplay {
     }
 
     /// Returns the next command to execute.
-    pub(crate) fn peek(&self) -> Option<&Played> {
+    pub(crate) fn peek(&self) -> Option<&AppliedChange> {
         self.played.get(self.done)
     }
 
@@ -90,7 +90,7 @@ impl LineReplay {
     }
 
     pub(crate) fn starts_new_run(&self) -> bool {
-        matches!(self.played.first(), Some(Played::Fresh(..)))
+        matches!(self.played.first(), Some(AppliedChange::Fresh(..)))
     }
 
     pub(crate) fn advance(&mut self) {
@@ -113,8 +113,8 @@ impl LineReplay {
 
 /// Returns the tail of `played`, starting at the last command that creates a new cluster. Earlier
 /// commands can be dropped, because the new cluster discards their effects.
-pub(crate) fn since_last_reset(played: &[Played]) -> &[Played] {
-    let last = played.iter().rposition(|played| matches!(played, Played::Fresh(..)));
+pub(crate) fn since_last_reset(played: &[AppliedChange]) -> &[AppliedChange] {
+    let last = played.iter().rposition(|played| matches!(played, AppliedChange::Fresh(..)));
     &played[last.unwrap_or(0)..]
 }
 

@@ -11,8 +11,8 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use js_sys::{Array, Uint8Array};
 use observed::{
-    BEGINNING_BYTES, ObservedMoment, ObservedRun, ReadRequest, TraceOptions, TracePiece,
-    decode_beginning, is_known,
+    ObservedMoment, ObservedRun, ReadRequest, SNIFF_BYTES, TraceChunk, TraceOptions, decode_prefix,
+    is_known,
 };
 use text::{Texts, key};
 use wasm_bindgen::JsCast;
@@ -129,9 +129,9 @@ pub(crate) async fn read_text(file: &Blob, bytes: Range<u64>) -> Option<String> 
 pub(crate) async fn read_prefix(files: &[File]) -> Option<String> {
     let mut first = None;
     for file in files {
-        let part = file.slice_with_f64_and_f64(0.0, BEGINNING_BYTES.into()).ok()?;
+        let part = file.slice_with_f64_and_f64(0.0, SNIFF_BYTES.into()).ok()?;
         let bytes = JsFuture::from(part.array_buffer()).await.ok()?;
-        let text = decode_beginning(&Uint8Array::new(&bytes).to_vec());
+        let text = decode_prefix(&Uint8Array::new(&bytes).to_vec());
         if files.len() == 1 || is_known(&text) {
             return Some(text);
         }
@@ -200,7 +200,7 @@ impl TraceWorker {
                     return;
                 }
                 let piece =
-                    data.dyn_ref().and_then(|it| TracePiece::unpack(&Uint8Array::to_vec(it)));
+                    data.dyn_ref().and_then(|it| TraceChunk::unpack(&Uint8Array::to_vec(it)));
                 status.emit(piece.map_or(ReadStatus::Failed, |piece| {
                     run.borrow_mut().add(piece);
                     status_of(&run.borrow())

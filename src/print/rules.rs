@@ -24,51 +24,51 @@ struct GameKeys {
 const ALL: [GameKeys; GAMES] = [
     GameKeys {
         title: key!("props-game-0-title"),
-        goal: key!("props-game-0-aim"),
+        goal: key!("props-game-0-goal"),
         materials: key!("props-game-0-needs"),
         steps: key!("props-game-0-steps"),
         end: key!("props-game-0-end"),
-        discussion: key!("props-game-0-talk"),
+        discussion: key!("props-game-0-discussion"),
     },
     GameKeys {
         title: key!("props-game-1-title"),
-        goal: key!("props-game-1-aim"),
+        goal: key!("props-game-1-goal"),
         materials: key!("props-game-1-needs"),
         steps: key!("props-game-1-steps"),
         end: key!("props-game-1-end"),
-        discussion: key!("props-game-1-talk"),
+        discussion: key!("props-game-1-discussion"),
     },
     GameKeys {
         title: key!("props-game-2-title"),
-        goal: key!("props-game-2-aim"),
+        goal: key!("props-game-2-goal"),
         materials: key!("props-game-2-needs"),
         steps: key!("props-game-2-steps"),
         end: key!("props-game-2-end"),
-        discussion: key!("props-game-2-talk"),
+        discussion: key!("props-game-2-discussion"),
     },
     GameKeys {
         title: key!("props-game-3-title"),
-        goal: key!("props-game-3-aim"),
+        goal: key!("props-game-3-goal"),
         materials: key!("props-game-3-needs"),
         steps: key!("props-game-3-steps"),
         end: key!("props-game-3-end"),
-        discussion: key!("props-game-3-talk"),
+        discussion: key!("props-game-3-discussion"),
     },
     GameKeys {
         title: key!("props-game-4-title"),
-        goal: key!("props-game-4-aim"),
+        goal: key!("props-game-4-goal"),
         materials: key!("props-game-4-needs"),
         steps: key!("props-game-4-steps"),
         end: key!("props-game-4-end"),
-        discussion: key!("props-game-4-talk"),
+        discussion: key!("props-game-4-discussion"),
     },
     GameKeys {
         title: key!("props-game-5-title"),
-        goal: key!("props-game-5-aim"),
+        goal: key!("props-game-5-goal"),
         materials: key!("props-game-5-needs"),
         steps: key!("props-game-5-steps"),
         end: key!("props-game-5-end"),
-        discussion: key!("props-game-5-talk"),
+        discussion: key!("props-game-5-discussion"),
     },
 ];
 
@@ -100,7 +100,7 @@ pub(super) fn rules(texts: &Texts, number: usize, cast: Cast) -> Html {
                 <h4>{ texts.get(key!("props-rules-end")) }</h4>
                 <p>{ text(game.end) }</p>
             </div>
-            <div class="props-talk">{ list(key!("props-rules-talk"), game.discussion) }</div>
+            <div class="props-talk">{ list(key!("props-rules-discussion"), game.discussion) }</div>
             if let Some(omissions) = omissions {
                 <div class="props-talk">
                     { titled_list(texts, key!("props-rules-left-out"), &omissions) }

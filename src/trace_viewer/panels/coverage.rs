@@ -5,8 +5,8 @@ use observed::{ObservedRun, RaftRule, TraceReport, TraceRun, TraceWarning};
 use text::{Texts, key};
 use yew::prelude::*;
 
-use crate::trace::playback::Playback;
-use crate::trace::reader::SharedRun;
+use crate::trace_viewer::playback::Playback;
+use crate::trace_viewer::reader::SharedRun;
 
 /// The maximum number of runs to list.
 const LISTED_RUNS: usize = 40;
@@ -31,7 +31,7 @@ pub(crate) fn failures(texts: &Texts, run: &SharedRun, playback: &Playback) -> H
 
 /// Returns whether a test has failed although no rule was violated.
 pub(crate) fn is_failure_unexplained(run: &ObservedRun) -> bool {
-    run.report().failed_tests() > 0 && run.breaches().is_empty()
+    run.report().failed_tests() > 0 && run.violations().is_empty()
 }
 
 /// Renders the warnings that [`failures`] does not show.

@@ -2,7 +2,7 @@
 //! question marks.
 
 use cluster::NodeState;
-use observed::{ObservedLog, ObservedRole, ObservedState, StateChange, role_key, voted};
+use observed::{ObservedLog, ObservedRole, ObservedState, StateChange, describe_vote, role_key};
 use raft::RoleKind;
 use text::{Texts, key};
 use yew::prelude::*;
@@ -34,7 +34,7 @@ impl ServerCard<'_> {
             term: state.term,
             is_term_unwritten: false,
             has_timer: false,
-            footer: html! { <span class="card-vote">{ voted(state, texts) }</span> },
+            footer: html! { <span class="card-vote">{ describe_vote(state, texts) }</span> },
         };
         html! {
             <div role="group" key={name.to_owned()} {style} title={name.to_owned()}

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use js_sys::Date;
-use observed::{RecognizedFields, TraceDescription, TraceReason};
+use observed::{PatternSet, RecognizedFields, TraceReason};
 use text::{Texts, key};
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ pub struct LogPreviewProps {
     /// The beginning of the log.
     pub log: AttrValue,
     /// The patterns, or `None` if they are invalid.
-    pub description: Rc<Option<TraceDescription>>,
+    pub description: Rc<Option<PatternSet>>,
     /// Adds a pattern that matches the given line.
     pub onadd: Callback<String>,
 }
@@ -75,7 +75,7 @@ pub fn LogPreview(props: &LogPreviewProps) -> Html {
     html! {
         <>
             <h2>{ texts.get(key!("trace-editor-log")) }</h2>
-            if !Option::as_ref(description).is_some_and(TraceDescription::is_of_clocks) {
+            if !Option::as_ref(description).is_some_and(PatternSet::is_shiviz) {
                 <p role="status">{ texts.with(key!("trace-editor-count"), &args) }</p>
             }
             <ol class="trace-log">{ for lines.iter().zip(&parsed).map(line) }</ol>

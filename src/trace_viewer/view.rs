@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use observed::{ObservedMoment, ObservedRun, TraceBreach, TraceOptions};
+use observed::{ObservedMoment, ObservedRun, TraceOptions, TraceViolation};
 use share::View;
 use text::{Texts, key};
 use web_sys::{File, HtmlElement};
@@ -75,7 +75,8 @@ pub fn TraceView(props: &TraceViewProps) -> Html {
     let view = if has_clocks { View::Diagram } else { *chosen };
     let toggle_view =
         Callback::from(move |to| chosen.set(if to == view { View::Table } else { to }));
-    let mut violations: Vec<usize> = run.breaches().iter().map(|(position, _)| *position).collect();
+    let mut violations: Vec<usize> =
+        run.violations().iter().map(|(position, _)| *position).collect();
     violations.dedup();
     violations.truncate(if is_revealed { MAX_MARKERS } else { 0 });
     let first = violations.first().copied().or_else(|| first_problem(&run));
@@ -144,9 +145,9 @@ fn names_at(run: &ObservedRun, moment: &ObservedMoment) -> Rc<Vec<String>> {
 fn current_violations<'a>(
     run: &'a ObservedRun,
     playback: &Playback,
-) -> impl Iterator<Item = &'a TraceBreach> + use<'a> {
+) -> impl Iterator<Item = &'a TraceViolation> + use<'a> {
     let at = Some(playback.at).filter(|at| playback.violations.contains(at));
-    run.breaches()
+    run.violations()
         .iter()
         .filter(move |(position, _)| Some(*position) == at)
         .map(|(_, violation)| violation)
@@ -222,7 +223,7 @@ fn views(texts: &Texts, selected: View, toggle_view: &Callback<View>) -> Html {
 /// the page's root element.
 #[hook]
 fn use_verdict(run: &ObservedRun, is_revealed: bool) -> Option<String> {
-    let first = run.breaches().first().map(|(_, violation)| violation.line.to_string());
+    let first = run.violations().first().map(|(_, violation)| violation.line.to_string());
     let outcome = if run.report().is_unchecked() { "unchecked" } else { "ok" };
     let verdict =
         first.or_else(|| is_complete(run).then(|| outcome.to_owned())).filter(|_| is_revealed);
@@ -258,7 +259,7 @@ fn main_view(
     let Some(moment) = moment.cloned() else { return html! { <div></div> } };
     let (texts, run) = (props.texts.clone(), props.run.borrow());
     let names = names_at(&run, &moment);
-    let entry = current_violations(&run, playback).find_map(TraceBreach::entry);
+    let entry = current_violations(&run, playback).find_map(TraceViolation::entry);
     match view {
         View::Logs => {
             html! { <div class="trace-main"><TraceLogs {texts} {names} {moment} {entry} /></div> }
