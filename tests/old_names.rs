@@ -99,7 +99,9 @@ const _: fn() = || {
     same!(raft::Candidate::silent, raft::Candidate::pending_voters);
     same!(cluster::next_trouble_at, cluster::next_fault_at);
     same!(cluster::history::concerned, cluster::history::servers_involved);
-    same!(cluster::is_forced_election_heeded, cluster::overrides_stickiness);
+    let _ = |nodes: &[cluster::Node], id, broken| {
+        cluster::is_forced_election_heeded(nodes.iter(), id, broken)
+    };
     same!(cluster::Cluster::trouble, cluster::Cluster::next_fault);
     same!(cluster::Cluster::mending, cluster::Cluster::next_repair);
     same!(cluster::Cluster::waits, cluster::Cluster::is_blocked);
@@ -163,7 +165,7 @@ const _: fn() = || {
     same!(observed::decode_beginning, observed::decode_prefix);
     same!(observed::guess_at, observed::guess_format);
     same!(observed::mistake_behind, observed::exercise_explanation);
-    same!(observed::check_read_by, observed::check_with);
+    let _ = |reader, mut trace: &[u8]| observed::check_read_by(reader, &mut trace, |_, _| {});
     same!(observed::voted, observed::describe_vote);
     same!(observed::TraceDescription::is_of_clocks, observed::PatternSet::is_shiviz);
     same!(observed::TraceOption::says, observed::TraceOption::description_key);

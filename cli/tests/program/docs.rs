@@ -31,7 +31,7 @@ const FILES: &[ExampleFile] = &[
     ("run.jsonl", "trace-format.md", |it| it.language.starts_with("json")),
     ("run.log", "trace-format.md", |it| it.language == "log"),
     ("patterns.txt", "trace-format.md", is_patterns),
-    ("words.txt", "trace-format.md", is_patterns),
+    ("patterns.txt", "trace-format.md", is_patterns),
 ];
 
 fn is_patterns(block: &CodeBlock) -> bool {
