@@ -155,7 +155,6 @@ const _: fn() = || {
     same!(room::Client::conducts, room::Client::is_conductor);
     same!(room::Client::kept_hours, room::Client::retention_hours);
     same!(room::RoomHost::hear, room::RoomHost::handle);
-    same!(room::RoomHost::tell, room::RoomHost::flush);
     same!(room::RoomHost::forget, room::RoomHost::remove_client);
     same!(room::RoomHost::hear_host, room::RoomHost::record_remote_clients);
     same!(room::RoomHost::pages_here, room::RoomHost::local_clients);
@@ -214,6 +213,11 @@ const _: fn() = || {
     same!(search::Outcome::tell, search::Outcome::describe);
     same!(share::lines::ActLines::behind, share::lines::CommandLines::after);
 };
+
+#[expect(dead_code, reason = "it only has to compile")]
+fn flush(host: &mut room::RoomHost, queues: &mut impl room::PageQueues) {
+    room::RoomHost::tell(host, queues);
+}
 
 #[test]
 fn every_old_name_is_used_here() {

@@ -547,3 +547,18 @@ fn a_section_of_the_dissertation_links_to_the_dissertation() {
     let links: Vec<_> = lesson.pages[0].body[0].links().into_iter().map(is_dissertation).collect();
     assert_eq!(links, [true, true, true, true, false]);
 }
+
+#[test]
+fn both_spellings_of_a_target_name_the_same_element() {
+    for (documented, original) in [
+        ("timeline", "tape"),
+        ("messages", "notes"),
+        ("inspector", "why"),
+        ("properties", "lamps"),
+        ("S3-volatile", "S3-head"),
+        ("button-branches", "button-futures"),
+    ] {
+        let find = |name| Target::from_name(name).expect(name);
+        assert_eq!(find(documented), find(original));
+    }
+}

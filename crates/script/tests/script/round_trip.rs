@@ -360,3 +360,24 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn both_spellings_of_a_keyword_parse_alike() {
+    for (documented, original) in [
+        ("partition S1 | S2", "split S1 | S2"),
+        ("restore vote-once", "mend vote-once"),
+        ("faults 20%", "trouble 20%"),
+        ("expect messages 4", "expect notes 4"),
+        (
+            "until message S2->S1 RequestVoteReply denied",
+            "until note S2->S1 RequestVoteReply refused",
+        ),
+        (
+            "expect message S2->S1 AppendEntriesReply rejected",
+            "expect note S2->S1 AppendEntriesReply refused",
+        ),
+    ] {
+        let parse = |line| parse_line(line).expect(line);
+        assert_eq!(parse(documented), parse(original));
+    }
+}
