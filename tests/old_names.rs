@@ -195,7 +195,7 @@ const _: fn() = || {
     same!(lesson::Page::asks_for_an_act, lesson::Page::has_task);
     same!(lesson::seat::Score::of_kept, lesson::seat::Score::from_stored);
     same!(raft::BackUpHint::pass_over, raft::BackUpHint::next_index_to_try);
-    same!(raft::Log::behind, raft::Log::after);
+    let _ = |start| raft::Log::behind(start, []) == raft::Log::after(start, []);
     same!(raft::Server::never_stands, raft::Server::never_campaigns);
     same!(room::Client::lose_line, room::Client::mark_disconnected);
     same!(room::Client::misses_conductor, room::Client::is_conductor_gone);
