@@ -85,7 +85,7 @@ pub(crate) fn interruption(texts: &Texts, shared: &SharedRun, status: ReadStatus
         (ReadStatus::Failed, _) => texts.get(key!("trace-failed")),
         (ReadStatus::Running | ReadStatus::Finished, _) => return html! {},
     };
-    html! { <p class="trace-mistake" role="alert">{ file }{ message }</p> }
+    html! { <p class="trace-error" role="alert">{ file }{ message }</p> }
 }
 
 /// Renders whether each safety property holds up to position `at`. If the trace has too little data

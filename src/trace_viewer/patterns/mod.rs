@@ -340,7 +340,7 @@ fn fields(
                 autocapitalize="off" autocomplete="off" />
             <Button name={texts.get(key!("trace-editor-remove"))} icon={Icon::Cross} compact=true
                 onclick={move |_| on_remove(String::new())} />
-            if let Some(error) = error { <p class="trace-mistake" role="alert">{ error.sentence(texts) }</p> }
+            if let Some(error) = error { <p class="trace-error" role="alert">{ error.sentence(texts) }</p> }
         </li>
     }
 }

@@ -67,7 +67,7 @@ pub fn LogPreview(props: &LogPreviewProps) -> Html {
             Ok(None) if line.trim().is_empty() => html! { <li></li> },
             Ok(None) => html! { <li><button type="button" onclick={add}>{ line }</button></li> },
             Err(error) => {
-                html! { <li>{ line }<p class="trace-mistake">{ error.sentence(texts) }</p></li> }
+                html! { <li>{ line }<p class="trace-error">{ error.sentence(texts) }</p></li> }
             }
         }
     };

@@ -145,6 +145,16 @@ const STEPS: &[TestStep] = &[
     },
 ];
 
+/// A shortcut that is not part of the full run, which includes all of its checks.
+const QUICK: TestStep = TestStep {
+    name: "quick",
+    about: "check formatting and run the native tests that need only Rust",
+    depends_on: None,
+    needs: &[&[Need::Component(&tools::RUSTFMT)]],
+    optional: &[],
+    run: quick,
+};
+
 impl TestStep {
     fn required(&self) -> impl Iterator<Item = Need> {
         self.needs.iter().copied().flatten().copied()
@@ -206,9 +216,14 @@ const ENGINE_TEST_PREFIX: &str = "engines::";
 /// The number of tests to show in the list of the slowest browser tests.
 const SLOWEST_COUNT: usize = 10;
 
+/// Returns the steps that can be named on the command line, in order.
+fn known_steps() -> impl Iterator<Item = &'static TestStep> {
+    [&QUICK].into_iter().chain(STEPS)
+}
+
 /// Returns the names of the steps, in order.
 pub fn step_names() -> Vec<&'static str> {
-    STEPS.iter().map(|step| step.name).collect()
+    known_steps().map(|step| step.name).collect()
 }
 
 /// Runs the steps named in the arguments, or all of them, and stops at the first failure. Steps
@@ -315,15 +330,17 @@ fn parse(mut arguments: lexopt::Parser) -> Result<Options> {
 /// Returns the named steps and their dependencies in execution order, or all steps if `names` is
 /// empty.
 fn select(names: &[String]) -> Result<Vec<&'static TestStep>> {
+    if names.is_empty() {
+        return Ok(STEPS.iter().collect());
+    }
     let mut wanted = Vec::new();
     for name in names {
-        let Some(step) = STEPS.iter().find(|step| step.name == name) else {
+        let Some(step) = known_steps().find(|step| step.name == name) else {
             bail!("unknown step `{name}`; expected one of: {}", step_names().join(", "))
         };
         wanted.extend([Some(step.name), step.depends_on].into_iter().flatten());
     }
-    let is_selected = |step: &&TestStep| names.is_empty() || wanted.contains(&step.name);
-    Ok(STEPS.iter().filter(is_selected).collect())
+    Ok(known_steps().filter(|step| wanted.contains(&step.name)).collect())
 }
 
 /// Prints the duration of each step, what was skipped, and the test counts.
@@ -464,7 +481,22 @@ fn docs(session: &mut Session) -> Result<()> {
 
 fn native(session: &mut Session) -> Result<()> {
     // Do not add a target filter such as `--all-targets`: Cargo would skip the doc tests.
+    native_tests(session, &[], session.filters(skips::NATIVE))
+}
+
+/// Leaves out the doc tests, which are compiled on every run, and every test that needs a program
+/// besides Rust.
+fn quick(session: &mut Session) -> Result<()> {
+    fmt(session)?;
+    let tests = skips::NATIVE.iter().flat_map(|it| it.tests);
+    let mut filters = session.filters(&[]);
+    filters.extend(tests.flat_map(|test| ["--skip", test]).map(OsString::from));
+    native_tests(session, &["--tests"], filters)
+}
+
+fn native_tests(session: &mut Session, targets: &[&str], filters: Vec<OsString>) -> Result<()> {
     let mut command = session.cargo(&["test", "--workspace", "--no-fail-fast"]);
+    command.args(targets);
     // The OS divides CPU time among threads, and the browsers that the background steps start have
     // many threads. Use several threads per core, so that the native tests get a fair share and do
     // not finish last.
@@ -472,7 +504,7 @@ fn native(session: &mut Session) -> Result<()> {
     // One test runs the `serve --open` example from the docs. Make it launch the `true` command
     // instead of a real browser.
     command.env("BROWSER", "true");
-    session.count_tests(&mut command, session.filters(skips::NATIVE))
+    session.count_tests(&mut command, filters)
 }
 
 fn set_threads_per_core(command: &mut Command, tests: usize) {
@@ -601,7 +633,13 @@ mod tests {
 
     #[test]
     fn all_steps_run_by_default() {
-        assert_eq!(selected(&[]).expect("an empty list is valid"), step_names());
+        assert_eq!(selected(&[]).expect("an empty list is valid"), step_names()[1..]);
+    }
+
+    #[test]
+    fn the_quick_step_runs_alone_and_needs_only_rust() {
+        assert_eq!(selected(&["quick"]).expect("the step exists"), ["quick"]);
+        assert!(QUICK.required().all(|need| matches!(need, Need::Component(_))));
     }
 
     #[test]

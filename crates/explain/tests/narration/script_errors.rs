@@ -33,8 +33,8 @@ fn every_part_is_translated() {
 error-unknown = { $word } — не { $what }; { $guess }
 error-what-command = команда
 error-did-you-mean = может быть, `{ $near }`?
-refusal-no-such-server = Узла { $server } нет.
-refusal-is-crashed = { $server } упал.
+rejection-no-such-server = Узла { $server } нет.
+rejection-is-crashed = { $server } упал.
 ";
     let texts = Texts::from_ftl("ru", source).expect("valid Fluent");
     let message_of = |script: &str| explain::sentence(&texts, &first_error(script));

@@ -145,8 +145,8 @@ fn invalid_goals_are_rejected() {
     expect![[r#"
         server S4 does not exist
         unknown server condition `leads`; did you mean `leader`?
-        expected a condition (leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken), found the end of the line
-        expected a condition (leader, leaders, agreed, committed, leaderless, notes, note, time, safe, violated, members, read, broken), found the end of the line
+        expected a condition (leader, leaders, agreed, committed, leaderless, messages, message, time, safe, violated, members, read, broken), found the end of the line
+        expected a condition (leader, leaders, agreed, committed, leaderless, messages, message, time, safe, violated, members, read, broken), found the end of the line
         unexpected `leader`; the line should end here"#]].assert_eq(&errors.join("\n"));
 }
 

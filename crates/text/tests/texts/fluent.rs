@@ -81,7 +81,7 @@ fn every_text_is_formatted_like_fluent_in_every_language() {
 fn plural_rules_match_fluent_in_every_language() {
     let key = key!("rejection-too-many-messages");
     let source = "\
-refusal-too-many-notes =
+rejection-too-many-messages =
     { $most ->
         [0] none
         [one] one

@@ -17,7 +17,7 @@ fn missing_texts_fall_back_to_english() {
 fn a_text_can_contain_references_and_literals() {
     let source = "\
 button-play = { \"\\u0041\" }{ \"{\" } { 7 }
-refusal-is-crashed = { button-play }: { button-play }, { $server }
+rejection-is-crashed = { button-play }: { button-play }, { $server }
 ";
     let texts = Texts::from_ftl("en", source).expect("valid Fluent");
     let sentence = texts.with(key!("rejection-is-crashed"), &[("server", "S1".into())]);
@@ -61,11 +61,11 @@ fn catalog_errors_name_the_key_or_line() {
 #[test]
 fn a_translation_cannot_use_variables_that_english_lacks() {
     let sources = [
-        "refusal-is-crashed = { $servant } упал.",
-        "refusal-is-crashed =\n    { $servant ->\n       *[other] { $server }\n    }",
-        "refusal-is-crashed =\n    { $server ->\n       *[other] { $servant }\n    }",
+        "rejection-is-crashed = { $servant } упал.",
+        "rejection-is-crashed =\n    { $servant ->\n       *[other] { $server }\n    }",
+        "rejection-is-crashed =\n    { $server ->\n       *[other] { $servant }\n    }",
         // Through a reference to another text.
-        "refusal-is-crashed = { refusal-no-such-note }",
+        "rejection-is-crashed = { rejection-no-such-message }",
     ];
     for source in sources {
         match Texts::from_ftl("ru", source).err() {

@@ -49,6 +49,7 @@ fn the_two_tables_together_have_every_text() {
 fn the_first_paint_uses_no_deferred_text() {
     let parts = [
         "clipboard",
+        "image",
         "legend",
         "link_address",
         "menu",
@@ -145,7 +146,7 @@ fn out_of_range_indexes_are_rejected() {
 fn a_catalog_that_a_table_cannot_encode_is_rejected() {
     let deep = |depth: usize| {
         let open = "{ $server ->\n *[a] ".repeat(depth);
-        format!("refusal-is-crashed = {open}x{}\n", "\n }".repeat(depth))
+        format!("rejection-is-crashed = {open}x{}\n", "\n }".repeat(depth))
     };
     assert!(tables("en", &deep(8)).is_ok());
     for source in [deep(9), "button-play = { \"\\u0001\" }\n".to_owned()] {

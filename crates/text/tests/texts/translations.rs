@@ -24,7 +24,7 @@ fn translations() -> impl Iterator<Item = (&'static str, &'static str)> {
 fn plural_forms(lang: &str) -> BTreeSet<String> {
     let variants = FORMS.map(|form| format!("[{form}] {form}\n")).join(" ");
     let variants = variants.replace("[other]", "*[other]");
-    let source = format!("refusal-too-many-notes = {{ $most ->\n {variants} }}\n");
+    let source = format!("rejection-too-many-messages = {{ $most ->\n {variants} }}\n");
     let texts = Texts::from_ftl(lang, &source).expect("valid Fluent");
     let form =
         |number| texts.with(key!("rejection-too-many-messages"), &[("most", Arg::Number(number))]);

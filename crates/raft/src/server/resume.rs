@@ -1,0 +1,59 @@
+//! Reconstructs a running server from its state, for runs that do not start with a fresh cluster.
+
+use rand_pcg::Pcg32;
+
+use crate::config::Config;
+use crate::pinned::PinnedSnapshots;
+use crate::quorum::Configuration;
+use crate::server::Server;
+use crate::server::invariants::InvariantViolation;
+use crate::state::{CatchUpRound, DurablePoint, Persistent, Volatile};
+use crate::types::{MAX_SERVERS, ServerId, ServerSet};
+
+impl Server {
+    /// Reconstructs a running server from its persistent and volatile state. `servers` is the set
+    /// of all existing servers, and `random` generates future election timeouts.
+    ///
+    /// That state omits some of a leader's bookkeeping. A leader starts a new round for any servers
+    /// that are catching up. Without check quorum, it also assumes that every server replied to its
+    /// last heartbeat.
+    ///
+    /// # Errors
+    /// Fails if the state violates an invariant or refers to a server outside `servers`.
+    pub fn resume(
+        (id, servers): (ServerId, ServerSet),
+        first_members: ServerSet,
+        config: Config,
+        (persistent, volatile): (Persistent, Volatile),
+        random: Pcg32,
+    ) -> Result<Self, InvariantViolation> {
+        persistent.check(first_members, servers)?;
+        let mut server = Self {
+            id,
+            first_members,
+            configuration: Configuration::default(),
+            configuration_index: 0,
+            config,
+            random,
+            persistent,
+            volatile,
+            written: DurablePoint::EVERYTHING,
+            pinned: PinnedSnapshots::default(),
+            replied_at: [0; MAX_SERVERS],
+            round: CatchUpRound::default(),
+            last_outdated_round: 0,
+            next_timer: None,
+        };
+        server.find_configuration();
+        if let Some(leader) = server.volatile.role.as_leader() {
+            let sent_at = leader.heartbeat_at.saturating_sub(config.heartbeat_us);
+            let learners = leader.catch_up.map_or_else(ServerSet::default, |it| it.learners);
+            server.replied_at = leader.quorum_watch.map_or([sent_at; _], |it| it.answered_at);
+            server.round = server.first_round(sent_at, learners);
+        }
+        server.next_timer = server.find_next_timer();
+        server.check_invariants()?;
+        server.volatile.check_servers(servers)?;
+        Ok(server)
+    }
+}
