@@ -11,7 +11,7 @@ pub mod watchdog;
 
 use std::collections::VecDeque;
 
-use crate::model::action::{ParticipantId, RoomAction};
+use crate::model::action::{ParticipantId, RoomAction, RoomEntry};
 use crate::model::journal::Journal;
 use crate::model::rejection::RoomRefusal;
 use crate::model::state::Room;
@@ -243,6 +243,7 @@ impl Client {
                     }
                     self.journal.record(&self.room, entry);
                     self.room.apply(entry);
+                    self.record_arrival(entry);
                 }
                 Reception::News
             }
@@ -260,6 +261,18 @@ impl Client {
                 Reception::News
             }
             FromHost::Trouble(error) => Reception::Trouble(error),
+        }
+    }
+
+    /// Counts a participant who has just joined as connected. The host reports connections only
+    /// once a second, and a game that starts in between must not leave the newcomer out.
+    fn record_arrival(&mut self, entry: &RoomEntry) {
+        if self.is_presenter
+            && entry.number > self.welcome_number
+            && let (RoomAction::Come { .. }, Some(id)) = (&entry.act, entry.by)
+            && !self.connected.contains(&id)
+        {
+            self.connected.push(id);
         }
     }
 

@@ -1,7 +1,9 @@
 //! Tests a presenter with two pages: a laptop at the projector and a tablet. Only one of them at a
 //! time is the *conductor*, which runs the simulation.
 
-use room::{Client, FromHost, HostError, ParticipantId, Room, RoomAction, RoomRefusal, ToHost};
+use room::{
+    Client, FromHost, HostError, ParticipantId, Room, RoomAction, RoomEntry, RoomRefusal, ToHost,
+};
 
 use crate::ask;
 use crate::replies::{host_error, received, submit};
@@ -126,4 +128,28 @@ fn another_page_takes_over_from_an_absent_conductor() {
     assert!(!tablet.is_conductor_gone(11_000));
     tablet.handle(FromHost::Here(vec![you]));
     assert!(!tablet.is_conductor_gone(12_000) && tablet.is_conductor_gone(22_000));
+}
+
+#[test]
+fn a_newcomer_counts_as_connected_before_the_next_report() {
+    let mut tablet = Client::invited(token(2), "222222", token(SECRET));
+    tablet.handle(FromHost::Welcome {
+        room: "222222".into(),
+        you: None,
+        last_id: 0,
+        number: 1,
+        address: String::new(),
+        kept_hours: 24,
+    });
+    let join = |id: u8| RoomEntry {
+        number: id.into(),
+        at_ms: 0,
+        by: Some(ParticipantId(id.into())),
+        act: RoomAction::Come { name: String::new() },
+    };
+    // The first participant joined before this page did, and may have left long ago.
+    tablet.handle(FromHost::News(vec![join(1), join(2)]));
+    assert_eq!(tablet.connected(), [ParticipantId(2)]);
+    tablet.handle(FromHost::Here(vec![None]));
+    assert_eq!(tablet.connected(), []);
 }
