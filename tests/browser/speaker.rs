@@ -60,7 +60,8 @@ fn a_lesson_that_is_too_long_for_a_link_is_saved_as_a_file() {
     page.until("the file is saved", |page| page.script("return !!saved[0]?.text;", &[]));
     let json: String = page.script("return saved[0].text;", &[]);
 
-    let other = Page::open("lesson=from-a-file");
+    let other = Page::open("seed=42");
+    other.go_to("?lesson=from-a-file");
     other.until("the address is explained", |it| it.status().contains(t!("lesson-custom-missing")));
     drop_file(&other, &json);
     other.find("heading", "Long");

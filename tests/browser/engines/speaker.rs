@@ -82,13 +82,18 @@ fn copy(window: &Window, button: &str) -> String {
     window.script("return window.copied;")
 }
 
-/// Waits until the lesson shows its question.
+/// Waits until the lesson shows its question beside the cluster.
 fn assert_question_shown(window: &Window) {
+    assert_question_text_shown(window);
+    window.until("find('[data-server=S1]').dataset.alive === 'crashed'");
+}
+
+/// Waits for the question alone, which is all that a phone shows during a vote.
+fn assert_question_text_shown(window: &Window) {
     window.until(&format!("find('.lesson-text').textContent.includes({QUESTION:?})"));
     window.until("find('.lesson-text a').textContent.includes('(example.org)')");
     window.until(&format!("find('.lesson-custom', {:?})", t!("lesson-custom")));
     window.until(&format!("find('.lesson-text').textContent.includes({RIGHT_CHOICE:?})"));
-    window.until("find('[data-server=S1]').dataset.alive === 'crashed'");
 }
 
 /// Opens a reveal.js deck with a title slide, followed by one slide for each piece of embed code.
@@ -196,7 +201,7 @@ pub fn a_whole_talk(engine: Engine) {
     phone.type_into(".room-join input", "Ann");
     phone.click(".room-join button", t!("room-join"));
     speaker.click("button", t!("room-to-group"));
-    assert_question_shown(&phone);
+    assert_question_text_shown(&phone);
     let choice = format!(
         "[...document.querySelectorAll('button')].find(it => it.textContent.includes({RIGHT_CHOICE:?}))"
     );
