@@ -26,7 +26,7 @@ explanation-entry = { $index } (term { $term })
 ## The history
 
 explanation-title = History
-explanation-empty = No events yet. The election timers are running.
+explanation-empty = No events yet.
 explanation-topic = Filter events
 explanation-topic-all = All events
 explanation-topic-elections = Elections

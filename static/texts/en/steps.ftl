@@ -17,7 +17,7 @@ narration-voters =
        *[only] voters
     }
 narration-split-vote = Split vote { $tally }: no candidate can reach { narration-needed } in term { $term }. A timeout will start a new election.
-narration-no-leader = There is no leader. The election timers are running, and the first to expire starts an election.
+narration-no-leader = There is no leader. The first server whose election timer expires will start an election.
 narration-paused = Leader { $server } is paused: it sends no heartbeats, so the others can elect a new leader.
 narration-too-few-up = No leader can be elected: { $have } of { $members } { narration-voters } { $have ->
         [1] is

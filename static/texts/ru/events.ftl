@@ -24,7 +24,7 @@ explanation-entry = { $index } (терм { $term })
 ## The history
 
 explanation-title = История
-explanation-empty = Событий пока нет. Идут таймеры выборов.
+explanation-empty = Событий пока нет.
 explanation-topic = Фильтр событий
 explanation-topic-all = Все события
 explanation-topic-elections = Выборы

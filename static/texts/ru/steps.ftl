@@ -15,7 +15,7 @@ narration-voters =
        *[only] голосующих
     }
 narration-split-vote = Голоса разделились { $tally }: никто не наберёт { narration-needed } в терме { $term }. Новые выборы начнутся по таймауту.
-narration-no-leader = Лидера нет. Идут таймеры выборов, и первый истёкший запустит выборы.
+narration-no-leader = Лидера нет. Выборы начнёт сервер, у которого первым истечёт таймер.
 narration-paused = Лидер { $server } приостановлен: он не шлёт heartbeat, и остальные могут избрать нового лидера.
 narration-too-few-up = Избрать лидера невозможно: из { $members } { narration-voters } в строю { $have }, а нужно { $needed }.
 narration-no-side = Избрать лидера невозможно: ни в одной из частей сети нет работающего большинства.

@@ -24,7 +24,7 @@ explanation-entry = { $index }（任期 { $term }）
 ## The history
 
 explanation-title = 历史
-explanation-empty = 暂无事件。选举计时器正在计时。
+explanation-empty = 暂无事件。
 explanation-topic = 筛选事件
 explanation-topic-all = 全部事件
 explanation-topic-elections = 选举

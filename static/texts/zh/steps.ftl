@@ -15,7 +15,7 @@ narration-voters =
        *[only] 个投票成员
     }
 narration-split-vote = 选票瓜分 { $tally }：没有候选人能在任期 { $term } 获得{ narration-needed }。超时后将重新选举。
-narration-no-leader = 目前没有领导者。选举计时器正在计时，最先超时的服务器将发起选举。
+narration-no-leader = 目前没有领导者。选举计时器最先超时的服务器将发起选举。
 narration-paused = 领导者 { $server } 已暂停：它不再发送心跳，其他服务器可以选出新的领导者。
 narration-too-few-up = 无法选出领导者：{ $members } { narration-voters }中有 { $have } 个在运行，而多数派需要 { $needed } 个。
 narration-no-side = 无法选出领导者：分区的任何一侧都没有正常运行的多数派。

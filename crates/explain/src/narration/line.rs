@@ -51,7 +51,11 @@ pub fn narrate_step(texts: &Texts, report: &Report) -> Narration {
     let Report { after, turning_points, .. } = report;
     let milestone = report.milestone();
     let point_texts = || turning_points.iter().map(|it| turning_point_text(texts, after, it));
-    let step = step_explanation(texts, report);
+    let lines = explain_step_with_state(texts, &report.moment.before, &report.moment.events);
+    let step = step_explanation(texts, report, &lines);
+    let needs_disabled_rule = |line: &Explanation| !line.violated_rules.is_empty();
+    let untold = lines.iter().find(|line| line.server.is_some() && needs_disabled_rule(line));
+    let untold = untold.filter(|_| !step.as_ref().is_some_and(needs_disabled_rule));
     let mut sentences: Vec<String> = match step {
         _ if milestone == Some(Milestone::Violation) => return narrate_state(texts, after),
         Some(step) if report.intervention.is_some() => {
@@ -60,6 +64,8 @@ pub fn narrate_step(texts: &Texts, report: &Report) -> Narration {
         Some(step) if says_it_all(&step, report) => vec![step.text],
         _ => point_texts().collect(),
     };
+    // What a disabled rule allowed is the point of the run, so a turning point must not hide it.
+    sentences.extend(untold.map(|line| line.text.clone()));
     sentences.extend(report.consequence.iter().map(|it| outlook_text(texts, after, it)));
     if sentences.is_empty() {
         return narrate_state(texts, after);
@@ -81,12 +87,10 @@ fn says_it_all(step: &Explanation, report: &Report) -> bool {
 
 /// Chooses the explanation that reports the step's milestone. If there is none, chooses the most
 /// important explanation.
-fn step_explanation(texts: &Texts, report: &Report) -> Option<Explanation> {
-    let moment = &report.moment;
-    let lines = explain_step_with_state(texts, &moment.before, &moment.events);
+fn step_explanation(texts: &Texts, report: &Report, lines: &[Explanation]) -> Option<Explanation> {
     let rules: &[Rule] = match report.intervention.or(report.milestone()) {
         Some(Milestone::LeaderDown) => {
-            let leader = [("server", moment.before.leader()?.into())];
+            let leader = [("server", report.moment.before.leader()?.into())];
             return Some(Explanation::new(texts.with(key!("narration-leader-down"), &leader)));
         }
         Some(Milestone::Elected) => &[Rule::CountVotes],
@@ -95,7 +99,7 @@ fn step_explanation(texts: &Texts, report: &Report) -> Option<Explanation> {
         Some(Milestone::Overwritten) => &[Rule::TruncateConflict],
         Some(Milestone::Timeout) => &[Rule::TimeoutNow],
         Some(Milestone::Deposed) => &[Rule::LeaveCluster, Rule::NewerTerm, Rule::RecognizeLeader],
-        Some(_) => return lines.into_iter().next(),
+        Some(_) => return lines.first().cloned(),
         None => &[Rule::ClientRequest],
     };
     // Prefer explanations that are about a server. The others can be off topic: for example, the

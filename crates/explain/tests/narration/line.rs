@@ -63,6 +63,19 @@ fn milestones_from_election_to_crash_and_restart() {
 }
 
 #[test]
+fn a_step_down_does_not_hide_what_a_disabled_rule_allowed() {
+    let script = where_s1_leads(
+        "break up-to-date-check\nrequest S1 \"a\"\ndrop all\ntimeout S3\ndeliver S3->S1!",
+    );
+    assert_narrations(
+        steps(&script),
+        expect![[r#"
+        deposed **Leader S1 sees term 2 and steps down.** S1 votes for S3 in term 2. Raft forbids this, because S3’s log is less up to date.
+    "#]],
+    );
+}
+
+#[test]
 fn an_entry_from_a_minority_leader_is_overwritten() {
     let script = where_s1_leads(
         "split S1 | S2 S3!\nrequest S1 \"a\"\nsettle\ntimeout S2\nsettle\nheal!
@@ -122,7 +135,7 @@ fn the_summary_describes_the_current_cluster_state() {
     assert_narrations(
         states(script),
         expect![[r#"
-            - **There is no leader.** The election timers are running, and the first to expire starts an election.
+            - **There is no leader.** The first server whose election timer expires will start an election.
             - **An election is in progress:** S1 is requesting votes, and the winner needs 2 of 3 votes.
             - **S1 is the leader of term 1.** Its heartbeats keep the followers’ election timers from expiring.
             - **S1 is replicating index 1:** it commits the entry once a majority stores it.
