@@ -12,7 +12,7 @@ use super::paper::{ExamPaper, use_printing};
 use super::question::ExamPage;
 use super::storage::link;
 use crate::ui::button::Button;
-use crate::ui::clipboard::{copy, select_all};
+use crate::ui::clipboard::{copy, select_all, use_copy_status};
 use crate::ui::link_address::{self, use_link_address};
 use crate::ui::shared::{Shared, use_shared};
 
@@ -32,13 +32,9 @@ pub(super) struct ExamSetupProps {
 pub(super) fn ExamSetup(props: &ExamSetupProps) -> Html {
     let shared = use_shared();
     let values = use_state_eq(|| props.values.clone());
-    let status = use_state_eq(|| None::<Key>);
+    let status = use_copy_status((*values).clone());
     let address = use_link_address();
     let (paper, print) = use_printing();
-    {
-        let status = status.setter();
-        use_effect_with((*values).clone(), move |_| status.set(None));
-    }
     let plan = ExamPlan::parse(values.each_ref().map(String::as_str));
     let error = plan.as_ref().err().map(|error| AttrValue::from(describe(&shared, *error)));
     let button = |key: Key, class: Option<&'static str>, action: Callback<ExamPlan>| {

@@ -4,13 +4,13 @@
 use std::rc::Rc;
 
 use experiment::{CSV_HEADER, Setup};
-use text::{Key, key};
+use text::key;
 use yew::prelude::*;
 
 use super::lab::{Lab, Series};
 use super::{session, svg};
 use crate::ui::button::Button;
-use crate::ui::clipboard::{copy, select_all};
+use crate::ui::clipboard::{copy, select_all, use_copy_status};
 use crate::ui::download;
 use crate::ui::link_address::{self, use_link_address};
 use crate::ui::shared::use_shared;
@@ -29,12 +29,8 @@ pub(super) struct ExportsProps {
 #[component]
 pub(super) fn Exports(props: &ExportsProps) -> Html {
     let shared = use_shared();
-    let status = use_state_eq(|| None::<Key>);
     let setup = props.setup;
-    {
-        let status = status.setter();
-        use_effect_with(setup, move |_| status.set(None));
-    }
+    let status = use_copy_status(setup);
     let address = use_link_address();
     let link = format!("{address}?{URL_PARAMETER}&{setup}");
     let oncopy = {

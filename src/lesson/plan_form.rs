@@ -11,7 +11,7 @@ use super::duration::duration_summary;
 use super::handout::HandoutButton;
 use super::planning::Planning;
 use crate::ui::button::Button;
-use crate::ui::clipboard::copy;
+use crate::ui::clipboard::{copy, use_copy_status};
 use crate::ui::icon::Icon;
 use crate::ui::link_address::{self, use_link_address};
 use crate::ui::shared::use_shared;
@@ -30,7 +30,7 @@ pub(super) struct PlanFormProps {
 #[component]
 pub(super) fn PlanForm(props: &PlanFormProps) -> Html {
     let shared = use_shared();
-    let status = use_state_eq(|| None::<Key>);
+    let status = use_copy_status(props.planning.plan.clone());
     let address = use_link_address();
     let Planning { plan, omitted, change, follow, .. } = &props.planning;
     let open_lesson = |lesson: &Rc<Lesson>| {

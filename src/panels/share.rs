@@ -11,7 +11,7 @@ use script::Sentence;
 use share::file::{FileError, to_json_with_attachments};
 use share::link::{LinkError, to_fragment_with_attachments};
 use share::{Attachments, Saved, to_script};
-use text::{Key, key};
+use text::key;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ use crate::lesson::custom;
 use crate::status::notice;
 use crate::storage::files;
 use crate::ui::button::Button;
-use crate::ui::clipboard::{copy, select_all};
+use crate::ui::clipboard::{copy, select_all, use_copy_status};
 use crate::ui::download;
 use crate::ui::icon::Icon;
 use crate::ui::link_address::{self, use_link_address};
@@ -91,12 +91,13 @@ struct ShareOptionsProps {
 #[component]
 fn ShareOptions(props: &ShareOptionsProps) -> Html {
     let shared = use_shared();
-    let (status, last_text) = (use_state_eq(|| None::<Key>), use_state_eq(String::new));
+    let (last_text, starts_paused) = (use_state_eq(String::new), use_state_eq(|| false));
     let address = use_link_address();
     let fragment = use_memo(props.contents.clone(), |it| {
         to_fragment_with_attachments(&it.saved, &it.attachments)
     });
     let link = fragment.as_ref().as_ref().map(|fragment| format!("{address}{fragment}"));
+    let status = use_copy_status((link.clone().ok(), *starts_paused));
     let contents = &props.contents;
     let on_copy = {
         let (status, last_text) = (status.setter(), last_text.setter());
@@ -108,7 +109,7 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     html! {
         <div class="share">
             { match &link {
-                Ok(link) => html! { <LinkRow link={link.clone()} oncopy={on_copy.clone()} /> },
+                Ok(link) => html! { <LinkRow link={link.clone()} {starts_paused} oncopy={on_copy.clone()} /> },
                 Err(error) => html! { <p class="mistake">{ link_error(&shared, **error) }</p> },
             } }
             { attachment_notes(&shared, contents) }
@@ -166,6 +167,8 @@ fn iframe_markup(link: &str, starts_paused: bool) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct LinkRowProps {
     link: String,
+    /// Whether the embed code starts paused.
+    starts_paused: UseStateHandle<bool>,
     oncopy: Callback<String>,
 }
 
@@ -174,7 +177,7 @@ struct LinkRowProps {
 fn LinkRow(props: &LinkRowProps) -> Html {
     let shared = use_shared();
     let shows_code = use_state_eq(|| false);
-    let starts_paused = use_state_eq(|| false);
+    let starts_paused = props.starts_paused.clone();
     let toggle_paused = {
         let starts_paused = starts_paused.clone();
         Callback::from(move |_: MouseEvent| starts_paused.set(!*starts_paused))

@@ -2,14 +2,14 @@
 
 use layout::qr::Code;
 use room::{ParticipantId, RoomAction, RoomToken};
-use text::{Key, key};
+use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
 use super::membership::presenter_link;
 use super::tab::random_token;
 use crate::ui::button::Button;
-use crate::ui::clipboard::{copy, select_all};
+use crate::ui::clipboard::{copy, select_all, use_copy_status};
 use crate::ui::icon::Icon;
 use crate::ui::qr::qr_code;
 use crate::ui::shared::use_shared;
@@ -75,7 +75,7 @@ struct PresenterLinkProps {
 fn PresenterLink(props: &PresenterLinkProps) -> Html {
     let shared = use_shared();
     let state = use_context::<RoomState>().unwrap_or_default();
-    let status = use_state_eq(|| None::<Key>);
+    let status = use_copy_status(props.link.clone());
     let code = use_memo(props.link.clone(), |link| Code::new(link));
     use_effect_with(props.secret, move |&secret| {
         state.ask(RoomAction::Invite(Some(secret)));

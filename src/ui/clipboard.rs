@@ -9,6 +9,19 @@ use yew::prelude::*;
 
 use super::browser;
 
+/// Holds the status of the latest copy. It is cleared when `subject` changes, because the clipboard
+/// then no longer has what the page shows.
+#[hook]
+pub(crate) fn use_copy_status<T>(subject: T) -> UseStateHandle<Option<Key>>
+where
+    T: PartialEq + 'static,
+{
+    let status = use_state_eq(|| None);
+    let setter = status.setter();
+    use_effect_with(subject, move |_| setter.set(None));
+    status
+}
+
 /// Copies text to the clipboard. Sets `status` to a confirmation message, or to `failure` if the
 /// browser does not allow the copy. Call this from a click handler, because browsers allow copying
 /// only after a user gesture.

@@ -214,6 +214,10 @@ fn copy_buttons_write_to_the_clipboard() {
         frame.starts_with("<iframe src=\"") && frame.contains("?embed&amp;play#r3."),
         "{frame}"
     );
+    page.click(t!("share-start-paused"));
+    page.wait_until("the copied code is out of date", |_| {
+        !page.body().contains(t!("share-copied"))
+    });
     let text = copied(t!("share-copy-script"));
     script::parse(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
 }
