@@ -19,8 +19,8 @@ pub fn Highlights(props: &HighlightsProps) -> Html {
         return html! { <style></style> };
     }
     let selectors: Vec<_> = props.targets.iter().map(selector).collect();
-    let outline = "outline: 0.22rem solid var(--point) !important; outline-offset: var(--point-room); \
-                   animation: point 1.6s ease-in-out 3;";
+    let outline = "outline: var(--point-width) solid var(--point) !important; \
+                   outline-offset: var(--point-room); animation: point 1.6s ease-in-out 3;";
     // Most buttons are hidden on a phone, so force the highlighted ones to be visible.
     let all = selectors.join(", ");
     let visible = format!(".actions .button:is({all}) {{ display: inline-flex !important; }}");

@@ -68,6 +68,7 @@ fn vote(presenter: &Page, phones: &[Page], code: &str, closes_tab: bool) {
     }
     let answered = t!("room-answered", answered = phones.len(), people = 5);
     wait_for_text(presenter, answered);
+    wait_for_visible_results(presenter);
     if closes_tab {
         let position = presenter.lesson_position();
         presenter.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
@@ -81,6 +82,15 @@ fn vote(presenter: &Page, phones: &[Page], code: &str, closes_tab: bool) {
     for phone in phones {
         phone.until("the phone shows the answer", |page| page.count(".phone .choices .right") == 1);
     }
+    wait_for_visible_results(presenter);
+}
+
+fn wait_for_visible_results(presenter: &Page) {
+    let is_visible =
+        "const results = document.querySelector('.room-answers').getBoundingClientRect();
+        const text = document.querySelector('.lesson-text').getBoundingClientRect();
+        return results.top >= text.top && results.bottom <= text.bottom + 1;";
+    presenter.until("the results of the vote are in view", |page| page.script(is_visible, &[]));
 }
 
 /// Waits until every group has reached the goal. Until then, each group's card must say what the
