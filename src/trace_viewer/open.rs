@@ -37,9 +37,16 @@ pub(crate) async fn is_trace(file: &File) -> bool {
         {
             text.retain(|it| !matches!(it, '\0' | '\u{fffd}'));
         }
-        let is_gzip = text.starts_with("\u{1f}\u{fffd}");
-        is_gzip || looks_like_trace(&text) || looks_like_log(&text)
+        is_for_viewer(&text)
     })
+}
+
+/// Returns whether the start of a file belongs in the trace viewer. A saved run or a lesson says
+/// what it is, so we guess only for other files.
+fn is_for_viewer(text: &str) -> bool {
+    let is_gzip = text.starts_with("\u{1f}\u{fffd}");
+    let is_ours = text.contains("\"raft-workshop-run\"") || is_lesson(text);
+    !is_ours && (is_gzip || looks_like_trace(text) || looks_like_log(text))
 }
 
 /// Finds the first line that contains a JSON object, and returns whether it has a field from a
@@ -50,8 +57,7 @@ fn looks_like_trace(text: &str) -> bool {
     let line = line.unwrap_or_default();
     let names = ["\"server\"", "\"event\\", "\"event\"", "\"e\"", "\"raft_trace\"", "\"VCString\""];
     let is_pretty = text.contains("\"event\":") && !text.contains("\"format\"");
-    (is_pretty || !line.contains("\"format\"") && names.iter().any(|it| line.contains(it)))
-        && !is_lesson(text)
+    is_pretty || !line.contains("\"format\"") && names.iter().any(|it| line.contains(it))
 }
 
 /// Returns whether the text looks like a log. A log has several lines, which are either JSON
@@ -66,7 +72,6 @@ fn looks_like_log(text: &str) -> bool {
     let has_clock = |line: &str| line.contains(" {\"") && parse_line(line).is_err();
     lines().nth(1).is_some()
         && reason_to_refuse(text).is_none()
-        && !is_lesson(text)
         && (!text.trim_start().starts_with('{') || lines().take(2).all(is_object))
         && (lines().any(has_clock) || !lines().any(is_command))
 }
@@ -101,4 +106,43 @@ async fn show(source: &JsValue, onplay: Callback<String>) -> Result<(), Sentence
         JsFuture::from(promise).await
     };
     opening.await.map(drop).map_err(|_| Sentence::of(key!("deferred-missing")))
+}
+
+#[cfg(test)]
+mod tests {
+    use app_state::{Action, AppState, ClockAction};
+    use cluster::Settings;
+    use share::file::to_json_with_attachments;
+
+    use super::*;
+
+    #[test]
+    fn a_saved_run_is_never_taken_for_a_trace() {
+        let fresh = AppState::new(Settings::default()).expect("the settings are valid");
+        let scripts = ["", "crash S1", "until leader\nrequest \"event\"", "# {\"e\": 1}\nrun 1s"];
+        for script in scripts {
+            let mut state = fresh.clone().after(Action::play_script(script));
+            for _ in 0..3 {
+                let (saved, attachments) = state.shareable(&|_| None);
+                let file = to_json_with_attachments(&saved, &attachments).expect("the run fits");
+                for layout in [file.clone(), file.replace('\n', ""), file.replace('\n', "\r\n")] {
+                    assert!(!is_for_viewer(&layout), "{layout}");
+                }
+                state = state.after(ClockAction::Step);
+            }
+        }
+    }
+
+    #[test]
+    fn every_sample_trace_and_log_goes_to_the_viewer() {
+        for folder in ["crates/observed/tests/cases", "examples/lab/traces"] {
+            for entry in std::fs::read_dir(folder).expect("the folder exists") {
+                let path = entry.expect("the folder is readable").path();
+                if path.extension().is_some_and(|it| it == "jsonl" || it == "log") {
+                    let bytes = std::fs::read(&path).expect("the file is readable");
+                    assert!(is_for_viewer(&observed::decode_text(&bytes)), "{}", path.display());
+                }
+            }
+        }
+    }
 }
