@@ -7,11 +7,11 @@ use layout::timeline::{
     EVENT_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineWindow,
 };
 use layout::{ClientRpc, ServerView};
-use raft::{RoleKind, ServerId, ServerSet};
+use raft::{Message, Payload, RoleKind, ServerId, ServerSet};
 use text::Texts;
 
 use super::experiments::{
-    IMPOSSIBLE_US, POSSIBLE_US, after, commits_within, has_leader_within, within,
+    IMPOSSIBLE_US, POSSIBLE_US, after, commits_unless, commits_within, has_leader_within, within,
 };
 
 pub type Checked = Result<(), String>;
@@ -37,10 +37,16 @@ fn only(id: ServerId) -> ServerSet {
 }
 
 /// Returns whether Raft promises progress to a majority in this cluster. It does not if single links
-/// are cut, because a server that only some others can hear may disrupt every election.
+/// are cut, because a server that only some others can hear may disrupt every election. Nor
+/// does it while a configuration is in flight, because the majority may move when it arrives.
 fn promises_progress(cluster: &Cluster) -> bool {
     let is_cut = |from| cluster.servers().iter().any(|to| cluster.network().is_link_cut(from, to));
+    let has_configuration = |message: &Message| {
+        matches!(message, Message::AppendEntries(request)
+            if request.entries.iter().any(|it| matches!(it.payload, Payload::Members(_))))
+    };
     !cluster.servers().iter().any(is_cut)
+        && !cluster.network().envelopes().iter().any(|it| has_configuration(&it.message))
 }
 
 /// Returns whether all servers have the same configuration.
@@ -53,12 +59,9 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
         Outlook::Leads { leader, term, stale, .. } => {
             require!(is_leader(cluster, leader) && card(cluster, leader).term == term, claim);
             require!(stale.is_none_or(|(id, old)| is_leader(cluster, id) && old < term), claim);
-            let is_deposed = || within(cluster, IMPOSSIBLE_US, |now, _| !is_leader(now, leader));
-            let loses_majority = || cluster.configuration().is_joint() || is_deposed();
-            require!(
-                commits_within(cluster, only(leader), IMPOSSIBLE_US) || loses_majority(),
-                claim
-            );
+            let loses_majority =
+                |now: &Cluster| cluster.configuration().is_joint() || !is_leader(now, leader);
+            require!(commits_unless(cluster, only(leader), IMPOSSIBLE_US, loses_majority), claim);
         }
         Outlook::CutOff(leader, obstacle) => {
             require!(is_leader(cluster, leader), claim);

@@ -45,6 +45,17 @@ pub fn has_leader_within(cluster: &Cluster, span: Micros) -> bool {
 /// Returns whether one of `servers` confirms a new command within `span`. Each of them receives a
 /// command whenever it becomes the leader.
 pub fn commits_within(cluster: &Cluster, servers: ServerSet, span: Micros) -> bool {
+    commits_unless(cluster, servers, span, |_| false)
+}
+
+/// Works like [`commits_within`], but also returns `true` if `is_excused` does so first. Both are
+/// observed in the same copy, because the new command changes the random delays that follow it.
+pub fn commits_unless(
+    cluster: &Cluster,
+    servers: ServerSet,
+    span: Micros,
+    is_excused: impl Fn(&Cluster) -> bool,
+) -> bool {
     let probe = Value::new("probe").expect("the value is valid");
     let mut asked: Vec<(ServerId, u64)> = Vec::new();
     within(cluster, span, |now, events| {
@@ -57,8 +68,7 @@ pub fn commits_within(cluster: &Cluster, servers: ServerSet, span: Micros) -> bo
                 let _ = now.apply(&Command::Request(Some(id), probe), &mut events);
             }
         }
-        events.iter().any(|event| {
-            matches!(event.kind, EventKind::Client(ClientEvent::Answered(_, value)) if value == probe)
-        })
+        let is_answer = |event: &cluster::Event| matches!(event.kind, EventKind::Client(ClientEvent::Answered(_, value)) if value == probe);
+        events.iter().any(is_answer) || is_excused(now)
     })
 }
