@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Envelope, Fate, Node};
-use raft::{BreakableRule, Configuration, Index, Message, Server, ServerSet, is_up_to_date};
+use raft::{
+    BreakableRule, Configuration, Index, Message, Payload, Server, ServerSet, is_up_to_date,
+};
 
 use crate::reach::{entries_in_flight, may_win, reached, servers_where};
 
@@ -125,13 +127,26 @@ pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
         ignores_logs || is_up_to_date(last, it.persistent().log.last())
     });
     let voters = reached(cluster, server.id()).intersection(willing);
-    let sent = incoming().filter_map(|it| Some(cluster.node(it.from)?.configuration()));
+    let sent = incoming().filter_map(|it| configuration_sent(cluster, it));
     let configurations =
         [server.configuration()].into_iter().chain(sent).chain(next_configuration(cluster, server));
     let mut counts = configurations.map(|configuration| Count::new(cluster, configuration, voters));
     counts
         .find(|count| count.is_majority())
         .unwrap_or_else(|| Count::new(cluster, server.configuration(), voters))
+}
+
+/// Returns the latest configuration in a message, or else the sender's. The two differ if the sender
+/// crashed before it had written the entry to its own disk.
+fn configuration_sent(cluster: &Cluster, envelope: &Envelope) -> Option<Configuration> {
+    if let Message::AppendEntries(request) = &envelope.message {
+        for entry in request.entries.iter().rev() {
+            if let Payload::Members(configuration) = entry.payload {
+                return Some(configuration);
+            }
+        }
+    }
+    Some(cluster.node(envelope.from)?.configuration())
 }
 
 /// Returns C-new if the server is a leader that has replicated C-old,new far enough to commit it,

@@ -16,9 +16,9 @@ const SEQUENCES: u64 = 400;
 
 /// Sequences that reach rare states, such as a message in flight that elects a leader, or a leader that
 /// commits and steps down in one step.
-const RARE_SEEDS: [u64; 20] = [
+const RARE_SEEDS: [u64; 24] = [
     1_465, 2_164, 2_236, 2_923, 5_949, 6_248, 12_306, 12_791, 20_421, 25_068, 27_056, 27_602,
-    36_404, 38_518, 39_973, 54_118, 57_800, 60_180, 63_077, 63_134,
+    36_404, 38_518, 39_973, 54_118, 57_800, 60_180, 63_077, 63_134, 75_745, 83_628, 85_024, 95_848,
 ];
 
 const CONTROLS_PER_SEQUENCE: usize = 14;
