@@ -10,7 +10,7 @@
 //! [`ui`] contains the shared building blocks, and every other module is a feature. Features may
 //! depend on each other, as long as the dependencies do not form a cycle.
 //!
-//! The first paint needs only the stage (the drawing of the cluster) and the controls around it.
+//! The first load has the main view: the stage, logs, narration, inspector, timeline and controls.
 //! Everything else is [deferred](app::deferred) to a second WebAssembly file. The presenter's
 //! window, the search worker, the lesson parser and the [`trace_viewer`] viewer are separate binaries in
 //! `src/bin/`; see [`ui::entry`].

@@ -16,8 +16,10 @@ use crate::app::header::Header;
 use crate::app::script_bar::ScriptBarProps;
 use crate::app::shortcuts;
 use crate::diagram::DiagramProps;
+use crate::inspector::inspector;
 use crate::lesson::{LessonListProps, Library, Planning};
-use crate::logs::LogsProps;
+use crate::logs::{Logs, LogsProps};
+use crate::narration::narration;
 use crate::print::PrintViewProps;
 use crate::room::{LobbyProps, ParticipantViewProps, RoomRole, RoomState};
 use crate::stage::paint::Painter;
@@ -25,6 +27,7 @@ use crate::stage::use_painter;
 use crate::stage::view::{StageOptions, stage};
 use crate::status::banner::Banner;
 use crate::status::safety::SafetyProps;
+use crate::timeline::timeline;
 use crate::ui::browser;
 use crate::ui::draft::Draft;
 use crate::ui::file_drop;
@@ -81,11 +84,7 @@ pub fn App(props: &AppProps) -> Html {
     let drop_handlers = file_drop::use_drop_handlers(&open_file);
     let painter = use_painter(&state, &shared, &clock);
     let frozen = use_frozen_unless(!state.timeline().is_scrubbing(), || state.calm().clone());
-    let options = StageOptions {
-        deferred: deferred.loaded().map(|it| it.stage),
-        is_read_only: is_guest,
-        players,
-    };
+    let options = StageOptions { is_read_only: is_guest, players };
     html! {
         <ContextProvider<Shared> context={shared.clone()}>
         <ContextProvider<Library> context={library}>
@@ -207,12 +206,12 @@ fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter) -> Htm
                 { part(Part::SeatBar(state.calm().clone())) }
                 { part(Part::SeatPanel(state.calm().clone())) }
                 { part(Part::Panel(AppState::clone(state))) }
-                { part(Part::Inspector(frozen.clone())) }
+                { inspector(frozen) }
             </aside>
             if let Some(program) = state.timeline().program() {
                 { part(Part::ScriptBar(Box::new(ScriptBarProps { program: program.clone() }))) }
             }
-            { part(Part::Timeline(state.calm().clone(), painter.clone())) }
+            { timeline(state.calm(), painter) }
         </>
     }
 }
@@ -229,19 +228,19 @@ fn main_section(
     html! {
         <>
             { match view {
-                View::Table => stage(state, options, painter, |it| part(Part::Overlay(it))),
+                View::Table => stage(state, options, painter),
                 View::Diagram => part(Part::Diagram(DiagramProps {
                     history: state.history().clone(),
                     position: state.position(),
                     cluster: cluster.clone(),
                 })),
-                View::Logs => part(Part::Logs(LogsProps::of(state, true))),
+                View::Logs => html! { <Logs ..LogsProps::of(state, true) /> },
             } }
             <div class="narration-strip">
-                if !frozen.is_at_lesson_setup() { { part(Part::Narration(frozen.clone())) } }
+                if !frozen.is_at_lesson_setup() { { narration(frozen) } }
                 <RevealToggle label={key!("button-inspector")} name="show-inspector" />
             </div>
-            if view != View::Logs { { part(Part::Logs(LogsProps::of(state.calm(), false))) } }
+            if view != View::Logs { <Logs ..LogsProps::of(state.calm(), false) /> }
             if state.ui().panel() == Some(OpenPanel::Plan) {
                 { part(Part::PlanOverview(AppState::clone(state))) }
             }

@@ -27,8 +27,7 @@ const SOURCE_KEY: &str = "raft-workshop-lesson-source";
 /// The address of the Raft paper, to which references such as "§5.2" link.
 const PAPER: &str = "https://raft.github.io/raft.pdf";
 
-// This is not part of the app state, because all code that handles the app state is in the initial
-// download.
+// `Lesson` has only public fields, so it cannot gain one for its source without breaking programs.
 thread_local! {
     /// The source of every custom lesson that is still in use. Undo can bring back an earlier one.
     static SOURCES: RefCell<Vec<(Weak<Lesson>, Rc<str>)>> = const { RefCell::new(Vec::new()) };

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{AppState, LessonAction, Notice, Panel, UiAction, parse_page_parameter};
 pub use lesson::FROM_A_FILE;
-use lesson::{Catalog, CompletedLessons, Lesson, PackError};
+use lesson::{Catalog, CompletedLessons, Lesson};
 use script::Sentence;
 use text::{Language, key};
 use wasm_bindgen_futures::spawn_local;
@@ -130,7 +130,7 @@ fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
         if is_wanted && !is_loaded {
             let is_stale = is_stale.clone();
             spawn_local(async move {
-                let loaded = load(language, Catalog::unpack).await;
+                let loaded = load(language).await;
                 match loaded {
                     // The user has switched to another language in the meantime.
                     _ if is_stale.get() => {}
@@ -151,13 +151,10 @@ fn find(slug: &str, lessons: &Catalog) -> Option<Rc<Lesson>> {
 }
 
 /// Fetches and unpacks the lessons in the given language.
-pub(crate) async fn load(
-    language: Language,
-    unpack: fn(&str) -> Result<Catalog, PackError>,
-) -> Result<Rc<Catalog>, ()> {
+pub(crate) async fn load(language: Language) -> Result<Rc<Catalog>, ()> {
     let packed =
         language::fetch(&format!("lessons/{}.txt", language.code())).await.map_err(|_| ())?;
-    unpack(&packed).map(Rc::new).map_err(|_| ())
+    Catalog::unpack(&packed).map(Rc::new).map_err(|_| ())
 }
 
 /// Returns the lesson and page that the URL asks for, as in `?lesson=terms&page=3`.

@@ -7,7 +7,6 @@ mod completed;
 mod control_link;
 pub(crate) mod course;
 pub mod custom;
-pub(crate) mod draft;
 pub(crate) mod duration;
 mod glossary;
 mod handout;
@@ -130,7 +129,6 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let shared = use_shared();
     let LessonProps { reading, forward, can_go_back, autoplays, delay_ms, .. } = props.clone();
     use_continue(props.continues, task_key(&reading));
-    use_effect_with(reading.clone(), |reading| draft::record_page(reading));
     let detour_hint = detour_hint(forward.as_ref(), reading.goal().is_some());
     // Keep showing the task after the user has departed from the lesson's script, because they can
     // still complete it.
@@ -148,7 +146,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                     { progress_text(&shared.texts, progress) }
                 </button>
             }
-            if !props.has_audience { <Warnings lesson={reading.lesson().clone()} /> }
+            if reading.is_draft() && !props.has_audience { <Warnings lesson={reading.lesson().clone()} /> }
             <PageText reading={reading.clone()} has_audience={props.has_audience}
                 results={props.poll.answers.clone()} />
             { status_line(&shared.texts, &reading, detour_hint) }

@@ -4,9 +4,7 @@
 
 use std::rc::Rc;
 
-use app_state::{
-    AppState, LessonAction, Notice, Panel, STEP_RECOGNIZER, UiAction, parse_track_parameter,
-};
+use app_state::{AppState, LessonAction, Notice, Panel, UiAction, parse_track_parameter};
 use lesson::{Catalog, Curriculum, DroppedSlugs, Plan, Track};
 use yew::prelude::*;
 
@@ -158,7 +156,7 @@ fn use_curriculum(shared: &Shared, catalog: Option<Rc<Catalog>>, plan: Plan, tra
         } else {
             LessonAction::InstallCurriculum
         };
-        shared.dispatch(follow(Curriculum { catalog, plan }.into(), &STEP_RECOGNIZER));
+        shared.dispatch(follow(Curriculum { catalog, plan }.into()));
     });
 }
 

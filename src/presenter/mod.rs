@@ -119,7 +119,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
 
 fn lesson_of(slug: &str, text: Option<&str>, catalog: Option<&Catalog>) -> Option<Rc<Lesson>> {
     if slug == FROM_A_FILE {
-        return lesson::unpack_for_display(text?).ok()?.into_iter().next().map(Rc::new);
+        return lesson::unpack(text?).ok()?.into_iter().next().map(Rc::new);
     }
     catalog?.get(slug).cloned()
 }
@@ -247,9 +247,7 @@ fn use_catalog(language: Language) -> Option<Result<Rc<Catalog>, ()>> {
     let catalog = use_state_eq(|| None);
     let setter = catalog.setter();
     use_effect_with(language, move |&language| {
-        spawn_local(async move {
-            setter.set(Some(library::load(language, Catalog::unpack_for_display).await))
-        });
+        spawn_local(async move { setter.set(Some(library::load(language).await)) });
     });
     (*catalog).clone()
 }

@@ -1,5 +1,5 @@
 //! The parts of the stage that appear while the clock is stopped or a message is selected: the
-//! tags of the messages, and the selected message's buttons. This code is deferred.
+//! tags of the messages, and the selected message's buttons.
 
 use std::rc::Rc;
 

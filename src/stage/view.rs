@@ -18,9 +18,9 @@ use super::card::ServerCard;
 use super::client::{self, Client, ClientProps};
 use super::message::{LabeledMessage, MessageView, outcome_class};
 use super::network::{self, Network, NetworkProps};
-use super::overlay::OverlayProps;
+use super::overlay::{Overlay, OverlayProps};
 use super::paint::{FrameInput, Painter, use_frame_input};
-use super::quorum;
+use super::{quorum, resting};
 use crate::ui::icon::Icon;
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
@@ -47,39 +47,9 @@ const FAST_TIMER_STEP_US: Micros = 200_000;
 /// server, starting with S1.
 pub type Players = Rc<Vec<AttrValue>>;
 
-/// The functions that the stage uses from the deferred code. Until they have loaded, the stage
-/// shows only the servers and the messages, and stopped messages stay where they were in flight.
-#[derive(Clone, Copy)]
-pub struct DeferredStage {
-    /// The function that places stopped messages, and renders their tags.
-    rest: fn(&mut Traffic, &Scene<'_>, &Texts) -> Html,
-    /// The function that lists the servers that have buttons below their cards.
-    servers_with_buttons: fn(&OverlayProps) -> ServerSet,
-    /// The function that renders the network and the clients.
-    surroundings: fn(&StageProps, &Rc<Layout>) -> Html,
-}
-
-impl DeferredStage {
-    /// The functions. Only the deferred code may refer to this constant.
-    pub const LOADED: Self = Self {
-        rest: super::resting::rest,
-        servers_with_buttons: OverlayProps::servers_with_buttons,
-        surroundings: StageProps::surroundings,
-    };
-}
-
-impl PartialEq for DeferredStage {
-    /// Returns true, because the page has only one value of this type.
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
 /// The properties of [`Stage`] that are not derived from the app state.
 #[derive(Clone, PartialEq, Default)]
 pub struct StageOptions {
-    /// The deferred functions, once they have loaded.
-    pub deferred: Option<DeferredStage>,
     /// Whether the user may only watch.
     pub is_read_only: bool,
     /// The participants who control each server.
@@ -122,13 +92,8 @@ pub struct StageProps {
     overlay: Html,
 }
 
-/// Renders the stage for this state. `render_overlay` renders the controls on top of it.
-pub fn stage(
-    state: &AppState,
-    options: StageOptions,
-    painter: &Painter,
-    render_overlay: fn(OverlayProps) -> Html,
-) -> Html {
+/// Renders the stage for this state.
+pub fn stage(state: &AppState, options: StageOptions, painter: &Painter) -> Html {
     let overlay = OverlayProps::of(state, options.is_read_only);
     let is_scrubbing = state.timeline().is_scrubbing();
     let highlights_latest = !is_scrubbing && !state.is_at_lesson_setup();
@@ -150,13 +115,10 @@ pub fn stage(
         next: (!is_scrubbing && !options.is_read_only).then(|| state.next_message()).flatten(),
         seats: state.seats().taken(),
         prompted_server: state.playback().prompt().map(|prompt| prompt.turn.server()),
-        with_buttons: options
-            .deferred
-            .map(|it| (it.servers_with_buttons)(&overlay))
-            .unwrap_or_default(),
+        with_buttons: overlay.servers_with_buttons(),
         options,
         painter: painter.clone(),
-        overlay: render_overlay(overlay),
+        overlay: html! { <Overlay ..overlay /> },
     };
     html! { <Stage ..props /> }
 }
@@ -195,7 +157,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 (space == UNMEASURED).then_some("unmeasured"), props.selected.map(|_| "has-selection"),
                 (!props.is_playing && cache.labeled.len() > BUSY_THRESHOLD).then_some("busy"))}
             style={format!("font-size: {:.2}px", layout.em)} ref={node} {onclick}>
-            { props.options.deferred.map(|it| (it.surroundings)(props, &layout)) }
+            { props.surroundings(&layout) }
             if props.is_readable {
                 <svg class="stage-layer arrows" aria-hidden="true">
                     { props.arrows(&layout, messages().collect()) }
@@ -264,8 +226,8 @@ impl MessageCache {
             measure: &|it| find(&self.labeled, it).map_or((0.0, 0.0), |it| it.size(layout)),
         };
         let mut traffic = self.traffic.updated(&scene);
-        let deferred = props.options.deferred.filter(|_| !props.is_playing || !props.animates);
-        let tags = deferred.map(|it| (it.rest)(&mut traffic, &scene, texts));
+        let is_resting = !props.is_playing || !props.animates;
+        let tags = is_resting.then(|| resting::rest(&mut traffic, &scene, texts));
         self.traffic = Rc::new(traffic);
         tags.unwrap_or_default()
     }

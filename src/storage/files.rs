@@ -10,7 +10,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, FileList};
 
 use crate::lesson::course::load_scenario;
-use crate::lesson::{custom, draft};
+use crate::lesson::custom;
 use crate::trace_viewer::open as trace;
 use crate::ui::shared::Shared;
 
@@ -72,8 +72,7 @@ async fn open_lesson(file_name: String, text: &str) -> Action {
     match checked {
         Ok(lesson) => {
             custom::remember(&lesson);
-            let page = draft::record_file(file_name, &lesson);
-            LessonAction::Open(lesson, page).into()
+            LessonAction::OpenFile(lesson, file_name.into()).into()
         }
         Err(error) => Action::Ui(UiAction::Notify(Notice::Lesson(error))),
     }

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use app_state::{AppState, ClockAction, Forward, LessonAction, Panel, STEP_RECOGNIZER, UiAction};
+use app_state::{AppState, ClockAction, Forward, LessonAction, Panel, UiAction};
 use cluster::Settings;
 use lesson::{Catalog, Curriculum, Plan, Track};
 
@@ -21,9 +21,8 @@ fn count_presses(catalog: Catalog, plan: &str) -> usize {
     let plan = Plan::read(plan, &catalog).0;
     let curriculum = Rc::new(Curriculum { catalog: catalog.into(), plan });
     let state = AppState::new(Settings::default()).expect("the default settings are valid");
-    let state = state
-        .after(ClockAction::Animate(false))
-        .after(LessonAction::InstallCurriculum(curriculum, &STEP_RECOGNIZER));
+    let state =
+        state.after(ClockAction::Animate(false)).after(LessonAction::InstallCurriculum(curriculum));
     let mut state = state.after(UiAction::TogglePanel(Panel::Plan));
     let mut presses = 0;
     while state.forward() != Some(Forward::End) {

@@ -5,7 +5,6 @@
 //! *position* is the number of moments since the run began. A *story* is a lesson that advances by
 //! itself. In a *room*, the presenter's browser tab shares its run with the participants' tabs.
 
-use std::fmt;
 use std::rc::Rc;
 
 use ::lesson::seat::Answer;
@@ -15,10 +14,9 @@ use cluster::{Command, EnvelopeId, Settings};
 use raft::{BreakableRule, Micros, ServerId, ServerSet};
 use script::Script;
 use script::switches::Switch;
-use share::{Saved, View};
+use share::{Attachments, Opened, Saved, View};
 
-use crate::history::{Goal, Preset};
-use crate::lesson::StepRecognizer;
+use crate::history::{Goal, Preset, Program};
 use crate::notice::Notice;
 use crate::room::RoomKeys;
 use crate::state::AppState;
@@ -78,6 +76,40 @@ impl Action {
         }
     }
 
+    /// Returns the action that starts a new run from a script, or an action that reports the
+    /// script's syntax error.
+    #[must_use]
+    pub fn play_script(text: &str) -> Self {
+        Self::with_program(text, RunAction::PlayScript)
+    }
+
+    /// Returns the action that runs only the setup lines of a script, or an action that reports the
+    /// script's syntax error.
+    #[must_use]
+    pub fn load_scenario(text: &str) -> Self {
+        Self::with_program(text, RunAction::LoadScenario)
+    }
+
+    /// Returns the action that continues from `position` with a script, or an action that reports
+    /// the script's syntax error.
+    #[must_use]
+    pub fn continue_with_script(position: u64, text: &str) -> Self {
+        Self::with_program(text, |program| RunAction::ContinueWithScript(position, program))
+    }
+
+    fn with_program(text: &str, action: impl FnOnce(Program) -> RunAction) -> Self {
+        match Program::new(text) {
+            Ok(program) => action(program).into(),
+            Err(error) => UiAction::Notify(Notice::Script(error)).into(),
+        }
+    }
+
+    /// Returns the action that opens a link or a file as a new branch.
+    #[must_use]
+    pub fn open(opened: Opened, attachments: Attachments) -> Self {
+        RunAction::OpenShared(opened.into(), attachments.into()).into()
+    }
+
     /// Returns whether this is a background update, which must not dismiss the notice on screen.
     pub(crate) fn is_background(&self) -> bool {
         matches!(
@@ -112,7 +144,9 @@ impl Action {
                 !matches!(action, Tick(_) | FinishStep(_) | FinishReading | Animate(_))
             }
             Self::Travel(_) | Self::Branch(_) | Self::Cluster(_) | Self::Run(_) => true,
-            Self::Lesson(action) => matches!(action, LessonAction::Open(..)),
+            Self::Lesson(action) => {
+                matches!(action, LessonAction::Open(..) | LessonAction::OpenFile(..))
+            }
             Self::Seat(_) | Self::Ui(_) => false,
         }
     }
@@ -300,6 +334,9 @@ pub enum SeatAction {
 pub enum LessonAction {
     /// Opens a lesson at the page with this zero-based index.
     Open(Rc<Lesson>, usize),
+    /// Opens a lesson from the file with this name. If it has the title or the file name of the
+    /// current custom lesson, it is an edit of that lesson, and opens at the same page.
+    OpenFile(Rc<Lesson>, Rc<str>),
     /// Switches to a translation of the current lesson.
     Translate(Rc<Lesson>),
     /// Resumes the lesson that was open before a reload. `None` means that the lesson no longer
@@ -309,11 +346,11 @@ pub enum LessonAction {
     /// lesson that the user had open has been replaced by this one.
     ResumeAt(Rc<Lesson>, usize),
     /// Installs the curriculum once the lessons have loaded.
-    InstallCurriculum(Rc<Curriculum>, &'static StepRecognizer),
+    InstallCurriculum(Rc<Curriculum>),
     /// Installs a curriculum that follows a *track*, which is a ready-made sequence of lessons. A
     /// teacher's own plan assumes an audience that discusses each answer first. A track does not,
     /// so answers are graded immediately.
-    InstallTrack(Rc<Curriculum>, &'static StepRecognizer),
+    InstallTrack(Rc<Curriculum>),
     /// Performs the action that [`AppState::forward`] returns.
     Forward,
     /// Picks an answer to the page's multiple-choice question, by its index in the lesson file.
@@ -346,8 +383,14 @@ pub enum RunAction {
     NewCluster(Settings),
     /// Starts a new run whose initial state is the current cluster.
     FromHere,
-    /// Loads a script, a link or a file. See [`Action::play_script`] and [`Action::open`].
-    Load(Loader),
+    /// Starts a new run from a script.
+    PlayScript(Program),
+    /// Starts a new run from the setup lines of a script, and discards the other lines.
+    LoadScenario(Program),
+    /// Continues from this position with a script.
+    ContinueWithScript(u64, Program),
+    /// Opens a link or a file, with its scripts and its lesson.
+    OpenShared(Rc<Opened>, Rc<Attachments>),
     /// Discards the script and continues the run without it.
     LeaveScript,
     /// Opens a run that has no script or lesson.
@@ -398,31 +441,4 @@ pub enum LinkDirections {
     One,
     /// Both directions.
     Both,
-}
-
-/// The handler of a [`RunAction::Load`]. Because the action carries its handler, that code stays out
-/// of the page's initial download.
-#[derive(Clone)]
-pub struct Loader(pub(crate) Rc<Load>);
-
-type Load = dyn Fn(&mut AppState) -> Result<(), Notice>;
-
-impl PartialEq for Loader {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl Eq for Loader {}
-
-impl fmt::Debug for Loader {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Loader")
-    }
-}
-
-impl RunAction {
-    pub(crate) fn load(load: impl Fn(&mut AppState) -> Result<(), Notice> + 'static) -> Self {
-        Self::Load(Loader(Rc::new(load)))
-    }
 }

@@ -12,26 +12,13 @@ use lesson::{Answers, FROM_A_FILE, Lesson};
 use share::store::{StoredCheckpoint, StoredLesson};
 use share::{AttachedLesson, Attachments, Opened, Saved};
 
-use crate::action::{Action, RunAction, UiAction};
+use crate::action::UiAction;
 use crate::history::Cursor;
 use crate::notice::Notice;
 use crate::state::AppState;
-use crate::update::{install_player, open_saved};
 
 /// A function that returns the Markdown of a custom lesson.
 pub type SourceOf<'a> = &'a dyn Fn(&Rc<Lesson>) -> Option<Rc<str>>;
-
-impl Action {
-    /// Returns the action that opens a link or a file as a new branch.
-    #[must_use]
-    pub fn open(opened: Opened, attachments: Attachments) -> Self {
-        let open = move |state: &mut AppState| {
-            open_saved(state, &opened.saved)?;
-            state.attach_to_opened(&opened, &attachments)
-        };
-        RunAction::load(open).into()
-    }
-}
 
 impl AppState {
     /// Returns the contents of a link or a file: the current branch, its scripts, and the open
@@ -133,7 +120,7 @@ impl AppState {
     }
 
     /// Adds the attachments to the run that has just been opened. Returns the notice to show.
-    fn attach_to_opened(
+    pub(crate) fn attach_to_opened(
         &mut self,
         opened: &Opened,
         attachments: &Attachments,
@@ -159,7 +146,6 @@ impl AppState {
     ) -> Result<(), Notice> {
         let mut outcome = Ok(());
         for script in &attachments.scripts {
-            install_player(self);
             outcome = outcome.and(self.timeline.attach_script(script, branch_of));
         }
         outcome.map_err(Notice::Script)

@@ -20,7 +20,6 @@
 
 mod action;
 mod attachments;
-mod diagnostics;
 mod history;
 mod lesson;
 mod notice;
@@ -40,18 +39,15 @@ mod update;
 mod url_parameters;
 
 pub use self::action::{
-    Action, BranchAction, ClockAction, ClusterAction, LessonAction, LinkDirections, Loader,
-    RunAction, SeatAction, TravelAction, UiAction,
+    Action, BranchAction, ClockAction, ClusterAction, LessonAction, LinkDirections, RunAction,
+    SeatAction, TravelAction, UiAction,
 };
 pub use self::attachments::SourceOf;
-pub use self::diagnostics::install_diagnostics;
 pub use self::history::{
     DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_MOMENTS, Preset, Program, RECENT_MOMENTS,
     Timeline, decides, decisive_rules, elects_in_first_term, goal_from,
 };
-pub use self::lesson::{
-    Forward, Lessons, Reading, STEP_RECOGNIZER, StepRecognizer, parse_track_parameter,
-};
+pub use self::lesson::{Forward, Lessons, Reading, parse_track_parameter};
 pub use self::notice::{Notice, RunLimit, StorageError, UrlParameterError};
 pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, StepAnimation};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};

@@ -7,9 +7,8 @@
 
 use std::rc::Rc;
 
-use diagnosis::{Report, is_routine};
+use diagnosis::{Obstacle, Report, is_routine};
 
-use crate::diagnostics::{Diagnostics, diagnostics};
 use crate::history::Timeline;
 
 /// The real time that it takes to read one sentence, in milliseconds.
@@ -46,7 +45,6 @@ impl Spotlight {
 
     /// Considers the steps that have happened since the last call.
     pub(crate) fn follow(&mut self, timeline: &Timeline, is_running: bool) {
-        let Some(diagnose) = diagnostics() else { return };
         let past = timeline.past();
         let first_new = match std::mem::replace(&mut self.seen, past.back().cloned()) {
             Some(seen) => past.iter().rposition(|it| Rc::ptr_eq(it, &seen)).map(|nth| nth + 1),
@@ -61,29 +59,27 @@ impl Spotlight {
                     let has_candidate = || after.nodes().iter().any(|node| node.is_candidate());
                     if !is_routine(&past[nth].events) || has_candidate() {
                         let is_command = timeline.history().branch().is_command(past[nth].place);
-                        self.offer(diagnose, (diagnose.report)(&past[nth], after), is_command);
+                        self.offer(Report::new(&past[nth], after), is_command);
                     }
                 }
             }
             // The user is stepping or has jumped, and has as much time to read as they want.
             _ => {
-                let latest = past.back().map(|it| (diagnose.report)(it, timeline.cluster()));
+                let latest = past.back().map(|it| Report::new(it, timeline.cluster()));
                 (self.report, self.is_read) =
                     (latest.filter(Report::is_notable).map(Rc::new), true);
             }
         }
     }
 
-    fn offer(&mut self, diagnose: &Diagnostics, new: Report, is_command: bool) {
-        let merged = self
-            .unread_turning_point()
-            .filter(|_| !is_command)
-            .and_then(|it| (diagnose.merged)(it, &new));
-        self.report.take_if(|report| !(diagnose.holds)(report, &new.after));
+    fn offer(&mut self, new: Report, is_command: bool) {
+        let merged =
+            self.unread_turning_point().filter(|_| !is_command).and_then(|it| it.merged(&new));
+        self.report.take_if(|report| !report.holds(&new.after));
         // In a cluster that cannot make progress, the summary says why. Its futile elections would
         // only distract from that.
         let has_room =
-            || (self.report.is_none() || self.is_read) && (diagnose.obstacle)(&new.after).is_none();
+            || (self.report.is_none() || self.is_read) && Obstacle::of(&new.after).is_none();
         if !new.turning_points.is_empty() || (new.is_notable() && (is_command || has_room())) {
             (self.report, self.is_read) = (Some(Rc::new(merged.unwrap_or(new))), false);
         }

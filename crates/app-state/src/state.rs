@@ -10,12 +10,11 @@ use std::rc::Rc;
 
 use cluster::history::{History, Moment};
 use cluster::{Cluster, Settings, SettingsError};
-use raft::{Micros, ServerId};
+use raft::ServerId;
 
 use crate::action::Action;
 use crate::history::Timeline;
 use crate::lesson::{Forward, Lessons, Reading};
-use crate::notice::Notice;
 use crate::playback::Playback;
 use crate::room::RoomRole;
 use crate::script_line::LineReplay;
@@ -37,36 +36,6 @@ pub struct AppState {
     pub(crate) room: RoomRole<Action>,
     pub(crate) ui: Ui,
     pub(crate) undo: UndoStack<Self>,
-    pub(crate) script_player: ScriptPlayer,
-}
-
-/// The handler of [`ScriptEvent`]s, which is set when the first script is loaded.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct ScriptPlayer(pub(crate) Option<HandleScriptEvent>);
-
-type HandleScriptEvent = fn(&mut AppState, ScriptEvent) -> Result<(), Notice>;
-
-impl PartialEq for ScriptPlayer {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
-impl Eq for ScriptPlayer {}
-
-/// An event that a loaded script reacts to.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum ScriptEvent {
-    /// The user stepped, and there is no recorded moment to replay.
-    Step,
-    /// The user stepped through recorded moments.
-    Replayed,
-    /// The user went back by a whole line.
-    WentBack,
-    PlayPause,
-    Tick(Micros),
-    /// The pause between two commands has ended.
-    Beat,
 }
 
 impl AppState {
@@ -85,7 +54,6 @@ impl AppState {
             room: RoomRole::default(),
             ui: Ui::new(settings.servers),
             undo: UndoStack::default(),
-            script_player: ScriptPlayer::default(),
         })
     }
 

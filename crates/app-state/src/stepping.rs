@@ -6,7 +6,6 @@ use std::rc::Rc;
 use cluster::{Cluster, Command, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
 use diagnosis::Report;
 
-use crate::diagnostics::diagnostics;
 use crate::lesson::{Forward, Reading};
 use crate::playback::Pace;
 use crate::spotlight::ReadingTimer;
@@ -27,7 +26,7 @@ impl AppState {
     #[must_use]
     pub fn report(&self) -> Option<Rc<Report>> {
         let latest = || self.timeline.latest().filter(|_| !self.is_playing());
-        let latest = || Some(Rc::new((diagnostics()?.report)(latest()?, self.cluster())));
+        let latest = || Some(Rc::new(Report::new(latest()?, self.cluster())));
         self.spotlight.report().cloned().or_else(latest)
     }
 

@@ -52,12 +52,9 @@ pub struct BackgroundProps {
 /// The styles for everything that the deferred code renders.
 const STYLE: &str = concat!(
     include_str!("../../../static/style/diagram.css"),
-    include_str!("../../../static/style/logs.css"),
-    include_str!("../../../static/style/overlay.css"),
     include_str!("../../../static/style/panels.css"),
     include_str!("../../../static/style/server.css"),
     include_str!("../../../static/style/share.css"),
-    include_str!("../../../static/style/step.css"),
     include_str!("../../../static/style/lesson.css"),
     include_str!("../../../static/style/exam.css"),
     include_str!("../../../static/style/experiment.css"),

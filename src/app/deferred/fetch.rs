@@ -22,7 +22,7 @@ pub async fn fetch_with_texts(
     texts: &Texts,
 ) -> Option<&'static DeferredPart> {
     let (part, texts) = join(fetch(), language::complete(texts)).await;
-    part.filter(|_| texts.is_ok()).inspect(|part| (part.install)())
+    part.filter(|_| texts.is_ok())
 }
 
 /// The source of the deferred code.
@@ -35,9 +35,8 @@ pub enum Source {
 }
 
 impl PartialEq for Source {
-    /// Returns `true`, because a page's source never changes.
-    fn eq(&self, _: &Self) -> bool {
-        true
+    fn eq(&self, other: &Self) -> bool {
+        std::mem::discriminant(self) == std::mem::discriminant(other)
     }
 }
 
@@ -53,11 +52,6 @@ pub enum DeferredState {
 }
 
 impl DeferredState {
-    /// Returns the deferred code if it has loaded.
-    pub(crate) fn loaded(self) -> Option<&'static DeferredPart> {
-        if let Self::Loaded(part) = self { Some(part) } else { None }
-    }
-
     /// Returns the value of the `data-deferred` attribute.
     pub(crate) fn name(self) -> &'static str {
         match self {

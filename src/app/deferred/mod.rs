@@ -1,4 +1,4 @@
-//! The deferred code, which is everything that the first paint does not need: the other views, the
+//! The deferred code, which is everything that the main view does not need: the diagram, the
 //! panels, lessons, the role-play, the print view and background tasks. This code is fetched as
 //! soon as the cluster is on screen.
 //!
@@ -33,7 +33,7 @@ pub fn Deferred(props: &DeferredProps) -> Html {
         Some(DeferredState::Loaded(deferred)) => (deferred.render)(props.part.clone()),
         Some(DeferredState::Loading) if props.part.needs_loading_message() => html! { <Loading /> },
         // If the download failed, `LoadError` shows a single error for all the parts.
-        _ => props.part.placeholder(),
+        _ => html! {},
     }
 }
 

@@ -10,23 +10,16 @@ use crate::app::script_bar::{ScriptBar, ScriptBarProps};
 use crate::app::start;
 use crate::diagram::{Diagram, DiagramProps};
 use crate::experiment::ExperimentView;
-use crate::inspector::inspector;
 use crate::lesson::{
     LessonList, LessonListProps, StoryOffer, lesson_page, plan_overview, role_strip,
 };
-use crate::logs::{Logs, LogsProps};
-use crate::narration::narration;
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
     ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, poll_slots, room_offer,
 };
 use crate::seat::{seat_bar, seat_panel};
-use crate::stage::overlay::{Overlay, OverlayProps};
-use crate::stage::paint::Painter;
-use crate::stage::view::DeferredStage;
 use crate::status::safety::SafetyProps;
-use crate::timeline::timeline;
 
 /// The entry points of the deferred code.
 pub struct DeferredPart {
@@ -35,20 +28,12 @@ pub struct DeferredPart {
     /// The function that restores the run that was open before the page was reloaded. If there is
     /// no such run, it loads the one in the URL.
     pub(crate) requested_run: fn() -> Option<Result<AppState, Notice>>,
-    /// Enables the parts of the state that only the narration needs.
-    pub(crate) install: fn(),
-    /// The functions that the stage uses.
-    pub(crate) stage: DeferredStage,
 }
 
 /// The root of the deferred code. Code that runs before the first paint must not refer to this
 /// static. Otherwise the deferred code would end up in the first WebAssembly file.
-pub static DEFERRED: DeferredPart = DeferredPart {
-    render: Part::render,
-    requested_run: start::requested_run,
-    install: app_state::install_diagnostics,
-    stage: DeferredStage::LOADED,
-};
+pub static DEFERRED: DeferredPart =
+    DeferredPart { render: Part::render, requested_run: start::requested_run };
 
 /// A part of the page that the deferred code renders.
 #[derive(Clone, PartialEq)]
@@ -57,10 +42,6 @@ pub enum Part {
     Background(BackgroundProps),
     /// The space-time diagram.
     Diagram(DiagramProps),
-    /// The log table or the Logs view.
-    Logs(LogsProps),
-    /// The controls that are overlaid on the stage (the drawing of the cluster).
-    Overlay(OverlayProps),
     /// The header of the projector view.
     Projector(SafetyProps),
     /// The list of lessons.
@@ -89,12 +70,6 @@ pub enum Part {
     SeatPanel(AppState),
     /// The panel next to the stage.
     Panel(AppState),
-    /// The step inspector, the event history and the clients.
-    Inspector(AppState),
-    /// The narration line under the stage.
-    Narration(AppState),
-    /// The timeline, and the per-frame animator that moves its cursor.
-    Timeline(AppState, Painter),
     /// The progress of a script.
     ScriptBar(Box<ScriptBarProps>),
     /// The printable materials for the pen-and-paper role-play.
@@ -106,8 +81,6 @@ impl Part {
         match self {
             Self::Background(props) => html! { <Background ..props /> },
             Self::Diagram(props) => html! { <Diagram ..props /> },
-            Self::Logs(props) => html! { <Logs ..props /> },
-            Self::Overlay(props) => html! { <Overlay ..props /> },
             Self::Projector(props) => html! { <ProjectorHeader ..props /> },
             Self::LessonList(props) => html! { <LessonList ..props /> },
             Self::Exam => html! { <ExamSheet /> },
@@ -121,23 +94,8 @@ impl Part {
             Self::SeatBar(state) => seat_bar(&state),
             Self::SeatPanel(state) => seat_panel(&state),
             Self::Panel(state) => panel(&state),
-            Self::Inspector(state) => inspector(&state),
-            Self::Narration(state) => narration(&state),
-            Self::Timeline(state, painter) => timeline(&state, &painter),
             Self::ScriptBar(props) => html! { <ScriptBar ..*props /> },
             Self::PrintView(props) => html! { <PrintView ..props /> },
-        }
-    }
-
-    /// Returns markup that reserves space for the part while its code is loading, so that the
-    /// layout does not jump.
-    pub(super) fn placeholder(&self) -> Html {
-        match self {
-            Self::Timeline(..) => {
-                html! { <div class="timeline"><div class="timeline-strip"></div></div> }
-            }
-            Self::Logs(LogsProps { is_large: false, .. }) => html! { <div class="logs"></div> },
-            _ => html! {},
         }
     }
 
@@ -151,12 +109,10 @@ impl Part {
             | Self::Lobby(_)
             | Self::PlanOverview(_)
             | Self::PrintView(_) => true,
-            Self::Logs(props) => props.is_large,
             Self::Panel(state) => state.ui().panel().is_some_and(|panel| !panel.covers_stage()),
-            // The timeline has a placeholder, and the user cannot open a lesson, act as a server or
-            // run a script until the deferred code has loaded.
+            // The user cannot open a lesson, act as a server or run a script until the deferred
+            // code has loaded.
             Self::Projector(_)
-            | Self::Overlay(_)
             | Self::Participant(_)
             | Self::Background(_)
             | Self::StoryOffer
@@ -164,9 +120,6 @@ impl Part {
             | Self::Roles(_)
             | Self::SeatBar(_)
             | Self::SeatPanel(_)
-            | Self::Inspector(_)
-            | Self::Narration(_)
-            | Self::Timeline(..)
             | Self::ScriptBar(_) => false,
         }
     }

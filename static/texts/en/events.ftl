@@ -41,8 +41,6 @@ explanation-heartbeats =
 explanation-folded = Heartbeats: { $heartbeats } · entries committed: { $committed }
 explanation-figure = Figure 2
 
-## [deferred]
-
 what-if-had = What if it had?
 what-if-had-not = What if it had not?
 what-if-without = New branch with “{ $rule }” disabled
@@ -309,8 +307,6 @@ event-keeps-quorum = { $server } remains the leader: a majority is still respond
 
 ## Late, duplicated and lost messages
 
-## [startup]
-
 message-word =
     { $kind ->
         [request-vote] RequestVote
@@ -327,8 +323,6 @@ message-word =
        *[rejected] rejection
     }
 message-way = { $from }’s { message-word } to { $to }
-
-## [deferred]
 
 event-ignores-late = { $server } ignores { $from }’s late { message-word }
 event-late-term = { event-ignores-late }: term { $theirs } is stale, and the current term is { $ours }.
@@ -445,8 +439,6 @@ event-violated = Safety violated: { $violation }
 
 event-and = { $first } and { $second }
 event-though = { $behavior }. Raft forbids this, because { $why }.
-
-## [startup]
 
 behavior-votes = { $server } votes for { $candidate } in term { $term }
 behavior-pre-votes = { $server } grants { $candidate } a pre-vote for term { $term }

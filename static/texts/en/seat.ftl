@@ -4,7 +4,6 @@
 
 ## [deferred]
 
-seat-take = Play as { $server }
 seat-bar = Your servers
 seat-leave = Stop playing { $server }
 seat-score =

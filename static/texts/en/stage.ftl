@@ -84,6 +84,7 @@ server-resume = Resume server
 server-timeout = Time out
 server-heartbeat = Send heartbeat
 server-request = Send request
+seat-take = Play as { $server }
 server-more = More…
 server-snapshot = Take a snapshot
 server-wipe = Erase its disk
@@ -200,8 +201,6 @@ property-linearizability = A read reflects every write that completed before the
 
 ## The log table. A column title has room for about eight characters.
 
-## [deferred]
-
 logs-title = Logs
 logs-hint = filled = known to be committed
 logs-index = index
@@ -280,8 +279,6 @@ keys-logs = Toggle the large log table
 
 ## Lists and numbers
 
-## [startup]
-
 list-more = { $list }, { $next }
 list-last = { $list } and { $next }
 number-decimal = { $whole }.{ $decimals }
@@ -290,5 +287,5 @@ number-seconds = { $seconds } s
 ## The second download
 
 deferred-coming = Loading the rest of the page…
-deferred-missing = Part of the page could not be loaded. The logs, panels and lessons are unavailable, and the run is not saved. Check your connection and any content blocker, then try again.
+deferred-missing = Part of the page could not be loaded. The panels and lessons are unavailable, and the run is not saved. Check your connection and any content blocker, then try again.
 deferred-again = Try again

@@ -2,7 +2,7 @@
 
 ## The narration line. Everything up to the first colon or period is bold.
 
-## [deferred]
+## [startup]
 
 narration-leader-down = Leader { $server } is down: it sends no more heartbeats to reset the followers’ election timers.
 narration-needed =

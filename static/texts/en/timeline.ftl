@@ -2,7 +2,7 @@
 
 ## The space-time diagram
 
-## [deferred]
+## [startup]
 
 diagram-title = Space-time diagram
 diagram-rows = Events in chronological order
@@ -155,8 +155,6 @@ bookmark-remove = Remove “{ $name }”
 bookmark-none = No bookmarks yet.
 
 ## Undo labels. Each follows "Undone:" or "Redone:", so it starts in lowercase and has no full stop.
-
-## [startup]
 
 undo-hold = holding messages
 undo-flow = releasing messages

@@ -2,7 +2,6 @@
 
 ## Taking a seat
 
-seat-take = Играть за { $server }
 seat-bar = Ваши серверы
 seat-leave = Не играть за { $server }
 seat-score =

@@ -82,6 +82,7 @@ server-resume = Возобновить
 server-timeout = Таймаут
 server-heartbeat = Отправить heartbeat
 server-request = Отправить запрос
+seat-take = Играть за { $server }
 server-more = Ещё…
 server-snapshot = Сделать снапшот
 server-wipe = Стереть диск
@@ -285,5 +286,5 @@ number-seconds = { $seconds } с
 ## The second download
 
 deferred-coming = Загружается остальная часть страницы…
-deferred-missing = Часть страницы не загрузилась. Журналы, панели и уроки недоступны, а прогон не сохраняется. Проверьте соединение и блокировщик содержимого и попробуйте снова.
+deferred-missing = Часть страницы не загрузилась. Панели и уроки недоступны, а прогон не сохраняется. Проверьте соединение и блокировщик содержимого и попробуйте снова.
 deferred-again = Повторить попытку

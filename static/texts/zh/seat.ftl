@@ -2,7 +2,6 @@
 
 ## Taking a seat
 
-seat-take = 扮演 { $server }
 seat-bar = 你扮演的服务器
 seat-leave = 不再扮演 { $server }
 seat-score =

@@ -78,6 +78,7 @@ server-resume = 恢复服务器
 server-timeout = 触发超时
 server-heartbeat = 发送心跳
 server-request = 发送请求
+seat-take = 扮演 { $server }
 server-more = 更多…
 server-snapshot = 生成快照
 server-wipe = 清空磁盘
@@ -276,5 +277,5 @@ number-seconds = { $seconds } s
 ## The second download
 
 deferred-coming = 正在加载页面的其余部分…
-deferred-missing = 页面的一部分加载失败。日志、面板和课程不可用，运行记录也不会保存。请检查网络连接和内容拦截器后重试。
+deferred-missing = 页面的一部分加载失败。面板和课程不可用，运行记录也不会保存。请检查网络连接和内容拦截器后重试。
 deferred-again = 重试

@@ -23,7 +23,6 @@ use share::store::StoredLesson;
 
 pub use self::reading::Reading;
 pub(crate) use self::reading::{LessonPosition, Replay};
-pub use self::recognize::{STEP_RECOGNIZER, StepRecognizer};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;
 use crate::room::RoomStep;
@@ -82,8 +81,6 @@ pub enum Forward {
 pub struct Lessons {
     reading: Option<Rc<Reading>>,
     curriculum: Rc<Curriculum>,
-    /// Set together with the curriculum, once the lessons have loaded.
-    recognizer: Option<&'static StepRecognizer>,
     /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
     progress_to_resume: Option<Rc<StoredLesson>>,
     /// The Markdown of that lesson, if it is a custom one.
@@ -355,10 +352,7 @@ impl Lessons {
     pub(crate) fn recognize(&mut self, timeline: &Timeline, commands_start: Option<u64>) -> bool {
         // A page that is repeated for a missed question has no steps to recognize.
         let reading = self.open_reading().filter(|it| !it.is_replaying() && !it.is_repeated());
-        let progress = reading.and_then(|reading| {
-            let next = reading.progress_after_next_line(timeline.cluster());
-            next.or_else(|| self.recognizer?.recognize(reading, timeline, commands_start))
-        });
+        let progress = reading.and_then(|it| it.recognize(timeline, commands_start));
         let Some((progress, reading)) = progress.and_then(|it| Some((it, self.reading_mut()?)))
         else {
             return false;
@@ -368,20 +362,15 @@ impl Lessons {
         true
     }
 
-    pub(crate) fn install(
-        &mut self,
-        curriculum: Rc<Curriculum>,
-        recognizer: &'static StepRecognizer,
-        is_track: bool,
-    ) {
-        (self.curriculum, self.recognizer, self.is_track) =
-            (curriculum, Some(recognizer), is_track);
+    pub(crate) fn install(&mut self, curriculum: Rc<Curriculum>, is_track: bool) {
+        self.curriculum = curriculum;
+        self.is_track = is_track;
     }
 
     /// Copies the curriculum and the presenter flag from `other`. Neither depends on the run.
     pub(crate) fn copy_curriculum(&mut self, other: &Self) {
         self.curriculum.clone_from(&other.curriculum);
-        (self.recognizer, self.is_presented) = (other.recognizer, other.is_presented);
+        self.is_presented = other.is_presented;
         self.is_track = other.is_track;
     }
 

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use lesson::{Answers, Lesson, Page, Target};
+use lesson::{Answers, FROM_A_FILE, Lesson, Page, Target};
 use raft::{ServerId, ServerSet};
 use script::{
     ActionCounts, ActionLimits, Conditions, Instruction, MessageFilter, MessageOp, Runner,
@@ -30,6 +30,7 @@ pub struct Reading {
     /// The cursor from before the lesson was opened. It is lost on reload.
     origin: Option<Cursor>,
     pub(super) is_closed: bool,
+    file_name: Option<Rc<str>>,
 }
 
 /// A point in a lesson, and the state of the run at that point.
@@ -117,13 +118,38 @@ impl Reading {
         Self { origin, ..Self::from_checkpoints(lesson, Checkpoint::first(cursor), Vec::new()) }
     }
 
+    /// Returns whether the lesson was read from a file in this tab, as it is by its author.
+    #[must_use]
+    pub fn is_draft(&self) -> bool {
+        self.file_name.is_some()
+    }
+
+    pub(crate) fn set_file_name(&mut self, name: Rc<str>) {
+        self.file_name = Some(name);
+    }
+
+    /// Returns whether `lesson`, from the file `name`, is another version of this custom lesson.
+    pub(crate) fn is_edited_by(&self, lesson: &Lesson, name: &str) -> bool {
+        self.lesson.slug == FROM_A_FILE
+            && (self.file_name.as_deref() == Some(name) || self.lesson.title == lesson.title)
+    }
+
     pub(super) fn from_checkpoints(
         lesson: Rc<Lesson>,
         current: Checkpoint,
         trail: Vec<Checkpoint>,
     ) -> Self {
         let (trail, detour) = (Rc::new(trail), Detour::None);
-        Self { lesson, current, trail, replay: None, detour, origin: None, is_closed: false }
+        Self {
+            lesson,
+            current,
+            trail,
+            replay: None,
+            detour,
+            origin: None,
+            is_closed: false,
+            file_name: None,
+        }
     }
 
     /// Returns the lesson.

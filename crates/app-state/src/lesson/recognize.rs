@@ -8,37 +8,6 @@ use super::reading::{Reading, strip_you_prefix};
 use crate::history::Timeline;
 use crate::script_line::PageProgress;
 
-/// Recognizes steps that were done out of order. It wraps a function pointer so that the
-/// recognition code can be left out of the initial download and fetched later with the lessons.
-/// This works only if no code that runs before the first paint refers to [`STEP_RECOGNIZER`].
-#[derive(Debug)]
-pub struct StepRecognizer(fn(&Reading, &Timeline, Option<u64>) -> Option<PageProgress>);
-
-/// The only [`StepRecognizer`].
-pub static STEP_RECOGNIZER: StepRecognizer = StepRecognizer(|reading, timeline, commands_start| {
-    let at_goal = reading.progress_at_goal(timeline);
-    at_goal.or_else(|| reading.progress_after_commands(timeline, commands_start?))
-});
-
-impl StepRecognizer {
-    pub(super) fn recognize(
-        &self,
-        reading: &Reading,
-        timeline: &Timeline,
-        commands_start: Option<u64>,
-    ) -> Option<PageProgress> {
-        (self.0)(reading, timeline, commands_start)
-    }
-}
-
-impl PartialEq for StepRecognizer {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
-impl Eq for StepRecognizer {}
-
 /// The extent to which a user's command does the work of a script line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Coverage {
@@ -49,8 +18,20 @@ enum Coverage {
 }
 
 impl Reading {
+    /// Returns the progress that the user has made on the page, if any. `commands_start` is the
+    /// position where the user's commands began.
+    pub(super) fn recognize(
+        &self,
+        timeline: &Timeline,
+        commands_start: Option<u64>,
+    ) -> Option<PageProgress> {
+        self.progress_after_next_line(timeline.cluster())
+            .or_else(|| self.progress_at_goal(timeline))
+            .or_else(|| self.progress_after_commands(timeline, commands_start?))
+    }
+
     /// Returns the progress after the next line, if that line would produce exactly `cluster`.
-    pub(super) fn progress_after_next_line(&self, cluster: &Cluster) -> Option<PageProgress> {
+    fn progress_after_next_line(&self, cluster: &Cluster) -> Option<PageProgress> {
         let next =
             self.next_line().filter(|line| strip_you_prefix(&line.command).has_a_button())?;
         let mut runner = Runner::clone(&self.current.runner);

@@ -7,8 +7,6 @@
 use cluster::{Cluster, Envelope, Fate, Next};
 use raft::{Message, Micros, Server, ServerId};
 
-use crate::diagnostics::diagnostics;
-
 /// How long a message with average latency takes to arrive, in microseconds of real time.
 const FLIGHT_US: Micros = 1_100_000;
 
@@ -93,7 +91,7 @@ fn is_notable(cluster: &Cluster, envelope: &Envelope) -> bool {
 /// Returns the leader with the highest term, but only if it cannot reach a majority.
 fn isolated_leader(cluster: &Cluster) -> Option<ServerId> {
     let leader = cluster.leaders().next()?;
-    (!(diagnostics()?.reaches_majority)(cluster, leader)).then(|| leader.id())
+    (!diagnosis::reaches_majority(cluster, leader)).then(|| leader.id())
 }
 
 /// Returns whether a server is going to time out: its election timer is running, and no leader's

@@ -16,8 +16,12 @@ use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::script_line::{LineReplay, since_last_reset};
 use crate::seat::Prompt;
-use crate::state::{AppState, ScriptEvent};
+use crate::state::AppState;
 use crate::undo_label::UndoLabel;
+
+/// The maximum number of events that we run in one animation frame. Any others wait for the next
+/// frame.
+pub(super) const MAX_EVENTS_PER_FRAME: usize = 500;
 
 /// The result of an action handler. An error is shown to the user as a notice.
 pub(crate) type Outcome = Result<(), Notice>;
@@ -26,9 +30,11 @@ pub(super) fn resume_if(state: &mut AppState, resumes: bool) {
     state.playback.resume_if(resumes, state.timeline.cluster());
 }
 
-/// Lets the loaded script react to an event. Does nothing if no script has been loaded.
-pub(super) fn notify_script(state: &mut AppState, event: ScriptEvent) -> Outcome {
-    state.script_player.0.map_or(Ok(()), |handle| handle(state, event))
+/// Completes the replay of the script line that ends at the current position, if there is one, and reports
+/// the error that cut it short.
+pub(super) fn finish_line(state: &mut AppState) -> Outcome {
+    state.timeline.show_line_end();
+    state.timeline.swap_line_error(None).map_or(Ok(()), |error| Err(Notice::Script(error)))
 }
 
 /// Ends the animation without executing its step, and returns that step.
@@ -108,7 +114,7 @@ pub(super) fn replay_step(state: &mut AppState) -> Outcome {
     while state.position() < end {
         advance(state)?;
     }
-    notify_script(state, ScriptEvent::Replayed)
+    finish_line(state)
 }
 
 /// Animates the next recorded step, or replays it immediately if there is nothing to animate.

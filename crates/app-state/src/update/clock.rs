@@ -3,18 +3,14 @@
 use cluster::{Command, Mode, next_fault_at};
 use raft::Micros;
 
-use super::base::{Outcome, advance, execute, execute_undoable, notify_script, resume_if};
+use super::base::{MAX_EVENTS_PER_FRAME, Outcome, advance, execute, execute_undoable, resume_if};
 use super::step::{self, finish_animation};
-use super::{lesson, line, navigation, seat};
+use super::{lesson, line, navigation, script, seat};
 use crate::action::ClockAction;
 use crate::lesson::Reading;
 use crate::notice::{Notice, RunLimit};
-use crate::state::{AppState, ScriptEvent};
+use crate::state::AppState;
 use crate::ui::Panel;
-
-/// The maximum number of events that we run in one animation frame. Any others wait for the next
-/// frame.
-pub(super) const MAX_EVENTS_PER_FRAME: usize = 500;
 
 pub(super) fn handle(state: &mut AppState, action: ClockAction) -> Outcome {
     match action {
@@ -44,10 +40,8 @@ fn tick(state: &mut AppState, now: Micros) -> Outcome {
         line::tick_replay(state, now);
         return Ok(());
     }
-    if state.has_script_to_play() {
-        return notify_script(state, ScriptEvent::Tick(now));
-    }
-    catch_up(state, now).inspect_err(|_| state.playback.pause())
+    let run_until = if state.has_script_to_play() { script::tick } else { catch_up };
+    run_until(state, now).inspect_err(|_| state.playback.pause())
 }
 
 fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
@@ -88,7 +82,7 @@ fn play_pause(state: &mut AppState) -> Outcome {
         return navigation::forward(state);
     }
     if state.has_script_to_play() {
-        return notify_script(state, ScriptEvent::PlayPause);
+        return play_pause_script(state).inspect_err(|_| state.playback.pause());
     }
     seat::finish_prompt(state)?;
     finish_animation(state);
@@ -108,6 +102,25 @@ fn play_pause(state: &mut AppState) -> Outcome {
     }
     resume_if(state, should_play);
     Ok(())
+}
+
+fn play_pause_script(state: &mut AppState) -> Outcome {
+    if state.is_playing() {
+        finish_animation(state);
+        state.playback.pause();
+        return Ok(());
+    }
+    // A prompt or a verdict may have suspended a line, which has to finish first.
+    let had_prompt = state.playback.prompt().is_some();
+    seat::step(state)?;
+    if had_prompt || state.playback.prompt().is_some() {
+        return Ok(());
+    }
+    if let Some(reason) = state.timeline.stop_reason() {
+        return Err(Notice::Rejected(reason));
+    }
+    state.playback.play();
+    script::schedule(state)
 }
 
 fn toggle_hold(state: &mut AppState) -> Outcome {

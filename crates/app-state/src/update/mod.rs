@@ -2,8 +2,8 @@
 //!
 //! The functions here coordinate the parts of the state (the timeline, the clock, the lesson and so
 //! on) by calling each part's methods. The modules are layered, and each calls only those listed
-//! before it: `base`, `line`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
-//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs`, `ui` and `script`.
+//! before it: `base`, `line`, `script`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
+//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
 
 mod base;
 mod branches;
@@ -25,6 +25,5 @@ mod undo;
 pub(crate) use self::base::{cancel_prompt, prompt_before, reset, seek, step_recorded};
 pub(crate) use self::lesson::open_lesson;
 pub(crate) use self::line::set_seats;
-pub(crate) use self::runs::{open_saved, show_saved_moment};
-pub(crate) use self::script::install_player;
+pub(crate) use self::runs::show_saved_moment;
 pub(crate) use self::step::finish_animation;

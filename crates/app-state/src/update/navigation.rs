@@ -39,6 +39,15 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
             state.lessons.set_autoplays(page == 0 && state.playback.animates());
             return outcome;
         }
+        LessonAction::OpenFile(lesson, name) => {
+            let edited = state.lessons.reading().filter(|it| it.is_edited_by(&lesson, &name));
+            let page = edited.map_or(0, |it| it.page().min(lesson.pages.len() - 1));
+            let outcome = handle_lesson(state, LessonAction::Open(lesson, page));
+            if let Some(reading) = state.lessons.reading_mut() {
+                reading.set_file_name(name);
+            }
+            return outcome;
+        }
         LessonAction::ResumeAt(lesson, page) => {
             if state.lessons.take_progress_to_resume().is_some_and(|stored| !stored.shut) {
                 return open_lesson(state, &lesson, page);
@@ -46,12 +55,8 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
         }
         LessonAction::Translate(lesson) => state.lessons.translate(&lesson),
         LessonAction::Resume(found) => return lesson::resume_after_reload(state, found.as_ref()),
-        LessonAction::InstallCurriculum(curriculum, recognizer) => {
-            state.lessons.install(curriculum, recognizer, false)
-        }
-        LessonAction::InstallTrack(curriculum, recognizer) => {
-            state.lessons.install(curriculum, recognizer, true)
-        }
+        LessonAction::InstallCurriculum(curriculum) => state.lessons.install(curriculum, false),
+        LessonAction::InstallTrack(curriculum) => state.lessons.install(curriculum, true),
         LessonAction::Choose(choice) => state.lessons.choose_answer(choice),
         LessonAction::SetPresented(is_presented) => state.lessons.set_presented(is_presented),
         LessonAction::Forward => return forward(state),

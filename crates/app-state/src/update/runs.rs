@@ -3,10 +3,13 @@
 
 use share::{Saved, Shown};
 
-use super::base::{Outcome, cancel_animation, execute, reset, resume_if, seek, start_run};
+use super::base::{
+    Outcome, cancel_animation, execute, execute_all, reset, resume_if, seek, start_run,
+};
 use super::step::finish_animation;
 use super::undo::swap_state;
 use crate::action::RunAction;
+use crate::history::Program;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::state::AppState;
@@ -21,7 +24,18 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
             state.undo.record_move(cursor, UndoLabel::NewCluster);
         }
         RunAction::FromHere => start_from_here(state)?,
-        RunAction::Load(loader) => loader.0(state)?,
+        RunAction::PlayScript(program) => load(state, program)?,
+        RunAction::LoadScenario(program) => {
+            load(state, program)?;
+            leave_script(state);
+        }
+        RunAction::ContinueWithScript(position, program) => {
+            continue_with(state, position, program)?
+        }
+        RunAction::OpenShared(opened, attachments) => {
+            open_saved(state, &opened.saved)?;
+            state.attach_to_opened(&opened, &attachments)?;
+        }
         RunAction::LeaveScript => leave_script(state),
         RunAction::Open(saved) => open_saved(state, &saved)?,
         RunAction::Restore(other) => restore(state, &other)?,
@@ -30,7 +44,30 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
     Ok(())
 }
 
-pub(super) fn leave_script(state: &mut AppState) {
+/// Runs a script's setup and pauses.
+fn load(state: &mut AppState, mut program: Program) -> Outcome {
+    let setup = program.run_setup().map_err(Notice::Script)?;
+    let cursor = state.timeline.cursor();
+    execute_all(state, &setup)?;
+    state.timeline.record_line(0, program);
+    state.undo.record_move(cursor, UndoLabel::Script);
+    state.playback.pause();
+    Ok(())
+}
+
+fn continue_with(state: &mut AppState, position: u64, mut program: Program) -> Outcome {
+    finish_animation(state);
+    let cursor = state.timeline.cursor();
+    seek(state, position);
+    state.timeline.fork();
+    let setup = program.run_setup_on(state.cluster()).map_err(Notice::Script)?;
+    execute_all(state, &setup)?;
+    state.timeline.record_line(state.position(), program);
+    state.undo.record_move(cursor, UndoLabel::Script);
+    Ok(())
+}
+
+fn leave_script(state: &mut AppState) {
     // A script line runs only when its animation ends. Cancel the animation, so that the line does
     // not run after the script has been closed.
     if state
@@ -64,7 +101,7 @@ fn start_from_here(state: &mut AppState) -> Outcome {
 }
 
 /// Opens a run from a link or a file at the position where it was saved.
-pub(crate) fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
+fn open_saved(state: &mut AppState, saved: &Saved) -> Outcome {
     let cursor = state.timeline.cursor();
     state.timeline.open(saved).map_err(Notice::Run)?;
     reset(state, saved.run.settings)?;

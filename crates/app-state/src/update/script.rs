@@ -1,111 +1,25 @@
-//! Loads scripts, steps through them and plays them.
+//! Steps through a loaded script and plays it.
 //!
 //! Play records a line in full, exactly as Step does, then returns to the line's start and replays
 //! the recording. Playing and stepping therefore produce the same run, and a script that is paused
 //! in the middle of a line needs no state besides the history. Commands that take no virtual time
 //! are separated by a *beat*: an animation whose length depends on the speed.
-//!
-//! The other handlers reach this module only through [`ScriptPlayer`], which keeps it out of the
-//! page's initial download.
 
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, EnvelopeId, Mode};
 use raft::Micros;
 
-use super::base::{Outcome, execute, execute_all, next_held_message, seek};
-use super::clock::MAX_EVENTS_PER_FRAME;
-use super::runs::leave_script;
-use super::step::finish_animation;
-use super::{line, seat};
-use crate::action::{Action, RunAction, UiAction};
-use crate::history::{Program, time_of};
+use super::base::{MAX_EVENTS_PER_FRAME, Outcome, execute, finish_line, next_held_message};
+use super::line;
+use crate::history::time_of;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::script_line::{LineReplay, LineSource, takes_time};
-use crate::state::{AppState, ScriptEvent, ScriptPlayer};
-use crate::undo_label::UndoLabel;
-
-impl Action {
-    /// Returns the action that starts a new run from a script, or an action that reports the
-    /// script's syntax error.
-    #[must_use]
-    pub fn play_script(text: &str) -> Self {
-        with_program(text, load)
-    }
-
-    /// Returns the action that runs only the setup lines of a script, or an action that reports the
-    /// script's syntax error.
-    #[must_use]
-    pub fn load_scenario(text: &str) -> Self {
-        with_program(text, |state, program| load(state, program).map(|()| leave_script(state)))
-    }
-
-    /// Returns the action that continues from `position` with a script, or an action that reports
-    /// the script's syntax error.
-    #[must_use]
-    pub fn continue_with_script(position: u64, text: &str) -> Self {
-        with_program(text, move |state, program| continue_with(state, position, program))
-    }
-}
-
-fn with_program(text: &str, start: impl Fn(&mut AppState, Program) -> Outcome + 'static) -> Action {
-    match Program::new(text) {
-        Ok(program) => RunAction::load(move |state| {
-            install_player(state);
-            start(state, program.clone())
-        })
-        .into(),
-        Err(error) => UiAction::Notify(Notice::Script(error)).into(),
-    }
-}
-
-/// Lets the other handlers run scripts. Call this before adding a script to the timeline.
-pub(crate) fn install_player(state: &mut AppState) {
-    state.script_player = ScriptPlayer(Some(|state, event| {
-        handle(state, event).inspect_err(|_| state.playback.pause())
-    }));
-}
-
-fn handle(state: &mut AppState, event: ScriptEvent) -> Outcome {
-    match event {
-        ScriptEvent::Step => step(state),
-        ScriptEvent::Replayed => finish_line(state),
-        ScriptEvent::WentBack => {
-            return_to_line_start(state);
-            Ok(())
-        }
-        ScriptEvent::PlayPause => play_pause(state),
-        ScriptEvent::Tick(now) => tick(state, now),
-        ScriptEvent::Beat => end_beat(state),
-    }
-}
-
-/// Runs a script's setup and pauses.
-fn load(state: &mut AppState, mut program: Program) -> Outcome {
-    let setup = program.run_setup().map_err(Notice::Script)?;
-    let cursor = state.timeline.cursor();
-    execute_all(state, &setup)?;
-    state.timeline.record_line(0, program);
-    state.undo.record_move(cursor, UndoLabel::Script);
-    state.playback.pause();
-    Ok(())
-}
-
-fn continue_with(state: &mut AppState, position: u64, mut program: Program) -> Outcome {
-    finish_animation(state);
-    let cursor = state.timeline.cursor();
-    seek(state, position);
-    state.timeline.fork();
-    let setup = program.run_setup_on(state.cluster()).map_err(Notice::Script)?;
-    execute_all(state, &setup)?;
-    state.timeline.record_line(state.position(), program);
-    state.undo.record_move(cursor, UndoLabel::Script);
-    Ok(())
-}
+use crate::state::AppState;
 
 /// Runs the next line, or replays the next moment of a line that playback has left unfinished.
-fn step(state: &mut AppState) -> Outcome {
+pub(super) fn step(state: &mut AppState) -> Outcome {
     let timeline = &state.timeline;
     let is_unfinished = timeline.is_within_line() && !timeline.is_between_lines();
     let outcome = match timeline.scripted_next().filter(|_| is_unfinished) {
@@ -119,7 +33,7 @@ fn step(state: &mut AppState) -> Outcome {
 
 /// Completes going back by a line. If the line issued commands, the history forks, so that the line
 /// runs again instead of being replayed.
-fn return_to_line_start(state: &mut AppState) {
+pub(super) fn return_to_line_start(state: &mut AppState) {
     let branch = state.history().branch();
     if (state.position()..state.timeline.step_target()).any(|position| branch.is_command(position))
     {
@@ -140,34 +54,8 @@ fn next_line(state: &mut AppState) -> Option<LineReplay> {
     Some(LineReplay::new(played, state.timeline.cursor(), source))
 }
 
-/// Completes the replay of the line that ends at the current position, if there is one, and reports
-/// the error that cut it short.
-fn finish_line(state: &mut AppState) -> Outcome {
-    state.timeline.show_line_end();
-    state.timeline.swap_line_error(None).map_or(Ok(()), |error| Err(Notice::Script(error)))
-}
-
-fn play_pause(state: &mut AppState) -> Outcome {
-    if state.is_playing() {
-        finish_animation(state);
-        state.playback.pause();
-        return Ok(());
-    }
-    // A prompt or a verdict may have suspended a line, which has to finish first.
-    let had_prompt = state.playback.prompt().is_some();
-    seat::step(state)?;
-    if had_prompt || state.playback.prompt().is_some() {
-        return Ok(());
-    }
-    if let Some(reason) = state.timeline.stop_reason() {
-        return Err(Notice::Rejected(reason));
-    }
-    state.playback.play();
-    schedule(state)
-}
-
 /// Advances the clock to `now`, or until the script needs a beat or stops.
-fn tick(state: &mut AppState, now: Micros) -> Outcome {
+pub(super) fn tick(state: &mut AppState, now: Micros) -> Outcome {
     for _ in 0..MAX_EVENTS_PER_FRAME {
         schedule(state)?;
         if !state.playback.accepts_ticks() {
@@ -185,7 +73,7 @@ fn tick(state: &mut AppState, now: Micros) -> Outcome {
 }
 
 /// Does what the beat was waiting for: the next recorded moment, or the start of the next line.
-fn end_beat(state: &mut AppState) -> Outcome {
+pub(super) fn end_beat(state: &mut AppState) -> Outcome {
     if !state.playback.resumes() {
         return Ok(());
     }
@@ -207,7 +95,7 @@ fn end_beat(state: &mut AppState) -> Outcome {
 
 /// Decides how a playing script continues. Afterward, either the clock runs toward a recorded
 /// moment or the end of a line, or a beat has started, or playback is paused.
-fn schedule(state: &mut AppState) -> Outcome {
+pub(super) fn schedule(state: &mut AppState) -> Outcome {
     while state.playback.accepts_ticks() {
         if state.timeline.line_idles_until().is_some() {
             state.timeline.set_mode(Mode::Flow);

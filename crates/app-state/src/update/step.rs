@@ -5,12 +5,12 @@ use cluster::{Command, EnvelopeId};
 use raft::Micros;
 
 use super::base::{
-    Outcome, animate, cancel_animation, execute, execute_undoable, notify_script, prompt_before,
-    replay_step, without_animation,
+    Outcome, animate, cancel_animation, execute, execute_undoable, prompt_before, replay_step,
+    without_animation,
 };
-use super::{lesson_steps, line};
+use super::{lesson_steps, line, script};
 use crate::playback::PendingStep;
-use crate::state::{AppState, ScriptEvent};
+use crate::state::AppState;
 
 /// Animates a step, or executes it immediately if there is nothing to animate.
 pub(super) fn start(
@@ -27,8 +27,8 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
         PendingStep::Command(command) if prompt_before(state, command, false) => Ok(()),
         PendingStep::Command(Command::Step) => execute(state, &Command::Step),
         PendingStep::Command(command) => execute_undoable(state, command),
-        PendingStep::Line => notify_script(state, ScriptEvent::Step),
-        PendingStep::Beat => notify_script(state, ScriptEvent::Beat),
+        PendingStep::Line => script::step(state),
+        PendingStep::Beat => script::end_beat(state).inspect_err(|_| state.playback.pause()),
         PendingStep::Recorded => replay_step(state),
         // The delivery has just been animated, so don't animate it again.
         PendingStep::Lesson => without_animation(state, lesson_steps::play_next),

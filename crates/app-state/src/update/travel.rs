@@ -5,14 +5,12 @@ use std::rc::Rc;
 use cluster::{Command, Refusal};
 use raft::{BreakableRule, Micros};
 
-use super::base::{
-    Outcome, execute, next_held_message, notify_script, seek, seek_in_branch, step_recorded,
-};
-use super::{seat, step};
+use super::base::{Outcome, execute, next_held_message, seek, seek_in_branch, step_recorded};
+use super::{script, seat, step};
 use crate::history::toggle_command;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
-use crate::state::{AppState, ScriptEvent};
+use crate::state::AppState;
 use crate::undo_label::UndoLabel;
 
 /// Pauses and takes one step. If playback was already paused and a deliverable message is selected,
@@ -53,7 +51,10 @@ pub(super) fn step_back(state: &mut AppState) -> Outcome {
     let target = line_start.or(state.position().checked_sub(1)).ok_or(Notice::NothingBefore)?;
     while state.position() > target && state.timeline.step_back() {}
     state.ui.select_message(None);
-    line_start.map_or(Ok(()), |_| notify_script(state, ScriptEvent::WentBack))
+    if line_start.is_some() {
+        script::return_to_line_start(state);
+    }
+    Ok(())
 }
 
 pub(super) fn seek_time(state: &mut AppState, time: Micros) {

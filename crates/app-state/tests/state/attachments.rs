@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, LessonAction, Notice, Preset, Reading,
-    STEP_RECOGNIZER, TravelAction,
+    TravelAction,
 };
 use cluster::{Cluster, Command};
 use lesson::{FROM_A_FILE, Lesson};
@@ -35,7 +35,7 @@ fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
 /// Does what the page does once it has loaded: it installs the curriculum and resumes the lesson.
 fn resumed(state: AppState) -> AppState {
     let lesson = state.lessons().source_to_resume().map(|source| parsed(source));
-    let state = state.after(LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER));
+    let state = state.after(LessonAction::InstallCurriculum(Rc::default()));
     state.after(LessonAction::Resume(lesson))
 }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use app_state::sync::{Activity, Effect, Now, Session, SessionEvent};
-use app_state::{Action, AppState, ClockAction, LessonAction, Panel, STEP_RECOGNIZER};
+use app_state::{Action, AppState, ClockAction, LessonAction, Panel};
 use cluster::Settings;
 use lesson::{Catalog, Curriculum, FROM_A_FILE, Lesson, Track};
 use role_play::Move;
@@ -134,10 +134,7 @@ impl Class {
         let catalog = CATALOG.with(Rc::clone);
         let plan = self.track.map(|track| track.plan(&catalog)).unwrap_or_default();
         let tab = &mut self.tabs[nth];
-        tab.apply(LessonAction::InstallTrack(
-            Curriculum { catalog, plan }.into(),
-            &STEP_RECOGNIZER,
-        ));
+        tab.apply(LessonAction::InstallTrack(Curriculum { catalog, plan }.into()));
         if let Some(slug) = tab.state.lessons().lesson_to_resume().cloned() {
             tab.apply(LessonAction::Resume(Some(lesson(&slug))));
         }

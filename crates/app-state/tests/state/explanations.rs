@@ -5,8 +5,8 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Reading, STEP_RECOGNIZER,
-    SeatAction, TravelAction,
+    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Reading, SeatAction,
+    TravelAction,
 };
 use cluster::Command;
 use lesson::{Curriculum, Lesson, Track};
@@ -146,8 +146,7 @@ fn a_verdict_stays_until_the_user_dismisses_it() {
 fn every_lesson_ends_in_free_play_that_leads_to_the_next_lesson() {
     let curriculum = Rc::new(Curriculum { catalog: catalog("en"), ..Curriculum::default() });
     for lesson in lessons().into_iter().filter(|lesson| !lesson.is_story) {
-        let state = lesson_state()
-            .after(LessonAction::InstallCurriculum(curriculum.clone(), &STEP_RECOGNIZER));
+        let state = lesson_state().after(LessonAction::InstallCurriculum(curriculum.clone()));
         let end = state.after(LessonAction::Open(lesson.clone(), usize::MAX));
         let expected =
             curriculum.after(&lesson.slug).cloned().map_or(Forward::End, Forward::NextLesson);
@@ -168,8 +167,7 @@ fn on_track(track: Track) -> AppState {
     let catalog = catalog("en");
     let curriculum = Curriculum { plan: track.plan(&catalog), catalog };
     let first = curriculum.first_planned().expect("the track has lessons").clone();
-    let state =
-        lesson_state().after(LessonAction::InstallTrack(curriculum.into(), &STEP_RECOGNIZER));
+    let state = lesson_state().after(LessonAction::InstallTrack(curriculum.into()));
     state.after(LessonAction::Open(first, 0))
 }
 

@@ -4,8 +4,7 @@
 use std::rc::Rc;
 
 use app_state::{
-    AppState, ClockAction, ClusterAction, Forward, LessonAction, RECENT_MOMENTS, STEP_RECOGNIZER,
-    TravelAction,
+    AppState, ClockAction, ClusterAction, Forward, LessonAction, RECENT_MOMENTS, TravelAction,
 };
 use cluster::{Command, Settings};
 use raft::ServerId;
@@ -20,7 +19,7 @@ fn lesson_state() -> AppState {
 fn open(text: &str) -> AppState {
     let lesson = Rc::new(lesson::read("t", text).expect("the lesson is valid"));
     let state = AppState::new(Settings::default()).expect("the settings are valid");
-    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    let install = LessonAction::InstallCurriculum(Rc::default());
     state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson, 0))
 }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Panel, RunAction,
-    STEP_RECOGNIZER, SeatAction, TravelAction, UiAction,
+    SeatAction, TravelAction, UiAction,
 };
 use cluster::{Command, Event, Settings};
 use lesson::Lesson;
@@ -54,7 +54,7 @@ expect not S1 leader
 
 pub(super) fn lesson_state() -> AppState {
     let state = AppState::new(Settings::default()).expect("the settings are valid");
-    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    let install = LessonAction::InstallCurriculum(Rc::default());
     state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson(), 0))
 }
 

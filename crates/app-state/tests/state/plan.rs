@@ -42,7 +42,7 @@ pub(super) fn following(catalog: &Rc<Catalog>, plan: &str) -> AppState {
     let curriculum = Curriculum { catalog: catalog.clone(), plan };
     state
         .after(ClockAction::Animate(false))
-        .after(LessonAction::InstallCurriculum(curriculum.into(), &app_state::STEP_RECOGNIZER))
+        .after(LessonAction::InstallCurriculum(curriculum.into()))
 }
 
 /// The progress in a lesson, the position in the run, and the cluster.

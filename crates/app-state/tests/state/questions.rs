@@ -4,8 +4,7 @@
 use std::rc::Rc;
 
 use app_state::{
-    AppState, ClockAction, ClusterAction, Forward, LessonAction, STEP_RECOGNIZER, SeatAction,
-    TravelAction,
+    AppState, ClockAction, ClusterAction, Forward, LessonAction, SeatAction, TravelAction,
 };
 use cluster::{Cluster, Settings};
 use lesson::{Curriculum, Lesson};
@@ -18,7 +17,7 @@ fn lesson() -> Rc<Lesson> {
 
 fn lesson_state() -> AppState {
     let state = AppState::new(Settings::default()).expect("the settings are valid");
-    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    let install = LessonAction::InstallCurriculum(Rc::default());
     state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson(), 0))
 }
 
@@ -151,7 +150,7 @@ fn back_into_the_previous_lesson_repeats_no_questions() {
     let next = Rc::new(Lesson { slug: "u".into(), order: 2, ..Lesson::clone(&lesson()) });
     let catalog = lesson::Catalog::new([Lesson::clone(&lesson()), Lesson::clone(&next)]);
     let curriculum = Curriculum { catalog: catalog.into(), plan: lesson::Plan::default() };
-    let install = LessonAction::InstallCurriculum(curriculum.into(), &STEP_RECOGNIZER);
+    let install = LessonAction::InstallCurriculum(curriculum.into());
     let opened = lesson_state().after(install).after(LessonAction::Open(next.clone(), 0));
     let back = opened.after(LessonAction::Backward);
     assert_eq!((visible_state(&back).0, back.forward()), (2, Some(Forward::NextLesson(next))));
@@ -165,7 +164,7 @@ fn a_reload_during_a_repeated_question_keeps_the_lesson_open() {
         state = forward(&state);
     }
     let (restored, skipped) = AppState::restored(&state.stored()).expect("the run can be replayed");
-    let install = LessonAction::InstallCurriculum(Rc::default(), &STEP_RECOGNIZER);
+    let install = LessonAction::InstallCurriculum(Rc::default());
     let restored = restored.after(install).after(LessonAction::Resume(Some(lesson())));
     assert_eq!((skipped, restored.has_diverged()), (0, false));
     assert_eq!(restored.forward(), Some(Forward::Repeat));

@@ -138,8 +138,7 @@ pub fn unpack(packed: &str) -> Result<Vec<Lesson>, PackError> {
     unpack_course(packed, Statement::new).map(|course| course.lessons)
 }
 
-/// Unpacks lessons for display only: their scripts do nothing when run. Use this in a binary that
-/// does not include the simulator.
+/// Unpacks lessons for display only: their scripts return an error when run.
 ///
 /// # Errors
 ///

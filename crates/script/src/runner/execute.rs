@@ -128,7 +128,7 @@ impl Runner {
     /// Fails if the line cannot be executed or an expectation does not hold. The events before the
     /// failure are still appended.
     pub fn run_line(&mut self, line: &Statement, events: &mut Vec<Event>) -> Result<(), Error> {
-        let result = (line.interpreter.run)(self, &line.command, events);
+        let result = line.check_runnable().and_then(|()| self.run(&line.command, events));
         result.map_err(|sentence| Error { line: line.number, sentence })
     }
 

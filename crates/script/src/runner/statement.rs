@@ -1,8 +1,8 @@
 //! Parsed scripts: instructions with their line numbers.
 
+#[cfg(feature = "english")]
 use std::fmt;
 
-use cluster::Event;
 use text::key;
 
 use crate::language::instruction::Instruction;
@@ -17,38 +17,19 @@ pub struct Script {
 }
 
 /// An instruction with its line number.
-///
-/// A statement holds pointers to the functions that execute it, so the interpreter is linked only
-/// into binaries that create statements. This keeps the interpreter out of the code that the web
-/// page downloads first, because that code only passes statements around.
-#[derive(Clone, PartialEq, Eq, Debug)]
+// Cycle of 2 files: a runner executes statements, and a statement can check a runner.
+#[derive(Clone, Eq, Debug)]
 pub struct Statement {
     /// The line number, starting at 1.
     pub number: usize,
     /// The instruction on the line.
     pub command: Instruction,
-    pub(crate) interpreter: Interpreter,
+    is_runnable: bool,
 }
 
-/// Pointers to the two [`Runner`] methods that a statement needs.
-// Cycle of 2 files: a runner executes statements, and a statement points to the runner's methods.
-#[derive(Clone, Copy)]
-pub(crate) struct Interpreter {
-    pub(crate) run: fn(&mut Runner, &Instruction, &mut Vec<Event>) -> Result<(), Sentence>,
-    pub(crate) check_reachable: fn(&Runner) -> Result<(), Sentence>,
-}
-
-impl PartialEq for Interpreter {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
-impl Eq for Interpreter {}
-
-impl fmt::Debug for Interpreter {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Interpreter")
+impl PartialEq for Statement {
+    fn eq(&self, other: &Self) -> bool {
+        self.number == other.number && self.command == other.command
     }
 }
 
@@ -56,20 +37,18 @@ impl Statement {
     /// Creates a statement for line `number`.
     #[must_use]
     pub fn new(number: usize, command: Instruction) -> Self {
-        let interpreter =
-            Interpreter { run: Runner::run, check_reachable: Runner::check_reachable };
-        Self { number, command, interpreter }
+        Self { number, command, is_runnable: true }
     }
 
-    /// Creates a statement that can be inspected but returns an error when it is run. Unlike
-    /// [`Self::new`], this does not link in the interpreter.
+    /// Creates a statement that can be inspected but returns an error when it is run. It equals the
+    /// statement that [`Self::new`] creates.
     #[must_use]
     pub fn for_display(number: usize, command: Instruction) -> Self {
-        fn reject() -> Result<(), Sentence> {
-            Err(Sentence::of(key!("error-display-only")))
-        }
-        let interpreter = Interpreter { run: |_, _, _| reject(), check_reachable: |_| reject() };
-        Self { number, command, interpreter }
+        Self { number, command, is_runnable: false }
+    }
+
+    pub(crate) fn check_runnable(&self) -> Result<(), Sentence> {
+        if self.is_runnable { Ok(()) } else { Err(Sentence::of(key!("error-display-only"))) }
     }
 
     /// Checks that Raft can reach the state given by the `boot` lines so far. See
@@ -78,7 +57,7 @@ impl Statement {
     /// # Errors
     /// Fails if that state is unreachable. The error names the Raft invariant that it violates.
     pub fn check_reachable(&self, runner: &Runner) -> Result<(), Error> {
-        let result = (self.interpreter.check_reachable)(runner);
+        let result = self.check_runnable().and_then(|()| runner.check_reachable());
         result.map_err(|sentence| Error { line: self.number, sentence })
     }
 }

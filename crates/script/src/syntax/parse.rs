@@ -21,8 +21,7 @@ pub fn parse(text: &str) -> Result<Script, Error> {
     lines(text).collect::<Result<_, _>>().map(|lines| Script { lines })
 }
 
-/// Checks the syntax of a script. Unlike [`parse`], it does not link the interpreter into the
-/// binary.
+/// Checks the syntax of a script.
 ///
 /// # Errors
 /// Returns the error for the first line that does not parse.

@@ -50,18 +50,19 @@ fn the_first_paint_uses_no_deferred_text() {
     let parts = [
         "clipboard",
         "image",
-        "legend",
         "link_address",
-        "menu",
-        "overlay",
         "presenter",
         "projector",
         "render_tests",
         "script_bar",
+        "task",
     ];
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../src");
-    let dirs = ["app", "app/deferred", "stage", "status", "ui"].map(|dir| source.join(dir));
-    let files = dirs.iter().flat_map(|dir| fs::read_dir(dir).expect("the folder exists"));
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let page = "app app/deferred inspector logs narration stage status timeline ui".split(' ');
+    let explain = "context errors inspection labels narration protocol".split(' ');
+    let dirs = (page.map(|dir| root.join("src").join(dir)))
+        .chain(explain.map(|dir| root.join("crates/explain/src").join(dir)));
+    let files = dirs.flat_map(|dir| fs::read_dir(dir).expect("the folder exists"));
     let mut checked = 0;
     for file in files.map(|file| file.expect("the entry is readable").path()) {
         if file.is_dir() || parts.iter().any(|part| file.file_stem() == Some(part.as_ref())) {
