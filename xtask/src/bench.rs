@@ -247,7 +247,7 @@ fn native_bench(toolbox: &Toolbox, package: &str, name: &str) -> Command {
 /// Builds the core benchmark for WebAssembly and returns the Node.js command that runs it.
 fn wasm_bench(toolbox: &Toolbox, profile: &str) -> Result<Command> {
     let module = build_wasm(toolbox, profile)?;
-    let dir = project::target_dir().join("wasm-bench").join(profile);
+    let dir = project::target_dir()?.join("wasm-bench").join(profile);
     let mut bindgen = toolbox.command("wasm-bindgen");
     bindgen.args(["--target", "nodejs", "--out-name", "core", "--out-dir"]).arg(&dir).arg(module);
     shell::run(&mut bindgen)?;

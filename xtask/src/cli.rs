@@ -38,10 +38,10 @@ pub fn search(arguments: Parser) -> Result<()> {
 pub fn start_room_host(port: u16) -> Result<Child> {
     shell::run(shell::cargo().args(["build", "--quiet", "--package", PACKAGE]))?;
     let program = format!("debug/raft-workshop{EXE_SUFFIX}");
-    let mut command = Command::new(project::target_dir().join(program));
+    let mut command = Command::new(project::target_dir()?.join(program));
     command.args(["serve", "--port", &port.to_string(), "--rooms"]);
     // Discard the host's output. It would print its own URL, but users go through Trunk's proxy.
-    command.arg(project::target_dir().join("serve.rooms")).stdout(Stdio::null());
+    command.arg(project::target_dir()?.join("serve.rooms")).stdout(Stdio::null());
     command.spawn().context("cannot start `raft-workshop serve`")
 }
 

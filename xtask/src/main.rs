@@ -77,13 +77,13 @@ const COMMANDS: &[XtaskCommand] = &[
         name: "lessons",
         arguments: "",
         about: "Pack the lessons into one file per language (a Trunk build hook)",
-        run: hooks::lessons::run,
+        run: |arguments| hooks::pack::run("lessons", arguments),
     },
     XtaskCommand {
         name: "texts",
         arguments: "",
         about: "Compile the text catalog into lookup tables (a Trunk build hook)",
-        run: hooks::texts::run,
+        run: |arguments| hooks::pack::run("texts", arguments),
     },
     XtaskCommand {
         name: "split",

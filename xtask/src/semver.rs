@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "fdd0fb05";
+const LAST_RELEASE: &str = "c6f2464c";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [

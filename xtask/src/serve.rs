@@ -6,7 +6,7 @@
 use std::{
     ffi::OsStr,
     net::{Ipv4Addr, TcpListener, TcpStream},
-    path::PathBuf,
+    path::Path,
     process::Child,
     thread,
     time::Duration,
@@ -43,12 +43,14 @@ pub fn run(arguments: lexopt::Parser) -> Result<()> {
 
     say!("Building the page. The first build takes a few minutes.");
     let room_host_port = free_port()?;
-    let mut server = start(&toolbox, &options, room_host_port)?;
+    // This is not `dist/`, so that a debug build does not overwrite the release.
+    let page = project::target_dir()?.join("serve");
+    let mut server = start(&toolbox, &options, &page, room_host_port)?;
     let mut room_host = None;
     if wait_until_listening(&mut server, options.port) {
         // Print the page's URL before building the room host. The host takes minutes to compile,
         // and the page does not need it until someone opens a room.
-        announce(&options);
+        announce(&options, &page);
         say!("Building the room host. Everything but rooms already works.");
         room_host = cli::start_room_host(room_host_port)
             .inspect(|_| say!("Rooms are ready."))
@@ -118,17 +120,11 @@ fn free_port() -> Result<u16> {
     Ok(free.context("cannot find a free port for the room host")?.port())
 }
 
-/// Returns the development server's output directory. It is separate from `dist/`, so that a debug
-/// build does not overwrite the release.
-fn serve_dir() -> PathBuf {
-    project::target_dir().join("serve")
-}
-
 /// Starts Trunk, which builds and serves the page and rebuilds it when a source file changes.
-fn start(toolbox: &Toolbox, options: &Options, room_host_port: u16) -> Result<Child> {
+fn start(toolbox: &Toolbox, options: &Options, page: &Path, room_host_port: u16) -> Result<Child> {
     let mut command = trunk::command(toolbox, "serve");
     command.args(["--address", "127.0.0.1", "--port", &options.port.to_string(), "--dist"]);
-    command.arg(serve_dir());
+    command.arg(page);
     command.args([
         "--proxy-ws",
         "--proxy-backend",
@@ -150,9 +146,9 @@ fn wait_until_listening(server: &mut Child, port: u16) -> bool {
 }
 
 /// Prints the page's URL, and opens it in a browser if the build succeeded and `open` is set.
-fn announce(options: &Options) {
+fn announce(options: &Options, page: &Path) {
     let address = format!("http://127.0.0.1:{}/", options.port);
-    if !serve_dir().join("index.html").is_file() {
+    if !page.join("index.html").is_file() {
         say!("\nThe page will be at {address} once the errors above are fixed.");
         return;
     }

@@ -65,7 +65,7 @@ pub fn set_environment(command: &mut Command, server: &StaticServer, driver: &Dr
 /// # Errors
 /// Fails if the file cannot be written.
 pub fn write_capabilities() -> Result<PathBuf> {
-    let dir = project::target_dir();
+    let dir = project::target_dir()?;
     let path = dir.join("webdriver.json");
     fs::create_dir_all(&dir)
         .and_then(|()| fs::write(&path, capabilities(&chromium_flags())))

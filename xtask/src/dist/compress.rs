@@ -6,13 +6,10 @@ use std::{fs, io::Write, path::Path};
 use anyhow::{Context, Result};
 use flate2::{Compression, write::GzEncoder};
 
+use crate::shell;
+
 /// The extensions of formats that are already compressed.
 const COMPRESSED_EXTENSIONS: [&str; 4] = ["woff2", "png", "br", "gz"];
-
-/// Brotli's highest quality setting.
-const BROTLI_QUALITY: i32 = 11;
-/// The base-2 logarithm of the largest Brotli window that all browsers support.
-const BROTLI_WINDOW: i32 = 24;
 
 /// Writes a `.br` and a `.gz` copy next to each file, but only if the copy is smaller than the
 /// original.
@@ -20,6 +17,8 @@ const BROTLI_WINDOW: i32 = 24;
 /// # Errors
 /// Fails if a file cannot be read or written.
 pub fn add_compressed_copies(dir: &Path, files: &[String]) -> Result<()> {
+    let mut brotli = shell::cargo();
+    brotli.args(["run", "--package", "compress", "--quiet", "--"]);
     for name in files {
         let path = dir.join(name);
         if path.extension().is_some_and(|extension| {
@@ -28,26 +27,14 @@ pub fn add_compressed_copies(dir: &Path, files: &[String]) -> Result<()> {
             continue;
         }
         let bytes = fs::read(&path).with_context(|| path.display().to_string())?;
-        for (suffix, compressed) in [("br", brotli(&bytes)?), ("gz", gzip(&bytes)?)] {
-            if compressed.len() < bytes.len() {
-                let path = dir.join(format!("{name}.{suffix}"));
-                fs::write(&path, compressed).with_context(|| path.display().to_string())?;
-            }
+        let compressed = gzip(&bytes)?;
+        if compressed.len() < bytes.len() {
+            let copy = path.with_added_extension("gz");
+            fs::write(&copy, compressed).with_context(|| copy.display().to_string())?;
         }
+        brotli.arg(path);
     }
-    Ok(())
-}
-
-fn brotli(bytes: &[u8]) -> Result<Vec<u8>> {
-    let params = brotli::enc::BrotliEncoderParams {
-        quality: BROTLI_QUALITY,
-        lgwin: BROTLI_WINDOW,
-        size_hint: bytes.len(),
-        ..Default::default()
-    };
-    let mut compressed = Vec::new();
-    brotli::BrotliCompress(&mut &*bytes, &mut compressed, &params)?;
-    Ok(compressed)
+    shell::run(&mut brotli)
 }
 
 /// Compresses the bytes with gzip at the highest level.
@@ -73,10 +60,6 @@ mod tests {
         let gz = gzip(text.as_bytes()).expect("writing to memory succeeds");
         flate2::read::GzDecoder::new(&*gz).read_to_string(&mut read).expect("valid gzip");
         assert_eq!(read, text);
-        read.clear();
-        let br = brotli(text.as_bytes()).expect("writing to memory succeeds");
-        brotli::Decompressor::new(&*br, 4096).read_to_string(&mut read).expect("valid Brotli");
-        assert_eq!(read, text);
-        assert!(br.len() < gz.len() && gz.len() < text.len());
+        assert!(gz.len() < text.len());
     }
 }

@@ -1,5 +1,4 @@
-//! The commands that Trunk runs after each build of the page. `Trunk.toml` registers them.
+//! The commands that Trunk runs for each build of the page. `Trunk.toml` registers them.
 
-pub mod lessons;
+pub mod pack;
 pub mod split;
-pub mod texts;

@@ -59,8 +59,8 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let name = module_name(&page)?;
     // The path is `PROFILE/BINARY.wasm`. The Cargo profile and the binary are both called `page`.
     // The profile is selected in `index.html`.
-    let module = project::target_dir().join(tools::WASM_TARGET).join("page/page.wasm");
-    let split_dir = project::target_dir().join("split");
+    let module = project::target_dir()?.join(tools::WASM_TARGET).join("page/page.wasm");
+    let split_dir = project::target_dir()?.join("split");
 
     let mut split = toolbox.command("wasm-split-cli");
     shell::run(split.arg(module).arg(&split_dir).args(["--out-name", "page"]))?;

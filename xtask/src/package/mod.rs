@@ -32,7 +32,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
     let mut build = shell::cargo();
     build.args(["build", "--release", "--locked", "--package", "raft-workshop-cli"]);
     shell::run(build.env_remove(NO_PAGE_VARIABLE))?;
-    package("release", project::target_dir().join("release-files"))
+    package("release", project::target_dir()?.join("release-files"))
 }
 
 /// Packages the debug binary and `dist/`, and checks the result. The binary and the page must
@@ -41,12 +41,12 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
 /// # Errors
 /// Fails if packaging or a check fails.
 pub fn smoke_test() -> Result<()> {
-    package("debug", project::target_dir().join("tmp/release-files"))
+    package("debug", project::target_dir()?.join("tmp/release-files"))
 }
 
 /// Packages the binary that was built with this Cargo profile, and checks the result.
 fn package(profile: &str, dir: PathBuf) -> Result<()> {
-    let binary = project::target_dir().join(profile).join(format!("{PROGRAM}{EXE_SUFFIX}"));
+    let binary = project::target_dir()?.join(profile).join(format!("{PROGRAM}{EXE_SUFFIX}"));
     let reported = shell::output(Command::new(&binary).arg("--version"));
     let reported = reported.with_context(|| format!("cannot run {}", binary.display()))?;
     ensure!(reported.contains(VERSION), "the binary reports {reported}, not version {VERSION}");

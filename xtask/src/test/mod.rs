@@ -160,6 +160,10 @@ impl TestStep {
         self.needs.iter().copied().flatten().copied()
     }
 
+    fn all_needs(&self) -> impl Iterator<Item = Need> {
+        self.required().chain(self.optional.iter().map(|it| it.need))
+    }
+
     /// Returns the missing prerequisites of this step and of the step that it depends on.
     fn blockers(&self, missing: &Missing) -> Vec<&'static str> {
         let dependency = STEPS.iter().filter(|step| Some(step.name) == self.depends_on);
@@ -236,24 +240,45 @@ pub fn step_names() -> Vec<&'static str> {
 pub fn run(arguments: lexopt::Parser) -> Result<()> {
     let Options { names, update, runner_arguments } = parse(arguments)?;
     let mut steps = select(&names)?;
-    let all_needs =
-        |step: &&'static TestStep| step.required().chain(step.optional.iter().map(|it| it.need));
-    let (toolbox, missing) =
-        Toolbox::try_install(&steps.iter().flat_map(all_needs).collect::<Vec<_>>());
-    let (advice, skipped) = (missing.describe(Platform::current()), skipped(&steps, &missing));
-    let selected = steps.len();
+    let (toolbox, missing) = prepare(&steps, !names.is_empty())?;
+    let skipped = skipped(&steps, &missing);
     steps.retain(|step| step.blockers(&missing).is_empty());
-    if !missing.is_empty() {
-        let is_named_step_blocked = !names.is_empty() && steps.len() < selected;
-        if is_named_step_blocked || skips::is_ci(env::var("CI").ok().as_deref()) {
-            bail!(advice);
-        }
-        say!("warning: {advice}");
-    }
     let mut session = Session { toolbox, missing, update, runner_arguments, ..Session::default() };
     let result = session.run_all(&steps);
     summarize(&session.times, &skipped, session.tally);
+    if !skipped.is_empty() {
+        say!("The run was incomplete. Missing: {}.", session.missing.names().join(", "));
+    }
     result
+}
+
+/// Reports what the system lacks, and only then installs the tools of the steps that can run.
+fn prepare(steps: &[&TestStep], are_named: bool) -> Result<(Toolbox, Missing)> {
+    let mut reported = Vec::new();
+    let mut report = |missing: &Missing| {
+        if missing.names() == reported {
+            return Ok(());
+        }
+        reported = missing.names();
+        let advice = missing.describe(Platform::current());
+        let is_blocked = steps.iter().any(|step| !step.blockers(missing).is_empty());
+        if (are_named && is_blocked) || skips::is_ci(env::var("CI").ok().as_deref()) {
+            bail!(advice);
+        }
+        say!("warning: {advice}");
+        Ok(())
+    };
+    let mut toolbox = Toolbox::default();
+    let needs: Vec<Need> = steps.iter().flat_map(|step| step.all_needs()).collect();
+    let mut missing = toolbox.prepare_system(&needs);
+    report(&missing)?;
+    for step in steps {
+        if step.blockers(&missing).is_empty() {
+            toolbox.install(step.all_needs(), &mut missing);
+            report(&missing)?;
+        }
+    }
+    Ok((toolbox, missing))
 }
 
 /// Records the README's animation. The recorder needs the same setup as the browser tests, so it is
@@ -480,18 +505,20 @@ fn docs(session: &mut Session) -> Result<()> {
 }
 
 fn native(session: &mut Session) -> Result<()> {
+    let mut filters = session.filters(skips::NATIVE);
+    // The tests that need another program are marked as ignored, for plain `cargo test`.
+    if !filters.iter().any(|it| it == "--ignored" || it == "--include-ignored") {
+        filters.push("--include-ignored".into());
+    }
     // Do not add a target filter such as `--all-targets`: Cargo would skip the doc tests.
-    native_tests(session, &[], session.filters(skips::NATIVE))
+    native_tests(session, &[], filters)
 }
 
 /// Leaves out the doc tests, which are compiled on every run, and every test that needs a program
 /// besides Rust.
 fn quick(session: &mut Session) -> Result<()> {
     fmt(session)?;
-    let tests = skips::NATIVE.iter().flat_map(|it| it.tests);
-    let mut filters = session.filters(&[]);
-    filters.extend(tests.flat_map(|test| ["--skip", test]).map(OsString::from));
-    native_tests(session, &["--tests"], filters)
+    native_tests(session, &["--tests"], session.filters(&[]))
 }
 
 fn native_tests(session: &mut Session, targets: &[&str], filters: Vec<OsString>) -> Result<()> {
@@ -501,9 +528,6 @@ fn native_tests(session: &mut Session, targets: &[&str], filters: Vec<OsString>)
     // many threads. Use several threads per core, so that the native tests get a fair share and do
     // not finish last.
     set_threads_per_core(&mut command, 4);
-    // One test runs the `serve --open` example from the docs. Make it launch the `true` command
-    // instead of a real browser.
-    command.env("BROWSER", "true");
     session.count_tests(&mut command, filters)
 }
 
@@ -554,7 +578,7 @@ fn browser_tests(session: &Session) -> Result<Command> {
     // With `--workspace`, Cargo enables the same features as it does for the native tests, so it
     // can reuse that build.
     let mut command = session.cargo(&["test", "--workspace", "--test", "browser"]);
-    let host = project::target_dir().join("debug").join(format!("{CLI_BINARY}{EXE_SUFFIX}"));
+    let host = project::target_dir()?.join("debug").join(format!("{CLI_BINARY}{EXE_SUFFIX}"));
     command.env("RAFT_WORKSHOP_HOST", host).env("RAFT_WORKSHOP_DIST", project::dist_dir());
     command.env("RAFT_WORKSHOP_REVEAL", tools::REVEAL.package_dir()?);
     Ok(command)
@@ -596,7 +620,7 @@ fn browser(session: &mut Session) -> Result<()> {
     command.env("RAFT_WORKSHOP_AXE", tools::AXE.package_dir()?.join("axe.min.js"));
     // A test spends half its time waiting for frames and timers, so run two tests per core.
     set_threads_per_core(&mut command, 2);
-    let times = project::target_dir().join("browser-times");
+    let times = project::target_dir()?.join("browser-times");
     // Delete the previous run's timings, if there are any.
     let _ = fs::remove_file(&times);
     command.env("RAFT_WORKSHOP_TIMES", &times);

@@ -20,8 +20,7 @@ pub const NATIVE: &[OptionalNeed] = &[
             "rooms::cluster::",
             "rooms::stream::",
             "hosts::",
-            "acknowledged_actions_survive_a_crash",
-            "a_page_that_stops_reading_blocks_no_one",
+            "with_nats_",
             DOC_EXAMPLES,
         ],
     },
@@ -75,6 +74,29 @@ mod tests {
                 assert!(sources.contains(&format!("fn {function}")), "{filter}");
             }
         }
+    }
+
+    /// The `native` step runs the ignored tests, so it must know what each of them needs.
+    #[test]
+    fn every_ignored_test_is_skipped_without_its_programs() -> std::io::Result<()> {
+        let mut count = 0;
+        for dir in ["program", "rooms"] {
+            for entry in fs::read_dir(project::root().join("cli/tests").join(dir))? {
+                let path = entry?.path();
+                let module = path.file_stem().unwrap_or_default().display();
+                let source = fs::read_to_string(&path).unwrap_or_default();
+                for test in source.split("#[ignore = \"needs ").skip(1) {
+                    let (programs, rest) = test.split_once("\"]\nfn ").expect("a test follows");
+                    let name = format!("{dir}::{module}::{}", rest.lines().next().unwrap_or(rest));
+                    let needs = NATIVE.iter().filter(|it| it.tests.iter().any(|it| name.contains(it)));
+                    let needs: Vec<&str> = needs.map(|it| it.need.name()).collect();
+                    assert_eq!(needs.join(", "), programs, "{name}");
+                    count += 1;
+                }
+            }
+        }
+        assert!(count > 10, "found only {count} ignored tests");
+        Ok(())
     }
 
     #[test]

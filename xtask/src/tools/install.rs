@@ -16,7 +16,7 @@ use std::{
 use anyhow::{Context, Result, anyhow, bail};
 use static_site::build::embed::OFFLINE_VARIABLE;
 
-use super::{Component, Font, SystemPackage, Tool, ToolSource, platform::Platform, tool_dir};
+use super::{Component, Font, SystemPackage, Tool, ToolSource, platform::Platform, prebuilt, tool_dir};
 use crate::shell;
 
 /// The hint that is shown when a download fails.
@@ -213,20 +213,16 @@ pub fn tool(tool: &Tool, version: &str, home: &Path) -> Result<()> {
 
 /// Downloads or builds a tool into the staging directory.
 fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
-    remove(&scratch.staging)?;
-    fs::create_dir_all(&scratch.staging)
-        .with_context(|| format!("cannot create {}", scratch.staging.display()))?;
+    let installers = prebuilt::installers(tool, version, &scratch.staging);
+    if !is_offline() && fetch_prebuilt(installers, tool, version, scratch)? {
+        return Ok(());
+    }
+    scratch.clear()?;
     match tool.source {
-        ToolSource::Crate { is_on_conda_forge: true, .. }
-            if cfg!(unix)
-                && !is_offline()
-                && conda_install(tool.name, version, &scratch.staging) =>
-        {
-            Ok(())
-        }
         ToolSource::Crate { features, optimized, .. } => {
             let install = |lock: Option<&str>| {
                 let mut command = cargo_install(tool.name, version, features, scratch);
+                command.args(tool.programs.iter().flat_map(|program| ["--bin", program]));
                 for package in optimized {
                     command.arg(format!("--config=profile.release.package.{package}.opt-level=1"));
                 }
@@ -246,19 +242,22 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
     .context(NETWORK_HINT)
 }
 
+/// Runs the installers until one provides a binary that works on this system, and returns whether
+/// one did.
+fn fetch_prebuilt(installers: Vec<Command>, tool: &Tool, version: &str, scratch: &Scratch) -> Result<bool> {
+    for mut installer in installers {
+        scratch.clear()?;
+        if shell::succeeds(&mut installer) && tool.is_installed_in(&scratch.staging, version) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Returns whether Cargo has been told not to use the network. The other installers then do not use
 /// it either.
 fn is_offline() -> bool {
     env::var_os(OFFLINE_VARIABLE).is_some_and(|value| value == "true")
-}
-
-/// Tries to install a prebuilt binary from conda-forge and returns whether that worked. micromamba
-/// is optional: without it, the caller builds the tool from source.
-fn conda_install(name: &str, version: &str, dir: &Path) -> bool {
-    let mut command = Command::new("micromamba");
-    command.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
-    command.arg("--prefix").arg(dir).arg(format!("{name}={version}"));
-    shell::succeeds(&mut command)
 }
 
 /// Returns the `cargo install` command. The command disables the crate's default features. Trunk's
@@ -320,6 +319,13 @@ impl Scratch {
             .with_context(|| format!("cannot lock {}", self.lock.display()))
     }
 
+    /// Creates the staging directory, or empties it.
+    fn clear(&self) -> Result<()> {
+        remove(&self.staging)?;
+        fs::create_dir_all(&self.staging)
+            .with_context(|| format!("cannot create {}", self.staging.display()))
+    }
+
     /// Moves the finished tool into place and cleans up.
     fn move_to(&self, home: &Path) -> Result<()> {
         remove(home)?;
@@ -340,6 +346,37 @@ fn remove(dir: &Path) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Fetches Trunk 1.2.3 without micromamba, and with a fake `cargo-binstall` that installs
+    /// `program` and exits with `code`.
+    #[cfg(unix)]
+    fn fetches_with_binstall(program: &str, code: u8) -> Result<bool> {
+        let dir = test_support::programs::TempDir::new("binstall");
+        let scratch = Scratch::next_to(&dir.0.join("trunk"))?;
+        let script = format!(
+            r#"test "$1 $2" = "trunk@1.2.3 --root" && mkdir "$3/bin" && cd "$3/bin" || exit 9
+               printf '#!/bin/sh\n{program}' > trunk; chmod +x trunk; exit {code}"#
+        );
+        fs::write(dir.0.join("cargo-binstall"), script)?;
+        let fake = |real: &Command| {
+            let mut command = Command::new("sh");
+            command.arg(dir.0.join(real.get_program())).args(real.get_args());
+            command
+        };
+        let tool = &crate::tools::TRUNK;
+        let installers = prebuilt::installers(tool, "1.2.3", &scratch.staging);
+        fetch_prebuilt(installers.iter().map(fake).collect(), tool, "1.2.3", &scratch)
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn only_a_working_prebuilt_binary_replaces_compilation() -> Result<()> {
+        assert!(fetches_with_binstall("echo trunk 1.2.3", 0)?);
+        assert!(!fetches_with_binstall("echo trunk 1.2.3", 1)?, "the download failed");
+        assert!(!fetches_with_binstall("echo trunk 1.2.4", 0)?, "the version is wrong");
+        assert!(!fetches_with_binstall("exit 127", 0)?, "the binary needs a newer libc");
+        Ok(())
+    }
 
     #[test]
     fn a_target_that_cannot_be_added_is_reported_with_the_command() {

@@ -17,6 +17,11 @@ impl Missing {
         self.0.is_empty()
     }
 
+    /// Returns the names of the missing prerequisites.
+    pub fn names(&self) -> Vec<&'static str> {
+        self.0.iter().map(|(need, _)| need.name()).collect()
+    }
+
     /// Returns whether the given prerequisite is missing.
     pub fn contains(&self, need: Need) -> bool {
         self.0.iter().any(|(missing, _)| missing.name() == need.name())

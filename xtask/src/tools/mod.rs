@@ -9,6 +9,7 @@ mod install;
 pub mod missing;
 pub mod optimizer;
 pub mod platform;
+mod prebuilt;
 pub mod toolbox;
 pub mod trunk;
 mod version;
@@ -69,8 +70,8 @@ pub struct Tool {
     pub name: &'static str,
     version: Version,
     source: ToolSource,
-    /// The binaries that we run with `--version` to check the tool's version. The list may be
-    /// empty.
+    /// The binaries that we build, and run with `--version` to check the tool's version. If the
+    /// list is empty, all are built and none is checked.
     programs: &'static [&'static str],
     /// A phrase that completes "Installing NAME, which …".
     purpose: &'static str,
@@ -88,8 +89,8 @@ enum Version {
 
 /// The registry that a tool is installed from.
 enum ToolSource {
-    /// A Rust crate, built with the given features and its own lock file. If the crate is on
-    /// conda-forge and micromamba is installed, the prebuilt binary is used instead.
+    /// A Rust crate, built with the given features and its own lock file. A [`prebuilt`] binary is
+    /// used instead if one is available.
     Crate {
         features: &'static str,
         is_on_conda_forge: bool,
@@ -137,7 +138,7 @@ pub static TRUNK: Tool = Tool {
     source: ToolSource::Crate { features: "", is_on_conda_forge: true, optimized: &[] },
     programs: &["trunk"],
     purpose: "builds and serves the page",
-    install_time: "a few seconds with micromamba, otherwise about 5 minutes on 2 cores",
+    install_time: "a few seconds with cargo-binstall or micromamba, otherwise about 5 minutes on 2 cores",
 };
 
 pub static WASM_BINDGEN: Tool = Tool {
@@ -150,7 +151,7 @@ pub static WASM_BINDGEN: Tool = Tool {
     },
     programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
     purpose: "generates the JavaScript bindings",
-    install_time: "about 2 minutes on 2 cores",
+    install_time: "a few seconds with cargo-binstall, otherwise about 2 minutes on 2 cores",
 };
 
 pub static WASM_SPLIT: Tool = Tool {

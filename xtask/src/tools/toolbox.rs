@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::Command};
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Result, ensure};
 
 use super::{NODE, Need, Tool, install, missing::Missing, platform::Platform};
 use crate::shell;
@@ -12,6 +12,8 @@ use crate::shell;
 pub struct Toolbox {
     /// The directories to prepend to `PATH`.
     dirs: Vec<PathBuf>,
+    /// The names of the prerequisites that are known to be present.
+    installed: Vec<&'static str>,
 }
 
 impl Toolbox {
@@ -21,49 +23,56 @@ impl Toolbox {
     /// Fails if a prerequisite is missing and cannot be installed. The error lists every such
     /// prerequisite.
     pub fn with(needs: &[Need]) -> Result<Toolbox> {
-        let (toolbox, missing) = Self::try_install(needs);
+        let mut toolbox = Toolbox::default();
+        let mut missing = toolbox.prepare_system(needs);
+        if missing.is_empty() {
+            toolbox.install(needs.iter().copied(), &mut missing);
+        }
         ensure!(missing.is_empty(), missing.describe(Platform::current()));
         Ok(toolbox)
     }
 
-    /// Installs as many of the prerequisites as possible. Returns the installed tools and the list
-    /// of prerequisites that are still missing.
-    pub fn try_install(needs: &[Need]) -> (Toolbox, Missing) {
-        let (mut toolbox, mut missing) = (Toolbox::default(), Missing::default());
-        let mut seen = Vec::new();
+    /// Checks the toolchain and the system packages, installs those that it can, and returns what
+    /// is missing. It builds no tool, so the user learns this before a long wait.
+    pub fn prepare_system(&mut self, needs: &[Need]) -> Missing {
+        let mut missing = Missing::default();
         for &need in needs {
-            if !seen.contains(&need.name()) {
-                seen.push(need.name());
-                toolbox.try_add(need, &mut missing);
+            match need {
+                Need::Tool(tool) if tool.needs_node() && !missing.contains(need) => {
+                    self.install([Need::System(&NODE)], &mut missing);
+                    if missing.contains(Need::System(&NODE)) {
+                        missing.add(need, "it needs Node.js".to_owned());
+                    }
+                }
+                Need::Tool(_) => {}
+                Need::Unpacked(_) if Platform::current().uses_apt() => {}
+                _ => self.install([need], &mut missing),
             }
         }
-        (toolbox, missing)
+        missing
     }
 
-    fn try_add(&mut self, need: Need, missing: &mut Missing) {
-        if !missing.contains(need)
-            && let Err(error) = self.add(need, missing)
-        {
-            missing.add(need, format!("{error:#}"));
+    /// Installs the prerequisites that have not been tried yet, and adds the failures to `missing`.
+    pub fn install(&mut self, needs: impl IntoIterator<Item = Need>, missing: &mut Missing) {
+        for need in needs {
+            if self.installed.contains(&need.name()) || missing.contains(need) {
+                continue;
+            }
+            match self.add(need) {
+                Ok(()) => self.installed.push(need.name()),
+                Err(error) => missing.add(need, format!("{error:#}")),
+            }
         }
     }
 
-    fn add(&mut self, need: Need, missing: &mut Missing) -> Result<()> {
+    fn add(&mut self, need: Need) -> Result<()> {
         match need {
             Need::Target(target) => install::target(target)?,
             Need::Component(component) => install::component(component)?,
             Need::System(system) => install::system(system)?,
             Need::Unpacked(system) => self.dirs.extend(install::unpacked(system)?),
             Need::Font(font) => install::font(font)?,
-            Need::Tool(tool) => {
-                if tool.needs_node() {
-                    self.try_add(Need::System(&NODE), missing);
-                    if missing.contains(Need::System(&NODE)) {
-                        bail!("it needs Node.js");
-                    }
-                }
-                self.dirs.extend(ensure(tool)?);
-            }
+            Need::Tool(tool) => self.dirs.extend(ensure(tool)?),
         }
         Ok(())
     }
@@ -127,7 +136,7 @@ mod tests {
 
     #[test]
     fn installed_tools_come_first_in_path() {
-        let toolbox = Toolbox { dirs: vec!["/tools/bin".into()] };
+        let toolbox = Toolbox { dirs: vec!["/tools/bin".into()], ..Toolbox::default() };
         let command = toolbox.command("trunk");
         let (_, path) = command.get_envs().find(|(name, _)| *name == "PATH").expect("PATH is set");
         let path = path.expect("PATH has a value");

@@ -1,27 +1,22 @@
-//! `cargo xtask lessons`: packs the lessons into files that the page can download.
+//! Packs the lessons into files that the page can download.
 //!
 //! Each language gets one file with its lessons, its glossary and the redirects for lessons that
 //! have been removed. A separate file holds the example traces from `examples/lab`, a deliberately
 //! buggy Raft implementation.
 
-use std::{collections::BTreeMap, fs};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context, Result, anyhow, bail};
 use lesson::{Catalog, Glossary, Lesson, Redirects, read};
 use text::Language;
 
-use crate::project;
-
-/// Writes the packed files to Trunk's staging directory, or to `dist/` when run by hand.
+/// Writes the packed files into the directory `page`.
 ///
 /// # Errors
-/// Fails if any argument is given, or if a lesson is invalid. For an invalid lesson, the error
+/// Fails if a lesson is invalid. For an invalid lesson, the error
 /// includes the file name and line number.
-pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
-    if let Some(argument) = arguments.next()? {
-        return Err(argument.unexpected().into());
-    }
-    let dir = project::page_dir().join("lessons");
+pub fn write(page: &Path) -> Result<()> {
+    let dir = page.join("lessons");
     fs::create_dir_all(&dir).with_context(|| format!("cannot create {}", dir.display()))?;
     let english = lessons_in("en")?;
     for lang in Language::ALL.map(Language::code) {
@@ -32,12 +27,12 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
         let packed = catalog.with_glossary(glossary_in(lang)?).with_redirects(redirects()?).pack();
         fs::write(dir.join(lang).with_extension("txt"), packed)?;
     }
-    fs::write(project::page_dir().join("traces.txt"), traces()?).context("cannot write traces.txt")
+    fs::write(page.join("traces.txt"), traces()?).context("cannot write traces.txt")
 }
 
 /// Parses a language's glossary. Falls back to English if the glossary has not been translated.
 fn glossary_in(lang: &str) -> Result<Glossary> {
-    let file = |lang: &str| project::root().join(format!("static/glossary/{lang}.md"));
+    let file = |lang: &str| Path::new("static/glossary").join(format!("{lang}.md"));
     let path = if file(lang).exists() { file(lang) } else { file("en") };
     let text =
         fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
@@ -46,9 +41,9 @@ fn glossary_in(lang: &str) -> Result<Glossary> {
 
 /// Parses the table that maps the IDs of removed lessons to their replacements.
 fn redirects() -> Result<Redirects> {
-    let path = project::root().join("static/lessons/redirects.txt");
+    let path = Path::new("static/lessons/redirects.txt");
     let text =
-        fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
+        fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()))?;
     Redirects::read(&text)
         .map_err(|line| anyhow!("{}:{line}: expected `old-id new-id first-page`", path.display()))
 }
@@ -56,8 +51,8 @@ fn redirects() -> Result<Redirects> {
 /// Concatenates the traces in `examples/lab/traces`. Each one is preceded by its name and followed
 /// by a blank line.
 fn traces() -> Result<String> {
-    let dir = project::root().join("examples/lab/traces");
-    let entries = fs::read_dir(&dir).with_context(|| dir.display().to_string())?;
+    let dir = Path::new("examples/lab/traces");
+    let entries = fs::read_dir(dir).with_context(|| dir.display().to_string())?;
     let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
     paths.sort_unstable();
     let mut traces = String::new();
@@ -71,7 +66,7 @@ fn traces() -> Result<String> {
 /// Parses all the lessons in one language and returns them keyed by slug.
 fn lessons_in(lang: &str) -> Result<BTreeMap<String, Lesson>> {
     let mut lessons = BTreeMap::new();
-    let dir = project::root().join("static/lessons").join(lang);
+    let dir = Path::new("static/lessons").join(lang);
     let Ok(entries) = fs::read_dir(&dir) else {
         return Ok(lessons);
     };

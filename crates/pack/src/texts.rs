@@ -1,22 +1,17 @@
-//! `cargo xtask texts`: compiles each language's Fluent messages into two lookup tables. The page
+//! Compiles each language's Fluent messages into two lookup tables. The page
 //! loads one table before its first paint, and the other later.
 
-use std::fs;
+use std::{fs, path::Path};
 
 use anyhow::{Context, Result, anyhow, bail};
 use text::{Language, TextError};
 
-use crate::project;
-
-/// Writes the tables to `texts/` in Trunk's staging directory, or in `dist/` when run by hand.
+/// Writes the tables to `texts/` in the directory `page`.
 ///
 /// # Errors
-/// Fails if any argument is given, or if a language's Fluent messages are invalid.
-pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
-    if let Some(argument) = arguments.next()? {
-        return Err(argument.unexpected().into());
-    }
-    let dir = project::page_dir().join("texts");
+/// Fails if a language's Fluent messages are invalid.
+pub fn write(page: &Path) -> Result<()> {
+    let dir = page.join("texts");
     fs::create_dir_all(&dir).with_context(|| format!("cannot create {}", dir.display()))?;
     for language in Language::ALL {
         let lang = language.code();
@@ -32,7 +27,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
 /// Concatenates a language's Fluent files. Each file is first parsed on its own, so that a syntax
 /// error is reported with the right file name and line number.
 fn read_catalog(lang: &str) -> Result<String> {
-    let dir = project::root().join("static/texts").join(lang);
+    let dir = Path::new("static/texts").join(lang);
     let mut catalog = String::new();
     for file in fs::read_dir(&dir).with_context(|| format!("cannot list {}", dir.display()))? {
         let path = file?.path();

@@ -1,0 +1,35 @@
+//! The optional package managers that can download a tool, so that it need not be compiled.
+
+use std::{path::Path, process::Command};
+
+use super::{Tool, ToolSource};
+
+/// Returns the commands that may install a prebuilt tool into `dir/bin`, in order of preference.
+pub fn installers(tool: &Tool, version: &str, dir: &Path) -> Vec<Command> {
+    let ToolSource::Crate { is_on_conda_forge, .. } = tool.source else { return Vec::new() };
+    let mut commands = Vec::new();
+    if is_on_conda_forge && cfg!(unix) {
+        commands.push(micromamba(tool.name, version, dir));
+    }
+    // Without a program that reports its version, we could not check that the download runs.
+    if !tool.programs.is_empty() {
+        commands.push(binstall(tool.name, version, dir));
+    }
+    commands
+}
+
+fn micromamba(name: &str, version: &str, dir: &Path) -> Command {
+    let mut command = Command::new("micromamba");
+    command.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
+    command.arg("--prefix").arg(dir).arg(format!("{name}={version}"));
+    command
+}
+
+fn binstall(name: &str, version: &str, dir: &Path) -> Command {
+    let mut command = Command::new("cargo-binstall");
+    command.arg(format!("{name}@{version}")).arg("--root").arg(dir);
+    // Accept only the authors' own binaries. The other strategies use a third party's, or compile
+    // with slower settings than ours.
+    command.args(["--strategies", "crate-meta-data", "--no-confirm", "--disable-telemetry"]);
+    command
+}
