@@ -55,8 +55,10 @@ pub fn is_stdin(path: &Path) -> bool {
 
 /// Builds the error for a file that cannot be read.
 pub fn read_error(path: &Path, error: io::Error) -> anyhow::Error {
+    // Windows reports a directory as a permission error.
+    let kind = if path.is_dir() { ErrorKind::IsADirectory } else { error.kind() };
     let path = path.display();
-    match error.kind() {
+    match kind {
         ErrorKind::NotFound => anyhow!("cannot read {path}: no such file"),
         ErrorKind::IsADirectory => anyhow!("cannot read {path}: it is a directory"),
         ErrorKind::PermissionDenied => anyhow!("cannot read {path}: permission denied"),

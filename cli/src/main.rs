@@ -31,6 +31,8 @@ use clap::{CommandFactory, Parser, Subcommand};
 /// own Raft implementation, or host the web page for a workshop.
 #[derive(Debug, Parser)]
 #[command(name = "raft-workshop", version, after_help = EXAMPLES, max_term_width = 100)]
+// Without this, the usage on Windows would say `raft-workshop.exe`.
+#[command(bin_name = "raft-workshop")]
 struct Cli {
     #[command(subcommand)]
     command: Subcommands,

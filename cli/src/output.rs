@@ -25,8 +25,10 @@ pub enum Format {
 /// Fails if the file cannot be opened for writing.
 pub fn create(path: &Path) -> Result<File> {
     File::create(path).map_err(|error| {
+        // Windows reports a directory as a permission error.
+        let kind = if path.is_dir() { ErrorKind::IsADirectory } else { error.kind() };
         let path = path.display();
-        match error.kind() {
+        match kind {
             ErrorKind::NotFound => anyhow!("cannot write {path}: its directory does not exist"),
             ErrorKind::IsADirectory => anyhow!("cannot write {path}: it is a directory"),
             ErrorKind::PermissionDenied => anyhow!("cannot write {path}: permission denied"),

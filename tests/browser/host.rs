@@ -7,6 +7,7 @@ use std::net::{Shutdown, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::{io, thread};
 
+use test_support::port::Port;
 use test_support::programs::{ChildProcess, Nats, TempDir, serve};
 
 use crate::driver::required_env;
@@ -19,6 +20,7 @@ pub struct RoomHost {
     /// The URL that pages open.
     pub url: String,
     arguments: Vec<String>,
+    port: Port,
     _dir: Option<TempDir>,
 }
 
@@ -41,8 +43,10 @@ impl RoomHost {
         let arguments = ["--dir", &required_env("RAFT_WORKSHOP_DIST"), store, location]
             .map(str::to_owned)
             .to_vec();
-        let (process, address) = serve(&required_env("RAFT_WORKSHOP_HOST"), "0", &arguments);
-        Self { process, url: format!("http://{address}/"), address, arguments, _dir: dir }
+        let port = Port::reserve();
+        let (process, address) =
+            serve(&required_env("RAFT_WORKSHOP_HOST"), &port.number.to_string(), &arguments);
+        Self { process, url: format!("http://{address}/"), address, arguments, port, _dir: dir }
     }
 
     /// Starts a host, and returns it with a function that turns a simulated full disk on or off.
@@ -54,14 +58,15 @@ impl RoomHost {
 
         let dir = TempDir::new("rooms");
         let mut shell = Command::new("sh");
-        let script = r#"trap '' XFSZ; echo $$ > pid; exec "$0" serve --port 0 --dir "$1""#;
+        let script = r#"trap '' XFSZ; echo $$ > pid; exec "$0" serve --dir "$1" --port "$2""#;
         shell.args([
             "-c",
             script,
             &required_env("RAFT_WORKSHOP_HOST"),
             &required_env("RAFT_WORKSHOP_DIST"),
         ]);
-        shell.current_dir(&dir.0);
+        let port = Port::reserve();
+        shell.arg(port.number.to_string()).current_dir(&dir.0);
         let (process, address) = test_support::programs::start_host(shell);
         let pid = std::fs::read_to_string(dir.0.join("pid")).expect("the shell wrote its id");
         let set_full = move |is_full| {
@@ -70,7 +75,7 @@ impl RoomHost {
             assert!(status.expect("prlimit is installed").success());
         };
         let url = format!("http://{address}/");
-        (Self { process, url, address, arguments: Vec::new(), _dir: Some(dir) }, set_full)
+        (Self { process, url, address, arguments: Vec::new(), port, _dir: Some(dir) }, set_full)
     }
 
     /// Kills the host with SIGKILL.
@@ -81,8 +86,8 @@ impl RoomHost {
     /// Kills the host and restarts it on the same port.
     pub fn kill_and_restart(&mut self) {
         self.kill();
-        let port = self.address.rsplit(':').next().expect("the address has a port");
-        (self.process, _) = serve(&required_env("RAFT_WORKSHOP_HOST"), port, &self.arguments);
+        let port = self.port.number.to_string();
+        (self.process, _) = serve(&required_env("RAFT_WORKSHOP_HOST"), &port, &self.arguments);
     }
 }
 

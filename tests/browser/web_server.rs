@@ -1,14 +1,13 @@
 //! Runs nginx and Caddy with a configuration from the docs, and sends them requests with curl.
 
 use std::collections::BTreeMap;
-use std::net::Ipv4Addr;
 use std::path::PathBuf;
 use std::process::Command;
 use std::{env, fs};
 
 use test_support::docs::blocks;
+use test_support::port::Port;
 use test_support::programs::{ChildProcess, TempDir, start_until};
-use tokio::net::TcpSocket;
 
 /// The main nginx configuration. It includes the `server` block from the docs, and keeps all files
 /// in the test's directory.
@@ -147,27 +146,6 @@ fn documented_config(page: &str, language: &str, replacements: &[Replacement]) -
         assert!(text.contains(old), "{}: no {old}", block.location);
         text.replace(old, new)
     })
-}
-
-/// A reserved port for a server that cannot pick a free one itself.
-struct Port {
-    number: u16,
-    /// A socket that is bound but not listening. The OS does not assign the port to anyone else,
-    /// but a server can still bind it explicitly. If we closed this socket before the server
-    /// starts, another test could take the port.
-    _reservation: TcpSocket,
-}
-
-impl Port {
-    fn reserve() -> Self {
-        let socket = TcpSocket::new_v4().expect("a socket can be created");
-        socket.set_reuseaddr(true).expect("SO_REUSEADDR is supported");
-        socket.bind((Ipv4Addr::UNSPECIFIED, 0).into()).expect("a port is free");
-        Self {
-            number: socket.local_addr().expect("the socket is bound").port(),
-            _reservation: socket,
-        }
-    }
 }
 
 /// Finds a file that belongs to the same installation as the `nginx` binary in `PATH`.

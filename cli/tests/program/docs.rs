@@ -1,5 +1,6 @@
 //! Runs the shell examples in README.md and `docs/` with `sh`. Each page runs from top to bottom in
-//! its own directory, which contains the example [`FILES`].
+//! its own directory, which contains the example [`FILES`]. The README's commands must work in a
+//! checkout, so they get only its `examples` directory.
 //!
 //! A command must exit with 0, unless its line ends with the comment `# exits with 1` or it is one
 //! of the `check` examples in [`expected_code`].
@@ -31,7 +32,6 @@ const FILES: &[ExampleFile] = &[
     ("run.jsonl", "trace-format.md", |it| it.language.starts_with("json")),
     ("run.log", "trace-format.md", |it| it.language == "log"),
     ("patterns.txt", "trace-format.md", is_patterns),
-    ("patterns.txt", "trace-format.md", is_patterns),
 ];
 
 fn is_patterns(block: &CodeBlock) -> bool {
@@ -50,16 +50,24 @@ const CARGO: &str = r#"cargo() {
 }"#;
 
 #[test]
+#[ignore = "needs the NATS server, curl, OpenSSL"]
 fn every_shell_example_runs() {
     let blocks = blocks();
     let examples: Vec<&CodeBlock> = blocks.iter().filter(|block| block.has_commands()).collect();
     assert!(examples.len() > 15, "too few shell examples were found");
     for page in examples.chunk_by(|one, next| one.page() == next.page()) {
-        let dir = dir_with_files(&blocks);
+        let dir = if page[0].page() == "README.md" { checkout() } else { dir_with_files(&blocks) };
         for block in page {
             block.text.lines().for_each(|line| run_example(&dir, block, line));
         }
     }
+}
+
+fn checkout() -> TempDir {
+    let dir = TempDir::new("readme");
+    let examples = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples");
+    std::os::unix::fs::symlink(examples, dir.0.join("examples")).expect("the folder is writable");
+    dir
 }
 
 fn dir_with_files(blocks: &[CodeBlock]) -> TempDir {
@@ -145,6 +153,8 @@ fn shell(dir: &TempDir, line: &str) -> Command {
     let mut command = Command::new("sh");
     command.arg("-c").arg(format!("{CARGO}\n{line}")).current_dir(&dir.0);
     command.env("PATH", format!("{}:{}", built.display(), env::var("PATH").unwrap_or_default()));
+    // `serve --open` must not start a real browser.
+    command.env("BROWSER", "true");
     command.env("LAB", concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/lab/src/main.rs"));
     command
 }

@@ -19,7 +19,8 @@ fn collect_errors(commands: &[&[&str]]) -> String {
         );
         format!("$ {}\n{}", arguments.join(" "), output.err)
     };
-    commands.iter().map(report).collect::<String>().replace(&*temp_dir().to_string_lossy(), "TMP")
+    let errors: String = commands.iter().map(report).collect();
+    errors.replace(&*temp_dir().to_string_lossy(), "TMP").replace(r"TMP\", "TMP/")
 }
 
 /// Strips the operating system's text, which varies, from a one-line error.
@@ -108,7 +109,8 @@ fn failed_reads_and_writes_are_reported() {
         .assert_eq(without_os_error(&String::from_utf8_lossy(&output.stderr)));
 }
 
-#[cfg(unix)]
+/// macOS does not allow such file names.
+#[cfg(target_os = "linux")]
 #[test]
 fn arguments_need_not_be_utf8() {
     use std::ffi::OsStr;

@@ -1,8 +1,6 @@
 //! Test helpers: a running `raft-workshop serve`, and simulated pages (browser tabs) connected to
 //! it over WebSockets.
 
-#![allow(dead_code, reason = "the `program` and `rooms` test targets each use a part of this file")]
-
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
@@ -12,7 +10,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use room::{FromHost, PROTOCOL, Poll, Room, RoomAction, RoomQuestion, RoomToken, ToHost};
-use test_support::programs::{Nats, TempDir};
+use test_support::programs::TempDir;
 use tungstenite::{Message, WebSocket};
 
 const BINARY: &str = env!("CARGO_BIN_EXE_raft-workshop");
@@ -82,8 +80,6 @@ pub struct Host {
     /// The address that it listens on, such as `127.0.0.1:40123`.
     pub address: String,
     pub arguments: Vec<String>,
-    /// A NATS server that only this host uses.
-    nats: Option<Nats>,
     dir: TempDir,
 }
 
@@ -104,19 +100,11 @@ impl Host {
         Self::launch(TempDir::new("host"), &["--nats", urls])
     }
 
-    /// Starts one host with a store file and one with NATS.
-    pub fn start_with_each_store(name: &str) -> [Self; 2] {
-        let nats = Nats::start(name);
-        let mut with_nats = Self::on_nats(&nats.url);
-        with_nats.nats = Some(nats);
-        [Self::start(name, &[]), with_nats]
-    }
-
     fn launch(dir: TempDir, arguments: &[&str]) -> Self {
         let arguments: Vec<String> =
             arguments.iter().map(|&argument| argument.to_owned()).collect();
         let (process, address) = serve(Command::new(BINARY), &arguments);
-        Self { process, address, arguments, nats: None, dir }
+        Self { process, address, arguments, dir }
     }
 
     /// Returns the path of the store file.
@@ -135,6 +123,7 @@ impl Host {
     }
 
     /// Restarts the host from a shell that first runs `setup`.
+    #[cfg(target_os = "linux")]
     pub fn restart_after(&mut self, setup: &str) {
         self.kill();
         let mut shell = Command::new("sh");

@@ -51,6 +51,7 @@ fn rename(mut page: Page) -> Page {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn two_hosts_share_a_room_and_survive_the_loss_of_one() {
     let nats = Nats::start("hosts");
     let (mut first, second) = (Host::on_nats(&nats.url), Host::on_nats(&nats.url));
@@ -103,6 +104,7 @@ fn reconnect(host: &Host, code: &str) -> Page {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn hosts_recover_after_nats_restarts() {
     let mut nats = Nats::start("outage");
     let (first, second) = (Host::on_nats(&nats.url), Host::on_nats(&nats.url));

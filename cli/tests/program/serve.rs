@@ -8,7 +8,7 @@ use std::{env, fs, process};
 use expect_test::expect;
 use room::limits::MAX_MESSAGE_BYTES;
 use room::{FromHost, GroupView, HostError, RoomAction, RoomRefusal, RunEdit};
-use test_support::programs::{TempDir, start_host};
+use test_support::programs::{Nats, TempDir, start_host};
 use tungstenite::Message;
 
 use super::binary::program;
@@ -16,7 +16,14 @@ use super::host::{Host, ask, enter, fetch_room, open, startup_error};
 
 #[test]
 fn acknowledged_actions_survive_a_crash() {
-    Host::start_with_each_store("killed").into_iter().for_each(check_survives_kills);
+    check_survives_kills(Host::start("killed", &[]));
+}
+
+#[test]
+#[ignore = "needs the NATS server"]
+fn with_nats_acknowledged_actions_survive_a_crash() {
+    let nats = Nats::start("killed");
+    check_survives_kills(Host::on_nats(&nats.url));
 }
 
 fn check_survives_kills(mut host: Host) {
@@ -78,7 +85,14 @@ const MANY_ACTIONS: u64 = 250;
 
 #[test]
 fn a_page_that_stops_reading_blocks_no_one_and_catches_up() {
-    Host::start_with_each_store("silent").iter().for_each(check_slow_reader);
+    check_slow_reader(&Host::start("silent", &[]));
+}
+
+#[test]
+#[ignore = "needs the NATS server"]
+fn with_nats_a_page_that_stops_reading_blocks_no_one_and_catches_up() {
+    let nats = Nats::start("silent");
+    check_slow_reader(&Host::on_nats(&nats.url));
 }
 
 fn check_slow_reader(host: &Host) {

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use room::{Client, FromHost, GroupView, Reception, RoomAction, RoomEntry, RoomRefusal, RunEdit};
 
-use crate::host::{Host, Page, TIMEOUT, token};
+use crate::program::host::{Host, Page, TIMEOUT, token};
 
 pub struct Member {
     pub client: Client,

@@ -8,7 +8,7 @@ use room::RoomAction;
 
 use super::client::{Member, large_edit};
 use super::nats_servers::{Admin, Server};
-use crate::host::{Host, Process, ask, eventually};
+use crate::program::host::{Host, Process, ask, eventually};
 
 const WRITERS: u8 = 20;
 
@@ -29,6 +29,7 @@ fn write(writer: &mut Member) -> Vec<(u64, RoomAction)> {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn concurrent_actions_are_neither_lost_nor_duplicated() {
     let servers = Server::cluster();
     let hosts = two_hosts(&servers);
@@ -61,6 +62,7 @@ fn concurrent_actions_are_neither_lost_nor_duplicated() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn followers_keep_up_when_any_one_server_is_killed() {
     let mut servers = Server::cluster();
     let hosts = two_hosts(&servers);
@@ -90,6 +92,7 @@ fn followers_keep_up_when_any_one_server_is_killed() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_host_disconnects_its_pages_when_the_cluster_loses_its_majority() {
     let mut servers = Server::cluster::<3>();
     let host = Host::on_nats(&servers[0].url());
@@ -101,6 +104,7 @@ fn a_host_disconnects_its_pages_when_the_cluster_loses_its_majority() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_cluster_of_two_is_explained_while_the_host_waits_for_a_third_server() {
     let servers = Server::cluster::<2>();
     let arguments = ["serve", "--port", "0", "--nats", &servers[0].url()];
@@ -110,6 +114,7 @@ fn a_cluster_of_two_is_explained_while_the_host_waits_for_a_third_server() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_single_replica_stream_is_scaled_up_and_holds_a_large_room() {
     let servers = Server::cluster::<3>();
     let admin = Admin::connect(&servers[0]);

@@ -7,7 +7,7 @@ use room::limits::{MAX_MESSAGE_BYTES, WRONG_CODE_BURST};
 use room::{FromHost, HostError, RoomRefusal};
 use tungstenite::Message;
 
-use crate::host::{Host, Page, TIMEOUT, ask, enter};
+use crate::program::host::{Host, Page, TIMEOUT, ask, enter};
 
 #[test]
 fn only_pages_that_ask_for_heartbeats_get_them() {

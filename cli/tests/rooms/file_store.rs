@@ -9,7 +9,9 @@ use redb::{Database, Key, ReadableDatabase, ReadableTable, TableDefinition, Valu
 use room::{FromHost, HostError, JOURNAL_QUERY, Journal, Room, RoomAction, RoomToken, ToHost};
 use test_support::programs::TempDir;
 
-use crate::host::{Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token};
+use crate::program::host::{
+    Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token,
+};
 
 /// A store written by a format 1 host. It has one room with five participants and 819 entries.
 const FORMAT_1: &[u8] = include_bytes!("fixtures/format-1.rooms");
@@ -64,9 +66,7 @@ fn end_room_with_guest(host: &Host, name: &str) {
 
 #[test]
 fn a_format_1_store_is_migrated() {
-    let dir = TempDir::new("format-1");
-    fs::write(dir.0.join("rooms"), FORMAT_1).expect("the folder is writable");
-    let mut host = Host::in_dir(dir, &[]);
+    let mut host = host_with_store(FORMAT_1);
     let presenter = RoomToken::try_from(FORMAT_1_PRESENTER.to_owned()).expect("the token is valid");
     let expected: Room = serde_json::from_str(FORMAT_1_ROOM).expect("the room parses");
     assert_eq!((expected.number, expected.participants.len()), (819, 5));
@@ -86,15 +86,16 @@ fn a_format_1_store_is_migrated() {
     assert_eq!(rejoin(&host).0, Room { number: 820, acts: actions, locked: true, ..expected });
 }
 
-/// The store has one room with a finished game and two polls.
-#[test]
-fn a_format_2_store_keeps_its_room_and_journal() {
-    let dir = TempDir::new("format-2");
-    let store = include_bytes!("fixtures/format-2.rooms");
+fn host_with_store(store: &[u8]) -> Host {
+    let dir = TempDir::new("stored");
     fs::write(dir.0.join("rooms"), store).expect("the folder is writable");
-    let host = Host::in_dir(dir, &[]);
-    let presenter = RoomToken::try_from("9d5365220d9976e43a7aca7739cabfa9".to_owned());
-    let entry = enter_as("PRJ7DD", presenter.expect("the token is valid"), "");
+    Host::in_dir(dir, &[])
+}
+
+/// Enters a stored room with its presenter's token, and returns what the host sends.
+fn room_and_journal(host: &Host, code: &str, presenter: &str) -> (Room, Journal) {
+    let presenter = RoomToken::try_from(presenter.to_owned()).expect("the token is valid");
+    let entry = enter_as(code, presenter, "");
     let url = format!("ws://{}/room?{JOURNAL_QUERY}", host.address);
     let (mut socket, _) = tungstenite::connect(url).expect("the host is listening");
     let entry = serde_json::to_string(&entry).expect("the message serializes");
@@ -107,6 +108,30 @@ fn a_format_2_store_keeps_its_room_and_journal() {
     let mut snapshot = snapshot.expect("the host sends a snapshot");
     let room: Room = serde_json::from_value(snapshot["short"].take()).expect("the room parses");
     let journal: Journal = serde_json::from_value(snapshot["journal"].take()).expect("it parses");
+    (room, journal)
+}
+
+#[test]
+fn a_format_2_store_keeps_a_game_in_progress_and_an_open_vote() {
+    let host = host_with_store(include_bytes!("fixtures/format-2-in-progress.rooms"));
+    let (game, journal) = room_and_journal(&host, "PPNKK2", "e008dfc7fb6bfd4f0cb65b8968ceb988");
+    let scores: Vec<_> = game.participants.values().map(|it| (&*it.name, it.right)).collect();
+    assert_eq!(scores, [("Player 1", 0), ("Игрок, \"2\"", 1), ("=1+1", 0)]);
+    assert_eq!((game.number, game.locked, game.over), (29, false, false));
+    assert_eq!((journal.posts().len(), journal.scored().len()), (14, 1));
+
+    let (vote, journal) = room_and_journal(&host, "68KNX8", "8a7079489d096fd0be2136f85b3a8ef6");
+    let scores: Vec<_> = vote.participants.values().map(|it| (&*it.name, it.right)).collect();
+    assert_eq!(scores, [("Player 1", 1), ("Player 2", 1)]);
+    assert_eq!((vote.number, vote.poll.is_some(), vote.revealed), (22, true, false));
+    assert_eq!((vote.votes.len(), journal.posts().len()), (1, 1));
+}
+
+/// The store has one room with a finished game and two polls.
+#[test]
+fn a_format_2_store_keeps_its_room_and_journal() {
+    let host = host_with_store(include_bytes!("fixtures/format-2.rooms"));
+    let (room, journal) = room_and_journal(&host, "PRJ7DD", "9d5365220d9976e43a7aca7739cabfa9");
     let scores: Vec<_> = room.participants.values().map(|it| (&*it.name, it.right)).collect();
     assert_eq!(scores, [("Anna", 2), ("Борис, \"Б\"", 1), ("=1+1", 1)]);
     assert_eq!((room.number, room.locked, room.over, room.revealed), (42, false, false, true));

@@ -1,16 +1,16 @@
 //! Real `nats-server` processes on loopback, and direct access to the room stream.
 
-use std::net::TcpListener;
 use std::process::Command;
 use std::{env, fs};
 
 use async_nats::HeaderMap;
 use async_nats::jetstream::stream::{Config, Info};
 use async_nats::jetstream::{self, Context};
+use test_support::port::Port;
 use test_support::programs::TempDir;
 use tokio::runtime::{self, Runtime};
 
-use crate::host::{Process, eventually};
+use crate::program::host::{Process, eventually};
 
 const STREAM: &str = "raft-workshop";
 
@@ -19,6 +19,8 @@ pub struct Server {
     pub process: Process,
     /// The address for clients, such as `127.0.0.1:40123`.
     pub address: String,
+    port: Port,
+    _route_port: Option<Port>,
     dir: TempDir,
 }
 
@@ -32,23 +34,25 @@ impl Server {
     pub fn configured(config: &str) -> Self {
         let dir = TempDir::new("nats");
         fs::write(dir.0.join("nats.conf"), config).expect("the folder is writable");
-        let (process, address) = spawn(&dir, "-1");
-        Self { process, address, dir }
+        let port = Port::reserve();
+        let (process, address) = spawn(&dir, &port);
+        Self { process, address, port, _route_port: None, dir }
     }
 
     /// Starts a cluster of `N` servers, named `n0`, `n1` and so on.
     pub fn cluster<const N: usize>() -> [Self; N] {
-        // The servers must know each other's route ports in advance. These are below the ephemeral
-        // range, so that no other test's connection can take one while its server is down.
-        let first = 10_000 + getrandom::u32().expect("randomness is available") % 20_000;
-        let is_free = |port: &u32| TcpListener::bind(format!("127.0.0.1:{port}")).is_ok();
-        let ports: Vec<u32> = (first..).filter(is_free).take(N).collect();
-        let routes: Vec<_> = ports.iter().map(|port| format!("nats://127.0.0.1:{port}")).collect();
-        std::array::from_fn(|index| {
-            let listen = format!("127.0.0.1:{}", ports[index]);
-            Self::start(&format!(
-                "server_name: n{index}\ncluster {{ name: test, listen: {listen:?}, routes: {routes:?} }}"
-            ))
+        // The servers must know each other's route ports in advance.
+        let ports: [_; N] = std::array::from_fn(|index| (index, Port::reserve()));
+        let routes = ports.each_ref().map(|(_, port)| format!("nats://{}", port.address()));
+        // A server keeps dialing a peer that has been dropped, whose port another cluster may have
+        // by then. NATS rejects a route from a cluster with another name.
+        let name = format!("test{}", getrandom::u64().expect("randomness is available"));
+        ports.map(|(index, port)| {
+            let listen = port.address();
+            let server = Self::start(&format!(
+                "server_name: n{index}\ncluster {{ name: {name}, listen: {listen:?}, routes: {routes:?} }}"
+            ));
+            Self { _route_port: Some(port), ..server }
         })
     }
 
@@ -58,16 +62,22 @@ impl Server {
 
     /// Starts a killed server again with the same data and port.
     pub fn restart(&mut self) {
-        let port = self.address.rsplit(':').next().expect("the address has a port");
-        (self.process, self.address) = spawn(&self.dir, port);
+        (self.process, self.address) = spawn(&self.dir, &self.port);
     }
 }
 
-fn spawn(dir: &TempDir, port: &str) -> (Process, String) {
+fn spawn(dir: &TempDir, port: &Port) -> (Process, String) {
     let mut command = Command::new("nats-server");
     // Debian installs it in a directory that is only on root's path.
     command.env("PATH", env::var("PATH").unwrap_or_default() + ":/usr/sbin");
-    command.args(["--config", "nats.conf", "--addr", "127.0.0.1", "--port", port]);
+    command.args([
+        "--config",
+        "nats.conf",
+        "--addr",
+        "127.0.0.1",
+        "--port",
+        &port.number.to_string(),
+    ]);
     let process = Process::spawn(command.current_dir(&dir.0));
     let address = eventually("NATS is listening", || {
         let log = process.log();

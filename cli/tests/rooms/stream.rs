@@ -7,13 +7,16 @@ use serde_json::Value;
 
 use super::client::{Member, large_edit};
 use super::nats_servers::{Admin, Server};
-use crate::host::{Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token};
+use crate::program::host::{
+    Host, ask, enter, enter_as, eventually, fetch_room, startup_error, token,
+};
 
 /// The messages that a format 1 host wrote for a live room and an ended one, and the snapshot of
 /// the live room that it served afterwards.
 const FORMAT_1: &str = include_str!("fixtures/format-1-stream.json");
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn credentials_in_the_url_are_used_and_never_printed() {
     let server = Server::start(r#"authorization { user: anna, password: "p@ss,word" }"#);
     let host = Host::on_nats(&format!("nats://anna:p%40ss%2Cword@{}", server.address));
@@ -30,6 +33,7 @@ fn credentials_in_the_url_are_used_and_never_printed() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_server_without_jetstream_is_reported() {
     let server = Server::configured("max_connections: 10");
     expect![[r#"
@@ -38,6 +42,7 @@ fn a_server_without_jetstream_is_reported() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_format_1_stream_is_migrated() {
     let fixture: Value = serde_json::from_str(FORMAT_1).expect("the fixture is JSON");
     let text = |value: &Value| value.as_str().expect("the field is a string").to_owned();
@@ -70,6 +75,7 @@ fn a_format_1_stream_is_migrated() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_stream_in_a_newer_format_is_rejected() {
     let server = Server::start("");
     let admin = Admin::connect(&server);
@@ -81,6 +87,7 @@ fn a_stream_in_a_newer_format_is_rejected() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
     let server = Server::start("");
     let mut host = Host::on_nats(&server.url());
@@ -104,6 +111,7 @@ fn an_unreadable_room_is_set_aside_and_the_others_keep_working() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_new_stream_has_limits_and_an_ended_room_leaves_no_names() {
     let server = Server::start("");
     let host = Host::on_nats(&server.url());
@@ -122,12 +130,14 @@ fn a_new_stream_has_limits_and_an_ended_room_leaves_no_names() {
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_server_with_little_storage_is_usable() {
     let server = Server::configured("jetstream { store_dir: data, max_file_store: 50MB }");
     assert_eq!(Host::on_nats(&server.url()).open_room().0.submit(1, ask(1)), 1);
 }
 
 #[test]
+#[ignore = "needs the NATS server"]
 fn a_full_stream_is_reported_and_discards_nothing() {
     let server = Server::start("");
     let host = Host::on_nats(&server.url());

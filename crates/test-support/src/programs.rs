@@ -11,6 +11,8 @@ use std::sync::mpsc;
 use std::time::Duration;
 use std::{env, fs, iter, process, thread};
 
+use crate::port::Port;
+
 /// How long to wait for the next line of output from a process that is starting up.
 const OUTPUT_TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -105,30 +107,30 @@ fn find_line(output: impl Read + Send + 'static, marker: &str) -> String {
 pub struct Nats {
     child: ChildProcess,
     pub url: String,
+    port: Port,
     dir: TempDir,
 }
 
 impl Nats {
     pub fn start(name: &str) -> Self {
         let dir = TempDir::new(name);
-        // Port -1 selects a free port.
-        let (child, url) = Self::spawn(&dir, "-1");
-        Self { child, url, dir }
+        let port = Port::reserve();
+        let (child, url) = Self::spawn(&dir, &port);
+        Self { child, url, port, dir }
     }
 
     /// Kills the server with SIGKILL and restarts it on the same port.
     pub fn restart(&mut self) {
         self.child.kill();
-        let port = self.url.rsplit(':').next().unwrap_or_default();
-        (self.child, self.url) = Self::spawn(&self.dir, port);
+        (self.child, self.url) = Self::spawn(&self.dir, &self.port);
     }
 
-    fn spawn(dir: &TempDir, port: &str) -> (ChildProcess, String) {
+    fn spawn(dir: &TempDir, port: &Port) -> (ChildProcess, String) {
         // Debian installs `nats-server` in /usr/sbin, which is usually only on root's PATH.
         let path = env::var("PATH").unwrap_or_default() + ":/usr/sbin";
         let mut command = Command::new("nats-server");
-        command.args(["--addr", "127.0.0.1", "--port", port, "--jetstream", "--store_dir"]);
-        command.arg(&dir.0).env("PATH", path);
+        command.args(["--addr", "127.0.0.1", "--port", &port.number.to_string()]);
+        command.args(["--jetstream", "--store_dir"]).arg(&dir.0).env("PATH", path);
         let (child, address) = start_until(&mut command, "Listening for client connections on ");
         (child, format!("nats://{address}"))
     }

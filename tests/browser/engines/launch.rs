@@ -1,12 +1,13 @@
 //! Starts each browser with its own driver.
 
 use std::io::{BufRead, BufReader};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
 use serde_json::json;
+use test_support::port::Port;
 use test_support::programs::TempDir;
 
 use crate::driver::{Browser, required_env};
@@ -103,13 +104,13 @@ fn webkit(home: &TempDir) -> (Browser, Vec<HelperProcess>) {
 
 /// Starts a driver on a free port, and returns it with its URL.
 fn start_driver(mut command: Command, home: &TempDir) -> (HelperProcess, String) {
-    let free = TcpListener::bind("127.0.0.1:0").and_then(|socket| socket.local_addr());
-    let address = free.expect("a port is free");
-    command.arg(format!("--port={}", address.port())).env("HOME", &home.0);
+    let port = Port::reserve();
+    let address = port.address();
+    command.arg(format!("--port={}", port.number)).env("HOME", &home.0);
     let mut driver = HelperProcess::spawn(command.stdout(Stdio::null()).stderr(Stdio::null()));
     eventually("the driver is listening", || {
         assert!(matches!(driver.0.try_wait(), Ok(None)), "{command:?} exited");
-        TcpStream::connect(address).ok()
+        TcpStream::connect(&address).ok()
     });
     (driver, format!("http://{address}"))
 }

@@ -16,13 +16,7 @@ const DOC_EXAMPLES: &str = "every_shell_example_runs";
 pub const NATIVE: &[OptionalNeed] = &[
     OptionalNeed {
         need: Need::System(&tools::NATS),
-        tests: &[
-            "rooms::cluster::",
-            "rooms::stream::",
-            "hosts::",
-            "with_nats_",
-            DOC_EXAMPLES,
-        ],
+        tests: &["rooms::cluster::", "rooms::stream::", "hosts::", "with_nats_", DOC_EXAMPLES],
     },
     OptionalNeed { need: Need::System(&tools::CURL), tests: &[DOC_EXAMPLES] },
     OptionalNeed { need: Need::System(&tools::OPENSSL), tests: &[DOC_EXAMPLES] },
@@ -88,7 +82,8 @@ mod tests {
                 for test in source.split("#[ignore = \"needs ").skip(1) {
                     let (programs, rest) = test.split_once("\"]\nfn ").expect("a test follows");
                     let name = format!("{dir}::{module}::{}", rest.lines().next().unwrap_or(rest));
-                    let needs = NATIVE.iter().filter(|it| it.tests.iter().any(|it| name.contains(it)));
+                    let needs =
+                        NATIVE.iter().filter(|it| it.tests.iter().any(|it| name.contains(it)));
                     let needs: Vec<&str> = needs.map(|it| it.need.name()).collect();
                     assert_eq!(needs.join(", "), programs, "{name}");
                     count += 1;

@@ -16,7 +16,9 @@ use std::{
 use anyhow::{Context, Result, anyhow, bail};
 use static_site::build::embed::OFFLINE_VARIABLE;
 
-use super::{Component, Font, SystemPackage, Tool, ToolSource, platform::Platform, prebuilt, tool_dir};
+use super::{
+    Component, Font, SystemPackage, Tool, ToolSource, platform::Platform, prebuilt, tool_dir,
+};
 use crate::shell;
 
 /// The hint that is shown when a download fails.
@@ -244,7 +246,12 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
 
 /// Runs the installers until one provides a binary that works on this system, and returns whether
 /// one did.
-fn fetch_prebuilt(installers: Vec<Command>, tool: &Tool, version: &str, scratch: &Scratch) -> Result<bool> {
+fn fetch_prebuilt(
+    installers: Vec<Command>,
+    tool: &Tool,
+    version: &str,
+    scratch: &Scratch,
+) -> Result<bool> {
     for mut installer in installers {
         scratch.clear()?;
         if shell::succeeds(&mut installer) && tool.is_installed_in(&scratch.staging, version) {

@@ -1,12 +1,10 @@
 //! Lesson search and the suggestion of the next lesson.
 
-mod support;
-
 use lesson::{Catalog, CompletedLessons, FoundPage, LessonIndex};
 use raft::BreakableRule;
 use text::Language;
 
-use self::support::catalog;
+use super::support::catalog;
 
 /// Raft terms in English, Russian and Chinese, each with the lesson that must be its first search
 /// result.

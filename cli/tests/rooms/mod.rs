@@ -1,15 +1,10 @@
 //! Tests how `raft-workshop serve` handles failures and stored data, using real processes: damaged
 //! and old stores, a full disk, dead connections and a three-node NATS cluster.
 
-#[path = "program/host.rs"]
-mod host;
+mod client;
+mod nats_servers;
 
-mod rooms {
-    mod client;
-    mod nats_servers;
-
-    mod cluster;
-    mod connections;
-    mod file_store;
-    mod stream;
-}
+mod cluster;
+mod connections;
+mod file_store;
+mod stream;

@@ -1,7 +1,5 @@
 //! The warnings about likely mistakes in a lesson that still loads.
 
-mod support;
-
 use std::fs;
 use std::path::Path;
 
@@ -10,7 +8,7 @@ use lesson::{Catalog, read, warnings};
 use test_support::lessons::lesson_file;
 use text::Language;
 
-use self::support::catalog;
+use super::support::catalog;
 
 /// Returns each warning, followed by the line that it points to.
 fn report(text: &str, catalog: &Catalog) -> String {

@@ -1,19 +1,14 @@
 //! Tests room hosts and their pages (browser tabs) over simulated connections and a simulated disk.
 
-#[path = "host/limits.rs"]
+mod journal;
 mod limits;
-#[path = "host/presenters.rs"]
 mod presenters;
-#[path = "host/replies.rs"]
 mod replies;
-#[path = "host/schedules.rs"]
 mod schedules;
-#[path = "host/simulation.rs"]
 mod simulation;
-#[path = "host/untrusted.rs"]
 mod untrusted;
-#[path = "host/votes.rs"]
 mod votes;
+mod watchdog;
 
 use replies::{accepted, host_error, received};
 use room::{

@@ -1,7 +1,5 @@
 //! The course as a whole: tracks, the order of choices, redirects, the glossary and key moments.
 
-mod support;
-
 use lesson::{
     Block, Catalog, CompletedLessons, FROM_A_FILE, Glossary, Inline, LessonErrorKind, Page, Plan,
     Redirects, Track, choice_order, minutes,
@@ -9,7 +7,7 @@ use lesson::{
 use script::{Instruction, Statement};
 use text::Language;
 
-use self::support::catalog;
+use super::support::catalog;
 
 #[test]
 fn the_tracks_take_as_long_as_their_names_say() {
@@ -36,7 +34,7 @@ fn every_lesson_of_a_track_exists() {
 
 #[test]
 fn the_schedules_in_the_teaching_guide_match_the_tracks() {
-    let guide = include_str!("../../../docs/teaching.md");
+    let guide = include_str!("../../../../docs/teaching.md");
     let catalog = catalog("en");
     for &track in Track::ALL {
         let link = format!("Open `?track={}`", track.id());

@@ -1,0 +1,13 @@
+//! Tests the lesson format, and every lesson in every language.
+
+mod lesson {
+    mod support;
+
+    mod course;
+    mod lesson_search;
+    mod lessons;
+    mod packed;
+    mod plan;
+    mod seat;
+    mod warnings;
+}

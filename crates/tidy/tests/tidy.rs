@@ -1,0 +1,10 @@
+//! Checks the workspace's structure, public types and documentation.
+
+mod tidy {
+    mod cycles;
+    mod documents;
+    mod items;
+    mod manifests;
+    mod modules;
+    mod public_types;
+}
