@@ -22,7 +22,35 @@ jobs:
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@v5
+      - uses: actions/cache@v5
+        with:
+          path: |
+            /usr/local/cargo/registry
+            ~/.cache/raft-workshop
+            target
+          key: test-${{ runner.os }}-${{ hashFiles('Cargo.*', 'xtask/src/tools/mod.rs', '.github/workflows/ci.yml') }}
       - run: .ci/run
+
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    env:
+      CARGO_INCREMENTAL: 0
+      CARGO_PROFILE_DEV_DEBUG: 0
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cargo/registry
+            target
+          key: quick-${{ runner.os }}-${{ hashFiles('Cargo.*', 'xtask/src/tools/mod.rs', '.github/workflows/ci.yml') }}
+      - run: rustup default 1.95
+      - run: cargo xtask test quick
 
   semver:
     runs-on: ubuntu-latest
@@ -32,6 +60,11 @@ jobs:
         with:
           # The check needs the commit of the last release.
           fetch-depth: 0
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cache/raft-workshop
+          key: semver-${{ runner.os }}-${{ hashFiles('Cargo.*', 'xtask/src/tools/mod.rs', '.github/workflows/ci.yml') }}
       # The pinned cargo-semver-checks must support this release's rustdoc format.
       - run: rustup toolchain install 1.95 --profile minimal
       - run: cargo +1.95 xtask semver

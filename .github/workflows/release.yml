@@ -13,8 +13,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # An old Debian, so that the binary needs only an old glibc.
-          - { name: linux, os: ubuntu-latest, container: "rust:1.95-bullseye" }
+          # The oldest supported Debian, so that the binary needs only an old glibc.
+          - { name: linux, os: ubuntu-latest, container: "rust:1.95-bookworm" }
           - { name: macos-arm, os: macos-latest }
           - { name: macos-intel, os: macos-15-intel }
           - { name: windows, os: windows-latest }
