@@ -8,7 +8,7 @@ use std::{collections::BTreeMap, fs, path::Path};
 
 use anyhow::{Context, Result, anyhow, bail};
 use lesson::{Catalog, Glossary, Lesson, Redirects, read};
-use text::Language;
+use text::Locale;
 
 /// Writes the packed files into the directory `page`.
 ///
@@ -19,7 +19,7 @@ pub fn write(page: &Path) -> Result<()> {
     let dir = page.join("lessons");
     fs::create_dir_all(&dir).with_context(|| format!("cannot create {}", dir.display()))?;
     let english = lessons_in("en")?;
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         // A lesson without a translation falls back to English.
         let mut lessons = english.clone();
         lessons.extend(lessons_in(lang)?);

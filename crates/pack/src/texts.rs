@@ -4,7 +4,7 @@
 use std::{fs, path::Path};
 
 use anyhow::{Context, Result, anyhow, bail};
-use text::{Language, TextError};
+use text::{Locale, TextError};
 
 /// Writes the tables to `texts/` in the directory `page`.
 ///
@@ -13,7 +13,7 @@ use text::{Language, TextError};
 pub fn write(page: &Path) -> Result<()> {
     let dir = page.join("texts");
     fs::create_dir_all(&dir).with_context(|| format!("cannot create {}", dir.display()))?;
-    for language in Language::ALL {
+    for language in Locale::all() {
         let lang = language.code();
         let tables = text::tables(lang, &read_catalog(lang)?)
             .map_err(|error| anyhow!("static/texts/{lang}: {error}"))?;

@@ -1,36 +1,9 @@
-//! The supported languages, with everything that this crate needs to know about each.
+//! The first three languages, as an enum that programs may match exhaustively.
 
-use super::plural::{self, PluralRule};
+use super::locale::Locale;
+use super::texts::Texts;
 
-/// Concatenates the Fluent files in one language's directory under `static/texts`.
-#[cfg(feature = "ftl")]
-macro_rules! catalog {
-    ($language:literal) => {
-        catalog!($language:
-            "errors" "events" "exam" "experiment" "files" "games" "lessons" "messages" "panels"
-            "presenter" "props" "rooms" "scripts" "seat" "sharing" "stage" "steps" "timeline" "traces"
-        )
-    };
-    ($language:literal: $($area:literal)*) => {
-        concat!($(include_str!(concat!("../../../static/texts/", $language, "/", $area, ".ftl")), "\n"),*)
-    };
-}
-
-/// A supported language.
-///
-/// To add a language:
-///
-/// 1. Add a variant here and to [`Language::ALL`], and fill in the `match` arms that the compiler
-///    then asks for. Add a rule to `plural.rs` if none of the existing ones fits.
-/// 2. Translate `static/texts/en` and `static/lessons/en` into directories named after the language
-///    code, and translate `static/glossary/en.md` into a file that is also named after the code.
-/// 3. Add the language code and the translated startup messages to `index.html`. Add the translated
-///    update prompt to `static/install/offline.js`. The scripts in both files run before the
-///    WebAssembly module has loaded.
-/// 4. Add size limits for the language's three generated files to `xtask/budget.txt`.
-///
-/// If the language has uppercase letters that are neither ASCII nor Cyrillic, also add them to the
-/// lowercasing function [`to_lowercase_char`](crate::to_lowercase_char). A test fails until you do.
+/// English, Russian or Chinese. This enum never grows; [`Locale`] lists every supported language.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Language {
     /// English.
@@ -42,63 +15,52 @@ pub enum Language {
 }
 
 impl Language {
-    /// All supported languages.
+    /// All three languages.
     pub const ALL: [Self; 3] = [Self::English, Self::Russian, Self::Chinese];
 
     /// Returns the code used in URLs and directory names.
     #[must_use]
     pub fn code(self) -> &'static str {
-        match self {
-            Self::English => "en",
-            Self::Russian => "ru",
-            Self::Chinese => "zh",
-        }
+        self.locale().code()
     }
 
     /// Returns the BCP 47 tag, which browsers use to choose fonts.
     #[must_use]
     pub fn tag(self) -> &'static str {
-        match self {
-            Self::English => "en",
-            Self::Russian => "ru",
-            Self::Chinese => "zh-Hans",
-        }
+        self.locale().tag()
     }
 
     /// Returns the language's name in that language.
     #[must_use]
     pub fn name(self) -> &'static str {
-        match self {
-            Self::English => "English",
-            Self::Russian => "Русский",
-            Self::Chinese => "中文",
-        }
+        self.locale().name()
     }
 
     /// Returns the Fluent source of the language's catalog.
     #[cfg(feature = "ftl")]
     #[must_use]
     pub const fn catalog(self) -> &'static str {
+        self.locale().catalog()
+    }
+
+    const fn locale(self) -> Locale {
         match self {
-            Self::English => catalog!("en"),
-            Self::Russian => catalog!("ru"),
-            Self::Chinese => catalog!("zh"),
+            Self::English => Locale::English,
+            Self::Russian => Locale::Russian,
+            Self::Chinese => Locale::Chinese,
         }
     }
 
-    /// Returns the rule that selects the language's plural forms.
-    pub(crate) fn plural_rule(self) -> PluralRule {
-        match self {
-            Self::English => plural::one_or_other,
-            Self::Russian => plural::one_few_or_many,
-            Self::Chinese => plural::always_other,
-        }
+    /// Returns the language of these texts, or English if it is none of the three.
+    #[must_use]
+    pub fn of(texts: &Texts) -> Self {
+        Self::from_tag(texts.lang()).unwrap_or(Self::English)
     }
 
-    /// Returns the language with this code or tag, or `None` if it is not supported.
+    /// Returns the language with this code or tag, or `None` if it is none of the three.
     #[must_use]
     pub fn from_tag(tag: &str) -> Option<Self> {
-        let code = tag.split('-').next()?;
-        Self::ALL.into_iter().find(|language| language.code() == code)
+        let locale = Locale::from_tag(tag)?;
+        Self::ALL.into_iter().find(|language| language.locale() == locale)
     }
 }

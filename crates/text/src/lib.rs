@@ -9,7 +9,7 @@
 //! alongside the binary and the other after the first paint. Native programs enable the `ftl`
 //! feature and parse the Fluent files directly.
 //!
-//! [`Language`] lists the supported languages and explains how to add one.
+//! [`Locale`] lists the supported languages and explains how to add one.
 
 mod arg;
 mod case;
@@ -18,6 +18,7 @@ mod compat;
 mod fluent;
 mod keys;
 mod language;
+mod locale;
 mod plural;
 mod table;
 mod texts;
@@ -34,6 +35,7 @@ pub use self::fluent::deferred::is_deferred;
 pub use self::fluent::sources::{CHINESE, ENGLISH, RUSSIAN};
 pub use self::keys::Key;
 pub use self::language::Language;
+pub use self::locale::Locale;
 pub use self::table::TableError;
 pub use self::texts::Texts;
 pub use self::width::{display_width, truncate};

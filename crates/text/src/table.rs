@@ -25,7 +25,7 @@ use std::fmt::{self, Write as _};
 
 use super::arg::Arg;
 use super::keys::{COUNT, FINGERPRINT};
-use super::language::Language;
+use super::locale::Locale;
 use super::plural::PluralRule;
 
 /// The format name and version.
@@ -116,7 +116,7 @@ impl TextTable {
         if first != first_line(lang) {
             return Err(TableError::Stale);
         }
-        let plural = Language::from_tag(lang).map(Language::plural_rule);
+        let plural = Locale::from_tag(lang).map(Locale::plural_rule);
         let plural = plural.ok_or_else(|| TableError::UnknownLanguage(lang.to_owned()))?;
         let names: Vec<String> = names.split(' ').map(str::to_owned).collect();
         let offsets = offsets(patterns, text.len() - patterns.len(), names.len())?;

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use super::arg::Arg;
 use super::keys::Key;
-use super::language::Language;
+use super::locale::Locale;
 use super::table::{TableError, TextTable};
 
 /// The texts of one language, ready for formatting. Two `Texts` compare equal if they are in the
@@ -66,7 +66,7 @@ impl Texts {
     }
 }
 
-impl Language {
+impl Locale {
     /// Returns the language of these texts.
     #[must_use]
     pub fn of(texts: &Texts) -> Self {

@@ -5,7 +5,7 @@ use lesson::{
     Redirects, Track, choice_order, minutes,
 };
 use script::{Instruction, Statement};
-use text::Language;
+use text::Locale;
 
 use super::support::catalog;
 
@@ -112,7 +112,7 @@ fn malformed_redirects_report_their_line() {
 
 #[test]
 fn the_packed_course_has_the_glossary_and_the_redirects() {
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let catalog = catalog(lang);
         assert!(catalog.glossary().get("term").is_some(), "{lang}");
         let packed = catalog.pack();

@@ -2,7 +2,7 @@
 
 use lesson::{Catalog, CompletedLessons, FoundPage, LessonIndex};
 use raft::BreakableRule;
-use text::Language;
+use text::Locale;
 
 use super::support::catalog;
 
@@ -109,7 +109,7 @@ fn top_result(index: &LessonIndex, query: &str) -> Option<(String, usize)> {
 #[test]
 fn raft_terms_find_their_lessons_in_every_language() {
     let mut failures = Vec::new();
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let index = index(&catalog(lang));
         for (english, russian, chinese, lesson) in TERMS {
             let translated = match lang {
@@ -196,7 +196,7 @@ fn a_question_with_unknown_words_finds_the_closest_lessons() {
 
 #[test]
 fn the_glossary_is_searched_by_term_and_by_synonym() {
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let catalog = catalog(lang);
         let index = index(&catalog);
         for entry in catalog.glossary().entries() {

@@ -11,7 +11,7 @@ use lesson::{
     Target, read,
 };
 use script::{Instruction, Runner, Statement};
-use text::Language;
+use text::Locale;
 
 /// The maximum number of sentences on a page.
 const MAX_SENTENCES: usize = 3;
@@ -50,7 +50,7 @@ fn files(lang: &str) -> BTreeMap<String, String> {
 /// Runs a check on every lesson in every language and returns one line per problem.
 fn problems(check: impl Fn(&Lesson) -> Vec<String>) -> Vec<String> {
     let mut all = Vec::new();
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         for (slug, text) in files(lang) {
             match read(&slug, &text) {
                 Ok(lesson) => all.extend(
@@ -288,7 +288,7 @@ fn the_glossary_has_the_same_entries_in_every_language() {
         glossary.entries().iter().map(|entry| entry.id.clone()).collect()
     };
     let (english, known) = (glossary("en"), destinations());
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let glossary = glossary(lang);
         assert_eq!(ids(&glossary), ids(&english), "glossary/{lang}.md");
         let blocks = glossary.entries().iter().flat_map(|entry| &entry.definition);
@@ -309,7 +309,7 @@ fn redirects_lead_from_retired_lessons_to_existing_pages() {
 #[test]
 fn no_two_lessons_share_a_keyword() {
     let mut all = Vec::new();
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let mut owners = BTreeMap::new();
         for (slug, text) in files(lang) {
             for word in read(&slug, &text).map(|lesson| lesson.words).unwrap_or_default() {
@@ -388,7 +388,7 @@ fn structure(lesson: &Lesson) -> Vec<String> {
 fn translations_have_the_same_commands_and_targets() {
     let english = files("en");
     let mut all = Vec::new();
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let translated = files(lang);
         if translated.is_empty() {
             continue;

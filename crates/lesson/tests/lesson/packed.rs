@@ -7,7 +7,7 @@ use lesson::{
     Catalog, Lesson, LessonErrorKind, MarkdownError, PackError, Target, pack, pack_text, read,
     read_with, unpack, unpack_text,
 };
-use text::Language;
+use text::Locale;
 
 /// A lesson that uses every kind of element.
 const ALL_KINDS: &str = "---
@@ -84,7 +84,7 @@ fn built_in_lessons(lang: &str) -> Vec<Lesson> {
 fn packing_round_trips() {
     let sample = lesson();
     assert_eq!(unpack(&pack([&sample])), Ok(vec![sample]));
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let catalog = Catalog::new(built_in_lessons(lang));
         assert!(catalog.lessons().len() > 10, "{lang}");
         assert_eq!(Catalog::unpack(&catalog.pack()), Ok(catalog), "{lang}");

@@ -6,7 +6,7 @@ use std::path::Path;
 use expect_test::expect;
 use lesson::{Catalog, read, warnings};
 use test_support::lessons::lesson_file;
-use text::Language;
+use text::Locale;
 
 use super::support::catalog;
 
@@ -97,7 +97,7 @@ fn servers_are_not_checked_after_a_command_has_failed() {
 #[test]
 fn the_built_in_lessons_have_no_warnings() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/lessons");
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let catalog = catalog(lang);
         for lesson in catalog.lessons() {
             let path = root.join(format!("{lang}/{}.md", lesson.slug));

@@ -12,7 +12,7 @@ use super::deferred::is_deferred;
 use super::pattern::{self, Pattern, PatternPart, VariantKey};
 use super::sources::ENGLISH;
 use crate::keys::{COUNT, Key};
-use crate::language::Language;
+use crate::locale::Locale;
 use crate::table::{self, SELECTOR};
 use crate::texts::Texts;
 
@@ -128,7 +128,7 @@ impl Texts {
 ///
 /// Panics if `static/texts/en` was invalid at compile time. A test checks that it is valid.
 pub fn tables(lang: &str, source: &str) -> Result<[String; 2], TextError> {
-    if Language::from_tag(lang).is_none() {
+    if Locale::from_tag(lang).is_none() {
         return Err(TextError::UnknownLanguage(lang.to_owned()));
     }
     let english = english();

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use crate::language::Language;
+use crate::locale::Locale;
 
 static DEFERRED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
     let (mut names, mut is_deferred) = (BTreeSet::new(), false);
-    for line in Language::English.catalog().lines() {
+    for line in Locale::English.catalog().lines() {
         match line {
             "## [startup]" => is_deferred = false,
             "## [deferred]" => is_deferred = true,

@@ -1,13 +1,13 @@
 //! The Fluent source of each catalog, as a constant. To look up the source for any supported
-//! language, use [`Language::catalog`].
+//! language, use [`Locale::catalog`].
 
-use crate::language::Language;
+use crate::locale::Locale;
 
 /// The English catalog, in Fluent.
-pub const ENGLISH: &str = Language::English.catalog();
+pub const ENGLISH: &str = Locale::English.catalog();
 
 /// The Russian catalog, in Fluent.
-pub const RUSSIAN: &str = Language::Russian.catalog();
+pub const RUSSIAN: &str = Locale::Russian.catalog();
 
 /// The Chinese catalog, in Fluent.
-pub const CHINESE: &str = Language::Chinese.catalog();
+pub const CHINESE: &str = Locale::Chinese.catalog();

@@ -1,10 +1,10 @@
 //! Lowercasing.
 
-use text::{Language, to_lowercase, to_lowercase_char};
+use text::{Locale, to_lowercase, to_lowercase_char};
 
 #[test]
 fn lowercasing_matches_unicode_for_every_catalog() {
-    for source in Language::ALL.map(Language::catalog) {
+    for source in Locale::all().map(Locale::catalog) {
         assert_eq!(to_lowercase(source), source.to_lowercase());
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};
-use text::{Arg, ENGLISH, Key, Language, Texts, key};
+use text::{Arg, ENGLISH, Key, Locale, Texts, key};
 
 /// Creates a Fluent bundle that does not wrap arguments in bidi isolation marks.
 fn bundle(lang: &str, source: &str) -> FluentBundle<FluentResource> {
@@ -33,7 +33,7 @@ fn format_with_fluent(
     bundle.format_pattern(pattern, Some(args), &mut Vec::new()).into_owned()
 }
 
-fn texts_and_fluent(language: Language) -> (Texts, FluentBundle<FluentResource>) {
+fn texts_and_fluent(language: Locale) -> (Texts, FluentBundle<FluentResource>) {
     let (lang, source) = (language.code(), language.catalog());
     (Texts::from_ftl(lang, source).expect("the catalog is valid"), bundle(lang, source))
 }
@@ -50,7 +50,7 @@ fn words_after(prefix: char) -> BTreeSet<&'static str> {
         .collect()
 }
 
-fn assert_formats_like_fluent(language: Language) {
+fn assert_formats_like_fluent(language: Locale) {
     let (texts, fluent) = texts_and_fluent(language);
     let names = words_after('$');
     let words: Vec<Arg> = words_after('[').into_iter().map(Arg::from).collect();
@@ -74,7 +74,7 @@ fn assert_formats_like_fluent(language: Language) {
 
 #[test]
 fn every_text_is_formatted_like_fluent_in_every_language() {
-    Language::ALL.into_iter().for_each(assert_formats_like_fluent);
+    Locale::all().for_each(assert_formats_like_fluent);
 }
 
 #[test]
@@ -91,7 +91,7 @@ rejection-too-many-messages =
        *[other] other
     }
 ";
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let texts = Texts::from_ftl(lang, source).expect("valid Fluent");
         let fluent = bundle(lang, source);
         for number in (0..=1_250).chain([10_000, 10_011, 1_000_000, 1_000_001, 1_000_022]) {
@@ -107,7 +107,7 @@ rejection-too-many-messages =
 
 #[test]
 fn missing_arguments_are_shown_as_in_fluent() {
-    for (texts, fluent) in Language::ALL.map(texts_and_fluent) {
+    for (texts, fluent) in Locale::all().map(texts_and_fluent) {
         for key in Key::all() {
             assert_eq!(
                 texts.get(key),

@@ -9,14 +9,14 @@ use fluent_syntax::ast::{
     Entry, Expression, InlineExpression, Pattern, PatternElement, VariantKey,
 };
 use fluent_syntax::parser::parse;
-use text::{Arg, ENGLISH, Language, Texts, key};
+use text::{Arg, ENGLISH, Locale, Texts, key};
 
 /// All CLDR plural categories.
 const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
 
 /// Returns the code and the catalog of every language except English.
 fn translations() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let others = Language::ALL.into_iter().filter(|language| *language != Language::English);
+    let others = Locale::all().filter(|language| *language != Locale::English);
     others.map(|language| (language.code(), language.catalog()))
 }
 
@@ -114,7 +114,7 @@ fn plural_forms_are_derived_from_the_plural_rule() {
 
 #[test]
 fn the_language_directories_match_the_supported_languages() {
-    let supported = BTreeSet::from(Language::ALL.map(|language| language.code().to_owned()));
+    let supported = BTreeSet::from_iter(Locale::all().map(|language| language.code().to_owned()));
     for parent in ["static/texts", "static/lessons"] {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(parent);
         let entries = fs::read_dir(path).expect("the folder exists").flatten();
