@@ -2,7 +2,7 @@
 
 use app_state::{Panel, UiAction};
 use share::View;
-use text::{Key, Language, key};
+use text::{Key, Locale, key};
 use yew::prelude::*;
 
 use crate::status::safety::{Safety, SafetyProps};
@@ -27,7 +27,7 @@ pub struct HeaderProps {
     pub view: View,
     /// The callback that switches the language.
     #[prop_or_default]
-    pub onlanguage: Callback<Language>,
+    pub onlanguage: Callback<Locale>,
 }
 
 /// The id of the menu.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{AppState, Panel as OpenPanel, UiAction};
 use share::View;
-use text::{Language, Texts, key};
+use text::{Locale, Texts, key};
 use yew::prelude::*;
 
 use crate::app::controls::{RevealToggle, action_bar, embedded_action_bar};
@@ -45,7 +45,7 @@ pub struct AppProps {
     pub texts: Rc<Texts>,
     /// The language to switch to once its texts have loaded.
     #[prop_or_default]
-    pub pending_language: Option<Language>,
+    pub pending_language: Option<Locale>,
     /// The source of the deferred code.
     pub deferred: Source,
 }
@@ -179,7 +179,7 @@ fn embedded(state: &AppState) -> Html {
 
 /// Renders the content above the stage: the header, the warning banner and, during a lesson, the
 /// state diagram of the server roles.
-fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Language>) -> Html {
+fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Locale>) -> Html {
     let safety = SafetyProps::of(state.cluster());
     html! {
         <>

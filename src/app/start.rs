@@ -2,7 +2,7 @@
 
 use app_state::{AppState, ClockAction, Notice, Panel, UiAction, UrlOptions, parse_url_options};
 use cluster::Settings;
-use text::Language;
+use text::Locale;
 
 use crate::storage::{autosave, links};
 use crate::ui::browser::{fresh_seed, is_embedded, prefers_reduced_motion, query, query_param};
@@ -34,7 +34,7 @@ pub(crate) fn requested_run() -> Option<Result<AppState, Notice>> {
 #[must_use]
 pub fn initial_state(
     requested: Option<Result<AppState, Notice>>,
-    failed_language: Option<Language>,
+    failed_language: Option<Locale>,
 ) -> AppState {
     let is_top_level = !is_embedded();
     if is_top_level && !autosave::has_tab_session() {

@@ -7,7 +7,7 @@ use app_state::{AppState, LessonAction, Notice, Panel, UiAction, parse_page_para
 pub use lesson::FROM_A_FILE;
 use lesson::{Catalog, CompletedLessons, Lesson, PackError};
 use script::Sentence;
-use text::{Language, key};
+use text::{Locale, key};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -118,8 +118,8 @@ fn open(shared: &Shared, lesson: Rc<Lesson>, page: &Result<usize, String>) {
 /// Fetches the lessons in the current UI language once `is_wanted` is true.
 #[hook]
 fn use_catalog(shared: &Shared, is_wanted: bool) -> Option<Rc<Catalog>> {
-    let language = Language::of(&shared.texts);
-    let catalog = use_state_eq(|| None::<(Language, Rc<Catalog>)>);
+    let language = Locale::of(&shared.texts);
+    let catalog = use_state_eq(|| None::<(Locale, Rc<Catalog>)>);
     let current = (*catalog)
         .as_ref()
         .filter(|(loaded_language, _)| *loaded_language == language)
@@ -152,7 +152,7 @@ fn find(slug: &str, lessons: &Catalog) -> Option<Rc<Lesson>> {
 
 /// Fetches and unpacks the lessons in the given language.
 pub(crate) async fn load(
-    language: Language,
+    language: Locale,
     unpack: fn(&str) -> Result<Catalog, PackError>,
 ) -> Result<Rc<Catalog>, ()> {
     let packed =

@@ -19,7 +19,7 @@ use presenter_protocol::follow::{HEARTBEAT_MS, StageFollower};
 use presenter_protocol::message::{PresenterCommand, PresenterMessage};
 use share::View;
 use text::Texts;
-use text::{Language, key};
+use text::{Locale, key};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::KeyboardEvent;
@@ -99,7 +99,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     let texts = use_texts(&props.texts, lang.as_deref());
     language::use_document_language(&texts);
     use_title(&texts);
-    let catalog = use_catalog(Language::of(&texts));
+    let catalog = use_catalog(Locale::of(&texts));
     let now = use_now();
     let open = send.reform(|(slug, page)| PresenterCommand::Open(slug, page));
     let lessons = catalog.clone().and_then(Result::ok);
@@ -226,7 +226,7 @@ fn command_for_key(event: &KeyboardEvent) -> Option<PresenterCommand> {
 #[hook]
 fn use_texts(first: &Rc<Texts>, lang: Option<&str>) -> Rc<Texts> {
     let texts = use_state_eq(|| first.clone());
-    let wanted = lang.and_then(Language::from_tag).filter(|it| *it != Language::of(&texts));
+    let wanted = lang.and_then(Locale::from_tag).filter(|it| *it != Locale::of(&texts));
     let setter = texts.setter();
     use_effect_with(wanted, move |&wanted| {
         if let Some(language) = wanted {
@@ -243,7 +243,7 @@ fn use_texts(first: &Rc<Texts>, lang: Option<&str>) -> Rc<Texts> {
 
 /// Returns the lessons or a load error, or `None` while they are still loading.
 #[hook]
-fn use_catalog(language: Language) -> Option<Result<Rc<Catalog>, ()>> {
+fn use_catalog(language: Locale) -> Option<Result<Rc<Catalog>, ()>> {
     let catalog = use_state_eq(|| None);
     let setter = catalog.setter();
     use_effect_with(language, move |&language| {

@@ -8,7 +8,7 @@ use app_state::AppState;
 use cluster::{Cluster, Envelope};
 use raft::ServerId;
 use room::{RoomAction, RoomSeat};
-use text::{Language, key};
+use text::{Locale, key};
 use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
@@ -34,7 +34,7 @@ pub struct ParticipantViewProps {
     /// The painter that moves the timeline's cursor.
     pub painter: Painter,
     /// The callback that switches the language.
-    pub onlanguage: Callback<Language>,
+    pub onlanguage: Callback<Locale>,
 }
 
 /// Renders a full-screen phone view when one is needed, for example during a game or a poll.

@@ -1,7 +1,7 @@
 //! Saves files through the browser's download feature.
 
 use js_sys::Array;
-use text::{Language, Texts};
+use text::{Locale, Texts};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
@@ -11,7 +11,7 @@ const RETAIN_MS: u32 = 60_000;
 /// Returns the separator for the cells of a CSV file. Excel expects semicolons in locales that use
 /// a decimal comma.
 pub fn csv_separator(texts: &Texts) -> char {
-    if Language::of(texts).code() == "ru" { ';' } else { ',' }
+    if Locale::of(texts).code() == "ru" { ';' } else { ',' }
 }
 
 /// Downloads a text file with the MIME type `kind`.

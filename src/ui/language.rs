@@ -11,7 +11,7 @@ use app_state::{Notice, UiAction};
 use futures_util::future::join;
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
-use text::{Language, Texts, key};
+use text::{Locale, Texts, key};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -37,9 +37,9 @@ pub struct InitialTexts {
     /// The texts in the requested language, or in English as a fallback.
     pub texts: Texts,
     /// The requested language, if it failed to load.
-    pub failed_language: Option<Language>,
+    pub failed_language: Option<Locale>,
     /// The requested language, if it is still loading.
-    pub pending_language: Option<Language>,
+    pub pending_language: Option<Locale>,
 }
 
 /// Loads the texts for the first paint. If even the English fallback fails to load, shows the error
@@ -47,19 +47,19 @@ pub struct InitialTexts {
 pub async fn load_initial_texts() -> Option<InitialTexts> {
     let root = web_sys::window().and_then(|window| window.document()?.document_element());
     let tag = root.and_then(|root| root.get_attribute("lang")).unwrap_or_default();
-    let language = Language::from_tag(&tag).unwrap_or(Language::English);
+    let language = Locale::from_tag(&tag).unwrap_or(Locale::English);
     let (mut failed_language, mut pending_language) = (None, None);
-    if language != Language::English {
+    if language != Locale::English {
         match texts_within(language, INITIAL_TIMEOUT_MS).await {
             Ok(texts) => return Some(InitialTexts { texts, failed_language, pending_language }),
             Err(FetchError::TimedOut) => pending_language = Some(language),
             Err(_) => failed_language = Some(language),
         }
     }
-    match texts_within(Language::English, TIMEOUT_MS).await {
+    match texts_within(Locale::English, TIMEOUT_MS).await {
         Ok(texts) => Some(InitialTexts { texts, failed_language, pending_language }),
         Err(failure) => {
-            loading_screen::show_error(failure, &file(Language::English));
+            loading_screen::show_error(failure, &file(Locale::English));
             None
         }
     }
@@ -71,14 +71,14 @@ pub async fn load_initial_texts() -> Option<InitialTexts> {
 pub async fn load_all_texts() -> Option<InitialTexts> {
     let initial = load_initial_texts().await?;
     if let Err(failure) = complete(&initial.texts).await {
-        loading_screen::show_error(failure, &deferred_file(Language::of(&initial.texts)));
+        loading_screen::show_error(failure, &deferred_file(Locale::of(&initial.texts)));
         return None;
     }
     Some(initial)
 }
 
 /// Loads all the texts for a language.
-pub(crate) async fn texts(language: Language) -> Result<Texts, FetchError> {
+pub(crate) async fn texts(language: Locale) -> Result<Texts, FetchError> {
     let deferred = deferred_file(language);
     let (texts, deferred) = join(texts_within(language, TIMEOUT_MS), fetch(&deferred)).await;
     let texts = texts?;
@@ -88,23 +88,23 @@ pub(crate) async fn texts(language: Language) -> Result<Texts, FetchError> {
 
 /// Downloads the texts that the first paint did not need, and adds them to `texts`.
 pub(crate) async fn complete(texts: &Texts) -> Result<(), FetchError> {
-    let table = fetch(&deferred_file(Language::of(texts))).await?;
+    let table = fetch(&deferred_file(Locale::of(texts))).await?;
     texts.complete(table).map_err(|_| FetchError::Stale)
 }
 
 /// Loads a language's texts for the first paint, with a timeout.
-async fn texts_within(language: Language, timeout_ms: u32) -> Result<Texts, FetchError> {
+async fn texts_within(language: Locale, timeout_ms: u32) -> Result<Texts, FetchError> {
     let table = fetch_within(&file(language), timeout_ms).await?;
     Texts::from_table(table).map_err(|_| FetchError::Stale)
 }
 
 /// Returns the path of a language's texts for the first paint.
-fn file(language: Language) -> String {
+fn file(language: Locale) -> String {
     format!("texts/{}.txt", language.code())
 }
 
 /// Returns the path of a language's remaining texts.
-fn deferred_file(language: Language) -> String {
+fn deferred_file(language: Locale) -> String {
     format!("texts/{}-later.txt", language.code())
 }
 
@@ -147,9 +147,9 @@ extern "C" {
 pub fn use_language_switch(
     shared: &Shared,
     set_texts: UseStateSetter<Rc<Texts>>,
-    pending_language: Option<Language>,
-) -> Callback<Language> {
-    let wanted = use_mut_ref(|| None::<Language>);
+    pending_language: Option<Locale>,
+) -> Callback<Locale> {
+    let wanted = use_mut_ref(|| None::<Locale>);
     let switch_to = {
         let shared = shared.clone();
         use_callback((), move |(language, is_choice), ()| {
@@ -185,7 +185,7 @@ pub fn use_language_switch(
 }
 
 /// Saves the choice for the next visit and updates the URL's `lang` parameter, if it has one.
-fn save_choice(language: Language) {
+fn save_choice(language: Locale) {
     let Some(window) = web_sys::window() else {
         return;
     };
@@ -220,7 +220,7 @@ pub fn use_document_language(texts: &Rc<Texts>) {
                 let _ = element.set_attribute(name, value);
             }
         };
-        set("html", "lang", Language::of(texts).tag());
+        set("html", "lang", Locale::of(texts).tag());
         set("meta[name=description]", "content", &texts.get(key!("page-description")));
     });
 }

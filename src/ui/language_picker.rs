@@ -1,6 +1,6 @@
 //! The language selector.
 
-use text::{Language, key};
+use text::{Locale, key};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -12,23 +12,23 @@ use crate::ui::shared::use_shared;
 #[derive(Clone, PartialEq, Properties)]
 pub struct LanguagesProps {
     /// The callback that receives the chosen language.
-    pub onchoose: Callback<Language>,
+    pub onchoose: Callback<Locale>,
 }
 
 /// Renders the selector. Each language is listed by its native name.
 #[component]
 pub fn Languages(props: &LanguagesProps) -> Html {
     let shared = use_shared();
-    let current = Language::of(&shared.texts);
+    let current = Locale::of(&shared.texts);
     let field = use_select_value(current.code());
     let onchange = props.onchoose.reform(move |event: Event| {
         let field: HtmlSelectElement = event.target_unchecked_into();
-        let chosen = Language::from_tag(&field.value()).unwrap_or(current);
+        let chosen = Locale::from_tag(&field.value()).unwrap_or(current);
         // Keep showing the current language until the new texts have loaded.
         field.set_value(current.code());
         chosen
     });
-    let option = |language: Language| {
+    let option = |language: Locale| {
         html! {
             <option value={language.code()} lang={language.tag()}
                 selected={language == current}>{ language.name() }</option>
@@ -39,7 +39,7 @@ pub fn Languages(props: &LanguagesProps) -> Html {
             { Icon::Language.draw() }
             <select ref={field} aria-label={shared.text(key!("language-label"))} aria-keyshortcuts="Y"
                 title={shared.text(key!("language-label"))} {onchange}>
-                { for Language::ALL.into_iter().map(option) }
+                { for Locale::all().map(option) }
             </select>
         </label>
     }

@@ -8,7 +8,7 @@ use cluster::history::{Branch, RunError};
 use script::Sentence;
 use share::file::FileError;
 use share::link::LinkError;
-use text::{Language, truncate};
+use text::{Locale, truncate};
 
 use crate::undo_label::UndoLabel;
 
@@ -71,7 +71,7 @@ pub enum Notice {
     /// A script line has a syntax error, was rejected, or has an expectation that failed.
     Script(script::Error),
     /// The translations for this language failed to load.
-    NoTexts(Language),
+    NoTexts(Locale),
     /// Some URL parameters are invalid.
     UrlParameters(Vec<UrlParameterError>),
 }

@@ -3,7 +3,7 @@
 //! Unknown parameters are ignored, because websites often add their own parameters to shared links.
 
 use raft::MAX_SERVERS;
-use text::Language;
+use text::Locale;
 
 use crate::notice::UrlParameterError;
 use crate::playback::SPEEDS;
@@ -47,9 +47,9 @@ pub fn parse_url_options(
     if let Some(theme) = value_of("theme").filter(|theme| !themes.contains(&theme.as_str())) {
         errors.push(UrlParameterError::new("theme", &theme, themes.join(", ")));
     }
-    let is_unknown = |tag: &String| Language::from_tag(&tag.to_ascii_lowercase()).is_none();
+    let is_unknown = |tag: &String| Locale::from_tag(&tag.to_ascii_lowercase()).is_none();
     if let Some(language) = value_of("lang").filter(is_unknown) {
-        let codes = Language::ALL.map(Language::code).join(", ");
+        let codes = Locale::all().map(Locale::code).collect::<Vec<_>>().join(", ");
         errors.push(UrlParameterError::new("lang", &language, codes));
     }
     (options, errors)

@@ -4,7 +4,7 @@
 use app_state::sync::Divergence;
 use raft::ServerId;
 use room::RoomAction;
-use text::{Language, key};
+use text::{Locale, key};
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::ui::shared::{Shared, use_shared};
 
 /// The callback that switches the language. [`Frame`] receives it as a Yew context.
 #[derive(Clone, PartialEq, Default)]
-pub(super) struct LanguageChoice(pub(super) Callback<Language>);
+pub(super) struct LanguageChoice(pub(super) Callback<Locale>);
 
 /// Returns the participant's group index and the server that they play during lessons, or `None` if
 /// they do not play a server.

@@ -9,7 +9,7 @@ mod task;
 
 use app_state::sync::Activity;
 use role_play::results::{Tally, ranking};
-use text::{Language, key};
+use text::{Locale, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ use crate::ui::shared::use_shared;
 pub(super) fn full_screen(
     room: &RoomState,
     is_prompted: bool,
-    onlanguage: &Callback<Language>,
+    onlanguage: &Callback<Locale>,
 ) -> Option<Html> {
     let screen = match room.activity() {
         None => html! { <JoinScreen /> },
