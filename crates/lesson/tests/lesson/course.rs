@@ -1,15 +1,13 @@
 //! The course as a whole: tracks, the order of choices, redirects, the glossary and key moments.
 
-mod support;
-
 use lesson::{
     Block, Catalog, CompletedLessons, FROM_A_FILE, Glossary, Inline, LessonErrorKind, Page, Plan,
     Redirects, Track, choice_order, minutes,
 };
 use script::{Instruction, Statement};
-use text::Language;
+use text::Locale;
 
-use self::support::catalog;
+use super::support::catalog;
 
 #[test]
 fn the_tracks_take_as_long_as_their_names_say() {
@@ -36,7 +34,7 @@ fn every_lesson_of_a_track_exists() {
 
 #[test]
 fn the_schedules_in_the_teaching_guide_match_the_tracks() {
-    let guide = include_str!("../../../docs/teaching.md");
+    let guide = include_str!("../../../../docs/teaching.md");
     let catalog = catalog("en");
     for &track in Track::ALL {
         let link = format!("Open `?track={}`", track.id());
@@ -114,7 +112,7 @@ fn malformed_redirects_report_their_line() {
 
 #[test]
 fn the_packed_course_has_the_glossary_and_the_redirects() {
-    for lang in Language::ALL.map(Language::code) {
+    for lang in Locale::all().map(Locale::code) {
         let catalog = catalog(lang);
         assert!(catalog.glossary().get("term").is_some(), "{lang}");
         let packed = catalog.pack();
