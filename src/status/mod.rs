@@ -3,4 +3,4 @@
 pub mod banner;
 pub mod notice;
 pub mod safety;
-mod undo_label;
+pub(crate) mod undo_label;

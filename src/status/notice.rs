@@ -107,6 +107,7 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
             texts.with(key!("notice-new-branch"), &args)
         }
         Notice::NothingBefore => texts.get(key!("notice-nothing-before")),
+        Notice::NoEarlierCommand => texts.get(key!("notice-no-earlier-command")),
         Notice::NothingToUndo => texts.get(key!("notice-nothing-to-undo")),
         Notice::NothingToRedo => texts.get(key!("notice-nothing-to-redo")),
         Notice::NoSuchMoment => texts.get(key!("notice-no-such-moment")),

@@ -12,6 +12,12 @@ pub fn undo_label(texts: &Texts, label: &UndoLabel) -> String {
     let with_name = |key, name: &str| texts.with(key, &[("name", name.to_owned().into())]);
     match label {
         UndoLabel::Command(command) => sentence(texts, &script::commands::undo_label(command)),
+        UndoLabel::DeliveredAll(count) => {
+            texts.with(key!("undo-deliver-all"), &[("count", (*count).into())])
+        }
+        UndoLabel::DroppedAll(count) => {
+            texts.with(key!("undo-drop-all"), &[("count", (*count).into())])
+        }
         UndoLabel::RestoredAllRules => texts.get(key!("undo-restore-all")),
         UndoLabel::Line => texts.get(key!("undo-line")),
         UndoLabel::Step => texts.get(key!("undo-step")),

@@ -235,6 +235,8 @@ pub enum ClockAction {
 pub enum TravelAction {
     /// Goes back one event or, in a lesson, one step.
     Back,
+    /// Goes back to just before the most recent command, so that it can be watched again.
+    Rewind,
     /// Undoes the last change.
     Undo,
     /// Redoes the last undone change.
@@ -275,6 +277,11 @@ pub enum ClusterAction {
     Execute(Command),
     /// Delivers a message.
     Deliver(EnvelopeId),
+    /// Delivers these messages in this order. One that is held back follows as soon as it is
+    /// released, and otherwise stays in flight.
+    DeliverAll(Vec<EnvelopeId>),
+    /// Drops these messages.
+    DropAll(Vec<EnvelopeId>),
     /// Crashes the leader.
     CrashLeader,
     /// Makes the leader send its heartbeat now.

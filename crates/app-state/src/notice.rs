@@ -43,6 +43,8 @@ pub enum Notice {
     },
     /// There is no earlier step.
     NothingBefore,
+    /// There is no earlier command.
+    NoEarlierCommand,
     /// There is nothing to undo.
     NothingToUndo,
     /// There is nothing to redo.

@@ -50,6 +50,13 @@ impl Spotlight {
             Some(seen) => past.iter().rposition(|it| Rc::ptr_eq(it, &seen)).map(|nth| nth + 1),
             None => (timeline.position() <= past.len() as u64).then_some(0),
         };
+        if first_new != Some(past.len())
+            && let Some(batch) = timeline.batch_report()
+        {
+            self.report = Some(Rc::new(batch));
+            self.is_read = !is_running;
+            return;
+        }
         match first_new {
             Some(first) if is_running || first == past.len() => {
                 for nth in first..past.len() {

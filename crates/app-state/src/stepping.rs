@@ -3,13 +3,14 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
+use cluster::{Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
 use diagnosis::Report;
 
 use crate::lesson::{Forward, Reading};
 use crate::playback::Pace;
 use crate::spotlight::ReadingTimer;
 use crate::state::AppState;
+use crate::undo_label::UndoLabel;
 
 impl AppState {
     /// Returns the speed at which the clock runs until the next event.
@@ -40,6 +41,36 @@ impl AppState {
     /// the next step is not a delivery.
     #[must_use]
     pub fn next_message(&self) -> Option<EnvelopeId> {
+        self.next_delivery(self.deliverable_selection())
+    }
+
+    /// Returns the messages in flight in the order of their delivery, whichever one is selected.
+    /// Those that cannot be delivered yet come last.
+    #[must_use]
+    pub fn in_flight(&self) -> Vec<Rc<Envelope>> {
+        let cluster = self.cluster();
+        let next = self.next_delivery(None);
+        let mut messages = cluster.network().envelopes().to_vec();
+        messages.sort_unstable_by_key(|it| {
+            let due = if self.timeline.is_holding() { 0 } else { it.ends_at() };
+            (Some(it.id) != next, cluster.is_blocked(it), due, it.id)
+        });
+        messages
+    }
+
+    /// Returns the recorded command that Step and Play will reach next, and the number of steps
+    /// before it. A lesson or a script announces its next command itself.
+    #[must_use]
+    pub fn upcoming_command(&self) -> Option<(u64, UndoLabel)> {
+        let is_guided = self.is_following_lesson() || self.timeline.is_within_line();
+        if is_guided || self.timeline.recorded_next().is_none() {
+            return None;
+        }
+        let (steps, commands) = self.timeline.next_commands()?;
+        Some((steps, UndoLabel::of_commands(&commands)?))
+    }
+
+    fn next_delivery(&self, selected: Option<EnvelopeId>) -> Option<EnvelopeId> {
         if self.is_playing() || self.playback.prompt().is_some() {
             return None;
         }
@@ -54,7 +85,7 @@ impl AppState {
             _ => None,
         };
         let program = self.timeline.program().filter(|it| it.next_line().is_some());
-        self.deliverable_selection().or_else(|| match (self.timeline.recorded_next(), program) {
+        selected.or_else(|| match (self.timeline.recorded_next(), program) {
             (Some((_, Command::Deliver(message))), _) => Some(message),
             (Some((before_step, Command::Step)), _) => first_due(&before_step),
             (Some(_), _) => None,

@@ -10,6 +10,10 @@ use cluster::history::Branch;
 pub enum UndoLabel {
     /// A command was executed.
     Command(Box<Command>),
+    /// This many messages were delivered at once.
+    DeliveredAll(usize),
+    /// This many messages were dropped at once.
+    DroppedAll(usize),
     /// All rules were restored.
     RestoredAllRules,
     /// A line of a script was executed.
@@ -45,4 +49,15 @@ pub enum UndoLabel {
     Bookmarked(Rc<str>),
     /// A bookmark was removed.
     RemovedBookmark(Rc<str>),
+}
+
+impl UndoLabel {
+    /// Describes the commands of one action. Returns `None` if there are none.
+    pub(crate) fn of_commands(commands: &[Command]) -> Option<Self> {
+        Some(match commands {
+            [Command::Deliver(_), .., Command::Deliver(_)] => Self::DeliveredAll(commands.len()),
+            [Command::Drop(_), .., Command::Drop(_)] => Self::DroppedAll(commands.len()),
+            _ => Self::Command(commands.first()?.clone().into()),
+        })
+    }
 }

@@ -9,6 +9,7 @@ mod state {
     mod attachments;
     mod clock;
     mod cut_links;
+    mod demonstrations;
     mod explanations;
     mod goals;
     mod hold;

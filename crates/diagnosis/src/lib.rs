@@ -11,6 +11,7 @@
 //! A statement about the future assumes that the user does nothing more: crashed and paused servers
 //! stay that way, and blocked links stay blocked.
 
+mod batch;
 mod election;
 mod milestone;
 mod outlook;
@@ -19,6 +20,7 @@ mod reach;
 mod report;
 mod turning_point;
 
+pub use batch::Batch;
 pub use election::{SplitVote, Votes};
 pub use milestone::{Milestone, is_routine};
 pub use outlook::{Obstacle, Outlook};

@@ -6,6 +6,7 @@ use cluster::history::Moment;
 use cluster::{ClientEvent, Cluster, Event, EventKind, Node, OperatorEvent, ServerEvent};
 use raft::{Effect, ServerId, ServerSet};
 
+use crate::batch::Batch;
 use crate::milestone::{Milestone, is_routine};
 use crate::outlook::{Obstacle, Outlook};
 use crate::turning_point::{TurningPoint, commit_index, server_events};
@@ -32,6 +33,9 @@ pub struct Report {
     /// The reason why the step leads nowhere, if that needs saying. For example, a crash may leave
     /// too few servers for an election.
     pub consequence: Option<Outlook>,
+    /// The summary, if the report covers several messages that were handled in one action. `moment`
+    /// is then the most important of those steps, and `after` follows the last one.
+    pub batch: Option<Batch>,
 }
 
 impl Report {
@@ -58,7 +62,37 @@ impl Report {
             intervention: Milestone::of_intervention(moment),
             turning_points,
             consequence: consequence(moment, after),
+            batch: None,
         }
+    }
+
+    /// Reports on consecutive steps that each delivered or dropped a message. `after` is the cluster
+    /// after the last one. Returns `None` if there are no steps.
+    #[must_use]
+    pub fn of_batch(moments: &[Rc<Moment>], after: &Rc<Cluster>) -> Option<Self> {
+        let batch = Batch::new(&moments.first()?.before, moments, after);
+        let clusters = moments[1..].iter().map(|it| &it.before).chain([after]);
+        let mut steps: Vec<Self> =
+            moments.iter().zip(clusters).map(|(it, after)| Self::new(it, after)).collect();
+        for step in &mut steps {
+            step.turning_points.retain(|point| point.holds(after));
+        }
+        let rank = |it: &Self| {
+            (it.turning_points.iter().map(TurningPoint::milestone).max(), it.is_notable())
+        };
+        let (nth, main) = steps.iter().enumerate().rev().max_by_key(|(_, it)| rank(it))?;
+        let mut report =
+            Self { after: after.clone(), is_merged: true, consequence: None, ..main.clone() };
+        for step in &steps[nth + 1..] {
+            let mut absorb = |later| report.turning_points.iter_mut().any(|it| it.absorb(later));
+            if step.turning_points.iter().filter(|it| absorb(it)).count() > 0 {
+                report.servers = report.servers.union(step.servers);
+            }
+        }
+        if report.turning_points.is_empty() {
+            report.servers = batch.reached;
+        }
+        Some(Self { batch: Some(batch), ..report })
     }
 
     /// Returns the most important kind of event in the report.
@@ -107,6 +141,7 @@ impl Report {
     pub fn merged(&self, later: &Self) -> Option<Self> {
         let is_mergeable = |it: &Self| {
             it.intervention.is_none()
+                && it.batch.is_none()
                 && it.turning_points.first().is_some_and(|it| *it != TurningPoint::Violation)
         };
         if !is_mergeable(self) || !is_mergeable(later) || !self.holds(&later.after) {

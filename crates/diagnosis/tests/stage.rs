@@ -8,6 +8,7 @@ mod stage {
     mod claims;
     mod experiments;
     mod findings;
+    mod navigation;
     mod presenter;
     mod sequences;
 }

@@ -279,3 +279,40 @@ number-seconds = { $seconds } s
 deferred-coming = 正在加载页面的其余部分…
 deferred-missing = 页面的一部分加载失败。面板和课程不可用，运行记录也不会保存。请检查网络连接和内容拦截器后重试。
 deferred-again = 重试
+
+## The list of messages in flight
+
+flight-title = 传输中
+flight-label = 传输中的消息
+flight-none = 没有传输中的消息。
+flight-deliver-all = 全部投递
+flight-drop-all = 全部丢弃
+flight-deliver = 投递：{ $label }
+flight-drop = 丢弃：{ $label }
+flight-routine = 心跳及回复：{ $count } 条
+flight-lost = 将丢失
+flight-selected = 选中的消息
+flight-select = 请先选择一条消息。
+undo-deliver-all = 投递 { $count } 条消息
+undo-drop-all = 丢弃 { $count } 条消息
+batch-delivered = { $all } 条消息送达：{ $list }。
+batch-lost = { $all } 条消息丢失：{ $list }。
+batch-partly-delivered = { $all } 条消息中有 { $count } 条送达：{ $list }。
+batch-more = { $list }；{ $next }
+batch-votes = { $servers } 投票给 { $server }
+batch-appends = { $servers } 追加日志条目
+batch-rejects = { $servers } 拒绝请求
+batch-commits = { $servers } 推进 commitIndex
+batch-receives = { $servers } 没有追加或提交新条目
+batch-misses = 它们不会到达 { $servers }
+
+## Going back and presenting
+
+button-rewind = 倒回
+keys-rewind = 回到上一条命令之前
+keys-blank = 在投影视图中黑屏
+keys-full-screen = 在投影视图中恢复全屏
+present-full-screen = 全屏
+notice-no-earlier-command = 之前没有命令。
+replay-next = 下一步重放：{ $label }
+replay-later = { $count } 步后重放：{ $label }

@@ -5,6 +5,7 @@ mod partition;
 mod played;
 mod program;
 mod scripted;
+mod stride;
 mod time;
 mod timeline;
 mod what_if;

@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use cluster::history::{
-    Bookmark, Branch, BranchId, History, Mark, MarkKind, Moment, Run, RunError,
+    Bookmark, Branch, BranchId, History, Mark, MarkKind, Moment, Run, RunError, TimedCommand,
 };
 use cluster::{Cluster, Command, Event, Mode, Refusal, Settings, SettingsError};
 use raft::{Micros, ServerId};
@@ -97,6 +97,11 @@ pub struct Timeline {
     pub(super) position: u64,
     pub(super) past: Rc<VecDeque<Rc<Moment>>>,
     pub(super) programs: Programs,
+    /// The commands of the latest actions that issued more than one.
+    pub(super) batches: Rc<Vec<Rc<[TimedCommand]>>>,
+    /// The points that Back has left, nearest last. The history has neither their clock nor their
+    /// mode.
+    pub(super) departures: Rc<Vec<Cursor>>,
     is_scrubbing: bool,
     /// The distance of the last seek, in moments. While the user is scrubbing, the value is
     /// smoothed: it drops by at most half from one seek to the next.
@@ -275,22 +280,9 @@ impl Timeline {
         self.history.branch().follow(self.position, &self.cluster)
     }
 
-    /// Returns the start of the script line that ends at the current position, which is where the
-    /// Back button goes.
-    pub(crate) fn line_start(&self) -> Option<u64> {
-        self.programs.line_start(self.branch_id(), self.position)
-    }
-
     /// Returns whether a script line produced the next recorded moment.
     pub(crate) fn is_within_line(&self) -> bool {
         self.programs.covers(self.branch_id(), self.position)
-    }
-
-    /// Returns the position that the Step button goes to when it replays recorded history. If a
-    /// script line starts at the current position, the button goes to the end of that line.
-    /// Otherwise, it goes forward one moment.
-    pub(crate) fn step_target(&self) -> u64 {
-        self.programs.line_end(self.branch_id(), self.position).unwrap_or(self.position + 1)
     }
 
     pub(crate) fn bookmark_at(&self, position: u64) -> Option<&Bookmark> {
@@ -365,6 +357,7 @@ impl Timeline {
         let (from, fork) = (self.branch_id(), self.history.branch().fork());
         let result = change(Rc::make_mut(&mut self.history), self.position);
         if self.history.branch().fork() != fork {
+            self.departures = Rc::default();
             self.programs.fork(from, self.branch_id(), self.position);
         }
         result
@@ -399,8 +392,8 @@ impl Timeline {
         self.cluster = cluster;
     }
 
-    /// Goes back one moment without changing the cluster's mode. Returns `false` at the start of
-    /// the run.
+    /// Goes back one moment, to the clock and the mode in which it happened. Returns `false` at the
+    /// start of the run.
     pub(crate) fn step_back(&mut self) -> bool {
         if self.past.is_empty() {
             self.past = self.recent_moments();
@@ -408,13 +401,8 @@ impl Timeline {
         let Some(moment) = Rc::make_mut(&mut self.past).pop_back() else {
             return false;
         };
-        self.cluster = in_mode(&moment.before, self.cluster.mode());
+        self.cluster = moment.before.clone();
         self.position = moment.place;
-        // Stepping back over a user's command cancels that command. Fork here so that it is not
-        // replayed. A script's command is cancelled only together with its whole line.
-        if self.history.branch().is_command(self.position) && !self.is_within_line() {
-            self.fork();
-        }
         if self.past.len() * 2 < RECENT_MOMENTS && self.past.len() < self.position as usize {
             self.past = self.recent_moments();
         }
@@ -430,6 +418,7 @@ impl Timeline {
     /// scrubbing seeks many times a second. Reusing them also lets the page keep anything that it
     /// has computed from them.
     pub(crate) fn seek(&mut self, position: u64) {
+        self.departures = Rc::default();
         let branch = self.history.branch();
         let position = position.min(branch.len());
         // The speed of a drag is uneven, so smooth the distance. Otherwise a single short move in a
@@ -494,6 +483,8 @@ impl Timeline {
             position: 0,
             past: Rc::default(),
             programs: Programs::default(),
+            batches: Rc::default(),
+            departures: Rc::default(),
             is_scrubbing: false,
             seek_distance: 0,
         })

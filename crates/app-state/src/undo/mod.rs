@@ -162,7 +162,11 @@ impl<S: Clone> UndoStack<S> {
         if let Change::Move(point) = &mut entry.change {
             let is_command = matches!(
                 entry.label,
-                UndoLabel::Command(_) | UndoLabel::RestoredAllRules | UndoLabel::Line
+                UndoLabel::Command(_)
+                    | UndoLabel::DeliveredAll(_)
+                    | UndoLabel::DroppedAll(_)
+                    | UndoLabel::RestoredAllRules
+                    | UndoLabel::Line
             );
             let extended_branch = timeline.branch_id() == point.cursor.branch
                 && (timeline.position() > point.cursor.position || timeline.is_at_end());

@@ -69,6 +69,7 @@ pub(super) fn execute(state: &mut AppState, command: &Command) -> Outcome {
 pub(super) fn execute_undoable(state: &mut AppState, command: &Command) -> Outcome {
     let cursor = state.timeline.cursor();
     execute(state, command)?;
+    state.timeline.mark_batch(cursor.position);
     state.undo.record_move(cursor, UndoLabel::Command(command.clone().into()));
     Ok(())
 }
@@ -107,14 +108,15 @@ pub(super) fn advance(state: &mut AppState) -> Outcome {
     execute(state, &command)
 }
 
-/// Replays the next recorded moment. If a script line starts here, replays all the moments that the
-/// line produced.
+/// Replays the next recorded moment. If a script line or a batch starts here, replays all of it.
 pub(super) fn replay_step(state: &mut AppState) -> Outcome {
-    let end = state.timeline.step_target();
+    let end = state.timeline.stride_end();
     while state.position() < end {
         advance(state)?;
     }
-    finish_line(state)
+    let outcome = finish_line(state);
+    state.timeline.restore_departure();
+    outcome
 }
 
 /// Animates the next recorded step, or replays it immediately if there is nothing to animate.

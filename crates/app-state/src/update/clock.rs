@@ -5,7 +5,7 @@ use raft::Micros;
 
 use super::base::{MAX_EVENTS_PER_FRAME, Outcome, advance, execute, execute_undoable, resume_if};
 use super::step::{self, finish_animation};
-use super::{lesson, line, navigation, script, seat};
+use super::{beat, lesson, line, navigation, script, seat};
 use crate::action::ClockAction;
 use crate::lesson::Reading;
 use crate::notice::{Notice, RunLimit};
@@ -46,6 +46,9 @@ fn tick(state: &mut AppState, now: Micros) -> Outcome {
 
 fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
     for _ in 0..MAX_EVENTS_PER_FRAME {
+        if beat::start_if_needed(state) {
+            break;
+        }
         let due = state.timeline.next_event_at();
         let fault = next_fault(state).filter(|at| due.is_none_or(|due| due > *at));
         if let Some(at) = fault.filter(|at| *at <= now) {
@@ -84,7 +87,10 @@ fn play_pause(state: &mut AppState) -> Outcome {
     if state.has_script_to_play() {
         return play_pause_script(state).inspect_err(|_| state.playback.pause());
     }
-    seat::finish_prompt(state)?;
+    if state.playback.prompt().is_some() {
+        seat::finish_prompt(state)?;
+    }
+    let should_play = !state.is_playing();
     finish_animation(state);
     if state.playback.prompt().is_some() {
         return Ok(());
@@ -92,13 +98,15 @@ fn play_pause(state: &mut AppState) -> Outcome {
     if let Some(reason) = state.timeline.stop_reason() {
         return Err(Notice::Rejected(reason));
     }
-    let is_holding = state.timeline.is_holding();
-    let should_play = is_holding || !state.is_playing();
     if should_play {
         state.timeline.check_capacity(Mode::Flow)?;
-    }
-    if is_holding {
-        execute_undoable(state, &Command::Flow)?;
+        // A lesson's recorded future is played by the lesson's own button.
+        if !state.is_following_lesson() && beat::start_if_needed(state) {
+            return Ok(());
+        }
+        if state.timeline.is_holding() {
+            execute_undoable(state, &Command::Flow)?;
+        }
     }
     resume_if(state, should_play);
     Ok(())

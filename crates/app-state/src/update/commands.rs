@@ -5,6 +5,7 @@ use raft::{ServerId, ServerSet};
 use script::{Runner, Script};
 
 use super::base::{Outcome, execute_all, execute_undoable};
+use super::messages;
 use super::step::{self, finish_animation, submit};
 use crate::action::{ClusterAction, LinkDirections};
 use crate::history::{Preset, toggle_command};
@@ -47,6 +48,8 @@ pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
         ClusterAction::ToggleLink(from, to, directions) => {
             toggle_link(state, (from, to), directions)
         }
+        ClusterAction::DeliverAll(ids) => messages::apply_to_all(state, ids, Command::Deliver),
+        ClusterAction::DropAll(ids) => messages::apply_to_all(state, ids, Command::Drop),
         ClusterAction::PlayLines(script) => run_lines(state, &script),
     }
 }

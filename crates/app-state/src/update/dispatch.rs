@@ -6,6 +6,7 @@ use cluster::Refusal;
 use raft::Micros;
 
 use super::base::{abandon_line, cancel_prompt, resume_if};
+use super::step::finish_animation;
 use super::ui::end_sharing;
 use super::{branches, clock, commands, lesson_steps, navigation, runs, seat, ui};
 use crate::action::{Action, ClockAction, Interference, LessonAction, RunAction, SeatAction};
@@ -110,7 +111,13 @@ fn handle(state: &mut AppState, action: Action) -> bool {
         Action::Clock(action) => clock::handle(state, action),
         Action::Travel(action) => navigation::handle_travel(state, action),
         Action::Branch(action) => branches::handle(state, action),
-        Action::Cluster(action) => commands::handle(state, action),
+        Action::Cluster(action) => {
+            finish_animation(state);
+            let start = state.position();
+            let outcome = commands::handle(state, action);
+            state.timeline.mark_batch(start);
+            outcome
+        }
         Action::Seat(action) => seat::handle(state, action),
         Action::Lesson(action) => navigation::handle_lesson(state, action),
         Action::Run(action) => runs::handle(state, action),

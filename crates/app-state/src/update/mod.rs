@@ -2,10 +2,11 @@
 //!
 //! The functions here coordinate the parts of the state (the timeline, the clock, the lesson and so
 //! on) by calling each part's methods. The modules are layered, and each calls only those listed
-//! before it: `base`, `line`, `script`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
-//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
+//! before it: `base`, `beat`, `line`, `script`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
+//! `navigation`, `messages`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
 
 mod base;
+mod beat;
 mod branches;
 mod clock;
 mod commands;
@@ -13,6 +14,7 @@ mod dispatch;
 mod lesson;
 mod lesson_steps;
 mod line;
+mod messages;
 mod navigation;
 mod runs;
 mod script;

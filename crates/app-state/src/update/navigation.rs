@@ -18,6 +18,7 @@ pub(super) fn handle_travel(state: &mut AppState, action: TravelAction) -> Outco
             return backward(state);
         }
         TravelAction::Back => return travel::step_back(state),
+        TravelAction::Rewind => return travel::rewind(state),
         TravelAction::Undo => return undo::undo(state),
         TravelAction::Redo => return undo::redo(state),
         TravelAction::Seek(position) => seek_in_branch(state, position),

@@ -3,18 +3,18 @@
 //! Play records a line in full, exactly as Step does, then returns to the line's start and replays
 //! the recording. Playing and stepping therefore produce the same run, and a script that is paused
 //! in the middle of a line needs no state besides the history. Commands that take no virtual time
-//! are separated by a *beat*: an animation whose length depends on the speed.
+//! are separated by a [beat](super::beat).
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, EnvelopeId, Mode};
+use cluster::{Cluster, Command, Mode};
 use raft::Micros;
 
-use super::base::{MAX_EVENTS_PER_FRAME, Outcome, execute, finish_line, next_held_message};
+use super::base::{MAX_EVENTS_PER_FRAME, Outcome, execute, finish_line};
+use super::beat::{message_of, start_beat};
 use super::line;
 use crate::history::time_of;
 use crate::notice::Notice;
-use crate::playback::PendingStep;
 use crate::script_line::{LineReplay, LineSource, takes_time};
 use crate::state::AppState;
 
@@ -29,17 +29,6 @@ pub(super) fn step(state: &mut AppState) -> Outcome {
     // A line that creates a cluster starts the clock.
     state.playback.pause();
     outcome
-}
-
-/// Completes going back by a line. If the line issued commands, the history forks, so that the line
-/// runs again instead of being replayed.
-pub(super) fn return_to_line_start(state: &mut AppState) {
-    let branch = state.history().branch();
-    if (state.position()..state.timeline.step_target()).any(|position| branch.is_command(position))
-    {
-        state.timeline.fork();
-    }
-    state.timeline.show_line_end();
 }
 
 /// Computes the commands of the script's next line. If the line fails partway through, they are the
@@ -133,21 +122,6 @@ pub(super) fn schedule(state: &mut AppState) -> Outcome {
 fn uses_clock(state: &AppState, before: &Cluster, command: &Command) -> bool {
     let is_timed = *command == Command::Step || before.now() > state.cluster().now();
     is_timed && before.mode() == Mode::Flow && state.timeline.is_recorded_in_flow()
-}
-
-fn message_of(before: &Cluster, command: &Command) -> Option<EnvelopeId> {
-    match command {
-        Command::Deliver(message) => Some(*message),
-        Command::Step => next_held_message(before),
-        _ => None,
-    }
-}
-
-/// Starts a beat. With animations off, the beat still takes time, but nothing moves.
-fn start_beat(state: &mut AppState, until: Micros, message: Option<EnvelopeId>) {
-    let (now, animates) = (state.cluster().now(), state.playback.animates());
-    let until = if animates { until.max(now) } else { now };
-    state.playback.start_animation(PendingStep::Beat, until, message.filter(|_| animates));
 }
 
 /// Records the next line and returns to its start. A line that opens a prompt pauses there instead.

@@ -8,7 +8,7 @@ use super::base::{
     Outcome, animate, cancel_animation, execute, execute_undoable, prompt_before, replay_step,
     without_animation,
 };
-use super::{lesson_steps, line, script};
+use super::{beat, lesson_steps, line, script};
 use crate::playback::PendingStep;
 use crate::state::AppState;
 
@@ -28,6 +28,7 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
         PendingStep::Command(Command::Step) => execute(state, &Command::Step),
         PendingStep::Command(command) => execute_undoable(state, command),
         PendingStep::Line => script::step(state),
+        PendingStep::Beat if !state.has_script_to_play() => beat::end(state),
         PendingStep::Beat => script::end_beat(state).inspect_err(|_| state.playback.pause()),
         PendingStep::Recorded => replay_step(state),
         // The delivery has just been animated, so don't animate it again.

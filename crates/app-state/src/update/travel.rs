@@ -6,7 +6,7 @@ use cluster::{Command, Refusal};
 use raft::{BreakableRule, Micros};
 
 use super::base::{Outcome, execute, next_held_message, seek, seek_in_branch, step_recorded};
-use super::{script, seat, step};
+use super::{seat, step};
 use crate::history::toggle_command;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
@@ -40,20 +40,22 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
     step::start(state, &PendingStep::Command(Command::Step), until, message)
 }
 
-/// Pauses and goes back by one recorded step or one script line. A recorded step leaves the
-/// cluster's mode as it is. A script line restores the mode in which the line started.
+/// Pauses and goes back by one stride. The recorded future stays as it is.
 pub(super) fn step_back(state: &mut AppState) -> Outcome {
     state.playback.pause();
     if step::cancel_step(state).is_some() || seat::back(state) {
         return Ok(());
     }
-    let line_start = state.timeline.line_start();
-    let target = line_start.or(state.position().checked_sub(1)).ok_or(Notice::NothingBefore)?;
-    while state.position() > target && state.timeline.step_back() {}
     state.ui.select_message(None);
-    if line_start.is_some() {
-        script::return_to_line_start(state);
-    }
+    if state.timeline.stride_back() { Ok(()) } else { Err(Notice::NothingBefore) }
+}
+
+/// Pauses and returns to the instant just before the most recent command.
+pub(super) fn rewind(state: &mut AppState) -> Outcome {
+    step::finish_animation(state);
+    let position = state.timeline.last_command().ok_or(Notice::NoEarlierCommand)?;
+    seek_in_branch(state, position + 1);
+    state.timeline.step_back();
     Ok(())
 }
 

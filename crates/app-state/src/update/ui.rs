@@ -33,7 +33,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
 /// Selects the next or previous message in flight, wrapping around. If no message is selected,
 /// starts from the one that Step would deliver.
 fn cycle_message(state: &mut AppState, is_forward: bool) {
-    let envelopes = state.cluster().network().envelopes();
+    let envelopes = state.in_flight();
     let highlighted = state.ui.selected_message().or_else(|| state.next_message());
     let count = envelopes.len().max(1);
     let position = envelopes.iter().position(|envelope| Some(envelope.id) == highlighted);

@@ -146,6 +146,7 @@ proptest! {
         state = state.after(ClockAction::Animate(animates));
         let is_out_of_order = |it: &AppState| it.lessons().reading().is_some_and(Reading::is_out_of_order);
         let mut was_out_of_order = false;
+        let went_back = choices.iter().any(|it| random_action(&state, *it) == Some(TravelAction::Back.into()));
         for choice in choices {
             was_out_of_order |= is_out_of_order(&state);
             state = random_action(&state, choice).into_iter().fold(state, AppState::after);
@@ -162,6 +163,11 @@ proptest! {
             prop_assert_eq!(summary(&copy), summary(&original), "{}", name);
             if was_out_of_order {
                 continue;
+            }
+            // Step restores the idle time and the mode that Back has left, which are not saved. The
+            // copies must still agree with each other.
+            if went_back && !state.timeline().is_at_end() {
+                [_, _, (_, original)] = round_trips(&state);
             }
             let (step, back) = (Action::from(ClockAction::Step), Action::from(TravelAction::Back));
             let actions = [&step, &step, &back, &back, &back, &step];

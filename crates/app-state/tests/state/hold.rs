@@ -32,6 +32,7 @@ fn releasing_after_a_step_leaves_the_clock_paused() {
         let mut app = TestApp::new(5);
         app.advance_clock(20_000);
         app.apply(ClockAction::ToggleHold);
+        app.apply(ClusterAction::Execute(Command::Crash(s(1))));
         app.apply(action);
         app.apply(ClockAction::ToggleHold);
         assert!(!app.0.timeline().is_holding() && !app.0.is_playing());

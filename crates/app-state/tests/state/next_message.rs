@@ -148,6 +148,6 @@ fn cycling_without_a_marked_message_starts_at_either_end() {
         assert_eq!(app.0.ui().selected_message(), None, "nothing is in flight");
         app.apply(ClusterAction::Execute(Command::Timeout(s(1))));
         app.apply(UiAction::CycleMessage(is_forward));
-        assert_eq!(app.0.ui().selected_message(), Some(app.in_flight()[nth]));
+        assert_eq!(app.0.ui().selected_message(), Some(app.0.in_flight()[nth].id));
     }
 }

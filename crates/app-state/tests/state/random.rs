@@ -212,13 +212,15 @@ fn assert_cluster_matches_replay(state: &AppState) {
 
 /// Returns whether Back would only cancel a step that has not been executed yet.
 fn has_pending_step(state: &AppState) -> bool {
-    state.playback().animation().is_some() || state.playback().prompt().is_some()
+    state.playback().animation().is_some_and(|it| !it.is_beat())
+        || state.playback().prompt().is_some()
 }
 
 fn assert_invariants(state: &AppState) {
     let cluster = state.cluster();
     let is_in_flight = |message| cluster.network().envelope(message).is_some();
-    assert!(!(state.is_playing() && state.timeline().is_holding()));
+    let is_replaying = state.playback().animation().is_some_and(|it| it.is_beat());
+    assert!(is_replaying || !(state.is_playing() && state.timeline().is_holding()));
     assert!(!(state.is_playing() && cluster.violation().is_some()));
     assert_eq!(state.ui().sides().len(), cluster.nodes().len());
     assert!((1..=1_000).contains(&state.pace().slowdown));
@@ -250,22 +252,21 @@ proptest! {
                 if has_pending_step(&state) {
                     back = back.after(TravelAction::Back);
                 }
-                let mode = back.cluster().mode();
-                prop_assert_eq!(&**back.cluster(), &in_mode(before.cluster(), mode));
+                prop_assert_eq!(back.cluster(), before.cluster());
             }
         }
         assert_past_is_consecutive(&state);
         assert_past_matches_replay(&state);
         assert_cluster_matches_replay(&state);
-        for _ in 0..state.position() {
+        while state.position() > 0 {
             // Back first leads from a verdict to its prompt.
             if has_pending_step(&state) {
                 state = state.after(TravelAction::Back);
             }
-            let before = state.timeline().latest().expect("there is a moment").before.clone();
+            let past = state.past().clone();
             state = state.after(TravelAction::Back);
-            let mode = state.cluster().mode();
-            prop_assert_eq!(&**state.cluster(), &in_mode(&before, mode));
+            let undone = past.iter().find(|it| it.place == state.position()).expect("Back has moved");
+            prop_assert_eq!(state.cluster(), &undone.before);
             prop_assert_eq!(state.ui().notice(), None);
         }
         prop_assert_eq!((state.position(), state.cluster().steps()), (0, 0));

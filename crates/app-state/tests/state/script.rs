@@ -93,8 +93,9 @@ fn the_user_can_intervene_between_lines() {
     app.apply(ClusterAction::Execute(cluster::Command::Drop(app.in_flight()[0])));
     app.try_apply(ClockAction::Step);
     assert!(matches!(app.0.ui().notice(), Some(Notice::Script(_))), "the message no longer exists");
-    app.apply(TravelAction::Back);
-    app.apply(TravelAction::Back);
+    while app.in_flight().len() < 2 {
+        app.apply(TravelAction::Undo);
+    }
     app.apply(ClockAction::Step);
     let has_forked = matches!(app.0.ui().notice(), Some(Notice::NewBranch { .. }));
     assert_eq!((has_forked, next(&app).as_deref()), (true, Some("crash S1")));

@@ -5,7 +5,7 @@ use cluster::{Command, Next, Refusal};
 use raft::ServerSet;
 use test_support::s;
 
-use super::page::{TestApp, in_mode};
+use super::page::TestApp;
 
 #[test]
 fn a_step_is_one_event_and_stops_the_clock() {
@@ -134,7 +134,7 @@ fn a_rejected_command_is_not_a_step() {
 }
 
 #[test]
-fn back_keeps_the_current_mode() {
+fn back_shows_the_recorded_mode_and_step_restores_the_current_one() {
     let mut app = TestApp::new(5);
     for _ in 0..8 {
         app.apply(ClockAction::Step);
@@ -142,11 +142,9 @@ fn back_keeps_the_current_mode() {
     app.apply(ClockAction::ToggleHold);
     let before = app.0.timeline().latest().expect("eight steps are recorded").before.clone();
     app.apply(TravelAction::Back);
+    assert_eq!(app.cluster(), &*before);
+    app.apply(ClockAction::Step);
     assert!(app.0.timeline().is_holding());
-    assert_eq!(app.cluster(), &in_mode(&before, app.cluster().mode()));
-    app.apply(ClockAction::ToggleHold);
-    app.apply(TravelAction::Back);
-    assert!(!app.0.timeline().is_holding());
 }
 
 /// Only recent steps are cached, so going further back has to replay the run.

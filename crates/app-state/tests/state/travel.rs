@@ -95,6 +95,9 @@ fn the_past_replays_as_recorded() {
     app.apply(TravelAction::Seek(0));
     app.apply(ClockAction::PlayPause);
     app.advance_clock(end.now());
+    // The crash was issued while the clock was stopped, so it gets a beat.
+    app.apply(ClockAction::FinishStep(app.0.playback().animation().expect("a beat").number));
+    app.advance_clock(end.now());
     assert!(
         app.cluster().node(leader).is_some_and(|node| node.is_crashed()),
         "the crash is replayed"
@@ -113,9 +116,13 @@ fn a_replay_holds_messages_where_the_run_did() {
     assert_eq!(app.cluster().mode(), Mode::Flow);
     app.apply(ClockAction::PlayPause);
     app.advance_clock(10_000_000);
-    assert!(app.0.timeline().is_holding() && !app.0.is_playing());
-    app.apply(ClockAction::Step);
-    assert_eq!((app.cluster(), branches(&app)), (&held, 1));
+    let mut shown = Vec::new();
+    while let Some(beat) = app.0.playback().animation() {
+        app.apply(ClockAction::FinishStep(beat.number));
+        shown.push(app.cluster().clone());
+    }
+    assert_eq!((shown.len(), &shown[0], branches(&app)), (3, &held, 1));
+    assert_eq!((app.cluster().mode(), app.0.is_playing()), (Mode::Hold, false));
 }
 
 #[test]

@@ -6,6 +6,7 @@ use diagnosis::{Milestone, Outlook, Report, TurningPoint};
 use raft::Rule;
 use text::{Texts, key};
 
+use super::batch::batch_text;
 use super::outlook::outlook_text;
 use super::turning_point::turning_point_text;
 use crate::explanation::Explanation;
@@ -58,6 +59,12 @@ pub fn narrate_step(texts: &Texts, report: &Report) -> Narration {
     let untold = untold.filter(|_| !step.as_ref().is_some_and(needs_disabled_rule));
     let mut sentences: Vec<String> = match step {
         _ if milestone == Some(Milestone::Violation) => return narrate_state(texts, after),
+        _ if let Some(batch) = &report.batch => match turning_points[..] {
+            [] | [TurningPoint::SteppedDown(..)] => {
+                point_texts().chain([batch_text(texts, batch)]).collect()
+            }
+            _ => point_texts().collect(),
+        },
         Some(step) if report.intervention.is_some() => {
             [step.text].into_iter().chain(point_texts()).collect()
         }

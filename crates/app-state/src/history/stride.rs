@@ -1,0 +1,118 @@
+//! How far Back and Step move through the recorded history.
+//!
+//! A *stride* is one script line, one *batch* (the commands of a single click, such as Deliver all),
+//! or else one moment. Both buttons move by strides and neither changes the history, so each
+//! reverses the other.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use cluster::Command;
+use cluster::history::TimedCommand;
+use diagnosis::Report;
+
+use super::timeline::Timeline;
+
+/// The number of batches that are remembered. Older ones are stepped through command by command.
+const MAX_BATCHES: usize = 200;
+
+impl Timeline {
+    /// Returns the position before the most recent command, or `None` if there has been no command.
+    #[must_use]
+    pub fn last_command(&self) -> Option<u64> {
+        let last = self.commands_in(0..self.position).next_back()?.after;
+        Some(self.batch_at(last).map_or(last, |batch| batch.start))
+    }
+
+    /// Returns the number of moments until the next recorded command, and that command together
+    /// with the rest of its batch.
+    pub(crate) fn next_commands(&self) -> Option<(u64, Vec<Command>)> {
+        let first = self.commands_in(self.position..u64::MAX).next()?.after;
+        let end = self.batch_at(first).map_or(first + 1, |batch| batch.end);
+        let commands = self.commands_in(first..end).map(|it| it.command.clone());
+        Some((first - self.position, commands.collect()))
+    }
+
+    /// Reports on the latest stride as a whole, if it delivered or dropped several messages.
+    pub(crate) fn batch_report(&self) -> Option<Report> {
+        let start = self.stride_start()?;
+        let len = (self.position - start) as usize;
+        let is_message =
+            |it: &&TimedCommand| matches!(it.command, Command::Deliver(_) | Command::Drop(_));
+        if len < 2 || self.commands_in(start..self.position).filter(is_message).count() < len {
+            return None;
+        }
+        let moments: Vec<_> = match self.past.len().checked_sub(len) {
+            Some(first) => self.past.range(first..).cloned().collect(),
+            None => self.history.branch().moments(start..self.position),
+        };
+        Report::of_batch(&moments, &self.cluster)
+    }
+
+    /// Returns the position that the Step button goes to when it replays recorded history.
+    pub(crate) fn stride_end(&self) -> u64 {
+        let next = self.position + 1;
+        let batch = || self.batch_at(self.position).filter(|it| it.start == self.position);
+        let line_end = self.programs.line_end(self.branch_id(), self.position);
+        let end = line_end.unwrap_or_else(|| batch().map_or(next, |it| it.end));
+        // Back may have come from the middle of this stride.
+        let left = self.departures.iter().map(|it| it.position).rfind(|it| *it > self.position);
+        left.map_or(end, |left| left.min(end))
+    }
+
+    fn stride_start(&self) -> Option<u64> {
+        let previous = self.position.checked_sub(1)?;
+        let batch = || self.batch_at(previous).filter(|it| it.end == self.position);
+        let line_start = self.programs.line_start(self.branch_id(), self.position);
+        Some(line_start.unwrap_or_else(|| batch().map_or(previous, |it| it.start)))
+    }
+
+    /// Goes back one stride. Returns `false` at the start of the run.
+    pub(crate) fn stride_back(&mut self) -> bool {
+        let Some(start) = self.stride_start() else { return false };
+        let here = self.cursor();
+        let departures = Rc::make_mut(&mut self.departures);
+        departures.retain(|it| it.position > here.position);
+        departures.push(here);
+        while self.position > start && self.step_back() {}
+        self.show_line_end();
+        true
+    }
+
+    /// Restores the clock and the mode, if Back has left the current position.
+    pub(crate) fn restore_departure(&mut self) {
+        if let Some(nth) = self.departures.iter().rposition(|it| it.position == self.position) {
+            let left = Rc::make_mut(&mut self.departures).remove(nth);
+            self.idle_until(left.at);
+            self.set_mode(left.mode);
+        }
+    }
+
+    /// Records that one action issued the commands between `start` and the current position.
+    pub(crate) fn mark_batch(&mut self, start: u64) {
+        let commands: Rc<[_]> = self.commands_in(start..self.position).cloned().collect();
+        let batches = Rc::make_mut(&mut self.batches);
+        batches.retain(|batch| !batch.iter().any(|it| commands.contains(it)));
+        if commands.len() > 1 {
+            batches.drain(..batches.len().saturating_sub(MAX_BATCHES - 1));
+            batches.push(commands);
+        }
+    }
+
+    /// Returns the positions of the batch that includes the moment at `position`. A batch belongs to
+    /// every branch that has all of its commands.
+    fn batch_at(&self, position: u64) -> Option<Range<u64>> {
+        self.batches.iter().find_map(|batch| {
+            let range = batch.first()?.after..batch.last()?.after + 1;
+            (range.contains(&position) && self.commands_in(range.clone()).eq(batch.iter()))
+                .then_some(range)
+        })
+    }
+
+    fn commands_in(&self, positions: Range<u64>) -> impl DoubleEndedIterator<Item = &TimedCommand> {
+        let all = self.history.branch().commands();
+        let until_end = &all[..all.partition_point(|it| it.after < positions.end)];
+        let first = until_end.partition_point(|it| it.after < positions.start);
+        until_end[first..].iter().filter(|it| it.is_moment())
+    }
+}
