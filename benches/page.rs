@@ -31,7 +31,7 @@ const DEADLINE: Duration = Duration::from_secs(60);
 const WATCH: &str = "
     window.firstSeen = {};
     const see = () => {
-        if (!('server' in firstSeen) && document.querySelector('[data-server]')) {
+        if (!('server' in firstSeen) && document.querySelector('.app:has([data-server]) [data-log-row]')) {
             requestAnimationFrame(() => firstSeen.server ??= performance.now());
         }
         for (const role of ['candidate', 'leader']) {

@@ -19,6 +19,7 @@ pub mod app;
 pub mod diagram;
 pub mod exam;
 pub mod experiment;
+pub mod in_flight;
 pub mod inspector;
 pub mod lesson;
 pub mod logs;

@@ -69,13 +69,6 @@ pub fn measure(browser: &Browser) {
     open(browser, &format!("{}{fragment}", required_env("RAFT_WORKSHOP_URL")));
     let has_leader = "return document.querySelector('[data-role=leader]') && true";
     wait_for::<bool>(browser, "the run", has_leader);
-    // The timeline's code is downloaded after the first paint. Wait for it to render, so that its
-    // loading time does not count as scrubbing.
-    wait_for::<bool>(
-        browser,
-        "the timeline",
-        "return document.querySelector('.timeline-strip') && true",
-    );
     browser.script::<()>("await new Promise((go) => requestIdleCallback(go));", &[]);
     throttle_cpu(browser, CPU_THROTTLING);
     browser.script::<Value>(SCRUB, &[json!(FRAMES)]);

@@ -18,13 +18,14 @@ use std::rc::Rc;
 use self::deferred::{Fetch, Source};
 use self::root::{App, AppProps};
 use crate::ui::loading_screen::{self, FetchError};
-use crate::ui::{browser, language};
+use crate::ui::{browser, keyboard, language};
 
 /// The name of the file that contains the deferred code, without the hash.
 const DEFERRED_FILE: &str = "page_deferred.wasm";
 
 /// Starts the page. `fetch` loads the deferred code.
 pub fn run(fetch: fn() -> Fetch) {
+    keyboard::ignore_compositions();
     wasm_bindgen_futures::spawn_local(async move {
         // Wait for the translations, so that the page never appears briefly in the wrong language.
         let Some(initial) = language::load_initial_texts().await else {

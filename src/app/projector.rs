@@ -2,28 +2,47 @@
 //! buttons open the lesson list, the presenter's window and a shared room.
 
 use app_state::{Panel, UiAction};
-use text::key;
+use text::{Locale, key};
 use yew::prelude::*;
 
 use crate::status::safety::{Safety, SafetyProps};
+use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
+use crate::ui::language_picker::Languages;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
+
+/// Properties of [`ProjectorHeader`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct ProjectorHeaderProps {
+    /// The state of the safety properties.
+    pub safety: SafetyProps,
+    /// The callback that switches the language.
+    pub onlanguage: Callback<Locale>,
+}
 
 /// Renders the header. If the presenter has blanked the screen, this also renders a black overlay
 /// that covers the page.
 #[component]
-pub fn ProjectorHeader(props: &SafetyProps) -> Html {
+pub fn ProjectorHeader(props: &ProjectorHeaderProps) -> Html {
     let shared = use_shared();
     let presenter = use_context::<Option<PresenterState>>().flatten().unwrap_or_default();
     let toggle = |panel| shared.callback(UiAction::TogglePanel(panel));
+    let onchoose = props.onlanguage.reform(|language| {
+        // Otherwise the clicker's keys would go on choosing languages.
+        let _ = browser::focused().map(|selector| selector.blur());
+        language
+    });
     html! {
         <>
             <header class="header">
                 <h1>{ shared.text(key!("app-title")) }</h1>
-                <Safety ..props.clone() />
+                <Safety ..props.safety.clone() />
                 <div class="header-buttons">
+                    <Languages {onchoose} />
+                    <Button class="presented-full" name={shared.text(key!("present-full-screen"))} key_name="F5"
+                        onclick={|_| browser::set_full_screen(true)} />
                     if !presenter.has_window {
                         <Button name={shared.text(key!("button-lessons"))} key_name="E" onclick={toggle(Panel::Lessons)} />
                         <Button name={shared.text(key!("presenter-open"))} icon={Icon::Presenter} onclick={presenter.open} />
@@ -34,7 +53,7 @@ pub fn ProjectorHeader(props: &SafetyProps) -> Html {
                 </div>
             </header>
             if presenter.is_blank {
-                <div class="room-blank"></div>
+                <div class="room-blank" onclick={presenter.unblank}></div>
             }
         </>
     }

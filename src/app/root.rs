@@ -13,9 +13,11 @@ use crate::app::deferred::{
     BackgroundProps, Deferred, DeferredState, LoadError, Part, Provided, Source, use_deferred,
 };
 use crate::app::header::Header;
+use crate::app::projector::ProjectorHeaderProps;
 use crate::app::script_bar::ScriptBarProps;
 use crate::app::shortcuts;
 use crate::diagram::DiagramProps;
+use crate::in_flight::in_flight;
 use crate::inspector::inspector;
 use crate::lesson::{LessonListProps, Library, Planning};
 use crate::logs::{Logs, LogsProps};
@@ -119,7 +121,7 @@ pub fn App(props: &AppProps) -> Html {
                 if !props.embedded && !is_guest { { top_section(state.calm(), presenter.is_projected, onlanguage.clone()) } }
                 { main_section(&state, &frozen, options, &painter) }
                 if props.embedded {
-                    { embedded(&state) }
+                    { embedded(&state, &texts) }
                 } else if is_guest {
                     { part(Part::Participant(Box::new(ParticipantViewProps {
                         state: AppState::clone(&state),
@@ -127,7 +129,7 @@ pub fn App(props: &AppProps) -> Html {
                         onlanguage,
                     }))) }
                 } else {
-                    { side_and_timeline(&state, &frozen, &painter) }
+                    { side_and_timeline(&state, &frozen, &painter, &texts) }
                     if !presenter.has_window { { action_bar(&frozen) } }
                 }
             </div>
@@ -163,7 +165,7 @@ fn classes(state: &AppState) -> Classes {
 }
 
 /// Renders the controls, lesson and prompt of an embedded page.
-fn embedded(state: &AppState) -> Html {
+fn embedded(state: &AppState, texts: &Texts) -> Html {
     html! {
         <>
             { embedded_action_bar(state) }
@@ -171,6 +173,7 @@ fn embedded(state: &AppState) -> Html {
                 { part(Part::Lesson(state.clone())) }
                 { part(Part::SeatPanel(state.clone())) }
                 { part(Part::Panel(state.clone())) }
+                { in_flight(state, texts) }
             </aside>
         </>
     }
@@ -183,7 +186,7 @@ fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Locale
     html! {
         <>
             if is_projected {
-                { part(Part::Projector(safety)) }
+                { part(Part::Projector(ProjectorHeaderProps { safety, onlanguage })) }
             } else {
                 <Header {safety} panel={state.ui().panel()} view={state.ui().view()} {onlanguage} />
             }
@@ -197,7 +200,7 @@ fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Locale
 
 /// Renders the side column and the timeline. `frozen` is a copy of the state that is frozen while
 /// the user drags along the timeline, so the inspector does not re-render during the drag.
-fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter) -> Html {
+fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter, texts: &Texts) -> Html {
     html! {
         <>
             <aside class="side">
@@ -207,6 +210,7 @@ fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter) -> Htm
                 { part(Part::SeatPanel(state.calm().clone())) }
                 { part(Part::Panel(AppState::clone(state))) }
                 { inspector(frozen) }
+                { in_flight(frozen, texts) }
             </aside>
             if let Some(program) = state.timeline().program() {
                 { part(Part::ScriptBar(Box::new(ScriptBarProps { program: program.clone() }))) }

@@ -32,6 +32,7 @@ fn shortcut(key: &str) -> Option<Shortcut> {
         " " => Action::Clock(ClockAction::PlayPause),
         "ArrowRight" | "." => Action::Clock(ClockAction::Step),
         "ArrowLeft" => Action::Travel(TravelAction::Back),
+        "," => Action::Travel(TravelAction::Rewind),
         "ArrowDown" => Action::Ui(UiAction::CycleMessage(true)),
         "ArrowUp" => Action::Ui(UiAction::CycleMessage(false)),
         "0" => Action::Clock(ClockAction::Auto),

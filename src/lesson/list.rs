@@ -248,7 +248,7 @@ fn SearchField(props: &SearchFieldProps) -> Html {
     let open_best = props.open_best.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         // During IME composition, Enter belongs to the input method.
-        if event.key() == "Enter" && !event.is_composing() {
+        if event.key() == "Enter" {
             // Read the value from the DOM, because a fast typist may have typed more since the last
             // render.
             let field: HtmlInputElement = event.target_unchecked_into();

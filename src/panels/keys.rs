@@ -9,15 +9,18 @@ use crate::ui::toggle::Toggle;
 
 /// The keyboard shortcuts. Each entry holds the keys to press and the translation key for the
 /// description.
-pub const KEYS: [(&str, Key); 42] = [
+pub const KEYS: [(&str, Key); 45] = [
     ("Space", key!("keys-play")),
     ("→ .", key!("keys-step")),
     ("←", key!("keys-back")),
+    (",", key!("keys-rewind")),
     ("↑ ↓", key!("keys-message")),
     ("Enter", key!("message-deliver")),
     ("Delete", key!("message-drop")),
     ("Z", key!("message-duplicate")),
     ("PageDown PageUp", key!("keys-lesson")),
+    ("B .", key!("keys-blank")),
+    ("F5", key!("keys-full-screen")),
     ("E", key!("button-lessons")),
     ("O", key!("exam-button")),
     ("Ctrl+Z", key!("button-undo")),

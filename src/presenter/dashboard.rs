@@ -12,6 +12,7 @@ use text::{Key, Texts, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::messages::messages;
 use super::thumbnail::Thumbnail;
 use crate::lesson::duration::{duration_summary, progress_text};
 use crate::lesson::markdown::blocks;
@@ -89,8 +90,15 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                 }
             </p>
             <main class="presenter-main">
-                { notes(props) }
-                <div class="presenter-pages">{ current_page(props) }{ next_page(props) }</div>
+                <div class="presenter-column">
+                    { props.page().map(|page| notes(props, page)) }
+                    if let Some(report) = report.filter(|_| props.follower.is_connected()) {
+                        { messages(&props.texts, report, &props.oncommand) }
+                    }
+                </div>
+                if props.open_lesson().is_some() {
+                    <div class="presenter-pages">{ current_page(props) }{ next_page(props) }</div>
+                }
                 <div class="presenter-overview">
                     <Thumbnail name={props.text(key!("presenter-image"))} />
                     { lessons(props) }
@@ -168,17 +176,15 @@ fn timer(props: &DashboardProps) -> Html {
     }
 }
 
-fn notes(props: &DashboardProps) -> Html {
+fn notes(props: &DashboardProps, page: &Page) -> Html {
     html! {
         <section class="presenter-notes" aria-labelledby="presenter-notes" tabindex="0">
             <h2 id="presenter-notes">{ props.text(key!("presenter-notes")) }</h2>
-            { match props.page() {
-                Some(page) if page.notes.is_empty() => html! {
-                    <p class="presenter-soft">{ props.text(key!("presenter-no-notes")) }</p>
-                },
-                Some(page) => blocks(&page.notes),
-                None => html! { <p class="presenter-soft">{ props.text(key!("presenter-idle")) }</p> },
-            } }
+            if page.notes.is_empty() {
+                <p class="presenter-soft">{ props.text(key!("presenter-no-notes")) }</p>
+            } else {
+                { blocks(&page.notes) }
+            }
         </section>
     }
 }
@@ -225,10 +231,7 @@ fn next_page(props: &DashboardProps) -> Html {
             let title = [("title", lesson.title.clone().into())];
             html! { <p>{ props.texts.with(key!("lesson-next"), &title) }</p> }
         }
-        (None, None) if props.open_lesson().is_some() => {
-            html! { <p>{ props.text(key!("lesson-end")) }</p> }
-        }
-        (None, None) => html! {},
+        (None, None) => html! { <p>{ props.text(key!("lesson-end")) }</p> },
     };
     html! {
         <section class="presenter-page presenter-next" aria-labelledby="presenter-next" tabindex="0">
@@ -277,7 +280,7 @@ fn lessons(props: &DashboardProps) -> Html {
     }
 }
 
-/// Renders a summary of each server and each message in flight, with buttons that act on them.
+/// Renders a summary of each server, with buttons that act on it.
 fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
     let server_item = |report: &ServerReport| {
         let ServerReport { server, symbol, state, term, log, is_crashed, is_paused } = report;
@@ -310,37 +313,9 @@ fn cluster_summary(props: &DashboardProps, report: &StageReport) -> Html {
         }
     };
     html! {
-        <>
-            <ul class="presenter-cluster" aria-label={props.text(key!("presenter-cluster"))}>
-                { for report.servers.iter().map(server_item) }
-            </ul>
-            if !report.messages.is_empty() {
-                <ul class="presenter-cluster" aria-label={props.text(key!("presenter-envelopes"))}>
-                    { for report.messages.iter().map(|(id, label)| {
-                        message_item(props, *id, label)
-                    }) }
-                </ul>
-            }
-        </>
-    }
-}
-
-/// Renders a message in flight, with buttons that deliver or drop it.
-fn message_item(props: &DashboardProps, id: u64, label: &str) -> Html {
-    let button = |name: Key, icon: Icon, verb: &str| {
-        html! {
-            <Button name={props.text(name)} {icon} compact=true
-                onclick={props.send(PresenterCommand::Play(format!("{verb} #{id}")))} />
-        }
-    };
-    html! {
-        <li key={id}>
-            <span class="presenter-acts" role="group" aria-label={label.to_owned()}>
-                <span>{ label }</span>
-                { button(key!("message-deliver"), Icon::Deliver, "deliver") }
-                { button(key!("message-drop"), Icon::Cross, "drop") }
-            </span>
-        </li>
+        <ul class="presenter-cluster" aria-label={props.text(key!("presenter-cluster"))}>
+            { for report.servers.iter().map(server_item) }
+        </ul>
     }
 }
 
@@ -414,12 +389,17 @@ fn CommandLine(props: &CommandLineProps) -> Html {
 
 fn controls(props: &DashboardProps, report: &StageReport) -> Html {
     let offline = (!props.follower.is_connected()).then(|| props.text(key!("presenter-alone")));
-    let plain = |key: Key, key_name: &'static str, command: PresenterCommand| {
-        html! {
-            <Button name={props.text(key)} {key_name} reason={offline.clone()}
-                onclick={props.send(command)} />
-        }
+    let button = |name: AttrValue, key_name: Option<&'static str>, command: PresenterCommand| {
+        let reason =
+            offline.clone().or_else(|| Some(report.rejection(&command)?.to_owned().into()));
+        html! { <Button {name} {key_name} {reason} onclick={props.send(command)} /> }
     };
+    let plain = |key, key_name, command| button(props.text(key), Some(key_name), command);
+    let speed = if report.is_auto { key!("speed-auto") } else { key!("speed-fixed") };
+    let speed = props.texts.with(speed, &[("factor", u64::from(report.slowdown).into())]);
+    // Outside a lesson, a plan or a room's activity, the clicker's keys are just Back and Step.
+    let is_guided =
+        report.position.is_some() || report.forward != Some(props.texts.get(key!("button-step")));
     let play = match report.is_playing {
         true => (key!("button-pause"), Icon::Pause),
         false => (key!("button-play"), Icon::Play),
@@ -433,9 +413,10 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
     html! {
         <footer class="presenter-controls">
             <p class="presenter-notice" role="status">{ report.notice.clone() }</p>
-            { navigation(props, report, offline.clone()) }
+            if is_guided { { navigation(props, report, offline.clone()) } }
             { screen_buttons(props, report, &offline) }
             <div role="group" aria-label={props.text(key!("actions-clock"))}>
+                { plain(key!("button-rewind"), ",", PresenterCommand::Rewind) }
                 { plain(key!("button-back"), "←", PresenterCommand::Back) }
                 <Button name={props.text(play.0)} icon={play.1} key_name="Space"
                     reason={offline.clone()} onclick={props.send(PresenterCommand::PlayPause)} />
@@ -443,9 +424,7 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
                 <Button name={props.text(key!("button-hold"))} key_name="H" pressed={report.is_holding}
                     reason={offline.clone()} onclick={props.send(PresenterCommand::Hold)} />
                 { compact((key!("button-slower"), Icon::Minus), PresenterCommand::Slower) }
-                <output aria-label={props.text(key!("speed-label"))}>
-                    { format!("1 : {}", report.slowdown) }
-                </output>
+                { button(speed.into(), Some("0"), PresenterCommand::Auto) }
                 { compact((key!("button-faster"), Icon::Plus), PresenterCommand::Faster) }
                 <span class="presenter-time">{ props.texts.with(key!("presenter-time"),
                     &[("ms", (report.time / 1_000).into())]) }</span>
@@ -453,6 +432,7 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
             <div role="group" aria-label={props.text(key!("actions-world"))}>
                 { plain(key!("button-crash-leader"), "C", PresenterCommand::CrashLeader) }
                 { plain(key!("presenter-split"), "N", PresenterCommand::Split) }
+                { button(props.text(key!("split-leader-minority")), None, PresenterCommand::LeaderInMinority) }
                 { plain(key!("button-heal"), "M", PresenterCommand::Heal) }
                 { plain(key!("button-split-vote"), "V", PresenterCommand::SplitVote) }
                 { plain(key!("button-request"), "R", PresenterCommand::Request) }

@@ -6,6 +6,8 @@
 
 mod channel;
 mod dashboard;
+mod messages;
+mod report;
 mod stage;
 mod thumbnail;
 
@@ -44,6 +46,7 @@ const STYLE: &str = concat!(
 
 /// Loads the translations and then renders the presenter's window.
 pub fn run() {
+    keyboard::ignore_compositions();
     spawn_local(async {
         // Wait for the translations, so that the window never appears briefly in the wrong
         // language.
@@ -202,8 +205,10 @@ fn command_for_key(event: &KeyboardEvent) -> Option<PresenterCommand> {
     Some(match key.as_str() {
         "PageDown" => PresenterCommand::Forward,
         "PageUp" => PresenterCommand::Backward,
-        "ArrowRight" | "." => PresenterCommand::Step,
+        "ArrowRight" => PresenterCommand::Step,
         "ArrowLeft" => PresenterCommand::Back,
+        "," => PresenterCommand::Rewind,
+        "0" => PresenterCommand::Auto,
         " " => PresenterCommand::PlayPause,
         "h" | "H" => PresenterCommand::Hold,
         "-" | "_" => PresenterCommand::Slower,
@@ -216,7 +221,7 @@ fn command_for_key(event: &KeyboardEvent) -> Option<PresenterCommand> {
         "q" | "Q" => PresenterCommand::Read,
         "d" | "D" => PresenterCommand::ToggleView(View::Diagram),
         "l" | "L" => PresenterCommand::ToggleView(View::Logs),
-        "b" | "B" => PresenterCommand::Blank,
+        "b" | "B" | "." => PresenterCommand::Blank,
         "a" | "A" => PresenterCommand::Reveal,
         _ => return None,
     })

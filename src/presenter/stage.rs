@@ -4,36 +4,35 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use app_state::{AppState, Forward, LessonAction, Notice, Panel, Reading, UiAction};
-use cluster::{Envelope, Node, NodeState};
+use app_state::{AppState, Forward, LessonAction, Notice, Panel, UiAction};
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
-use layout::ServerView;
+use presenter_protocol::clicker::ScreenKey;
 use presenter_protocol::follow::{Audience, HEARTBEAT_MS, RoomScreen};
-use presenter_protocol::message::{
-    LessonPosition, PresenterCommand, PresenterMessage, ServerReport, StageReport,
-};
+use presenter_protocol::message::{PresenterCommand, PresenterMessage, StageReport};
 use presenter_protocol::timer::Timers;
-use text::key;
 use wasm_bindgen::JsCast;
 use web_sys::{KeyboardEvent, Window};
 use yew::prelude::*;
 
 use super::channel::Channel;
+use super::report::{disabled, report};
 use crate::lesson::custom;
-use crate::lesson::forward_label;
 use crate::lesson::library::{FROM_A_FILE, Library};
-use crate::stage::card::{status, symbol};
-use crate::status::notice;
+use crate::storage::autosave;
+use crate::ui::device::use_wake_lock;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::Shared;
-use crate::ui::{browser, focus};
+use crate::ui::{browser, focus, keyboard};
 
 /// The session storage key for the stage's name.
 const NAME_KEY: &str = "raft-workshop-stage";
 
 /// The session storage key for the lesson timers.
 const TIMERS_KEY: &str = "raft-workshop-timers";
+
+/// The session storage key that says whether the projector view is on.
+const PROJECTED_KEY: &str = "raft-workshop-projected";
 
 /// How long we wait for a message from the presenter's window before treating it as disconnected,
 /// in milliseconds. This must be longer than a minute, because browsers throttle a hidden window's
@@ -42,10 +41,6 @@ const PRESENTER_TIMEOUT_MS: u32 = 75_000;
 
 /// The interval for checking whether the presenter's window has been closed.
 const POLL_MS: u32 = 2 * HEARTBEAT_MS;
-
-/// The maximum number of in-flight Raft messages that a report lists. If there are more, the oldest
-/// are listed.
-const MAX_REPORTED_MESSAGES: usize = 12;
 
 /// The latest page state, which the stage needs in order to respond to a presenter's commands.
 struct Latest {
@@ -67,7 +62,8 @@ struct StageLink {
     timers: Timers,
     audience: Audience,
     audience_setter: UseStateSetter<Audience>,
-    /// The setter for the flag that says whether the projector view is on.
+    /// Whether the user has switched to the projector view.
+    is_projected: bool,
     projected_setter: UseStateSetter<bool>,
     screen: RoomScreen,
     screen_setter: UseStateSetter<RoomScreen>,
@@ -94,27 +90,13 @@ pub fn use_stage(
     let audience = use_state_eq(Audience::default);
     let is_projected = use_state_eq(|| false);
     let screen = use_state_eq(RoomScreen::default);
-    let link = {
-        let (audience_setter, screen_setter) = (audience.setter(), screen.setter());
-        let projected_setter = is_projected.setter();
-        use_memo((), |()| {
-            RefCell::new(StageLink {
-                name: String::new(),
-                channel: None,
-                timers: Timers::default(),
-                audience: Audience::default(),
-                audience_setter,
-                projected_setter,
-                screen: RoomScreen::default(),
-                screen_setter,
-                last_sent: None,
-                presenter_timeout: None,
-                window: None,
-                latest: None,
-            })
-        })
-    };
-    let report = report(state, shared);
+    let link = use_memo((), |()| {
+        RefCell::new(StageLink::new(audience.setter(), is_projected.setter(), screen.setter()))
+    });
+    let mut report = report(state, shared);
+    if *audience != Audience::Alone {
+        report.disabled = disabled(state, &shared.texts);
+    }
     let is_revealed = report.position.as_ref().is_some_and(|position| screen.reveals(position));
     {
         let link = link.clone();
@@ -148,22 +130,33 @@ pub fn use_stage(
         });
     }
     use_presented(shared, has_room || *is_projected || *audience != Audience::Alone);
-    let open = {
-        let link = link.clone();
-        use_callback((), move |_: MouseEvent, ()| link.borrow_mut().open_window())
-    };
-    let show_controls =
-        { use_callback((), move |_: MouseEvent, ()| link.borrow_mut().show_controls()) };
-    let project = use_callback(is_projected.setter(), |_: MouseEvent, setter| project(setter));
-    let (has_window, is_blank) = (audience.hides_controls(), screen.is_blank);
+    let has_window = audience.hides_controls();
     let is_projected = has_window || *is_projected;
-    PresenterState { is_projected, has_window, is_blank, is_revealed, open, project, show_controls }
-}
-
-/// Switches to the projector view, in full screen if the browser allows it.
-fn project(is_projected: &UseStateSetter<bool>) {
-    browser::set_full_screen(true);
-    is_projected.set(true);
+    use_wake_lock(is_projected);
+    let callbacks = use_memo((), |()| {
+        [
+            StageLink::open_window,
+            StageLink::project,
+            StageLink::toggle_blank,
+            StageLink::show_controls,
+        ]
+        .map(|method| {
+            let link = link.clone();
+            Callback::from(move |_: MouseEvent| method(&mut link.borrow_mut()))
+        })
+    });
+    let [open, project, unblank, show_controls] = (*callbacks).clone();
+    let is_blank = screen.is_blank;
+    PresenterState {
+        is_projected,
+        has_window,
+        is_blank,
+        is_revealed,
+        open,
+        project,
+        unblank,
+        show_controls,
+    }
 }
 
 /// Records in the app state whether a presenter is in control.
@@ -181,73 +174,7 @@ fn use_presented(shared: &Shared, is_presented: bool) {
     });
 }
 
-/// Returns the report for presenters, without the fields that [`StageLink`] fills in.
-fn report(state: &AppState, shared: &Shared) -> StageReport {
-    let texts = &shared.texts;
-    let has_diverged = state.has_diverged();
-    let server = |node: &Node| {
-        let server = ServerView::new(state.cluster(), node);
-        ServerReport {
-            server: server.id.to_string(),
-            symbol: symbol(&server).to_owned(),
-            state: status(texts, &server),
-            term: server.term,
-            log: server.log_text(),
-            is_crashed: server.state == NodeState::Crashed,
-            is_paused: server.state == NodeState::Paused,
-        }
-    };
-    let task_text = |reading: &Reading| {
-        let instruction =
-            reading.requested_action().filter(|_| !has_diverged && !reading.is_replaying())?;
-        Some(explain::task::sentence(texts, instruction))
-    };
-    let message = |envelope: &Rc<Envelope>| {
-        (
-            envelope.id.0,
-            format!("{}→{} {}", envelope.from, envelope.to, envelope.message.kind().name()),
-        )
-    };
-    // While the clock is running, messages arrive too quickly to be read.
-    let envelopes = state.cluster().network().envelopes().iter().filter(|_| !state.is_playing());
-    StageReport {
-        lang: texts.lang().to_owned(),
-        position: state.lessons().reading().map(lesson_position),
-        task: state.lessons().reading().and_then(task_text),
-        forward: match state.forward() {
-            Some(forward) => forward_label(&forward).map(|name| texts.get(name)),
-            None => Some(texts.get(key!("button-step"))),
-        },
-        has_diverged,
-        is_playing: state.is_playing(),
-        is_holding: state.timeline().is_holding(),
-        time: state.cluster().now(),
-        slowdown: state.playback().slowdown(),
-        notice: state.ui().notice().map(|notice| notice::notice_text(texts, notice)),
-        plan: state.lessons().curriculum().plan.to_text(),
-        view: state.ui().view(),
-        violation: state
-            .cluster()
-            .violation()
-            .map(|violation| explain::violation(texts, violation)),
-        messages: envelopes.take(MAX_REPORTED_MESSAGES).map(message).collect(),
-        servers: state.cluster().nodes().iter().map(server).collect(),
-        ..StageReport::default()
-    }
-}
-
-fn lesson_position(reading: &Reading) -> LessonPosition {
-    let (done, count) = reading.steps();
-    LessonPosition {
-        slug: reading.lesson().slug.clone(),
-        page: reading.page(),
-        done,
-        count,
-        is_closed: reading.is_closed(),
-    }
-}
-
-/// Opens the channel and returns the listeners for `pagehide` and Escape.
+/// Opens the channel and returns the listeners for `pagehide` and `keydown`.
 fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
     {
         let listener_link = link.clone();
@@ -255,6 +182,9 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
         link.name = take_stored(NAME_KEY).unwrap_or_else(browser::random_name);
         let timers = take_stored(TIMERS_KEY).and_then(|text| Timers::from_text(&text));
         link.timers = timers.unwrap_or_default();
+        link.set_projected(
+            take_stored(PROJECTED_KEY).is_some_and(|it| it == "true") && autosave::is_reload(),
+        );
         link.channel = Channel::open(move |message| {
             if let PresenterMessage::Command(stage, command) = message {
                 receive(&listener_link, stage.as_deref(), &command);
@@ -269,11 +199,11 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
         let link = link.clone();
         move |_: &Event| link.borrow().leave()
     };
-    let escape = {
+    let on_key = {
         let link = link.clone();
         move |event: &Event| {
-            if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
-                link.borrow_mut().escape();
+            if let Some(event) = event.dyn_ref() {
+                link.borrow_mut().handle_key(event);
             }
         }
     };
@@ -282,8 +212,11 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
         window.as_ref().map(|window| {
             // Listen in the capture phase, so that the handler runs before this key press closes a
             // panel.
-            let options = EventListenerOptions::run_in_capture_phase();
-            EventListener::new_with_options(window, "keydown", options, escape)
+            let options = EventListenerOptions {
+                passive: false,
+                ..EventListenerOptions::run_in_capture_phase()
+            };
+            EventListener::new_with_options(window, "keydown", options, on_key)
         }),
     ]
 }
@@ -307,10 +240,7 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
             stage_link.set_audience(audience);
         }
         (_, PresenterCommand::Bye) => return stage_link.set_audience(Audience::Alone),
-        (_, PresenterCommand::Blank) => {
-            let screen = stage_link.screen.clone().with_blank_toggled();
-            stage_link.set_screen(screen);
-        }
+        (_, PresenterCommand::Blank) => stage_link.toggle_blank(),
         (_, PresenterCommand::Reveal)
             if !stage_link.latest.as_ref().is_some_and(|latest| latest.awaits_answer) =>
         {
@@ -372,12 +302,34 @@ fn execute(shared: &Shared, open: &Callback<(String, usize)>, command: &Presente
 }
 
 impl StageLink {
+    fn new(
+        audience_setter: UseStateSetter<Audience>,
+        projected_setter: UseStateSetter<bool>,
+        screen_setter: UseStateSetter<RoomScreen>,
+    ) -> Self {
+        Self {
+            name: String::new(),
+            channel: None,
+            timers: Timers::default(),
+            audience: Audience::default(),
+            audience_setter,
+            is_projected: false,
+            projected_setter,
+            screen: RoomScreen::default(),
+            screen_setter,
+            last_sent: None,
+            presenter_timeout: None,
+            window: None,
+            latest: None,
+        }
+    }
+
     /// Records whether a presenter is connected. If the controls become visible, also unblanks the
     /// screen and hides the speaker notes.
     fn set_audience(&mut self, audience: Audience) {
-        self.audience = audience;
+        let previous = std::mem::replace(&mut self.audience, audience);
         self.audience_setter.set(audience);
-        if !audience.hides_controls() {
+        if !audience.hides_controls() && (audience != previous || !self.is_projected) {
             self.set_screen(RoomScreen::default());
         }
     }
@@ -388,14 +340,46 @@ impl StageLink {
         self.screen_setter.set(screen);
     }
 
+    fn toggle_blank(&mut self) {
+        self.set_screen(self.screen.clone().with_blank_toggled());
+    }
+
+    fn set_projected(&mut self, is_projected: bool) {
+        self.is_projected = is_projected;
+        self.projected_setter.set(is_projected);
+    }
+
+    /// Switches to the projector view, in full screen if the browser allows it.
+    fn project(&mut self) {
+        browser::set_full_screen(true);
+        self.set_projected(true);
+    }
+
     fn show_controls(&mut self) {
         self.set_audience(self.audience.after_controls_requested());
-        self.projected_setter.set(false);
+        self.set_screen(RoomScreen::default());
+        self.set_projected(false);
         browser::set_full_screen(false);
     }
 
-    fn escape(&mut self) {
-        if self.latest.as_ref().is_some_and(|latest| !latest.has_dismissible)
+    /// Handles Escape and, in the projector view, a clicker's keys. The page's shortcuts do not see
+    /// the latter.
+    fn handle_key(&mut self, event: &KeyboardEvent) {
+        let key = keyboard::shortcut_key(event);
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+        let is_text = key.len() == 1 && keyboard::is_typing(event);
+        let applies =
+            (self.is_projected || self.audience.hides_controls()) && !has_modifier && !is_text;
+        if let Some(effect) = ScreenKey::of(&key, self.screen.is_blank).filter(|_| applies) {
+            event.prevent_default();
+            event.stop_immediate_propagation();
+            match effect {
+                _ if event.repeat() => {}
+                ScreenKey::ToggleBlank => self.toggle_blank(),
+                ScreenKey::FullScreen => browser::set_full_screen(true),
+            }
+        } else if key == "Escape"
+            && self.latest.as_ref().is_some_and(|latest| !latest.has_dismissible)
             && !focus::has_open_popover()
         {
             self.show_controls();
@@ -422,7 +406,7 @@ impl StageLink {
         channel.send(&PresenterMessage::Report(self.name.clone(), report.into()));
     }
 
-    /// Announces that the page is unloading, and saves the stage's name and timers so that they
+    /// Announces that the page is unloading, and saves the stage's name, view and timers so that they
     /// survive a reload.
     fn leave(&self) {
         if let Some(channel) = &self.channel {
@@ -430,6 +414,7 @@ impl StageLink {
         }
         if let Some(storage) = browser::session_storage() {
             // If storage is full, the timers restart.
+            let _ = storage.set_item(PROJECTED_KEY, &self.is_projected.to_string());
             let _ = storage.set_item(NAME_KEY, &self.name);
             let _ = storage.set_item(TIMERS_KEY, &self.timers.to_text());
         }

@@ -32,7 +32,7 @@ pub(crate) fn has_open_popover() -> bool {
     find(":popover-open").is_some()
 }
 
-/// Moves the focus to the Play button when a focused button of the stage or the bottom bar is
+/// Moves the focus to the Play button when a focused button of the stage, a message or the bottom bar is
 /// disabled or removed, as Crash leader and Drop are by their own action. Space then still plays
 /// and pauses. The calling component must render whenever the app state changes.
 #[hook]
@@ -43,8 +43,9 @@ pub(crate) fn use_focus_fallback() {
         let listen = |name| {
             let (button, options) =
                 (remembered.clone(), EventListenerOptions::run_in_capture_phase());
-            let is_watched =
-                |it: &HtmlElement| it.matches(":is(.actions, .stage) .button") == Ok(true);
+            let is_watched = |it: &HtmlElement| {
+                it.matches(":is(.actions, .stage, .message-actions, .flight) .button") == Ok(true)
+            };
             let remember =
                 move |_: &Event| *button.borrow_mut() = browser::focused().filter(is_watched);
             web_sys::window()

@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 
+use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
@@ -30,6 +31,29 @@ pub(crate) fn set_character_shortcuts(is_on: bool) {
     }
 }
 
+/// Hides from every handler in this window the keys that belong to an input method, such as the
+/// Enter that accepts a Chinese word. Call this before any other listener is installed.
+pub(crate) fn ignore_compositions() {
+    let Some(window) = web_sys::window() else { return };
+    let options = EventListenerOptions::run_in_capture_phase();
+    let listener = EventListener::new_with_options(&window, "keydown", options, |event| {
+        // Safari ends the composition before it reports the last key, which then has the code 229.
+        let is_composed =
+            |it: &KeyboardEvent| it.is_composing() || (it.key_code() == 229 && is_typing(it));
+        if event.dyn_ref().is_some_and(is_composed) {
+            event.stop_immediate_propagation();
+        }
+    });
+    listener.forget();
+}
+
+/// Returns whether the key was pressed in a text field.
+pub(crate) fn is_typing(event: &KeyboardEvent) -> bool {
+    let field = "textarea, input:not([type=checkbox], [type=radio], [type=range], [type=file])";
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|it| it.matches(field) == Ok(true))
+}
+
 /// The keys that move a focused slider.
 const SLIDER_KEYS: [&str; 8] =
     ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End"];
@@ -50,6 +74,8 @@ fn latin_key(event: &KeyboardEvent) -> String {
         return key;
     }
     match code.as_str() {
+        "Comma" => ",".to_owned(),
+        "Period" => ".".to_owned(),
         "BracketLeft" => "[".to_owned(),
         "BracketRight" => "]".to_owned(),
         code => code.strip_prefix("Key").map_or(key, str::to_ascii_lowercase),
@@ -69,13 +95,15 @@ pub(crate) fn belongs_to_target(event: &KeyboardEvent, key: &str) -> bool {
     if matches!(key, "Enter" | "ArrowUp" | "ArrowDown") {
         let selector = match key {
             "Enter" => "body, .message",
-            _ => "body, .message, .actions .button, .message-actions .button",
+            _ => "body, .message, .actions .button, .message-actions .button, .flight button",
         };
         let allows_shortcut = |it: &Element| it.matches(selector).unwrap_or(false);
         return !element.is_none_or(allows_shortcut);
     }
     match element.map(Element::tag_name).as_deref() {
         Some("INPUT") if kind.as_deref() == Some("range") => is_arrow,
+        // A clicker must keep working when a field or a checkbox has the focus.
+        Some("INPUT") if matches!(key, "PageUp" | "PageDown") => false,
         Some("INPUT" | "SELECT" | "TEXTAREA") => key != "Escape",
         Some("BUTTON" | "SUMMARY") => key == " " || (is_arrow && uses_arrow_keys(element)),
         _ => is_arrow && uses_arrow_keys(element),

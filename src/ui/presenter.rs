@@ -25,6 +25,8 @@ pub struct PresenterState {
     pub open: Callback<MouseEvent>,
     /// The callback that switches to the projector view.
     pub project: Callback<MouseEvent>,
+    /// The callback that restores a blanked screen.
+    pub unblank: Callback<MouseEvent>,
     /// The callback that leaves the projector view.
     pub show_controls: Callback<MouseEvent>,
 }

@@ -11,12 +11,16 @@ fn open_without_deferred_module(suffix: &str) -> Page {
 }
 
 #[test]
-fn the_cluster_runs_without_the_module_and_an_error_is_shown() {
+fn the_main_view_works_without_the_module_and_an_error_is_shown() {
     for language in ["en", "ru", "zh"] {
         let error = pattern!(language => "deferred-missing");
         let page = open_without_deferred_module(&format!("?seed=42&speed=10&lang={language}"));
         page.until("an error is shown", |page| error.is_in(&page.body()));
         page.wait_until("the simulation continues", |state| state.events > 3);
+        page.wait_for_leader();
+        for part in ["[data-log-row=S5]", "[data-narration]", "[data-inspector]", ".timeline"] {
+            assert!(!page.texts(part).concat().is_empty(), "{part} is not in the first load");
+        }
         accessibility::check_now(&page, "without the deferred module");
         page.browser_errors();
     }

@@ -30,6 +30,7 @@ mod inspector;
 mod keyboard;
 mod languages;
 mod layout;
+mod lecture;
 mod lessons;
 mod limits;
 mod logs;

@@ -7,6 +7,7 @@
 use app_state::{
     Action, ClockAction, ClusterAction, LessonAction, Preset, SeatAction, TravelAction, UiAction,
 };
+use cluster::{Command, EnvelopeId};
 use raft::{Micros, Term};
 use serde::{Deserialize, Serialize};
 use share::View;
@@ -42,13 +43,24 @@ pub enum PresenterCommand {
     Step,
     /// Goes back one event or, in a lesson, one step.
     Back,
+    Rewind,
     PlayPause,
     Hold,
     Slower,
     Faster,
+    Auto,
     CrashLeader,
     /// Isolates the leader.
     Split,
+    LeaderInMinority,
+    /// Selects the message with this ID.
+    Select(u64),
+    /// Delivers the messages with these IDs.
+    Deliver(Vec<u64>),
+    /// Drops the messages with these IDs.
+    Drop(Vec<u64>),
+    /// Duplicates the message with this ID.
+    Duplicate(u64),
     Heal,
     SplitVote,
     Request,
@@ -86,7 +98,7 @@ impl PresenterCommand {
     /// Returns the action for this command, or `None` if the command does not affect the app state.
     #[must_use]
     pub fn action(&self) -> Option<Action> {
-        use cluster::Command;
+        let messages = |ids: &[u64]| ids.iter().copied().map(EnvelopeId).collect();
         Some(match self {
             Self::Forward => Action::Lesson(LessonAction::Forward),
             Self::Backward => Action::Lesson(LessonAction::Backward),
@@ -98,6 +110,18 @@ impl PresenterCommand {
             Self::Faster => Action::Clock(ClockAction::Faster),
             Self::CrashLeader => Action::Cluster(ClusterAction::CrashLeader),
             Self::Split => Action::Cluster(ClusterAction::SplitPreset(Preset::LeaderAlone)),
+            Self::LeaderInMinority => ClusterAction::SplitPreset(Preset::LeaderInMinority).into(),
+            Self::Rewind => TravelAction::Rewind.into(),
+            Self::Auto => ClockAction::Auto.into(),
+            Self::Select(id) => UiAction::SelectMessage(Some(EnvelopeId(*id))).into(),
+            Self::Deliver(ids) => match ids[..] {
+                [id] => ClusterAction::Deliver(EnvelopeId(id)).into(),
+                _ => ClusterAction::DeliverAll(messages(ids)).into(),
+            },
+            Self::Drop(ids) => ClusterAction::DropAll(messages(ids)).into(),
+            Self::Duplicate(id) => {
+                ClusterAction::Execute(Command::Duplicate(EnvelopeId(*id))).into()
+            }
             Self::Heal => Action::Cluster(ClusterAction::Execute(Command::Heal)),
             Self::SplitVote => Action::Cluster(ClusterAction::Execute(Command::SplitVote)),
             Self::Request => Action::Cluster(ClusterAction::Request(None)),
@@ -122,6 +146,7 @@ impl PresenterCommand {
 
 /// The state of a stage, as reported to its presenters.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub struct StageReport {
     /// The language of the stage's user interface.
     pub lang: String,
@@ -144,7 +169,13 @@ pub struct StageReport {
     pub time: Micros,
     /// The number of real seconds per second of virtual time.
     pub slowdown: u32,
-    /// The text of the current notice.
+    /// Whether the speed is Auto.
+    pub is_auto: bool,
+    /// The ID of the selected message.
+    pub selected: Option<u64>,
+    /// The commands that are not available, each with the reason.
+    pub disabled: Vec<(PresenterCommand, String)>,
+    /// The text of the current notice, or else the announcement of the next recorded command.
     pub notice: Option<String>,
     /// The lessons planned for this workshop, as a serialized `lesson::Plan`.
     pub plan: String,
@@ -163,9 +194,17 @@ pub struct StageReport {
     pub violation: Option<String>,
     /// The servers.
     pub servers: Vec<ServerReport>,
-    /// The ID and label of each message in flight. A label looks like `S1→S2 AppendEntries`. The
-    /// list is empty while the clock is running.
+    /// The ID and label of each message in flight, in the order of their delivery. The list is
+    /// empty while the clock is running.
     pub messages: Vec<(u64, String)>,
+}
+
+impl StageReport {
+    /// Returns the reason why a command is not available.
+    #[must_use]
+    pub fn rejection(&self, command: &PresenterCommand) -> Option<&str> {
+        self.disabled.iter().find(|(it, _)| it == command).map(|(_, reason)| reason.as_str())
+    }
 }
 
 /// A summary of one server, for the presenter.

@@ -5,7 +5,7 @@ use app_state::{AppState, Notice};
 use yew::prelude::*;
 
 use super::background::{Background, BackgroundProps};
-use crate::app::projector::ProjectorHeader;
+use crate::app::projector::{ProjectorHeader, ProjectorHeaderProps};
 use crate::app::script_bar::{ScriptBar, ScriptBarProps};
 use crate::app::start;
 use crate::diagram::{Diagram, DiagramProps};
@@ -19,7 +19,6 @@ use crate::room::{
     ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, poll_slots, room_offer,
 };
 use crate::seat::{seat_bar, seat_panel};
-use crate::status::safety::SafetyProps;
 
 /// The entry points of the deferred code.
 pub struct DeferredPart {
@@ -43,7 +42,7 @@ pub enum Part {
     /// The space-time diagram.
     Diagram(DiagramProps),
     /// The header of the projector view.
-    Projector(SafetyProps),
+    Projector(ProjectorHeaderProps),
     /// The list of lessons.
     LessonList(LessonListProps),
     /// The exam.

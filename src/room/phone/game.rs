@@ -12,7 +12,6 @@ use room::{Client, ParticipantId};
 use text::key;
 use yew::prelude::*;
 
-use super::device::use_vibration;
 use super::frame::Frame;
 use super::server::{outbox, server_state, variables};
 use super::task::{TaskForm, correction, instruction, is_joint, last_turn};
@@ -20,6 +19,7 @@ use crate::room::controller::RoomState;
 use crate::room::game_labels::{goal, group_status, tally_text, title};
 use crate::room::labels::{group_name, name_by_id};
 use crate::ui::button::Button;
+use crate::ui::device::use_vibration;
 use crate::ui::shared::{Shared, use_shared};
 
 /// How long another player's task must be pending before we offer to continue without them, in

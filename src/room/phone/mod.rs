@@ -1,7 +1,6 @@
 //! The full-screen views that a participant sees on their phone. They cover joining a room, playing
 //! a game, voting and viewing the final result.
 
-mod device;
 mod frame;
 mod game;
 mod server;
@@ -13,7 +12,6 @@ use text::{Locale, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub(super) use self::device::{use_vibration, use_wake_lock};
 use self::frame::{Frame, LanguageChoice};
 pub(super) use self::frame::{Identity, lesson_seat, notice};
 use self::game::GameScreen;
@@ -22,6 +20,7 @@ use super::discussion::{decisions, missed_rules};
 use super::game_labels::{tally_text, title};
 use super::question::{SharedPage, own_vote};
 use crate::ui::button::Button;
+use crate::ui::device::use_vibration;
 use crate::ui::shared::use_shared;
 
 /// Returns the full-screen view that replaces the cluster view, if one applies. `is_prompted` is

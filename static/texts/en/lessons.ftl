@@ -216,7 +216,7 @@ task-other = Run this command: { $command }.
 
 hint-card = Click the server, then choose the action.
 hint-more = Click the server and find the action in its details.
-hint-message = Click the highlighted message to see Deliver, Drop and Duplicate.
+hint-message = Click the highlighted message to show Deliver, Drop and Duplicate below.
 hint-split = Click the highlighted button, assign the servers to groups, and confirm.
 hint-cut = Click the highlighted button, then choose the link in the panel that opens.
 hint-members = Open Members from the menu, select the servers, and confirm.

@@ -13,7 +13,6 @@ presenter-blocked = The browser blocked the new window. Allow pop-ups for this p
 
 presenter-bare = Audience view
 presenter-alone = The audience window is not connected. Open or reload Raft Workshop in another window of this browser; it resumes where it left off.
-presenter-idle = No lesson is open. Choose one from the list.
 presenter-aside = The lesson is paused.
 presenter-notes = Speaker notes
 presenter-no-notes = This page has no speaker notes.
@@ -31,8 +30,8 @@ presenter-time = { $ms } ms
 presenter-split = Isolate the leader
 presenter-image = Audience preview
 presenter-cluster = Cluster
-presenter-envelopes = Messages in flight
 presenter-screen = Audience screen
 presenter-reveal = Reveal answer
 presenter-blank = Blank screen
 presenter-command = Type a script command and press Enter
+presenter-pause-first = Pause to list the messages.

@@ -48,6 +48,22 @@ impl Page {
         ]);
     }
 
+    /// Moves the mouse to the middle of the first element that matches `selector`.
+    pub fn point_at(&self, selector: &str) {
+        let script = "const it = document.querySelector(arguments[0]).getBoundingClientRect();
+            return [it.x + it.width / 2, it.y + it.height / 2];";
+        let (x, y) = self.script(script, &[selector.into()]);
+        self.pointer_actions(&[move_to(x, y)]);
+        self.has_pending_input.set(true);
+    }
+
+    /// Clicks where the mouse is, and lets the page render while the button is down.
+    pub fn click_slowly(&self) {
+        self.pointer_actions(&[press_down()]);
+        self.state();
+        self.pointer_actions(&[json!({ "type": "pointerUp", "button": 0 })]);
+    }
+
     /// Drags between two positions and keeps the button pressed.
     pub fn drag(&self, from: (f64, f64), to: (f64, f64)) {
         self.pointer_actions(&[move_to(from.0, from.1), press_down(), move_to(to.0, to.1)]);
@@ -88,6 +104,7 @@ fn key_code(key: &str) -> &str {
         "ArrowUp" => "\u{e013}",
         "ArrowRight" => "\u{e014}",
         "ArrowDown" => "\u{e015}",
+        "F5" => "\u{e035}",
         "End" => "\u{e010}",
         "Home" => "\u{e011}",
         letter => letter,

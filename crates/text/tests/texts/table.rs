@@ -58,7 +58,8 @@ fn the_first_paint_uses_no_deferred_text() {
         "task",
     ];
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let page = "app app/deferred inspector logs narration stage status timeline ui".split(' ');
+    let page =
+        "app app/deferred in_flight inspector logs narration stage status timeline ui".split(' ');
     let explain = "context errors inspection labels narration protocol".split(' ');
     let dirs = (page.map(|dir| root.join("src").join(dir)))
         .chain(explain.map(|dir| root.join("crates/explain/src").join(dir)));

@@ -1,0 +1,43 @@
+//! The part of the side column for stepping by hand: the selected message's buttons, the list of
+//! messages in flight, and the recorded command that comes next.
+
+mod actions;
+mod list;
+mod pointing;
+
+use app_state::AppState;
+use text::{Texts, key};
+use yew::prelude::*;
+
+use self::actions::MessageActions;
+use self::list::MessageList;
+pub(crate) use self::list::short_label;
+use crate::status::undo_label::undo_label;
+
+/// Renders nothing while the clock runs, unless a message is selected.
+pub fn in_flight(state: &AppState, texts: &Texts) -> Html {
+    let selected = state.ui().selected_message();
+    if state.is_playing() && selected.is_none() {
+        return html! {};
+    }
+    let cluster = state.cluster();
+    html! {
+        <>
+            if let Some(message) = selected {
+                <MessageActions cluster={cluster.clone()} {message} />
+            }
+            <MessageList cluster={cluster.clone()} messages={state.in_flight()} {selected}
+                next={state.next_message()} />
+            if let Some(text) = upcoming_text(state, texts) {
+                <p class="upcoming" role="status" data-upcoming="">{ text }</p>
+            }
+        </>
+    }
+}
+
+/// Announces the recorded command that Step and Play will replay next.
+pub(crate) fn upcoming_text(state: &AppState, texts: &Texts) -> Option<String> {
+    let (steps, label) = state.upcoming_command()?;
+    let key = if steps == 0 { key!("replay-next") } else { key!("replay-later") };
+    Some(texts.with(key, &[("count", steps.into()), ("label", undo_label(texts, &label).into())]))
+}

@@ -1,0 +1,94 @@
+//! Describes the audience's window for the presenter's window.
+
+use app_state::{AppState, Reading};
+use cluster::{Command, Node, NodeState};
+use layout::ServerView;
+use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
+use text::{Texts, key};
+
+use crate::in_flight::{short_label, upcoming_text};
+use crate::lesson::forward_label;
+use crate::stage::card::{status, symbol};
+use crate::status::notice;
+use crate::ui::shared::Shared;
+
+/// Returns the report for presenters, without the fields that the link to them fills in.
+pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
+    let texts = &shared.texts;
+    let has_diverged = state.has_diverged();
+    let server = |node: &Node| {
+        let server = ServerView::new(state.cluster(), node);
+        ServerReport {
+            server: server.id.to_string(),
+            symbol: symbol(&server).to_owned(),
+            state: status(texts, &server),
+            term: server.term,
+            log: server.log_text(),
+            is_crashed: server.state == NodeState::Crashed,
+            is_paused: server.state == NodeState::Paused,
+        }
+    };
+    let task_text = |reading: &Reading| {
+        let instruction =
+            reading.requested_action().filter(|_| !has_diverged && !reading.is_replaying())?;
+        Some(explain::task::sentence(texts, instruction))
+    };
+    // While the clock is running, messages arrive too quickly to be read.
+    let messages = if state.is_playing() { Vec::new() } else { state.in_flight() };
+    let upcoming = || (!state.is_playing()).then(|| upcoming_text(state, texts))?;
+    StageReport {
+        lang: texts.lang().to_owned(),
+        position: state.lessons().reading().map(lesson_position),
+        task: state.lessons().reading().and_then(task_text),
+        forward: match state.forward() {
+            Some(forward) => forward_label(&forward).map(|name| texts.get(name)),
+            None => Some(texts.get(key!("button-step"))),
+        },
+        has_diverged,
+        is_playing: state.is_playing(),
+        is_holding: state.timeline().is_holding(),
+        time: state.cluster().now(),
+        slowdown: state.playback().slowdown(),
+        notice: state
+            .ui()
+            .notice()
+            .map(|notice| notice::notice_text(texts, notice))
+            .or_else(upcoming),
+        plan: state.lessons().curriculum().plan.to_text(),
+        view: state.ui().view(),
+        violation: state
+            .cluster()
+            .violation()
+            .map(|violation| explain::violation(texts, violation)),
+        messages: messages.iter().map(|it| (it.id.0, short_label(texts, it))).collect(),
+        selected: state.ui().selected_message().map(|id| id.0),
+        is_auto: state.playback().is_auto(),
+        servers: state.cluster().nodes().iter().map(server).collect(),
+        ..StageReport::default()
+    }
+}
+
+fn lesson_position(reading: &Reading) -> LessonPosition {
+    let (done, count) = reading.steps();
+    LessonPosition {
+        slug: reading.lesson().slug.clone(),
+        page: reading.page(),
+        done,
+        count,
+        is_closed: reading.is_closed(),
+    }
+}
+
+/// Lists the commands that the presenter's window must disable, each with the reason.
+pub(super) fn disabled(state: &AppState, texts: &Texts) -> Vec<(PresenterCommand, String)> {
+    use PresenterCommand::{Deliver, Rewind};
+    let cluster = state.cluster();
+    let listed = cluster.network().envelopes().iter().filter(|_| !state.is_playing());
+    let deliveries = listed.filter_map(|it| {
+        let rejection = cluster.check(&Command::Deliver(it.id)).err()?;
+        Some((Deliver(vec![it.id.0]), explain::rejection(texts, &rejection)))
+    });
+    let rewind = (state.timeline().last_command().is_none())
+        .then(|| (Rewind, texts.get(key!("notice-no-earlier-command"))));
+    deliveries.chain(rewind).collect()
+}
