@@ -112,27 +112,28 @@ impl MessageListProps {
         (is_down || envelope.fate == Fate::LostAtWall).then_some(key!("flight-lost"))
     }
 
-    /// Renders the buttons that deliver and drop `messages`.
+    /// Renders the buttons that deliver and drop `messages`, which are one row or the whole list.
     fn buttons(
         &self,
         shared: &Shared,
         messages: &[Rc<Envelope>],
         [deliver_name, drop_name]: [AttrValue; 2],
-        compact: bool,
+        is_row: bool,
     ) -> Html {
         let ids: Vec<EnvelopeId> = messages.iter().map(|it| it.id).collect();
         let reason =
             |command| rejection(&shared.texts, &self.cluster, &ids, command).map(AttrValue::from);
-        let deliver = match ids[..] {
-            [one] => ClusterAction::Deliver(one),
-            _ => ClusterAction::DeliverAll(ids.clone()),
+        let [deliver, drop] = match ids[..] {
+            _ if !is_row => [ClusterAction::DeliverAll, ClusterAction::DropAll],
+            [one] => [ClusterAction::Deliver(one), ClusterAction::DropEach(vec![one])],
+            _ => [ClusterAction::DeliverEach(ids.clone()), ClusterAction::DropEach(ids.clone())],
         };
         html! {
             <>
-                <Button name={deliver_name} icon={Icon::Deliver} {compact} action={(!compact).then_some("deliver-all")}
+                <Button name={deliver_name} icon={Icon::Deliver} compact={is_row} action={(!is_row).then_some("deliver-all")}
                     reason={reason(Command::Deliver)} onclick={shared.callback(deliver)} />
-                <Button name={drop_name} icon={Icon::Cross} {compact} action={(!compact).then_some("drop-all")}
-                    reason={reason(Command::Drop)} onclick={shared.callback(ClusterAction::DropAll(ids.clone()))} />
+                <Button name={drop_name} icon={Icon::Cross} compact={is_row} action={(!is_row).then_some("drop-all")}
+                    reason={reason(Command::Drop)} onclick={shared.callback(drop)} />
             </>
         }
     }

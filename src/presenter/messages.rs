@@ -13,7 +13,7 @@ pub(super) fn messages(
     report: &StageReport,
     send: &Callback<PresenterCommand>,
 ) -> Html {
-    use PresenterCommand::{Deliver, Drop, Duplicate, Select};
+    use PresenterCommand::{Deliver, DeliverAll, Drop, DropAll, Duplicate, Select};
     let button = |name: String, icon: Option<Icon>, command: Result<PresenterCommand, Key>| {
         let reason = match &command {
             Ok(command) => report.rejection(command).map(str::to_owned),
@@ -29,23 +29,22 @@ pub(super) fn messages(
             <li key={id} data-message-row={id.to_string()}>
                 <button type="button" class="flight-select" aria-pressed={(report.selected == Some(id)).to_string()}
                     onclick={send.reform(move |_| Select(id))}><span class="flight-load">{ label }</span></button>
-                { button(name(key!("flight-deliver")), Some(Icon::Deliver), Ok(Deliver(vec![id]))) }
-                { button(name(key!("flight-drop")), Some(Icon::Cross), Ok(Drop(vec![id]))) }
+                { button(name(key!("flight-deliver")), Some(Icon::Deliver), Ok(Deliver(id))) }
+                { button(name(key!("flight-drop")), Some(Icon::Cross), Ok(Drop(id))) }
             </li>
         }
     };
-    let all: Vec<u64> = report.messages.iter().map(|(id, _)| *id).collect();
     let why_empty =
         if report.is_playing { key!("presenter-pause-first") } else { key!("flight-none") };
-    let all = if all.is_empty() { Err(why_empty) } else { Ok(all) };
+    let all = if report.messages.is_empty() { Err(why_empty) } else { Ok(()) };
     let selected = report.selected.ok_or(key!("flight-select"));
     let plain = |key, command| button(texts.get(key), None, command);
     html! {
         <section class="presenter-flight" aria-label={texts.get(key!("flight-label"))}>
             <div class="flight-top">
                 <h2>{ texts.get(key!("flight-title")) }</h2>
-                { plain(key!("flight-deliver-all"), all.clone().map(Deliver)) }
-                { plain(key!("flight-drop-all"), all.clone().map(Drop)) }
+                { plain(key!("flight-deliver-all"), all.map(|()| DeliverAll)) }
+                { plain(key!("flight-drop-all"), all.map(|()| DropAll)) }
             </div>
             if all.is_ok() {
                 <ol class="flight-rows">{ for report.messages.iter().map(row) }</ol>
@@ -53,8 +52,8 @@ pub(super) fn messages(
                 <p class="flight-rows presenter-soft">{ texts.get(why_empty) }</p>
             }
             <div class="flight-top" role="group" aria-label={texts.get(key!("flight-selected"))}>
-                { plain(key!("message-deliver"), selected.map(|id| Deliver(vec![id]))) }
-                { plain(key!("message-drop"), selected.map(|id| Drop(vec![id]))) }
+                { plain(key!("message-deliver"), selected.map(Deliver)) }
+                { plain(key!("message-drop"), selected.map(Drop)) }
                 { plain(key!("message-duplicate"), selected.map(Duplicate)) }
             </div>
         </section>

@@ -86,7 +86,7 @@ pub(super) fn disabled(state: &AppState, texts: &Texts) -> Vec<(PresenterCommand
     let listed = cluster.network().envelopes().iter().filter(|_| !state.is_playing());
     let deliveries = listed.filter_map(|it| {
         let rejection = cluster.check(&Command::Deliver(it.id)).err()?;
-        Some((Deliver(vec![it.id.0]), explain::rejection(texts, &rejection)))
+        Some((Deliver(it.id.0), explain::rejection(texts, &rejection)))
     });
     let rewind = (state.timeline().last_command().is_none())
         .then(|| (Rewind, texts.get(key!("notice-no-earlier-command"))));

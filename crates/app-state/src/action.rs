@@ -279,9 +279,13 @@ pub enum ClusterAction {
     Deliver(EnvelopeId),
     /// Delivers these messages in this order. One that is held back follows as soon as it is
     /// released, and otherwise stays in flight.
-    DeliverAll(Vec<EnvelopeId>),
+    DeliverEach(Vec<EnvelopeId>),
     /// Drops these messages.
-    DropAll(Vec<EnvelopeId>),
+    DropEach(Vec<EnvelopeId>),
+    /// Delivers the messages in flight, but not the replies that they cause.
+    DeliverAll,
+    /// Drops the messages in flight.
+    DropAll,
     /// Crashes the leader.
     CrashLeader,
     /// Makes the leader send its heartbeat now.

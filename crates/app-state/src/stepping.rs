@@ -7,7 +7,7 @@ use cluster::{Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Loss, Ne
 use diagnosis::Report;
 
 use crate::lesson::{Forward, Reading};
-use crate::playback::Pace;
+use crate::playback::{Pace, PendingStep};
 use crate::spotlight::ReadingTimer;
 use crate::state::AppState;
 use crate::undo_label::UndoLabel;
@@ -68,6 +68,20 @@ impl AppState {
         }
         let (steps, commands) = self.timeline.next_commands()?;
         Some((steps, UndoLabel::of_commands(&commands)?))
+    }
+
+    /// Returns the messages that the current animation delivers, if it is that of a batch.
+    #[must_use]
+    pub fn animated_batch(&self) -> Vec<EnvelopeId> {
+        let delivered = |command| if let Command::Deliver(id) = command { Some(id) } else { None };
+        match self.playback.animation().filter(|it| it.message.is_some()).map(|it| &it.step) {
+            Some(PendingStep::Deliveries(messages)) => messages.clone(),
+            Some(PendingStep::Recorded | PendingStep::Beat) => {
+                let batch = self.timeline.next_commands().filter(|(steps, _)| *steps == 0);
+                batch.into_iter().flat_map(|(_, commands)| commands).filter_map(delivered).collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     fn next_delivery(&self, selected: Option<EnvelopeId>) -> Option<EnvelopeId> {

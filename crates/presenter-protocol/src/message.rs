@@ -55,10 +55,12 @@ pub enum PresenterCommand {
     LeaderInMinority,
     /// Selects the message with this ID.
     Select(u64),
-    /// Delivers the messages with these IDs.
-    Deliver(Vec<u64>),
-    /// Drops the messages with these IDs.
-    Drop(Vec<u64>),
+    /// Delivers the message with this ID.
+    Deliver(u64),
+    /// Drops the message with this ID.
+    Drop(u64),
+    DeliverAll,
+    DropAll,
     /// Duplicates the message with this ID.
     Duplicate(u64),
     Heal,
@@ -98,7 +100,6 @@ impl PresenterCommand {
     /// Returns the action for this command, or `None` if the command does not affect the app state.
     #[must_use]
     pub fn action(&self) -> Option<Action> {
-        let messages = |ids: &[u64]| ids.iter().copied().map(EnvelopeId).collect();
         Some(match self {
             Self::Forward => Action::Lesson(LessonAction::Forward),
             Self::Backward => Action::Lesson(LessonAction::Backward),
@@ -114,11 +115,10 @@ impl PresenterCommand {
             Self::Rewind => TravelAction::Rewind.into(),
             Self::Auto => ClockAction::Auto.into(),
             Self::Select(id) => UiAction::SelectMessage(Some(EnvelopeId(*id))).into(),
-            Self::Deliver(ids) => match ids[..] {
-                [id] => ClusterAction::Deliver(EnvelopeId(id)).into(),
-                _ => ClusterAction::DeliverAll(messages(ids)).into(),
-            },
-            Self::Drop(ids) => ClusterAction::DropAll(messages(ids)).into(),
+            Self::Deliver(id) => ClusterAction::Deliver(EnvelopeId(*id)).into(),
+            Self::Drop(id) => ClusterAction::Execute(Command::Drop(EnvelopeId(*id))).into(),
+            Self::DeliverAll => ClusterAction::DeliverAll.into(),
+            Self::DropAll => ClusterAction::DropAll.into(),
             Self::Duplicate(id) => {
                 ClusterAction::Execute(Command::Duplicate(EnvelopeId(*id))).into()
             }

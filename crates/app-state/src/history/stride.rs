@@ -25,10 +25,13 @@ impl Timeline {
     }
 
     /// Returns the number of moments until the next recorded command, and that command together
-    /// with the rest of its batch.
+    /// with the batch that it starts.
     pub(crate) fn next_commands(&self) -> Option<(u64, Vec<Command>)> {
         let first = self.commands_in(self.position..u64::MAX).next()?.after;
-        let end = self.batch_at(first).map_or(first + 1, |batch| batch.end);
+        let end = self
+            .batch_at(first)
+            .filter(|it| it.start == first)
+            .map_or(first + 1, |batch| batch.end);
         let commands = self.commands_in(first..end).map(|it| it.command.clone());
         Some((first - self.position, commands.collect()))
     }

@@ -79,7 +79,7 @@ pub struct StepAnimation {
 }
 
 impl StepAnimation {
-    /// Returns whether this is the pause between two commands of a script that is playing.
+    /// Returns whether this is the pause between two commands of a script or a recording.
     #[must_use]
     pub fn is_beat(&self) -> bool {
         matches!(self.step, PendingStep::Beat)
@@ -91,9 +91,11 @@ impl StepAnimation {
 pub enum PendingStep {
     /// A command.
     Command(Command),
+    /// The delivery of several messages.
+    Deliveries(Vec<EnvelopeId>),
     /// The next line of the script.
     Line,
-    /// The next command of a script that is playing. The animation is the pause before it, so
+    /// The next command of a script or a recording that is playing. The animation is the pause before it, so
     /// interrupting the animation does not execute the command.
     Beat,
     /// The next recorded step.

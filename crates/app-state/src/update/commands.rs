@@ -5,7 +5,7 @@ use raft::{ServerId, ServerSet};
 use script::{Runner, Script};
 
 use super::base::{Outcome, execute_all, execute_undoable};
-use super::messages;
+use super::messages::apply_to_each;
 use super::step::{self, finish_animation, submit};
 use crate::action::{ClusterAction, LinkDirections};
 use crate::history::{Preset, toggle_command};
@@ -48,8 +48,10 @@ pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
         ClusterAction::ToggleLink(from, to, directions) => {
             toggle_link(state, (from, to), directions)
         }
-        ClusterAction::DeliverAll(ids) => messages::apply_to_all(state, ids, Command::Deliver),
-        ClusterAction::DropAll(ids) => messages::apply_to_all(state, ids, Command::Drop),
+        ClusterAction::DeliverEach(ids) => deliver_each(state, ids),
+        ClusterAction::DeliverAll => deliver_each(state, in_flight(state)),
+        ClusterAction::DropEach(ids) => apply_to_each(state, &ids, Command::Drop),
+        ClusterAction::DropAll => apply_to_each(state, &in_flight(state), Command::Drop),
         ClusterAction::PlayLines(script) => run_lines(state, &script),
     }
 }
@@ -67,6 +69,22 @@ fn deliver(state: &mut AppState, message: EnvelopeId) -> Outcome {
     let command = Command::Deliver(message);
     state.timeline.check(&command)?;
     step::start(state, &PendingStep::Command(command), state.cluster().now(), Some(message))
+}
+
+fn deliver_each(state: &mut AppState, messages: Vec<EnvelopeId>) -> Outcome {
+    // Only the messages that will really leave the network are animated.
+    let mut after = state.clone();
+    apply_to_each(&mut after, &messages, Command::Deliver)?;
+    let has_left = |id: &EnvelopeId| after.cluster().network().envelope(*id).is_none();
+    let is_asked =
+        |id: &EnvelopeId| after.playback.prompt().is_some_and(|it| it.is_for_message(*id));
+    let moving: Vec<_> = messages.into_iter().filter(|id| has_left(id) || is_asked(id)).collect();
+    let first = moving.iter().copied().find(|id| state.cluster().network().envelope(*id).is_some());
+    step::start(state, &PendingStep::Deliveries(moving), state.cluster().now(), first)
+}
+
+fn in_flight(state: &AppState) -> Vec<EnvelopeId> {
+    state.in_flight().iter().map(|it| it.id).collect()
 }
 
 fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {

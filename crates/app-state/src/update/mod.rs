@@ -2,8 +2,8 @@
 //!
 //! The functions here coordinate the parts of the state (the timeline, the clock, the lesson and so
 //! on) by calling each part's methods. The modules are layered, and each calls only those listed
-//! before it: `base`, `beat`, `line`, `script`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
-//! `navigation`, `messages`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
+//! before it: `base`, `beat`, `messages`, `line`, `script`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
+//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
 
 mod base;
 mod beat;

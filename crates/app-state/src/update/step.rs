@@ -8,7 +8,7 @@ use super::base::{
     Outcome, animate, cancel_animation, execute, execute_undoable, prompt_before, replay_step,
     without_animation,
 };
-use super::{beat, lesson_steps, line, script};
+use super::{beat, lesson_steps, line, messages, script};
 use crate::playback::PendingStep;
 use crate::state::AppState;
 
@@ -27,6 +27,7 @@ fn perform(state: &mut AppState, step: &PendingStep) -> Outcome {
         PendingStep::Command(command) if prompt_before(state, command, false) => Ok(()),
         PendingStep::Command(Command::Step) => execute(state, &Command::Step),
         PendingStep::Command(command) => execute_undoable(state, command),
+        PendingStep::Deliveries(ids) => messages::apply_to_each(state, ids, Command::Deliver),
         PendingStep::Line => script::step(state),
         PendingStep::Beat if !state.has_script_to_play() => beat::end(state),
         PendingStep::Beat => script::end_beat(state).inspect_err(|_| state.playback.pause()),
@@ -58,7 +59,7 @@ pub(crate) fn finish_animation(state: &mut AppState) {
         let position = state.position();
         // The step was valid when its animation started, and nothing has happened since.
         let _ = perform(state, &step);
-        if matches!(step, PendingStep::Command(_)) {
+        if matches!(step, PendingStep::Command(_) | PendingStep::Deliveries(_)) {
             // Ignoring an error is safe: if the lesson cannot continue, its next step will report
             // the error.
             let _ = lesson_steps::recognize(state, Some(position));

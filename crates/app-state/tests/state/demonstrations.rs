@@ -1,7 +1,7 @@
 //! Counts the mouse clicks that common demonstrations take, starting from a running cluster.
 
-use app_state::{Action, ClockAction, ClusterAction, SeatAction};
-use cluster::{Command, EnvelopeId};
+use app_state::{Action, ClockAction, ClusterAction, SeatAction, TravelAction};
+use cluster::Command;
 use diagnosis::TurningPoint;
 use raft::{Message, ServerId};
 
@@ -40,13 +40,9 @@ impl Lecturer {
         self.click(ClusterAction::Execute(Command::Restart(self.id(server))));
     }
 
-    fn all(&mut self, action: fn(Vec<EnvelopeId>) -> ClusterAction) {
-        self.click(action(self.app.0.in_flight().iter().map(|it| it.id).collect()));
-    }
-
     fn round_trip(&mut self) {
-        self.all(ClusterAction::DeliverAll);
-        self.all(ClusterAction::DeliverAll);
+        self.click(ClusterAction::DeliverAll);
+        self.click(ClusterAction::DeliverAll);
     }
 
     /// Clicks Deliver in the row of the message that carries entries to this server.
@@ -60,7 +56,7 @@ impl Lecturer {
 
     fn crash_leader_and_drop_all(&mut self) {
         self.click(ClusterAction::CrashLeader);
-        self.all(ClusterAction::DropAll);
+        self.click(ClusterAction::DropAll);
     }
 
     /// Returns the term of each server's first entry, or 0 if its log is empty.
@@ -112,7 +108,7 @@ fn figure_8_takes_at_most_40_clicks() {
     lecturer.time_out(5);
     lecturer.round_trip();
     lecturer.round_trip();
-    lecturer.all(ClusterAction::DeliverAll);
+    lecturer.click(ClusterAction::DeliverAll);
     assert_eq!((lecturer.first_terms(), lecturer.clicks), ([1, 2, 2, 2, 2], 34));
 }
 
@@ -121,9 +117,26 @@ fn deliver_all_asks_the_user_who_plays_a_receiver() {
     let mut lecturer = Lecturer::new();
     lecturer.click(SeatAction::Take(lecturer.id(3)));
     lecturer.click(ClusterAction::Request(None));
-    lecturer.all(ClusterAction::DeliverAll);
+    lecturer.click(ClusterAction::DeliverAll);
     assert_eq!(lecturer.first_terms(), [1, 1, 0, 1, 1]);
     assert_eq!(lecturer.app.0.prompted_server(), Some(lecturer.id(3)));
     lecturer.click(ClockAction::Step);
     assert_eq!(lecturer.first_terms(), [1; 5]);
+}
+
+#[test]
+fn a_batch_is_animated_as_a_whole_and_a_second_press_delivers_the_replies() {
+    let Lecturer { mut app, .. } = Lecturer::new();
+    app.apply(ClockAction::Animate(true));
+    app.apply(ClusterAction::Request(None));
+    app.apply(ClusterAction::DeliverAll);
+    let requests = app.0.animated_batch();
+    app.apply(ClusterAction::DeliverAll);
+    let replies = app.0.animated_batch();
+    assert_eq!((requests.len(), replies.len()), (4, 4));
+    assert!(replies.iter().all(|id| !requests.contains(id)));
+    app.apply(TravelAction::Back);
+    app.apply(TravelAction::Back);
+    app.apply(ClockAction::Step);
+    assert_eq!(app.0.animated_batch(), requests);
 }

@@ -8,6 +8,9 @@ use super::presenter::Presenter;
 
 const SEQUENCES: u64 = 100;
 
+const BATCHES: [Action; 2] =
+    [Action::Cluster(ClusterAction::DeliverAll), Action::Cluster(ClusterAction::DropAll)];
+
 /// Calls `check` with the state after each control, and a description of how it was reached.
 fn explore(mut check: impl FnMut(&AppState, &str)) {
     for seed in 0..SEQUENCES {
@@ -18,16 +21,11 @@ fn explore(mut check: impl FnMut(&AppState, &str)) {
             let until = state.cluster().now() + frames as u64 * span_us;
             state = state.after(ClockAction::Tick(until));
             let mut actions = presenter.presses(&state);
-            actions.extend(batches(&state).get((seed as usize + nth) % 7).cloned());
+            actions.extend(BATCHES.get((seed as usize + nth) % 7).cloned());
             state = actions.into_iter().fold(state, AppState::after);
             check(&state, &format!("seed {seed}, control {nth}"));
         }
     }
-}
-
-fn batches(state: &AppState) -> Vec<Action> {
-    let all: Vec<_> = state.in_flight().iter().map(|it| it.id).collect();
-    vec![ClusterAction::DeliverAll(all.clone()).into(), ClusterAction::DropAll(all).into()]
 }
 
 fn branches(state: &AppState) -> Vec<(BranchId, Run)> {
@@ -99,7 +97,7 @@ fn a_batch_handles_only_the_listed_messages_as_one_step_with_a_true_summary() {
     let mut summaries = 0;
     explore(|state, context| {
         let listed = state.in_flight();
-        for (action, is_drop) in batches(state).into_iter().zip([false, true]) {
+        for (action, is_drop) in BATCHES.into_iter().zip([false, true]) {
             let after = state.clone().after(action);
             let cluster = after.cluster();
             let (left, gone): (Vec<_>, Vec<_>) =
