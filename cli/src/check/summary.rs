@@ -51,8 +51,16 @@ impl Summary<'_> {
         let mut lines = report.remarks(texts);
         lines.extend(if self.arguments.details { self.details() } else { vec![self.coverage()] });
         let limit = if self.arguments.details { usize::MAX } else { MAX_LISTED_WARNINGS };
-        let mut warnings: Vec<String> =
-            report.warnings.iter().take(limit).map(|it| self.warning(it)).collect();
+        let listed = &report.warnings[..limit.min(report.warnings.len())];
+        let mut warnings = Vec::new();
+        for (nth, warning) in listed.iter().enumerate() {
+            warnings.push(self.warning(warning));
+            let is_last = |run: &usize| listed[nth + 1..].iter().all(|it| it.run != Some(*run));
+            if let Some(run) = warning.run.filter(is_last) {
+                let states = report.runs[run].describe_final_states(texts);
+                warnings.extend(states.iter().map(|state| format!("  {state}")));
+            }
+        }
         if report.warnings.len() > limit {
             warnings.push(format!("use --details to see all {} warnings", report.warnings.len()));
         }

@@ -113,6 +113,7 @@ fn a_failed_test_leads_the_verdict() {
         Rules checked: 1 of 32; 1 of 3 lines used, 1 name not understood. See --details.
 
         FILE:3: warning: the test reports: --- FAIL: TestOne (1s) [TestOne]
+          Server 1 ends with role leader, term 1, last index not logged, commitIndex not logged, lastApplied not logged
         1 test failed; no violations of the checked rules in 1 event, 1 warning
     "#]]
     .assert_eq(&in_terminal(&["check", &file("failed.jsonl", trace.as_bytes())]));

@@ -235,6 +235,20 @@ impl PossibleState {
         }
     }
 
+    /// Rejects an `AppendEntries` whose prevLogTerm conflicts with the log, and deletes entries from
+    /// prevLogIndex on. The leader has none of them, so the server may keep as many as it reports.
+    fn after_early_truncation(
+        &self,
+        message: &ObservedMessage,
+        reported: &ObservedState,
+    ) -> Option<Self> {
+        let ObservedRpc::AppendEntries { prev: Some(prev), .. } = message.rpc else { return None };
+        let mut log = self.log.as_deref().filter(|log| log.conflicts_with(prev))?.clone();
+        let end = reported.log.as_ref().map_or(0, |it| it.last_index() + 1).max(prev.index);
+        log.terms.truncate(usize::try_from(end - log.first).ok()?);
+        Some(Self { log: Some(log.into()), ..self.after_request(message)? })
+    }
+
     fn after_append_entries(mut self, rpc: &ObservedRpc) -> Self {
         let ObservedRpc::AppendEntries { prev, entries, commit } = rpc else { return self };
         if self.log.as_ref().zip(*prev).is_some_and(|(log, prev)| !log.has(prev)) {
@@ -362,7 +376,11 @@ impl Stepper<'_> {
                 let leaders = self.states.iter_mut().filter(|state| state.role == Leader);
                 leaders.for_each(|state| state.commit = state.commit.unbounded_above());
             }
-            _ => self.add_optional_step(&|state| state.after_request(message)),
+            _ => {
+                let reported = &self.line.state;
+                self.add_optional_step(&|state| state.after_request(message));
+                self.add_optional_step(&|state| state.after_early_truncation(message, reported));
+            }
         }
     }
 }

@@ -81,7 +81,7 @@ pub(super) const VOTE_REPLIES: Needs =
     })
     .at(becomes_leader);
 pub(super) const LEADER: Needs =
-    needs("leader, term", |step| step.term().map(|_| step.is_leader()));
+    needs("leader, term", |step| step.term().map(|_| step.leader().is_some()));
 pub(super) const APPEND_SENDER: Needs =
     needs("leader, receive AppendEntries, message.term", |step| {
         Some(hears_leader(step) && step.cluster.leaders.contains_key(&step.received()?.term?))

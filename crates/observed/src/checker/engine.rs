@@ -9,6 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use text::{Texts, key};
 
 use super::knowledge::{ClusterKnowledge, KnownLine, KnownServer, LogChange, ObservedStep};
+use super::leaders::Rivals;
 use super::operators::OperatorView;
 use super::report::Coverage;
 use super::rules::{
@@ -156,6 +157,14 @@ impl TraceChecker {
         &self.cluster.names
     }
 
+    /// Returns each server's name and last known state.
+    pub(super) fn final_states(&self) -> Vec<(String, ObservedState)> {
+        self.servers
+            .iter()
+            .map(|(name, it)| (name.clone(), it.final_state(&self.cluster)))
+            .collect()
+    }
+
     /// Applies the settings that hold for the whole trace.
     pub(super) fn configure(&mut self, options: TraceOptions, is_complete: bool, is_merged: bool) {
         self.allow(options);
@@ -208,6 +217,8 @@ impl TraceChecker {
             snapshot: metadata.snapshot,
             lists_entries: metadata.lists_entries,
             starts_pre_vote: metadata.starts_pre_vote,
+            appends_command: metadata.appends_command,
+            is_leader_guessed: metadata.is_leader_guessed,
             known_leader: metadata.known_leader.clone(),
             system: metadata.system,
             simultaneous: metadata.simultaneous.clone(),
@@ -278,11 +289,13 @@ impl TraceChecker {
         }
         let (applied_index, position) = (step.applied_index(), self.cluster.line.position);
         let reached = applied_index.and_then(|index| step.reached_before(index));
+        let shows_other_cluster = Rivals::of(&step).is_some_and(|it| it.are_separate(&step));
         if step.starts_over() {
             // The terms and indexes are about to be reused, which needs no further reports.
             *known = KnownServer::default();
             self.cluster.forget_history();
         }
+        self.cluster.has_several_clusters |= shows_other_cluster;
         known.track_sender_log(after);
         known.track_snapshots(event, after, &self.cluster);
         self.cluster.learn(server, known, after, change);

@@ -4,7 +4,7 @@ use text::{Key, key};
 
 use super::knowledge::ObservedStep;
 use crate::model::observation::ObservedRole::Follower;
-use crate::model::observation::{ObservedEvent, ObservedRpc};
+use crate::model::observation::{ObservedEntryId, ObservedEvent, ObservedRpc};
 use crate::model::options::TraceOption;
 use crate::model::reason::TraceReason;
 
@@ -13,7 +13,7 @@ type Detector = fn(&ObservedStep) -> Option<bool>;
 
 /// The detectors that recognize an extension from a server's behavior. Other uses of an extension
 /// show in the name of a message or role, such as `MsgPreVote`, and the parsers detect those.
-const DETECTORS: [(TraceOption, Detector, Key); 10] = [
+const DETECTORS: [(TraceOption, Detector, Key); 12] = [
     (TraceOption::PreVote, campaigns_in_same_term, key!("trace-uses-same-term")),
     (TraceOption::NoOp, appends_on_election, key!("trace-uses-no-op")),
     (TraceOption::Batches, carries_multiple_entries, key!("trace-uses-batch")),
@@ -25,12 +25,14 @@ const DETECTORS: [(TraceOption, Detector, Key); 10] = [
     ),
     (TraceOption::CheckQuorum, steps_down_in_same_term, key!("trace-uses-step-down")),
     (TraceOption::CheckQuorum, ignores_vote_request, key!("trace-uses-ignored-vote")),
+    (TraceOption::CheckQuorum, withholds_vote, key!("trace-uses-withheld-vote")),
     (
         TraceOption::Etcd,
         |step| step.event.message().map(|it| it.from == it.to),
         key!("trace-uses-self-message"),
     ),
     (TraceOption::Etcd, ignores_entries, key!("trace-uses-ignored-entries")),
+    (TraceOption::Etcd, ignores_entries_after_snapshot, key!("trace-uses-ignored-after-snapshot")),
     (TraceOption::Etcd, persists_commit_index, key!("trace-uses-persisted-commit")),
 ];
 
@@ -89,15 +91,25 @@ fn steps_down_in_same_term(step: &ObservedStep) -> Option<bool> {
     )
 }
 
-/// Detects a server that ignores the term of a `RequestVote` or denies a vote without a reason.
-/// Nothing is detected if the `etcd` option is on, because that option lets a server ignore any
-/// request.
-fn ignores_vote_request(step: &ObservedStep) -> Option<bool> {
+/// Returns the term and the last entry of a received `RequestVote`. Returns `None` if the `etcd`
+/// option is on, because that option lets a server ignore any request.
+fn vote_request(step: &ObservedStep) -> Option<(u64, Option<ObservedEntryId>)> {
     let message = step.received().filter(|_| !step.cluster.options.has(TraceOption::Etcd))?;
     let ObservedRpc::RequestVote { last } = message.rpc else { return None };
-    let (request_term, own_term) = (message.term?, step.term()?);
-    let has_not_voted = request_term == own_term && step.after.voted_for == Some(None);
-    Some(request_term > own_term || has_not_voted && last? >= step.after.log.as_ref()?.last()?)
+    Some((message.term?, last))
+}
+
+/// Detects a server that ignores the term of a `RequestVote`.
+fn ignores_vote_request(step: &ObservedStep) -> Option<bool> {
+    let (term, _) = vote_request(step)?;
+    Some(term > step.term()?)
+}
+
+/// Detects a server that has not voted after a `RequestVote` that Figure 2 grants.
+fn withholds_vote(step: &ObservedStep) -> Option<bool> {
+    let (term, last) = vote_request(step)?;
+    let has_not_voted = term == step.term()? && step.after.voted_for == Some(None);
+    Some(has_not_voted && last? >= step.after.log.as_ref()?.last()?)
 }
 
 /// Detects a server that does not append the entries of a valid `AppendEntries`.
@@ -110,6 +122,22 @@ fn ignores_entries(step: &ObservedStep) -> Option<bool> {
         Some(log.appended(&message.rpc)? != *log)
     };
     Some(must_append && lacks_entries()?)
+}
+
+/// Detects a server that does not append the entries that directly follow its snapshot.
+fn ignores_entries_after_snapshot(step: &ObservedStep) -> Option<bool> {
+    let message = step.received()?;
+    let ObservedRpc::AppendEntries { prev: Some(prev), .. } = message.rpc else { return None };
+    let log = step
+        .after
+        .log
+        .as_ref()
+        .filter(|log| step.cluster.line.lists_entries && log.first == prev.index + 1)?;
+    let received = step.before.received_snapshots.get(&prev.index).copied();
+    let term = received.or_else(|| step.term_at(prev.index))?;
+    Some(
+        message.term? == step.term()? && term == prev.term && !log.has_all_entries_of(&message.rpc),
+    )
 }
 
 /// Detects a commit index that survives a restart. Entries in a snapshot are always committed, so

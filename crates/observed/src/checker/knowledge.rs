@@ -20,7 +20,7 @@ use crate::model::reason::TraceReason;
 const MAX_REMEMBERED: usize = 16;
 
 /// The highest term in which a new cluster holds its first election.
-const MAX_INITIAL_TERM: u64 = 2;
+pub(super) const MAX_INITIAL_TERM: u64 = 2;
 
 /// The checker's knowledge of one server.
 #[derive(Clone, Debug, Default)]
@@ -90,7 +90,11 @@ pub(crate) struct ClusterKnowledge {
     pub(crate) names: BTreeSet<String>,
     /// The leader of each term.
     pub(crate) leaders: BTreeMap<u64, String>,
-    /// The servers that claimed to be the leader in a term that already had one.
+    /// For each term whose leader was first named by another server, that server.
+    pub(crate) leader_witnesses: BTreeMap<u64, String>,
+    /// Whether two leaders of a term have turned out to belong to different clusters.
+    pub(crate) has_several_clusters: bool,
+    /// The servers that appeared as the leader in a term that already had one.
     pub(crate) rival_leaders: BTreeSet<(u64, String)>,
     /// The first server to send an `AppendEntries` in each term.
     pub(crate) append_senders: BTreeMap<u64, String>,
@@ -135,7 +139,9 @@ pub(crate) struct KnownLine {
     pub(crate) snapshot: Option<SnapshotStep>,
     pub(crate) lists_entries: bool,
     pub(crate) starts_pre_vote: bool,
+    pub(crate) appends_command: bool,
     pub(crate) known_leader: Option<(u64, String)>,
+    pub(crate) is_leader_guessed: bool,
     /// The system whose application log the line comes from.
     pub(crate) system: Option<System>,
     /// The servers that have lines with the same time, which have not been checked yet.
@@ -148,6 +154,15 @@ pub(crate) struct KnownLine {
     pub(crate) used_options: Vec<TraceOption>,
     /// The reason why `raft.tla` rejects the line.
     pub(crate) tla_error: Option<TraceReason>,
+}
+
+impl KnownLine {
+    /// Returns the leader that the line shows: its own server, or the one that it names.
+    fn leader<'a>(&'a self, server: &'a str, state: &ObservedState) -> Option<&'a str> {
+        let named = self.known_leader.as_ref().filter(|_| !self.is_leader_guessed);
+        let own = (state.role == Some(ObservedRole::Leader)).then_some(server);
+        own.or(named.map(|(_, name)| name.as_str()))
+    }
 }
 
 /// The clients' commands and reads, by request id.
@@ -296,16 +311,9 @@ impl ObservedStep<'_> {
         self.cluster.line.system.is_some() && self.is_majority(possible)
     }
 
-    /// Returns the earlier leader of this leader's term, if an application log shows that the two
-    /// have no voter in common.
-    pub(crate) fn leader_of_other_cluster(&self) -> Option<&str> {
-        self.cluster.line.system.filter(|_| self.is_leader())?;
-        let other = self.cluster.leaders.get(&self.term()?)?;
-        let ([own], [theirs]) = (self.members(), &self.others.get(other)?.last_known.members[..])
-        else {
-            return None;
-        };
-        (own.len() > 1 && theirs.len() > 1 && own.is_disjoint(theirs)).then_some(other)
+    /// Returns the leader of the step's term, if the line shows it.
+    pub(crate) fn leader(&self) -> Option<&str> {
+        self.cluster.line.leader(self.server, self.after)
     }
 
     /// Returns whether an application log shows the server going back to an initial term, as it
@@ -534,6 +542,18 @@ impl KnownServer {
         }
     }
 
+    /// Returns the last reported state, with lastApplied as the `apply` and `restore` lines show it.
+    /// Of the log, only the last index is kept.
+    pub(crate) fn final_state(&self, cluster: &ClusterKnowledge) -> ObservedState {
+        let ObservedState { term, role, commit, applied, ref log, .. } = self.last_known;
+        let is_installed = |index| {
+            !cluster.may_refuse_snapshots || log.as_ref().is_some_and(|log| log.first > index)
+        };
+        let applied = applied.max(self.applied_entries.reached(0, &is_installed));
+        let log = log.as_ref().map(|log| log.tail(0).into());
+        ObservedState { term, role, log, commit, applied, ..ObservedState::default() }
+    }
+
     /// If the election timer has been running for more than twice its timeout, returns the elapsed
     /// time and the timeout. The factor of two allows for real timers firing late.
     pub(crate) fn overdue_timer(&self, time: Option<f64>) -> Option<(f64, f64)> {
@@ -645,6 +665,7 @@ impl ClusterKnowledge {
     /// Forgets the leaders and entries of a cluster that has started over.
     pub(crate) fn forget_history(&mut self) {
         self.leaders.clear();
+        self.leader_witnesses.clear();
         self.rival_leaders.clear();
         self.committed.clear();
         self.previous_terms.clear();
@@ -680,10 +701,14 @@ impl ClusterKnowledge {
         let Some(term) = state.term else {
             return;
         };
-        if state.role == Some(ObservedRole::Leader)
-            && self.leaders.entry(term).or_insert_with(|| server.to_owned()) != server
-        {
-            self.rival_leaders.insert((term, server.to_owned()));
+        if let Some(leader) = self.line.leader(server, state) {
+            let first = self.leaders.entry(term).or_insert_with(|| {
+                self.leader_witnesses.extend((leader != server).then(|| (term, server.to_owned())));
+                leader.to_owned()
+            });
+            if first != leader {
+                self.rival_leaders.insert((term, leader.to_owned()));
+            }
         }
         let Some(log) = &state.log else {
             return;

@@ -12,6 +12,7 @@ mod coverage;
 pub(crate) mod engine;
 mod extensions;
 pub(crate) mod knowledge;
+mod leaders;
 mod operators;
 mod replication;
 pub(crate) mod report;

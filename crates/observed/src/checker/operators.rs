@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use text::key;
 
 use super::knowledge::ObservedStep;
+use super::leaders::Rivals;
 use super::stalls::RunWarning;
 use crate::model::location::Position;
 use crate::model::observation::ObservedEvent;
@@ -45,24 +46,30 @@ impl OperatorView {
         if *step.event == ObservedEvent::TimedOut {
             self.terms.entry(term).or_default();
         }
-        let own = step.is_leader().then_some(step.server);
-        if let Some(leader) = own.or(line.known_leader.as_ref().map(|(_, name)| name.as_str()))
+        let guessed = line.known_leader.as_ref().filter(|_| self.terms.get(&term) != Some(&true));
+        if let Some(leader) = step.leader().or(guessed.map(|(_, name)| name.as_str()))
             && !self.leaders.iter().any(|(known, name, _)| (*known, &**name) == (term, leader))
         {
+            // A term's first confirmed leader replaces a guessed one.
+            let is_first = self.reset.is_none() && !step.cluster.leaders.contains_key(&term);
+            self.leaders.retain(|(known, ..)| *known != term || !is_first);
             self.terms.insert(term, true);
             self.leaders.drain(..self.leaders.len().saturating_sub(LISTED_LEADERS - 1));
             self.leaders.push((term, leader.to_owned(), line.timestamp.clone()));
         }
-        let warning = if step.lacks_votes() && step.may_have_unlogged_votes() {
-            ("missing-votes", TraceReason::new(key!("trace-votes-missing")))
-        } else if let Some(other) = step.leader_of_other_cluster() {
-            ("several-clusters", TraceReason::new(key!("trace-two-clusters")).with("other", other))
+        let (kind, reason) = if step.lacks_votes() && step.may_have_unlogged_votes() {
+            (
+                "missing-votes",
+                TraceReason::new(key!("trace-votes-missing")).with("server", step.server),
+            )
+        } else if let Some(rivals) = Rivals::of(step).filter(|it| it.are_separate(step)) {
+            let reason = TraceReason::new(key!("trace-two-clusters")).with("server", rivals.later);
+            ("several-clusters", reason.with("other", rivals.earlier))
         } else {
             return;
         };
         if self.warnings.len() < MAX_WARNINGS {
-            let reason = warning.1.with("server", step.server).with("term", term);
-            self.warnings.push((warning.0, line.position, reason));
+            self.warnings.push((kind, line.position, reason.with("term", term)));
         }
     }
 

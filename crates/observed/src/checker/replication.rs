@@ -1,4 +1,4 @@
-//! Checks how a follower handles `AppendEntries`, and names the step of Figure 2 that it skips.
+//! Checks how entries get into a follower's log, and names the step of Figure 2 that it skips.
 
 use text::{Key, key};
 
@@ -92,6 +92,12 @@ pub(super) fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
             };
             return Some(reason.with("entry", prev.index).with("term", prev.term));
         }
+        if before.conflicts_with(prev) {
+            // Figure 2 deletes this entry in a later round, but deleting it now is safe.
+            let lost = before.first_lost_index(after).filter(|lost| *lost < prev.index)?;
+            let reason = reason(key!("trace-truncates-too-far")).with("entry", lost);
+            return Some(reason.with("index", prev.index));
+        }
     } else if let Some(index) = append.kept_conflict() {
         // A server may reject a request that starts in its snapshot, and etcd may ignore any.
         let is_in_snapshot = prev.index < before.first && before.first > 1;
@@ -108,4 +114,21 @@ pub(super) fn append_entries(step: &ObservedStep) -> Option<TraceReason> {
     let is_truncated = expected == *before && first == after.last_index() + 1;
     let key = if is_truncated { key!("trace-truncates") } else { key!("trace-log") };
     Some(reason(key).with("entry", first))
+}
+
+/// Checks that only a leader appends client commands (§5.3). Some traces also log `append` for a
+/// replicated entry, so an entry that may have come from the leader is accepted.
+pub(super) fn only_leader_appends(step: &ObservedStep) -> Option<TraceReason> {
+    if !step.cluster.line.appends_command || step.after.role? == ObservedRole::Leader {
+        return None;
+    }
+    let log = step.after.log.as_ref()?;
+    let entry = ObservedEntryId { term: step.term()?, index: log.last_index() };
+    let is_new =
+        entry.index > step.before.previous_line.log.as_ref()?.last_index() && log.has(entry);
+    let mut other_logs = step.others.values().filter_map(|it| it.last_known.log.as_ref());
+    let may_be_replicated =
+        step.before.possible.may_have_received(entry.index) || other_logs.any(|it| it.has(entry));
+    (is_new && !may_be_replicated)
+        .then(|| TraceReason::new(key!("trace-follower-appends")).with("entry", entry.index))
 }

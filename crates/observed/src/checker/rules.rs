@@ -12,7 +12,8 @@ use super::applying::{apply_in_order, restores_snapshot};
 use super::coverage::{self as needs, Needs};
 use super::extensions::option_is_on;
 use super::knowledge::{ObservedStep, newly_committed};
-use super::replication::append_entries;
+use super::leaders::election_safety;
+use super::replication::{append_entries, only_leader_appends};
 use super::{requests, snapshots, voting};
 use crate::format::SnapshotStep;
 use crate::model::observation::{
@@ -87,7 +88,7 @@ const APPEND_ENTRIES: &str = "append-entries";
 /// The parts of a rule that belong to another section of the paper or another lesson. A clause has
 /// the name of its rule in [`RULES`], and takes precedence over that rule. The clauses are
 /// evaluated first, because they find the cause of what the rules would report.
-static CLAUSES: [RaftRule; 6] = [
+static CLAUSES: [RaftRule; 7] = [
     rule(
         (MESSAGE_WAS_SENT, "§5.4.1", "leader-completeness"),
         key!("trace-rule-request-matches"),
@@ -123,6 +124,12 @@ static CLAUSES: [RaftRule; 6] = [
         key!("trace-rule-vote-in-term"),
         needs::TWO_STATES,
         voting::vote_belongs_to_term,
+    ),
+    rule(
+        (ANY_ACTION, "§5.3", "log-matching"),
+        key!("trace-rule-only-leader-appends"),
+        needs::TWO_STATES,
+        only_leader_appends,
     ),
 ];
 
@@ -401,22 +408,6 @@ fn majority_elects(step: &ObservedStep) -> Option<TraceReason> {
     Some(reason.with("term", term))
 }
 
-/// Checks that a term has at most one leader (Figure 3).
-fn election_safety(step: &ObservedStep) -> Option<TraceReason> {
-    let term = step.term().filter(|_| step.is_leader())?;
-    let other = step.cluster.leaders.get(&term).filter(|other| *other != step.server)?;
-    if step.cluster.rival_leaders.contains(&(term, step.server.to_owned()))
-        || step.leader_of_other_cluster().is_some()
-    {
-        return None;
-    }
-    Some(
-        TraceReason::new(key!("trace-two-leaders"))
-            .with("term", term)
-            .with("other", other.as_str()),
-    )
-}
-
 /// Checks that only the leader of a term sends `AppendEntries` or `InstallSnapshot` in that term. A
 /// violation is attributed to the sender, even if the receiver logged the message.
 fn only_leader_sends(step: &ObservedStep) -> Option<TraceReason> {
@@ -531,20 +522,26 @@ fn next_index(step: &ObservedStep) -> Option<TraceReason> {
 }
 
 /// Checks that a follower acknowledges an index only if its entry at that index matches the
-/// leader's. This is checked only while both servers are still in the reply's term.
+/// leader's. The entries are compared only while both servers are still in the reply's term.
 fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
     let message = step.received()?;
     let ObservedRpc::AppendEntriesReply { success: true, match_index: Some(index) } = message.rpc
     else {
         return None;
     };
+    let is_current = message.term? == step.term()? && step.is_leader();
+    let own = step.after.log.as_ref().filter(|_| is_current)?;
+    // `leader_append_only` reports a leader that has just removed the entry.
+    if index > own.last_index() && step.change.lost.is_none() {
+        let reason = TraceReason::new(key!("trace-ack-beyond-log")).with("entry", index);
+        return Some(reason.with("other", message.from.as_str()).with("last", own.last_index()));
+    }
     if step.cluster.is_merged && !step.has_seen_all_requests(&message.from) {
         return None;
     }
     let follower = &step.others.get(&message.from)?.previous_line;
-    let is_current = message.term.is_some() && [step.term(), follower.term] == [message.term; 2];
-    let (own, theirs) = (step.after.log.as_ref()?, follower.log.as_ref()?);
-    let term = own.term_at(index).filter(|_| is_current && step.is_leader())?;
+    let theirs = follower.log.as_ref().filter(|_| follower.term == message.term)?;
+    let term = own.term_at(index)?;
     // The entry may be in the follower's snapshot.
     (index >= theirs.first && theirs.term_at(index) != Some(term)).then(|| {
         let reason = TraceReason::new(key!("trace-accepts-all")).with("entry", index);

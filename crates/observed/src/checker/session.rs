@@ -161,7 +161,11 @@ impl Session {
     fn finish_runs(&mut self) {
         for ((test, _), (run, checker)) in std::mem::take(&mut self.checkers) {
             let has_passed = self.results.get(&test).copied();
-            self.report.runs[run].has_failed = has_passed == Some(false);
+            let result = &mut self.report.runs[run];
+            result.has_failed = has_passed == Some(false);
+            if result.has_failed && result.violations == 0 {
+                result.final_states = checker.final_states();
+            }
             if run < MAX_SUMMARIZED_RUNS {
                 let summary = checker.operator_view.summary().into_iter();
                 self.report.remarks.extend(summary.map(|remark| (Some(run), remark)));

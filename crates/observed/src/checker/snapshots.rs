@@ -41,7 +41,7 @@ pub(super) fn install_snapshot(step: &ObservedStep) -> Option<TraceReason> {
         // The server either compacts its own log or installs a snapshot that it received earlier.
         let received = step.before.received_snapshots.get(&index).copied();
         let term = own_term().or(received).filter(|_| step.cluster.reports_appends)?;
-        return keeps_matching_entries(log, after, term);
+        return keeps_matching_entries(step, log, after, term);
     }
     let (request, message) = (step.snapshot_request()?, step.received()?);
     let reason = |key: Key| TraceReason::new(key).with("from", message.from.as_str());
@@ -62,7 +62,7 @@ pub(super) fn install_snapshot(step: &ObservedStep) -> Option<TraceReason> {
             return Some(reason(key!("trace-snapshot-partial")));
         }
     }
-    keeps_matching_entries(log, after, request.last_term?)
+    keeps_matching_entries(step, log, after, request.last_term?)
 }
 
 /// Returns whether more chunks follow. An implementation that sends whole snapshots may still have
@@ -74,12 +74,18 @@ fn is_partial(step: &ObservedStep, request: SnapshotRequest) -> bool {
 /// Checks steps 6 and 7: the entries after a snapshot are retained if the log has the snapshot's
 /// last entry, and are discarded otherwise. `term` is the term of that last entry.
 fn keeps_matching_entries(
+    step: &ObservedStep,
     before: &ObservedLog,
     after: &ObservedLog,
     term: u64,
 ) -> Option<TraceReason> {
     let index = after.first - 1;
     if after.first == before.first || before.term_at(index) == Some(term) {
+        if after.last_index() > before.last_index() && step.cluster.reports_appends {
+            let reason =
+                TraceReason::new(key!("trace-snapshot-grows")).with("last", before.last_index());
+            return Some(reason.with("entry", after.last_index()));
+        }
         let lost = before.first_lost_index(after)?;
         Some(
             TraceReason::new(key!("trace-snapshot-discards"))

@@ -50,6 +50,18 @@ impl PossibleStates {
         self.states.len()
     }
 
+    /// Returns whether the last received message may have carried the entry at `index`.
+    pub(crate) fn may_have_received(&self, index: u64) -> bool {
+        let Some(ObservedRpc::AppendEntries { prev, entries, .. }) =
+            self.received.as_ref().map(|it| &it.rpc)
+        else {
+            return false;
+        };
+        prev.zip(entries.as_ref()).is_none_or(|(prev, new)| {
+            (prev.index + 1..=prev.index + new.len() as u64).contains(&index)
+        })
+    }
+
     /// Advances the states by one line. Unless the trace is declared complete, the server may have
     /// taken unreported steps before this line.
     ///

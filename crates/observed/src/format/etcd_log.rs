@@ -20,6 +20,9 @@ pub(super) struct EtcdLogFormat {
     /// group and candidate. Together with the candidate, these servers make up the cluster, so we
     /// know the membership even if the log file starts after the last configuration change.
     voters: BTreeMap<(Option<String>, String), BTreeSet<String>>,
+    /// For each group and server, the term and the sender of the reply that last raised its term.
+    /// Early versions of etcd name that sender as the leader, whether or not it is.
+    newer_replies: BTreeMap<(Option<String>, String), (u64, String)>,
 }
 
 /// Returns whether this format can parse the line.
@@ -42,6 +45,7 @@ impl TraceFormat for EtcdLogFormat {
 impl EtcdLogFormat {
     fn parse(&mut self, line: &str) -> LineContent {
         if !line.contains(" at term ") && !line.contains("newRaft ") {
+            self.record_newer_reply(line);
             return lost_entries(line, ["tocommit(", "[lastIndex("]).unwrap_or_default();
         }
         let group = group(line);
@@ -50,13 +54,26 @@ impl EtcdLogFormat {
         let mut content = LineContent::from(steps.unwrap_or_default());
         content.time = time::find(line).map(|time| time.text.to_owned());
         let metadata = &mut content.metadata;
-        metadata.group = group;
         metadata.starts_pre_vote = line.contains("pre-candidate");
         metadata.used_options.extend(metadata.starts_pre_vote.then_some(TraceOption::PreVote));
         let changed = || id_after(line.split_once(" changed leader ")?.1, " to ");
         let leader = id_after(line, " elected leader ").or_else(changed);
         metadata.known_leader = number_after(line, " at term").zip(leader);
+        if let Some(server) = id_after(line, "raft.node: ") {
+            let reply = self.newer_replies.remove(&(group.clone(), server));
+            metadata.is_leader_guessed = reply.is_some() && reply == metadata.known_leader;
+        }
+        metadata.group = group;
         content
+    }
+
+    /// Parses `ID [term: 5] received a MsgAppResp message with higher term from ID [term: 7]`.
+    fn record_newer_reply(&mut self, line: &str) -> Option<()> {
+        let (before, rest) = line.split_once("Resp message with higher term")?;
+        let (server, _) = id_before(before, " [term")?;
+        let reply = (number_after(rest, "[term")?, id_after(rest, " from ")?);
+        self.newer_replies.insert((group(line), server), reply);
+        Some(())
     }
 
     /// Parses `ID became candidate at term 2`.

@@ -81,8 +81,12 @@ pub(crate) struct LineMetadata {
     pub(crate) lists_entries: bool,
     /// Whether the server starts a round of pre-vote.
     pub(crate) starts_pre_vote: bool,
+    /// Whether the line is an `append` event.
+    pub(crate) appends_command: bool,
     /// A term and its leader, if a follower logged who the leader is.
     pub(crate) known_leader: Option<(u64, String)>,
+    /// Whether the follower may have named that leader without having heard from one.
+    pub(crate) is_leader_guessed: bool,
     /// The byte offset in the line at which this step ends. More steps may follow on the same line.
     pub(crate) consumed: Option<usize>,
     /// Whether this line counts toward the number of lines read. Blank lines do not count, and

@@ -218,7 +218,8 @@ fn event_kind(event: &str) -> &'static str {
         b"follower" => "follower",
         b"candidate" => "candidate",
         b"leader" => "leader",
-        b"state" | b"append" | b"appended" | b"commit" | b"committed" | b"timer" => "state",
+        b"append" | b"appended" => "append",
+        b"state" | b"commit" | b"committed" | b"timer" => "state",
         b"snapshot" => "snapshot",
         b"precandidate" => "pre-candidate",
         _ => "",
@@ -419,6 +420,7 @@ impl Step<'_> {
         }
         metadata.snapshot = self.snapshot;
         metadata.lists_entries = self.fields.get("log").is_some();
+        metadata.appends_command = self.kind == "append";
         metadata.starts_pre_vote = self.kind == "pre-candidate";
         let names = [self.fields.json("role"), message.and_then(|it| it.json("type"))];
         let names = names.into_iter().flatten().filter_map(Value::as_str);
@@ -492,6 +494,14 @@ impl Step<'_> {
         if term.take_if(|term| *term == 0 && is_success).is_some() {
             let reason = TraceReason::new(key!("trace-reply-term-zero"));
             self.notice(Notice::Unusable("message.term", reason));
+        }
+        let is_reply = matches!(
+            rpc,
+            ObservedRpc::RequestVoteReply { .. } | ObservedRpc::AppendEntriesReply { .. }
+        ) || self.snapshot == Some(SnapshotStep::Reply);
+        if is_reply && term == Some(0) {
+            let reason = TraceReason::new(key!("trace-rejection-term-zero"));
+            self.notice(Notice::Unusable("reply.term", reason));
         }
         Some(ObservedMessage { id: fields.json("id").map(unquoted), from, to, term, rpc })
     }

@@ -56,6 +56,8 @@ pub(crate) struct TestTracker {
     expects_reason: bool,
     /// Whether any line of the current test has reported a failure.
     has_failed: bool,
+    /// Whether an earlier test in the file has failed.
+    has_earlier_failure: bool,
     /// The latest line that is not a trace event. If the program exits early, it may say why.
     last_output: String,
     /// Whether any server has started from an empty state during the current test.
@@ -73,6 +75,8 @@ impl TestTracker {
     pub(crate) fn read(&mut self, line: &str) -> Option<TestResult> {
         // Skip the container name that `docker compose logs` puts before each line.
         let line = line.split_once(" | ").map_or(line, |(_, rest)| rest).trim();
+        // A terminal echoes Ctrl-C at the start of the next line.
+        let line = line.trim_start_matches("^C");
         let shorten = |text: &str| text::truncate(text.trim(), MAX_CHARS);
         if let Some(name) = line.strip_prefix("=== RUN") {
             self.start(Some(shorten(name).into()));
@@ -93,7 +97,8 @@ impl TestTracker {
             || starts_with_any(&["Fatal: ", "panic: ", "fatal error: "])
             || FAILURES.iter().any(|it| line.contains(it));
         self.expects_reason = is_verdict;
-        let has_died = line.starts_with("exit status ") && !self.has_failed && !self.has_ended;
+        let has_died = !self.has_failed && self.is_blamed_by(line);
+        self.has_ended |= line == "FAIL";
         let result = if is_verdict || is_reason {
             Some(TestResult::Failed(shorten(line)))
         } else if has_died {
@@ -104,6 +109,19 @@ impl TestTracker {
         self.has_failed |= matches!(result, Some(TestResult::Failed(_)));
         line[..line.floor_char_boundary(MAX_CHARS)].clone_into(&mut self.last_output);
         result
+    }
+
+    /// Returns whether a line says that the test program failed, and the current test is the cause.
+    fn is_blamed_by(&self, line: &str) -> bool {
+        if is_package_failure(line) {
+            // A test can also hang while it cleans up, after the tester has printed "Passed".
+            !self.has_ended || !self.has_earlier_failure
+        } else if line == "FAIL" {
+            // The program ran to its end. Without `-v`, a test that passes prints no result.
+            !self.has_ended && !self.has_earlier_failure
+        } else {
+            !self.has_ended && line.starts_with("exit status ")
+        }
     }
 
     /// Records that a server has started from an empty state. If the current test has already
@@ -131,6 +149,22 @@ impl TestTracker {
 
     fn start(&mut self, function: Option<Rc<str>>) {
         let id = TestId { ordinal: self.id.ordinal + 1, function };
-        *self = Self { id, instances: mem::take(&mut self.instances), ..Self::default() };
+        *self = Self {
+            id,
+            has_earlier_failure: self.has_earlier_failure || self.has_failed,
+            instances: mem::take(&mut self.instances),
+            ..Self::default()
+        };
     }
+}
+
+/// Returns whether a line is like `FAIL 6.5840/raft 7.929s`, which `go test` prints however the test
+/// program ended.
+fn is_package_failure(line: &str) -> bool {
+    let mut words = line.split_whitespace();
+    words.next() == Some("FAIL")
+        && words
+            .nth(1)
+            .and_then(|it| it.strip_suffix('s'))
+            .is_some_and(|it| it.parse::<f64>().is_ok())
 }

@@ -370,6 +370,11 @@ impl ObservedLog {
         index < self.first || self.term_at(index) == Some(term)
     }
 
+    /// Returns whether the log is known to have another term at this entry's index.
+    pub(crate) fn conflicts_with(&self, entry: ObservedEntryId) -> bool {
+        self.term_at(entry.index).is_some_and(|own| own != entry.term)
+    }
+
     /// Returns whether the log contains all the entries in an AppendEntries request, as well as the
     /// entry at the request's prevLogIndex. Anything unknown is assumed to match.
     pub(crate) fn has_all_entries_of(&self, rpc: &ObservedRpc) -> bool {

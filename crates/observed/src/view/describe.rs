@@ -10,6 +10,7 @@ use super::change::StateChange;
 use super::compare::TraceDifference;
 use super::moment::ObservedMoment;
 use super::run::ObservedRun;
+use crate::checker::report::TraceRun;
 use crate::model::observation::{
     ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
@@ -201,6 +202,28 @@ impl ObservedRun {
             (describe(our_moment, their_moment), describe(their_moment, our_moment));
         let [our_moment, their_moment] = moments;
         [(our_moment, ours), (their_moment, theirs)]
+    }
+}
+
+impl TraceRun {
+    /// Describes each server's last known state if the test failed without a violation. Returns
+    /// nothing for any other run.
+    #[must_use]
+    pub fn describe_final_states(&self, texts: &Texts) -> Vec<String> {
+        let unknown = || Arg::from(texts.get(key!("trace-not-logged")));
+        let number = |value: Option<u64>| value.map_or_else(unknown, Arg::from);
+        let describe = |(name, state): &(String, ObservedState)| {
+            let args = [
+                ("server", name.as_str().into()),
+                ("role", state.role.map_or_else(unknown, |it| texts.get(role_key(it)).into())),
+                ("term", number(state.term)),
+                ("last", number(state.log.as_ref().map(|log| log.last_index()))),
+                ("commit", number(state.commit)),
+                ("applied", number(state.applied)),
+            ];
+            texts.with(key!("trace-final-state"), &args)
+        };
+        self.final_states.iter().map(describe).collect()
     }
 }
 

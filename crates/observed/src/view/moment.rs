@@ -171,9 +171,14 @@ fn was_accepted(message: &ObservedMessage, after: &ObservedState) -> Option<bool
         .then_some(false);
     }
     match &message.rpc {
-        ObservedRpc::RequestVote { .. } => {
-            after.voted_for.as_ref().map(|vote| vote.as_ref() == Some(&message.from))
-        }
+        ObservedRpc::RequestVote { last } => match after.voted_for.as_ref()? {
+            Some(vote) => Some(*vote == message.from),
+            None => {
+                // A server that has no reason to deny the vote may have granted it unrecorded.
+                let own = after.log.as_ref().and_then(|log| log.last());
+                last.zip(own).is_none_or(|(theirs, own)| theirs < own).then_some(false)
+            }
+        },
         ObservedRpc::AppendEntries { prev: Some(prev), .. } => {
             let log = after.log.as_ref()?;
             (prev.index >= log.first || log.first == 1).then(|| log.has(*prev))

@@ -4,7 +4,9 @@ use std::fmt::Write;
 use std::fs;
 
 use expect_test::expect;
-use observed::{PatternSet, TraceFile, TraceOptions, TraceOutcome, TraceReader, check_files};
+use observed::{
+    ObservedRun, PatternSet, TraceFile, TraceOptions, TraceOutcome, TraceReader, check_files,
+};
 use text::Texts;
 
 /// Checks named files. Returns the outcome, and a line for each violation and warning.
@@ -81,6 +83,58 @@ fn classic_bugs_are_reported_at_the_right_line_and_server() {
     expect![[r#"
         08-candidate-stays.jsonl:19 candidate-steps-down: server 0 stays a candidate after an AppendEntries from 2, the leader of term 1
     "#]].assert_eq(&check_cases(strict, &["08-candidate-stays.jsonl"]).1);
+}
+
+#[test]
+fn a_finding_says_what_the_trace_shows() {
+    expect![[r#"
+        31-interrupted.jsonl:10 test-failure: the test reports: signal: interrupt (FAIL	6.5840/raft	7.929s)
+        33-truncate-too-far.jsonl:4 append-entries: server 1 truncates its log from entry 1 on, but the AppendEntries from 0 shows a conflict only at prevLogIndex 3
+        34-snapshot-grows-log.jsonl:4 append-entries: server 1 trims too few entries for a snapshot: its last index rises from 4 to 5
+        35-rejects-after-snapshot.jsonl:5 option-is-on: server 1 does not append the new entries, although prevLogIndex and prevLogTerm match the last entry of its snapshot (allowed only with the option etcd)
+        36-sends-beyond-log.jsonl:6 consistency-check: server 0 receives matchIndex 3 from 1, but its own log ends at entry 2; either it sent entries that it does not have, or matchIndex is wrong
+        37-reply-without-term.jsonl:5 unusable-value: a reply has term 0; every reply must carry currentTerm, so that a stale leader or candidate steps down
+        38-follower-appends.jsonl:9 figure-2: server 1 appends a client command as entry 1, although it is not the leader [Test (3B): agreement]
+        39-vote-not-recorded.jsonl:7 option-is-on: server 1 leaves votedFor empty after a RequestVote, although the candidate’s log is at least as up-to-date as its own (allowed only with the option check-quorum) [Test (3B): agreement]
+        42-two-known-leaders.log:3 election-safety: server a1 names c3 as the leader of term 7, but b2 already leads that term
+        44-seven-servers.jsonl:11 candidate-steps-down: server 0 stays a candidate after an AppendEntries from 1, the leader of term 2
+    "#]].assert_eq(&findings(&[
+        "31-interrupted.jsonl",
+        "32-truncate-on-mismatch.jsonl",
+        "33-truncate-too-far.jsonl",
+        "34-snapshot-grows-log.jsonl",
+        "35-rejects-after-snapshot.jsonl",
+        "36-sends-beyond-log.jsonl",
+        "37-reply-without-term.jsonl",
+        "38-follower-appends.jsonl",
+        "39-vote-not-recorded.jsonl",
+        "42-two-known-leaders.log",
+        "44-seven-servers.jsonl",
+    ]));
+}
+
+#[test]
+fn a_test_that_fails_without_a_violation_shows_the_final_states() {
+    let states = |trace: Vec<u8>| {
+        let (outcome, _) = check(TraceReader::default(), &[("f", &trace)]);
+        outcome.report.runs[0].describe_final_states(&Texts::english()).join("\n")
+    };
+    expect![[r#"
+        Server 0 ends with role leader, term 1, last index 1, commitIndex 0, lastApplied not logged
+        Server 1 ends with role follower, term 1, last index 1, commitIndex 0, lastApplied not logged
+        Server 2 ends with role follower, term 0, last index 0, commitIndex 0, lastApplied not logged"#]].assert_eq(&states(case("40-never-committed.jsonl")));
+    expect![[r#"
+        Server 0 ends with role leader, term 1, last index 1, commitIndex 1, lastApplied 1
+        Server 1 ends with role follower, term 1, last index 1, commitIndex 1, lastApplied not logged
+        Server 2 ends with role follower, term 0, last index 0, commitIndex 0, lastApplied not logged"#]].assert_eq(&states(case("41-never-applied.jsonl")));
+    assert_eq!(states(case("12-two-tests.jsonl")), "");
+    assert_eq!(states([case("38-follower-appends.jsonl"), b"--- FAIL: Test".into()].concat()), "");
+}
+
+#[test]
+fn a_vote_that_may_be_unrecorded_is_not_shown_as_denied() {
+    let run = ObservedRun::of(&observed::decode_text(&case("39-vote-not-recorded.jsonl")));
+    assert_eq!(run.at(run.violations()[0].0).map(|it| it.consent), Some(None));
 }
 
 #[test]

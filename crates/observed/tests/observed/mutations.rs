@@ -100,6 +100,13 @@ impl Site<'_> {
         Some(append)
     }
 
+    /// Returns the position in the log of the entry that conflicts with a current prevLogTerm.
+    fn conflict(&mut self) -> Option<usize> {
+        let prev = self.append()?.prev;
+        require(self.age()?.is_ge() && self.before.term_at(prev.index)? != prev.term)?;
+        Some((prev.index - self.before.snapshot - 1) as usize)
+    }
+
     /// Returns the last index of the snapshot that the server installs.
     fn installed(&mut self) -> Option<u64> {
         let index = self.snapshot()?.last.index;
@@ -221,7 +228,7 @@ const ALL_SERVERS: [(&str, Mutation); 12] = [
     }),
 ];
 
-const ELECTIONS: [(&str, Mutation); 11] = [
+const ELECTIONS: [(&str, Mutation); 12] = [
     ("RequestVote 1: deny a stale term", |site| {
         site.vote_request()?;
         let from = site.from();
@@ -241,6 +248,12 @@ const ELECTIONS: [(&str, Mutation); 11] = [
             site.age()?.is_ge() && site.line.state.vote.is_none() && !site.before.log.is_empty(),
         )?;
         site.set(|it, _| it.vote = from)
+    }),
+    ("RequestVote 2: record the vote", |site| {
+        site.vote_request()?;
+        require(site.age()?.is_gt() && !site.before.log.is_empty())?;
+        site.line.new_timeout = None;
+        site.set(|it, _| it.vote = None)
     }),
     ("keep the timer when denying a vote", |site| {
         site.vote_request()?;
@@ -293,7 +306,7 @@ const ELECTIONS: [(&str, Mutation); 11] = [
     }),
 ];
 
-const REPLICATION: [(&str, Mutation); 14] = [
+const REPLICATION: [(&str, Mutation); 17] = [
     ("AppendEntries 1: reject a stale term", |site| {
         let append = site.append()?.clone();
         require(
@@ -316,6 +329,10 @@ const REPLICATION: [(&str, Mutation); 14] = [
             it.log.extend(append.entries.iter().map(|entry| entry.term));
             it.commit = it.commit.max(append.commit.min(append.prev.index));
         })
+    }),
+    ("AppendEntries 2: keep the entries before prevLogIndex", |site| {
+        let kept = site.conflict()?.checked_sub(1)?;
+        site.set(|it, _| it.log.truncate(kept))
     }),
     ("AppendEntries 3: delete a conflicting entry", |site| {
         let append = site.accepted_append()?;
@@ -360,6 +377,23 @@ const REPLICATION: [(&str, Mutation); 14] = [
         let index = prev.index;
         site.blame_sender("leader")?.term_at(index).map(drop)
     }),
+    ("leader: send only entries that it has", |site| {
+        require(site.age()?.is_eq() && site.before.role == "leader")?;
+        let (_, Message::AppendEntriesReply(reply)) = site.line.received.as_mut()? else {
+            return None;
+        };
+        reply.match_index = site.line.state.last_index() + 1;
+        require(reply.accepted)
+    }),
+    ("append commands only as the leader", |site| {
+        let before = site.before;
+        require(before.role != "leader" && before.term > 0)?;
+        require(site.earlier.iter().all(|it| it.state.last_index() <= before.last_index()))?;
+        site.on("receive")?;
+        site.line =
+            Line { event: "append", received: None, state: before.clone(), ..site.line.clone() };
+        site.set(|it, _| it.log.push(it.term))
+    }),
     ("leader: only append", |site| {
         require(
             site.line.event == "receive"
@@ -403,7 +437,22 @@ const REPLICATION: [(&str, Mutation); 14] = [
     }),
 ];
 
-const SNAPSHOTS: [(&str, Mutation); 12] = [
+const SNAPSHOTS: [(&str, Mutation); 14] = [
+    ("trim every entry that a snapshot replaces", |site| {
+        site.on("snapshot")?;
+        let last = site.before.term_at(site.line.state.snapshot)?;
+        site.set(|it, _| it.log.insert(0, last))
+    }),
+    ("accept the entries that follow a snapshot", |site| {
+        let prev = site.append()?.prev.index;
+        require(
+            prev > 0 && prev == site.before.snapshot && site.before.log != site.line.state.log,
+        )?;
+        site.set(|it, before| {
+            it.log.clone_from(&before.log);
+            it.commit = before.commit;
+        })
+    }),
     ("InstallSnapshot: adopt its term", |site| {
         site.snapshot().map(drop).and_then(|()| site.ignore_newer_term())
     }),
@@ -480,6 +529,25 @@ const SNAPSHOTS: [(&str, Mutation); 12] = [
     }),
 ];
 
+/// Safe departures from Figure 2 or from the documented events.
+const VARIATIONS: [(&str, Mutation); 3] = [
+    ("truncate at a conflicting prevLogIndex", |site| {
+        let kept = site.conflict()?;
+        site.set(|it, _| it.log.truncate(kept))
+    }),
+    ("truncate after a conflicting prevLogIndex", |site| {
+        let kept = site.conflict()? + 1;
+        site.set(|it, _| it.log.truncate(kept))
+    }),
+    ("log replicated entries as `append`", |site| {
+        site.accepted_append()?;
+        require(site.line.state.last_index() > site.before.last_index())?;
+        site.next = Some(site.line.clone());
+        site.line = Line { event: "append", received: None, ..site.line.clone() };
+        Some(())
+    }),
+];
+
 fn violations(files: &[String]) -> Vec<TraceViolation> {
     let files = files.iter().map(|text| TraceFile::new("", text.as_bytes())).collect();
     let mut found = Vec::new();
@@ -489,13 +557,8 @@ fn violations(files: &[String]) -> Vec<TraceViolation> {
     found
 }
 
-/// Applies a mutation at the first opportunity in a trace, and cuts the trace after it. Returns the
-/// first finding with every number replaced by `N`, or an error if it is not about the mutated line
-/// and its culprit.
-fn first_finding(
-    trace: &[Line],
-    (step, mutate): (&str, Mutation),
-) -> Option<Result<String, String>> {
+/// Applies a mutation at the first opportunity in a trace. Returns the site, and the trace up to it.
+fn mutated(trace: &[Line], mutate: Mutation) -> Option<(Site<'_>, String)> {
     let mut states = BTreeMap::new();
     let site = trace.iter().enumerate().find_map(|(nth, line)| {
         let before = states.insert(line.server, &line.state)?;
@@ -510,6 +573,16 @@ fn first_finding(
     })?;
     let lines = site.earlier.iter().chain([&site.line]).chain(&site.next);
     let text = text(&lines.map(|line| line.to_json().to_string()).collect::<Vec<_>>());
+    Some((site, text))
+}
+
+/// Returns the first finding after a mutation with every number replaced by `N`, or an error if it
+/// is not about the mutated line and its culprit.
+fn first_finding(
+    trace: &[Line],
+    (step, mutate): (&str, Mutation),
+) -> Option<Result<String, String>> {
+    let (site, text) = mutated(trace, mutate)?;
     let found = violations(std::slice::from_ref(&text));
     let expected = (text.lines().count(), site.culprit.to_string());
     let Some(first) = found.first().filter(|it| (it.line, it.server.clone()) == expected) else {
@@ -529,9 +602,10 @@ fn first_finding(
 }
 
 #[test]
-fn a_skipped_step_is_the_first_finding() {
+fn a_skipped_step_is_the_first_finding_and_a_safe_variation_has_none() {
     let steps = [&ALL_SERVERS[..], &ELECTIONS, &REPLICATION, &SNAPSHOTS].concat();
     let mut findings = vec![Vec::new(); steps.len()];
+    let mut tried = [0; VARIATIONS.len()];
     let mut runner = TestRunner::deterministic();
     for _ in 0..SCHEDULES {
         let mut schedule =
@@ -544,7 +618,17 @@ fn a_skipped_step_is_the_first_finding() {
                 found.extend(first_finding(&trace, *step));
             }
         }
+        for ((name, vary), count) in VARIATIONS.iter().zip(&mut tried) {
+            if *count < TRACES_PER_STEP
+                && let Some((_, text)) = mutated(&trace, *vary)
+            {
+                let found = violations(&[text]);
+                assert!(found.is_empty(), "{name}: {found:?}");
+                *count += 1;
+            }
+        }
     }
+    assert!(!tried.contains(&0), "no trace offers an opportunity for a variation: {tried:?}");
     let (mut table, mut errors) = (String::new(), Vec::new());
     for ((step, _), found) in steps.iter().zip(findings) {
         errors.extend(found.is_empty().then(|| format!("{step}: no trace offers an opportunity")));

@@ -76,6 +76,67 @@ fn clusters_in_one_journal_are_separate() {
     "#]].assert_eq(&(explain(products.into_iter().chain(rival)).0 + &explain(etcd).0));
 }
 
+fn names_leader(server: &str, leader: &str, term: u8) -> Vec<String> {
+    vec![format!("raft.node: {server} elected leader {leader} at term {term}")]
+}
+
+/// Returns the ways in which logs show that the first of three servers leads a term.
+fn signs_of_leader(servers: [&str; 3], term: u8) -> [Vec<String>; 4] {
+    let won = election(servers, term);
+    let named = names_leader(servers[1], servers[0], term);
+    [[&won[..], &named].concat(), [&named[..], &won].concat(), won, named]
+}
+
+/// Returns the rule or the kind of each finding in a log.
+fn kinds(parts: &[Vec<String>]) -> Vec<String> {
+    let (findings, _) = explain(parts.concat());
+    findings.lines().filter_map(|line| line.split([' ', ':']).nth(2)).map(str::to_owned).collect()
+}
+
+#[test]
+fn a_second_leader_is_reported_once_whoever_names_it() {
+    for (servers, kind) in
+        [(["f", "e", "d"], "election-safety"), (["1", "2", "3"], "several-clusters")]
+    {
+        for first in signs_of_leader(["d", "e", "f"], 2) {
+            for second in signs_of_leader(servers, 2) {
+                let log = [first.clone(), second];
+                assert_eq!(kinds(&log), [kind], "{log:#?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn followers_belong_to_one_cluster_unless_the_log_shows_otherwise() {
+    let disagree = |term| [names_leader("e", "d", term), names_leader("2", "1", term)].concat();
+    assert_eq!(kinds(&[disagree(7)]), ["election-safety"]);
+    assert_eq!(kinds(&[disagree(2), disagree(7)]), ["several-clusters"; 2]);
+    assert_eq!(kinds(&[election(["d", "e", "f"], 7), disagree(7)]), ["several-clusters"]);
+}
+
+#[test]
+fn a_restored_member_may_name_other_leaders() {
+    let life = |leader| [names_leader("e", leader, 2), names_leader("e", leader, 7)].concat();
+    assert_eq!(kinds(&[life("d"), life("f")]), ["term-never-falls", "state-reset"]);
+}
+
+#[test]
+fn early_etcd_mistakes_the_sender_of_a_newer_reply_for_the_leader() {
+    let after = |message: &str| {
+        let cause =
+            format!("e [term: 5] received a {message} message with higher term from d [term: 7]");
+        [vec![cause], names_leader("e", "d", 7), names_leader("e", "f", 7)]
+    };
+    assert_eq!(kinds(&after("MsgApp")), ["election-safety"]);
+    let log = after("MsgAppResp");
+    assert_eq!(kinds(&log), [""; 0]);
+    let leaders =
+        |parts: &[Vec<String>]| explain(parts.concat()).1.lines().skip(2).collect::<String>();
+    expect!["Term 7: d leads from 2031-07-04T12:00:01."].assert_eq(&leaders(&log[..2]));
+    expect!["Term 7: f leads from 2031-07-04T12:00:02."].assert_eq(&leaders(&log));
+}
+
 #[test]
 fn a_journal_of_several_hosts_names_the_servers_after_them() {
     let won = |host: &str| {

@@ -48,6 +48,36 @@ fn a_tester_that_dies_has_failed_at_its_last_event() {
 }
 
 #[test]
+fn a_test_without_a_result_fails_with_its_package_whatever_ended_it() {
+    let earlier_tests =
+        [String::new(), leaderless("--- PASS: TestOne"), leaderless("--- FAIL: TestOne")];
+    for (earlier, failures) in earlier_tests.iter().zip([1, 1, 2]) {
+        for cause in ["", "^C", "signal: interrupt\n", "signal: killed\n", "exit status 2\n"] {
+            for end in ["FAIL\t6.5840/raft\t7.929s", "FAIL    raft 600s\nFAIL"] {
+                let trace = earlier.clone() + &leaderless(&format!("{cause}{end}"));
+                let run = ObservedRun::of(&trace);
+                let warnings = run.report().warnings.iter().filter(|it| it.is_test_failure());
+                assert_eq!(warnings.count(), failures, "{trace}");
+                assert_eq!(run.report().failed_tests(), failures, "{trace}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_failed_package_blames_a_finished_test_only_if_no_other_failed() {
+    let failed = |trace: String| ObservedRun::of(&trace).report().failed_tests();
+    assert_eq!(failed(leaderless("  ... Passed\nsignal: interrupt\nFAIL\traft\t1s")), 1);
+    for result in ["", "--- PASS: TestOne\n"] {
+        let last = leaderless(&format!("{result}FAIL\nexit status 1\nFAIL\traft\t1s"));
+        assert_eq!(failed(leaderless("--- FAIL: TestOne") + &last), 1, "{result}");
+    }
+    for output in ["FAIL sending entries", "ok  \traft\t1s\nFAIL\tkv [build failed]\nFAIL"] {
+        assert_eq!(failed(leaderless(output)), 0, "{output}");
+    }
+}
+
+#[test]
 fn a_reply_whose_term_was_never_filled_in_still_counts() {
     let trace = r#"{"server":1,"event":"candidate","term":4,"members":[1,2,3]}
         {"server":1,"event":"receive","from":2,"term":4,"role":"leader","message":{"type":"RequestVoteReply","term":0,"voteGranted":true}}"#;
