@@ -317,3 +317,21 @@ fn event_aliases_and_correct_timers_are_not_violations() {
         assert_eq!(violations(trace), [], "{trace}");
     }
 }
+
+#[test]
+fn a_vote_in_an_unknown_term_does_not_rule_out_an_earlier_leadership() {
+    let violations = |term: &str| {
+        let trace = format!(
+            r#"{{"server":1,"event":"candidate","term":3}}
+            {{"server":1,"event":"follower","votedFor":null{term}}}
+            {{"server":2,"event":"receive","from":1,"message":{{"type":"AppendEntries","term":3}}}}"#
+        );
+        observed::ObservedRun::of(&trace)
+            .violations()
+            .iter()
+            .filter(|(_, it)| it.rule.name == "only-leader-sends")
+            .count()
+    };
+    assert_eq!(violations(""), 0);
+    assert_eq!(violations(r#","term":3"#), 1);
+}
