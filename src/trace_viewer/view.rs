@@ -20,6 +20,7 @@ use super::playback::{Playback, use_playback};
 use super::reader::{ReadStatus, SharedRun, use_reading};
 use super::stage::diagram::{TraceDiagram, legend};
 use super::stage::log_table::TraceLogs;
+use super::stage::message_card::message_card;
 use super::stage::ring::TraceStage;
 use super::timeline::timeline;
 use crate::ui::browser::prevent_focus_on_click;
@@ -271,6 +272,7 @@ fn main_view(
         _ => html! {
             <div class="trace-main">
                 <TraceStage texts={texts.clone()} names={names.clone()} moment={moment.clone()} />
+                <div class="trace-message">{ message_card(&texts, &moment) }</div>
                 <TraceLogs {texts} {names} {moment} {entry} />
             </div>
         },

@@ -102,6 +102,7 @@ fn a_failed_test_opens_at_the_failure_and_shows_nothing_green() {
     wait_for(&page, t!("trace-failure"));
     page.until("the test's last step is shown", |page| line(page).trim() == last.trim());
     assert_eq!(page.count("[data-warning=test-failure]"), 1);
+    assert_eq!(page.count(".trace-final-state"), 1);
     assert_eq!(page.count(".trace-allowed, .trace-properties [data-holds=true]"), 0);
     accessibility::check_now(&page, "with a failed test");
 }
@@ -391,7 +392,7 @@ fn vector_clocks_are_drawn_as_a_diagram_and_reading_can_be_canceled() {
 }
 
 #[test]
-fn nothing_overflows_the_server_cards() {
+fn nothing_overflows_or_covers_the_server_cards() {
     let page = Page::open("trace=next-index-kept&lang=ru");
     page.button(t!("ru" => "trace-this"));
     check_layout(&page, "in an exercise");
@@ -410,6 +411,12 @@ fn nothing_overflows_the_server_cards() {
     drop_file(&page, &lines.join("\n"));
     page.until("the violation is shown", |page| status(page) == "trace 3");
     check_layout(&page, "with long names");
+
+    page.click(t!("button-close"));
+    page.until("the viewer is closed", |page| status(page) == "own -");
+    drop_file(&page, include_str!("../../crates/observed/tests/cases/44-seven-servers.jsonl"));
+    page.until("the message is shown", |page| page.count(".trace .message") == 1);
+    check_layout(&page, "with a message between neighbors");
 }
 
 fn check_layout(page: &Page, when: &str) {

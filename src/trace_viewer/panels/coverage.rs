@@ -14,16 +14,22 @@ const LISTED_RUNS: usize = 40;
 /// The maximum number of failure messages shown above the current line.
 const LISTED_FAILURES: usize = 3;
 
-/// Renders the failures that the tests report, unless a violation already explains them.
+/// Renders the failures that the tests report, unless a violation already explains them. If
+/// the current line belongs to a failed test, also renders the final states of its servers.
 pub(crate) fn failures(texts: &Texts, run: &SharedRun, playback: &Playback) -> Html {
     let trace = run.borrow();
     let failures = trace.report().warnings.iter().filter(|it| it.is_test_failure());
+    let final_states = || {
+        let test = trace.at(playback.at).and_then(|moment| trace.report().runs.get(moment.run));
+        test.map(|it| it.describe_final_states(texts)).unwrap_or_default()
+    };
     html! {
         if is_failure_unexplained(&trace) {
             <div class="trace-found trace-warnings trace-failure">
                 <h2>{ "✗ " }{ texts.get(key!("trace-failure")) }</h2>
                 <ol>{ for failures.take(LISTED_FAILURES).map(|it| warning(texts, run, playback, it)) }</ol>
                 <small>{ texts.get(key!("trace-failure-unexplained")) }</small>
+                { for final_states().into_iter().map(|it| html! { <p class="trace-final-state">{ it }</p> }) }
             </div>
         }
     }

@@ -9,8 +9,8 @@ use crate::stage::entry::entry;
 use crate::stage::message::{card_content, outcome_class};
 use crate::ui::names::term_class;
 
-/// Renders the line's message, if it has one. `style` positions the card.
-pub(crate) fn message_card(texts: &Texts, moment: &ObservedMoment, style: Option<String>) -> Html {
+/// Renders the line's message, if it has one.
+pub(crate) fn message_card(texts: &Texts, moment: &ObservedMoment) -> Html {
     let Some(message) = moment.message() else {
         return html! {};
     };
@@ -21,8 +21,8 @@ pub(crate) fn message_card(texts: &Texts, moment: &ObservedMoment, style: Option
     };
     let entries = terms.iter().map(|term| entry("", Some(*term), classes!()));
     html! {
-        <article class={classes!("message", "as-card", outcome_class(outcome), term_class(message.term.unwrap_or_default()))}
-            {style} data-from={message.from.clone()} data-to={message.to.clone()}>
+        <article class={classes!("message", outcome_class(outcome), term_class(message.term.unwrap_or_default()))}
+            data-from={message.from.clone()} data-to={message.to.clone()}>
             { card_content(&texts.get(title), "", entries) }
             <small>{ message.detail(texts) }</small>
             if let Some((class, answer)) = answer(texts, moment) { <small {class}>{ answer }</small> }

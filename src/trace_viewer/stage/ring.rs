@@ -1,15 +1,14 @@
-//! The trace viewer's default view (the "stage"): the servers arranged in a ring, with the current
-//! line's message drawn on an arrow from sender to receiver.
+//! The trace viewer's default view (the "stage"): the servers arranged in a ring, with an arrow
+//! for the current line's message.
 
 use std::rc::Rc;
 
-use layout::{Layout, Point};
-use observed::{ObservedEvent, ObservedMoment, ObservedState, short_names};
+use layout::Layout;
+use observed::{ObservedMoment, ObservedState, short_names};
 use raft::{MAX_SERVERS, ServerId};
 use text::Texts;
 use yew::prelude::*;
 
-use super::message_card::message_card;
 use super::server_card::ServerCard;
 use crate::stage::card::position;
 use crate::stage::message::outcome_class;
@@ -52,11 +51,6 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
     let lane = moment.message().zip(layout).and_then(|(message, layout)| {
         Some((message, layout, layout.lane(id(&message.from)?, id(&message.to)?)))
     });
-    let style = lane.map(|(_, _, lane)| {
-        let is_received = matches!(moment.event, ObservedEvent::Received(_));
-        let Point { x, y } = lane.at(if is_received { 0.55 } else { 0.45 });
-        format!("transform: translate({x:.0}px, {y:.0}px) translate(-50%, -50%)")
-    });
     let arrow = lane.map(|(message, layout, lane)| {
         let term = term_class(message.term.unwrap_or_default());
         arrow(layout, lane, classes!("marked", term, outcome_class(message.title().1)))
@@ -68,7 +62,6 @@ pub(crate) fn TraceStage(props: &TraceStageProps) -> Html {
             tabindex="0" role="group" aria-label={moment.sentence(texts)}>
             if let Some(layout) = layout { <svg class="stage-layer" aria-hidden="true">{ links(layout) }{ arrow }</svg> }
             { names.iter().enumerate().map(card).collect::<Html>() }
-            { message_card(texts, moment, style) }
         </div>
     }
 }
