@@ -533,8 +533,8 @@ fn consistency_check(step: &ObservedStep) -> Option<TraceReason> {
     };
     let is_current = message.term? == step.term()? && step.is_leader();
     let own = step.after.log.as_ref().filter(|_| is_current)?;
-    // `leader_append_only` reports a leader that has just removed the entry.
-    if index > own.last_index() && step.change.lost.is_none() {
+    // Other rules report a leader that has just removed the entry, and a forged reply.
+    if index > own.last_index() && step.change.lost.is_none() && message_was_sent(step).is_none() {
         let reason = TraceReason::new(key!("trace-ack-beyond-log")).with("entry", index);
         return Some(reason.with("other", message.from.as_str()).with("last", own.last_index()));
     }
