@@ -109,6 +109,8 @@ fn check_slow_reader(host: &Host) {
         let edit = Some(RunEdit { beginning: None, keep: 0, acts: commands, moments: id });
         last = presenter.submit(id, RoomAction::Show(GroupView { edit, ..GroupView::default() }));
         quick.wait_for(|message| (last_entry_in(message) == Some(last)).then_some(()));
+        // On a busy machine this loop can outlast the host's timeout for a page that sends nothing.
+        silent.socket.send(Message::Pong(Vec::new().into())).expect("the connection stays open");
     }
     let mut messages = 0;
     while last_entry_in(&silent.receive().expect("the connection stays open")) != Some(last) {

@@ -746,14 +746,17 @@ mod tests {
         missing.add(Need::System(&tools::XVFB), String::new());
         let steps = select(&[]).expect("an empty list is valid");
         expect_test::expect![["
-            native  skipped traces_from_the_go_lab: needs Go
+            native  skipped trace_go_, traces_from_the_go_lab: needs Go
             webkit  skipped: needs Xvfb"]]
         .assert_eq(skipped(&steps, &missing).join("\n").replace("      ", "").as_str());
         missing.add(Need::Tool(&tools::WASM_OPT), String::new());
         let runnable = steps.iter().filter(|step| step.blockers(&missing).is_empty());
         assert_eq!(runnable.map(|step| step.name).next_back(), Some("wasm"));
         let session = Session { missing, ..Session::default() };
-        assert_eq!(session.filters(skips::NATIVE), ["--skip", "traces_from_the_go_lab"]);
+        assert_eq!(
+            session.filters(skips::NATIVE),
+            ["--skip", "trace_go_", "--skip", "traces_from_the_go_lab"]
+        );
     }
 
     #[test]

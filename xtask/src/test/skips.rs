@@ -20,7 +20,10 @@ pub const NATIVE: &[OptionalNeed] = &[
     },
     OptionalNeed { need: Need::System(&tools::CURL), tests: &[DOC_EXAMPLES] },
     OptionalNeed { need: Need::System(&tools::OPENSSL), tests: &[DOC_EXAMPLES] },
-    OptionalNeed { need: Need::System(&tools::GO), tests: &["traces_from_the_go_lab"] },
+    OptionalNeed {
+        need: Need::System(&tools::GO),
+        tests: &["trace_go_", "traces_from_the_go_lab"],
+    },
 ];
 
 /// The optional prerequisites of the Chromium tests.
