@@ -68,7 +68,9 @@ impl RunWriter {
         let moments = edit.as_ref().map_or(room_copy.run.moments, |edit| edit.moments);
         // The next event has not run yet, so the time that we publish must not reach it.
         let max_time = state.timeline.due().map_or(now, |due| now.min(due.saturating_sub(1)));
-        let slowdown = if state.is_playing() { state.pace().slowdown } else { 0 };
+        // A script or a recording can play while messages are held, but the clock is then stopped.
+        let is_running = state.is_playing() && !state.timeline.is_holding();
+        let slowdown = if is_running { state.pace().slowdown } else { 0 };
         let published = GroupView {
             table: number,
             place: state.position().min(moments),
