@@ -284,6 +284,7 @@ fn build_go_lab(name: &str, edit: fn(String) -> String) -> PathBuf {
 }
 
 #[test]
+#[ignore = "needs Go"]
 fn trace_go_names_a_field_that_it_cannot_find() {
     let lab = build_go_lab("renamed", |text| {
         text.replace("PrevLogIndex", "Before")
@@ -305,6 +306,7 @@ fn trace_go_names_a_field_that_it_cannot_find() {
 
 /// Checks the Go lab's trace once with no bug enabled, and once for each of its bugs.
 #[test]
+#[ignore = "needs Go"]
 fn traces_from_the_go_lab_expose_its_bugs() {
     let lab = build_go_lab("golab", |text| text);
     let first_finding = |bug: &str| {
