@@ -106,7 +106,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
             <div class="panel-top">
                 <h2 id="lobby-title">{ heading }</h2>
                 if has_step { <ForwardButton forward={props.forward.clone()} /> }
-                <Button name={shared.text(if is_open { key!("room-to-group") } else { key!("button-close") })}
+                <Button name={shared.text(if is_open { key!("room-back-to-stage") } else { key!("button-close") })}
                     icon={Icon::Cross} onclick={onclose} />
             </div>
             { content }

@@ -72,7 +72,7 @@ fn open_room_for_two(host: &RoomHost, query: &str) -> (Page, [Page; 2]) {
     let (presenter, code) = open_room(host, query);
     let phones = ["Ann", "Bob"].map(|name| join(host, &code, name));
     wait_for_participants(&presenter, 2);
-    presenter.click(t!("room-to-group"));
+    presenter.click(t!("room-back-to-stage"));
     (presenter, phones)
 }
 
@@ -142,7 +142,7 @@ fn phones_play_servers_across_reloads_and_a_host_restart() {
     for phone in &phones {
         phone.until("the phone has a seat", |page| room_status(page).0 == "seat");
     }
-    presenter.click(t!("room-to-group"));
+    presenter.click(t!("room-back-to-stage"));
     let all: Vec<&Page> = phones.iter().chain([&presenter]).collect();
     wait_for_seats(&presenter);
     presenter.click("Step");
@@ -189,7 +189,7 @@ fn open_room_with_relay(host: &RoomHost) -> (Page, Page, Relay) {
     let (presenter, code) = open_room(host, "servers=3&seed=7");
     let relay = Relay::start(&host.address);
     let phone = enter_room(Page::visit(&relay.url, PHONE, &format!("lang=en&room={code}")), "Ann");
-    presenter.click(t!("room-to-group"));
+    presenter.click(t!("room-back-to-stage"));
     wait_until_in_sync(&[&presenter, &phone]);
     (presenter, phone, relay)
 }
@@ -264,7 +264,7 @@ fn add_device(host: &RoomHost, laptop: &Page) -> Page {
     laptop.until("the used link disappears", |page| {
         page.script("return !document.querySelector('.room-device');", &[])
     });
-    laptop.click(t!("room-to-group"));
+    laptop.click(t!("room-back-to-stage"));
     tablet
 }
 
@@ -299,7 +299,7 @@ fn a_presenter_uses_two_devices_and_continues_with_one() {
 fn the_room_badge_stays_off_the_stage() {
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "servers=3&seed=7");
-    presenter.click(t!("room-to-group"));
+    presenter.click(t!("room-back-to-stage"));
     presenter.button(t!("room-badge", code = code));
     for screen in [TABLET, PHONE, LANDSCAPE] {
         presenter.resize(screen);
@@ -428,7 +428,7 @@ fn an_early_delivery_does_not_derail_a_game() {
     let phones: Vec<Page> = ["Ann", "Bob", "Eve"].map(|name| join(&host, &code, name)).into();
     wait_for_participants(&presenter, 3);
     presenter.click(t!("room-lots"));
-    presenter.click(t!("room-to-group"));
+    presenter.click(t!("room-back-to-stage"));
     let is_s1 = |phone: &&Page| phone.body().contains(t!("room-you-are", server = "S1"));
     presenter.until("a phone plays S1", |_| phones.iter().any(|phone| is_s1(&phone)));
     let leader = phones.iter().find(is_s1).expect("a phone matches");
@@ -503,7 +503,7 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
         - [x] Certainly not\n  It is markup.\n- [ ] Of course\n  Look again.\n";
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "seed=7");
-    presenter.click(t!("room-to-group"));
+    presenter.click(t!("room-back-to-stage"));
     presenter.script::<()>(DROP_FILE, &[json!(source)]);
     let phone = join(&host, &code, "Ann");
     for text in ["<img src=x>", "(example.org)", "Of course", t!("lesson-custom")] {

@@ -26,7 +26,7 @@ room-kept =
 
 ## The presenter
 
-room-to-group = Back to the stage
+room-back-to-stage = Back to the stage
 room-people =
     { $count ->
         [0] No participants yet

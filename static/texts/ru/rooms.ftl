@@ -22,7 +22,7 @@ room-kept =
 
 ## The presenter
 
-room-to-group = Вернуться к кластеру
+room-back-to-stage = Вернуться к кластеру
 room-people =
     { $count ->
         [0] Участников пока нет

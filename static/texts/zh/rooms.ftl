@@ -17,7 +17,7 @@ room-kept = 所有人离开 { $hours } 小时后，房间将被删除。
 
 ## The presenter
 
-room-to-group = 返回集群
+room-back-to-stage = 返回集群
 room-people =
     { $count ->
         [0] 还没有参与者

@@ -200,7 +200,7 @@ pub fn a_whole_talk(engine: Engine) {
     phone.open_on_phone(&format!("{}?lang=en&room={}", host.url, speaker.data("room")));
     phone.type_into(".room-join input", "Ann");
     phone.click(".room-join button", t!("room-join"));
-    speaker.click("button", t!("room-to-group"));
+    speaker.click("button", t!("room-back-to-stage"));
     assert_question_text_shown(&phone);
     let choice = format!(
         "[...document.querySelectorAll('button')].find(it => it.textContent.includes({RIGHT_CHOICE:?}))"

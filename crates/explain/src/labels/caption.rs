@@ -251,7 +251,7 @@ fn timer_caption(texts: &Texts, reaction: &Reaction<'_>, timer: Timer) -> Captio
             Caption::for_rule(Rule::ElectionTimeout, text)
         }),
         Timer::Heartbeat | Timer::Retry if reaction.effects.is_network_full() => {
-            Caption::new(texts.get(key!("caption-cluster-full")))
+            Caption::new(texts.get(key!("caption-network-full")))
         }
         Timer::Heartbeat if reaction.effects.sent.is_empty() => {
             Caption::for_rule(Rule::Heartbeat, texts.get(key!("caption-heartbeat-nobody")))

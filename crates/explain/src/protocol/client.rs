@@ -345,7 +345,7 @@ pub(crate) fn read_index_reply(
         (None, Message::ReadIndexReply(ReadIndexReply { commit: Some(index), .. })) => {
             let (server, leader) = (reaction.server.into(), envelope.from.into());
             let args = [("server", server), ("leader", leader), ("index", (*index).into())];
-            let text = narrator.texts.with(key!("event-index-requested"), &args);
+            let text = narrator.texts.with(key!("event-index-received"), &args);
             Explanation::for_rule(Rule::ReadIndex, text)
         }
         (None, _) => {

@@ -101,7 +101,7 @@ pub(crate) fn crash_with_pending_change(
     let catch_up = narrator.node(server)?.server()?.role().as_leader()?.catch_up?;
     let new_servers = servers(narrator.texts, catch_up.learners).into();
     let args = [("server", server.into()), ("newcomers", new_servers)];
-    let text = narrator.texts.with(key!("event-crashed-with-deviation"), &args);
+    let text = narrator.texts.with(key!("event-crashed-with-pending-change"), &args);
     Some(Explanation::new(text).about(server).notable())
 }
 
