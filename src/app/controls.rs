@@ -8,7 +8,7 @@ use text::{Key, key};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::status::notice::{NOTICE, NoticeLine};
+use crate::status::notice::{NOTICE, NoticeLine, reason_to_disable};
 use crate::ui::button::Button;
 use crate::ui::draft::use_draft;
 use crate::ui::icon::Icon;
@@ -190,32 +190,28 @@ struct ClusterButtonsProps {
 fn ClusterButtons(props: &ClusterButtonsProps) -> Html {
     let shared = use_shared();
     let cluster = &props.cluster;
-    let rejection_of = |command: Command| rejection_text(&shared, cluster.check(&command).err());
-    let no_leader = cluster.leader().is_none().then_some(Refusal::NoLeader);
-    // A client that retries will wait for a leader, so it can send a request even if there is none.
-    let retries = cluster.settings().client_retry_us.is_some();
-    let request_rejection = violation_rejection(cluster).or_else(|| no_leader.filter(|_| !retries));
+    let reason = |action| reason_to_disable(&shared.texts, cluster, &action);
     html! {
         <div class="actions-world" role="group" aria-label={shared.text(key!("actions-world"))}>
             <Button class="danger" name={shared.text(key!("button-crash-leader"))} key_name="C" action="crash-leader"
-                reason={rejection_text(&shared, no_leader)}
+                reason={reason(ClusterAction::CrashLeader)}
                 onclick={shared.callback(ClusterAction::CrashLeader)} />
             <Button name={shared.text(key!("button-split"))} key_name="N" action="split" pressed={props.split_open}
                 onclick={shared.callback(UiAction::TogglePanel(Panel::Split))} />
             <Button name={shared.command_label(&Command::Heal)} key_name="M" action="heal"
-                reason={rejection_of(Command::Heal)}
+                reason={reason(ClusterAction::Execute(Command::Heal))}
                 onclick={shared.callback(ClusterAction::Execute(Command::Heal))} />
             <Button name={shared.command_label(&Command::SplitVote)} key_name="V" action="split-vote"
-                reason={rejection_of(Command::SplitVote)}
+                reason={reason(ClusterAction::Execute(Command::SplitVote))}
                 onclick={shared.callback(ClusterAction::Execute(Command::SplitVote))} />
             <Button name={shared.command_label(&Command::Read(None))} key_name="Q" action="read"
-                reason={rejection_of(Command::Read(None))} onclick={shared.callback(ClusterAction::Read(None))} />
+                reason={reason(ClusterAction::Read(None))} onclick={shared.callback(ClusterAction::Read(None))} />
             <span class="request">
                 <RequestValue value={props.typed_value.clone()}
                     next_letter={props.next_letter.clone()} has_notice={props.has_notice}
                     is_invalid={props.is_invalid} />
                 <Button name={shared.text(key!("button-request"))} key_name="R" action="request"
-                    reason={rejection_text(&shared, request_rejection)}
+                    reason={reason(ClusterAction::Request(None))}
                     onclick={shared.callback(ClusterAction::Request(None))} />
             </span>
         </div>

@@ -94,7 +94,7 @@ fn check(shared: &Shared, check: &Check) -> Html {
         <li class={classes!("step-check", class, check.is_deciding.then_some("deciding"))}
             aria-current={check.is_deciding.then_some("step")}>
             <span class="step-sign" role="img" title={&verdict} aria-label={&verdict}>{ symbol }</span>
-            <span>{ shared.text(check.condition.key()) }</span>
+            <span>{ &check.finding }</span>
             <span class="step-values">{ &check.values }</span>
         </li>
     }

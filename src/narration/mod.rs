@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use app_state::AppState;
-use diagnosis::{Milestone, Outlook, Report};
+use diagnosis::{Milestone, Report, Summary};
 use explain::Narration;
 use yew::prelude::*;
 
@@ -17,7 +17,14 @@ const LONG_LINE: usize = 125;
 pub fn narration(state: &AppState) -> Html {
     let subject = match state.report() {
         Some(report) => Subject::Step(report),
-        None => Subject::Cluster(Outlook::of(state.cluster()), state.cluster().clone()),
+        None => {
+            let mut summary = Summary::of(state.cluster());
+            // Advice would compete with the lesson's task, or give away its solution.
+            if state.lessons().is_open() && !state.has_diverged() {
+                summary.remedies.clear();
+            }
+            Subject::Cluster(summary, state.cluster().clone())
+        }
     };
     html! { <Line {subject} /> }
 }
@@ -25,7 +32,7 @@ pub fn narration(state: &AppState) -> Html {
 /// The step or the cluster that the line describes.
 enum Subject {
     Step(Rc<Report>),
-    Cluster(Outlook, Rc<cluster::Cluster>),
+    Cluster(Summary, Rc<cluster::Cluster>),
 }
 
 impl PartialEq for Subject {
@@ -51,7 +58,9 @@ fn Line(LineProps { subject }: &LineProps) -> Html {
     let shared = use_shared();
     let (Narration { headline, reason, milestone }, kind) = match subject {
         Subject::Step(report) => (explain::narrate_step(&shared.texts, report), "step"),
-        Subject::Cluster(_, cluster) => (explain::narrate_state(&shared.texts, cluster), "state"),
+        Subject::Cluster(summary, cluster) => {
+            (explain::narrate_summary(&shared.texts, cluster, summary), "state")
+        }
     };
     let kind = milestone.map_or(kind, Milestone::name);
     // Chinese punctuation includes its own spacing.

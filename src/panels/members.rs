@@ -8,6 +8,7 @@ use raft::{LearnerChange, MAX_SERVERS, ServerId, ServerSet};
 use text::{Key, key};
 use yew::prelude::*;
 
+use crate::status::notice::reason_to_disable;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 
@@ -120,6 +121,5 @@ pub(super) fn check_command(
     cluster: &Cluster,
     command: &Command,
 ) -> Option<AttrValue> {
-    let rejection = cluster.check(command).err()?;
-    Some(explain::rejection(&shared.texts, &rejection).into())
+    reason_to_disable(&shared.texts, cluster, &ClusterAction::Execute(command.clone()))
 }

@@ -15,7 +15,7 @@ mod settings;
 mod share;
 mod split;
 
-use app_state::{AppState, Panel as OpenPanel, Preset, UiAction};
+use app_state::{AppState, ClusterAction, Panel as OpenPanel, Preset, UiAction};
 use search::LeaseClocks;
 use text::{Key, key};
 use wasm_bindgen::JsCast;
@@ -70,8 +70,9 @@ impl PanelContent {
                 servers: cluster.servers(),
                 sides: state.ui().sides().to_vec(),
                 one_side: state.ui().prepared_sides(state.cluster()).len() < 2,
-                presets: [Preset::LeaderAlone, Preset::LeaderInMinority, Preset::Halves]
-                    .map(|preset| (preset, preset.sides(cluster).err())),
+                presets: Preset::ALL.map(|preset| {
+                    (preset, ClusterAction::SplitPreset(preset).check(cluster).err())
+                }),
                 links: LinksProps::of(cluster),
             }),
             OpenPanel::NewCluster => Self::NewCluster(NewClusterProps {

@@ -1,12 +1,13 @@
 //! The Split panel, which sets up a network partition.
 
-use app_state::{ClusterAction, Preset, UiAction};
+use app_state::{ClusterAction, Notice, Preset, UiAction};
 use cluster::Refusal;
 use raft::{ServerId, ServerSet};
 use text::key;
 use yew::prelude::*;
 
 use super::links::{LinkGrid, LinksProps};
+use crate::status::notice::notice_text;
 use crate::ui::button::Button;
 use crate::ui::names::side_name;
 use crate::ui::shared::use_shared;
@@ -21,7 +22,7 @@ pub(super) struct SplitProps {
     /// Whether all servers are on the same side.
     pub(super) one_side: bool,
     /// For each predefined partition, the reason why it is unavailable, if there is one.
-    pub(super) presets: [(Preset, Option<Refusal>); 3],
+    pub(super) presets: [(Preset, Option<Notice>); 3],
     /// The properties for the grid in which individual links are cut and healed.
     pub(super) links: LinksProps,
 }
@@ -36,13 +37,13 @@ pub(super) fn SplitForm(props: &SplitProps) -> Html {
         let shows_links = shows_links.clone();
         Callback::from(move |_: MouseEvent| shows_links.set(!*shows_links))
     };
-    let preset = |(preset, rejection): &(Preset, Option<Refusal>)| {
+    let preset = |(preset, rejection): &(Preset, Option<Notice>)| {
         let key = match preset {
             Preset::LeaderAlone => key!("split-leader-alone"),
             Preset::LeaderInMinority => key!("split-leader-minority"),
             Preset::Halves => key!("split-halves"),
         };
-        let reason = rejection.map(|it| AttrValue::from(explain::rejection(&shared.texts, &it)));
+        let reason = rejection.as_ref().map(|it| AttrValue::from(notice_text(&shared.texts, it)));
         html! {
             <Button name={shared.text(key)} {reason}
                 onclick={shared.callback(ClusterAction::SplitPreset(*preset))} />

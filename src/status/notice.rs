@@ -1,9 +1,11 @@
 //! The notice: a line of feedback on the user's last action, sometimes with buttons for a follow-up
 //! action.
 
-use app_state::{Notice, RunAction, RunLimit, StorageError, UrlParameterError};
-use cluster::Refusal;
+use app_state::{
+    ClusterAction, Notice, RunAction, RunLimit, StorageError, Unattainable, UrlParameterError,
+};
 use cluster::history::{Branch, MAX_BOOKMARKS, MAX_COMMANDS, MAX_MOMENTS};
+use cluster::{Cluster, Refusal};
 use text::{Texts, key};
 use yew::prelude::*;
 
@@ -72,6 +74,15 @@ pub(crate) fn quote_code(texts: &Texts, text: &str) -> String {
     quoted + rest
 }
 
+/// Returns the reason why an action's button is disabled, or `None` if it is enabled.
+pub(crate) fn reason_to_disable(
+    texts: &Texts,
+    cluster: &Cluster,
+    action: &ClusterAction,
+) -> Option<AttrValue> {
+    action.check(cluster).err().map(|notice| notice_text(texts, &notice).into())
+}
+
 /// Returns a notice's text.
 #[expect(clippy::too_many_lines, reason = "one arm per notice")]
 pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
@@ -82,6 +93,12 @@ pub(crate) fn notice_text(texts: &Texts, notice: &Notice) -> String {
     let with_sentence = |key, sentence: String| texts.with(key, &[sentence_arg(sentence)]);
     match notice {
         Notice::Rejected(rejection) => explain::rejection(texts, rejection),
+        Notice::Unattainable(reason) => texts.get(match reason {
+            Unattainable::NoOtherMajority => key!("rejection-no-other-majority"),
+            Unattainable::NoRival => key!("rejection-split-vote-no-rival"),
+            Unattainable::Lease => key!("rejection-split-vote-lease"),
+            Unattainable::NoTie => key!("rejection-split-vote-no-tie"),
+        }),
         Notice::Script(error) => {
             let sentence = explain::sentence(texts, &error.sentence);
             let args = [("line", error.line.into()), sentence_arg(sentence)];

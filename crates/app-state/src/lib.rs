@@ -25,6 +25,7 @@ mod history;
 mod lesson;
 mod notice;
 mod playback;
+mod promise;
 mod room;
 mod saved;
 mod script_line;
@@ -52,7 +53,7 @@ pub use self::history::{
 pub use self::lesson::{
     Forward, Lessons, Reading, STEP_RECOGNIZER, StepRecognizer, parse_track_parameter,
 };
-pub use self::notice::{Notice, RunLimit, StorageError, UrlParameterError};
+pub use self::notice::{Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
 pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, StepAnimation};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};
 pub use self::seat::{Prompt, Seats, Verdict};

@@ -20,6 +20,8 @@ const MAX_QUOTED_CHARS: usize = 40;
 pub enum Notice {
     /// The cluster rejected the command.
     Rejected(Refusal),
+    /// The cluster would accept the command, but the outcome would not be what its control names.
+    Unattainable(Unattainable),
     /// The value that the user typed is invalid.
     Value(raft::ValueError),
     /// The lessons failed to load.
@@ -82,6 +84,19 @@ impl Notice {
     pub fn requires_new_run(&self) -> bool {
         matches!(self, Self::LimitReached(_) | Self::Rejected(Refusal::TimeTooLong))
     }
+}
+
+/// The reason why a control would not have the outcome that it names.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Unattainable {
+    /// The servers other than the leader have no running, connected majority.
+    NoOtherMajority,
+    /// Only one server can become a candidate.
+    NoRival,
+    /// The voters would ignore the candidates to protect the leader's lease.
+    Lease,
+    /// The election would not end in a tie, for example because of messages in flight or cut links.
+    NoTie,
 }
 
 /// A limit that a run has reached.

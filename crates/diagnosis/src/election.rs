@@ -4,7 +4,7 @@ use cluster::{Cluster, Node};
 use raft::{BreakableRule, Role, Server, ServerSet, Term};
 
 use crate::quorum::{Count, reaches_majority};
-use crate::reach::{attainable_votes, may_win, reached, received_votes};
+use crate::reach::{attainable_votes, may_win, reached, received_votes, servers_where};
 
 /// The votes that a candidate or leader has received.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -57,7 +57,8 @@ pub struct SplitVote {
 impl SplitVote {
     /// Returns the split vote, once the candidates have received every vote that they can get. An
     /// election that fails because too few servers can take part is not a split vote.
-    pub(crate) fn of(cluster: &Cluster) -> Option<Self> {
+    #[must_use]
+    pub fn of(cluster: &Cluster) -> Option<Self> {
         let may_vote_twice = cluster.settings().raft.broken.contains(BreakableRule::VoteOnce)
             || !cluster.about_to_deviate().is_empty();
         candidates(cluster).filter(|_| !may_vote_twice).find_map(|it| Self::around(cluster, it))
@@ -85,4 +86,30 @@ impl SplitVote {
 
 pub(crate) fn candidates(cluster: &Cluster) -> impl Iterator<Item = &Server> {
     cluster.nodes().iter().filter(|node| node.is_candidate()).filter_map(Node::up)
+}
+
+/// Returns whether a server campaigns in vain, because the voters that it needs keep hearing from a
+/// leader and so ignore it (§6). If that leader never learns of the campaign, this goes on forever.
+pub(crate) fn is_ignored(cluster: &Cluster, server: &Server) -> bool {
+    let Some(campaign) = server.role().as_campaigning().filter(|it| !it.forced) else {
+        return false;
+    };
+    let is_pre_vote = server.role().as_candidate().is_none();
+    let holds_voters = |leader: &Server| {
+        let loyal = servers_where(cluster, |node| match node.up() {
+            Some(voter) if voter.id() == leader.id() => reaches_majority(cluster, leader),
+            Some(voter) => {
+                voter.known_leader() == Some(leader.id())
+                    && leader.receivers().contains(voter.id())
+                    && !cluster.network().is_cut(leader.id(), voter.id())
+            }
+            None => false,
+        });
+        let free = reached(cluster, server.id()).difference(loyal).union(campaign.votes);
+        !reached(cluster, leader.id()).intersection(leader.receivers()).contains(server.id())
+            && reaches_majority(cluster, server)
+            && !Count::new(cluster, server.configuration(), free).is_majority()
+    };
+    (is_pre_vote || cluster.settings().raft.leader_stickiness)
+        && cluster.leaders().any(holds_voters)
 }

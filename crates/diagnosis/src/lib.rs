@@ -6,6 +6,7 @@
 //!
 //! - [`Side`] says whether one side of a partition has a majority.
 //! - [`Outlook`] says whether the cluster can elect a leader and commit, and if not, why.
+//! - [`Summary`] adds what is stuck (a [`Stall`]) and what would free it (the [`Remedy`]s).
 //! - [`Report`] says what one step did, including its [`TurningPoint`]s.
 //!
 //! A statement about the future assumes that the user does nothing more: crashed and paused servers
@@ -16,12 +17,18 @@ mod milestone;
 mod outlook;
 mod quorum;
 mod reach;
+mod remedy;
 mod report;
+mod stall;
+mod summary;
 mod turning_point;
 
 pub use election::{SplitVote, Votes};
 pub use milestone::{Milestone, is_routine};
 pub use outlook::{Obstacle, Outlook};
 pub use quorum::{Count, Side, VoterSet, reaches_majority};
+pub use remedy::Remedy;
 pub use report::Report;
+pub use stall::Stall;
+pub use summary::Summary;
 pub use turning_point::{TurningPoint, committed_term};

@@ -1,11 +1,12 @@
 //! Decides whether a cluster can elect a leader and commit, and if not, why.
 
-use cluster::{Cluster, Node};
+use cluster::{Cluster, Fate, Node};
 use raft::{Index, Server, ServerId, ServerSet, Term};
 
-use crate::election::{SplitVote, candidates};
+use crate::election::{SplitVote, candidates, is_ignored};
 use crate::quorum::{Count, contenders, reaches_majority, support};
 use crate::reach::{entries_in_flight, may_win, reached, servers_where};
+use crate::stall::Stall;
 
 /// The state of a cluster's leadership.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -22,6 +23,8 @@ pub enum Outlook {
         replicating: Option<Index>,
         /// A server that still acts as the leader of an older term, and that term.
         stale: Option<(ServerId, Term)>,
+        /// What is stuck nevertheless.
+        stall: Option<Stall>,
     },
     /// This leader does not reach a majority, so it cannot commit new commands. If there is an
     /// obstacle, no other server can be elected either.
@@ -38,6 +41,8 @@ pub enum Outlook {
     NoLeader,
     /// No server leads, and none can be elected.
     Blocked(Obstacle),
+    /// The network is set to lose every message.
+    TotalLoss,
 }
 
 /// The reason why no server can win an election.
@@ -57,6 +62,16 @@ impl Outlook {
     /// Diagnoses a cluster.
     #[must_use]
     pub fn of(cluster: &Cluster) -> Self {
+        if cluster.settings().loss_percent == 100
+            && cluster.members().len() > 1
+            && cluster
+                .network()
+                .envelopes()
+                .iter()
+                .all(|it| it.fate != Fate::Arrives || cluster.is_blocked(it))
+        {
+            return Self::TotalLoss;
+        }
         let leader = cluster.leaders().next();
         if let Some(split) = SplitVote::of(cluster) {
             return Self::SplitVote(split);
@@ -64,6 +79,7 @@ impl Outlook {
         let is_hopeful = |it: &&Server| {
             it.role().as_campaigning().is_some()
                 && (reaches_majority(cluster, it) || may_win(cluster, it))
+                && !is_ignored(cluster, it)
                 && leader.is_none_or(|leader| {
                     it.current_term() > leader.current_term() || !reaches_majority(cluster, leader)
                 })
@@ -104,6 +120,7 @@ impl Outlook {
             count,
             replicating: is_replicating.then_some(last.index),
             stale: stale.map(|other| (other.id(), other.current_term())),
+            stall: Stall::under(cluster, leader),
         }
     }
 }

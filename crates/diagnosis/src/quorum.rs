@@ -128,8 +128,11 @@ pub(crate) fn support(cluster: &Cluster, server: &Server) -> Count {
     });
     let voters = reached(cluster, server.id()).intersection(willing);
     let sent = incoming().filter_map(|it| configuration_sent(cluster, it));
-    let configurations =
-        [server.configuration()].into_iter().chain(sent).chain(next_configuration(cluster, server));
+    let configurations = [server.configuration()]
+        .into_iter()
+        .chain(sent)
+        .chain(next_configuration(cluster, server))
+        .chain(after_single_change(cluster, server));
     let mut counts = configurations.map(|configuration| Count::new(cluster, configuration, voters));
     counts
         .find(|count| count.is_majority())
@@ -170,6 +173,15 @@ fn next_configuration(cluster: &Cluster, server: &Server) -> Option<Configuratio
     let is_committable =
         Count::new(cluster, joint, stores.union(reached(cluster, id))).is_majority();
     is_committable.then(|| Configuration::simple(new))
+}
+
+/// Returns the configuration that a leader adopts once a new server has caught up, if that takes no
+/// joint consensus (dissertation §4.1). The new server may then complete a majority.
+fn after_single_change(cluster: &Cluster, server: &Server) -> Option<Configuration> {
+    let catch_up = server.role().as_leader()?.catch_up?;
+    let is_reached = catch_up.learners.difference(reached(cluster, server.id())).is_empty();
+    (server.config().single_server_changes && is_reached)
+        .then(|| Configuration::simple(catch_up.target))
 }
 
 /// Iterates over the running servers that lead or may start an election.

@@ -26,6 +26,28 @@ pub(crate) fn entries_in_flight(cluster: &Cluster) -> impl Iterator<Item = &Rc<E
     })
 }
 
+/// Returns whether `caller` may get a reply from `callee` without sending another request.
+pub(crate) fn may_still_reply(cluster: &Cluster, callee: ServerId, caller: ServerId) -> bool {
+    let is_in_flight =
+        |from, to, is_reply| arriving(cluster, from, to).any(|it| it.kind().is_reply() == is_reply);
+    let can_reply =
+        cluster.node(callee).is_some_and(Node::is_up) && !cluster.network().is_cut(callee, caller);
+    let has_request =
+        || is_in_flight(caller, callee, false) || cluster.writing().any(|it| it == callee);
+    is_in_flight(callee, caller, true) || (can_reply && has_request())
+}
+
+/// Iterates over the messages on a link that the network is not going to lose.
+pub(crate) fn arriving(
+    cluster: &Cluster,
+    from: ServerId,
+    to: ServerId,
+) -> impl Iterator<Item = &Message> {
+    let all = cluster.network().envelopes().iter();
+    all.filter(move |it| (it.from, it.to, it.fate) == (from, to, Fate::Arrives))
+        .map(|it| &it.message)
+}
+
 pub(crate) fn servers_where(cluster: &Cluster, predicate: impl Fn(&Node) -> bool) -> ServerSet {
     cluster.nodes().iter().filter(|node| predicate(node)).map(Node::id).collect()
 }
@@ -66,8 +88,12 @@ pub(crate) fn attainable_votes(cluster: &Cluster, candidate: &Server) -> ServerS
         let has_voted = (state.current_term, state.voted_for) == (term, Some(id));
         let gets_request = !network.is_cut(id, voter_id) || is_in_flight(id, voter_id);
         // A vote that waits for the voter's disk is sent without another request.
-        let is_unsent = cluster.disk(voter_id).is_some_and(|disk| disk != state);
-        let replies = (has_voted && (gets_request || is_unsent))
+        // That holds even if the voter has since moved to a later term and forgotten the vote.
+        let may_be_unsent = cluster.disk(voter_id).is_some_and(|disk| {
+            (has_voted && disk != state) || (disk.current_term..state.current_term).contains(&term)
+        });
+        let replies = may_be_unsent
+            || (has_voted && gets_request)
             || (is_undecided && gets_request && !is_held_back && !denied.contains(voter_id));
         voter.is_up() && replies && !network.is_cut(voter_id, id)
     };

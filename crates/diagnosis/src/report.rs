@@ -6,8 +6,10 @@ use cluster::history::Moment;
 use cluster::{ClientEvent, Cluster, Event, EventKind, Node, OperatorEvent, ServerEvent};
 use raft::{Effect, ServerId, ServerSet};
 
+use crate::election::is_ignored;
 use crate::milestone::{Milestone, is_routine};
 use crate::outlook::{Obstacle, Outlook};
+use crate::quorum::reaches_majority;
 use crate::turning_point::{TurningPoint, commit_index, server_events};
 
 /// The number of turning points whose sentences fit in the narration line.
@@ -73,6 +75,36 @@ impl Report {
     #[must_use]
     pub fn is_notable(&self) -> bool {
         !self.turning_points.is_empty() || !is_routine(&self.moment.events)
+    }
+
+    /// Returns whether the step would only distract from a summary that explains what is stuck. That
+    /// is any step in a cluster that cannot make progress, and any part of a hopeless election.
+    #[must_use]
+    pub fn is_distraction(&self) -> bool {
+        let cluster = &*self.after;
+        let is_hopeless = |id| {
+            let server =
+                cluster.node(id).and_then(Node::up).filter(|it| it.known_leader().is_none());
+            server.is_some_and(|it| {
+                !it.is_leader() && (!reaches_majority(cluster, it) || is_ignored(cluster, it))
+            })
+        };
+        let is_stuck = || {
+            matches!(
+                Outlook::of(cluster),
+                Outlook::Leads { stall: Some(_), .. } | Outlook::CutOff(..)
+            )
+        };
+        Obstacle::of(cluster).is_some() || (self.servers.iter().any(is_hopeless) && is_stuck())
+    }
+
+    /// Returns the candidate and the voter, if the step is the arrival of a vote.
+    #[must_use]
+    pub fn counted_vote(&self) -> Option<(ServerId, ServerId)> {
+        server_events(&self.moment).find_map(|(id, event)| match event.effect {
+            Effect::VoteCounted { voter, .. } if voter != id => Some((id, voter)),
+            _ => None,
+        })
     }
 
     /// Returns whether the report still matches the screen after later steps have led to `now`.

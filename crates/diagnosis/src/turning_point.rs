@@ -4,7 +4,7 @@ use cluster::history::Moment;
 use cluster::{Cluster, EventKind, Node, ServerEvent};
 use raft::{Effect, Index, Payload, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent, Term};
 
-use crate::election::SplitVote;
+use crate::election::{SplitVote, is_ignored};
 use crate::milestone::Milestone;
 use crate::quorum::reaches_majority;
 
@@ -15,8 +15,9 @@ pub enum TurningPoint {
     TimedOut(ServerSet, RoleKind, Term),
     /// This server became the leader of this term.
     Elected(ServerId, Term),
-    /// This leader stepped down, and it saw this higher term if there is one.
-    SteppedDown(ServerId, Option<Term>),
+    /// This leader stepped down, possibly on seeing this higher term, and possibly voting for this
+    /// candidate.
+    SteppedDown(ServerId, Option<Term>, Option<ServerId>),
     /// An election ended in a tie.
     SplitVote(SplitVote),
     /// This leader committed its log up to this index, including these payloads.
@@ -68,13 +69,16 @@ impl TurningPoint {
         let term = server.current_term();
         Some(match event.effect {
             Effect::BecameCandidate { .. } | Effect::BecamePreCandidate { .. }
-                if server.role().as_campaigning().is_some() && reaches_majority(after, server) =>
+                if server.role().as_campaigning().is_some()
+                    && reaches_majority(after, server)
+                    && !is_ignored(after, server) =>
             {
                 Self::TimedOut([id].into_iter().collect(), server.role().kind(), term)
             }
             Effect::BecameLeader { term, .. } => Self::Elected(id, term),
             Effect::SteppedDown { .. } if before.is_leader() => {
-                Self::SteppedDown(id, (term > before.persistent().current_term).then_some(term))
+                let newer = (term > before.persistent().current_term).then_some(term);
+                Self::SteppedDown(id, newer, newer.and(server.persistent().voted_for))
             }
             Effect::CommitAdvanced { .. } if event.rule == Rule::AdvanceCommitIndex => {
                 Self::Committed(id, server.volatile().commit_index, applied(moment))
@@ -108,7 +112,7 @@ impl TurningPoint {
                 servers.iter().all(|id| role(id) == Some((*kind, *term)))
             }
             Self::Elected(id, term) => role(*id) == Some((RoleKind::Leader, *term)),
-            Self::SteppedDown(id, term) => role(*id).is_some_and(|(kind, current)| {
+            Self::SteppedDown(id, term, _) => role(*id).is_some_and(|(kind, current)| {
                 kind == RoleKind::Follower && term.is_none_or(|term| term == current)
             }),
             Self::SplitVote(split) => SplitVote::of(now).as_ref() == Some(split),

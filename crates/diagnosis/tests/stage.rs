@@ -9,5 +9,8 @@ mod stage {
     mod experiments;
     mod findings;
     mod presenter;
+    mod promises;
     mod sequences;
+    mod stuck;
+    mod tour;
 }

@@ -40,7 +40,7 @@ pub use labels::caption::{MAX_CAPTION_CHARS, caption};
 pub use labels::mark::mark;
 pub use labels::message::{MessageLabel, gist, message_label, short_name};
 pub use labels::task;
-pub use narration::line::{Narration, narrate_state, narrate_step};
+pub use narration::line::{Narration, narrate_state, narrate_step, narrate_summary};
 pub use panels::evidence::{Evidence, evidence};
 pub use panels::history::{
     HistoryCache, HistoryEntry, HistoryItem, HistoryQuery, HistoryTopic, Tense,

@@ -17,6 +17,7 @@ narration-voters =
        *[only] voters
     }
 narration-split-vote = Split vote { $tally }: no candidate can reach { narration-needed } in term { $term }. A timeout will start a new election.
+narration-split-vote-after = Split vote { $tally }: { $server } receives { $voter }’s vote, but no candidate can reach { narration-needed } in term { $term }.
 narration-no-leader = There is no leader. The first server whose election timer expires will start an election.
 narration-paused = Leader { $server } is paused: it sends no heartbeats, so the others can elect a new leader.
 narration-too-few-up = No leader can be elected: { $have } of { $members } { narration-voters } { $have ->
@@ -39,6 +40,23 @@ narration-cut-off = Leader { $server } cannot reach a majority: it still accepts
 narration-all-cut-off = Leader { $server } cannot reach a majority: it cannot commit new commands, and no other server can be elected.
 narration-outdated = { $server } still acts as the leader: it has not heard that term { $term } has begun.
 narration-two-leaders = { $server } is the leader of term { $term }. { $other } has not heard of that term and still acts as the leader of term { $old }.
+narration-stall-loss = No message arrives: the network loses all of them.
+narration-stall-read = Leader { $server } cannot serve the read yet: it must first commit an entry of its own term.
+narration-stall-earlier-term = Leader { $server } cannot mark index { $index } as committed: it must first commit an entry of its own term.
+narration-stall-old-leader = { $server } is the leader of term { $term }. A request is stuck at the old leader { $other }, which has no majority.
+narration-stall-paused = { $server } is the leader of term { $term }. A request is stuck at { $other }, which is paused.
+narration-stall-follower = A read is stuck at { $other }: it cannot exchange messages with leader { $server }.
+narration-stall-joining = { $other } cannot catch up on the log: leader { $server } gets no replies from it.
+narration-stall-transfer = { $server } cannot transfer leadership: its messages do not get through to { $other }.
+narration-stall-leftover = { $other } keeps an uncommitted entry at index { $index }: leader { $server } has no entry to overwrite it with.
+narration-stall-abandoned = { $server } is the leader of term { $term }. { $other } never joined, because that change was abandoned.
+narration-remedy-request = Send a client request.
+narration-remedy-heal = Heal the network.
+narration-remedy-restart = Restart { $servers }.
+narration-remedy-resume = Resume { $servers }.
+narration-remedy-add = Add { $server } again.
+narration-remedy-wipe = Erase its disk.
+narration-remedy-loss = Lower the message loss.
 narration-timeouts =
     { $count ->
         [1] { $servers } starts an election for term { $term }: it votes for itself and requests votes.
@@ -55,6 +73,7 @@ narration-steps-down =
         [0] Leader { $server } steps down.
        *[other] Leader { $server } sees term { $term } and steps down: a higher term makes any server a follower.
     }
+narration-steps-down-votes = Leader { $server } sees term { $term }, steps down and votes for { $candidate }: a higher term makes any server a follower.
 narration-commits =
     { $server } commits { $applied ->
         [0] its log
@@ -79,6 +98,7 @@ step-tab-clients = Clients
 step-empty = Press Step to see the checks that a server makes on each message or timeout.
 step-in-flight = in flight
 step-not-delivered = Deliver this message to see how { $server } handles it.
+step-own-rule = This is the simulator’s own rule. In the paper, a server adopts a newer term from every reply.
 step-past-the-cut = This message was already past the midpoint when its link was blocked, so it still arrives.
 
 ## What caused a step
@@ -93,45 +113,80 @@ step-request = Client → { $server }: command
 step-read = Client → { $server }: read
 step-disk = { $server }: disk write completes
 
-## Checks
+## Checks. Each is worded by its outcome, so a condition is followed by its opposite.
 
 step-check-delivered = Message arrives
+step-check-lost = Message is lost
 step-check-follows-raft = Server follows Raft
+step-check-deviates = Server deviates from Raft
 step-check-term = Term is not stale
+step-check-stale-term = Term is stale
 step-check-future-term = Term has not begun
+step-check-begun-term = Term has already begun
 step-check-not-voted = No other vote in this term
+step-check-voted = Already voted in this term
 step-check-up-to-date = Candidate’s log is up to date
+step-check-behind = Candidate’s log is behind
 step-check-no-leader = No active leader
+step-check-active-leader = A leader may still be active
 step-check-candidate = Election is still open
+step-check-election-over = No longer collects votes
 step-check-granted = Vote is granted
+step-check-denied = Vote is denied
 step-check-elected = Majority of votes
+step-check-too-few-votes = No majority of votes
 step-check-not-leader = Receiver is not the leader
+step-check-leads-itself = Receiver is a leader itself
 step-check-log-matches = Log matches at prevLogIndex
+step-check-log-differs = No match at prevLogIndex
 step-check-no-conflict = No conflicting entries
+step-check-conflict = Conflict at index { $index }
 step-check-new-entries = Has new entries
+step-check-no-new-entries = No new entries
 step-check-leader-commit = Leader has committed more
+step-check-nothing-to-commit = Nothing new to commit
 step-check-leader = Is the leader
+step-check-does-not-lead = Is not the leader
 step-check-relevant = Reply is still relevant
+step-check-outdated = Message is outdated
 step-check-success = Follower accepted
+step-check-rejected = Follower rejected
 step-check-replicated = Stored on a majority
+step-check-too-few-replicas = No majority has confirmed
 step-check-current-term = Entry is from the current term
+step-check-earlier-term = Entry is from an earlier term
 step-check-chunk = Chunk is in order
+step-check-chunk-missing = Chunk is out of order
 step-check-snapshot = Snapshot is complete
+step-check-partial-snapshot = Snapshot is incomplete
 step-check-voter = Is a voting member
+step-check-non-voter = Is not a voting member
 step-check-timer = Election timer expired
+step-check-early-timeout = Times out early
 step-check-replied = All servers replied
+step-check-replies-missing = Replies are missing
 step-check-confirmed = Leadership is confirmed
+step-check-unconfirmed = Leadership is unconfirmed
 step-check-no-transfer = No leadership transfer
+step-check-transferring = Is transferring leadership
 step-check-transferred = Target took over in time
+step-check-not-transferred = Target did not take over
 step-check-available = Server responds
+step-check-unavailable = Server does not respond
 step-check-new-command = Command is not a duplicate
+step-check-duplicate = Command is a duplicate
 step-check-knows-leader = Knows the leader
+step-check-knows-no-leader = Knows no leader
 step-check-term-committed = Has committed in its term
+step-check-term-uncommitted = No commit in its term yet
 step-check-applied = Read index is applied
+step-check-not-applied = Read index is not applied yet
 step-check-durable = Write is durable
+step-check-not-durable = Write is not durable
+step-check-keeps-role = Keeps its role in a newer term
 step-passed = Passed
 step-failed = Failed
-step-unmet = No
+step-unmet = Result
 step-bypassed = Not enforced
 
 ## The values of a check

@@ -15,6 +15,7 @@ narration-voters =
        *[only] голосующих
     }
 narration-split-vote = Голоса разделились { $tally }: никто не наберёт { narration-needed } в терме { $term }. Новые выборы начнутся по таймауту.
+narration-split-vote-after = Голоса разделились { $tally }: { $server } получает голос { $voter }, но никто не наберёт { narration-needed } в терме { $term }.
 narration-no-leader = Лидера нет. Выборы начнёт сервер, у которого первым истечёт таймер.
 narration-paused = Лидер { $server } приостановлен: он не шлёт heartbeat, и остальные могут избрать нового лидера.
 narration-too-few-up = Избрать лидера невозможно: из { $members } { narration-voters } в строю { $have }, а нужно { $needed }.
@@ -34,6 +35,23 @@ narration-cut-off = Лидеру { $server } недоступно большин
 narration-all-cut-off = Лидеру { $server } недоступно большинство: он не может фиксировать новые команды, а другого лидера не избрать.
 narration-outdated = { $server } всё ещё считает себя лидером: он не знает, что начался терм { $term }.
 narration-two-leaders = { $server } — лидер терма { $term }. { $other } об этом терме не знает и всё ещё считает себя лидером терма { $old }.
+narration-stall-loss = Сообщения не доходят: сеть теряет их все.
+narration-stall-read = Лидер { $server } пока не может ответить на чтение: сначала нужно зафиксировать запись своего терма.
+narration-stall-earlier-term = Лидер { $server } не может считать запись { $index } зафиксированной: сначала нужно зафиксировать запись своего терма.
+narration-stall-old-leader = { $server } — лидер терма { $term }. Запрос застрял у прежнего лидера { $other }: ему недоступно большинство.
+narration-stall-paused = { $server } — лидер терма { $term }. Запрос застрял у { $other }: он приостановлен.
+narration-stall-follower = Чтение застряло у { $other }: у него нет двусторонней связи с лидером { $server }.
+narration-stall-joining = { $other } не может догнать журнал: лидер { $server } не получает от него ответов.
+narration-stall-transfer = { $server } не может передать лидерство: { $other } не получает его сообщений.
+narration-stall-leftover = У { $other } осталась незафиксированная запись { $index }: лидеру { $server } пока нечем её заменить.
+narration-stall-abandoned = { $server } — лидер терма { $term }. { $other } так и не вошёл в состав: его добавление было прервано.
+narration-remedy-request = Отправьте запрос клиента.
+narration-remedy-heal = Восстановите сеть.
+narration-remedy-restart = Перезапустите { $servers }.
+narration-remedy-resume = Возобновите { $servers }.
+narration-remedy-add = Добавьте { $server } снова.
+narration-remedy-wipe = Сотрите его диск.
+narration-remedy-loss = Уменьшите долю потерь.
 narration-timeouts =
     { $count ->
         [1] { $servers } начинает выборы в терме { $term }: голосует за себя и запрашивает голоса.
@@ -50,6 +68,7 @@ narration-steps-down =
         [0] Лидер { $server } становится фолловером.
        *[other] Лидер { $server } видит терм { $term } и становится фолловером: более высокий терм лишает лидерства.
     }
+narration-steps-down-votes = Лидер { $server } видит терм { $term }, становится фолловером и голосует за { $candidate }: более высокий терм лишает лидерства.
 narration-commits =
     { $server } фиксирует { $applied ->
         [0] журнал
@@ -74,6 +93,7 @@ step-tab-clients = Клиенты
 step-empty = Нажмите «Шаг», чтобы увидеть, что сервер проверяет при каждом сообщении или таймауте.
 step-in-flight = в пути
 step-not-delivered = Доставьте сообщение, чтобы увидеть, как его обработает { $server }.
+step-own-rule = Это собственное правило симулятора. В статье сервер принимает более новый терм из любого ответа.
 step-past-the-cut = Сообщение прошло середину пути до обрыва связи, поэтому всё равно доходит.
 
 ## What caused a step
@@ -91,42 +111,77 @@ step-disk = { $server }: запись на диск завершена
 ## Checks
 
 step-check-delivered = Сообщение доставлено
+step-check-lost = Сообщение потеряно
 step-check-follows-raft = Сервер следует Raft
+step-check-deviates = Сервер отступает от Raft
 step-check-term = Терм не устарел
+step-check-stale-term = Терм устарел
 step-check-future-term = Терм ещё не начался
+step-check-begun-term = Терм уже начался
 step-check-not-voted = Не голосовал за другого
+step-check-voted = Уже голосовал в этом терме
 step-check-up-to-date = Журнал кандидата актуален
+step-check-behind = Журнал кандидата отстаёт
 step-check-no-leader = Нет действующего лидера
+step-check-active-leader = Лидер ещё может работать
 step-check-candidate = Выборы ещё идут
+step-check-election-over = Уже не собирает голоса
 step-check-granted = Голос отдан
+step-check-denied = В голосе отказано
 step-check-elected = Большинство голосов
+step-check-too-few-votes = Нет большинства голосов
 step-check-not-leader = Получатель не лидер
+step-check-leads-itself = Получатель сам лидер
 step-check-log-matches = Совпадение в prevLogIndex
+step-check-log-differs = Расхождение в prevLogIndex
 step-check-no-conflict = Нет конфликтующих записей
+step-check-conflict = Конфликт по индексу { $index }
 step-check-new-entries = Есть новые записи
+step-check-no-new-entries = Новых записей нет
 step-check-leader-commit = Лидер зафиксировал больше
+step-check-nothing-to-commit = Фиксировать нечего
 step-check-leader = Сервер — лидер
+step-check-does-not-lead = Сервер не лидер
 step-check-relevant = Ответ ещё актуален
+step-check-outdated = Сообщение устарело
 step-check-success = Фолловер принял запрос
+step-check-rejected = Фолловер отклонил запрос
 step-check-replicated = Есть у большинства
+step-check-too-few-replicas = Большинство не подтвердило
 step-check-current-term = Запись текущего терма
+step-check-earlier-term = Запись прошлого терма
 step-check-chunk = Фрагмент по порядку
+step-check-chunk-missing = Фрагмент не по порядку
 step-check-snapshot = Снапшот получен целиком
+step-check-partial-snapshot = Снапшот получен не весь
 step-check-voter = Имеет право голоса
+step-check-non-voter = Не имеет права голоса
 step-check-timer = Таймер выборов истёк
+step-check-early-timeout = Таймаут раньше срока
 step-check-replied = Все серверы ответили
+step-check-replies-missing = Ответили не все
 step-check-confirmed = Лидерство подтверждено
+step-check-unconfirmed = Лидерство не подтверждено
 step-check-no-transfer = Лидерство не передаётся
+step-check-transferring = Лидерство передаётся
 step-check-transferred = Преемник успел стать лидером
+step-check-not-transferred = Преемник не стал лидером
 step-check-available = Сервер отвечает
+step-check-unavailable = Сервер не отвечает
 step-check-new-command = Команда не повторная
+step-check-duplicate = Команда повторная
 step-check-knows-leader = Знает лидера
+step-check-knows-no-leader = Не знает лидера
 step-check-term-committed = Есть коммит в своём терме
+step-check-term-uncommitted = Нет коммита в своём терме
 step-check-applied = Индекс чтения применён
+step-check-not-applied = Индекс чтения не применён
 step-check-durable = Данные на диске
+step-check-not-durable = Данные не на диске
+step-check-keeps-role = Сохраняет роль в новом терме
 step-passed = Выполнено
 step-failed = Не выполнено
-step-unmet = Нет
+step-unmet = Результат
 step-bypassed = Не проверяется
 
 ## The values of a check

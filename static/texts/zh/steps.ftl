@@ -15,6 +15,7 @@ narration-voters =
        *[only] 个投票成员
     }
 narration-split-vote = 选票瓜分 { $tally }：没有候选人能在任期 { $term } 获得{ narration-needed }。超时后将重新选举。
+narration-split-vote-after = 选票瓜分 { $tally }：{ $server } 收到 { $voter } 的选票，但没有候选人能在任期 { $term } 获得{ narration-needed }。
 narration-no-leader = 目前没有领导者。选举计时器最先超时的服务器将发起选举。
 narration-paused = 领导者 { $server } 已暂停：它不再发送心跳，其他服务器可以选出新的领导者。
 narration-too-few-up = 无法选出领导者：{ $members } { narration-voters }中有 { $have } 个在运行，而多数派需要 { $needed } 个。
@@ -30,6 +31,23 @@ narration-cut-off = 领导者 { $server } 联系不上多数派：它仍接受�
 narration-all-cut-off = 领导者 { $server } 联系不上多数派：它无法提交新命令，其他服务器也无法当选。
 narration-outdated = { $server } 仍以领导者自居：它还不知道任期 { $term } 已经开始。
 narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other } 还不知道这个任期，仍以任期 { $old } 的领导者自居。
+narration-stall-loss = 没有消息能送达：网络丢弃了全部消息。
+narration-stall-read = 领导者 { $server } 还不能响应读取：它必须先提交一个本任期的条目。
+narration-stall-earlier-term = 领导者 { $server } 不能把索引 { $index } 标为已提交：它必须先提交一个本任期的条目。
+narration-stall-old-leader = { $server } 是任期 { $term } 的领导者。请求卡在旧领导者 { $other } 上，它联系不上多数派。
+narration-stall-paused = { $server } 是任期 { $term } 的领导者。请求卡在已暂停的 { $other } 上。
+narration-stall-follower = 读取卡在 { $other } 上：它无法与领导者 { $server } 双向通信。
+narration-stall-joining = { $other } 无法追上日志：领导者 { $server } 收不到它的回复。
+narration-stall-transfer = { $server } 无法转移领导权：{ $other } 收不到它的消息。
+narration-stall-leftover = { $other } 在索引 { $index } 留有未提交的条目：领导者 { $server } 还没有条目可以覆盖它。
+narration-stall-abandoned = { $server } 是任期 { $term } 的领导者。{ $other } 未能加入，因为那次成员变更已被放弃。
+narration-remedy-request = 请发送一个客户端请求。
+narration-remedy-heal = 请恢复网络。
+narration-remedy-restart = 请重启 { $servers }。
+narration-remedy-resume = 请恢复 { $servers }。
+narration-remedy-add = 请重新添加 { $server }。
+narration-remedy-wipe = 请清空它的磁盘。
+narration-remedy-loss = 请降低丢包率。
 narration-timeouts = { $servers } 发起任期 { $term } 的选举：投票给自己并请求投票。
 narration-pre-votes = { $servers } 发起任期 { $term } 的预投票：预投票不会改变任何服务器的任期。
 narration-elected = { $server } 当选任期 { $term } 的领导者。
@@ -38,6 +56,7 @@ narration-steps-down =
         [0] 领导者 { $server } 退为跟随者。
        *[other] 领导者 { $server } 看到任期 { $term }，退为跟随者：任何服务器见到更高的任期都会成为跟随者。
     }
+narration-steps-down-votes = 领导者 { $server } 看到任期 { $term }，退为跟随者并投票给 { $candidate }：任何服务器见到更高的任期都会成为跟随者。
 narration-commits =
     { $server } 提交{ $applied ->
         [0] 日志
@@ -59,6 +78,7 @@ step-tab-clients = 客户端
 step-empty = 点击“单步”，查看服务器对每条消息或每次超时所做的检查。
 step-in-flight = 传输中
 step-not-delivered = 投递这条消息，查看 { $server } 如何处理。
+step-own-rule = 这是本模拟器自己的规则。在论文中，服务器会采纳任何回复中更新的任期。
 step-past-the-cut = 链路中断时，这条消息已经走过一半路程，所以仍会到达。
 
 ## What caused a step
@@ -76,42 +96,77 @@ step-disk = { $server }：磁盘写入完成
 ## Checks
 
 step-check-delivered = 消息送达
+step-check-lost = 消息丢失
 step-check-follows-raft = 服务器遵循 Raft
+step-check-deviates = 服务器偏离 Raft
 step-check-term = 任期未过期
+step-check-stale-term = 任期已过期
 step-check-future-term = 该任期尚未开始
+step-check-begun-term = 该任期已经开始
 step-check-not-voted = 本任期未投给别人
+step-check-voted = 本任期已投过票
 step-check-up-to-date = 候选人的日志足够新
+step-check-behind = 候选人的日志落后
 step-check-no-leader = 没有活跃的领导者
+step-check-active-leader = 领导者可能仍然活跃
 step-check-candidate = 选举仍在进行
+step-check-election-over = 已不再收集选票
 step-check-granted = 获得选票
+step-check-denied = 投票被拒绝
 step-check-elected = 获得多数票
+step-check-too-few-votes = 未获得多数票
 step-check-not-leader = 接收方不是领导者
+step-check-leads-itself = 接收方自己是领导者
 step-check-log-matches = prevLogIndex 处日志一致
+step-check-log-differs = prevLogIndex 处日志不一致
 step-check-no-conflict = 没有冲突的条目
+step-check-conflict = 索引 { $index } 处有冲突
 step-check-new-entries = 有新条目
+step-check-no-new-entries = 没有新条目
 step-check-leader-commit = 领导者的提交索引更大
+step-check-nothing-to-commit = 没有新的可提交条目
 step-check-leader = 是领导者
+step-check-does-not-lead = 不是领导者
 step-check-relevant = 回复仍然有效
+step-check-outdated = 消息已过时
 step-check-success = 跟随者已接受
+step-check-rejected = 跟随者已拒绝
 step-check-replicated = 多数派已存储
+step-check-too-few-replicas = 多数派尚未确认
 step-check-current-term = 条目属于当前任期
+step-check-earlier-term = 条目来自之前的任期
 step-check-chunk = 分块顺序正确
+step-check-chunk-missing = 分块顺序错误
 step-check-snapshot = 快照已完整
+step-check-partial-snapshot = 快照尚不完整
 step-check-voter = 是投票成员
+step-check-non-voter = 不是投票成员
 step-check-timer = 选举计时器已超时
+step-check-early-timeout = 提前超时
 step-check-replied = 所有服务器都已回复
+step-check-replies-missing = 还有服务器未回复
 step-check-confirmed = 领导权已确认
+step-check-unconfirmed = 领导权未确认
 step-check-no-transfer = 没有在转移领导权
+step-check-transferring = 正在转移领导权
 step-check-transferred = 目标及时接任
+step-check-not-transferred = 目标未能及时接任
 step-check-available = 服务器有响应
+step-check-unavailable = 服务器没有响应
 step-check-new-command = 命令不是重复的
+step-check-duplicate = 命令是重复的
 step-check-knows-leader = 知道领导者
+step-check-knows-no-leader = 不知道领导者
 step-check-term-committed = 本任期已有提交
+step-check-term-uncommitted = 本任期尚无提交
 step-check-applied = 已应用到读索引
+step-check-not-applied = 尚未应用到读索引
 step-check-durable = 数据已落盘
+step-check-not-durable = 数据未落盘
+step-check-keeps-role = 在新任期中保留原角色
 step-passed = 通过
 step-failed = 未通过
-step-unmet = 否
+step-unmet = 结果
 step-bypassed = 未执行
 
 ## The values of a check

@@ -1,41 +1,81 @@
 //! Predefined network partitions, and a prediction of the first election.
 
-use cluster::{Cluster, Command, Refusal, Settings};
-use raft::{ServerId, ServerSet};
+use std::cmp::Reverse;
+
+use cluster::{Cluster, Command, Node, Refusal, Settings};
+use diagnosis::Side;
+use raft::{BrokenRules, ServerId, ServerSet};
+
+use crate::notice::{Notice, Unattainable};
 
 /// A predefined network partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Preset {
     /// The leader is isolated.
     LeaderAlone,
-    /// The leader is in the largest possible minority.
+    /// The leader is in the largest possible minority, and the other side can elect a second leader.
     LeaderInMinority,
     /// The two sides are as equal as possible.
     Halves,
 }
 
 impl Preset {
+    /// All presets, in the order in which the page offers them.
+    pub const ALL: [Self; 3] = [Self::LeaderAlone, Self::LeaderInMinority, Self::Halves];
+
     /// Returns the two sides of the partition. The first side contains the leader, if there is one.
     ///
     /// # Errors
-    /// Fails if the partition is defined by the leader and there is none.
-    pub fn sides(self, cluster: &Cluster) -> Result<Vec<ServerSet>, Refusal> {
-        let (members, leader) = (cluster.servers(), cluster.leader());
-        if leader.is_none() && self != Self::Halves {
-            return Err(Refusal::NoLeader);
-        }
-        let size = match self {
-            Self::LeaderAlone => 1,
-            Self::LeaderInMinority => (members.len().saturating_sub(1) / 2).max(1),
-            Self::Halves => members.len().div_ceil(2),
+    /// Fails if no partition of this cluster fits the preset.
+    pub fn sides(self, cluster: &Cluster) -> Result<Vec<ServerSet>, Notice> {
+        let servers = cluster.servers();
+        let side = match self {
+            _ if servers.len() == 1 => return Err(Notice::Rejected(Refusal::OneSideOnly)),
+            Self::Halves => from_leader(cluster).take(servers.len().div_ceil(2)).collect(),
+            _ if cluster.leader().is_none() => return Err(Notice::Rejected(Refusal::NoLeader)),
+            Self::LeaderAlone => from_leader(cluster).take(1).collect(),
+            Self::LeaderInMinority => {
+                minority(cluster).ok_or(Notice::Unattainable(Unattainable::NoOtherMajority))?
+            }
         };
-        // Pick servers that are next to each other on screen, so that the partition can be drawn as
-        // one straight line.
-        let start = leader.map_or(0, ServerId::slot);
-        let neighbor = |step: usize| ServerId::new((start + step) % members.len() + 1);
-        let side: ServerSet = (0..size).filter_map(neighbor).collect();
-        Ok(vec![side, members.difference(side)])
+        Ok(vec![side, servers.difference(side)])
     }
+}
+
+/// Iterates over the servers in their order on screen, starting with the leader.
+fn from_leader(cluster: &Cluster) -> impl Iterator<Item = ServerId> {
+    let servers = cluster.servers();
+    servers.iter().cycle().skip(cluster.leader().map_or(0, ServerId::slot)).take(servers.len())
+}
+
+/// Returns the leader and as many voters as the other side can spare, which includes the stopped
+/// ones. Among equally large groups, it prefers the leader's neighbors on screen.
+fn minority(cluster: &Cluster) -> Option<ServerSet> {
+    let configuration = cluster.configuration();
+    let up: ServerSet = cluster.nodes().iter().filter(|it| it.is_up()).map(Node::id).collect();
+    let mut groups: Vec<ServerSet> = vec![from_leader(cluster).take(1).collect()];
+    for id in from_leader(cluster).skip(1).filter(|id| configuration.contains(*id)) {
+        for nth in 0..groups.len() {
+            groups.push(groups[nth].with(id));
+        }
+    }
+    groups.retain(|it| configuration.has_quorum(up.difference(*it), BrokenRules::default()));
+    groups.sort_by_key(|group| Reverse(group.len()));
+    groups.into_iter().find(|group| leaves_majority(cluster, *group))
+}
+
+/// Returns whether the servers outside `minority` are sure to elect a leader without it.
+fn leaves_majority(cluster: &Cluster, minority: ServerSet) -> bool {
+    let others = cluster.servers().difference(minority);
+    let voters = others.intersection(cluster.members());
+    // A voter that only some others can hear may disrupt every election.
+    let is_cut = |from| voters.iter().any(|to| cluster.network().is_link_cut(from, to));
+    if voters.iter().any(is_cut) {
+        return false;
+    }
+    let mut after = cluster.clone();
+    after.apply(&Command::Split(vec![minority, others]), &mut Vec::new()).is_ok()
+        && Side::new(&after, others).count.is_majority()
 }
 
 /// Returns whether a cluster with these settings elects a leader in its first term.

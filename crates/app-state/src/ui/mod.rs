@@ -216,6 +216,15 @@ impl Ui {
         self.inputs_mut().members = None;
     }
 
+    /// Starts setting up a partition from the one in effect. If there is none, the last setup is kept.
+    pub(crate) fn prepare_current_sides(&mut self, cluster: &Cluster) {
+        let sides = cluster.network().sides();
+        if !sides.is_empty() {
+            let side_of = |id| sides.iter().position(|it| it.contains(id)).unwrap_or(sides.len());
+            self.inputs_mut().sides = cluster.servers().iter().map(side_of).collect();
+        }
+    }
+
     /// Moves a server to the next side of the partition that is being set up. Repeated calls cycle
     /// through the sides that other servers are on, plus one empty side, so the user can create any
     /// number of sides.

@@ -1,13 +1,13 @@
 //! Handles [`ClusterAction`] by translating each action into cluster commands.
 
-use cluster::{Cluster, Command, EnvelopeId, Refusal};
-use raft::{ServerId, ServerSet};
+use cluster::{Cluster, Command, EnvelopeId};
+use raft::ServerId;
 use script::{Runner, Script};
 
-use super::base::{Outcome, execute_all, execute_undoable};
+use super::base::{Outcome, execute, execute_all};
 use super::step::{self, finish_animation, submit};
 use crate::action::{ClusterAction, LinkDirections};
-use crate::history::{Preset, toggle_command};
+use crate::history::toggle_command;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::state::AppState;
@@ -15,20 +15,15 @@ use crate::undo_label::UndoLabel;
 
 pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
     match action {
-        ClusterAction::Execute(command) => submit(state, &command),
+        ClusterAction::Execute(_)
+        | ClusterAction::CrashLeader
+        | ClusterAction::SendHeartbeat
+        | ClusterAction::Read(_) => perform(state, &action),
         ClusterAction::Deliver(message) => deliver(state, message),
-        ClusterAction::CrashLeader => {
-            let leader = leader_after_animation(state)?;
-            execute_undoable(state, &Command::Crash(leader))
-        }
-        ClusterAction::SendHeartbeat => {
-            let leader = leader_after_animation(state)?;
-            submit(state, &Command::Heartbeat(leader))
-        }
         ClusterAction::Request(server) => request(state, server),
-        ClusterAction::Read(server) => submit(state, &Command::Read(server)),
         ClusterAction::ChangeMembers => {
-            submit(state, &Command::ChangeMembers(state.ui.proposed_members(state.cluster())))?;
+            let change = Command::ChangeMembers(state.ui.proposed_members(state.cluster()));
+            perform(state, &ClusterAction::Execute(change))?;
             state.ui.clear_proposed_members();
             Ok(())
         }
@@ -42,8 +37,11 @@ pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
             state.undo.relabel(UndoLabel::RestoredAllRules);
             Ok(())
         }
-        ClusterAction::SplitAsPrepared => split(state, state.ui.prepared_sides(state.cluster())),
-        ClusterAction::SplitPreset(preset) => split_preset(state, preset),
+        ClusterAction::SplitAsPrepared => {
+            let sides = state.ui.prepared_sides(state.cluster());
+            split(state, &ClusterAction::Execute(Command::Split(sides)))
+        }
+        ClusterAction::SplitPreset(_) => split(state, &action),
         ClusterAction::ToggleLink(from, to, directions) => {
             toggle_link(state, (from, to), directions)
         }
@@ -51,9 +49,13 @@ pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
     }
 }
 
-fn leader_after_animation(state: &mut AppState) -> Result<ServerId, Notice> {
+/// Executes the commands of a one-click action as one undo step.
+fn perform(state: &mut AppState, action: &ClusterAction) -> Outcome {
     finish_animation(state);
-    state.cluster().leader().ok_or(Notice::Rejected(Refusal::NoLeader))
+    let commands = action.commands(state.cluster())?;
+    let Some((first, rest)) = commands.split_first() else { return Ok(()) };
+    submit(state, first)?;
+    rest.iter().try_for_each(|command| execute(state, command))
 }
 
 fn deliver(state: &mut AppState, message: EnvelopeId) -> Outcome {
@@ -68,7 +70,7 @@ fn deliver(state: &mut AppState, message: EnvelopeId) -> Outcome {
 
 fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {
     let value = state.ui.request_value().map_err(Notice::Value)?;
-    submit(state, &Command::Request(server, value))?;
+    perform(state, &ClusterAction::Execute(Command::Request(server, value)))?;
     state.ui.consume_request_value();
     Ok(())
 }
@@ -89,15 +91,10 @@ fn run_lines(state: &mut AppState, script: &Script) -> Outcome {
     result.map_err(Notice::Script)
 }
 
-fn split(state: &mut AppState, sides: Vec<ServerSet>) -> Outcome {
-    submit(state, &Command::Split(sides))?;
+fn split(state: &mut AppState, action: &ClusterAction) -> Outcome {
+    perform(state, action)?;
     state.ui.set_panel(None);
     Ok(())
-}
-
-fn split_preset(state: &mut AppState, preset: Preset) -> Outcome {
-    finish_animation(state);
-    split(state, preset.sides(state.cluster()).map_err(Notice::Rejected)?)
 }
 
 /// Cuts or heals a link. With [`LinkDirections::Both`], the reverse link ends up in the same state.

@@ -49,6 +49,7 @@ fn toggle_panel(state: &mut AppState, panel: Panel) {
     state.ui.set_panel((!state.ui.is_open(panel)).then_some(panel));
     end_sharing(state);
     match state.ui.panel() {
+        Some(Panel::Split) => state.ui.prepare_current_sides(state.timeline.cluster()),
         Some(Panel::Share) if state.is_playing() => {
             // Finish the animated step first, so that the shared link includes it.
             if state.playback.animation().is_some() {

@@ -1,19 +1,17 @@
 //! Tests of network partitions, whether predefined or set up server by server.
 
-use app_state::{ClusterAction, Notice, Panel, Preset, UiAction};
+use app_state::{ClusterAction, Notice, Panel, Preset, TravelAction, UiAction, Unattainable};
 use cluster::{Command, Refusal};
 use raft::{MAX_SERVERS, ServerId, ServerSet};
 use test_support::{s, servers};
 
 use super::page::TestApp;
 
-const PRESETS: [Preset; 3] = [Preset::LeaderAlone, Preset::LeaderInMinority, Preset::Halves];
-
 #[test]
 fn presets_partition_the_servers_as_named() {
     for count in 3..=MAX_SERVERS {
         let (app, leader) = TestApp::with_leader(count);
-        for preset in PRESETS {
+        for preset in Preset::ALL {
             let sides = preset.sides(app.0.cluster()).expect("there is a leader");
             let [leader_side, others] = sides[..] else { panic!("expected two sides") };
             assert!(leader_side.contains(leader), "{preset:?} of {count}");
@@ -43,7 +41,7 @@ fn presets_partition_the_servers_as_named() {
 fn each_side_of_a_preset_is_contiguous() {
     for count in 3..=MAX_SERVERS {
         let (app, _) = TestApp::with_leader(count);
-        for preset in PRESETS {
+        for preset in Preset::ALL {
             let leader_side = preset.sides(app.0.cluster()).expect("there is a leader")[0];
             let is_on_leader_side = |slot: usize| leader_side.contains(s(slot % count + 1));
             let boundaries = (0..count)
@@ -84,7 +82,7 @@ fn a_single_server_cannot_be_partitioned() {
     let (mut app, _) = TestApp::with_leader(1);
     app.apply(UiAction::TogglePanel(Panel::Split));
     let one_side = Notice::Rejected(Refusal::OneSideOnly);
-    for preset in PRESETS {
+    for preset in Preset::ALL {
         app.assert_rejected(ClusterAction::SplitPreset(preset), one_side.clone());
     }
     app.apply(UiAction::NextSide(s(1)));
@@ -155,4 +153,45 @@ fn prepared_sides_are_kept_for_the_next_time() {
     let partitioned: Vec<ServerId> =
         app.cluster().network().sides().iter().flat_map(|side| side.iter()).collect();
     assert_eq!(partitioned, []);
+}
+
+#[test]
+fn stopped_servers_join_the_minority_until_no_majority_is_left() {
+    let (mut app, leader) = TestApp::with_leader(5);
+    let others: Vec<ServerId> = app.cluster().servers().without(leader).iter().collect();
+    let preset = ClusterAction::SplitPreset(Preset::LeaderInMinority);
+    for &stopped in &others {
+        app.apply(ClusterAction::Execute(Command::Pause(stopped)));
+        app.apply(preset.clone());
+        assert_eq!(app.cluster().network().sides()[0], ServerSet::from_iter([leader, stopped]));
+        app.apply(ClusterAction::Execute(Command::Resume(stopped)));
+    }
+    others[..2].iter().for_each(|id| app.apply(ClusterAction::Execute(Command::Crash(*id))));
+    app.assert_rejected(preset.clone(), Notice::Unattainable(Unattainable::NoOtherMajority));
+    app.apply(ClusterAction::Execute(Command::Pause(leader)));
+    app.assert_rejected(preset, Notice::Rejected(Refusal::IsPaused(leader)));
+}
+
+#[test]
+fn the_panel_opens_on_the_current_partition() {
+    let mut app = TestApp::new(5);
+    app.apply(ClusterAction::SplitPreset(Preset::Halves));
+    app.apply(UiAction::TogglePanel(Panel::Split));
+    assert_eq!(app.0.ui().sides(), [0, 0, 0, 1, 1]);
+}
+
+#[test]
+fn a_new_server_joins_the_side_of_the_leader_in_one_undo_step() {
+    let (mut app, leader) = TestApp::with_leader(5);
+    app.apply(ClusterAction::SplitPreset(Preset::Halves));
+    let before = app.cluster().clone();
+    app.apply(UiAction::ToggleMember(s(6)));
+    app.apply(ClusterAction::ChangeMembers);
+    let after = app.cluster().clone();
+    assert!(!after.network().is_cut(leader, s(6)));
+    app.apply(TravelAction::Undo);
+    assert_eq!(app.cluster(), &before);
+    app.apply(TravelAction::Redo);
+    assert_eq!(app.cluster(), &after);
+    app.step_until(|app| app.cluster().configuration().old().contains(s(6)));
 }

@@ -1,13 +1,13 @@
 //! Checks each kind of claim that the stage makes.
 
 use app_state::AppState;
-use cluster::{Cluster, Command, Node};
-use diagnosis::{Obstacle, Outlook, Report, Side, SplitVote, TurningPoint};
+use cluster::{ClientEvent, Cluster, Command, Envelope, EventKind, Fate, Node, ReadEvent};
+use diagnosis::{Obstacle, Outlook, Report, Side, SplitVote, Stall, TurningPoint};
 use layout::timeline::{
     EVENT_US, Strip, TimelineLayout, TimelineRun, TimelineUnit, TimelineWindow,
 };
 use layout::{ClientRpc, ServerView};
-use raft::{Message, Payload, RoleKind, ServerId, ServerSet};
+use raft::{Message, RoleKind, ServerId, ServerSet};
 use text::Texts;
 
 use super::experiments::{
@@ -23,6 +23,7 @@ macro_rules! require {
         }
     };
 }
+pub(super) use require;
 
 fn card(cluster: &Cluster, id: ServerId) -> ServerView {
     ServerView::new(cluster, cluster.node(id).expect("the server exists"))
@@ -38,15 +39,21 @@ fn only(id: ServerId) -> ServerSet {
 
 /// Returns whether Raft promises progress to a majority in this cluster. It does not if single links
 /// are cut, because a server that only some others can hear may disrupt every election. Nor
-/// does it while a configuration is in flight, because the majority may move when it arrives.
+/// does it while a running server is about to receive a configuration that changes its majority.
 fn promises_progress(cluster: &Cluster) -> bool {
     let is_cut = |from| cluster.servers().iter().any(|to| cluster.network().is_link_cut(from, to));
-    let has_configuration = |message: &Message| {
-        matches!(message, Message::AppendEntries(request)
-            if request.entries.iter().any(|it| matches!(it.payload, Payload::Members(_))))
+    let moves_majority = |envelope: &Envelope| {
+        let Message::AppendEntries(request) = &envelope.message else { return false };
+        let sent = request.entries.iter().rev().find_map(|it| it.payload.members());
+        let receiver = cluster.node(envelope.to).and_then(Node::up);
+        sent.zip(receiver).is_some_and(|(sent, receiver)| {
+            envelope.fate == Fate::Arrives
+                && receiver.current_term() <= request.term
+                && sent.parts().ne(receiver.configuration().parts())
+        })
     };
     !cluster.servers().iter().any(is_cut)
-        && !cluster.network().envelopes().iter().any(|it| has_configuration(&it.message))
+        && !cluster.network().envelopes().iter().any(|it| moves_majority(it))
 }
 
 /// Returns whether all servers have the same configuration.
@@ -56,11 +63,14 @@ fn agree(cluster: &Cluster) -> bool {
 
 pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
     match *claim {
-        Outlook::Leads { leader, term, stale, .. } => {
+        Outlook::Leads { leader, term, stale, stall, .. } => {
+            stall.map_or(Ok(()), |it| stalled(cluster, leader, it))?;
             require!(is_leader(cluster, leader) && card(cluster, leader).term == term, claim);
             require!(stale.is_none_or(|(id, old)| is_leader(cluster, id) && old < term), claim);
-            let loses_majority =
-                |now: &Cluster| cluster.configuration().is_joint() || !is_leader(now, leader);
+            let loses_majority = |now: &Cluster| {
+                [cluster, now].iter().any(|it| it.configuration().is_joint())
+                    || !is_leader(now, leader)
+            };
             require!(commits_unless(cluster, only(leader), IMPOSSIBLE_US, loses_majority), claim);
         }
         Outlook::CutOff(leader, obstacle) => {
@@ -89,6 +99,9 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
                 claim
             );
         }
+        Outlook::TotalLoss => {
+            require!(!commits_within(cluster, cluster.servers(), IMPOSSIBLE_US), claim)
+        }
         Outlook::Blocked(obstacle) => blocked(cluster, obstacle)?,
     }
     // If nobody is going to be elected, the narration has to say so as soon as that is certain.
@@ -103,6 +116,39 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
         };
         require!(within(cluster, POSSIBLE_US, is_settled), claim);
     }
+    Ok(())
+}
+
+/// Checks that the thing that is said to be stuck exists, and does not move while the leader stays.
+fn stalled(cluster: &Cluster, leader: ServerId, claim: Stall) -> Checked {
+    let is_pending_at = |now: &Cluster, id| now.clients().pending().any(|(at, _)| at == id);
+    let is_stuck = |now: &Cluster| match claim {
+        Stall::Read => now.clients().pending().any(|(_, value)| value.is_none()),
+        Stall::EarlierTerm(index) => card(now, leader).commit < Some(index),
+        Stall::AtOldLeader(id) | Stall::AtPaused(id) | Stall::AtFollower(id) => {
+            is_pending_at(now, id)
+        }
+        Stall::Joining(id) | Stall::Abandoned(id) => !now.members().contains(id),
+        Stall::Transfer(id) => !is_leader(now, id) || is_leader(cluster, id),
+        Stall::Leftover(id, index) => card(now, id).log.get(index).is_some(),
+    };
+    require!(is_stuck(cluster), claim);
+    let mut has_moved = false;
+    within(cluster, IMPOSSIBLE_US / 4, |now, events| {
+        // A request that fails has not moved.
+        let has_failed = events.iter().any(|it| {
+            matches!(
+                it.kind,
+                EventKind::Client(
+                    ClientEvent::Unanswered(..) | ClientEvent::Read(_, _, ReadEvent::Unanswered)
+                )
+            )
+        });
+        let is_over = has_failed || now.leader() != Some(leader);
+        has_moved = !is_over && !is_stuck(now);
+        is_over || has_moved
+    });
+    require!(!has_moved, claim);
     Ok(())
 }
 
@@ -160,7 +206,8 @@ pub fn report(now: &Cluster, report: &Report) -> Checked {
             TurningPoint::Elected(id, term) => {
                 require!(is_leader(now, *id) && card(now, *id).term == *term, claim);
             }
-            TurningPoint::SteppedDown(id, term) => {
+            TurningPoint::SteppedDown(id, term, vote) => {
+                require!(vote.is_none() || card(now, *id).voted_for == *vote, claim);
                 require!(is_leader(before, *id) && !is_leader(now, *id), claim);
                 require!(term.is_none_or(|term| card(now, *id).term == term), claim);
             }

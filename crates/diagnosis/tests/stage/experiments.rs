@@ -1,7 +1,7 @@
 //! Finds out what a cluster can do by running a copy of it forward.
 
-use cluster::{ClientEvent, Cluster, Command, EventKind};
-use raft::{Micros, ServerId, ServerSet, Value};
+use cluster::{ClientEvent, Cluster, Command, EventKind, Node};
+use raft::{Micros, Server, ServerId, ServerSet, Value};
 
 /// How long we wait for something that is said to be impossible. Every server times out at least
 /// twice in that time.
@@ -61,14 +61,21 @@ pub fn commits_unless(
     within(cluster, span, |now, events| {
         let mut events = events.to_vec();
         for id in servers.iter() {
-            let leader = now.node(id).filter(|node| node.is_up() && node.is_leader());
-            let term = leader.map(|node| node.persistent().current_term);
+            // A leader accepts no commands while it transfers leadership.
+            let accepts =
+                |it: &&Server| it.role().as_leader().is_some_and(|it| it.transfer.is_none());
+            let term = now.node(id).and_then(Node::up).filter(accepts).map(Server::current_term);
             if let Some(term) = term.filter(|term| !asked.contains(&(id, *term))) {
                 asked.push((id, term));
                 let _ = now.apply(&Command::Request(Some(id), probe), &mut events);
             }
         }
-        let is_answer = |event: &cluster::Event| matches!(event.kind, EventKind::Client(ClientEvent::Answered(_, value)) if value == probe);
+        let is_answer = |event: &cluster::Event| match event.kind {
+            EventKind::Client(ClientEvent::Answered(by, value)) => {
+                value == probe && servers.contains(by)
+            }
+            _ => false,
+        };
         events.iter().any(is_answer) || is_excused(now)
     })
 }

@@ -61,7 +61,7 @@ fn a_majority_with_a_crashed_server_is_not_a_majority() {
     demo.assert_lines(&expect![[r#"
         The network is partitioned: only S1, S2 and S3 form a majority, so only they can win a new election or commit a new command.
         Leader S1 is down. No leader can be elected: no side of the partition has a running majority.
-        No leader can be elected: no side of the partition has a running majority.
+        No leader can be elected: no side of the partition has a running majority. Heal the network.
     "#]]);
     let cluster = demo.audience.state.cluster();
     let count = Side::new(cluster, cluster.network().sides()[0]).count;
@@ -76,7 +76,7 @@ fn three_equal_sides_are_not_a_split_vote() {
     demo.play(2_000);
     demo.assert_lines(&expect![[r#"
         The network is partitioned: no side has a running majority, so no server can win a new election or commit a new command.
-        Leader S1 cannot reach a majority: it cannot commit new commands, and no other server can be elected.
+        Leader S1 cannot reach a majority: it cannot commit new commands, and no other server can be elected. Heal the network.
     "#]]);
 }
 
@@ -94,23 +94,26 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
     demo.assert_lines(&expect![[r#"
         The network is partitioned: only S3, S4 and S5 form a majority, so only they can win a new election or commit a new command.
         S1 appends “a” at index 1. Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them.
-        Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them.
+        Leader S1 cannot reach a majority: it still accepts commands, but cannot commit them. Heal the network.
         S4 times out and starts an election for term 2: it has not heard from a leader for 204 ms.
         S4 and S5 start elections for term 2: each votes for itself and requests votes.
+        Split vote 2–1: S4 receives S3’s vote, but no candidate can reach 3 of 5 votes in term 2.
         Split vote 2–1: no candidate can reach 3 of 5 votes in term 2. A timeout will start a new election.
         S4 starts a new election for term 3: it did not win a majority within 209 ms.
         S3 and S4 start elections for term 3: each votes for itself and requests votes.
+        Split vote 2–1: S4 receives S5’s vote, but no candidate can reach 3 of 5 votes in term 3.
         Split vote 2–1: no candidate can reach 3 of 5 votes in term 3. A timeout will start a new election.
         S3 starts a new election for term 4: it did not win a majority within 206 ms.
         S3 and S4 start elections for term 4: each votes for itself and requests votes.
+        Split vote 2–1: S3 receives S5’s vote, but no candidate can reach 3 of 5 votes in term 4.
         Split vote 2–1: no candidate can reach 3 of 5 votes in term 4. A timeout will start a new election.
         S5 times out and starts an election for term 5: it has not heard from a leader for 169 ms.
         S5 is elected leader of term 5: with S3’s vote it has 3 of 5, a majority.
-        S5 is the leader of term 5. S1 has not heard of that term and still acts as the leader of term 1.
+        S5 is the leader of term 5. A request is stuck at the old leader S1, which has no majority. Heal the network.
         S5 appends “b” at index 1: it replicates the client’s command before committing it.
         S5 commits “b” at index 1: with S3, a majority stores it.
         S3 commits “b” at index 1: it learned the leader’s commitIndex.
-        S5 is the leader of term 5. S1 has not heard of that term and still acts as the leader of term 1.
+        S5 is the leader of term 5. A request is stuck at the old leader S1, which has no majority. Heal the network.
         The network is healed: no link is blocked anymore.
         S2 overwrites “a” with “b” at index 1: “a” was not committed.
         Leader S1 sees term 5 and steps down. S1 overwrites “a” with “b” at index 1: “a” was not committed.
@@ -135,5 +138,90 @@ fn a_forced_split_vote_is_announced_once() {
             demo.press(ClockAction::Step);
         }
         assert_eq!(verdicts, 1, "{servers} servers: {:#?}", demo.lines);
+    }
+}
+
+#[test]
+fn a_split_vote_names_every_vote_that_is_granted() {
+    let texts = Texts::english();
+    let mut demo = Demo::with_leader(&texts, 5);
+    demo.press(ClockAction::PlayPause);
+    demo.press(ClusterAction::Execute(Command::SplitVote));
+    (0..30).for_each(|_| demo.press(ClockAction::Step));
+    demo.lines.retain(|line| line.contains("votes for") || line.contains("’s vote"));
+    demo.assert_lines(&expect![[r#"
+        Leader S1 sees term 2, steps down and votes for S2: a higher term makes any server a follower.
+        S5 votes for S3: it has not voted in term 2 yet, and S3’s log is up to date.
+        S2 receives S1’s vote: it has 2 and needs 3.
+        Split vote 2–2–1: S3 receives S5’s vote, but no candidate can reach 3 of 5 votes in term 2.
+    "#]]);
+}
+
+#[test]
+fn a_new_server_joins_the_leader_or_the_narration_says_why_not() {
+    let texts = Texts::english();
+    let mut demo = Demo::with_leader(&texts, 5);
+    demo.press(ClusterAction::SplitPreset(Preset::Halves));
+    demo.press(ClusterAction::Execute(Command::ChangeMembers(raft::ServerSet::first(6))));
+    demo.press(Action::play_lines("split S6"));
+    demo.play(3_300);
+    demo.assert_lines(&expect![[r#"
+        The network is partitioned: only S1, S2 and S3 form a majority, so only they can win a new election or commit a new command.
+        Leader S1’s side of the partition gains S6: a new server must first receive the leader’s log.
+        The network is partitioned: only S1, S2, S3, S4 and S5 form a majority, so only they can win a new election or commit a new command.
+        S6 cannot catch up on the log: leader S1 gets no replies from it. Heal the network.
+        S1 abandons adding S6: catching up takes too long. The change can be requested again.
+        S1 is the leader of term 1. S6 never joined, because that change was abandoned. Heal the network. Add S6 again.
+    "#]]);
+}
+
+#[test]
+fn the_summary_says_what_is_stuck_and_what_frees_it() {
+    let texts = Texts::english();
+    let summary_after = |lines: &str| {
+        let state = Demo::with_leader(&texts, 5).audience.state.after(Action::play_lines(lines));
+        assert_eq!(state.ui().notice(), None, "{lines}");
+        let freed =
+            super::stuck::is_explained_and_freed(&texts, state.cluster(), &mut Default::default());
+        assert_eq!(freed, Ok(()), "{lines}");
+        let line = explain::narrate_state(&texts, state.cluster());
+        format!("{} {}\n", line.headline, line.reason)
+    };
+    let scripts = [
+        "read S1\nrun 1000ms",
+        "read S1\ncut S1->S2\nrun 1000ms",
+        "request S1 \"a\"\ncrash S1\nrun 2000ms",
+        "request S1 \"a\"\npause S1\nrun 2000ms",
+        "split S1\nrequest S1 \"a\"\nrun 2000ms\nheal\nrun 200ms",
+        "split S4 S5\nadd S6",
+        "request S1 \"a\"\nrun 200ms\ncrash S1 S2 S3 S4 S5\ndrop all\nrestart S1 S2 S3 S4 S5\nrun 2000ms",
+        "crash S2\ntransfer S1 S2",
+        "crash S1\ncrash S2\ncrash S3\npause S4\nsplit S1",
+        "set loss 100%\nrequest S1 \"a\"\nrun 100ms",
+    ];
+    expect![[r#"
+        Leader S1 cannot serve the read yet: it must first commit an entry of its own term. Send a client request.
+        Leader S1 cannot serve the read yet: it must first commit an entry of its own term. Send a client request.
+        Leader S4 cannot mark index 1 as committed: it must first commit an entry of its own term. Send a client request.
+        S4 is the leader of term 2. A request is stuck at S1, which is paused. Resume S1.
+        S1 keeps an uncommitted entry at index 1: leader S2 has no entry to overwrite it with. Send a client request.
+        S6 cannot catch up on the log: leader S1 gets no replies from it. Heal the network.
+        Leader S1 cannot mark index 1 as committed: it must first commit an entry of its own term. Send a client request.
+        S1 cannot transfer leadership: its messages do not get through to S2. Restart S2.
+        No leader can be elected: 1 of 5 voters is running, and a majority is 3. Heal the network. Restart S1 and S2.
+        No message arrives: the network loses all of them. Lower the message loss.
+    "#]].assert_eq(&scripts.map(summary_after).concat());
+}
+
+#[test]
+fn a_hopeless_election_is_a_distraction_only_while_something_is_stuck() {
+    let texts = Texts::english();
+    for (read, is_distraction) in [("", false), ("read S1\n", true)] {
+        let mut demo = Demo::with_leader(&texts, 5);
+        demo.press(Action::play_lines(&format!("split S4 S5\n{read}timeout S4")));
+        assert_eq!(
+            demo.audience.state.report().map(|it| it.is_distraction()),
+            Some(is_distraction)
+        );
     }
 }

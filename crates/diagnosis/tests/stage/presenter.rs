@@ -3,20 +3,26 @@
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, LinkDirections, Preset, TravelAction, UiAction,
 };
-use cluster::{Command, Settings};
+use cluster::{Cluster, Command, Settings};
 use raft::{LearnerChange, ServerId};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 
-pub struct Presenter(Pcg32);
+/// The first seed whose presenter also uses the server panel, adds servers and tries more settings.
+pub const FIRST_EXPERT: u64 = 1_000_000;
+
+pub struct Presenter {
+    random: Pcg32,
+    is_expert: bool,
+}
 
 impl Presenter {
     pub fn new(seed: u64) -> Self {
-        Self(Pcg32::new(seed, 0))
+        Self { random: Pcg32::new(seed, 0), is_expert: seed >= FIRST_EXPERT }
     }
 
     fn below(&mut self, limit: usize) -> usize {
-        self.0.next_u32() as usize % limit
+        self.random.next_u32() as usize % limit
     }
 
     fn one_in(&mut self, chances: usize) -> bool {
@@ -26,7 +32,8 @@ impl Presenter {
     /// Opens the page with random settings.
     pub fn open(&mut self) -> AppState {
         let servers = [3, 3, 4, 5, 5, 5, 5, 6, 7, 9][self.below(10)];
-        let mut settings = Settings { servers, seed: self.0.next_u64(), ..Settings::default() };
+        let mut settings =
+            Settings { servers, seed: self.random.next_u64(), ..Settings::default() };
         settings.raft.pre_vote = self.one_in(5);
         settings.raft.check_quorum = self.one_in(5);
         settings.raft.no_op = self.one_in(3);
@@ -34,6 +41,11 @@ impl Presenter {
         settings.disk_us = self.one_in(8).then_some((1_000, 8_000));
         if self.one_in(6) {
             settings.latency_max_us = settings.latency_min_us;
+        }
+        if self.is_expert {
+            settings.raft.lease = self.one_in(8);
+            settings.raft.single_server_changes = self.one_in(8);
+            settings.client_retry_us = self.one_in(8).then_some(200_000);
         }
         AppState::new(settings).expect("the settings are valid").after(ClockAction::Animate(false))
     }
@@ -49,6 +61,17 @@ impl Presenter {
         !self.one_in(3)
     }
 
+    /// Returns the command of a button in the Members panel or in a server's panel.
+    fn panel_command(&mut self, cluster: &Cluster, server: ServerId) -> Command {
+        let next = ServerId::new(cluster.nodes().len() + 1).unwrap_or(server);
+        match self.below(6) {
+            0 | 1 => Command::ChangeMembers(cluster.members().with(next)),
+            2 => Command::ChangeLearner(LearnerChange::Add, next),
+            3 => Command::Transfer(cluster.leader().unwrap_or(server), server),
+            _ => Command::ReadHere(server),
+        }
+    }
+
     /// Returns the clicks for one use of a control.
     pub fn presses(&mut self, state: &AppState) -> Vec<Action> {
         let cluster = state.cluster();
@@ -58,6 +81,9 @@ impl Presenter {
         let message = in_flight.get(self.below(in_flight.len().max(1))).map(|it| it.id);
         let execute = |command| vec![ClusterAction::Execute(command).into()];
         let stopped = cluster.nodes().iter().find(|node| !node.is_up());
+        if self.is_expert && self.one_in(6) {
+            return execute(self.panel_command(cluster, one));
+        }
         match self.below(38) {
             0..=3 if !state.is_playing() => vec![ClockAction::PlayPause.into()],
             0..=5 => vec![ClockAction::Step.into(); 1 + self.below(16)],
@@ -75,8 +101,7 @@ impl Presenter {
                 false => execute(Command::Restart(node.id())),
             }),
             18 | 19 => {
-                let presets = [Preset::LeaderAlone, Preset::LeaderInMinority, Preset::Halves];
-                vec![ClusterAction::SplitPreset(presets[self.below(3)]).into()]
+                vec![ClusterAction::SplitPreset(Preset::ALL[self.below(3)]).into()]
             }
             20 => {
                 let clicks = cluster.servers().iter().flat_map(|id| vec![id; self.below(3)]);

@@ -3,22 +3,24 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use app_state::{Action, AppState, ClockAction, ClusterAction, Preset};
+use app_state::{Action, AppState, ClockAction};
 use diagnosis::{Outlook, Report, Side};
 use layout::ClientRpc;
 use raft::ServerSet;
 use text::{Language, Texts};
 
 use super::claims::{self, Checked};
-use super::presenter::Presenter;
+use super::presenter::{FIRST_EXPERT, Presenter};
+use super::{promises, stuck};
 
 const SEQUENCES: u64 = 400;
 
 /// Sequences that reach rare states, such as a message in flight that elects a leader, or a leader that
 /// commits and steps down in one step.
-const RARE_SEEDS: [u64; 24] = [
-    1_465, 2_164, 2_236, 2_923, 5_949, 6_248, 12_306, 12_791, 20_421, 25_068, 27_056, 27_602,
-    36_404, 38_518, 39_973, 54_118, 57_800, 60_180, 63_077, 63_134, 75_745, 83_628, 85_024, 95_848,
+const RARE_SEEDS: &[u64] = &[
+    716, 1_465, 2_164, 2_236, 2_923, 5_949, 6_248, 12_306, 12_791, 20_421, 25_068, 27_056, 27_602,
+    36_404, 38_518, 39_973, 54_118, 57_800, 60_180, 63_077, 63_134, 67_403, 75_745, 83_628, 85_024,
+    95_848, 1_000_192, 1_000_314, 1_000_506, 1_001_987,
 ];
 
 const CONTROLS_PER_SEQUENCE: usize = 14;
@@ -37,7 +39,7 @@ pub struct Audience<'a> {
     pub state: AppState,
     texts: &'a Texts,
     checked: Claims,
-    /// The names of the outlooks and turning points that have been shown.
+    /// The names of the outlooks, stalls and turning points that have been shown.
     seen: BTreeSet<String>,
 }
 
@@ -54,12 +56,8 @@ impl<'a> Audience<'a> {
         if matches!(action, Action::Cluster(_)) && cluster.now() != before.now() {
             return Err(format!("{action:?} skipped time"));
         }
-        if let Action::Cluster(ClusterAction::SplitPreset(preset)) = action
-            && preset != Preset::Halves
-            && cluster.steps() > before.steps()
-            && !before.leader().is_some_and(|it| cluster.network().sides()[0].contains(it))
-        {
-            return Err(format!("{action:?} did not separate the leader"));
+        if let Action::Cluster(action) = &action {
+            promises::kept(&before, action, &self.state)?;
         }
         if !matches!(action, Action::Clock(_) | Action::Ui(_)) {
             self.checked = Claims::default();
@@ -140,6 +138,13 @@ fn run(
             pressed.push(action.clone());
             audience.press(action)?;
         }
+        if nth % 4 == 1 {
+            stuck::is_explained_and_freed(
+                audience.texts,
+                audience.state.cluster(),
+                &mut audience.seen,
+            )?;
+        }
         let line = audience.line();
         if line.contains(['{', '}']) || !line.ends_with(['.', '。', ')', '）']) {
             return Err("the narration is not a sentence".to_owned());
@@ -154,7 +159,9 @@ fn the_stage_says_nothing_false_whichever_controls_are_pressed() {
     let languages = Language::ALL
         .map(|it| Texts::from_ftl(it.code(), it.catalog()).expect("the catalog is valid"));
     let (mut failures, mut seen) = (Vec::new(), BTreeSet::new());
-    for seed in (0..count.expect("RAFT_WORKSHOP_SEQUENCES is a number")).chain(RARE_SEEDS) {
+    let count = count.expect("RAFT_WORKSHOP_SEQUENCES is a number");
+    let seeds = (0..count).map(|nth| nth / 2 + nth % 2 * FIRST_EXPERT);
+    for seed in seeds.chain(RARE_SEEDS.iter().copied()) {
         let (mut presenter, mut pressed) = (Presenter::new(seed), Vec::new());
         let mut audience = Audience::new(&languages[seed as usize % 3], presenter.open());
         if let Err(error) = run(&mut audience, &mut presenter, &mut pressed) {
@@ -181,7 +188,8 @@ fn the_stage_says_nothing_false_whichever_controls_are_pressed() {
     let first = &failures[..failures.len().min(12)];
     assert!(failures.is_empty(), "{} sequences failed:\n{}", failures.len(), first.join("\n"));
     let expected = "Blocked Committed CutOff Elected Election Leads NoLeader Outdated Overwritten \
-                    Paused SplitVote SteppedDown TimedOut";
+                    Paused SplitVote SteppedDown TimedOut \
+                    Abandoned AtOldLeader AtPaused EarlierTerm Leftover Read";
     let missing: Vec<&str> = expected.split(' ').filter(|it| !seen.contains(*it)).collect();
     assert_eq!(missing, [""; 0], "the sequences never reached these claims");
 }

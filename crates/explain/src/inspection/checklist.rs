@@ -46,7 +46,22 @@ impl<'a> Checklist<'a> {
     }
 
     pub(super) fn add(&mut self, condition: Condition, verdict: Verdict, values: String) {
-        self.checks.push(Check { condition, values, verdict, is_deciding: false });
+        let finding = self.finding(condition, verdict);
+        self.checks.push(Check { condition, finding, values, verdict, is_deciding: false });
+    }
+
+    /// Words a check by its outcome.
+    fn finding(&self, condition: Condition, verdict: Verdict) -> String {
+        let key = match (condition, verdict) {
+            // The disabled rule lets the server truncate although there is no conflict.
+            (Condition::NoConflict, Verdict::Bypassed) => condition.key(true),
+            (Condition::IsCandidate | Condition::IsLeader, Verdict::Bypassed) => {
+                key!("step-check-keeps-role")
+            }
+            _ => condition.key(verdict == Verdict::Passed),
+        };
+        let conflict = self.effects.truncated.map(|(first, _)| ("index", first.index.into()));
+        self.text(key, conflict.as_slice())
     }
 
     /// Adds a check that did not stop the server. If `is_violated` is set, the condition was false,

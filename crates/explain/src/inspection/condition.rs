@@ -79,45 +79,59 @@ pub enum Condition {
 }
 
 impl Condition {
-    /// Returns the key of the localized text that names the condition.
-    #[must_use]
-    pub fn key(self) -> Key {
-        match self {
-            Self::Delivered => key!("step-check-delivered"),
-            Self::FollowsRaft => key!("step-check-follows-raft"),
-            Self::TermIsCurrent => key!("step-check-term"),
-            Self::TermIsFuture => key!("step-check-future-term"),
-            Self::NotVoted => key!("step-check-not-voted"),
-            Self::UpToDate => key!("step-check-up-to-date"),
-            Self::NoActiveLeader => key!("step-check-no-leader"),
-            Self::IsCandidate => key!("step-check-candidate"),
-            Self::Granted => key!("step-check-granted"),
-            Self::Elected => key!("step-check-elected"),
-            Self::NotLeader => key!("step-check-not-leader"),
-            Self::LogMatches => key!("step-check-log-matches"),
-            Self::NoConflict => key!("step-check-no-conflict"),
-            Self::NewEntries => key!("step-check-new-entries"),
-            Self::LeaderCommit => key!("step-check-leader-commit"),
-            Self::IsLeader => key!("step-check-leader"),
-            Self::Relevant => key!("step-check-relevant"),
-            Self::Success => key!("step-check-success"),
-            Self::Replicated => key!("step-check-replicated"),
-            Self::OwnTerm => key!("step-check-current-term"),
-            Self::ChunkInOrder => key!("step-check-chunk"),
-            Self::SnapshotComplete => key!("step-check-snapshot"),
-            Self::IsVoter => key!("step-check-voter"),
-            Self::TimerExpired => key!("step-check-timer"),
-            Self::AllReplied => key!("step-check-replied"),
-            Self::Confirmed => key!("step-check-confirmed"),
-            Self::NoTransfer => key!("step-check-no-transfer"),
-            Self::Transferred => key!("step-check-transferred"),
-            Self::Available => key!("step-check-available"),
-            Self::NewCommand => key!("step-check-new-command"),
-            Self::KnowsLeader => key!("step-check-knows-leader"),
-            Self::CommittedInTerm => key!("step-check-term-committed"),
-            Self::ReadIndexApplied => key!("step-check-applied"),
-            Self::Durable => key!("step-check-durable"),
-        }
+    /// Returns the key of the text that states the condition if it `holds`, or else its opposite.
+    pub(super) fn key(self, holds: bool) -> Key {
+        let [met, unmet] = match self {
+            Self::Delivered => [key!("step-check-delivered"), key!("step-check-lost")],
+            Self::FollowsRaft => [key!("step-check-follows-raft"), key!("step-check-deviates")],
+            Self::TermIsCurrent => [key!("step-check-term"), key!("step-check-stale-term")],
+            Self::TermIsFuture => [key!("step-check-future-term"), key!("step-check-begun-term")],
+            Self::NotVoted => [key!("step-check-not-voted"), key!("step-check-voted")],
+            Self::UpToDate => [key!("step-check-up-to-date"), key!("step-check-behind")],
+            Self::NoActiveLeader => {
+                [key!("step-check-no-leader"), key!("step-check-active-leader")]
+            }
+            Self::IsCandidate => [key!("step-check-candidate"), key!("step-check-election-over")],
+            Self::Granted => [key!("step-check-granted"), key!("step-check-denied")],
+            Self::Elected => [key!("step-check-elected"), key!("step-check-too-few-votes")],
+            Self::NotLeader => [key!("step-check-not-leader"), key!("step-check-leads-itself")],
+            Self::LogMatches => [key!("step-check-log-matches"), key!("step-check-log-differs")],
+            Self::NoConflict => [key!("step-check-no-conflict"), key!("step-check-conflict")],
+            Self::NewEntries => [key!("step-check-new-entries"), key!("step-check-no-new-entries")],
+            Self::LeaderCommit => {
+                [key!("step-check-leader-commit"), key!("step-check-nothing-to-commit")]
+            }
+            Self::IsLeader => [key!("step-check-leader"), key!("step-check-does-not-lead")],
+            Self::Relevant => [key!("step-check-relevant"), key!("step-check-outdated")],
+            Self::Success => [key!("step-check-success"), key!("step-check-rejected")],
+            Self::Replicated => {
+                [key!("step-check-replicated"), key!("step-check-too-few-replicas")]
+            }
+            Self::OwnTerm => [key!("step-check-current-term"), key!("step-check-earlier-term")],
+            Self::ChunkInOrder => [key!("step-check-chunk"), key!("step-check-chunk-missing")],
+            Self::SnapshotComplete => {
+                [key!("step-check-snapshot"), key!("step-check-partial-snapshot")]
+            }
+            Self::IsVoter => [key!("step-check-voter"), key!("step-check-non-voter")],
+            Self::TimerExpired => [key!("step-check-timer"), key!("step-check-early-timeout")],
+            Self::AllReplied => [key!("step-check-replied"), key!("step-check-replies-missing")],
+            Self::Confirmed => [key!("step-check-confirmed"), key!("step-check-unconfirmed")],
+            Self::NoTransfer => [key!("step-check-no-transfer"), key!("step-check-transferring")],
+            Self::Transferred => {
+                [key!("step-check-transferred"), key!("step-check-not-transferred")]
+            }
+            Self::Available => [key!("step-check-available"), key!("step-check-unavailable")],
+            Self::NewCommand => [key!("step-check-new-command"), key!("step-check-duplicate")],
+            Self::KnowsLeader => {
+                [key!("step-check-knows-leader"), key!("step-check-knows-no-leader")]
+            }
+            Self::CommittedInTerm => {
+                [key!("step-check-term-committed"), key!("step-check-term-uncommitted")]
+            }
+            Self::ReadIndexApplied => [key!("step-check-applied"), key!("step-check-not-applied")],
+            Self::Durable => [key!("step-check-durable"), key!("step-check-not-durable")],
+        };
+        if holds { met } else { unmet }
     }
 
     /// Returns the condition that failed when a server rejected or ignored a message of this `kind`

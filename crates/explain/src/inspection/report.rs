@@ -46,6 +46,8 @@ impl Field {
 pub struct Check {
     /// The condition.
     pub condition: Condition,
+    /// What the server found, such as "Term is stale". It is true without the verdict's sign.
+    pub finding: String,
     /// The values that were compared, such as `3 ≥ 2`.
     pub values: String,
     /// The outcome.

@@ -81,14 +81,19 @@ fn loss_inspection(texts: &Texts, envelope: &Envelope, loss: Loss) -> Inspection
     };
     let args = [("server", envelope.to.into()), ("loss", loss.into())];
     Inspection {
-        checks: vec![failure(Condition::Delivered, texts.with(key!("step-value-loss"), &args))],
+        checks: vec![failure(
+            texts,
+            Condition::Delivered,
+            texts.with(key!("step-value-loss"), &args),
+        )],
         result: texts.with(key!("step-result-lost"), &args),
         ..message_inspection(texts, envelope)
     }
 }
 
-fn failure(condition: Condition, values: String) -> Check {
-    Check { condition, values, verdict: Verdict::Failed, is_deciding: true }
+fn failure(texts: &Texts, condition: Condition, values: String) -> Check {
+    let finding = texts.get(condition.key(false));
+    Check { condition, finding, values, verdict: Verdict::Failed, is_deciding: true }
 }
 
 /// Builds an inspection from a step's explanations. This is for steps that have no checks, such as
@@ -132,10 +137,17 @@ fn reaction_inspection(
             }
             inspection.checks = list.finish();
         }
-        None => inspection.checks = vec![failure(Condition::Available, String::new())],
+        None => {
+            inspection.checks = vec![failure(narrator.texts, Condition::Available, String::new())]
+        }
+    }
+    match (reaction.cause, reaction.effects.ignored) {
+        (Cause::Envelope(envelope), Some(reason)) if rejection::is_own_rule(envelope, reason) => {
+            inspection.remark = narrator.texts.get(key!("step-own-rule"));
+        }
+        _ => inspection.section = section(reaction, lines),
     }
     Some(Inspection {
-        section: section(reaction, lines),
         result: outcome::result(narrator.texts, reaction, waits_for_disk(reaction.server, events)),
         changes: outcome::changes(narrator, reaction),
         ..inspection

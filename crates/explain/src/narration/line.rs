@@ -2,11 +2,12 @@
 //! either a [`Report`] about a step or the state of the whole cluster.
 
 use cluster::Cluster;
-use diagnosis::{Milestone, Outlook, Report, TurningPoint};
+use diagnosis::{Milestone, Outlook, Report, Summary, TurningPoint};
 use raft::Rule;
 use text::{Texts, key};
 
-use super::outlook::outlook_text;
+use super::outlook::{outlook_text, split_vote_text};
+use super::stall::remedy_text;
 use super::turning_point::turning_point_text;
 use crate::explanation::Explanation;
 use crate::format::join_sentences;
@@ -62,7 +63,16 @@ pub fn narrate_step(texts: &Texts, report: &Report) -> Narration {
             [step.text].into_iter().chain(point_texts()).collect()
         }
         Some(step) if says_it_all(&step, report) => vec![step.text],
-        _ => point_texts().collect(),
+        _ => match turning_points[..] {
+            [TurningPoint::SplitVote(ref split)] => {
+                vec![split_vote_text(texts, after, split, report.counted_vote())]
+            }
+            // The sentence about the disabled rule names the vote.
+            [TurningPoint::SteppedDown(id, term, Some(_))] if untold.is_some() => {
+                vec![turning_point_text(texts, after, &TurningPoint::SteppedDown(id, term, None))]
+            }
+            _ => point_texts().collect(),
+        },
     };
     // What a disabled rule allowed is the point of the run, so a turning point must not hide it.
     sentences.extend(untold.map(|line| line.text.clone()));
@@ -79,7 +89,7 @@ fn says_it_all(step: &Explanation, report: &Report) -> bool {
     let is_covered = match report.turning_points[..] {
         [] | [TurningPoint::TimedOut(..) | TurningPoint::Elected(..)] => true,
         [TurningPoint::Committed(..) | TurningPoint::CommitHeldBack(..)] => true,
-        [TurningPoint::SteppedDown(_, None)] => true,
+        [TurningPoint::SteppedDown(_, None, _)] => true,
         _ => !step.violated_rules.is_empty(),
     };
     is_covered && !report.is_merged
@@ -115,12 +125,19 @@ fn step_explanation(texts: &Texts, report: &Report, lines: &[Explanation]) -> Op
 /// Summarizes the cluster's state. The summary is shown when there is no notable step to narrate.
 #[must_use]
 pub fn narrate_state(texts: &Texts, cluster: &Cluster) -> Narration {
+    narrate_summary(texts, cluster, &Summary::of(cluster))
+}
+
+/// Works like [`narrate_state`] for a cluster that has already been diagnosed.
+#[must_use]
+pub fn narrate_summary(texts: &Texts, cluster: &Cluster, summary: &Summary) -> Narration {
     let (text, milestone) = if cluster.violation().is_some() {
         (turning_point_text(texts, cluster, &TurningPoint::Violation), Some(Milestone::Violation))
     } else {
-        let outlook = Outlook::of(cluster);
+        let Summary { outlook, remedies } = summary;
         let milestone = matches!(outlook, Outlook::SplitVote(_)).then_some(Milestone::SplitVote);
-        (outlook_text(texts, cluster, &outlook), milestone)
+        let advise = |text, remedy: &_| join_sentences(texts, text, remedy_text(texts, *remedy));
+        (remedies.iter().fold(outlook_text(texts, cluster, outlook), advise), milestone)
     };
     Narration::new(texts, vec![text], milestone)
 }

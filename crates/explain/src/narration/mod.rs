@@ -3,4 +3,5 @@
 
 pub(crate) mod line;
 mod outlook;
+mod stall;
 mod turning_point;

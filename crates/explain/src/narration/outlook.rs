@@ -2,14 +2,19 @@
 
 use cluster::{Cluster, Node};
 use diagnosis::{Count, Obstacle, Outlook, SplitVote, Votes};
+use raft::ServerId;
 use text::{Arg, Texts, key};
 
+use super::stall::stall_text;
 use crate::format::servers;
 
 /// Returns the sentence for an outlook.
 pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) -> String {
     let (key, mut args, count) = match *outlook {
-        Outlook::Leads { leader, term, count, replicating, stale } => {
+        Outlook::Leads { leader, term, stall: Some(stall), .. } => {
+            return stall_text(texts, leader, term, stall);
+        }
+        Outlook::Leads { leader, term, count, replicating, stale, stall: None } => {
             let mut args = vec![("server", leader.into()), ("term", term.into())];
             let key = if let Some((other, old)) = stale {
                 args.extend([("other", other.into()), ("old", old.into())]);
@@ -41,8 +46,9 @@ pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) 
                 Some(count),
             )
         }
-        Outlook::SplitVote(ref split) => return split_vote_text(texts, cluster, split),
+        Outlook::SplitVote(ref split) => return split_vote_text(texts, cluster, split, None),
         Outlook::Paused(id) => (key!("narration-paused"), vec![("server", id.into())], None),
+        Outlook::TotalLoss => (key!("narration-stall-loss"), Vec::new(), None),
         Outlook::NoLeader => (key!("narration-no-leader"), Vec::new(), None),
         Outlook::Blocked(Obstacle::TooFewUp(count)) => {
             (key!("narration-too-few-up"), Vec::new(), Some(count))
@@ -57,8 +63,14 @@ pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) 
     texts.with(key, &args)
 }
 
-/// Returns the verdict on a split vote. Its tally is the one on the candidates' cards.
-pub(super) fn split_vote_text(texts: &Texts, cluster: &Cluster, split: &SplitVote) -> String {
+/// Returns the verdict on a split vote. Its tally is the one on the candidates' cards. `last_vote`
+/// has the candidate and the voter of the vote that completed the tally.
+pub(super) fn split_vote_text(
+    texts: &Texts,
+    cluster: &Cluster,
+    split: &SplitVote,
+    last_vote: Option<(ServerId, ServerId)>,
+) -> String {
     let candidates = split.candidates.iter().filter_map(|id| cluster.node(id).and_then(Node::up));
     let mut votes: Vec<usize> =
         candidates.filter_map(|it| Some(Votes::of(cluster, it)?.granted)).collect();
@@ -66,7 +78,11 @@ pub(super) fn split_vote_text(texts: &Texts, cluster: &Cluster, split: &SplitVot
     let tally: Vec<String> = votes.iter().map(ToString::to_string).collect();
     let mut args = vec![("tally", tally.join("–").into()), ("term", split.term.into())];
     args.extend(count_args(split.count));
-    texts.with(key!("narration-split-vote"), &args)
+    let Some((candidate, voter)) = last_vote else {
+        return texts.with(key!("narration-split-vote"), &args);
+    };
+    args.extend([("server", candidate.into()), ("voter", voter.into())]);
+    texts.with(key!("narration-split-vote-after"), &args)
 }
 
 fn count_args(count: Count) -> [(&'static str, Arg); 4] {

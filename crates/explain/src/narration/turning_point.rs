@@ -28,11 +28,15 @@ pub(super) fn turning_point_text(texts: &Texts, cluster: &Cluster, point: &Turni
         TurningPoint::Elected(id, term) => {
             (key!("narration-elected"), vec![("server", (*id).into()), ("term", (*term).into())])
         }
-        TurningPoint::SteppedDown(id, term) => (
+        TurningPoint::SteppedDown(id, Some(term), Some(vote)) => (
+            key!("narration-steps-down-votes"),
+            vec![("server", (*id).into()), ("term", (*term).into()), ("candidate", (*vote).into())],
+        ),
+        TurningPoint::SteppedDown(id, term, _) => (
             key!("narration-steps-down"),
             vec![("server", (*id).into()), ("term", term.unwrap_or(0).into())],
         ),
-        TurningPoint::SplitVote(split) => return split_vote_text(texts, cluster, split),
+        TurningPoint::SplitVote(split) => return split_vote_text(texts, cluster, split, None),
         TurningPoint::Committed(id, index, applied) => {
             let place = [("server", (*id).into()), ("index", (*index).into())];
             let applied = [("values", values(applied)), ("applied", applied.len().into())];

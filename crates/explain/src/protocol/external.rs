@@ -60,7 +60,9 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         OperatorEvent::Booted(server) => Some(about_server(key!("event-booted"), *server)),
         OperatorEvent::Set(settings) => Some(settings_changed(narrator, settings)),
         OperatorEvent::TimerSet(server, in_us) => Some(timer_set(narrator, *server, *in_us)),
-        OperatorEvent::Split(sides) => Some(partitioned(narrator, sides)),
+        OperatorEvent::Split(sides) => {
+            joined_side(narrator, sides).or_else(|| Some(partitioned(narrator, sides)))
+        }
         OperatorEvent::Cut(from, to) => {
             let args = [("from", (*from).into()), ("to", (*to).into())];
             Some(Explanation::new(texts.with(key!("event-cut"), &args)).notable())
@@ -267,6 +269,21 @@ fn partitioned(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Explanation {
         if majority.is_empty() { "none".into() } else { servers(narrator.texts, majority) };
     Explanation::new(narrator.texts.with(key!("event-split"), &[("majority", majority.into())]))
         .notable()
+}
+
+/// Explains a partition that only puts new servers, which had no side yet, on the leader's side.
+fn joined_side(narrator: &Narrator<'_>, sides: &[ServerSet]) -> Option<Explanation> {
+    let before = narrator.before?;
+    let leader = before.leader()?;
+    let old = before.network().sides();
+    let new_servers = old.iter().copied().fold(before.servers(), ServerSet::difference);
+    let extended =
+        old.iter().map(|it| if it.contains(leader) { it.union(new_servers) } else { *it });
+    (!new_servers.is_empty() && extended.eq(sides.iter().copied())).then(|| {
+        let args =
+            [("server", leader.into()), ("newcomers", servers(narrator.texts, new_servers).into())];
+        Explanation::new(narrator.texts.with(key!("event-joins-side"), &args)).notable()
+    })
 }
 
 /// Returns the running servers on the side of a new partition that has a majority. If the cluster

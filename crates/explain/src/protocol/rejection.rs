@@ -29,6 +29,12 @@ pub(crate) fn section(reason: Reason) -> &'static str {
     }
 }
 
+/// Returns whether a message was ignored by a rule that is not in the paper. Leader stickiness (§6)
+/// covers only vote requests, and the simulator extends it to some replies.
+pub(crate) fn is_own_rule(envelope: &Envelope, reason: Reason) -> bool {
+    matches!(reason, Reason::LeaderAlive(_)) && envelope.message.kind().is_reply()
+}
+
 /// Returns the rule that a reason is based on.
 pub(crate) fn rule(reason: Reason) -> Rule {
     match reason {
@@ -154,7 +160,8 @@ fn leader_alive(
     } else {
         (Rule::StickToLeader, key!("event-sticks-to-leader"))
     };
-    Explanation::for_rule(rule, narrator.texts.with(key, &args))
+    let line = Explanation::for_rule(rule, narrator.texts.with(key, &args));
+    if is_own_rule(envelope, Reason::LeaderAlive(leader)) { line.section("cf. §6") } else { line }
 }
 
 /// Returns the reason for a rejection as a caption for the sequence diagram.

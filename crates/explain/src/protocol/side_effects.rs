@@ -56,17 +56,7 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
                 .notable(),
         );
     }
-    let lost = effects.catch_up_ended.filter(|_| effects.stepped_down.is_some());
-    lines.extend(
-        lost.map(|new_servers| pending_change_lost(narrator, reaction.server, new_servers)),
-    );
-    if let Cause::Envelope(envelope) = reaction.cause
-        && lost.is_some_and(|new_servers| new_servers.contains(envelope.from))
-    {
-        let args = [("newcomer", envelope.from.into())];
-        let text = narrator.texts.with(key!("event-newcomer-deposes"), &args);
-        lines.push(Explanation::for_rule(Rule::CatchUp, text).notable());
-    }
+    lines.extend(change_abandoned(narrator, reaction));
     lines.extend(effects.snapshot.map(|last| snapshot(narrator, reaction, last)));
     lines.extend(
         effects.snapshot_sent().map(|(to, last)| snapshot_sent(narrator, reaction, to, last)),
@@ -79,17 +69,27 @@ pub(crate) fn explain(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
     lines
 }
 
-/// Explains that a pending membership change was lost because the leader stepped down. While the
-/// new servers catch up, the change exists only in the leader's volatile state.
-fn pending_change_lost(
-    narrator: &Narrator<'_>,
-    leader: ServerId,
-    new_servers: ServerSet,
-) -> Explanation {
+/// Explains that a leader abandoned a membership change, because it stepped down or the new servers
+/// were too slow. While they catch up, the change exists only in the leader's volatile state.
+fn change_abandoned(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    let Some(new_servers) = reaction.effects.catch_up_ended else { return Vec::new() };
+    let texts = narrator.texts;
     let args =
-        [("server", leader.into()), ("newcomers", servers(narrator.texts, new_servers).into())];
-    Explanation::for_rule(Rule::CatchUp, narrator.texts.with(key!("event-catch-up-lost"), &args))
-        .notable()
+        [("server", reaction.server.into()), ("newcomers", servers(texts, new_servers).into())];
+    let lost = || texts.with(key!("event-catch-up-lost"), &args);
+    let sentences = match reaction.cause {
+        // The explanation of the request already says that it cancels the change.
+        Cause::Members(_) => Vec::new(),
+        _ if reaction.effects.stepped_down.is_none() => {
+            vec![texts.with(key!("event-catch-up-stalled"), &args)]
+        }
+        Cause::Envelope(envelope) if new_servers.contains(envelope.from) => {
+            let newcomer = [("newcomer", envelope.from.into())];
+            vec![lost(), texts.with(key!("event-newcomer-deposes"), &newcomer)]
+        }
+        _ => vec![lost()],
+    };
+    sentences.into_iter().map(|text| Explanation::for_rule(Rule::CatchUp, text).notable()).collect()
 }
 
 /// Explains that a pending membership change was lost because the leader crashed. Returns `None` if

@@ -12,14 +12,13 @@ fn inspections(script: &str) -> Vec<Inspection> {
 }
 
 fn describe(inspection: &Inspection) -> Vec<String> {
-    let texts = Texts::english();
     let list = |fields: &[Field]| {
         fields.iter().map(|it| format!(" [{} {}]", it.name, it.value)).collect::<String>()
     };
     let Inspection { title, section, fields, checks, result, changes, remark } = inspection;
     let checks = checks.iter().map(|check| {
         let mark = if check.is_deciding { '>' } else { ' ' };
-        let name = texts.get(check.condition.key());
+        let name = &check.finding;
         format!("{mark} {:?}: {name} | {}", check.verdict, check.values)
     });
     let header = format!("{title}{} {section}", list(fields));
@@ -40,7 +39,7 @@ fn an_election() {
          deliver S1->S4\ndeliver S4->S1!\ndrop S2->S5!\ncrash S1!",
         expect![[r#"
             S1: election timeout §5.2
-            > Bypassed: Election timer expired | forced
+            > Bypassed: Times out early | forced
             = Becomes candidate · Sends RequestVote to S2, S3, S4 and S5 [currentTerm 1] [votedFor S1]
             S1 → S3 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0] §5.2, §5.4.1
               Passed: Term is not stale | 1 > 0, moves to term 1
@@ -49,18 +48,18 @@ fn an_election() {
             = Reply: voteGranted = true, term = 1 [currentTerm 1] [votedFor S1]
             S2 → S3 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0] §5.2
               Passed: Term is not stale | 1 = 1
-            > Failed: No other vote in this term | votedFor = S1
+            > Failed: Already voted in this term | votedFor = S1
             = Reply: voteGranted = false, term = 1
             S3 → S1 RequestVote reply [term 1] [voteGranted true] §5.2
               Passed: Term is not stale | 1 = 1
               Passed: Election is still open | candidate
               Passed: Vote is granted | voteGranted = true
-            > Unmet: Majority of votes | 2 of 5, needs 3
+            > Unmet: No majority of votes | 2 of 5, needs 3
             = Nothing is sent
             S3 → S2 RequestVote reply [term 1] [voteGranted false] §5.2
               Passed: Term is not stale | 1 = 1
               Passed: Election is still open | candidate
-            > Unmet: Vote is granted | voteGranted = false
+            > Unmet: Vote is denied | voteGranted = false
             = Nothing is sent
             S4 → S1 RequestVote reply [term 1] [voteGranted true] §5.2
               Passed: Term is not stale | 1 = 1
@@ -69,7 +68,7 @@ fn an_election() {
             > Passed: Majority of votes | 3 of 5, needs 3
             = Becomes leader · Sends AppendEntries to S2, S3, S4 and S5
             S2 → S5 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0]
-            > Failed: Message arrives | dropped
+            > Failed: Message is lost | dropped
             = S5 never sees the message
             S1 crashes
             =  It loses its volatile state. Its term, vote and log are on disk.
@@ -92,7 +91,7 @@ fn replication_and_commit() {
               Passed: Log matches at prevLogIndex | start of the log
               Passed: No conflicting entries |
             > Passed: Has new entries | appends a at index 1
-              Unmet: Leader has committed more | leaderCommit 0 = 0
+              Unmet: Nothing new to commit | leaderCommit 0 = 0
             = Reply: success = true, term = 1 [lastLogIndex 1]
             S2 → S1 AppendEntries reply [term 1] [success true] [matchIndex 1] §5.3, §5.4.2
               Passed: Term is not stale | 1 = 1
@@ -124,14 +123,14 @@ fn a_stale_log_is_denied_a_vote_and_then_overwritten() {
             S2 → S1 RequestVote [term 2] [lastLogIndex 0] [lastLogTerm 0] §5.4.1
               Passed: Term is not stale | 2 > 1, moves to term 2
               Passed: No other vote in this term | votedFor = null
-            > Failed: Candidate’s log is up to date | last term 0 < 1
+            > Failed: Candidate’s log is behind | last term 0 < 1
             = Steps down to follower · Reply: voteGranted = false, term = 2 [currentTerm 2] [votedFor null]
             S2 → S1 AppendEntries [term 2] [prevLogIndex 0] [prevLogTerm 0] [entries [b]] [leaderCommit 0] §5.3
               Passed: Term is not stale | 2 = 2
               Passed: Log matches at prevLogIndex | start of the log
-            > Unmet: No conflicting entries | deletes from index 1 (term 1)
+            > Unmet: Conflict at index 1 | deletes from index 1 (term 1)
               Passed: Has new entries | appends b at index 1
-              Unmet: Leader has committed more | leaderCommit 0 = 0
+              Unmet: Nothing new to commit | leaderCommit 0 = 0
             = Reply: success = true, term = 2 [lastLogIndex 1]
         "#]],
     );
@@ -145,7 +144,7 @@ fn a_read_waits_for_a_majority() {
             Client → S1: read §8
               Passed: Is the leader | leader
               Passed: Has committed in its term | index 1: term 1 = 1
-            > Unmet: Leadership is confirmed | 1 of 3, needs 2
+            > Unmet: Leadership is unconfirmed | 1 of 3, needs 2
             = Sends ReadIndex to S2 and S3
             S1 → S2 ReadIndex [term 1] [round 1] §8
             > Passed: Term is not stale | 1 = 1
@@ -209,12 +208,26 @@ fn a_forced_denial_is_not_explained_as_a_vote() {
     assert_inspections(
         script,
         expect![[r#"
-        S1 → S2 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0]
-        > Bypassed: Server follows Raft | overridden
-        = Reply: voteGranted = false, term = 1
-        S1 → S3 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0]
-        > Bypassed: Server follows Raft | overridden
-        = Nothing is sent
-    "#]],
+            S1 → S2 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0]
+            > Bypassed: Server deviates from Raft | overridden
+            = Reply: voteGranted = false, term = 1
+            S1 → S3 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0]
+            > Bypassed: Server deviates from Raft | overridden
+            = Nothing is sent
+        "#]],
+    );
+}
+
+#[test]
+fn ignoring_a_newer_term_in_a_reply_is_not_attributed_to_the_paper() {
+    assert_inspections(
+        "cluster 5\nhold\ntimeout S1\ntimeout S2\ntimeout S5\ntimeout S5\ndeliver S2->S5
+         deliver S1->S3\ndeliver S1->S4\ndeliver S3->S1\ndeliver S4->S1
+         deliver S1->S2\ndeliver S1->S2\ndrop S5->S2\ndrop S5->S2\ndeliver S5->S2!",
+        expect![[r#"
+            S5 → S2 RequestVote reply [term 2] [voteGranted false]
+            > Failed: A leader may still be active | leader is S1
+            = The message is ignored This is the simulator’s own rule. In the paper, a server adopts a newer term from every reply.
+        "#]],
     );
 }

@@ -110,7 +110,7 @@ fn a_split_vote_is_announced_when_the_last_vote_is_counted() {
             - **S4 votes for S1:** it has not voted in term 1 yet, and S1’s log is up to date.
             - **S5 votes for S2:** it has not voted in term 1 yet, and S2’s log is up to date.
             - **S1 receives S4’s vote:** it has 2 and needs 3.
-            split-vote **Split vote 2–2–1:** no candidate can reach 3 of 5 votes in term 1. A timeout will start a new election.
+            split-vote **Split vote 2–2–1:** S2 receives S5’s vote, but no candidate can reach 3 of 5 votes in term 1.
             - **S2 denies S1 its vote:** it already voted for itself in term 1.
         "#]],
     );
@@ -131,7 +131,8 @@ fn punctuation_in_a_value_does_not_end_the_headline() {
 #[test]
 fn the_summary_describes_the_current_cluster_state() {
     let script = "cluster 3\nhold!\ntimeout S1!\nsettle!\nrequest S1 \"a\"!\nsettle
-                  split S1 | S2 S3!\ntimeout S2\nsettle!\ncrash S1\ncrash S2!";
+                  split S1 | S2 S3!\ntimeout S2\nsettle!\nrequest S2 \"b\"\nsettle!
+                  crash S1\ncrash S2!";
     assert_narrations(
         states(script),
         expect![[r#"
@@ -140,8 +141,9 @@ fn the_summary_describes_the_current_cluster_state() {
             - **S1 is the leader of term 1.** Its heartbeats keep the followers’ election timers from expiring.
             - **S1 is replicating index 1:** it commits the entry once a majority stores it.
             - **Leader S1 cannot reach a majority:** it still accepts commands, but cannot commit them.
+            - **Leader S2 cannot mark index 1 as committed:** it must first commit an entry of its own term. Send a client request.
             - **S2 is the leader of term 2.** S1 has not heard of that term and still acts as the leader of term 1.
-            - **No leader can be elected:** 1 of 3 voters is running, and a majority is 2.
+            - **No leader can be elected:** 1 of 3 voters is running, and a majority is 2. Heal the network. Restart S1.
         "#]],
     );
 }

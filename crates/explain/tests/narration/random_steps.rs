@@ -127,7 +127,7 @@ fn check_texts(texts: &Texts, moment: &Moment, after: &Cluster, inspection: &Ins
     let all_texts = [line.headline, line.reason, state.headline, state.reason]
         .into_iter()
         .chain([&inspection.title, &inspection.result, &inspection.remark].map(String::clone))
-        .chain(inspection.checks.iter().map(|check| check.values.clone()))
+        .chain(inspection.checks.iter().flat_map(|it| [it.finding.clone(), it.values.clone()]))
         .chain(lines.into_iter().map(|line| line.text))
         .chain(captions.into_iter().map(|(_, caption)| caption));
     for text in all_texts {

@@ -1,0 +1,46 @@
+//! Collects what the narration says about a cluster between two notable steps.
+
+use cluster::{Cluster, Node};
+
+use crate::outlook::Outlook;
+use crate::quorum::{Side, contenders, reaches_majority};
+use crate::remedy::{Remedy, repairs};
+
+/// The state of a cluster, and the way out if something is stuck.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Summary {
+    /// The state of the cluster.
+    pub outlook: Outlook,
+    /// The actions that together free what the outlook reports as stuck, in order.
+    pub remedies: Vec<Remedy>,
+}
+
+impl Summary {
+    /// Diagnoses a cluster.
+    #[must_use]
+    pub fn of(cluster: &Cluster) -> Self {
+        let outlook = Outlook::of(cluster);
+        let remedies = match outlook {
+            Outlook::Leads { leader, stall: Some(stall), .. } => stall.remedies(cluster, leader),
+            Outlook::CutOff(leader, _) if !recovers_unaided(cluster) => repairs(cluster, |it| {
+                it.node(leader)
+                    .and_then(Node::up)
+                    .is_some_and(|leader| reaches_majority(it, leader))
+            }),
+            Outlook::Blocked(_) => {
+                repairs(cluster, |it| contenders(it).any(|server| reaches_majority(it, server)))
+            }
+            Outlook::TotalLoss => vec![Remedy::LowerLoss],
+            _ => Vec::new(),
+        };
+        Self { outlook, remedies }
+    }
+}
+
+/// Returns whether no client waits for the leader that is cut off, and another side can replace it.
+fn recovers_unaided(cluster: &Cluster) -> bool {
+    let sides = cluster.network().sides().iter();
+    let mut others = sides.filter(|side| cluster.leader().is_none_or(|it| !side.contains(it)));
+    cluster.clients().waiting() == 0
+        && others.any(|side| Side::new(cluster, *side).count.is_majority())
+}
