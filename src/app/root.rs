@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use app_state::{AppState, Panel as OpenPanel, UiAction};
 use share::View;
-use text::{Language, Texts, key};
+use text::{Locale, Texts, key};
 use yew::prelude::*;
 
 use crate::app::controls::{RevealToggle, action_bar, embedded_action_bar};
@@ -13,11 +13,15 @@ use crate::app::deferred::{
     BackgroundProps, Deferred, DeferredState, LoadError, Part, Provided, Source, use_deferred,
 };
 use crate::app::header::Header;
+use crate::app::projector::ProjectorHeaderProps;
 use crate::app::script_bar::ScriptBarProps;
 use crate::app::shortcuts;
 use crate::diagram::DiagramProps;
+use crate::in_flight::in_flight;
+use crate::inspector::inspector;
 use crate::lesson::{LessonListProps, Library, Planning};
-use crate::logs::LogsProps;
+use crate::logs::{Logs, LogsProps};
+use crate::narration::narration;
 use crate::print::PrintViewProps;
 use crate::room::{LobbyProps, ParticipantViewProps, RoomRole, RoomState};
 use crate::stage::paint::Painter;
@@ -25,6 +29,7 @@ use crate::stage::use_painter;
 use crate::stage::view::{StageOptions, stage};
 use crate::status::banner::Banner;
 use crate::status::safety::SafetyProps;
+use crate::timeline::timeline;
 use crate::ui::browser;
 use crate::ui::draft::Draft;
 use crate::ui::file_drop;
@@ -45,7 +50,7 @@ pub struct AppProps {
     pub texts: Rc<Texts>,
     /// The language to switch to once its texts have loaded.
     #[prop_or_default]
-    pub pending_language: Option<Language>,
+    pub pending_language: Option<Locale>,
     /// The source of the deferred code.
     pub deferred: Source,
 }
@@ -81,11 +86,7 @@ pub fn App(props: &AppProps) -> Html {
     let drop_handlers = file_drop::use_drop_handlers(&open_file);
     let painter = use_painter(&state, &shared, &clock);
     let frozen = use_frozen_unless(!state.timeline().is_scrubbing(), || state.calm().clone());
-    let options = StageOptions {
-        deferred: deferred.loaded().map(|it| it.stage),
-        is_read_only: is_guest,
-        players,
-    };
+    let options = StageOptions { is_read_only: is_guest, players };
     html! {
         <ContextProvider<Shared> context={shared.clone()}>
         <ContextProvider<Library> context={library}>
@@ -120,7 +121,7 @@ pub fn App(props: &AppProps) -> Html {
                 if !props.embedded && !is_guest { { top_section(state.calm(), presenter.is_projected, onlanguage.clone()) } }
                 { main_section(&state, &frozen, options, &painter) }
                 if props.embedded {
-                    { embedded(&state) }
+                    { embedded(&state, &texts) }
                 } else if is_guest {
                     { part(Part::Participant(Box::new(ParticipantViewProps {
                         state: AppState::clone(&state),
@@ -128,7 +129,7 @@ pub fn App(props: &AppProps) -> Html {
                         onlanguage,
                     }))) }
                 } else {
-                    { side_and_timeline(&state, &frozen, &painter) }
+                    { side_and_timeline(&state, &frozen, &painter, &texts) }
                     if !presenter.has_window { { action_bar(&frozen) } }
                 }
             </div>
@@ -164,7 +165,7 @@ fn classes(state: &AppState) -> Classes {
 }
 
 /// Renders the controls, lesson and prompt of an embedded page.
-fn embedded(state: &AppState) -> Html {
+fn embedded(state: &AppState, texts: &Texts) -> Html {
     html! {
         <>
             { embedded_action_bar(state) }
@@ -172,6 +173,7 @@ fn embedded(state: &AppState) -> Html {
                 { part(Part::Lesson(state.clone())) }
                 { part(Part::SeatPanel(state.clone())) }
                 { part(Part::Panel(state.clone())) }
+                { in_flight(state, texts) }
             </aside>
         </>
     }
@@ -179,12 +181,12 @@ fn embedded(state: &AppState) -> Html {
 
 /// Renders the content above the stage: the header, the warning banner and, during a lesson, the
 /// state diagram of the server roles.
-fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Language>) -> Html {
+fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Locale>) -> Html {
     let safety = SafetyProps::of(state.cluster());
     html! {
         <>
             if is_projected {
-                { part(Part::Projector(safety)) }
+                { part(Part::Projector(ProjectorHeaderProps { safety, onlanguage })) }
             } else {
                 <Header {safety} panel={state.ui().panel()} view={state.ui().view()} {onlanguage} />
             }
@@ -198,7 +200,7 @@ fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Langua
 
 /// Renders the side column and the timeline. `frozen` is a copy of the state that is frozen while
 /// the user drags along the timeline, so the inspector does not re-render during the drag.
-fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter) -> Html {
+fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter, texts: &Texts) -> Html {
     html! {
         <>
             <aside class="side">
@@ -207,12 +209,13 @@ fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter) -> Htm
                 { part(Part::SeatBar(state.calm().clone())) }
                 { part(Part::SeatPanel(state.calm().clone())) }
                 { part(Part::Panel(AppState::clone(state))) }
-                { part(Part::Inspector(frozen.clone())) }
+                { inspector(frozen) }
+                { in_flight(frozen, texts) }
             </aside>
             if let Some(program) = state.timeline().program() {
                 { part(Part::ScriptBar(Box::new(ScriptBarProps { program: program.clone() }))) }
             }
-            { part(Part::Timeline(state.calm().clone(), painter.clone())) }
+            { timeline(state.calm(), painter) }
         </>
     }
 }
@@ -229,19 +232,19 @@ fn main_section(
     html! {
         <>
             { match view {
-                View::Table => stage(state, options, painter, |it| part(Part::Overlay(it))),
+                View::Table => stage(state, options, painter),
                 View::Diagram => part(Part::Diagram(DiagramProps {
                     history: state.history().clone(),
                     position: state.position(),
                     cluster: cluster.clone(),
                 })),
-                View::Logs => part(Part::Logs(LogsProps::of(state, true))),
+                View::Logs => html! { <Logs ..LogsProps::of(state, true) /> },
             } }
             <div class="narration-strip">
-                if !frozen.is_at_lesson_setup() { { part(Part::Narration(frozen.clone())) } }
+                if !frozen.is_at_lesson_setup() { { narration(frozen) } }
                 <RevealToggle label={key!("button-inspector")} name="show-inspector" />
             </div>
-            if view != View::Logs { { part(Part::Logs(LogsProps::of(state.calm(), false))) } }
+            if view != View::Logs { <Logs ..LogsProps::of(state.calm(), false) /> }
             if state.ui().panel() == Some(OpenPanel::Plan) {
                 { part(Part::PlanOverview(AppState::clone(state))) }
             }

@@ -26,7 +26,7 @@ impl ClusterAction {
     }
 
     /// Returns the commands that carry out a one-click action, starting with the one that names it.
-    /// The list is empty for toggles, forms and scripts, and a write has a placeholder value.
+    /// The list is empty for toggles, forms, scripts and batches, and a write has a placeholder value.
     pub(crate) fn commands(&self, cluster: &Cluster) -> Result<Vec<Command>, Notice> {
         self.plan(cluster).map_err(|notice| {
             // "There is no leader" would contradict the card of a paused leader.

@@ -12,6 +12,7 @@
 //! A statement about the future assumes that the user does nothing more: crashed and paused servers
 //! stay that way, and blocked links stay blocked.
 
+mod batch;
 mod election;
 mod milestone;
 mod outlook;
@@ -23,6 +24,7 @@ mod stall;
 mod summary;
 mod turning_point;
 
+pub use batch::Batch;
 pub use election::{SplitVote, Votes};
 pub use milestone::{Milestone, is_routine};
 pub use outlook::{Obstacle, Outlook};

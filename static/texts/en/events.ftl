@@ -41,8 +41,6 @@ explanation-heartbeats =
 explanation-folded = Heartbeats: { $heartbeats } · entries committed: { $committed }
 explanation-figure = Figure 2
 
-## [deferred]
-
 what-if-had = What if it had?
 what-if-had-not = What if it had not?
 what-if-without = New branch with “{ $rule }” disabled
@@ -311,8 +309,6 @@ event-keeps-quorum = { $server } remains the leader: a majority is still respond
 
 ## Late, duplicated and lost messages
 
-## [startup]
-
 message-word =
     { $kind ->
         [request-vote] RequestVote
@@ -329,8 +325,6 @@ message-word =
        *[rejected] rejection
     }
 message-way = { $from }’s { message-word } to { $to }
-
-## [deferred]
 
 event-ignores-late = { $server } ignores { $from }’s late { message-word }
 event-late-term = { event-ignores-late }: term { $theirs } is stale, and the current term is { $ours }.
@@ -447,8 +441,6 @@ event-violated = Safety violated: { $violation }
 
 event-and = { $first } and { $second }
 event-though = { $behavior }. Raft forbids this, because { $why }.
-
-## [startup]
 
 behavior-votes = { $server } votes for { $candidate } in term { $term }
 behavior-pre-votes = { $server } grants { $candidate } a pre-vote for term { $term }

@@ -16,8 +16,12 @@ use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::script_line::{LineReplay, since_last_reset};
 use crate::seat::Prompt;
-use crate::state::{AppState, ScriptEvent};
+use crate::state::AppState;
 use crate::undo_label::UndoLabel;
+
+/// The maximum number of events that we run in one animation frame. Any others wait for the next
+/// frame.
+pub(super) const MAX_EVENTS_PER_FRAME: usize = 500;
 
 /// The result of an action handler. An error is shown to the user as a notice.
 pub(crate) type Outcome = Result<(), Notice>;
@@ -26,9 +30,11 @@ pub(super) fn resume_if(state: &mut AppState, resumes: bool) {
     state.playback.resume_if(resumes, state.timeline.cluster());
 }
 
-/// Lets the loaded script react to an event. Does nothing if no script has been loaded.
-pub(super) fn notify_script(state: &mut AppState, event: ScriptEvent) -> Outcome {
-    state.script_player.0.map_or(Ok(()), |handle| handle(state, event))
+/// Completes the replay of the script line that ends at the current position, if there is one, and reports
+/// the error that cut it short.
+pub(super) fn finish_line(state: &mut AppState) -> Outcome {
+    state.timeline.show_line_end();
+    state.timeline.swap_line_error(None).map_or(Ok(()), |error| Err(Notice::Script(error)))
 }
 
 /// Ends the animation without executing its step, and returns that step.
@@ -63,6 +69,7 @@ pub(super) fn execute(state: &mut AppState, command: &Command) -> Outcome {
 pub(super) fn execute_undoable(state: &mut AppState, command: &Command) -> Outcome {
     let cursor = state.timeline.cursor();
     execute(state, command)?;
+    state.timeline.mark_batch(cursor.position);
     state.undo.record_move(cursor, UndoLabel::Command(command.clone().into()));
     Ok(())
 }
@@ -101,14 +108,15 @@ pub(super) fn advance(state: &mut AppState) -> Outcome {
     execute(state, &command)
 }
 
-/// Replays the next recorded moment. If a script line starts here, replays all the moments that the
-/// line produced.
+/// Replays the next recorded moment. If a script line or a batch starts here, replays all of it.
 pub(super) fn replay_step(state: &mut AppState) -> Outcome {
-    let end = state.timeline.step_target();
+    let end = state.timeline.stride_end();
     while state.position() < end {
         advance(state)?;
     }
-    notify_script(state, ScriptEvent::Replayed)
+    let outcome = finish_line(state);
+    state.timeline.restore_departure();
+    outcome
 }
 
 /// Animates the next recorded step, or replays it immediately if there is nothing to animate.

@@ -3,18 +3,14 @@
 use cluster::{Command, Mode, next_fault_at};
 use raft::Micros;
 
-use super::base::{Outcome, advance, execute, execute_undoable, notify_script, resume_if};
+use super::base::{MAX_EVENTS_PER_FRAME, Outcome, advance, execute, execute_undoable, resume_if};
 use super::step::{self, finish_animation};
-use super::{lesson, line, navigation, seat};
+use super::{beat, lesson, line, navigation, script, seat};
 use crate::action::ClockAction;
 use crate::lesson::Reading;
 use crate::notice::{Notice, RunLimit};
-use crate::state::{AppState, ScriptEvent};
+use crate::state::AppState;
 use crate::ui::Panel;
-
-/// The maximum number of events that we run in one animation frame. Any others wait for the next
-/// frame.
-pub(super) const MAX_EVENTS_PER_FRAME: usize = 500;
 
 pub(super) fn handle(state: &mut AppState, action: ClockAction) -> Outcome {
     match action {
@@ -44,14 +40,15 @@ fn tick(state: &mut AppState, now: Micros) -> Outcome {
         line::tick_replay(state, now);
         return Ok(());
     }
-    if state.has_script_to_play() {
-        return notify_script(state, ScriptEvent::Tick(now));
-    }
-    catch_up(state, now).inspect_err(|_| state.playback.pause())
+    let run_until = if state.has_script_to_play() { script::tick } else { catch_up };
+    run_until(state, now).inspect_err(|_| state.playback.pause())
 }
 
 fn catch_up(state: &mut AppState, now: Micros) -> Outcome {
     for _ in 0..MAX_EVENTS_PER_FRAME {
+        if beat::start_if_needed(state) {
+            break;
+        }
         let due = state.timeline.next_event_at();
         let fault = next_fault(state).filter(|at| due.is_none_or(|due| due > *at));
         if let Some(at) = fault.filter(|at| *at <= now) {
@@ -88,9 +85,12 @@ fn play_pause(state: &mut AppState) -> Outcome {
         return navigation::forward(state);
     }
     if state.has_script_to_play() {
-        return notify_script(state, ScriptEvent::PlayPause);
+        return play_pause_script(state).inspect_err(|_| state.playback.pause());
     }
-    seat::finish_prompt(state)?;
+    if state.playback.prompt().is_some() {
+        seat::finish_prompt(state)?;
+    }
+    let should_play = !state.is_playing();
     finish_animation(state);
     if state.playback.prompt().is_some() {
         return Ok(());
@@ -98,16 +98,37 @@ fn play_pause(state: &mut AppState) -> Outcome {
     if let Some(reason) = state.timeline.stop_reason() {
         return Err(Notice::Rejected(reason));
     }
-    let is_holding = state.timeline.is_holding();
-    let should_play = is_holding || !state.is_playing();
     if should_play {
         state.timeline.check_capacity(Mode::Flow)?;
-    }
-    if is_holding {
-        execute_undoable(state, &Command::Flow)?;
+        // A lesson's recorded future is played by the lesson's own button.
+        if !state.is_following_lesson() && beat::start_if_needed(state) {
+            return Ok(());
+        }
+        if state.timeline.is_holding() {
+            execute_undoable(state, &Command::Flow)?;
+        }
     }
     resume_if(state, should_play);
     Ok(())
+}
+
+fn play_pause_script(state: &mut AppState) -> Outcome {
+    if state.is_playing() {
+        finish_animation(state);
+        state.playback.pause();
+        return Ok(());
+    }
+    // A prompt or a verdict may have suspended a line, which has to finish first.
+    let had_prompt = state.playback.prompt().is_some();
+    seat::step(state)?;
+    if had_prompt || state.playback.prompt().is_some() {
+        return Ok(());
+    }
+    if let Some(reason) = state.timeline.stop_reason() {
+        return Err(Notice::Rejected(reason));
+    }
+    state.playback.play();
+    script::schedule(state)
 }
 
 fn toggle_hold(state: &mut AppState) -> Outcome {
