@@ -24,6 +24,7 @@ mod history;
 mod lesson;
 mod notice;
 mod playback;
+mod promise;
 mod room;
 mod saved;
 mod script_line;
@@ -48,7 +49,7 @@ pub use self::history::{
     Timeline, decides, decisive_rules, elects_in_first_term, goal_from,
 };
 pub use self::lesson::{Forward, Lessons, Reading, parse_track_parameter};
-pub use self::notice::{Notice, RunLimit, StorageError, UrlParameterError};
+pub use self::notice::{Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
 pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, StepAnimation};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};
 pub use self::seat::{Prompt, Seats, Verdict};

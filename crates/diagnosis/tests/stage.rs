@@ -10,5 +10,8 @@ mod stage {
     mod findings;
     mod navigation;
     mod presenter;
+    mod promises;
     mod sequences;
+    mod stuck;
+    mod tour;
 }

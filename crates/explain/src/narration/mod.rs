@@ -4,4 +4,5 @@
 mod batch;
 pub(crate) mod line;
 mod outlook;
+mod stall;
 mod turning_point;
