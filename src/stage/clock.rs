@@ -114,12 +114,7 @@ impl FrameClock {
         // case, continue from the cluster's time, so that the clock on screen does not get ahead of
         // the simulation.
         let start = if due <= clock { now } else { clock };
-        let pace = state.pace();
-        let mut time = start + elapsed_ms * 1000.0 / f64::from(pace.slowdown);
-        if pace.is_fast_forward {
-            // Do not fast-forward past the next event, which may be worth watching.
-            time = time.min(due.max(start + 1.0));
-        }
+        let time = start + state.frame_span_us(&mut self.reading, start, elapsed_ms);
         // In a shared room, a participant's clock must not run ahead of the presenter's.
         let time =
             state.room().presenter_time().map_or(time, |until| time.min(until as f64).max(now));

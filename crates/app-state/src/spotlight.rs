@@ -2,12 +2,14 @@
 //!
 //! While the clock is stopped, that is the latest step. While it runs, steps follow each other
 //! faster than anyone can read, so a step keeps the *spotlight* until it has been read, a more
-//! important step follows, or it no longer matches the screen. At the Auto speed, the clock waits
-//! for a turning point to be read: see [`AppState::readable_until`](crate::AppState::readable_until).
+//! important step follows, or it no longer matches the screen. At the Auto speed, the clock slows
+//! down until a turning point has been read: see [`AppState::frame_span_us`](crate::AppState::frame_span_us).
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use diagnosis::{Report, is_routine};
+use raft::Micros;
 
 use crate::diagnostics::{Diagnostics, diagnostics};
 use crate::history::Timeline;
@@ -94,22 +96,46 @@ impl Spotlight {
 #[derive(Default, Debug)]
 pub struct ReadingTimer {
     timed: Option<(Rc<Report>, bool)>,
-    elapsed_ms: f64,
+    remaining_ms: f64,
+    /// The virtual time at which the step will lose the spotlight, if that is soon. It takes a
+    /// simulation to find, so we look only once.
+    deadline: OnceCell<Option<Micros>>,
 }
 
 impl ReadingTimer {
     /// Adds the real time of one frame, and returns whether a period of reading time has ended.
     pub(crate) fn add(&mut self, spotlight: &Spotlight, elapsed_ms: f64) -> bool {
         let Some(report) = &spotlight.report else { return false };
-        let is_timed = |(timed, is_read): &(_, bool)| {
-            Rc::ptr_eq(timed, report) && *is_read == spotlight.is_read
-        };
-        if !self.timed.as_ref().is_some_and(is_timed) {
-            *self = Self { timed: Some((report.clone(), spotlight.is_read)), elapsed_ms: 0.0 };
+        self.follow(report, spotlight.is_read);
+        self.remaining_ms -= elapsed_ms;
+        self.remaining_ms <= 0.0
+    }
+
+    /// Returns the speed at which the clock gets from `now` to the end of an unread turning point
+    /// just as it has been read, in virtual microseconds per real millisecond. `find_deadline`
+    /// looks for that end within a number of real milliseconds.
+    pub(crate) fn speed_limit(
+        &mut self,
+        spotlight: &Spotlight,
+        now: f64,
+        find_deadline: impl FnOnce(f64) -> Option<Micros>,
+    ) -> Option<f64> {
+        self.follow(spotlight.unread_turning_point()?, false);
+        let deadline = (*self.deadline.get_or_init(|| find_deadline(self.remaining_ms)))? as f64;
+        (now < deadline && self.remaining_ms > 0.0).then(|| (deadline - now) / self.remaining_ms)
+    }
+
+    /// Restarts the stopwatch if a new period of reading time has begun.
+    fn follow(&mut self, report: &Rc<Report>, is_read: bool) {
+        if self.timed.as_ref().is_some_and(|it| Rc::ptr_eq(&it.0, report) && it.1 == is_read) {
+            return;
         }
-        self.elapsed_ms += elapsed_ms;
         let sentences =
             (report.turning_points.len() + usize::from(report.consequence.is_some())).max(1);
-        self.elapsed_ms >= f64::from(READING_MS) * sentences as f64
+        *self = Self {
+            timed: Some((report.clone(), is_read)),
+            remaining_ms: f64::from(READING_MS) * sentences as f64,
+            deadline: OnceCell::new(),
+        };
     }
 }

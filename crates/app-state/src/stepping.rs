@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Command, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
 use diagnosis::Report;
+use raft::Micros;
 
 use crate::diagnostics::diagnostics;
 use crate::lesson::{Forward, Reading};
@@ -20,6 +21,30 @@ impl AppState {
             return Pace::auto(self.cluster(), self.spotlight.unread_turning_point().is_none());
         }
         Pace { slowdown: self.playback.slowdown(), is_fast_forward: false }
+    }
+
+    /// Returns the virtual time that passes in a frame that starts at the virtual time `now` and
+    /// takes `elapsed_ms` of real time.
+    ///
+    /// If the Auto speed would have to wait for a turning point to be read (see
+    /// [`Self::readable_until`]), it spreads the wait over the time before, so that messages fly
+    /// more slowly instead of stopping at their receivers.
+    pub fn frame_span_us(&self, timer: &mut ReadingTimer, now: f64, elapsed_ms: f64) -> f64 {
+        let pace = self.pace();
+        let speed = 1_000.0 / f64::from(pace.slowdown);
+        if pace.is_fast_forward {
+            // Do not fast-forward past the next event, which may be worth watching.
+            let due = self.timeline.due().map_or(f64::MAX, |at| at as f64);
+            return (speed * elapsed_ms).min((due - now).max(1.0));
+        }
+        let find_deadline = |within_ms: f64| {
+            // The pace can at most double while a turning point is unread.
+            let horizon = (now + 2.0 * speed * within_ms) as Micros;
+            Some(self.readable_until(horizon)).filter(|at| *at < horizon)
+        };
+        let limit =
+            self.playback.is_auto().then(|| timer.speed_limit(&self.spotlight, now, find_deadline));
+        limit.flatten().map_or(speed, |limit| limit.min(speed)) * elapsed_ms
     }
 
     /// Returns the event that the narration, the inspector and the highlight describe, or `None` if

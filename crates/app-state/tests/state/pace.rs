@@ -24,6 +24,8 @@ struct Player {
     /// The real time during which the fast-forward indicator was shown.
     fast_forward_us: Micros,
     reading: ReadingTimer,
+    /// The virtual time on screen.
+    clock: f64,
 }
 
 impl Player {
@@ -37,18 +39,19 @@ impl Player {
         app.advance_clock(100_000 + seed * 7_919 % 50_000);
         // The election has been read about.
         (0..2).for_each(|_| app.apply(ClockAction::FinishReading));
-        Self { app, real_us: 0, fast_forward_us: 0, reading: ReadingTimer::default() }
+        Self { app, real_us: 0, fast_forward_us: 0, reading: ReadingTimer::default(), clock: 0.0 }
     }
 
     fn frame(&mut self) {
-        let (now, pace) = (self.app.cluster().now(), self.app.0.pace());
-        let mut time = now + FRAME_US / Micros::from(pace.slowdown);
-        if pace.is_fast_forward {
-            time = time.min(self.app.0.timeline().due().unwrap_or(time).max(now + 1));
+        let now = self.clock.max(self.app.cluster().now() as f64);
+        let wanted =
+            now + self.app.0.frame_span_us(&mut self.reading, now, FRAME_US as f64 / 1_000.0);
+        if self.app.0.pace().is_fast_forward {
             self.fast_forward_us += FRAME_US;
         }
         self.real_us += FRAME_US;
-        let time = self.app.0.readable_until(time);
+        let time = self.app.0.readable_until(wanted as Micros);
+        self.clock = if time < wanted as Micros { time as f64 } else { wanted };
         if self.app.0.finishes_reading(&mut self.reading, FRAME_US as f64 / 1_000.0) {
             self.app.try_apply(ClockAction::FinishReading);
         }
@@ -242,6 +245,33 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
             }
         }
     }
+}
+
+#[test]
+fn the_clock_slows_down_for_the_narration_instead_of_stopping() {
+    let mut slowed = 0;
+    for (servers, seed) in [3, 5, 9].into_iter().flat_map(|it| (1..=4).map(move |n| (it, n))) {
+        let mut player = Player::with_leader(servers, seed);
+        let follower = player.app.cluster().leaders().flat_map(|it| it.peers().iter()).next();
+        for control in [
+            ClusterAction::Execute(Command::Timeout(follower.expect("there is a follower"))),
+            ClusterAction::Request(None),
+            ClusterAction::CrashLeader,
+        ] {
+            player.app.apply(control.clone());
+            let end = player.app.cluster().now() + 350_000;
+            let mut frozen = 0;
+            while player.app.cluster().now() < end {
+                let before = player.clock;
+                let usual = FRAME_US as f64 / f64::from(player.app.0.pace().slowdown);
+                player.frame();
+                slowed += usize::from(player.clock - before < usual / 2.0);
+                frozen = if player.clock > before { 0 } else { frozen + 1 };
+                assert!(frozen <= 2, "{servers} servers, seed {seed}: {control:?}");
+            }
+        }
+    }
+    assert!(slowed > 1_000, "{slowed}");
 }
 
 fn is_turning_point(report: Option<Rc<Report>>) -> bool {
