@@ -16,9 +16,6 @@ use crate::ui::icon::Icon;
 use crate::ui::names::term_class;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The largest count that a marker shows exactly.
-const MAX_COUNT: usize = 99;
-
 /// The horizontal padding of a band's label, relative to the font size.
 const BAND_PADDING_EM: f64 = 0.8;
 
@@ -175,7 +172,7 @@ pub(super) fn Marks(props: &MarksProps) -> Html {
         html! {
             <button type="button" class={classes!("timeline-sign", class(marker.mark.kind), later(marker.mark.place))}
                 style={at(marker.x)} tabindex={tab(nth)} aria-label={label.clone()}
-                data-count={(marker.count > 1).then(|| count_label(marker.count))}
+                data-count={(marker.count > 1).then(|| marker.count.to_string())}
                 onfocus={onfocus(nth)} onclick={shared.callback(TravelAction::Seek(marker.mark.place))}>
                 { icon(marker.mark.kind).draw() }
                 <span class="timeline-tip" aria-hidden="true">{ label }</span>
@@ -244,10 +241,6 @@ fn flag_label(shared: &Shared, flag: &Flag) -> String {
         0 => shared.texts.with(key!("timeline-flag"), &[name, at]),
         more => shared.texts.with(key!("timeline-flag-many"), &[name, at, ("more", more.into())]),
     }
-}
-
-fn count_label(count: usize) -> String {
-    if count > MAX_COUNT { format!("{MAX_COUNT}+") } else { count.to_string() }
 }
 
 fn icon(kind: MarkKind) -> Icon {
