@@ -1,12 +1,12 @@
 //! The legend, which explains every symbol in the drawing of the cluster and in the log table.
 
+use layout::HEARTBEAT;
 use layout::Votes;
 use text::{Key, key};
 use yew::prelude::*;
 
 use super::card::vote_tally;
 use super::entry::entry;
-use super::message::HEARTBEAT;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
@@ -66,7 +66,9 @@ fn messages() -> Vec<(Html, Key)> {
         html! { <span class={classes!("message", "as-dot", class)}>{ text }</span> }
     };
     vec![
-        (dot("", "RV"), key!("legend-request")),
+        (dot("", "S2?"), key!("legend-vote-request")),
+        (entry("a", Some(1), classes!()), key!("legend-carried-entry")),
+        (dot("", "IS"), key!("legend-request")),
         (dot("", HEARTBEAT), key!("legend-heartbeat")),
         (dot("reply positive", "✓"), key!("legend-positive")),
         (dot("reply negative", "✕"), key!("legend-negative")),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use app_state::{Action, ClusterAction, Panel, SeatAction, UiAction};
 use cluster::{Cluster, Command, Node};
 use gloo_events::EventListener;
-use layout::{Layout, Logs, Rect, ServerView, Traffic};
+use layout::{Layout, Logs, Point, Rect, ServerView};
 use raft::{ServerId, Value};
 use text::{Texts, key};
 use wasm_bindgen::JsCast;
@@ -17,9 +17,6 @@ use super::card::label;
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::{browser, focus};
-
-/// The gap that the menu keeps from the card and from the edges of the window, in CSS pixels.
-const MARGIN_PX: f64 = 6.0;
 
 /// An action on one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -136,9 +133,8 @@ pub struct ServerMenuProps {
 pub fn ServerMenu(props: &ServerMenuProps) -> Html {
     let shared = use_shared();
     let ServerMenuProps { ref cluster, server, is_user_controlled } = *props;
-    let stage = use_context::<(Rc<Layout>, Rc<Traffic>)>();
-    let card = stage.and_then(|(layout, _)| layout.cards.get(server.slot()).copied());
-    let element = use_anchor(&shared, server, card);
+    let layout = use_context::<Rc<Layout>>();
+    let element = use_anchor(&shared, server, layout);
     let Some(node) = cluster.node(server) else {
         return html! {};
     };
@@ -148,6 +144,7 @@ pub fn ServerMenu(props: &ServerMenuProps) -> Html {
     html! {
         <div class="server-menu" role="dialog" ref={element}
             aria-label={label(&shared.texts, &ServerView::new(cluster, node))}>
+            <h2>{ server.to_string() }</h2>
             <dl>{ details(&shared.texts, cluster, node) }</dl>
             <div class="server-actions">
                 { for actions.map(|action| action.button(&shared, cluster, server)) }
@@ -181,12 +178,13 @@ fn details(texts: &Texts, cluster: &Cluster, node: &Node) -> Html {
 /// Positions the menu next to a card, and closes the menu when the user clicks elsewhere. A menu
 /// that was opened by keyboard also gets the focus.
 #[hook]
-fn use_anchor(shared: &Shared, server: ServerId, card: Option<Rect>) -> NodeRef {
+fn use_anchor(shared: &Shared, server: ServerId, layout: Option<Rc<Layout>>) -> NodeRef {
     let element = use_node_ref();
     let (menu, shared) = (element.clone(), shared.clone());
+    let card = layout.as_ref().and_then(|it| it.cards.get(server.slot()).copied());
     use_effect_with((server, card), move |&(_, card)| {
-        if let (Some(menu), Some(card)) = (menu.cast::<HtmlElement>(), card) {
-            position_menu(&menu, card);
+        if let (Some(menu), Some((layout, card))) = (menu.cast::<HtmlElement>(), layout.zip(card)) {
+            position_menu(&menu, &layout, &card);
         }
         // Move the focus into the menu only if it was opened by keyboard, in which case the card
         // has the focus. After a mouse click, Space must still pause the clock instead of pressing
@@ -208,22 +206,15 @@ fn use_anchor(shared: &Shared, server: ServerId, card: Option<Rect>) -> NodeRef 
     element
 }
 
-/// Places the menu above the card if the card is in the lower half of the stage and the menu fits
-/// there. Otherwise, the menu goes below the card. The menu is kept inside the window.
-fn position_menu(menu: &HtmlElement, card: Rect) -> Option<()> {
+/// Places the menu next to a card and inside the window.
+fn position_menu(menu: &HtmlElement, layout: &Layout, card: &Rect) -> Option<()> {
     let stage = menu.parent_element()?.get_bounding_client_rect();
     let page = menu.owner_document()?.document_element()?.get_bounding_client_rect();
     let size = menu.get_bounding_client_rect();
-    let clamp_to_window =
-        |at: f64, size: f64, available: f64| at.min(available - size - MARGIN_PX).max(MARGIN_PX);
-    let (x, y) = (stage.left() + card.center.x, stage.top() + card.center.y);
-    let offset = card.height / 2.0 + MARGIN_PX;
-    let goes_above = card.center.y > stage.height() / 2.0 && y - offset > size.height();
-    let top = if goes_above { y - offset - size.height() } else { y + offset };
-    let left = clamp_to_window(x - size.width() / 2.0, size.width(), page.width());
-    let style = format!(
-        "left: {left:.0}px; top: {:.0}px",
-        clamp_to_window(top, size.height(), page.height())
-    );
+    let center =
+        Point { x: page.width() / 2.0 - stage.left(), y: page.height() / 2.0 - stage.top() };
+    let window = Rect { center, width: page.width(), height: page.height() };
+    let Point { x, y } = layout.menu_area(card, (size.width(), size.height()), &window).top_left();
+    let style = format!("left: {:.0}px; top: {:.0}px", stage.left() + x, stage.top() + y);
     menu.set_attribute("style", &style).ok()
 }

@@ -104,13 +104,18 @@ fn cut(layout: &Layout, link: CutLink) -> Html {
 
 /// Renders the arrow along which messages travel.
 pub fn arrow(layout: &Layout, lane: Lane, class: Classes) -> Html {
+    html! { <g class={classes!("arrow", class)}>{ arrow_paths(layout, lane) }</g> }
+}
+
+/// Renders the line and the head of an arrow.
+pub(super) fn arrow_paths(layout: &Layout, lane: Lane) -> Html {
     let head = lane.arrowhead(layout.em);
     let base = Point { x: head[1].x.midpoint(head[2].x), y: head[1].y.midpoint(head[2].y) };
     html! {
-        <g class={classes!("arrow", class)}>
+        <>
             <path class="arrow-line" d={path(&[lane.start, base])} />
             <path d={path(&head)} />
-        </g>
+        </>
     }
 }
 

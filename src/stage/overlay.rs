@@ -1,11 +1,11 @@
 //! The controls layered over the stage (the drawing of the cluster): a server's menu while it is
-//! open, shortcut buttons on the server cards, the selected message's buttons, and the legend.
+//! open, shortcut buttons on the server cards, and the legend.
 
 use std::rc::Rc;
 
 use app_state::{AppState, Reading};
 use cluster::{Cluster, EnvelopeId, Node};
-use layout::{Layout, Traffic};
+use layout::Layout;
 use lesson::{CardPart, Page, Target};
 use raft::{ServerId, ServerSet};
 use text::key;
@@ -14,7 +14,6 @@ use yew::prelude::*;
 use super::card::position;
 use super::legend::Legend;
 use super::menu::{ServerAction, ServerMenu};
-use super::resting::MessageActions;
 use crate::ui::shared::use_shared;
 
 /// Properties of [`Overlay`].
@@ -76,9 +75,6 @@ pub fn Overlay(props: &OverlayProps) -> Html {
     html! {
         <>
             <p class="only-heard" aria-live="polite" aria-atomic="true" data-selection="">{ announcement }</p>
-            if let Some(message) = selected.filter(|_| !is_read_only) {
-                <MessageActions cluster={cluster.clone()} {message} />
-            }
             <div class="card-shortcuts">{ for cluster.nodes().iter().filter_map(shortcut) }</div>
             if let Some(server) = open {
                 <ServerMenu cluster={cluster.clone()} {server} is_user_controlled={seats.contains(server)} />
@@ -142,8 +138,8 @@ struct ShortcutsProps {
 #[component]
 fn Shortcuts(props: &ShortcutsProps) -> Html {
     let shared = use_shared();
-    let stage = use_context::<(Rc<Layout>, Rc<Traffic>)>();
-    let Some(card) = stage.as_ref().and_then(|(layout, _)| layout.cards.get(props.server.slot()))
+    let layout = use_context::<Rc<Layout>>();
+    let Some(card) = layout.as_ref().and_then(|layout| layout.cards.get(props.server.slot()))
     else {
         return html! {};
     };

@@ -136,6 +136,23 @@ fn step_delivers_the_message_that_was_clicked() {
 }
 
 #[test]
+fn the_place_of_the_press_decides_what_is_selected() {
+    let (page, state) = open_with_held_messages();
+    let chosen = state.messages[2].id;
+    let [message, background]: [(f64, f64); 2] = page.script(
+        "const [it, stage] = [`[data-note='${arguments[0]}']`, '.stage'].map((it) => document.querySelector(it).getBoundingClientRect());
+         return [[it.x + it.width / 2, it.y + it.height / 2], [stage.left + 4, stage.bottom - 4]];",
+        &[chosen.into()],
+    );
+    // The button is released over the background, as it is when the message moves away.
+    page.drag(message, background);
+    page.release_mouse();
+    assert_eq!(ids(&page, ".message.selected"), [chosen]);
+    page.click_at(background.0, background.1);
+    assert_eq!(ids(&page, ".message.selected"), [0; 0]);
+}
+
+#[test]
 fn the_next_message_is_marked_only_while_the_clock_is_stopped() {
     let page = Page::open("seed=42&speed=1000");
     page.click("Force split vote");

@@ -122,6 +122,13 @@ fn a_duplicate_is_tagged() {
 }
 
 #[test]
+fn every_resting_message_has_an_arrow_and_each_lane_shows_one() {
+    let rendered = page(&held(3, [Command::Timeout(s(1)), Command::Duplicate(EnvelopeId(2))]));
+    let arrows = [".arrow.marked", ".arrow.plain", ".arrow.covered"];
+    assert_eq!(arrows.map(|it| rendered.attr(it, "data-arrow")), ["1", "2", "3"].map(Some));
+}
+
+#[test]
 fn messages_that_have_no_room_are_counted() {
     let copies = vec![Command::Duplicate(EnvelopeId(1)); 150];
     let state = apply(election(), copies.into_iter().map(ClusterAction::Execute));

@@ -70,6 +70,14 @@ impl Rect {
             && (self.center.y - other.center.y).abs() * 2.0 < self.height + other.height
     }
 
+    /// Returns the area that two rectangles have in common.
+    pub(super) fn shared_area(&self, other: &Self) -> f64 {
+        let shared =
+            |distance: f64, a: f64, b: f64| (a.midpoint(b) - distance.abs()).min(a).min(b).max(0.0);
+        shared(self.center.x - other.center.x, self.width, other.width)
+            * shared(self.center.y - other.center.y, self.height, other.height)
+    }
+
     /// Returns whether `inner` is entirely inside this rectangle.
     pub(super) fn contains(&self, inner: &Self) -> bool {
         (self.center.x - inner.center.x).abs() * 2.0 + inner.width <= self.width

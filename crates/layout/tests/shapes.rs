@@ -17,6 +17,7 @@ mod shapes {
         mod clearance;
         mod fixtures;
         mod lanes;
+        mod legibility;
         mod ring;
         mod server;
         mod traffic;

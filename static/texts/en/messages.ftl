@@ -19,6 +19,7 @@ message-confirmed = ✓ Confirmed
 ## The second line of a card, at most 24 characters
 
 message-term = term { $term }
+message-candidate = for { $server }, term { $term }
 message-heartbeat = heartbeat, term { $term }
 message-commit = leaderCommit { $commit }
 message-up-to = up to index { $index }
@@ -36,3 +37,10 @@ message-why-chunk = a chunk is missing
 label-message = { $title } from { $from } to { $to }: { $detail }
 label-copy = { $label }. A duplicate of message { $note }
 label-forged = { $label }. Forged
+
+## The legend of the dots
+
+## [deferred]
+
+legend-vote-request = A RequestVote: S2 asks for a vote.
+legend-carried-entry = An AppendEntries with this entry. “+2” means that two more follow.

@@ -17,6 +17,7 @@ message-confirmed = ✓ Подтверждено
 ## The second line of a card, at most 24 characters
 
 message-term = терм { $term }
+message-candidate = за { $server }, терм { $term }
 message-heartbeat = heartbeat, терм { $term }
 message-commit = leaderCommit { $commit }
 message-up-to = до индекса { $index }
@@ -34,3 +35,6 @@ message-why-chunk = не хватает фрагмента
 label-message = { $title } от { $from } к { $to }: { $detail }
 label-copy = { $label }. Дубликат сообщения { $note }
 label-forged = { $label }. Подделка
+
+legend-vote-request = RequestVote: S2 просит отдать за него голос.
+legend-carried-entry = AppendEntries с этой записью. «+2» означает, что за ней идут ещё две.

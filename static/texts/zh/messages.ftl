@@ -17,6 +17,7 @@ message-confirmed = ✓ 已确认
 ## The second line of a card, at most 24 characters
 
 message-term = 任期 { $term }
+message-candidate = { $server } 参选，任期 { $term }
 message-heartbeat = 心跳，任期 { $term }
 message-commit = leaderCommit { $commit }
 message-up-to = 直到索引 { $index }
@@ -34,3 +35,6 @@ message-why-chunk = 缺少分块
 label-message = { $title }，从 { $from } 到 { $to }：{ $detail }
 label-copy = { $label }。消息 { $note } 的副本
 label-forged = { $label }。伪造的消息
+
+legend-vote-request = RequestVote：S2 请求投票。
+legend-carried-entry = 携带此条目的 AppendEntries。“+2”表示后面还有两个条目。

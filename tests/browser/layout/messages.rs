@@ -1,4 +1,4 @@
-//! Checks on the rendered page that no message, tag or button covers anything, and that their
+//! Checks on the rendered page that no message or tag covers anything, and that their
 //! texts fit. Each cluster size uses a different language.
 
 use super::{COVERED, CUT_OFF, problems};

@@ -53,6 +53,11 @@ impl Page {
         self.pointer_actions(&[move_to(from.0, from.1), press_down(), move_to(to.0, to.1)]);
     }
 
+    /// Releases the button after a drag.
+    pub fn release_mouse(&self) {
+        self.pointer_actions(&[json!({ "type": "pointerUp", "button": 0 })]);
+    }
+
     fn pointer_actions(&self, strokes: &[Value]) {
         let pointer = json!({
             "type": "pointer", "id": "mouse", "parameters": { "pointerType": "mouse" },

@@ -1,4 +1,4 @@
-// Returns the messages, tags and buttons that cover a server or each other. At rest, they must also spare the arrowheads and labels.
+// Returns the messages and tags that cover a server or each other. At rest, they must also spare the arrowheads and labels.
 const isResting = document.querySelector(".app").dataset.playing === "false";
 const boxes = (selector) =>
   [...document.querySelectorAll(`.stage :is(${selector})`)]
@@ -19,6 +19,6 @@ const checkApart = (one, others) => {
 };
 const labels = ".arrow > :last-child, .card-tags, .card-shortcuts .button, .group > b, .client li, .clock-sign";
 const fixed = boxes(isResting ? `.card, ${labels}` : ".card");
-const placed = boxes("[data-note], .message-tag, .message-actions");
+const placed = boxes("[data-note], .message-tag");
 placed.forEach((one, nth) => checkApart(one, [...fixed, ...placed.slice(0, nth)]));
 return problems;

@@ -39,7 +39,7 @@ pub fn message_label(texts: &Texts, envelope: &Envelope) -> MessageLabel {
     let term = texts.with(key!("message-term"), &[("term", message.term().into())]);
     let short = match reply {
         Some((_, false)) => why.clone().unwrap_or_default(),
-        _ => main_value(texts, message)
+        _ => main_value(texts, envelope)
             .unwrap_or_else(|| if reply.is_some() { String::new() } else { term.clone() }),
     };
     let parts: Vec<String> = [term].into_iter().chain(fields(message)).chain(why).collect();
@@ -92,9 +92,13 @@ fn reply(message: &Message, has_reason: bool) -> Option<(Key, bool)> {
 
 /// Returns the message's most informative value, or `None` if there is nothing more useful to show
 /// than its term.
-fn main_value(texts: &Texts, message: &Message) -> Option<String> {
+fn main_value(texts: &Texts, envelope: &Envelope) -> Option<String> {
     let up_to = |index: u64| texts.with(key!("message-up-to"), &[("index", index.into())]);
-    match message {
+    match &envelope.message {
+        message @ (Message::RequestVote(_) | Message::PreVote(_)) => {
+            let args = [("server", envelope.from.into()), ("term", message.term().into())];
+            Some(texts.with(key!("message-candidate"), &args))
+        }
         Message::AppendEntries(it) if !it.entries.is_empty() => Some(values(it, MAX_GIST_CHARS)),
         Message::AppendEntries(it) if it.commit > 0 => {
             Some(texts.with(key!("message-commit"), &[("commit", it.commit.into())]))

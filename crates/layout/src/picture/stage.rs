@@ -1,14 +1,17 @@
 //! Draws the servers, the network and the messages in flight.
 
-use cluster::{Envelope, Fate, NodeState};
+use std::rc::Rc;
+
+use cluster::{Envelope, NodeState};
 use diagnosis::Votes;
-use raft::RoleKind;
+use raft::{Entry, RoleKind};
 use text::{Texts, key};
 
 use super::canvas::{Align, Canvas, Font, REM, WIDTH, text_width};
 use super::subject::Subject;
 use crate::diagram::{Color, Shape, Stroke};
 use crate::geometry::{Point, Rect, Space};
+use crate::stage::face::{LabeledMessage, cell_text, cell_width, short_value};
 use crate::stage::lane::{Lane, cut_links};
 use crate::stage::ring::{Layout, sides};
 use crate::stage::server::ServerView;
@@ -25,9 +28,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     let space = Space { width: WIDTH, height: HEIGHT, rem: REM, is_touch: false };
     let layout = Layout::new(space, cluster.nodes().len(), &sides(cluster));
     let measure = |envelope: &Envelope| {
-        let (font, [title, detail]) = (layout.em * MESSAGE_EM, message_lines(texts, envelope));
-        let width = text_width(&title).max(text_width(&detail) * 0.85) + 0.7;
-        (width * font, if detail.is_empty() { 1.7 } else { 2.7 } * font)
+        let message = LabeledMessage::new(texts, &Rc::new(envelope.clone()));
+        let font = layout.em * MESSAGE_EM;
+        let detail = &message.label.short;
+        let width = text_width(&message.title).max(text_width(detail) * 0.85) + 0.7;
+        let [dot, _] = message.sizes(&layout);
+        [dot, (width * font, if detail.is_empty() { 1.7 } else { 2.7 } * font)]
     };
     let scene = Scene {
         cluster,
@@ -49,7 +55,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     for (node, rect) in cluster.nodes().iter().zip(&layout.cards) {
         card(canvas, subject, &ServerView::new(cluster, node), *rect, layout.em);
     }
-    traffic.flights().iter().for_each(|flight| message(canvas, texts, flight, layout.em));
+    traffic.flights().iter().for_each(|flight| message(canvas, texts, flight, &layout));
     let hidden = traffic.flights().iter().filter(|flight| flight.area.is_none()).count();
     if hidden > 0 {
         let text = texts.with(key!("overflow-messages"), &[("count", hidden.into())]);
@@ -84,25 +90,28 @@ fn arrow(canvas: &mut Canvas<'_>, lane: Lane, em: f64, color: Color) {
     canvas.shape(&Shape::Polygon(head.to_vec(), color, Stroke::new(color, 0.0)));
 }
 
-/// Draws a server's card. A leader's card is filled, and a server that is down has a dashed border.
+/// Draws a server's card as the page does: a leader is filled, a candidate is dashed, and a server
+/// that is down is dotted and gray.
 fn card(canvas: &mut Canvas<'_>, subject: Subject<'_>, server: &ServerView, rect: Rect, em: f64) {
     let (texts, is_up) = (subject.texts, server.state == NodeState::Up);
     let color = if is_up { Color::Term(server.term) } else { Color::Muted };
-    let is_leader = is_up && server.role == RoleKind::Leader;
-    let (fill, ink) =
-        if is_leader { (color, Color::Background) } else { (Color::Background, Color::Text) };
-    let border = match server.violated {
-        Some(_) => Stroke::new(Color::Error, 7.0),
-        None => Stroke::new(color, 3.0),
+    let (fill, ink, border) = match server.role {
+        _ if !is_up => (Color::Background, color, Stroke::new(color, 2.5).dashed(2.5, 4.0)),
+        RoleKind::Leader => (color, Color::Background, Stroke::new(color, 3.0)),
+        RoleKind::Follower => (Color::Background, Color::Text, Stroke::new(color, 2.0)),
+        _ => (Color::Background, Color::Text, Stroke::new(color, 4.5).dashed(13.0, 8.0)),
     };
-    canvas.rect(rect, fill, if is_up { border } else { border.dashed(9.0, 7.0) });
+    let alarm = Stroke { color: Color::Error, width: 7.0, ..border };
+    canvas.rect(rect, fill, if server.violated.is_some() { alarm } else { border });
+    let status_ink = if server.state == NodeState::Crashed { Color::Error } else { ink };
+    let term_ink = if fill == color { ink } else { color };
     let name_width = rect.width * 0.3;
     let left = rect.center.offset(-rect.width / 2.0, 0.0);
     let (name, font) = (server.id.to_string(), Font::new(em * 1.4, ink).bold());
     canvas.text(left.offset(name_width / 2.0, 0.0), &name, font, name_width * 0.9);
     let lines = [
-        ((subject.status)(texts, server), Font::new(em * 1.05, ink).bold()),
-        (format!("{} {}", texts.get(key!("card-term")), server.term), Font::new(em, ink)),
+        ((subject.status)(texts, server), Font::new(em * 1.05, status_ink).bold()),
+        (format!("{} {}", texts.get(key!("card-term")), server.term), Font::new(em, term_ink)),
         (vote(texts, server), Font::new(em * 0.85, ink)),
     ];
     for ((text, font), row) in lines.iter().zip([-1.0, 0.0, 1.0]) {
@@ -122,21 +131,6 @@ fn vote(texts: &Texts, server: &ServerView) -> String {
     }
 }
 
-/// Returns the two lines of a message's card.
-fn message_lines(texts: &Texts, envelope: &Envelope) -> [String; 2] {
-    let label = explain::message_label(texts, envelope);
-    [addressed(&label.title, envelope), label.short]
-}
-
-/// Appends the receiver's name if the message is blocked, because its arrow ends before the
-/// receiver.
-fn addressed(name: &str, envelope: &Envelope) -> String {
-    match envelope.fate {
-        Fate::LostAtWall => format!("{name} →{}", envelope.to),
-        Fate::Arrives | Fate::LostByChance => name.to_owned(),
-    }
-}
-
 fn message_color(texts: &Texts, flight: &Flight) -> Color {
     match explain::message_label(texts, &flight.envelope).is_positive {
         Some(true) => Color::Success,
@@ -145,25 +139,53 @@ fn message_color(texts: &Texts, flight: &Flight) -> Color {
     }
 }
 
-fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, em: f64) {
+fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, layout: &Layout) {
     let Some(area) = flight.area else { return };
-    let (color, size) = (message_color(texts, flight), em * MESSAGE_EM);
+    let message = LabeledMessage::new(texts, &flight.envelope);
+    let (color, size) = (message_color(texts, flight), layout.em * MESSAGE_EM);
     let fill = if flight.form == Form::Speck { color } else { Color::Background };
     canvas.rect(area, fill, Stroke::new(color, 2.0));
     let (font, width) = (Font::new(size, color).bold(), area.width - 4.0);
     match flight.form {
         Form::Card => {
-            let [title, detail] = message_lines(texts, &flight.envelope);
+            let detail = &message.label.short;
             let shift = if detail.is_empty() { 0.0 } else { size * 0.55 };
-            canvas.text(area.center.offset(0.0, -shift), &title, font, width);
+            canvas.text(area.center.offset(0.0, -shift), &message.title, font, width);
             let font = Font::new(size * 0.85, Color::Text);
-            canvas.text(area.center.offset(0.0, shift), &detail, font, width);
+            canvas.text(area.center.offset(0.0, shift), detail, font, width);
         }
         Form::Dot => {
-            let is_positive = explain::message_label(texts, &flight.envelope).is_positive;
-            let name = explain::short_name(flight.envelope.message.kind(), is_positive);
-            canvas.text(area.center, &addressed(name, &flight.envelope), font, width);
+            let mut taken = 0.0;
+            if let Some(entry) = message.entries().first() {
+                taken = cell_width(entry, layout);
+                cell(
+                    canvas,
+                    entry,
+                    Rect::from_top_left(area.top_left(), (taken, area.height)),
+                    size,
+                );
+            }
+            if !message.symbol.is_empty() {
+                canvas.text(
+                    area.center.offset(taken / 2.0, 0.0),
+                    &message.symbol,
+                    font,
+                    width - taken,
+                );
+            }
         }
         Form::Speck => {}
     }
+}
+
+/// Draws an entry that a message carries, with its term in the corner.
+fn cell(canvas: &mut Canvas<'_>, entry: &Entry, area: Rect, size: f64) {
+    let color = Color::Term(entry.term);
+    canvas.rect(area, Color::Background, Stroke::new(color, 2.0));
+    let value = cell_text(&short_value(&entry.payload));
+    let at = area.center.offset(-size * 0.2, -size * 0.2);
+    canvas.text(at, &value, Font::new(size, color).bold(), area.width - size * 0.6);
+    let corner = area.center.offset(area.width / 2.0 - 4.0, size * 0.5);
+    let font = Font::new(size * 0.7, color).aligned(Align::End);
+    canvas.text(corner, &entry.term.to_string(), font, area.width - 8.0);
 }

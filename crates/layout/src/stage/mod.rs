@@ -2,10 +2,14 @@
 //! the messages in flight and the clients.
 
 pub(crate) mod client;
+pub(crate) mod face;
+pub(crate) mod forms;
 pub(crate) mod lane;
+pub(crate) mod menu;
 pub(crate) mod motion;
 pub(crate) mod quorum;
 pub(crate) mod rest;
 pub(crate) mod ring;
 pub(crate) mod server;
+pub(crate) mod stretch;
 pub(crate) mod traffic;

@@ -7,11 +7,15 @@
 use cluster::EnvelopeId;
 use raft::Micros;
 
-use super::traffic::{DEPARTURE, Flight, Traffic};
+use super::stretch::Stretch;
+use super::traffic::{Flight, READABLE_SCALE, Traffic};
 use crate::geometry::{Point, Rect};
 
 /// The distance that a message keeps from everything else, in CSS pixels.
 const MARGIN_PX: f64 = 1.0;
+
+/// The maximum number of other messages that the preview of a flight considers.
+const MAX_RIVALS: usize = 24;
 
 /// The position and scale of a message in one frame.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -79,9 +83,9 @@ impl Sprite<'_> {
 
     /// Returns the message's right of way. Where two messages meet, the one with the lower rank
     /// shrinks, or both if their ranks are equal. In a queue, the older message has priority.
-    fn rank(&self) -> (bool, u64, u8) {
-        let Flight { envelope, waits, form, .. } = self.flight;
-        (self.is_still, if *waits { u64::MAX - envelope.id.0 } else { 0 }, *form as u8)
+    fn rank(&self) -> (bool, bool, u64) {
+        let Flight { envelope, waits, is_minor, .. } = self.flight;
+        (self.is_still, !is_minor, if *waits { u64::MAX - envelope.id.0 } else { 0 })
     }
 }
 
@@ -104,6 +108,14 @@ impl Traffic {
         sprites.iter().map(pose).collect()
     }
 
+    /// Returns whether an important message will be readable at this time, unless more are sent.
+    pub(super) fn is_readable_at(&self, nth: usize, at: Micros) -> bool {
+        let is_rival = |it: &&Flight| !it.is_minor && (it.waits || at < it.envelope.arrives_at);
+        let rivals = self.flights.iter().filter(is_rival).take(MAX_RIVALS);
+        let rivals: Vec<Sprite<'_>> = rivals.map(|it| self.sprite(it, at, None)).collect();
+        self.scale(&self.sprite(&self.flights[nth], at, None), &rivals) >= READABLE_SCALE
+    }
+
     fn sprite<'a>(
         &self,
         flight: &'a Flight,
@@ -123,8 +135,11 @@ impl Traffic {
             let fraction = other.progress(now);
             fraction.min(1.0 - fraction)
         };
-        let oncoming = self.flights.iter().filter(|it| it.opposes(flight)).map(presence);
-        let lean = (oncoming.fold(0.0, f64::max).min(covered * 2.0) / DEPARTURE.1).clamp(0.0, 1.0);
+        // An important message keeps its course when it meets a minor one.
+        let is_oncoming = |it: &&Flight| it.opposes(flight) && (flight.is_minor || !it.is_minor);
+        let oncoming = self.flights.iter().filter(is_oncoming).map(presence);
+        let lean = (oncoming.fold(0.0, f64::max).min(covered * 2.0) / Stretch::WIDEST.start)
+            .clamp(0.0, 1.0);
         let size = flight.size(flight.form);
         let (x, y) = flight.lane.sidestep(size, self.em);
         let area = Rect::around(Point { x: x * lean, y: y * lean }, size);

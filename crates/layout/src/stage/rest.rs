@@ -1,14 +1,12 @@
 //! Places the messages while the clock is stopped, so that none of them covers anything.
 //!
-//! Every message, tag and button row gets an area that is checked against all areas placed before
+//! Every message and every tag gets an area that is checked against all areas placed before
 //! it. A message takes the largest form that fits on or near its lane, and stays there until it is
 //! delivered. If not even a speck fits, the message is hidden.
 
-use cluster::EnvelopeId;
-
 use super::lane::{Lane, cut_links};
-use super::ring::Layout;
-use super::traffic::{DEPARTURE, Flight, Form, Scene, Spot, Traffic};
+use super::stretch::Stretch;
+use super::traffic::{Flight, Form, Scene, Spot, Traffic};
 use crate::geometry::{Point, Rect, Size};
 
 /// The number of important messages that can rest on the stage before it counts as crowded. On a
@@ -178,81 +176,56 @@ impl<'a> Placement<'a> {
         let progress = flight.progress(self.scene.cluster.now());
         let fraction = match flight.home {
             Some(home) => home.fraction,
-            None if progress < DEPARTURE.1 => RESTING_FRACTION,
-            None => progress.min(1.0 - DEPARTURE.1),
+            None if progress < Stretch::WIDEST.start => RESTING_FRACTION,
+            None => progress.min(Stretch::WIDEST.end),
         };
         (flight, Request { fraction, is_opposed: self.flights.iter().any(|it| it.opposes(flight)) })
     }
 
-    /// Returns the broadcasts, newest first, each with the largest form that it may take.
-    fn broadcasts(&self, max_cards: usize) -> Vec<(Vec<usize>, Form)> {
+    /// Returns the messages in the order in which they choose their spots, each with the largest
+    /// form that it may take.
+    fn largest_forms(&self, max_cards: usize) -> Vec<(usize, Form)> {
         let (flights, scene) = (self.flights, self.scene);
         let is_important = |it: &Flight| !it.is_minor && !it.waits;
         let is_sparse = flights.iter().filter(|it| is_important(it)).count() <= CROWDING_THRESHOLD;
         let is_new = |it: &Flight| {
             scene.before.is_some_and(|before| before.network().envelope(it.envelope.id).is_none())
         };
-        let placed = flights.len().min(MAX_PLACED);
-        let (mut broadcasts, mut cards): (Vec<(Vec<usize>, Form)>, _) = (Vec::new(), 0);
-        for newest in (0..placed).rev() {
-            if broadcasts.iter().any(|(members, _)| members.contains(&newest)) {
-                continue;
-            }
-            let is_member = |nth: &usize| flights[*nth].is_same_broadcast(&flights[newest]);
-            let mut members: Vec<usize> = (0..placed).filter(is_member).collect();
-            // The shortest lanes have the fewest spots, so they choose first.
-            members.sort_by_key(|nth| {
-                flights[*nth].lane.start.distance(flights[*nth].lane.end) as u32
-            });
-            let deserves_card = |it: &Flight| is_important(it) && (is_sparse || is_new(it));
-            let gets_cards = members.iter().any(|nth| deserves_card(&flights[*nth]))
-                && cards + members.len() <= max_cards;
-            cards += if gets_cards { members.len() } else { 0 };
-            let form = if gets_cards { Form::Card } else { Form::Dot };
-            broadcasts.push((members, if scene.is_readable { form } else { Form::Speck }));
-        }
-        broadcasts
+        let small = if scene.is_readable { Form::Dot } else { Form::Speck };
+        let mut forms: Vec<_> =
+            (0..flights.len().min(MAX_PLACED)).map(|nth| (nth, small)).collect();
+        let deserves_card =
+            |it: &Flight| scene.is_readable && is_important(it) && (is_sparse || is_new(it));
+        let deserving = forms.iter_mut().rev().filter(|(nth, _)| deserves_card(&flights[*nth]));
+        deserving.take(max_cards).for_each(|(_, form)| *form = Form::Card);
+        // Cards and messages on short lanes have the fewest spots.
+        forms.sort_by_key(|&(nth, form)| {
+            let Flight { lane, is_minor, .. } = flights[nth];
+            (form != Form::Card, is_minor, lane.start.distance(lane.end) as u32)
+        });
+        forms
     }
 
     /// Gives each message its own spot. A message keeps its previous one if that is still free.
     fn find_homes(&mut self, max_cards: usize) {
         self.floor.spots.fill(None);
-        let broadcasts = self.broadcasts(max_cards);
-        for (members, largest) in &broadcasts {
-            for &nth in members {
-                let flight = &self.flights[nth];
-                self.floor.spots[nth] = flight.home.filter(|Spot { form, area, .. }| {
-                    form <= largest
-                        && flight.size(*form) == (area.width, area.height)
-                        && self.floor.is_free(area, &flight.bounds)
-                });
-            }
+        let forms = self.largest_forms(max_cards);
+        for &(nth, largest) in &forms {
+            let flight = &self.flights[nth];
+            self.floor.spots[nth] = flight.home.filter(|Spot { form, area, .. }| {
+                *form <= largest
+                    && flight.size(*form) == (area.width, area.height)
+                    && self.floor.is_free(area, &flight.bounds)
+            });
         }
-        for (members, largest) in &broadcasts {
-            for form in [Form::Card, Form::Dot, Form::Speck] {
-                if form <= *largest && self.place_all(members, form) {
-                    break;
-                }
-            }
+        for (nth, largest) in forms {
+            let home = self.floor.spots[nth].take();
+            let in_form =
+                |form| home.filter(|it| it.form == form).or_else(|| self.free_spot(nth, form));
+            let mut allowed =
+                [Form::Card, Form::Dot, Form::Speck].into_iter().filter(|it| *it <= largest);
+            self.floor.spots[nth] = allowed.find_map(in_form);
         }
-    }
-
-    /// Places all messages of a broadcast in this form, or changes nothing and returns false.
-    /// Specks are placed as far as they fit.
-    fn place_all(&mut self, members: &[usize], form: Form) -> bool {
-        let before = self.floor.spots.clone();
-        for &nth in members {
-            self.floor.spots[nth].take_if(|spot| spot.form != form);
-        }
-        for &nth in members {
-            let spot = self.floor.spots[nth].or_else(|| self.free_spot(nth, form));
-            if spot.is_none() && form != Form::Speck {
-                self.floor.spots = before;
-                return false;
-            }
-            self.floor.spots[nth] = spot;
-        }
-        true
     }
 
     /// Returns a free spot on or near a message's lane.
@@ -293,22 +266,27 @@ impl<'a> Placement<'a> {
         self.floor.spots[nth].is_some_and(|spot| spot.form == Form::Card)
     }
 
-    /// Enlarges a highlighted message as far as possible, and returns the area of its tag. The
-    /// message may move anywhere on its side of the partition.
+    /// Enlarges a highlighted message as far as possible, and returns the area of its tag.
     fn highlight(&mut self, nth: usize, tag: Option<Size>) -> Option<Rect> {
+        let spot = [Form::Card, Form::Dot].into_iter().find_map(|it| self.enlarged(nth, it, tag));
+        self.floor.spots[nth] = spot.or(self.floor.spots[nth]);
+        self.place_tag(nth, tag)
+    }
+
+    /// Returns a spot for a message in this form and its tag, anywhere on its side of the partition.
+    fn enlarged(&mut self, nth: usize, form: Form, tag: Option<Size>) -> Option<Spot> {
         let home = self.floor.spots[nth].take();
         let (floor, bounds) = (&self.floor, &self.flights[nth].bounds);
         let accepts = |area: &Rect| {
             floor.is_free(area, bounds)
                 && tag.is_none_or(|size| floor.tag_area(area, size, bounds).is_some())
         };
-        let in_form = |form| {
-            let reach = bounds.width.max(bounds.height);
-            home.filter(|home| home.form == form && accepts(&home.area))
-                .or_else(|| floor.search(self.request(nth), (form, reach), &accepts))
-        };
-        self.floor.spots[nth] = [Form::Card, Form::Dot].into_iter().find_map(in_form).or(home);
-        self.place_tag(nth, tag)
+        let reach = bounds.width.max(bounds.height);
+        let spot = home
+            .filter(|home| home.form == form && accepts(&home.area))
+            .or_else(|| floor.search(self.request(nth), (form, reach), &accepts));
+        self.floor.spots[nth] = home;
+        spot
     }
 
     fn place_tag(&mut self, nth: usize, size: Option<Size>) -> Option<Rect> {
@@ -324,7 +302,8 @@ impl<'a> Placement<'a> {
 
 impl Traffic {
     /// Stops the messages and gives each a free spot. `measure_tag` returns the size of a message's
-    /// tag, if it has one. Only cards and highlighted messages show their tags.
+    /// tag, if it has one. A dot shows its tag only if it is highlighted, or is the oldest
+    /// important message on its lane.
     pub fn rest(&mut self, scene: &Scene<'_>, measure_tag: &dyn Fn(&Flight) -> Option<Size>) {
         let (flights, count) = (&self.flights, self.flights.len());
         let obstacles = obstacles(scene, flights);
@@ -340,14 +319,18 @@ impl Traffic {
             Floor { em: scene.layout.em, obstacles, lanes, future_heads, spots: vec![None; count] };
         let mut placement = Placement { scene, flights, floor };
         placement.find_homes(scene.max_cards());
-        // Cards must not take the room that other messages need to be legible.
+        let position = |id| flights.iter().position(|it| Some(it.envelope.id) == id);
+        let [next, selected] = scene.highlighted.map(position);
+        // Cards must not take the room that other messages need to be legible, or that the
+        // highlighted message needs for its own card.
         let has = |form| placement.floor.spots.iter().flatten().any(|it| it.form == form);
-        if has(Form::Card) && has(Form::Speck) {
+        let [has_cards, has_specks] = [Form::Card, Form::Speck].map(has);
+        let lacks_room =
+            |nth: usize| placement.enlarged(nth, Form::Card, measure_tag(&flights[nth])).is_none();
+        if has_cards && (has_specks || selected.or(next).is_some_and(lacks_room)) {
             placement.find_homes(0);
         }
         let homes = placement.floor.spots.clone();
-        let position = |id| flights.iter().position(|it| Some(it.envelope.id) == id);
-        let [next, selected] = scene.highlighted.map(position);
         let mut tags = vec![None; count];
         if let Some(nth) = selected {
             let (tag, obstacles) = (measure_tag(&flights[nth]), placement.floor.obstacles.len());
@@ -362,11 +345,13 @@ impl Traffic {
             tags[nth] = placement.highlight(nth, measure_tag(&flights[nth]));
         }
         for nth in (0..count).filter(|nth| ![next, selected].contains(&Some(*nth))) {
-            let tag = placement.is_card(nth).then(|| measure_tag(&flights[nth])).flatten();
+            let oldest =
+                || flights.iter().position(|it| !it.is_minor && it.lane == flights[nth].lane);
+            let shows_tag = placement.is_card(nth) || oldest() == Some(nth);
+            let tag = shows_tag.then(|| measure_tag(&flights[nth])).flatten();
             tags[nth] = placement.place_tag(nth, tag);
         }
-        let Floor { obstacles, spots, .. } = placement.floor;
-        self.occupied = obstacles;
+        let spots = placement.floor.spots;
         for (nth, flight) in self.flights.iter_mut().enumerate() {
             let spot = spots[nth];
             let fraction = spot.map_or(RESTING_FRACTION, |spot| spot.fraction);
@@ -374,22 +359,11 @@ impl Traffic {
             let Point { x, y } = spot.map_or(on_lane, |spot| spot.area.center);
             (flight.home, flight.tag, flight.is_resting) = (homes[nth], tags[nth], true);
             flight.form = spot.map_or(Form::Speck, |spot| spot.form);
+            flight.stretch = flight.clear_stretch(&self.servers).unwrap_or(Stretch::WIDEST);
             flight.area = spot.map(|spot| spot.area);
             flight.origin = (scene.cluster.now(), fraction);
             flight.drift = (x - on_lane.x, y - on_lane.y);
-            self.occupied.extend(flight.area);
         }
-    }
-
-    /// Returns a free area of this size near a resting message, for the message's buttons.
-    #[must_use]
-    pub fn free_area_near(&self, id: EnvelopeId, size: Size, layout: &Layout) -> Option<Rect> {
-        let message = self.flights.iter().find(|it| it.envelope.id == id)?.area?;
-        let floor = Floor { em: layout.em, obstacles: self.occupied.clone(), ..Floor::default() };
-        let below = (message.height + size.1) / 2.0 + 2.0 * GAP_EM * layout.em;
-        let (wanted, stage) =
-            (Rect::around(message.center.offset(0.0, below), size), layout.area());
-        floor.nearest(wanted, stage.width.max(stage.height) / 2.0, &|it| floor.is_free(it, &stage))
     }
 }
 

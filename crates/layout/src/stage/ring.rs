@@ -20,8 +20,16 @@ const MIN_EM: f64 = 14.5;
 /// from overlapping.
 const MIN_COMPACT_EM: f64 = 12.0;
 
-/// The smallest font size for secondary text, in CSS pixels. It must match `stage.css`.
+/// The smallest font size for secondary text, in CSS pixels.
 const MIN_FONT_PX: f64 = 12.0;
+/// The smallest font size that the back row can read on a projector, in CSS pixels.
+const PROJECTED_FONT_PX: f64 = 16.0;
+
+/// The font size of the smallest line on a server's card, in em. It must match `stage.css`.
+const VOTE_FONT_EM: f64 = 0.92;
+
+/// The width and height that a message's card needs between two servers, in em.
+const MESSAGE_EM: (f64, f64) = (7.8, 3.4);
 
 /// The largest font size for a card, as a multiple of the page's font size.
 const MAX_REM: f64 = 1.3;
@@ -100,6 +108,18 @@ impl Layout {
     /// messages.
     #[must_use]
     pub fn new(space: Space, servers: usize, sides: &[ServerSet]) -> Self {
+        let largest = Self::largest(space, servers, sides);
+        let turned = |em| Self::arrange(space, servers, sides, em, largest.is_compact).turned();
+        // In a partition, the servers give up a little of their size if every link then has room
+        // for a message's card.
+        let sizes = [1.0, 0.96, 0.92, 0.88, 0.85].into_iter().map(|it| it * largest.em);
+        let has_room = |it: &Self| it.groups.iter().all(|group| it.link_room(group.servers) >= 1.0);
+        let roomy = sizes.filter(|em| *em >= MIN_EM).map(turned).find(has_room);
+        roomy.unwrap_or_else(|| turned(largest.em))
+    }
+
+    /// Returns the arrangement with the largest cards, with every ring upright.
+    fn largest(space: Space, servers: usize, sides: &[ServerSet]) -> Self {
         let sizes = |min: f64| {
             let largest = Some((space.rem * MAX_REM).max(min));
             std::iter::successors(largest, move |em| (*em > min).then(|| (em * 0.96).max(min)))
@@ -108,7 +128,7 @@ impl Layout {
         // Require wide gaps between the cards only in a small cluster without a partition. The gap
         // between full-size cards is wide enough for a message's card.
         let gap_em = |it: &Self| match (servers <= 5 && sides.is_empty(), it.is_compact) {
-            (true, false) => (7.8, 3.4),
+            (true, false) => MESSAGE_EM,
             (true, true) => (3.0, 3.0),
             (false, _) => (1.6, 1.6),
         };
@@ -129,7 +149,7 @@ impl Layout {
     fn arrange(space: Space, servers: usize, sides: &[ServerSet], em: f64, compact: bool) -> Self {
         let (width, height) = if compact { COMPACT_CARD_EM } else { CARD_EM };
         let card = Rect { center: Point::default(), width: width * em, height: height * em };
-        let margin = em * if compact { 0.4 } else { 0.9 };
+        let margin = margin(em, compact);
         let area = |top: f64| {
             let size = (space.width - 2.0 * margin, space.height - top - BOTTOM_EM * em);
             Rect::from_top_left(Point { x: margin, y: top }, size)
@@ -146,32 +166,80 @@ impl Layout {
         };
         let all_servers: ServerSet = (1..=servers).filter_map(ServerId::new).collect();
         if sides.is_empty() {
-            layout.place(all_servers, area(TOP_EM * em));
+            layout.place(all_servers, area(TOP_EM * em), 0.0);
             let corner = (space.width * CORNER_FRACTION, STRIP_EM * em);
             let corner = Rect::from_top_left(Point::default(), corner);
             layout.has_strip = layout.cards.iter().any(|card| card.overlaps(&corner));
             if layout.has_strip {
-                layout.place(all_servers, area(STRIP_EM * em));
+                layout.place(all_servers, area(STRIP_EM * em), 0.0);
             }
             return layout;
         }
         layout.has_strip = true;
         for group in groups_in(area(STRIP_EM * em), sides, em) {
-            let inner = group.area.expanded(-margin * 1.4, -LABEL_EM * em - margin);
-            let center = inner.center.offset(0.0, (LABEL_EM * em - margin * 0.4) / 2.0);
-            layout.place(group.servers, Rect { center, ..inner });
+            layout.place_group(group, 0.0);
             layout.groups.push(group);
         }
         layout
     }
 
-    /// Puts the servers on a ring that fills `area`, clockwise from the top.
-    fn place(&mut self, servers: ServerSet, area: Rect) {
+    /// Turns the ring of each group whose links are too short for a message's card, if that helps.
+    /// A card is wider than it is high, so it needs less room on a steep link.
+    fn turned(mut self) -> Self {
+        for group in self.groups.clone() {
+            let upright = self.link_room(group.servers);
+            if upright >= 1.0 {
+                continue;
+            }
+            // A triangle points away from the partition, so that it does not block its own lanes.
+            let quarter = 0.25_f64.copysign(self.space.width / 2.0 - group.area.center.x);
+            // With less room, one server's buttons could touch the tags of the server below it.
+            let mut best = (upright.max((TOP_EM + BOTTOM_EM) / MESSAGE_EM.1), 0.0);
+            for turn in [quarter, 0.5] {
+                self.place_group(group, turn);
+                let room = self.link_room(group.servers);
+                if room > best.0 * 1.05 {
+                    best = (room, turn);
+                }
+            }
+            self.place_group(group, best.1);
+        }
+        self
+    }
+
+    /// Returns the scale at which a message's card fits on the middle of every link between these
+    /// servers.
+    fn link_room(&self, servers: ServerSet) -> f64 {
+        let cards = || servers.iter().filter_map(|server| self.cards.get(server.slot()));
+        let mut room = f64::MAX;
+        for (nth, from) in cards().enumerate() {
+            for middle in cards().take(nth).map(|to| from.center.toward(to.center, 0.5)) {
+                for card in cards() {
+                    let width = (middle.x - card.center.x).abs() * 2.0 - card.width;
+                    let height = (middle.y - card.center.y).abs() * 2.0 - card.height;
+                    room = room.min((width / MESSAGE_EM.0).max(height / MESSAGE_EM.1) / self.em);
+                }
+            }
+        }
+        room
+    }
+
+    /// Puts a group's servers on a ring below its label.
+    fn place_group(&mut self, group: Group, turn: f64) {
+        let margin = margin(self.em, self.is_compact);
+        let inner = group.area.expanded(-margin * 1.4, -LABEL_EM * self.em - margin);
+        let center = inner.center.offset(0.0, (LABEL_EM * self.em - margin * 0.4) / 2.0);
+        self.place(group.servers, Rect { center, ..inner }, turn);
+    }
+
+    /// Puts the servers on a ring that fills `area`, clockwise from the top. The ring is rotated by
+    /// `turn` times the angle between two neighbors.
+    fn place(&mut self, servers: ServerSet, area: Rect, turn: f64) {
         let count = servers.len();
         let is_column = count == 2 && area.width < area.height * 1.3;
         let first = if count % 2 == 1 || is_column { 0.0 } else { -PI / count as f64 };
         let unit = |nth: usize| {
-            let (sin, cos) = (first + TAU * nth as f64 / count as f64).sin_cos();
+            let (sin, cos) = (first + TAU * (nth as f64 + turn) / count as f64).sin_cos();
             Point { x: sin, y: -cos }
         };
         let extent = |coordinate: fn(Point) -> f64| {
@@ -217,7 +285,19 @@ impl Layout {
     /// Returns the font size of secondary text that is `factor` em high if that is legible.
     #[must_use]
     pub fn small_font(&self, factor: f64) -> f64 {
-        (factor * self.em).max(MIN_FONT_PX)
+        (factor * self.em).max(self.min_font())
+    }
+
+    /// Returns the smallest font size on the stage. If the page and the servers' cards can be read
+    /// on a projector, so can everything else.
+    #[must_use]
+    pub fn min_font(&self) -> f64 {
+        let others = self.space.rem.round().min(VOTE_FONT_EM * self.em);
+        if others >= PROJECTED_FONT_PX && !self.is_compact {
+            PROJECTED_FONT_PX
+        } else {
+            MIN_FONT_PX
+        }
     }
 
     /// Returns the whole stage.
@@ -276,6 +356,11 @@ impl Layout {
         };
         self.groups.windows(2).filter_map(zigzag).collect()
     }
+}
+
+/// Returns the space to the left and right of a ring.
+fn margin(em: f64, is_compact: bool) -> f64 {
+    em * if is_compact { 0.4 } else { 0.9 }
 }
 
 /// Divides an area among the sides of a partition. Sides with more servers get more width.

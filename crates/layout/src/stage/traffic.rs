@@ -15,6 +15,7 @@ use raft::Micros;
 
 use super::lane::Lane;
 use super::ring::Layout;
+use super::stretch::Stretch;
 use crate::geometry::{Rect, Size};
 
 /// The maximum number of message cards when the server cards are full-size.
@@ -22,17 +23,11 @@ const MAX_CARDS: usize = 8;
 /// The maximum number of message cards when the server cards are compact.
 const MAX_COMPACT_CARDS: usize = 4;
 
-/// The width and height of a dot, in multiples of its font size.
-const DOT: Size = (2.0, 1.55);
-/// The width of a dot that names its receiver, in multiples of its font size.
-const BLOCKED_DOT_WIDTH: f64 = 3.9;
 /// The width and height of a speck, in em.
 const SPECK_EM: f64 = 0.7;
 
-/// How quickly a message leaves its sender, as (fraction of the flight time, fraction of the path).
-/// It covers the first 28% of its path in the first 10% of the time. It speeds up in the same way
-/// when it arrives, so it spends most of its time clear of both servers' cards.
-pub(super) const DEPARTURE: (f64, f64) = (0.1, 0.28);
+/// The smallest scale at which a message is easy to read.
+pub(super) const READABLE_SCALE: f64 = 0.8;
 
 /// The distance between two messages that wait on the same lane, as a fraction of the lane.
 const QUEUE_SPACING: f64 = 0.16;
@@ -44,7 +39,7 @@ const QUEUE_LENGTH: usize = 4;
 pub enum Form {
     /// A plain square, for when there is no time to read a symbol or no room for one.
     Speck,
-    /// A small symbol that shows what kind of message it is.
+    /// A small symbol for what the message carries, such as an entry or a candidate's name.
     Dot,
     /// A card with the RPC's name and its most important value.
     Card,
@@ -87,10 +82,10 @@ pub struct Flight {
     pub(super) drift: Size,
     /// The area that it must stay in: its side of the partition, or else the whole stage.
     pub(super) bounds: Rect,
-    /// The first message of its broadcast.
-    broadcast: EnvelopeId,
-    /// The fraction of its path at which it stops if it waits.
-    stop: f64,
+    /// The part of its path on which it spends most of its flight.
+    pub(super) stretch: Stretch,
+    /// Its distance from the end of its stretch while it waits, as a fraction of its path.
+    setback: f64,
     /// Its size in each form, smallest first.
     sizes: [Size; 3],
 }
@@ -106,10 +101,12 @@ impl Flight {
         let envelope = &self.envelope;
         let until = if self.is_blocked() { envelope.ends_at() } else { envelope.arrives_at };
         let elapsed = now.saturating_sub(since) as f64 / until.saturating_sub(since).max(1) as f64;
-        let (time, departure_length) = DEPARTURE;
-        let start = ease(fraction, (departure_length, time));
-        let progress = ease(start + (1.0 - start) * elapsed.min(1.0), DEPARTURE);
-        if self.waits { progress.min(fraction.max(self.stop)) } else { progress }
+        let progress = self.stretch.position(fraction, elapsed.min(1.0));
+        if self.waits {
+            progress.min(fraction.max(self.stretch.end - self.setback))
+        } else {
+            progress
+        }
     }
 
     /// Returns the message's width and height in this form.
@@ -138,43 +135,16 @@ impl Flight {
             .then_some(Lane { start, end: area.center })
     }
 
-    /// Returns whether two messages are copies of one broadcast, and so must have the same form.
-    /// The undeliverable copies count as a broadcast of their own.
-    #[must_use]
-    pub fn is_same_broadcast(&self, other: &Self) -> bool {
-        (self.broadcast, self.is_minor) == (other.broadcast, other.is_minor)
-    }
-
-    /// Returns whether `next` continues this message's broadcast. A server broadcasts to its peers
-    /// in the order of their IDs.
-    fn precedes(&self, next: &Envelope) -> bool {
-        let key = |it: &Envelope| (it.from, it.sent_at, it.message.kind(), it.origin);
-        key(&self.envelope) == key(next) && self.envelope.to < next.to
-    }
-
     /// Returns whether two messages travel in opposite directions on one link.
     pub(super) fn opposes(&self, other: &Self) -> bool {
         (self.envelope.from, self.envelope.to) == (other.envelope.to, other.envelope.from)
     }
 
-    /// Returns whether the card fits between the servers somewhere around the middle of the lane.
-    fn has_room_for_card(&self, layout: &Layout) -> bool {
-        (7..=13).any(|nth| {
-            let card = Rect::around(self.lane.at(f64::from(nth) * 0.05), self.size(Form::Card));
-            self.bounds.contains(&card) && !layout.cards.iter().any(|server| server.overlaps(&card))
-        })
-    }
-}
-
-/// Applies a symmetric, piecewise linear easing to a value in 0..=1. The first of its three
-/// segments ends at `(x, y)`.
-fn ease(value: f64, (x, y): (f64, f64)) -> f64 {
-    if value < x {
-        value * y / x
-    } else if value > 1.0 - x {
-        1.0 - (1.0 - value) * y / x
-    } else {
-        y + (value - x) * (1.0 - 2.0 * y) / (1.0 - 2.0 * x)
+    /// Returns the stretch on which the servers leave room to read the message in its current form.
+    pub(super) fn clear_stretch(&self, servers: &[Rect]) -> Option<Stretch> {
+        let (width, height) = self.size(self.form);
+        let size = (width * READABLE_SCALE + 2.0, height * READABLE_SCALE + 2.0);
+        Stretch::clear(self.lane, size, &self.bounds, servers)
     }
 }
 
@@ -193,8 +163,8 @@ pub struct Scene<'a> {
     /// The message that will be delivered next and the message that the user selected. At rest,
     /// both are cards if a card fits anywhere.
     pub highlighted: [Option<EnvelopeId>; 2],
-    /// A function that returns the size of a message's card.
-    pub measure: &'a dyn Fn(&Envelope) -> Size,
+    /// A function that returns the size of a message's dot and of its card.
+    pub measure: &'a dyn Fn(&Envelope) -> [Size; 2],
 }
 
 impl Scene<'_> {
@@ -211,8 +181,6 @@ pub struct Traffic {
     pub(super) servers: Vec<Rect>,
     /// The stage's font size.
     pub(super) em: f64,
-    /// The areas that are occupied while the messages rest, including those of the messages.
-    pub(super) occupied: Vec<Rect>,
 }
 
 impl Traffic {
@@ -222,33 +190,23 @@ impl Traffic {
         &self.flights
     }
 
-    /// Returns the traffic for a new scene, with all messages flying. Messages that were in the
-    /// previous scene continue from where they were.
-    #[must_use]
-    pub fn updated(&self, scene: &Scene<'_>) -> Self {
+    /// Carries the messages over into a new scene. Those that have no form yet are specks.
+    pub(super) fn continued(&self, scene: &Scene<'_>) -> Self {
         let mut flights: Vec<Flight> = Vec::new();
         for envelope in scene.cluster.network().envelopes() {
             let previous = self.find(envelope);
             let mut flight = continue_flight(scene, envelope, previous);
-            if let Some(last) =
-                flights.last().filter(|it| previous.is_none() && it.precedes(envelope))
-            {
-                flight.broadcast = last.broadcast;
-            }
             if flight.waits {
                 let ahead = flights.iter().filter(|it| it.waits && it.lane == flight.lane);
-                flight.stop -= QUEUE_SPACING * ahead.take(QUEUE_LENGTH - 1).count() as f64;
+                flight.setback = QUEUE_SPACING * ahead.take(QUEUE_LENGTH - 1).count() as f64;
             }
             if let Some(previous) = previous.filter(|it| it.waits && it.lane == flight.lane) {
-                flight.stop = flight.stop.max(previous.stop);
+                flight.setback = flight.setback.min(previous.setback);
             }
             flights.push(flight);
         }
-        if scene.is_readable {
-            choose_forms(&mut flights, scene);
-        }
         let layout = scene.layout;
-        Self { flights, servers: layout.cards.clone(), em: layout.em, occupied: Vec::new() }
+        Self { flights, servers: layout.cards.clone(), em: layout.em }
     }
 
     fn find(&self, envelope: &Envelope) -> Option<&Flight> {
@@ -256,30 +214,6 @@ impl Traffic {
         // IDs are reused in other branches and runs, so check that this really is the same message.
         let key = |it: &Envelope| (it.from, it.to, it.sent_at, it.message.kind());
         Some(&self.flights[nth]).filter(|previous| key(&previous.envelope) == key(envelope))
-    }
-}
-
-/// Turns each speck into a card or a dot. A broadcast gets cards only if all of its lanes have room
-/// for one.
-fn choose_forms(flights: &mut [Flight], scene: &Scene<'_>) {
-    let mut cards = flights.iter().filter(|it| it.form == Form::Card).count();
-    for nth in 0..flights.len() {
-        if flights[nth].form != Form::Speck {
-            continue;
-        }
-        let first = flights[nth].clone();
-        let broadcast = || flights.iter().filter(|it| it.is_same_broadcast(&first));
-        let new_cards = broadcast().filter(|it| it.form != Form::Card).count();
-        let gets_cards = !first.is_minor
-            && cards + new_cards <= scene.max_cards()
-            && broadcast().all(|it| it.has_room_for_card(scene.layout));
-        // A message whose lane has changed joins the rest of its broadcast.
-        let chosen = broadcast().find(|it| it.form != Form::Speck);
-        let gets_cards = chosen.map_or(gets_cards, |it| it.form == Form::Card);
-        cards += if gets_cards { new_cards } else { 0 };
-        for flight in flights.iter_mut().filter(|it| it.is_same_broadcast(&first)) {
-            flight.form = if gets_cards { Form::Card } else { Form::Dot };
-        }
     }
 }
 
@@ -296,8 +230,8 @@ fn continue_flight(
         cluster.node(envelope.to).is_none_or(|node| node.is_crashed())
             || cluster.is_routine(envelope)
     };
-    let (font, speck) = (layout.small_font(0.8), SPECK_EM * layout.em);
-    let dot = (if is_blocked { BLOCKED_DOT_WIDTH } else { DOT.0 } * font, DOT.1 * font);
+    let speck = SPECK_EM * layout.em;
+    let [dot, card] = (scene.measure)(envelope);
     let lane = layout.path_of(envelope, cluster);
     let on_same_lane = previous.filter(|it| it.lane == lane);
     let mut flight = Flight {
@@ -313,12 +247,13 @@ fn continue_flight(
         origin: (envelope.sent_at, 0.0),
         drift: (0.0, 0.0),
         bounds: layout.bounds_of(envelope),
-        broadcast: previous.map_or(envelope.id, |it| it.broadcast),
-        stop: 1.0 - DEPARTURE.1,
-        sizes: [(speck, speck), dot, (scene.measure)(envelope)],
+        stretch: Stretch::WIDEST,
+        setback: 0.0,
+        sizes: [(speck, speck), dot, card],
     };
     if let Some(previous) = on_same_lane.filter(|_| scene.is_readable) {
         flight.form = previous.home.map_or(previous.form, |home| home.form);
+        flight.stretch = previous.stretch;
     }
     match previous {
         Some(previous) if previous.is_resting => {

@@ -71,3 +71,23 @@ fn every_cluster_size_shows_all_servers_during_a_partition() {
         assert!((1..=servers).all(|n| count(&shown, &format!("S{n}")) == 1), "{shown:?}");
     }
 }
+
+#[test]
+fn a_candidate_is_dashed_and_a_crashed_server_is_dotted() {
+    let cluster = cluster("cluster 3\nhold\ntimeout S1\ncrash S2");
+    let svg = draw(subject(&cluster, &Texts::english()), Parts::Cluster, &LIGHT);
+    let document = Document::parse(&svg).expect("the image is well-formed");
+    let has_long_dashes = |name| {
+        let card = document.descendants().find(|it| it.text() == Some(name))?.prev_sibling()?;
+        let number = |name| card.attribute(name)?.split(' ').next()?.parse::<f64>().ok();
+        Some(number("stroke-dasharray")? > number("stroke-width")?)
+    };
+    assert_eq!(["S1", "S2", "S3"].map(has_long_dashes), [Some(true), Some(false), None]);
+}
+
+#[test]
+fn a_dot_shows_its_entry_or_its_candidate() {
+    let script = "cluster 2\nhold\ntimeout S1\nsettle\nsplit S1 | S2\nrequest \"x\"\ntimeout S2";
+    let shown = texts_of(&cluster(script), Parts::Cluster);
+    assert_eq!(["x", "→S2", "S2? →S1"].map(|it| count(&shown, it)), [1; 3], "{shown:?}");
+}

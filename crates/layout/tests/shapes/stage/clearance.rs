@@ -1,4 +1,4 @@
-//! Tests that no message, tag or button covers anything, and that messages keep to their side of a
+//! Tests that no message or tag covers anything, and that messages keep to their side of a
 //! partition.
 
 use cluster::{Command, Fate};
@@ -36,19 +36,14 @@ fn assert_on_own_side(stage: &Stage, drawn: &[(&Flight, Rect)]) {
 
 #[test]
 fn at_rest_nothing_covers_a_server_an_arrowhead_or_a_message() {
-    let mut rows = 0;
     for_random_steps(true, |_, stage, cluster| {
         let (layout, drawn) = (&stage.layout, stage.drawn(stage.now, None));
         let corners = stage.flights().iter().flat_map(|it| it.lane.arrowhead(layout.em));
         let mut obstacles: Vec<Rect> =
             corners.map(|center| Rect { center, width: 1.0, height: 1.0 }).collect();
         obstacles.extend(cluster.servers().iter().map(|server| layout.outline(server)));
-        let size = (12.0 * layout.em, 44.0);
-        let buttons =
-            stage.highlighted[1].and_then(|id| stage.traffic.free_area_near(id, size, layout));
-        rows += usize::from(buttons.is_some());
         let mut all = areas(&drawn);
-        all.extend(stage.flights().iter().filter_map(|it| it.tag).chain(buttons));
+        all.extend(stage.flights().iter().filter_map(|it| it.tag));
         assert_clear(stage, &all, &obstacles);
         assert_on_own_side(stage, &drawn);
         if let Some(next) = stage.highlighted[0] {
@@ -61,7 +56,6 @@ fn at_rest_nothing_covers_a_server_an_arrowhead_or_a_message() {
             }
         }
     });
-    assert!(rows > 500, "{rows}");
 }
 
 #[test]

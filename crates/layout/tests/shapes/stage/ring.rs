@@ -6,7 +6,9 @@ use raft::MAX_SERVERS;
 use test_support::harness::TestCluster;
 use test_support::{s, servers};
 
-use super::fixtures::{LAPTOP, PHONE, PROJECTOR, STAGES, TABLET, contains, links, partitions};
+use super::fixtures::{
+    LAPTOP, PHONE, PRESENTED, PROJECTOR, STAGES, TABLET, contains, links, partitions,
+};
 
 /// Returns the layouts for every cluster size and partition.
 fn layouts(space: Space) -> impl Iterator<Item = Layout> {
@@ -63,6 +65,38 @@ fn text_is_at_least_twelve_pixels_for_common_clusters() {
         for (count, sides) in [(3, &[][..]), (5, &[]), (5, &minority)] {
             let layout = Layout::new(space, count, sides);
             assert!(layout.em >= 12.0, "{layout:?}");
+        }
+    }
+}
+
+#[test]
+fn five_presented_servers_have_large_text_and_room_for_a_card_on_every_link() {
+    for sides in partitions(5).filter(|sides| sides.len() <= 2) {
+        let layout = Layout::new(PRESENTED, 5, &sides);
+        assert!(layout.min_font() >= 16.0, "{layout:?}");
+        let is_open =
+            |(from, to): &(_, _)| sides.iter().all(|it| it.contains(*from) == it.contains(*to));
+        for (from, to) in links(5).filter(is_open) {
+            let center = layout.link(from, to).at(0.5);
+            let card = Rect { center, width: 7.5 * layout.em, height: 3.15 * layout.em };
+            assert!(!layout.cards.iter().any(|it| it.overlaps(&card)), "{from}→{to}: {layout:?}");
+        }
+    }
+}
+
+#[test]
+fn a_menu_is_next_to_its_server_and_covers_no_other() {
+    let window = Rect { center: Point { x: 640.0, y: 327.0 }, width: 1280.0, height: 720.0 };
+    for count in 1..=MAX_SERVERS {
+        let layout = Layout::new(PRESENTED, count, &[]);
+        for card in &layout.cards {
+            let menu = layout.menu_area(card, (368.0, 230.0), &window);
+            let near = Rect { width: card.width + 14.0, height: card.height + 14.0, ..*card };
+            assert!(contains(&window, &menu), "{menu:?}");
+            assert!(near.overlaps(&menu), "{menu:?}");
+            // A larger ring may have no gap of this size.
+            let spared = if count <= 5 { &layout.cards[..] } else { &[*card] };
+            assert!(!spared.iter().any(|it| it.overlaps(&menu)), "{menu:?} in {layout:?}");
         }
     }
 }

@@ -2,11 +2,11 @@
 //! lanes while the clock runs, and rest in place while it is stopped.
 
 use cluster::Command;
-use layout::{Flight, Form};
+use layout::{Form, Rect};
 use test_support::harness::TestCluster;
 use test_support::{request, s};
 
-use super::fixtures::{LAPTOP, PHONE, PRESENTED, PROJECTOR, distance};
+use super::fixtures::{LAPTOP, PHONE, PRESENTED, PROJECTOR, contains, distance};
 use super::viewer::{Stage, for_random_steps};
 
 #[test]
@@ -22,41 +22,95 @@ fn a_flying_message_keeps_its_form_and_only_moves_forward() {
     });
 }
 
-/// A message moves only if its form changes, if a new arrow ends where it rests, or if
-/// the selected message needs the space.
 #[test]
-fn a_resting_message_stays_in_place_when_others_come_and_go() {
-    for_random_steps(true, |earlier, stage, _| {
-        let is_old = |it: &Flight| earlier.flights().iter().any(|old| old.lane == it.lane);
-        let has_selection = earlier.highlighted[1].or(stage.highlighted[1]).is_some();
-        if (&earlier.layout, &earlier.cuts) != (&stage.layout, &stage.cuts)
-            || has_selection
-            || !stage.flights().iter().all(is_old)
-        {
-            return;
-        }
-        for (old, new) in stage.pairs(earlier).filter(|(old, new)| old.lane == new.lane) {
-            let is_highlighted = earlier.is_highlighted(old) || stage.is_highlighted(new);
-            if old.form == new.form && !old.is_hidden() && !is_highlighted {
-                assert_eq!(old.area, new.area, "{new:?}");
+fn a_flying_message_is_on_its_lane_and_is_a_card_only_if_important() {
+    let mut compared = 0;
+    for_random_steps(false, |_, stage, _| {
+        assert_cards_are_important(stage);
+        for now in [0, 2_000, 5_000].map(|ahead| stage.now + ahead) {
+            for (flight, area) in stage.drawn(now, None) {
+                let center = flight.lane.at(flight.progress(now));
+                assert!(contains(&area, &Rect { center, width: 0.0, height: 0.0 }), "{flight:?}");
+                let link = (flight.envelope.to, flight.envelope.from);
+                let is_opposed =
+                    stage.flights().iter().any(|it| (it.envelope.from, it.envelope.to) == link);
+                assert!(is_opposed || distance(center, area.center) < 1e-6, "{flight:?}");
+                compared += 1;
             }
         }
     });
+    assert!(compared > 50_000, "{compared}");
 }
 
-#[test]
-fn a_broadcast_has_one_form_and_routine_messages_are_never_cards() {
-    for is_resting in [false, true] {
-        for_random_steps(is_resting, |_, stage, _| {
-            let plain =
-                || stage.flights().iter().filter(|it| !stage.is_highlighted(it) && !it.is_hidden());
-            for flight in plain() {
-                assert!(!flight.is_minor || flight.form != Form::Card, "{flight:?}");
-                let mut copies = plain().filter(|it| it.is_same_broadcast(flight));
-                assert!(copies.all(|it| it.form == flight.form), "{flight:?}");
-            }
-        });
+fn assert_cards_are_important(stage: &Stage) {
+    for flight in stage.flights().iter().filter(|it| it.form == Form::Card) {
+        assert!(!flight.is_minor || stage.is_highlighted(flight), "{flight:?}");
     }
+}
+
+/// Asserts that each resting message touches its lane, or is tied to it by a short line. Returns
+/// how many do the former, and how many the latter.
+fn assert_near_lanes(stage: &Stage) -> [usize; 2] {
+    let mut counts = [0; 2];
+    for (flight, area) in stage.drawn(stage.now, None) {
+        let center = flight.lane.at(flight.progress(stage.now));
+        let is_apart = !contains(&area, &Rect { center, width: 0.0, height: 0.0 });
+        counts[usize::from(is_apart)] += 1;
+        if is_apart {
+            assert_eq!(flight.connector().map(|it| it.start), Some(center));
+            let reach = [14.0, 10.0, 2.6][flight.form as usize] * stage.layout.em;
+            // A highlighted message goes as far as it must to become a card.
+            assert!(
+                stage.is_highlighted(flight) || distance(center, area.center) <= reach,
+                "{flight:?}"
+            );
+        }
+    }
+    counts
+}
+
+/// A message moves only if its form changes, if an arrow now ends where it rested, or if it is
+/// highlighted. Only a selected message can push it aside, and that is rare.
+#[test]
+fn a_resting_message_stays_in_place_near_its_lane() {
+    let [mut on_lane, mut apart, mut stayed, mut pushed, mut excused] = [0; 5];
+    for_random_steps(true, |earlier, stage, _| {
+        assert_cards_are_important(stage);
+        let counts = assert_near_lanes(stage);
+        on_lane += counts[0];
+        apart += counts[1];
+        if (&earlier.layout, &earlier.cuts) != (&stage.layout, &stage.cuts) {
+            return;
+        }
+        let em = stage.layout.em;
+        let is_new = |lane: &_| earlier.flights().iter().all(|old| old.lane != *lane);
+        let new_lanes = stage.flights().iter().map(|it| it.lane).filter(is_new);
+        let heads: Vec<_> = new_lanes
+            .map(|it| Rect { center: it.end, width: 2.1 * em, height: 2.1 * em })
+            .collect();
+        for (old, new) in stage.pairs(earlier).filter(|(old, new)| old.lane == new.lane) {
+            let Some(area) = old.area else { continue };
+            let is_highlighted = earlier.is_highlighted(old) || stage.is_highlighted(new);
+            if new.area == old.area {
+                stayed += 1;
+            } else if old.form != new.form
+                || is_highlighted
+                || heads.iter().any(|it| it.overlaps(&area))
+            {
+                excused += 1;
+            } else {
+                assert!(
+                    earlier.highlighted[1].or(stage.highlighted[1]).is_some(),
+                    "{old:?} → {new:?}"
+                );
+                pushed += 1;
+            }
+        }
+    });
+    assert!(on_lane > apart * 3 / 2, "{on_lane} on their lanes, {apart} apart");
+    assert!(stayed > 60_000, "{stayed}");
+    assert!(excused < stayed / 15, "{excused} of {stayed}");
+    assert!(pushed < stayed / 500, "{pushed} of {stayed}");
 }
 
 #[test]
@@ -94,13 +148,16 @@ fn heartbeats_are_dots_and_new_entries_are_cards() {
 }
 
 #[test]
-fn all_messages_of_a_flying_broadcast_have_the_same_form() {
-    let (mut sim, mut stage) = (TestCluster::new(5), Stage::new(PROJECTOR, false));
-    for candidate in 1..=3 {
-        sim.apply(Command::Timeout(s(candidate)));
-        stage.show(None, &sim.cluster);
+fn a_short_link_does_not_take_the_cards_from_the_rest_of_a_broadcast() {
+    let mut sim = TestCluster::new(9);
+    let before = sim.cluster.clone();
+    sim.apply(Command::Timeout(s(1)));
+    for is_resting in [false, true] {
+        let mut stage = Stage::new(LAPTOP, is_resting);
+        stage.show(Some(&before), &sim.cluster);
+        let cards = stage.forms().into_iter().filter(|it| *it == Form::Card).count();
+        assert!((3..8).contains(&cards), "{:?}", stage.forms());
     }
-    assert_eq!(stage.forms(), [[Form::Card; 4], [Form::Card; 4], [Form::Dot; 4]].concat());
 }
 
 #[test]

@@ -1,21 +1,30 @@
 //! A stage that arranges its messages as the page does.
 
-use cluster::{Cluster, EnvelopeId, Settings};
-use layout::{CutLink, Flight, Form, Layout, Point, Rect, Scene, Space, Traffic, cut_links, sides};
+use std::rc::Rc;
+
+use cluster::{Cluster, Envelope, EnvelopeId, Settings};
+use layout::{
+    CutLink, Flight, Form, LabeledMessage, Layout, Point, Rect, Scene, Space, Traffic, cut_links,
+    sides,
+};
 use raft::Micros;
+use text::Texts;
 
 use super::fixtures::{LAPTOP, PHONE, PRESENTED, PROJECTOR, random_run};
+
+thread_local!(static TEXTS: Texts = Texts::english());
 
 #[derive(Clone)]
 pub struct Stage {
     pub layout: Layout,
     pub traffic: Traffic,
+    pub labeled: Vec<Rc<LabeledMessage>>,
     pub cuts: Vec<CutLink>,
     pub now: Micros,
     pub is_resting: bool,
     pub highlighted: [Option<EnvelopeId>; 2],
-    /// The size of every card, in em.
-    pub card: (f64, f64),
+    /// The size of every card, in em, or `None` for its size on the English page.
+    pub card: Option<(f64, f64)>,
 }
 
 impl Stage {
@@ -24,11 +33,12 @@ impl Stage {
         Self {
             layout,
             traffic,
+            labeled: Vec::new(),
             cuts: Vec::new(),
             now: 0,
             is_resting,
             highlighted: [None; 2],
-            card: (7.5, 3.15),
+            card: Some((7.5, 3.15)),
         }
     }
 
@@ -40,14 +50,23 @@ impl Stage {
         };
         (self.now, self.cuts) = (cluster.now(), cut_links(cluster));
         let (em, highlighted) = (self.layout.em, self.highlighted);
-        let card = (self.card.0 * em, self.card.1 * em);
+        let labeled = |envelope: &Rc<Envelope>| {
+            let known = self.labeled.iter().find(|it| Rc::ptr_eq(&it.envelope, envelope)).cloned();
+            known.unwrap_or_else(|| TEXTS.with(|it| Rc::new(LabeledMessage::new(it, envelope))))
+        };
+        self.labeled = cluster.network().envelopes().iter().map(labeled).collect();
+        let measure = |envelope: &Envelope| {
+            let message = self.labeled.iter().find(|it| it.envelope.id == envelope.id);
+            let [dot, card] = message.expect("the message is in flight").sizes(&self.layout);
+            [dot, self.card.map_or(card, |(width, height)| (width * em, height * em))]
+        };
         let scene = Scene {
             cluster,
             before,
             layout: &self.layout,
             is_readable: true,
             highlighted,
-            measure: &|_| card,
+            measure: &measure,
         };
         self.traffic = self.traffic.updated(&scene);
         if self.is_resting {
@@ -103,7 +122,7 @@ pub fn for_random_steps(is_resting: bool, mut check: impl FnMut(&Stage, &Stage, 
     let runs = spaces.into_iter().flat_map(|space| (3..=9).map(move |servers| (space, servers)));
     for (seed, (space, servers)) in (1..).zip(runs) {
         let card = [(7.5, 3.15), (6.5, 1.6), (11.0, 2.6)][seed as usize % 3];
-        let mut stage = Stage { card, ..Stage::new(space, is_resting) };
+        let mut stage = Stage { card: Some(card), ..Stage::new(space, is_resting) };
         let settings = Settings { servers, seed, loss_percent: 5, ..Settings::default() };
         random_run(settings, is_resting && seed % 2 == 0, |before, cluster| {
             let (earlier, envelopes) = (stage.clone(), cluster.network().envelopes());

@@ -1,0 +1,149 @@
+//! What a message shows as a card and as a dot, and how large that makes it. The sizes must match
+//! `stage.css`.
+
+use std::rc::Rc;
+
+use cluster::{Envelope, Fate};
+use explain::MessageLabel;
+use raft::{Entry, Message, Payload};
+use text::Texts;
+
+use super::ring::Layout;
+use crate::geometry::Size;
+
+/// The maximum number of log entries on a message's card.
+pub const MAX_CARD_ENTRIES: usize = 3;
+
+/// The symbol for a heartbeat. The variation selector prevents emoji rendering.
+pub const HEARTBEAT: &str = "♥\u{fe0e}";
+
+/// The number of characters of a value that fit into a cell.
+const MAX_CELL_CHARS: usize = 3;
+
+/// The smallest width and height of a dot with a symbol, in multiples of its font size.
+const DOT: Size = (2.0, 1.55);
+
+/// The smallest width and height of an entry's cell, in em.
+const CELL_EM: Size = (1.6, 1.5);
+
+/// A message and its localized labels, cached so that they are formatted only once.
+#[derive(PartialEq, Debug)]
+pub struct LabeledMessage {
+    /// The message.
+    pub envelope: Rc<Envelope>,
+    /// Its labels.
+    pub label: MessageLabel,
+    /// The first line of its card.
+    pub title: String,
+    /// The text of its dot. If the message has entries, this follows the cell of the first one.
+    pub symbol: String,
+}
+
+impl LabeledMessage {
+    /// Formats a message's labels.
+    #[must_use]
+    pub fn new(texts: &Texts, envelope: &Rc<Envelope>) -> Self {
+        let label = explain::message_label(texts, envelope);
+        let name = explain::short_name(envelope.message.kind(), label.is_positive);
+        let symbol = match &envelope.message {
+            Message::AppendEntries(request) => match request.entries.len() {
+                0 => HEARTBEAT.to_owned(),
+                1 => String::new(),
+                count => format!("+{}", count - 1),
+            },
+            Message::RequestVote(_) => format!("{}?", envelope.from),
+            Message::PreVote(_) => format!("{name} {}?", envelope.from),
+            _ => name.to_owned(),
+        };
+        // The arrow of a blocked message ends before the receiver, so the message names it.
+        let addressed = |text: String| match envelope.fate {
+            Fate::LostAtWall => format!("{text} →{}", envelope.to).trim_start().to_owned(),
+            Fate::Arrives | Fate::LostByChance => text,
+        };
+        let title = addressed(label.title.clone());
+        Self { envelope: envelope.clone(), label, title, symbol: addressed(symbol) }
+    }
+
+    /// Returns the log entries that the message carries.
+    #[must_use]
+    pub fn entries(&self) -> &[Entry] {
+        match &self.envelope.message {
+            Message::AppendEntries(request) => &request.entries,
+            _ => &[],
+        }
+    }
+
+    /// Returns the size of the dot and of the card. They are drawn at exactly these sizes.
+    #[must_use]
+    pub fn sizes(&self, layout: &Layout) -> [Size; 2] {
+        [self.dot_size(layout), self.card_size(layout)]
+    }
+
+    fn dot_size(&self, layout: &Layout) -> Size {
+        let font = layout.small_font(0.8);
+        let text = if self.symbol.is_empty() { 0.0 } else { text_width(&self.symbol) + 0.55 };
+        match self.entries().first() {
+            Some(entry) => (cell_width(entry, layout) + text * font, CELL_EM.1 * layout.em),
+            None => (text.max(DOT.0) * font, DOT.1 * font),
+        }
+    }
+
+    fn card_size(&self, layout: &Layout) -> Size {
+        let em = layout.em;
+        let small = layout.small_font(0.85);
+        let MessageLabel { short, is_positive, .. } = &self.label;
+        let (width, height) = match self.entries() {
+            [] if short.is_empty() => (0.0, 0.0),
+            [] => (text_width(short) * small * 0.95, 1.05 * small),
+            entries => {
+                let shown = entries.iter().take(MAX_CARD_ENTRIES);
+                let cells: f64 = shown.map(|it| cell_width(it, layout) + 0.15 * em).sum();
+                let count = if entries.len() > MAX_CARD_ENTRIES { 1.75 * em } else { 0.0 };
+                (cells + count, 1.55 * em)
+            }
+        };
+        let padding = if is_positive.is_some() { 1.2 } else { 0.7 };
+        (width.max(text_width(&self.title) * em) + padding * em, height + 1.6 * em)
+    }
+}
+
+/// Returns the width of an entry's cell on a message, where it grows with its text.
+pub(crate) fn cell_width(entry: &Entry, layout: &Layout) -> f64 {
+    let value = text_width(&cell_text(&short_value(&entry.payload))) * layout.em;
+    let digits = f64::from(entry.term.max(1).ilog10() + 1);
+    (value + digits * 0.52 * layout.small_font(0.62) + 0.55 * layout.em).max(CELL_EM.0 * layout.em)
+}
+
+/// Returns an entry's value. A configuration entry appears as `C`, or as `C±` if it is a joint
+/// configuration. A no-op appears as `∅`.
+#[must_use]
+pub fn short_value(payload: &Payload) -> String {
+    match (payload.members(), payload.value()) {
+        (Some(members), _) => if members.is_joint() { "C±" } else { "C" }.to_owned(),
+        (None, Some(value)) => value.to_string(),
+        (None, None) => "∅".to_owned(),
+    }
+}
+
+/// Shortens a value to fit into a cell.
+#[must_use]
+pub fn cell_text(value: &str) -> String {
+    match value.chars().count() {
+        ..=MAX_CELL_CHARS => value.to_owned(),
+        _ => value.chars().take(MAX_CELL_CHARS - 1).chain(['…']).collect(),
+    }
+}
+
+/// Estimates the width of a bold text in the page's font, in multiples of its font size.
+#[must_use]
+pub fn text_width(text: &str) -> f64 {
+    let width = |letter| match letter {
+        '\u{fe0e}' => 0.0,
+        ' ' | ',' | ':' => 0.25,
+        'm' | 'w' | 'M' | 'W' => 0.8,
+        '!'..='~' => 0.52,
+        'Ё'..='ё' => 0.58,
+        _ => 1.0,
+    };
+    text.chars().map(width).sum()
+}
