@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::EnvelopeId;
-use layout::{Flight, LabeledMessage, Layout};
+use layout::{Flight, Form, LabeledMessage, Layout};
 use yew::prelude::*;
 
 use super::message::outcome_class;
@@ -19,7 +19,11 @@ pub(super) fn arrows(
     is_playing: bool,
 ) -> Html {
     let rank = |flight: &Flight| {
-        if highlighted.contains(&Some(flight.envelope.id)) { 2 } else { usize::from(!flight.is_minor) }
+        if highlighted.contains(&Some(flight.envelope.id)) {
+            2
+        } else {
+            usize::from(flight.form == Form::Card || !(flight.is_minor || flight.waits))
+        }
     };
     let mut shown: Vec<&Flight> = Vec::new();
     for &(flight, _) in messages {
@@ -32,13 +36,17 @@ pub(super) fn arrows(
     let arrow = |&(flight, message): &(&Flight, &Rc<LabeledMessage>)| {
         let id = flight.envelope.id;
         let strength = match () {
-            () if shown.iter().any(|it| it.envelope.id == id) => ["faint", "plain", "marked"][rank(flight)],
+            () if shown.iter().any(|it| it.envelope.id == id) => {
+                ["faint", "plain", "marked"][rank(flight)]
+            }
             () if is_playing => return None,
             () => "covered",
         };
         let term = term_class(flight.envelope.message.term());
         let class = classes!("arrow", strength, outcome_class(message.label.is_positive), term);
-        Some(html! { <g key={id.0} {class} data-arrow={id.0.to_string()}>{ arrow_paths(layout, flight.lane) }</g> })
+        Some(
+            html! { <g key={id.0} {class} data-arrow={id.0.to_string()}>{ arrow_paths(layout, flight.lane) }</g> },
+        )
     };
     messages.iter().filter_map(arrow).collect()
 }

@@ -1,6 +1,7 @@
 //! The stage: the drawing of the cluster, with a card for each server and the messages between
 //! them.
 
+mod arrows;
 pub mod card;
 pub mod client;
 mod clock;

@@ -8,12 +8,13 @@ use std::rc::Rc;
 use app_state::{AppState, Pace, UiAction};
 use cluster::history::Moment;
 use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Node};
-use layout::{Flight, Form, Layout, Membership, Quorum, Scene, ServerView, Traffic};
+use layout::{Flight, Layout, Membership, Quorum, Scene, ServerView, Traffic};
 use raft::{Micros, RoleKind, ServerId, ServerSet};
 use text::{Texts, key};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::arrows::arrows;
 use super::card::ServerCard;
 use super::client::{self, Client, ClientProps};
 use super::message::{LabeledMessage, MessageView, outcome_class};
@@ -87,8 +88,7 @@ pub struct StageProps {
     with_buttons: ServerSet,
     options: StageOptions,
     painter: Painter,
-    /// The content drawn on top of the cards. It can read the layout and the traffic from a Yew
-    /// context.
+    /// The content drawn on top of the cards. It can read the layout from a Yew context.
     overlay: Html,
 }
 
@@ -150,17 +150,18 @@ pub fn Stage(props: &StageProps) -> Html {
     use_frame_input(&props.painter, props.frame_input(&cache));
     let messages = || cache.traffic.flights().iter().zip(&cache.labeled);
     let card = |(server, tags)| props.card(&layout, server, tags);
-    let onclick = props.selected.map(|_| deselect_on_background(&shared));
+    let onmousedown = props.selected.map(|_| deselect_on_background(&shared));
     html! {
         <main class={classes!("stage", layout.is_compact.then_some("compact"), layout.has_strip.then_some("has-strip"),
                 (!props.is_readable).then_some("racing"), (!props.past.is_empty()).then_some("started"),
-                (space == UNMEASURED).then_some("unmeasured"), props.selected.map(|_| "has-selection"),
+                (space == UNMEASURED).then_some("unmeasured"),
                 (!props.is_playing && cache.labeled.len() > BUSY_THRESHOLD).then_some("busy"))}
-            style={format!("font-size: {:.2}px", layout.em)} ref={node} {onclick}>
+            style={format!("font-size: {:.2}px; --stage--min-font: {:.0}px", layout.em, layout.min_font())}
+            ref={node} {onmousedown}>
             { props.surroundings(&layout) }
             if props.is_readable {
                 <svg class="stage-layer arrows" aria-hidden="true">
-                    { props.arrows(&layout, messages().collect()) }
+                    { arrows(&layout, &messages().collect::<Vec<_>>(), [props.next, props.selected], props.is_playing) }
                     { props.highlights_latest.then(|| props.losses(&layout)) }
                 </svg>
             } else {
@@ -173,15 +174,16 @@ pub fn Stage(props: &StageProps) -> Html {
                 { quorum::counts(texts, &quorums) }
                 { props.clock_indicator(texts) }
             </div>
-            <ContextProvider<(Rc<Layout>, Rc<Traffic>)> context={(layout.clone(), cache.traffic.clone())}>
+            <ContextProvider<Rc<Layout>> context={layout.clone()}>
                 { props.overlay.clone() }
-            </ContextProvider<(Rc<Layout>, Rc<Traffic>)>>
+            </ContextProvider<Rc<Layout>>>
         </main>
     }
 }
 
-/// Returns a handler that deselects the message when the user clicks the background, because a
-/// phone has no Escape key.
+/// Returns a handler that deselects the message when the user presses the background, because a
+/// phone has no Escape key. A click would also reach the background from a message that moved away
+/// before the release.
 fn deselect_on_background(shared: &Shared) -> Callback<MouseEvent> {
     let shared = shared.clone();
     Callback::from(move |event: MouseEvent| {
@@ -223,7 +225,7 @@ impl MessageCache {
             layout,
             is_readable: props.is_readable,
             highlighted: [props.next, props.selected],
-            measure: &|it| find(&self.labeled, it).map_or((0.0, 0.0), |it| it.size(layout)),
+            measure: &|it| find(&self.labeled, it).map(|it| it.sizes(layout)).unwrap_or_default(),
         };
         let mut traffic = self.traffic.updated(&scene);
         let is_resting = !props.is_playing || !props.animates;
@@ -289,32 +291,6 @@ impl StageProps {
             <MessageView key={id.0} message={message.clone()} form={flight.form} {is_selected} {is_next}
                 is_tab_stop={self.selected.or(self.next).map_or(nth == 0, |marked| marked == id)} />
         }
-    }
-
-    /// Renders one arrow per lane (the path from one server to another). If several messages share
-    /// a lane, the most prominent message determines the arrow's style.
-    fn arrows(&self, layout: &Layout, messages: Vec<(&Flight, &Rc<LabeledMessage>)>) -> Html {
-        let rank = |flight: &Flight| {
-            let is_highlighted = [self.next, self.selected].contains(&Some(flight.envelope.id));
-            usize::from(is_highlighted) + usize::from(flight.form == Form::Card)
-        };
-        let mut lanes: Vec<(&Flight, &Rc<LabeledMessage>)> = Vec::new();
-        for message in messages {
-            match lanes.iter_mut().find(|(other, _)| other.lane == message.0.lane) {
-                Some(existing) if rank(existing.0) < rank(message.0) => *existing = message,
-                Some(_) => {}
-                None => lanes.push(message),
-            }
-        }
-        let arrow = |(flight, message): (&Flight, &Rc<LabeledMessage>)| {
-            let class = classes!(
-                ["faint", "plain", "marked"][rank(flight)],
-                outcome_class(message.label.is_positive),
-                term_class(flight.envelope.message.term())
-            );
-            network::arrow(layout, flight.lane, class)
-        };
-        lanes.into_iter().map(arrow).collect()
     }
 
     /// Renders a cross for each message that has just been lost.

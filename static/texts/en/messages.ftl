@@ -40,7 +40,5 @@ label-forged = { $label }. Forged
 
 ## The legend of the dots
 
-## [deferred]
-
 legend-vote-request = A RequestVote: S2 asks for a vote.
 legend-carried-entry = An AppendEntries with this entry. “+2” means that two more follow.

@@ -68,3 +68,21 @@ fn flying_messages_cover_nothing() {
         }
     }
 }
+
+#[test]
+fn five_presented_servers_have_no_text_under_sixteen_pixels() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "seed=3&speed=20");
+    page.wait_for_leader();
+    page.click(t!("button-present"));
+    page.press(&["h", "r", "n"]);
+    page.click(t!("split-leader-minority"));
+    page.state();
+    let texts: Vec<(String, f64)> = page.script(
+        "return [...document.querySelectorAll('.stage *, .logs *')]
+           .filter((it) => it.checkVisibility() && !it.children.length && it.textContent)
+           .map((it) => [it.textContent, parseFloat(getComputedStyle(it).fontSize)]);",
+        &[],
+    );
+    assert!(texts.len() > 40, "{texts:?}");
+    assert!(texts.iter().all(|(_, size)| *size > 15.99), "{texts:?}");
+}

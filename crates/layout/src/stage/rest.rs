@@ -228,6 +228,25 @@ impl<'a> Placement<'a> {
         }
     }
 
+    /// Turns the cards into dots if they take the room that other messages need to be legible, or
+    /// that the highlighted message needs for its own card and tag.
+    fn make_room(&mut self, highlighted: Option<(usize, Option<Size>)>) {
+        let has = |form| self.floor.spots.iter().flatten().any(|it| it.form == form);
+        let [has_cards, has_specks] = [Form::Card, Form::Speck].map(has);
+        let lacks_room = |it: &mut Self| {
+            highlighted.is_some_and(|(nth, tag)| it.enlarged(nth, Form::Card, tag).is_none())
+        };
+        if has_cards && (has_specks || lacks_room(self)) {
+            let with_cards = self.floor.spots.clone();
+            self.find_homes(0);
+            // A selected message can still push the dots aside.
+            let [_, selected] = self.scene.highlighted;
+            if !has_specks && selected.is_none() && lacks_room(self) {
+                self.floor.spots = with_cards;
+            }
+        }
+    }
+
     /// Returns a free spot on or near a message's lane.
     fn free_spot(&self, nth: usize, form: Form) -> Option<Spot> {
         let (floor, bounds) = (&self.floor, &self.flights[nth].bounds);
@@ -321,15 +340,7 @@ impl Traffic {
         placement.find_homes(scene.max_cards());
         let position = |id| flights.iter().position(|it| Some(it.envelope.id) == id);
         let [next, selected] = scene.highlighted.map(position);
-        // Cards must not take the room that other messages need to be legible, or that the
-        // highlighted message needs for its own card.
-        let has = |form| placement.floor.spots.iter().flatten().any(|it| it.form == form);
-        let [has_cards, has_specks] = [Form::Card, Form::Speck].map(has);
-        let lacks_room =
-            |nth: usize| placement.enlarged(nth, Form::Card, measure_tag(&flights[nth])).is_none();
-        if has_cards && (has_specks || selected.or(next).is_some_and(lacks_room)) {
-            placement.find_homes(0);
-        }
+        placement.make_room(selected.or(next).map(|nth| (nth, measure_tag(&flights[nth]))));
         let homes = placement.floor.spots.clone();
         let mut tags = vec![None; count];
         if let Some(nth) = selected {

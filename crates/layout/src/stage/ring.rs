@@ -30,6 +30,8 @@ const VOTE_FONT_EM: f64 = 0.92;
 
 /// The width and height that a message's card needs between two servers, in em.
 const MESSAGE_EM: (f64, f64) = (7.8, 3.4);
+/// The multiple of that size at which the card leaves some of its arrow visible.
+const AMPLE_ROOM: f64 = 1.5;
 
 /// The largest font size for a card, as a multiple of the page's font size.
 const MAX_REM: f64 = 1.3;
@@ -109,13 +111,23 @@ impl Layout {
     #[must_use]
     pub fn new(space: Space, servers: usize, sides: &[ServerSet]) -> Self {
         let largest = Self::largest(space, servers, sides);
-        let turned = |em| Self::arrange(space, servers, sides, em, largest.is_compact).turned();
+        if sides.is_empty() {
+            return largest;
+        }
         // In a partition, the servers give up a little of their size if every link then has room
-        // for a message's card.
-        let sizes = [1.0, 0.96, 0.92, 0.88, 0.85].into_iter().map(|it| it * largest.em);
-        let has_room = |it: &Self| it.groups.iter().all(|group| it.link_room(group.servers) >= 1.0);
-        let roomy = sizes.filter(|em| *em >= MIN_EM).map(turned).find(has_room);
-        roomy.unwrap_or_else(|| turned(largest.em))
+        // for a message's card, and preferably for some of its arrow too.
+        let arrange = |em| Self::arrange(space, servers, sides, em, largest.is_compact).turned();
+        let smaller = [0.96, 0.92, 0.88, 0.85].map(|it| it * largest.em);
+        let smaller = smaller.into_iter().filter(|em| *em >= MIN_EM).map(arrange);
+        let mut options = vec![arrange(largest.em)];
+        options.extend(smaller.filter(|it| it.min_font() >= largest.min_font()));
+        let first_with = |room: f64| {
+            options
+                .iter()
+                .position(|it| it.groups.iter().all(|group| it.link_room(group.servers) >= room))
+        };
+        let chosen = first_with(AMPLE_ROOM).or_else(|| first_with(1.0));
+        options.swap_remove(chosen.unwrap_or(0))
     }
 
     /// Returns the arrangement with the largest cards, with every ring upright.
@@ -188,7 +200,7 @@ impl Layout {
     fn turned(mut self) -> Self {
         for group in self.groups.clone() {
             let upright = self.link_room(group.servers);
-            if upright >= 1.0 {
+            if upright >= AMPLE_ROOM {
                 continue;
             }
             // A triangle points away from the partition, so that it does not block its own lanes.
