@@ -109,7 +109,9 @@ impl LabeledMessage {
 
 /// Returns the width of an entry's cell on a message, where it grows with its text.
 pub(crate) fn cell_width(entry: &Entry, layout: &Layout) -> f64 {
-    let value = text_width(&cell_text(&short_value(&entry.payload))) * layout.em;
+    let text = cell_text(&short_value(&entry.payload));
+    let font = if text.chars().count() > 1 { layout.small_font(0.8) } else { layout.em };
+    let value = text_width(&text) * font;
     let digits = f64::from(entry.term.max(1).ilog10() + 1);
     (value + digits * 0.52 * layout.small_font(0.62) + 0.55 * layout.em).max(CELL_EM.0 * layout.em)
 }
