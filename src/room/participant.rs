@@ -8,13 +8,13 @@ use app_state::AppState;
 use cluster::{Cluster, Envelope};
 use raft::ServerId;
 use room::{RoomAction, RoomSeat};
-use text::{Language, key};
+use text::{Locale, key};
 use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
 use super::exam::ParticipantExam;
 use super::labels::{group_waiting_text, retention_notice};
-use super::phone::{Identity, full_screen, lesson_seat, notice, use_vibration, use_wake_lock};
+use super::phone::{Identity, full_screen, lesson_seat, notice};
 use super::question::SharedPage;
 use crate::inspector::history::HistorySection;
 use crate::seat::seat_panel;
@@ -22,6 +22,7 @@ use crate::stage::paint::Painter;
 use crate::status::safety::indicators;
 use crate::timeline::timeline;
 use crate::ui::button::Button;
+use crate::ui::device::{use_vibration, use_wake_lock};
 use crate::ui::language_picker::Languages;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::view_picker::Views;
@@ -34,7 +35,7 @@ pub struct ParticipantViewProps {
     /// The painter that moves the timeline's cursor.
     pub painter: Painter,
     /// The callback that switches the language.
-    pub onlanguage: Callback<Language>,
+    pub onlanguage: Callback<Locale>,
 }
 
 /// Renders a full-screen phone view when one is needed, for example during a game or a poll.

@@ -113,6 +113,7 @@ fn a_failed_test_leads_the_verdict() {
         Rules checked: 1 of 32; 1 of 3 lines used, 1 name not understood. See --details.
 
         FILE:3: warning: the test reports: --- FAIL: TestOne (1s) [TestOne]
+          Server 1 ends with role leader, term 1, last index not logged, commitIndex not logged, lastApplied not logged
         1 test failed; no violations of the checked rules in 1 event, 1 warning
     "#]]
     .assert_eq(&in_terminal(&["check", &file("failed.jsonl", trace.as_bytes())]));
@@ -283,6 +284,7 @@ fn build_go_lab(name: &str, edit: fn(String) -> String) -> PathBuf {
 }
 
 #[test]
+#[ignore = "needs Go"]
 fn trace_go_names_a_field_that_it_cannot_find() {
     let lab = build_go_lab("renamed", |text| {
         text.replace("PrevLogIndex", "Before")
@@ -304,6 +306,7 @@ fn trace_go_names_a_field_that_it_cannot_find() {
 
 /// Checks the Go lab's trace once with no bug enabled, and once for each of its bugs.
 #[test]
+#[ignore = "needs Go"]
 fn traces_from_the_go_lab_expose_its_bugs() {
     let lab = build_go_lab("golab", |text| text);
     let first_finding = |bug: &str| {

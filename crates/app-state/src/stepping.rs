@@ -3,14 +3,15 @@
 
 use std::rc::Rc;
 
-use cluster::{Cluster, Command, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
+use cluster::{Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
 use diagnosis::Report;
 use raft::Micros;
 
 use crate::lesson::{Forward, Reading};
-use crate::playback::Pace;
+use crate::playback::{Pace, PendingStep};
 use crate::spotlight::ReadingTimer;
 use crate::state::AppState;
+use crate::undo_label::UndoLabel;
 
 impl AppState {
     /// Returns the speed at which the clock runs until the next event.
@@ -65,6 +66,50 @@ impl AppState {
     /// the next step is not a delivery.
     #[must_use]
     pub fn next_message(&self) -> Option<EnvelopeId> {
+        self.next_delivery(self.deliverable_selection())
+    }
+
+    /// Returns the messages in flight in the order of their delivery, whichever one is selected.
+    /// Those that cannot be delivered yet come last.
+    #[must_use]
+    pub fn in_flight(&self) -> Vec<Rc<Envelope>> {
+        let cluster = self.cluster();
+        let next = self.next_delivery(None);
+        let mut messages = cluster.network().envelopes().to_vec();
+        messages.sort_unstable_by_key(|it| {
+            let due = if self.timeline.is_holding() { 0 } else { it.ends_at() };
+            (Some(it.id) != next, cluster.is_blocked(it), due, it.id)
+        });
+        messages
+    }
+
+    /// Returns the recorded command that Step and Play will reach next, and the number of steps
+    /// before it. A lesson or a script announces its next command itself.
+    #[must_use]
+    pub fn upcoming_command(&self) -> Option<(u64, UndoLabel)> {
+        let is_guided = self.is_following_lesson() || self.timeline.is_within_line();
+        if is_guided || self.timeline.recorded_next().is_none() {
+            return None;
+        }
+        let (steps, commands) = self.timeline.next_commands()?;
+        Some((steps, UndoLabel::of_commands(&commands)?))
+    }
+
+    /// Returns the messages that the current animation delivers, if it is that of a batch.
+    #[must_use]
+    pub fn animated_batch(&self) -> Vec<EnvelopeId> {
+        let delivered = |command| if let Command::Deliver(id) = command { Some(id) } else { None };
+        match self.playback.animation().filter(|it| it.message.is_some()).map(|it| &it.step) {
+            Some(PendingStep::Deliveries(messages)) => messages.clone(),
+            Some(PendingStep::Recorded | PendingStep::Beat) => {
+                let batch = self.timeline.next_commands().filter(|(steps, _)| *steps == 0);
+                batch.into_iter().flat_map(|(_, commands)| commands).filter_map(delivered).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn next_delivery(&self, selected: Option<EnvelopeId>) -> Option<EnvelopeId> {
         if self.is_playing() || self.playback.prompt().is_some() {
             return None;
         }
@@ -79,7 +124,7 @@ impl AppState {
             _ => None,
         };
         let program = self.timeline.program().filter(|it| it.next_line().is_some());
-        self.deliverable_selection().or_else(|| match (self.timeline.recorded_next(), program) {
+        selected.or_else(|| match (self.timeline.recorded_next(), program) {
             (Some((_, Command::Deliver(message))), _) => Some(message),
             (Some((before_step, Command::Step)), _) => first_due(&before_step),
             (Some(_), _) => None,
