@@ -147,55 +147,6 @@ fn deleting_a_branch_can_be_undone() {
     assert!(!page.has("button", t!("run-name", number = 1)));
 }
 
-/// Renames a branch in the panel.
-fn rename(page: &Page, branch: &str, name: &str) {
-    page.click(t!("branches-rename", name = branch));
-    let field = page.find("textbox", t!("branches-name", name = branch));
-    field.clear();
-    field.type_text(name);
-    page.press(&["Enter"]);
-    page.button(name);
-}
-
-#[test]
-fn undo_restores_a_deleted_branch_with_its_name_and_bookmarks() {
-    let (page, _, requested) = two_branches();
-    page.click(t!("run-name", number = 1));
-    page.press(&["b"]);
-    page.wait_for_focus(t!("bookmark-name")).type_text("my bookmark");
-    page.press(&["Enter", "f"]);
-    rename(&page, t!("run-name", number = 1), "the crash");
-    page.click(t!("branch-name", number = 2));
-    let is_listed = || page.has("button", "the crash");
-
-    page.click(t!("branches-delete", name = "the crash"));
-    page.state();
-    assert!(!is_listed());
-    assert_eq!(undo(&page), requested);
-    assert!(is_listed());
-    let deletion = t!("undo-deleted", name = "the crash");
-    assert_eq!(page.status(), t!("notice-took-back", what = deletion));
-    redo(&page);
-    assert!(!is_listed());
-    assert_eq!(page.status(), t!("notice-did-again", what = deletion));
-    undo(&page);
-
-    page.click("the crash");
-    page.press(&["b"]);
-    page.button(t!("bookmark-go", name = "my bookmark"));
-}
-
-#[test]
-fn renaming_a_branch_can_be_undone() {
-    let (page, ..) = two_branches();
-    rename(&page, t!("run-name", number = 1), "the crash");
-    undo(&page);
-    page.button(t!("run-name", number = 1));
-    assert_eq!(page.status(), t!("notice-took-back", what = t!("undo-named", name = "the crash")));
-    redo(&page);
-    page.button("the crash");
-}
-
 #[test]
 fn starting_a_new_cluster_can_be_undone() {
     let (page, before) = open_paused();

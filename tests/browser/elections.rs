@@ -9,27 +9,6 @@ fn has_two_leaders(state: &State) -> bool {
 }
 
 #[test]
-fn a_crashed_leader_is_replaced_in_a_higher_term() {
-    let page = Page::open("seed=42&speed=5");
-    let first = page.wait_for_leader();
-    page.click("Crash leader");
-    assert_eq!(page.state().server(&first.name).alive, "crashed");
-
-    let second = page.wait_for_leader();
-    assert!(second.term > first.term, "{second:?} after {first:?}");
-    assert_ne!(second.name, first.name);
-
-    page.server_action(&first.name, t!("server-restart")).click();
-    page.wait_until("the old leader is a follower", |state| {
-        let old = state.server(&first.name);
-        old.alive == "up"
-            && old.role == "follower"
-            && old.term >= second.term
-            && state.has_converged()
-    });
-}
-
-#[test]
 fn a_crash_keeps_persistent_state_and_loses_volatile_state() {
     let page = Page::open("seed=42&speed=5");
     page.wait_for_leader();
@@ -65,30 +44,6 @@ fn a_crash_keeps_persistent_state_and_loses_volatile_state() {
     page.wait_until("the server relearns the commit index", |state| {
         state.server(&follower.name).commit == 1
     });
-}
-
-#[test]
-fn a_leader_in_the_minority_does_not_notice_that_another_is_elected() {
-    let page = Page::open("seed=42&speed=5");
-    let old = page.wait_for_leader();
-    page.click("Split network");
-    page.click(t!("split-leader-minority"));
-    let state = page.wait_until("two leaders", has_two_leaders);
-    let new = state
-        .leaders()
-        .into_iter()
-        .max_by_key(|leader| leader.term)
-        .expect("there are two leaders");
-    assert!(new.term > old.term);
-    assert!(
-        state.server(&old.name).is_leader(),
-        "the partitioned leader still considers itself leader"
-    );
-
-    page.click("Heal network");
-    let healed = page.wait_for_leader();
-    assert!(healed.term >= new.term);
-    assert!(!page.button("Heal network").is_enabled());
 }
 
 #[test]

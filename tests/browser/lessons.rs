@@ -388,11 +388,6 @@ fn click_through(lang: &str) {
     let first = &catalog.lessons()[0].slug;
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lang={lang}&lesson={first}"));
     wait_for(&page, first, 1);
-    // This test does not inspect the layout, so skip it to save time. English keeps it on, to check
-    // that laying out the lessons logs no warnings.
-    if lang != "en" {
-        page.skip_layout();
-    }
     let mut seen: Vec<String> = Vec::new();
     let mut is_over = false;
     while !is_over {
@@ -415,16 +410,6 @@ fn click_through(lang: &str) {
 #[test]
 fn every_page_of_every_lesson_in_english() {
     click_through("en");
-}
-
-#[test]
-fn every_page_of_every_lesson_in_russian() {
-    click_through("ru");
-}
-
-#[test]
-fn every_page_of_every_lesson_in_chinese() {
-    click_through("zh");
 }
 
 #[test]

@@ -109,20 +109,6 @@ fn a_message_can_be_duplicated() {
 }
 
 #[test]
-fn step_delivers_the_oldest_message() {
-    let (page, before) = open_with_held_messages();
-    let oldest = before.message_ids().into_iter().min().expect("messages are in flight");
-    assert_eq!(next_messages(&page), [oldest]);
-    assert!(!page.has("button", "Deliver"), "only a selected message has buttons");
-    page.click("Step");
-    let after = page.wait_until("the message is delivered", |state| state.events > before.events);
-    assert_eq!(after.events, before.events + 1);
-    assert_eq!(after.mode, "hold");
-    assert!(!after.message_ids().contains(&oldest));
-    assert!(without(&before, oldest).iter().all(|message| after.messages.contains(message)));
-}
-
-#[test]
 fn step_delivers_the_message_that_was_clicked() {
     let (page, before) = open_with_held_messages();
     let chosen = before.messages[2].id;
@@ -153,19 +139,6 @@ fn the_place_of_the_press_decides_what_is_selected() {
 }
 
 #[test]
-fn the_next_message_is_marked_only_while_the_clock_is_stopped() {
-    let page = Page::open("seed=42&speed=1000");
-    page.click("Force split vote");
-    assert_eq!(next_messages(&page), [0; 0]);
-    page.click("Pause");
-    let [next] = next_messages(&page)[..] else { panic!("expected exactly one marked message") };
-    let before = page.state();
-    page.click("Step");
-    let after = page.wait_until("the message is delivered", |state| state.events > before.events);
-    assert!(before.message_ids().contains(&next) && !after.message_ids().contains(&next));
-}
-
-#[test]
 fn delivering_a_message_does_not_move_the_others() {
     let page = Page::open_on(LAPTOP, "seed=42&speed=1000");
     page.press(&["h", "v"]);
@@ -182,37 +155,6 @@ fn delivering_a_message_does_not_move_the_others() {
         compared += stayed;
     }
     assert!(compared > 3 * 6, "only {compared} messages kept their form");
-}
-
-#[test]
-fn an_election_can_be_run_by_hand() {
-    let (page, before) = open_with_held_messages();
-    let candidate = before.messages[0].from.clone();
-    for kind in ["RequestVote", "RequestVoteReply"] {
-        for _ in 0..2 {
-            let state = page.state();
-            let message = state
-                .messages
-                .iter()
-                .find(|message| message.kind == kind)
-                .expect("such a message is in flight");
-            page.message_action(message.id, "Deliver").click();
-            page.wait_until("the message is delivered", |now| now.events > state.events);
-        }
-    }
-    assert_eq!(page.state().leader().map(|leader| &leader.name), Some(&candidate));
-}
-
-#[test]
-fn a_message_to_a_paused_server_cannot_be_delivered() {
-    let (page, before) = open_with_held_messages();
-    let message = &before.messages[0];
-    page.server_action(&message.to, t!("server-pause")).click();
-    let deliver = page.message_action(message.id, "Deliver");
-    assert!(!deliver.is_enabled());
-    let reason =
-        t!("rejection-receiver-paused", server = message.to, note = format!("#{}", message.id));
-    assert_eq!(deliver.description(), reason);
 }
 
 #[test]

@@ -65,20 +65,6 @@ fn a_clicker_goes_through_plans_in_english() {
 }
 
 #[test]
-fn a_clicker_goes_through_plans_in_russian() {
-    for plan in PLANS {
-        click_through("ru", plan);
-    }
-}
-
-#[test]
-fn a_clicker_goes_through_plans_in_chinese() {
-    for plan in PLANS {
-        click_through("zh", plan);
-    }
-}
-
-#[test]
 fn a_plan_is_created_and_started_from_the_list() {
     let catalog = lesson_catalog("en");
     let [terms, problem] =

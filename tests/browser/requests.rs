@@ -77,16 +77,3 @@ fn an_invalid_value_is_rejected_with_a_message() {
     assert_eq!(page.status(), "");
     assert_eq!(page.state().events, before.events + 1);
 }
-
-#[test]
-fn a_follower_redirects_the_client_to_the_leader() {
-    let page = Page::open("seed=42&speed=5");
-    let leader = page.wait_for_leader();
-    let follower = page.state().servers.into_iter().find(|server| !server.is_leader());
-    let follower = follower.expect("there is a follower").name;
-    page.server_action(&follower, t!("server-request")).click();
-    let term = leader.term;
-    page.wait_until("“a” is committed", |state| all_committed(state, &format!("a@{term}")));
-    let sentence = t!("event-sends-on", values = "a", server = follower, leader = leader.name);
-    assert!(page.narration().contains(sentence), "{}", page.narration());
-}

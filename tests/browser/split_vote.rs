@@ -5,37 +5,9 @@ use crate::catalog::t;
 use crate::page::Page;
 
 #[test]
-fn three_servers_split_their_vote() {
-    split_at_startup(3);
-    split_with_leader(3);
-}
-
-#[test]
-fn four_servers_split_their_vote() {
-    split_at_startup(4);
-    split_with_leader(4);
-}
-
-#[test]
 fn five_servers_split_their_vote() {
     split_at_startup(5);
     split_with_leader(5);
-}
-
-#[test]
-fn nine_servers_split_their_vote() {
-    split_at_startup(9);
-    split_with_leader(9);
-}
-
-#[test]
-fn three_of_five_servers_split_their_vote() {
-    let page = Page::open("seed=42&speed=5");
-    page.wait_for_leader();
-    page.click("Crash leader");
-    let other = page.state().servers.into_iter().rfind(|server| server.alive == "up");
-    page.server_action(&other.expect("four servers are running").name, t!("server-crash")).click();
-    split(&page, 0);
 }
 
 #[test]

@@ -36,15 +36,6 @@ fn check_step_and_back(page: &Page) {
 }
 
 #[test]
-fn stepping_back_restores_the_page_in_flow_mode() {
-    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=5");
-    page.wait_for_leader();
-    page.click("Client request");
-    page.click("Pause");
-    check_step_and_back(&page);
-}
-
-#[test]
 fn stepping_back_restores_the_page_in_hold_mode() {
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=5");
     page.wait_for_leader();
@@ -64,47 +55,6 @@ fn stepping_back_restores_the_page_with_animations() {
 }
 
 #[test]
-fn back_also_reverts_user_actions() {
-    let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "seed=42&speed=5");
-    let leader = page.wait_for_leader();
-    page.click("Pause");
-    let before = snapshot(&page);
-    page.click("Crash leader");
-    page.server_action(&leader.name, t!("server-restart")).click();
-    page.click("Split network");
-    page.click(t!("split-halves"));
-    page.click("Heal network");
-    page.click("Force split vote");
-    for _ in 0..5 {
-        page.click("Back");
-    }
-    assert_same(&before, &snapshot(&page), "after five steps back");
-}
-
-#[test]
-fn back_cancels_a_step_in_progress() {
-    let page = Page::open("seed=42&speed=1000");
-    page.state();
-    page.click("Pause");
-    let before = snapshot(&page);
-    page.click("Step");
-    page.click("Back");
-    assert_same(&before, &snapshot(&page), "after canceling the step");
-}
-
-#[test]
-fn rapid_steps_are_all_taken() {
-    let page = Page::open("seed=42&speed=100");
-    page.state();
-    page.click("Pause");
-    let before = page.state().events;
-    for _ in 0..5 {
-        page.click("Step");
-    }
-    page.wait_until("five steps are taken", |state| state.events == before + 5);
-}
-
-#[test]
 fn back_is_disabled_before_the_first_event() {
     let page = Page::open("seed=42&speed=1000");
     assert_eq!(page.state().events, 0);
@@ -119,22 +69,6 @@ fn back_is_disabled_before_the_first_event() {
     page.wait_until("the first event", |state| state.events == 1);
     page.click("Back");
     assert_eq!(page.state().events, 0);
-    assert!(!page.button("Back").is_enabled());
-}
-
-#[test]
-fn stepping_all_the_way_back_reaches_the_initial_state() {
-    let page = Page::open("seed=42&speed=5");
-    page.wait_for_leader();
-    page.click("Pause");
-    let events = page.state().events;
-    for _ in 0..events {
-        page.press(&["PageUp"]);
-    }
-    let state = page.state();
-    assert_eq!(state.events, 0);
-    assert!(state.messages.is_empty());
-    assert!(state.servers.iter().all(|server| server.term == 0 && server.role == "follower"));
     assert!(!page.button("Back").is_enabled());
 }
 

@@ -25,7 +25,7 @@ static OPENED: AtomicU64 = AtomicU64::new(0);
 const HOST: &str = "127.0.0.1";
 
 /// A script that turns off layout for the whole page.
-pub const SKIP_LAYOUT: &str = "document.body?.style.setProperty('content-visibility', 'hidden');";
+const SKIP_LAYOUT: &str = "document.body?.style.setProperty('content-visibility', 'hidden');";
 
 /// A tab in a pooled browser, isolated as if it had its own browser. Each tab loads the page from a
 /// new origin, so it shares no storage, caches, workers or broadcast channels with earlier tests.

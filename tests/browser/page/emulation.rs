@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 
 use super::screen::{SET_METRICS, Screen};
 use super::session::{Page, origin};
-use crate::tab::SKIP_LAYOUT;
 
 /// The media features that emulate a preference for reduced motion. With this preference, steps are
 /// instant and lessons do not advance by themselves.
@@ -66,12 +65,6 @@ impl Page {
         metrics["viewport"] = json!({ "x": 0, "y": 0, "width": 1, "height": 1, "scale": 1 });
         self.browser.devtools(SET_METRICS, metrics);
         self.browser.devtools("Emulation.setTouchEmulationEnabled", json!({ "enabled": touch }));
-    }
-
-    /// Turns off layout, which is most of the browser's work, until the next load. This speeds up
-    /// long tests that only read `data-*` attributes.
-    pub fn skip_layout(&self) {
-        self.script::<()>(SKIP_LAYOUT, &[]);
     }
 
     /// Emulates media features such as `prefers-color-scheme`.
