@@ -1,6 +1,6 @@
 //! Describes the audience's window for the presenter's window.
 
-use app_state::{AppState, Reading};
+use app_state::{Action, AppState, Reading};
 use cluster::{Command, Node, NodeState};
 use layout::ServerView;
 use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
@@ -81,8 +81,15 @@ fn lesson_position(reading: &Reading) -> LessonPosition {
 
 /// Lists the commands that the presenter's window must disable, each with the reason.
 pub(super) fn disabled(state: &AppState, texts: &Texts) -> Vec<(PresenterCommand, String)> {
-    use PresenterCommand::{Deliver, Rewind};
+    use PresenterCommand::{
+        CrashLeader, Deliver, Heal, LeaderInMinority, Read, Request, Rewind, Split, SplitVote,
+    };
     let cluster = state.cluster();
+    let presets = [CrashLeader, Split, LeaderInMinority, Heal, SplitVote, Request, Read];
+    let presets = presets.into_iter().filter_map(|command| {
+        let Action::Cluster(action) = command.action()? else { return None };
+        Some((command, notice::notice_text(texts, &action.check(cluster).err()?)))
+    });
     let listed = cluster.network().envelopes().iter().filter(|_| !state.is_playing());
     let deliveries = listed.filter_map(|it| {
         let rejection = cluster.check(&Command::Deliver(it.id)).err()?;
@@ -90,5 +97,5 @@ pub(super) fn disabled(state: &AppState, texts: &Texts) -> Vec<(PresenterCommand
     });
     let rewind = (state.timeline().last_command().is_none())
         .then(|| (Rewind, texts.get(key!("notice-no-earlier-command"))));
-    deliveries.chain(rewind).collect()
+    presets.chain(deliveries).chain(rewind).collect()
 }

@@ -159,7 +159,8 @@ impl FrameClock {
         }
         Instant {
             time: now + span * progress,
-            delivery: message.map(|message| (message, progress)),
+            delivery: message
+                .map(|message| ([vec![message], state.animated_batch()].concat(), progress)),
         }
     }
 }

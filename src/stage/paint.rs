@@ -49,11 +49,11 @@ pub struct TimelineScale {
 }
 
 /// The point in virtual time that a frame shows. While a step is being animated, `delivery` holds
-/// the ID of the message being delivered and the animation's progress, from 0 to 1.
-#[derive(Clone, Copy, PartialEq, Default)]
+/// the IDs of the messages being delivered and the animation's progress, from 0 to 1.
+#[derive(Clone, PartialEq, Default)]
 pub(super) struct Instant {
     pub(super) time: f64,
-    pub(super) delivery: Option<(EnvelopeId, f64)>,
+    pub(super) delivery: Option<(Vec<EnvelopeId>, f64)>,
 }
 
 /// A shared handle that positions the moving elements.
@@ -162,8 +162,8 @@ impl Canvas {
     fn paint(&mut self) {
         let earliest = self.input.as_ref().map_or(0, |input| input.cluster.now());
         let now = (self.instant.time as Micros).max(earliest);
-        let instant = Instant { time: now as f64, ..self.instant };
-        if self.painted.replace(instant) == Some(instant) {
+        let instant = Instant { time: now as f64, ..self.instant.clone() };
+        if self.painted.replace(instant.clone()).as_ref() == Some(&instant) {
             return;
         }
         if let Some(root) = &self.root {
@@ -173,7 +173,8 @@ impl Canvas {
         let Some(input) = &self.input else {
             return;
         };
-        let poses = input.traffic.poses(now, instant.delivery);
+        let delivery = instant.delivery.as_ref().map(|(ids, progress)| (&ids[..], *progress));
+        let poses = input.traffic.poses(now, delivery);
         for (pose, (element, written)) in poses.into_iter().zip(&mut self.messages) {
             let transform = transform(pose);
             if *written != transform {

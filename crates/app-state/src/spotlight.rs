@@ -8,7 +8,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use diagnosis::{Obstacle, Report, is_routine};
+use diagnosis::{Report, is_routine};
 use raft::Micros;
 
 use crate::history::Timeline;
@@ -85,10 +85,9 @@ impl Spotlight {
         let merged =
             self.unread_turning_point().filter(|_| !is_command).and_then(|it| it.merged(&new));
         self.report.take_if(|report| !report.holds(&new.after));
-        // In a cluster that cannot make progress, the summary says why. Its futile elections would
+        // While something is stuck, the summary says why. Futile elections would
         // only distract from that.
-        let has_room =
-            || (self.report.is_none() || self.is_read) && Obstacle::of(&new.after).is_none();
+        let has_room = || (self.report.is_none() || self.is_read) && !new.is_distraction();
         if !new.turning_points.is_empty() || (new.is_notable() && (is_command || has_room())) {
             (self.report, self.is_read) = (Some(Rc::new(merged.unwrap_or(new))), false);
         }

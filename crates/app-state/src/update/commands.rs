@@ -1,4 +1,5 @@
-//! Handles [`ClusterAction`] by translating each action into cluster commands.
+//! Handles [`ClusterAction`] by translating each action into cluster commands. Any animation has
+//! been finished beforehand.
 
 use cluster::{Cluster, Command, EnvelopeId};
 use raft::ServerId;
@@ -6,7 +7,7 @@ use script::{Runner, Script};
 
 use super::base::{Outcome, execute, execute_all};
 use super::messages::apply_to_each;
-use super::step::{self, finish_animation, submit};
+use super::step::{self, submit};
 use crate::action::{ClusterAction, LinkDirections};
 use crate::history::toggle_command;
 use crate::notice::Notice;
@@ -56,7 +57,6 @@ pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
 
 /// Executes the commands of a one-click action as one undo step.
 fn perform(state: &mut AppState, action: &ClusterAction) -> Outcome {
-    finish_animation(state);
     let commands = action.commands(state.cluster())?;
     let Some((first, rest)) = commands.split_first() else { return Ok(()) };
     submit(state, first)?;
@@ -64,7 +64,6 @@ fn perform(state: &mut AppState, action: &ClusterAction) -> Outcome {
 }
 
 fn deliver(state: &mut AppState, message: EnvelopeId) -> Outcome {
-    finish_animation(state);
     if state.playback.prompt().is_some_and(|prompt| prompt.is_for_message(message)) {
         return Ok(());
     }
@@ -98,7 +97,6 @@ fn request(state: &mut AppState, server: Option<ServerId>) -> Outcome {
 
 /// Runs script lines on the current cluster, and stops at the first one that fails.
 fn run_lines(state: &mut AppState, script: &Script) -> Outcome {
-    finish_animation(state);
     let cursor = state.timeline.cursor();
     let mut runner = Runner::new();
     runner.adopt(Cluster::clone(state.cluster()));

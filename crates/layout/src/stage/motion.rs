@@ -91,9 +91,9 @@ impl Sprite<'_> {
 
 impl Traffic {
     /// Returns the pose of each message at this time. While a step is animated, `delivery` holds
-    /// the message that is being delivered and the animation's progress, from 0 to 1.
+    /// the messages that are being delivered and the animation's progress, from 0 to 1.
     #[must_use]
-    pub fn poses(&self, now: Micros, delivery: Option<(EnvelopeId, f64)>) -> Vec<Pose> {
+    pub fn poses(&self, now: Micros, delivery: Option<(&[EnvelopeId], f64)>) -> Vec<Pose> {
         let sprites: Vec<Sprite<'_>> =
             self.flights.iter().map(|it| self.sprite(it, now, delivery)).collect();
         let pose = |sprite: &Sprite<'_>| {
@@ -120,9 +120,10 @@ impl Traffic {
         &self,
         flight: &'a Flight,
         now: Micros,
-        delivery: Option<(EnvelopeId, f64)>,
+        delivery: Option<(&[EnvelopeId], f64)>,
     ) -> Sprite<'a> {
-        let delivered = delivery.filter(|(id, _)| *id == flight.envelope.id).map(|(_, it)| it * it);
+        let delivered =
+            delivery.filter(|(ids, _)| ids.contains(&flight.envelope.id)).map(|(_, it)| it * it);
         let fraction = flight.progress(now);
         let fraction = fraction + (1.0 - fraction) * delivered.unwrap_or(0.0);
         let covered = fraction - flight.origin.1;

@@ -121,7 +121,7 @@ fn model_and_checker_reject_every_field_mutation_at_the_same_line() {
     }
     assert!(tried.len() > 80, "{tried:?}");
     // Each key says where the checker disagrees with the model and why, and whether the checker
-    // rejects the trace at any line. `docs/trace-reference.md` quotes these counts.
+    // rejects the trace at any line.
     let expected = [
         (("the same line", true), 5_307),
         (("there may be a fourth server", true), 31),

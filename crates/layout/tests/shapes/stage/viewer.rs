@@ -89,6 +89,8 @@ impl Stage {
 
     /// Returns each visible message and the area that it covers at this time.
     pub fn drawn(&self, now: Micros, delivery: Option<(EnvelopeId, f64)>) -> Vec<(&Flight, Rect)> {
+        let delivery =
+            delivery.as_ref().map(|(id, progress)| (std::slice::from_ref(id), *progress));
         let poses = self.flights().iter().zip(self.traffic.poses(now, delivery));
         let area = |(flight, pose): (&Flight, layout::Pose)| {
             let (width, height) = flight.size(flight.form);
