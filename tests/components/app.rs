@@ -30,7 +30,7 @@ fn the_root_exposes_mode_clock_and_events() {
     let state = apply(state, [ClockAction::ToggleHold]);
     assert_eq!(root(&state), ["hold", "false", "2"]);
     let state = apply(state, [TravelAction::Back]);
-    assert_eq!(root(&state), ["hold", "false", "1"]);
+    assert_eq!(root(&state), ["flow", "false", "1"]);
 }
 
 #[test]

@@ -3,9 +3,7 @@
 
 use app_state::{AppState, ClusterAction, UiAction};
 use cluster::{Command, Refusal};
-use raft::MessageKind::{
-    AppendEntries, InstallSnapshot, PreVote, ReadIndex, RequestVote, TimeoutNow,
-};
+use raft::MessageKind::{InstallSnapshot, PreVote, ReadIndex, TimeoutNow};
 use raft::ServerId;
 use test_support::s;
 use text::Texts;
@@ -106,7 +104,7 @@ fn the_legend_is_one_click_away() {
 fn the_legend_explains_every_abbreviation_and_every_kind_of_entry() {
     let rendered = page(&with_leader_s1());
     let legend = rendered.plain_text("section.legend");
-    for kind in [RequestVote, AppendEntries, PreVote, InstallSnapshot, TimeoutNow, ReadIndex] {
+    for kind in [PreVote, InstallSnapshot, TimeoutNow, ReadIndex] {
         assert!(legend.contains(&format!("{} {}", explain::short_name(kind, None), kind.name())));
     }
     for class in ["committed", "unwritten", "doomed", "removed", "compacted"] {

@@ -145,8 +145,10 @@ fn the_window_shows_the_servers_and_any_violation() {
 #[test]
 fn the_projector_view_shows_a_violation_and_offers_the_window_and_a_room() {
     let state = violated();
-    let rendered =
-        fragment(&state, html! { <ProjectorHeader ..SafetyProps::of(state.cluster()) /> });
+    let rendered = fragment(
+        &state,
+        html! { <ProjectorHeader safety={SafetyProps::of(state.cluster())} onlanguage={|_| ()} /> },
+    );
     assert_eq!(rendered.all("[data-holds=false]").len(), 1);
     for name in
         [en!("safety-violated"), en!("presenter-open"), en!("button-room"), en!("present-exit")]
