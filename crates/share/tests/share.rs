@@ -12,6 +12,7 @@ mod share {
     mod file;
     mod lines;
     mod link;
+    mod pinned;
     mod replay;
     mod script;
     mod start;

@@ -8,7 +8,7 @@ use expect_test::expect;
 use raft::RoleKind;
 use serde_json::Value;
 use share::store::{self, Stored};
-use share::{Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, file, link};
+use share::{Cause, Fidelity, Opened, RULES_VERSION, ReplayWarning, file, link, outcome_checksum};
 use test_support::s;
 
 fn fixture(name: &str) -> String {
@@ -75,7 +75,48 @@ fn assert_outcomes_kept(dir: &str, names: [&str; 3]) {
         }
         assert_eq!(linked.saved.run, from_file.saved.run, "{name}");
         let outcome = servers_of(&end_of(&linked.saved.run));
-        assert!(has_new_ending || outcome == text(&expected[format!("{name}.link")]), "{outcome}");
+        if !has_new_ending {
+            assert_eq!(outcome, text(&expected[format!("{name}.link")]), "{name}");
+        }
+    }
+}
+
+#[test]
+fn the_runs_that_rules_4_changed_keep_their_new_endings() {
+    let names = [
+        "rules-2/1-disks-and-members",
+        "rules-2/3-trouble-and-joint",
+        "rules-3/1-disks-and-members",
+    ];
+    let endings = names.map(|name| {
+        let opened = link::open(&fixture(&format!("{name}.link"))).expect("the link opens");
+        let end = end_of(&opened.saved.run);
+        let leader = end.leader().expect("the run ends with a leader");
+        format!("{name}: leader {leader}, checksum {:08x}", outcome_checksum(&end))
+    });
+    expect![[r#"
+        rules-2/1-disks-and-members: leader S1, checksum 1e872d6c
+        rules-2/3-trouble-and-joint: leader S3, checksum 791a0c3a
+        rules-3/1-disks-and-members: leader S1, checksum 1e872d6c"#]]
+    .assert_eq(&endings.join("\n"));
+}
+
+#[test]
+fn rules_4_files_and_links_keep_their_outcomes() {
+    assert_outcomes_kept("rules-4", ["1-catch-up-and-snapshot", "2-script", "3-custom-lesson"]);
+}
+
+#[test]
+fn rules_4_files_and_links_keep_their_script_or_lesson() {
+    for (name, scripts, has_lesson) in [("2-script", 1, false), ("3-custom-lesson", 0, true)] {
+        let json = fixture(&format!("rules-4/{name}.json"));
+        let (_, in_file) = file::open_with_attachments(json.as_bytes()).expect("the file opens");
+        let fragment = fixture(&format!("rules-4/{name}.link"));
+        let (_, in_link) = link::open_with_attachments(&fragment).expect("the link opens");
+        for attachments in [in_file, in_link] {
+            assert_eq!(attachments.scripts.len(), scripts, "{name}");
+            assert_eq!(attachments.lesson.is_some(), has_lesson, "{name}");
+        }
     }
 }
 
@@ -85,15 +126,18 @@ fn rules_3_files_and_links_keep_their_outcomes() {
 }
 
 #[test]
-fn rules_3_storage_keeps_its_outcome() {
-    let storage = parse(&fixture("rules-3/storage.json"));
-    let opened = store::open(text(&storage["localStorage"]["raft-workshop-session"]));
-    let opened = opened.expect("the session opens");
-    let stored = opened.stored;
-    assert_eq!((stored.branches.len(), &opened.warnings[..]), (2, &[][..]));
-    let current = stored.branches.iter().find(|branch| branch.id == stored.here);
-    let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
-    assert_eq!(outcome, text(&parse(&fixture("rules-3/expected.json"))["storage.json"]));
+fn rules_3_and_4_storage_keeps_its_outcome() {
+    for dir in ["rules-3", "rules-4"] {
+        let storage = parse(&fixture(&format!("{dir}/storage.json")));
+        let opened = store::open(text(&storage["localStorage"]["raft-workshop-session"]));
+        let opened = opened.expect("the session opens");
+        let stored = opened.stored;
+        assert_eq!((stored.branches.len(), &opened.warnings[..]), (2, &[][..]), "{dir}");
+        let current = stored.branches.iter().find(|branch| branch.id == stored.here);
+        let outcome = servers_of(&end_of(&current.expect("the current branch exists").run));
+        let expected = parse(&fixture(&format!("{dir}/expected.json")));
+        assert_eq!(outcome, text(&expected["storage.json"]), "{dir}");
+    }
 }
 
 #[test]
