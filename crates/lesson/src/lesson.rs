@@ -220,7 +220,7 @@ impl Page {
     }
 
     /// Returns the display width of the page's explanation, measured in the same way as in
-    /// [`display_width`](Self::letters).
+    /// [`display_width`](Self::display_width).
     #[must_use]
     pub fn explanation_width(&self) -> usize {
         text::display_width(&plain_text(self.explanation()))

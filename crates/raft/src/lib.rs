@@ -147,7 +147,7 @@
 //! | §5.3 | A success advances `nextIndex` and `matchIndex` | `handle_append_entries_reply`, `count_replica` |
 //! | §5.3 | A rejection decrements `nextIndex` | `back_up` |
 //! | §5.3 | Optionally, a rejection skips a whole term | `next_index_to_try` |
-//! | §5.3 | A follower that lost its log receives it again | `doubt`, `reset_if_log_lost` |
+//! | §5.3 | A follower that lost its log receives it again | `mark_log_lost`, `reset_if_log_lost` |
 //! | §5.3 | Followers adopt the leader's `commitIndex` | `follow_commit_index` |
 //! | §5.3 | Committed entries are applied in order | `apply_committed` |
 //! | §5.4.1 | A voter denies a candidate whose log is less up-to-date | `vote_rejection`, `is_up_to_date` |
@@ -186,9 +186,9 @@ mod breakable;
 mod compat;
 mod config;
 mod event;
+mod leadership;
 mod log;
 mod message;
-mod pinned;
 mod quorum;
 mod state;
 mod state_machine;

@@ -1,13 +1,9 @@
-//! Two optional features: *check quorum* and *leader stickiness*.
-//!
-//! A leader that stops hearing from a majority steps down (dissertation §6.2). Conversely, a server
-//! that has recently heard from a leader ignores candidates (§6).
+//! Check quorum: a leader that stops hearing from a majority steps down (dissertation §6.2).
 
 use crate::breakable::BrokenRules;
 use crate::event::Rule;
-use crate::message::{Message, RequestVote};
 use crate::server::{Server, Step};
-use crate::state::{Persistent, QuorumWatch};
+use crate::state::QuorumWatch;
 use crate::types::{MAX_SERVERS, Micros, ServerId};
 
 impl Server {
@@ -42,7 +38,7 @@ impl Server {
 
     /// Records that a follower replied in the leader's current term.
     pub(crate) fn record_contact(&mut self, step: &Step<'_>, follower: ServerId) {
-        self.replied_at[follower.slot()] = step.now;
+        self.leadership.replied_at[follower.slot()] = step.now;
         if let Some(leader) = self.volatile.role.as_leader_mut()
             && let Some(watch) = &mut leader.quorum_watch
         {
@@ -55,7 +51,7 @@ impl Server {
     #[doc(hidden)]
     #[must_use]
     pub fn replied_at(&self, server: ServerId) -> Micros {
-        self.replied_at[server.slot()]
+        self.leadership.replied_at[server.slot()]
     }
 
     /// Returns whether this is a leader that no majority has answered for an election timeout.
@@ -66,57 +62,5 @@ impl Server {
         let majority_replied_at =
             || self.configuration.reached_by_quorum(replied_at, BrokenRules::default());
         self.is_leader() && now >= majority_replied_at() + self.config.election_timeout_max_us
-    }
-
-    /// Returns whether leader stickiness requires ignoring this message (§6).
-    ///
-    /// A server may start elections over and over, for example because it does not know that it was
-    /// removed, or because it can send but not receive. To limit the disruption, a server that has
-    /// recently heard from a leader ignores `RequestVote`: it neither adopts the term nor grants
-    /// its vote. A request with the `forced` flag is exempt, as in a leadership transfer
-    /// (dissertation §4.2.3).
-    ///
-    /// A leader also ignores a reply with a newer term if it no longer replicates to the sender.
-    /// Such a reply comes from a removed server that started an election before it learned of its
-    /// removal.
-    ///
-    /// A follower with a live leader also ignores a newer term in a late reply to its own earlier
-    /// campaign. That term would make it reject the leader and campaign again, and so on forever if
-    /// its requests are always late.
-    pub(crate) fn is_disruptive(&self, now: Micros, from: ServerId, message: &Message) -> bool {
-        let Persistent { current_term, voted_for, .. } = self.persistent;
-        let disrupts = match *message {
-            Message::RequestVote(RequestVote { term, forced, .. }) => {
-                !forced && (term > current_term || (term == current_term && voted_for.is_none()))
-            }
-            Message::RequestVoteReply(_) | Message::PreVoteReply(_) if !self.is_leader() => {
-                message.has_real_term()
-                    && message.term() > current_term
-                    && self.recent_leader(now).is_some()
-            }
-            _ => {
-                message.kind().is_reply()
-                    && message.term() > current_term
-                    && self.is_leader()
-                    && !self.configuration.contains(from)
-                    && !self.receivers().contains(from)
-            }
-        };
-        let honors_leader =
-            || self.recent_leader(now).is_some() || self.owes_lease_until(now).is_some();
-        disrupts && self.config.leader_stickiness && honors_leader()
-    }
-
-    /// Returns the current leader if this server heard from it within the minimum election timeout.
-    ///
-    /// A leader returns its own ID, but only while a majority is answering it. Otherwise a deposed
-    /// leader would ignore the candidates that need its vote.
-    pub(crate) fn recent_leader(&self, now: Micros) -> Option<ServerId> {
-        if self.is_leader() {
-            return (!self.has_lost_quorum(now)).then_some(self.id);
-        }
-        let contact_at = self.volatile.leader_contact_at?;
-        let is_recent = now < contact_at + self.config.election_timeout_min_us;
-        self.volatile.role.known_leader().filter(|_| is_recent)
     }
 }

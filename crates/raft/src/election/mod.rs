@@ -2,12 +2,14 @@
 
 mod check_quorum;
 mod pre_vote;
+mod stickiness;
 mod transfer;
 
 pub use transfer::TransferRefusal;
 
 use crate::breakable::BreakableRule;
 use crate::event::{Effect, Reason, Rule};
+use crate::leadership::Leadership;
 use crate::log::Payload;
 use crate::message::{MessageKind, RequestVote, RequestVoteReply};
 use crate::server::{Server, Step};
@@ -243,7 +245,7 @@ impl Server {
             read_round: 0,
             lease: Lease::None,
         });
-        self.replied_at = [step.now; MAX_SERVERS];
+        self.leadership = Leadership::new(step.now);
         step.emit(Rule::CountVotes, Effect::BecameLeader { term, votes });
         // The leader must commit an entry from its own term before it can finish an earlier
         // leader's membership change (§5.4.2) or start a single-server change. In both cases we

@@ -7,16 +7,13 @@
 //! seem likely to happen, so that it can accept other changes.
 
 use crate::event::{Effect, Rule};
+use crate::leadership::{CatchUpRound, PATIENCE};
 use crate::server::{Server, Step};
-use crate::state::{CatchUp, CatchUpRound};
+use crate::state::CatchUp;
 use crate::types::{Index, Micros, ServerId, ServerSet};
 
 /// The number of rounds after which the leader abandons the change.
 const MAX_ROUNDS: u8 = 10;
-
-/// The number of election timeouts for which a new server may be silent. A round that lasts
-/// longer than this must also be shorter than the previous one.
-const PATIENCE: Micros = 10;
 
 impl Server {
     /// Starts replicating to the new servers in `catch_up`.
@@ -25,7 +22,7 @@ impl Server {
             return;
         };
         leader.catch_up = Some(catch_up);
-        self.round = self.first_round(step.now, catch_up.learners);
+        self.leadership.round = self.first_round(step.now, catch_up.learners);
         step.emit(Rule::CatchUp, Effect::CatchUpStarted { learners: catch_up.learners });
         for learner in catch_up.learners.iter() {
             self.send_append_entries(step, Rule::CatchUp, learner);
@@ -50,11 +47,13 @@ impl Server {
         let Some(CatchUp { learners, .. }) = self.catch_up() else {
             return;
         };
-        if !self.round.waiting_for.contains(server) || acked < self.round.last_index {
+        if !self.leadership.round.waiting_for.contains(server)
+            || acked < self.leadership.round.last_index
+        {
             return;
         }
-        self.round.waiting_for.remove(server);
-        let CatchUpRound { number, started_at, waiting_for, .. } = self.round;
+        self.leadership.round.waiting_for.remove(server);
+        let CatchUpRound { number, started_at, waiting_for, .. } = self.leadership.round;
         let duration = step.now.saturating_sub(started_at);
         if !waiting_for.is_empty() || duration < self.config.election_timeout_max_us {
             return self.begin_change_if_caught_up(step);
@@ -64,14 +63,14 @@ impl Server {
         }
         let abandon_at = step.now + duration.max(self.patience());
         let next = self.first_round(step.now, learners);
-        self.round = CatchUpRound { number: number + 1, abandon_at, ..next };
+        self.leadership.round = CatchUpRound { number: number + 1, abandon_at, ..next };
         self.advance_catch_up(step, server, acked);
     }
 
     /// Begins the pending membership change if the last round was fast enough. Does nothing during
     /// a leadership transfer.
     pub(crate) fn begin_change_if_caught_up(&mut self, step: &mut Step<'_>) {
-        if self.round.waiting_for.is_empty()
+        if self.leadership.round.waiting_for.is_empty()
             && let Some(leader) = self.volatile.role.as_leader_mut()
             && leader.transfer.is_none()
             && let Some(CatchUp { target, .. }) = leader.catch_up.take()
@@ -82,7 +81,7 @@ impl Server {
 
     /// Returns whether a new server has stopped replying or is falling further behind.
     pub(crate) fn is_catch_up_stalled(&self, now: Micros) -> bool {
-        let CatchUpRound { started_at, abandon_at, waiting_for, .. } = self.round;
+        let CatchUpRound { started_at, abandon_at, waiting_for, .. } = self.leadership.round;
         let is_stalled = |server: ServerId| {
             now >= abandon_at.min(self.replied_at(server).max(started_at) + self.patience())
         };
@@ -105,7 +104,7 @@ impl Server {
     #[doc(hidden)]
     #[must_use]
     pub fn catch_up_round(&self) -> Option<(Index, ServerSet, Micros)> {
-        let CatchUpRound { last_index, waiting_for, started_at, .. } = self.round;
+        let CatchUpRound { last_index, waiting_for, started_at, .. } = self.leadership.round;
         self.catch_up().map(|_| (last_index, waiting_for, started_at))
     }
 
@@ -113,6 +112,8 @@ impl Server {
         self.volatile.role.as_leader()?.catch_up
     }
 
+    /// Returns how long a new server may be silent. A round that lasts longer than this must also
+    /// be shorter than the previous one.
     fn patience(&self) -> Micros {
         PATIENCE * self.config.election_timeout_max_us
     }

@@ -166,7 +166,7 @@ impl Server {
     /// since then, so we cannot trust any leftover state.
     pub(crate) fn reset_joining_servers(&mut self, servers: ServerSet) {
         for server in servers.difference(self.receivers()).without(self.id).iter() {
-            self.pinned.release(server);
+            self.leadership.pinned.release(server);
             if let Some(leader) = self.volatile.role.as_leader_mut() {
                 leader.reset_follower(server);
             }

@@ -196,8 +196,9 @@ impl Server {
         leader.reads = pending;
         let ready: Vec<PendingRead> = ready;
         // A confirmed round also extends the lease for future reads.
-        let confirmed =
-            ready.iter().filter(|read| read.round > self.last_outdated_round && is_confirmed(read));
+        let confirmed = ready
+            .iter()
+            .filter(|read| read.round > self.leadership.last_outdated_round && is_confirmed(read));
         if let Some(started_at) = confirmed.map(|read| read.asked_at).max() {
             self.extend_lease(started_at);
         }

@@ -4,7 +4,7 @@ mod pipeline;
 
 use crate::breakable::BreakableRule;
 use crate::event::{Effect, Reason, Rule};
-use crate::log::{BackUpHint, Entry, Payload};
+use crate::log::{BackUpHint, Entries, Entry, Payload};
 use crate::message::{AppendEntries, AppendEntriesReply, MessageKind};
 use crate::server::{Server, Step};
 use crate::state::{DurablePoint, Leader, Progress, Role};
@@ -120,7 +120,7 @@ impl Server {
         if let Some(leader) = self.volatile.role.as_leader_mut() {
             leader.progress[server.slot()].retry_at = None;
         }
-        self.pinned.release(server);
+        self.leadership.pinned.release(server);
     }
 
     /// Sends `AppendEntries` to every follower. This replaces the next heartbeat only if it leaves
@@ -128,10 +128,7 @@ impl Server {
     pub(crate) fn broadcast_append_entries(&mut self, step: &mut Step<'_>, rule: Rule) {
         let mut has_reached_all = true;
         for follower in self.receivers().iter() {
-            // A follower whose pipeline window is full gets no message.
-            let events_before = step.events.len();
-            self.send_append_entries(step, rule, follower);
-            has_reached_all &= step.events.len() > events_before;
+            has_reached_all &= self.send_append_entries(step, rule, follower);
         }
         if has_reached_all
             && !self.is_confirming_reads()
@@ -149,27 +146,46 @@ impl Server {
     }
 
     /// Sends the entries starting at `nextIndex` (§5.3), or a snapshot if those entries have been
-    /// compacted (§7).
+    /// compacted (§7). Returns `false` if it sends nothing, as when a pipeline window is full.
     pub(crate) fn send_append_entries(
         &mut self,
         step: &mut Step<'_>,
         rule: Rule,
         follower: ServerId,
-    ) {
-        if self.config.pipeline > 1 && self.send_pipelined(step, rule, follower) {
-            return;
+    ) -> bool {
+        if self.config.pipeline > 1
+            && let Some(has_sent) = self.send_pipelined(step, rule, follower)
+        {
+            return has_sent;
         }
-        let Some(leader) = self.volatile.role.as_leader_mut() else {
-            return;
+        let Some(leader) = self.volatile.role.as_leader() else {
+            return false;
         };
-        let progress = &mut leader.progress[follower.slot()];
-        let (next_index, limit) = (progress.next_index, self.config.max_entries);
-        let Some((prev, entries)) =
-            self.pinned.batch(&self.persistent.log, follower, next_index, limit)
-        else {
-            return self.send_snapshot_chunk(step, rule, follower);
-        };
-        progress.retry_at = (!entries.is_empty()).then_some(step.now + self.config.retry_us);
+        let next_index = leader.progress[follower.slot()].next_index;
+        let log = &self.persistent.log;
+        if next_index > log.start().index {
+            let entries = log.entries_from(next_index, self.config.max_entries);
+            self.send_entries(step, rule, follower, log.before(next_index), entries);
+        } else {
+            self.send_compacted(step, rule, follower, next_index);
+        }
+        true
+    }
+
+    /// Sends one `AppendEntries`, and schedules a retry if it carries entries (§5.5).
+    #[inline]
+    pub(crate) fn send_entries(
+        &mut self,
+        step: &mut Step<'_>,
+        rule: Rule,
+        follower: ServerId,
+        prev: EntryId,
+        entries: Entries,
+    ) {
+        if let Some(leader) = self.volatile.role.as_leader_mut() {
+            let retry_at = (!entries.is_empty()).then_some(step.now + self.config.retry_us);
+            leader.progress[follower.slot()].retry_at = retry_at;
+        }
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
         step.emit_with(rule, || {
             let message = AppendEntries { term, prev, entries, commit }.into();
@@ -372,7 +388,7 @@ impl Server {
         if (before.next_index, before.match_index) == (next_index, match_index) {
             return false;
         }
-        self.pinned.record_progress(&self.persistent.log, follower, match_index);
+        self.leadership.pinned.record_progress(&self.persistent.log, follower, match_index);
         step.emit(Rule::CountReplica, Effect::Progressed { follower, next_index, match_index });
         if match_index > self.volatile.commit_index {
             self.advance_commit_index(step);

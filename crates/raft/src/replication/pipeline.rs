@@ -67,19 +67,17 @@ impl Leader {
 
 impl Server {
     /// Sends requests until the follower's pipeline window is full, and advances `nextIndex` past
-    /// them. Returns `false` if pipelining does not apply, in which case the caller should send a
-    /// single request, as in Figure 2.
+    /// them. Returns whether it sent anything, or `None` if pipelining does not apply, in which
+    /// case the caller should send a single request, as in Figure 2.
     pub(crate) fn send_pipelined(
         &mut self,
         step: &mut Step<'_>,
         rule: Rule,
         follower: ServerId,
-    ) -> bool {
-        let Some(leader) = self.volatile.role.as_leader_mut() else {
-            return false;
-        };
+    ) -> Option<bool> {
+        let leader = self.volatile.role.as_leader_mut()?;
         if !leader.is_replicating_to(follower) {
-            return false;
+            return None;
         }
         // When resending, send a single request. A full window would be wasted if the follower
         // rejected the first one.
@@ -88,16 +86,17 @@ impl Server {
             leader.fall_back(follower);
         }
         let next_index = leader.progress[follower.slot()].next_index;
-        if self.pinned.log_from(&self.persistent.log, follower, next_index).is_none() {
-            return false;
-        }
+        // A snapshot is never pipelined.
+        self.leadership.pinned.log_from(&self.persistent.log, follower, next_index)?;
         let window = if is_resend { 1 } else { self.config.pipeline };
         let free = window.saturating_sub(leader.in_flight_to(follower));
         let sent = (0..free).take_while(|_| self.send_next(step, rule, follower)).count();
-        if sent == 0 && !matches!(rule, Rule::ClientRequest | Rule::CountReplica) {
+        let needs_heartbeat =
+            sent == 0 && !matches!(rule, Rule::ClientRequest | Rule::CountReplica);
+        if needs_heartbeat {
             self.send_pipeline_heartbeat(step, rule, follower);
         }
-        true
+        Some(sent > 0 || needs_heartbeat)
     }
 
     /// Sends one batch of entries and advances `nextIndex` past it. Returns `false` if there was
@@ -108,7 +107,7 @@ impl Server {
         };
         let progress = &mut leader.progress[follower.slot()];
         let (next_index, limit) = (progress.next_index, self.config.max_entries);
-        let batch = self.pinned.batch(&self.persistent.log, follower, next_index, limit);
+        let batch = self.leadership.pinned.batch(&self.persistent.log, follower, next_index, limit);
         let Some((prev, entries)) = batch.filter(|(_, entries)| !entries.is_empty()) else {
             return false;
         };
@@ -129,7 +128,11 @@ impl Server {
         };
         let (leader_log, matched) =
             (&self.persistent.log, leader.progress[follower.slot()].match_index);
-        let log = self.pinned.log_from(leader_log, follower, matched + 1).unwrap_or(leader_log);
+        let log = self
+            .leadership
+            .pinned
+            .log_from(leader_log, follower, matched + 1)
+            .unwrap_or(leader_log);
         let matched = matched.max(log.start().index);
         let (term, commit) = (self.persistent.current_term, self.volatile.commit_index);
         let (prev, entries) = (log.before(matched + 1), Default::default());

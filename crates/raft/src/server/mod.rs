@@ -12,13 +12,13 @@ use rand_pcg::rand_core::Rng;
 use crate::breakable::BreakableRule;
 use crate::config::Config;
 use crate::event::{Effect, Reason, Rule, StepEvent};
+use crate::leadership::Leadership;
 use crate::log::{Entry, Payload};
 use crate::message::{Message, MessageKind};
-use crate::pinned::PinnedSnapshots;
 use crate::quorum::{Configuration, LearnerChange};
-use crate::state::{CatchUpRound, Countdown, DurablePoint, Lease, Persistent, Role, Volatile};
+use crate::state::{Countdown, DurablePoint, Lease, Persistent, Role, Volatile};
 use crate::state_machine::{ClientSession, StateMachine};
-use crate::types::{EntryId, Index, MAX_SERVERS, Micros, ServerId, ServerSet, Term, Value};
+use crate::types::{EntryId, Index, Micros, ServerId, ServerSet, Term, Value};
 
 /// A deterministic Raft server that performs no I/O. If two servers start in the same state and
 /// receive the same calls, they end up in the same state.
@@ -26,7 +26,7 @@ use crate::types::{EntryId, Index, MAX_SERVERS, Micros, ServerId, ServerSet, Ter
 /// [`Server::step`] runs the protocol and is the only method that produces events. A simulator can
 /// also adjust a server with [`reconfigure`](Self::reconfigure),
 /// [`set_election_timer`](Self::set_election_timer), [`set_written`](Self::set_written) and
-/// [`mark_log_lost`](Self::doubt).
+/// [`mark_log_lost`](Self::mark_log_lost).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Server {
     pub(crate) id: ServerId,
@@ -41,17 +41,7 @@ pub struct Server {
     pub(crate) persistent: Persistent,
     pub(crate) volatile: Volatile,
     pub(crate) written: DurablePoint,
-    /// Older snapshots and compacted entries that a leader retains for followers that are catching
-    /// up. Empty in other roles.
-    pub(crate) pinned: PinnedSnapshots,
-    /// When each server last replied to this leader, or the time of its election if that is later.
-    /// Unused in other roles.
-    pub(crate) replied_at: [Micros; MAX_SERVERS],
-    /// The current round of a leader's catch-up phase. Unused at other times.
-    pub(crate) round: CatchUpRound,
-    /// The last `ReadIndex` round that began before the lease settings changed. Only later rounds
-    /// can give the leader a lease.
-    pub(crate) last_outdated_round: u64,
+    pub(crate) leadership: Leadership,
     /// The cached result of `find_next_timer`. The next timer is looked up far more often than it
     /// changes.
     pub(crate) next_timer: Option<(Micros, Timer)>,
@@ -172,10 +162,7 @@ impl Server {
                 },
             },
             written: DurablePoint::EVERYTHING,
-            pinned: PinnedSnapshots::default(),
-            replied_at: [0; MAX_SERVERS],
-            round: CatchUpRound::default(),
-            last_outdated_round: 0,
+            leadership: Leadership::default(),
             next_timer: None,
         };
         server.find_configuration();
@@ -335,8 +322,7 @@ impl Server {
         if stepped_down {
             step.emit(rule, Effect::SteppedDown { term: self.persistent.current_term });
             self.abort_catch_up(step);
-            self.pinned = PinnedSnapshots::default();
-            self.last_outdated_round = 0;
+            self.leadership = Leadership::default();
         }
         self.volatile.role = Role::Follower { leader, election_timer };
         if running.is_none() {
@@ -547,7 +533,7 @@ impl Server {
         if let Some(leader) = self.volatile.role.as_leader()
             && config.lease_duration() != self.config.lease_duration()
         {
-            self.last_outdated_round = leader.read_round;
+            self.leadership.last_outdated_round = leader.read_round;
         }
         self.config = config;
         if config.pipeline == 1 {

@@ -3,12 +3,12 @@
 use rand_pcg::Pcg32;
 
 use crate::config::Config;
-use crate::pinned::PinnedSnapshots;
+use crate::leadership::Leadership;
 use crate::quorum::Configuration;
 use crate::server::Server;
 use crate::server::invariants::InvariantViolation;
-use crate::state::{CatchUpRound, DurablePoint, Persistent, Volatile};
-use crate::types::{MAX_SERVERS, ServerId, ServerSet};
+use crate::state::{DurablePoint, Persistent, Volatile};
+use crate::types::{ServerId, ServerSet};
 
 impl Server {
     /// Reconstructs a running server from its persistent and volatile state. `servers` is the set
@@ -38,18 +38,16 @@ impl Server {
             persistent,
             volatile,
             written: DurablePoint::EVERYTHING,
-            pinned: PinnedSnapshots::default(),
-            replied_at: [0; MAX_SERVERS],
-            round: CatchUpRound::default(),
-            last_outdated_round: 0,
+            leadership: Leadership::default(),
             next_timer: None,
         };
         server.find_configuration();
         if let Some(leader) = server.volatile.role.as_leader() {
             let sent_at = leader.heartbeat_at.saturating_sub(config.heartbeat_us);
             let learners = leader.catch_up.map_or_else(ServerSet::default, |it| it.learners);
-            server.replied_at = leader.quorum_watch.map_or([sent_at; _], |it| it.answered_at);
-            server.round = server.first_round(sent_at, learners);
+            server.leadership.replied_at =
+                leader.quorum_watch.map_or([sent_at; _], |it| it.answered_at);
+            server.leadership.round = server.first_round(sent_at, learners);
         }
         server.next_timer = server.find_next_timer();
         server.check_invariants()?;

@@ -28,9 +28,10 @@ impl Server {
         let (configuration, _) = self.configuration_at(last.index);
         let state = self.volatile.state_machine.clone();
         self.persistent.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));
-        let (replied_at, timeout) = (&self.replied_at, self.config.election_timeout_max_us);
+        let (replied_at, timeout) =
+            (&self.leadership.replied_at, self.config.election_timeout_max_us);
         let is_silent = |follower: ServerId| step.now >= replied_at[follower.slot()] + timeout;
-        self.pinned.retain_compacted(&self.persistent.log, last.index, is_silent);
+        self.leadership.pinned.retain_compacted(&self.persistent.log, last.index, is_silent);
         self.persistent.log.compact(last);
         step.emit(Rule::TakeSnapshot, Effect::SnapshotTaken { last });
     }

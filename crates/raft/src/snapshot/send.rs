@@ -23,11 +23,11 @@ impl Server {
     /// follower up to date.
     #[must_use]
     pub fn is_sending_superseded_snapshot(&self) -> bool {
-        self.pinned.has_compacted_entries()
+        self.leadership.pinned.has_compacted_entries()
     }
 
     fn snapshot_for(&self, follower: ServerId) -> Option<Arc<Snapshot>> {
-        self.pinned.snapshot(follower).or(self.persistent.snapshot.as_ref()).cloned()
+        self.leadership.pinned.snapshot(follower).or(self.persistent.snapshot.as_ref()).cloned()
     }
 
     /// Pins the newest snapshot for a follower that needs it, even if it has every entry before
@@ -37,20 +37,31 @@ impl Server {
             return;
         };
         let next_index = leader.progress[follower.slot()].next_index.max(known_next_index);
-        if self.pinned.log_from(&self.persistent.log, follower, next_index).is_none()
+        if self.leadership.pinned.log_from(&self.persistent.log, follower, next_index).is_none()
             && let Some(snapshot) = self.persistent.snapshot.clone()
         {
-            self.pinned.pin(follower, snapshot);
+            self.leadership.pinned.pin(follower, snapshot);
         }
     }
 
-    /// Sends the next chunk to a follower whose next entry has been compacted (§7).
-    pub(crate) fn send_snapshot_chunk(
+    /// Replicates to a follower whose next entry has been compacted. It gets a snapshot (§7),
+    /// unless it has just installed one and the entries after that one are pinned.
+    pub(crate) fn send_compacted(
         &mut self,
         step: &mut Step<'_>,
         rule: Rule,
         follower: ServerId,
+        next_index: Index,
     ) {
+        let limit = self.config.max_entries;
+        match self.leadership.pinned.batch(&self.persistent.log, follower, next_index, limit) {
+            Some((prev, entries)) => self.send_entries(step, rule, follower, prev, entries),
+            None => self.send_snapshot_chunk(step, rule, follower),
+        }
+    }
+
+    /// Sends the first chunk that the follower has not acknowledged (§7).
+    fn send_snapshot_chunk(&mut self, step: &mut Step<'_>, rule: Rule, follower: ServerId) {
         let Some(snapshot) = self.snapshot_for(follower) else {
             return;
         };
@@ -101,7 +112,7 @@ impl Server {
         let progressed = self.record_chunk(follower, last, received);
         if progressed && received == 0 {
             // The follower has lost its chunks, so restart the transfer with the newest snapshot.
-            self.pinned.release(follower);
+            self.leadership.pinned.release(follower);
         }
         self.pin_snapshot(follower, 0);
         if progressed {

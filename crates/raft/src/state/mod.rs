@@ -184,20 +184,6 @@ pub struct CatchUp {
     pub learners: ServerSet,
 }
 
-/// A round of replication to the servers in a [`CatchUp`] (dissertation §4.2.1).
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct CatchUpRound {
-    /// The round's number, counted from 1.
-    pub(crate) number: u8,
-    pub(crate) started_at: Micros,
-    /// The time at which the round has taken so long that the servers are evidently falling behind.
-    pub(crate) abandon_at: Micros,
-    /// The leader's last index when the round began.
-    pub(crate) last_index: Index,
-    /// The servers that have not acknowledged `last_index` since the round began.
-    pub(crate) waiting_for: ServerSet,
-}
-
 /// A leadership transfer in progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Transfer {
