@@ -53,5 +53,6 @@ mod oracle {
     mod theirs;
 
     mod agreement;
+    mod linear;
     mod recorded;
 }

@@ -1,9 +1,7 @@
 //! Uses stateright to check that client histories are linearizable (§8): each request appears to
 //! take effect on a single fault-free server at some point between its invocation and its response.
 
-#[path = "linear/history.rs"]
 mod history;
-#[path = "linear/schedule.rs"]
 mod schedule;
 
 use cluster::Property;

@@ -5,7 +5,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use raft::{BreakableRule, BrokenRules, Config, Micros, ServerId, ServerSet, Value};
 
-use crate::history::History;
+use super::history::History;
 
 /// The maximum number of requests per schedule, kept small because the checker searches their
 /// orderings.
