@@ -12,6 +12,8 @@ pub mod harness;
 pub mod host;
 pub mod lessons;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod messages;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod programs;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod schedule;

@@ -1,17 +1,11 @@
 //! Fuzzes the cluster with arbitrary commands, including forged messages and impossible persistent
 //! states. Nothing may panic, and a rejected command must change nothing.
 
-use std::sync::Arc;
-
 use cluster::{ClockDrifts, Command, EnvelopeId, MAX_TERM, Refusal, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
-use raft::{
-    AppendEntries, AppendEntriesReply, BackUpHint, BreakableRule, Config, Configuration, Entry,
-    EntryId, InstallSnapshot, InstallSnapshotReply, LearnerChange, Message, Payload, Persistent,
-    PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, ServerId,
-    ServerSet, StateMachine, Term, TimeoutNow,
-};
+use raft::{BreakableRule, Config, LearnerChange, Persistent, ServerId, ServerSet, Term};
+use test_support::messages::MessageFields;
 use test_support::schedule::{RandomAction, schedules};
 use test_support::{s, value};
 
@@ -34,90 +28,22 @@ fn group() -> impl Strategy<Value = ServerSet> {
     vec(server(), 0..5).prop_map(|servers| servers.into_iter().collect())
 }
 
-fn configuration() -> impl Strategy<Value = Configuration> {
-    prop_oneof![
-        group().prop_map(Configuration::simple),
-        (group(), group()).prop_map(|(old, new)| Configuration::joint(old, new)),
-        (group(), group())
-            .prop_map(|(voters, learners)| Configuration::simple(voters).with_learners(learners)),
-    ]
-}
-
-fn entries() -> impl Strategy<Value = Vec<Entry>> {
-    let payload = prop_oneof![
-        2 => Just(Payload::NoOp),
-        2 => Just(Payload::Value(value("x"))),
-        1 => configuration().prop_map(Payload::Members),
-    ];
-    vec((term(), payload).prop_map(|(term, payload)| Entry { term, payload }), 0..5)
-}
-
-fn entry_id() -> impl Strategy<Value = EntryId> {
-    (number(), term()).prop_map(|(index, term)| EntryId { index, term })
-}
-
-fn hint() -> impl Strategy<Value = Option<BackUpHint>> {
-    prop_oneof![
-        Just(None),
-        entry_id().prop_map(|first| Some(BackUpHint::Conflict(first))),
-        (0..5_u64).prop_map(|last| Some(BackUpHint::End(last))),
-    ]
-}
-
-fn message() -> impl Strategy<Value = Message> {
-    prop_oneof![
-        (term(), entry_id(), any::<bool>()).prop_map(|(term, last, forced)| {
-            Message::RequestVote(RequestVote { term, last, forced })
-        }),
-        (term(), any::<bool>()).prop_map(|(term, granted)| Message::RequestVoteReply(
-            RequestVoteReply { term, granted }
-        )),
-        (term(), entry_id(), entries(), number()).prop_map(|(term, prev, entries, commit)| {
-            Message::AppendEntries(AppendEntries { term, prev, entries: entries.into(), commit })
-        }),
-        (term(), any::<bool>(), number(), hint()).prop_map(
-            |(term, accepted, match_index, hint)| {
-                Message::AppendEntriesReply(AppendEntriesReply {
-                    term,
-                    accepted,
-                    match_index,
-                    hint,
-                })
-            }
-        ),
-        (term(), entry_id()).prop_map(|(term, last)| Message::PreVote(PreVote { term, last })),
-        (term(), any::<bool>())
-            .prop_map(|(term, granted)| Message::PreVoteReply(PreVoteReply { term, granted })),
-        (term(), entry_id(), configuration(), number(), 0..4_usize, any::<bool>()).prop_map(
-            |(term, last, configuration, offset, count, done)| {
-                let chunk = Arc::new(StateMachine::of(vec![value("x"); count]));
-                Message::InstallSnapshot(InstallSnapshot {
-                    term,
-                    last,
-                    configuration,
-                    offset,
-                    chunk,
-                    done,
-                })
-            }
-        ),
-        (term(), entry_id(), number(), any::<bool>()).prop_map(|(term, last, received, done)| {
-            Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received, done })
-        }),
-        term().prop_map(|term| Message::TimeoutNow(TimeoutNow { term })),
-        (term(), number(), any::<bool>()).prop_map(|(term, round, follower)| Message::ReadIndex(
-            ReadIndex { term, round, follower }
-        )),
-        (term(), number(), prop::option::of(number())).prop_map(|(term, round, commit)| {
-            Message::ReadIndexReply(ReadIndexReply { term, round, commit })
-        }),
-    ]
-}
+const FIELDS: MessageFields = MessageFields {
+    term: || term().boxed(),
+    number: || number().boxed(),
+    group: || group().boxed(),
+    value: || Just(value("x")).boxed(),
+};
 
 fn persistent() -> impl Strategy<Value = Persistent> {
-    (term(), prop::option::of(server()), entries()).prop_map(|(current_term, voted_for, log)| {
-        Persistent { current_term, voted_for, log: log.into_iter().collect(), snapshot: None }
-    })
+    (term(), prop::option::of(server()), FIELDS.entries()).prop_map(
+        |(current_term, voted_for, log)| Persistent {
+            current_term,
+            voted_for,
+            log: log.into_iter().collect(),
+            snapshot: None,
+        },
+    )
 }
 
 fn settings() -> impl Strategy<Value = Settings> {
@@ -159,7 +85,7 @@ fn command() -> impl Strategy<Value = Command> {
     let envelope = || number().prop_map(EnvelopeId);
     let rule = || proptest::sample::select(BreakableRule::ALL.to_vec());
     prop_oneof![
-        20 => (server(), server(), message())
+        20 => (server(), server(), FIELDS.message())
             .prop_map(|(from, to, message)| Command::Forge(from, to, message)),
         6 => (server(), persistent())
             .prop_map(|(server, persistent)| Command::Boot(server, persistent)),

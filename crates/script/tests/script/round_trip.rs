@@ -1,24 +1,20 @@
 //! Tests that every script instruction prints as a line that parses back to the same instruction,
 //! and that its button, undo and task labels have no unfilled placeholder.
 
-use std::sync::Arc;
-
 use cluster::{Command, Deviation, EnvelopeId, NodeState, Property};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 use raft::{
-    AppendEntries, AppendEntriesReply, BackUpHint, BreakableRule, Configuration, Entry, EntryId,
-    InstallSnapshot, InstallSnapshotReply, LearnerChange, Message, MessageKind, Payload,
-    Persistent, PreVote, PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply,
-    RoleKind, ServerId, ServerSet, StateMachine, TimeoutNow, Value,
+    BreakableRule, LearnerChange, MessageKind, Persistent, RoleKind, ServerId, ServerSet, Value,
 };
 use script::commands::{button_label, task_text, undo_label};
 use script::{
     Comparison, Condition, Conditions, Fact, Field, Instruction, MessageFilter, MessageOp, Number,
     Selector, Setting, parse_line,
 };
+use test_support::messages::MessageFields;
 
 fn server() -> impl Strategy<Value = ServerId> {
     (1..=9_usize).prop_filter_map("a server", ServerId::new)
@@ -40,15 +36,17 @@ fn value() -> impl Strategy<Value = Value> {
     text.prop_filter_map("a value", |text| Value::new(&text).ok())
 }
 
-/// Generates a simple or joint configuration, with optional learners.
-fn configuration() -> impl Strategy<Value = Configuration> {
-    let voters = (group(), option::of(group())).prop_map(|(old, new)| match new {
-        None => Configuration::simple(old),
-        Some(new) => Configuration::joint(old, new),
-    });
-    let learners = option::of(group()).prop_map(Option::unwrap_or_default);
-    (voters, learners).prop_map(|(voters, learners)| voters.with_learners(learners))
+/// Generates numbers of any size, and often zero, for which a field may be omitted.
+fn field_number() -> BoxedStrategy<u64> {
+    prop_oneof![0..3_u64, any::<u64>()].boxed()
 }
+
+const FIELDS: MessageFields = MessageFields {
+    term: field_number,
+    number: field_number,
+    group: || group().boxed(),
+    value: || value().boxed(),
+};
 
 fn learner_change() -> impl Strategy<Value = LearnerChange> {
     select(LearnerChange::ALL.to_vec())
@@ -58,85 +56,8 @@ fn rule() -> impl Strategy<Value = BreakableRule> {
     select(BreakableRule::ALL.to_vec())
 }
 
-fn entry() -> impl Strategy<Value = Entry> {
-    let payload = prop_oneof![
-        Just(Payload::NoOp),
-        value().prop_map(Payload::Value),
-        configuration().prop_map(Payload::Members)
-    ];
-    (0..5_u64, payload).prop_map(|(term, payload)| Entry { term, payload })
-}
-
-fn entry_id() -> impl Strategy<Value = EntryId> {
-    (any::<u64>(), any::<u64>()).prop_map(|(index, term)| EntryId { index, term })
-}
-
-fn message() -> impl Strategy<Value = Message> {
-    prop_oneof![
-        (any::<u64>(), entry_id(), any::<bool>()).prop_map(|(term, last, forced)| {
-            Message::RequestVote(RequestVote { term, last, forced })
-        }),
-        (any::<u64>(), any::<bool>()).prop_map(|(term, granted)| Message::RequestVoteReply(
-            RequestVoteReply { term, granted }
-        )),
-        (any::<u64>(), entry_id(), vec(entry(), 0..4), any::<u64>()).prop_map(
-            |(term, prev, entries, commit)| {
-                Message::AppendEntries(AppendEntries {
-                    term,
-                    prev,
-                    entries: entries.into(),
-                    commit,
-                })
-            }
-        ),
-        (any::<u64>(), 0..3_u64).prop_map(|(term, match_index)| {
-            let (accepted, hint) = (true, None);
-            Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, hint })
-        }),
-        (any::<u64>(), 0..3_u64, hint()).prop_map(|(term, match_index, hint)| {
-            let accepted = false;
-            Message::AppendEntriesReply(AppendEntriesReply { term, accepted, match_index, hint })
-        }),
-        (any::<u64>(), entry_id())
-            .prop_map(|(term, last)| Message::PreVote(PreVote { term, last })),
-        (any::<u64>(), any::<bool>())
-            .prop_map(|(term, granted)| Message::PreVoteReply(PreVoteReply { term, granted })),
-        (
-            any::<u64>(),
-            entry_id(),
-            configuration(),
-            any::<u64>(),
-            vec(value(), 0..4),
-            any::<bool>()
-        )
-            .prop_map(|(term, last, configuration, offset, values, done)| {
-                let chunk = Arc::new(StateMachine::of(values));
-                Message::InstallSnapshot(InstallSnapshot {
-                    term,
-                    last,
-                    configuration,
-                    offset,
-                    chunk,
-                    done,
-                })
-            }),
-        (any::<u64>(), entry_id(), any::<u64>(), any::<bool>()).prop_map(
-            |(term, last, received, done)| {
-                Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received, done })
-            }
-        ),
-        any::<u64>().prop_map(|term| Message::TimeoutNow(TimeoutNow { term })),
-        (any::<u64>(), any::<u64>(), any::<bool>()).prop_map(|(term, round, follower)| {
-            Message::ReadIndex(ReadIndex { term, round, follower })
-        }),
-        (any::<u64>(), any::<u64>(), option::of(any::<u64>())).prop_map(|(term, round, commit)| {
-            Message::ReadIndexReply(ReadIndexReply { term, round, commit })
-        }),
-    ]
-}
-
 fn persistent() -> impl Strategy<Value = Persistent> {
-    (any::<u64>(), option::of(server()), vec(entry(), 0..4)).prop_map(
+    (any::<u64>(), option::of(server()), FIELDS.entries()).prop_map(
         |(current_term, voted_for, entries)| Persistent {
             snapshot: None,
             current_term,
@@ -163,13 +84,6 @@ fn selector() -> impl Strategy<Value = Selector> {
         filter().prop_map(Selector::Matching),
         filter().prop_map(Selector::Newest),
     ]
-}
-
-fn hint() -> impl Strategy<Value = Option<BackUpHint>> {
-    option::of(prop_oneof![
-        entry_id().prop_map(BackUpHint::Conflict),
-        any::<u64>().prop_map(BackUpHint::End),
-    ])
 }
 
 fn setting() -> impl Strategy<Value = Setting> {
@@ -200,7 +114,7 @@ fn setting() -> impl Strategy<Value = Setting> {
 
 /// Generates a condition on a subset of a message's fields.
 fn message_condition() -> impl Strategy<Value = Fact> {
-    (filter(), message(), number(), any::<[bool; 6]>()).prop_map(
+    (filter(), FIELDS.scriptable_message(), number(), any::<[bool; 6]>()).prop_map(
         |(filter, message, number, keep)| {
             let fields = Field::all_of(&message).into_iter().zip(keep);
             let fields = fields.filter(|(_, keep)| *keep).map(|(field, _)| match field {
@@ -227,7 +141,7 @@ fn fact() -> impl Strategy<Value = Fact> {
         (server(), number()).prop_map(|(server, number)| Fact::Term(server, number)),
         (server(), option::of(server())).prop_map(|(server, vote)| Fact::Voted(server, vote)),
         (server(), text()).prop_map(|(server, text)| Fact::LogText(server, text)),
-        (server(), vec(entry(), 0..4)).prop_map(|(server, log)| Fact::Log(server, log)),
+        (server(), FIELDS.entries()).prop_map(|(server, log)| Fact::Log(server, log)),
         (server(), vec(any::<u64>(), 0..4)).prop_map(|(server, terms)| Fact::Terms(server, terms)),
         (server(), number()).prop_map(|(server, number)| Fact::Commit(server, number)),
         (server(), text()).prop_map(|(server, text)| Fact::Applied(server, text)),
@@ -240,8 +154,8 @@ fn fact() -> impl Strategy<Value = Fact> {
         filter().prop_map(|filter| Fact::Note(MessageFilter { kind: None, ..filter }, vec![])),
         number().prop_map(Fact::Time),
         (server(), number()).prop_map(|(server, number)| Fact::Timer(server, number)),
-        configuration().prop_map(Fact::Members),
-        (server(), configuration()).prop_map(|(id, members)| Fact::MembersOf(id, members)),
+        FIELDS.configuration().prop_map(Fact::Members),
+        (server(), FIELDS.configuration()).prop_map(|(id, members)| Fact::MembersOf(id, members)),
         (server(), number()).prop_map(|(server, number)| Fact::Snapshot(server, number)),
         text().prop_map(Fact::Read),
         rule().prop_map(Fact::Broken),
@@ -266,7 +180,8 @@ fn cluster_command() -> impl Strategy<Value = Command> {
         (server(), any::<u64>()).prop_map(|(server, time)| Command::SetTimer(server, time)),
         server().prop_map(Command::Heartbeat),
         (option::of(server()), value()).prop_map(|(to, value)| Command::Request(to, value)),
-        (server(), server(), message()).prop_map(|(a, b, message)| Command::Forge(a, b, message)),
+        (server(), server(), FIELDS.scriptable_message())
+            .prop_map(|(a, b, message)| Command::Forge(a, b, message)),
         vec(group(), 1..4).prop_map(Command::Split),
         (server(), server()).prop_map(|(from, to)| Command::Cut(from, to)),
         (server(), server()).prop_map(|(from, to)| Command::HealLink(from, to)),

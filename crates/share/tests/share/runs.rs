@@ -2,7 +2,6 @@
 //! presentation.
 
 use std::rc::Rc;
-use std::sync::Arc;
 
 use cluster::history::{Bookmark, History, Run};
 use cluster::{Cluster, Command, Event, Mode, Settings};
@@ -10,13 +9,9 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
-use raft::{
-    AppendEntries, AppendEntriesReply, BackUpHint, BreakableRule, Config, Configuration, Entry,
-    EntryId, InstallSnapshot, InstallSnapshotReply, Message, Micros, Payload, Persistent, PreVote,
-    PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, ServerSet,
-    StateMachine, TimeoutNow,
-};
+use raft::{BreakableRule, Config, Micros, Persistent};
 use share::{Saved, Shown, View};
+use test_support::messages::MessageFields;
 use test_support::schedule::{self, RandomAction};
 use test_support::{s, servers, value};
 
@@ -169,7 +164,7 @@ impl RunStep {
 fn extra_step() -> impl Strategy<Value = RunStep> {
     let server = || (1..=9_usize).prop_map(s);
     prop_oneof![
-        3 => (server(), server(), message())
+        3 => (server(), server(), FIELDS.scriptable_message())
             .prop_map(|(from, to, message)| RunStep::Command(Command::Forge(from, to, message))),
         1 => rule().prop_map(|rule| RunStep::Command(Command::Break(rule))),
         1 => rule().prop_map(|rule| RunStep::Command(Command::Mend(rule))),
@@ -182,103 +177,17 @@ fn rule() -> impl Strategy<Value = BreakableRule> {
     select(BreakableRule::ALL.to_vec())
 }
 
-fn group() -> impl Strategy<Value = ServerSet> {
-    vec(1..=9_usize, 1..5).prop_map(|numbers| servers(&numbers))
-}
-
-fn configuration() -> impl Strategy<Value = Configuration> {
-    let voters = (group(), option::of(group())).prop_map(|(old, new)| match new {
-        None => Configuration::simple(old),
-        Some(new) => Configuration::joint(old, new),
-    });
-    let learners = option::of(group()).prop_map(Option::unwrap_or_default);
-    (voters, learners).prop_map(|(voters, learners)| voters.with_learners(learners))
-}
-
-fn entry(terms: std::ops::Range<u64>) -> impl Strategy<Value = Entry> {
-    let text = select(vec!["a", "x=1", "S1", "->", "empty", "é"]);
-    let payload = prop_oneof![
-        Just(Payload::NoOp),
-        text.prop_map(|text| Payload::Value(value(text))),
-        configuration().prop_map(Payload::Members)
-    ];
-    (terms, payload).prop_map(|(term, payload)| Entry { term, payload })
-}
-
-fn entry_id() -> impl Strategy<Value = EntryId> {
-    (0..6_u64, 0..4_u64).prop_map(|(index, term)| EntryId { index, term })
-}
-
-fn hint() -> impl Strategy<Value = Option<BackUpHint>> {
-    prop_oneof![
-        Just(None),
-        entry_id().prop_map(|first| Some(BackUpHint::Conflict(first))),
-        (0..5_u64).prop_map(|last| Some(BackUpHint::End(last))),
-    ]
-}
-
-fn message() -> impl Strategy<Value = Message> {
-    let term = || 0..6_u64;
-    prop_oneof![
-        (term(), entry_id(), any::<bool>()).prop_map(|(term, last, forced)| {
-            Message::RequestVote(RequestVote { term, last, forced })
-        }),
-        (term(), any::<bool>()).prop_map(|(term, granted)| Message::RequestVoteReply(
-            RequestVoteReply { term, granted }
-        )),
-        (term(), entry_id(), vec(entry(0..5), 0..4), 0..9_u64).prop_map(
-            |(term, prev, entries, commit)| {
-                Message::AppendEntries(AppendEntries {
-                    term,
-                    prev,
-                    entries: entries.into(),
-                    commit,
-                })
-            }
-        ),
-        (term(), any::<bool>(), 0..3_u64, hint()).prop_map(
-            |(term, accepted, match_index, hint)| {
-                let hint = hint.filter(|_| !accepted);
-                Message::AppendEntriesReply(AppendEntriesReply {
-                    term,
-                    accepted,
-                    match_index,
-                    hint,
-                })
-            }
-        ),
-        (term(), entry_id()).prop_map(|(term, last)| Message::PreVote(PreVote { term, last })),
-        (term(), any::<bool>())
-            .prop_map(|(term, granted)| Message::PreVoteReply(PreVoteReply { term, granted })),
-        (term(), entry_id(), configuration(), 0..4_u64, any::<bool>()).prop_map(
-            |(term, last, configuration, offset, done)| {
-                let chunk = Arc::new(StateMachine::of(vec![value("a"), value("b")]));
-                Message::InstallSnapshot(InstallSnapshot {
-                    term,
-                    last,
-                    configuration,
-                    offset,
-                    chunk,
-                    done,
-                })
-            }
-        ),
-        (term(), entry_id(), 0..9_u64, any::<bool>()).prop_map(|(term, last, received, done)| {
-            Message::InstallSnapshotReply(InstallSnapshotReply { term, last, received, done })
-        }),
-        term().prop_map(|term| Message::TimeoutNow(TimeoutNow { term })),
-        (term(), 0..9_u64, any::<bool>()).prop_map(|(term, round, follower)| Message::ReadIndex(
-            ReadIndex { term, round, follower }
-        )),
-        (term(), 0..9_u64, prop::option::of(0..9_u64)).prop_map(|(term, round, commit)| {
-            Message::ReadIndexReply(ReadIndexReply { term, round, commit })
-        }),
-    ]
-}
+const FIELDS: MessageFields = MessageFields {
+    term: || (0..6_u64).boxed(),
+    number: || (0..9_u64).boxed(),
+    group: || vec(1..=9_usize, 1..5).prop_map(|numbers| servers(&numbers)).boxed(),
+    value: || select(vec!["a", "x=1", "S1", "->", "empty", "é"]).prop_map(value).boxed(),
+};
 
 /// Generates a persistent state that a server can boot from.
 fn persistent() -> impl Strategy<Value = Persistent> {
-    (option::of(1..=9_usize), vec(entry(1..4), 0..4)).prop_map(|(voted_for, mut entries)| {
+    let entries = MessageFields { term: || (1..4_u64).boxed(), ..FIELDS }.entries();
+    (option::of(1..=9_usize), entries).prop_map(|(voted_for, mut entries)| {
         entries.sort_by_key(|entry| entry.term);
         Persistent {
             current_term: 4,
