@@ -100,7 +100,7 @@ pub enum Command {
     #[doc(alias = "Restore")]
     Mend(BreakableRule),
     /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
-    /// down.
+    /// down. A server that is no longer a voter also forgets the initial configuration.
     Wipe(ServerId),
     /// Makes the server's current disk write fail. If no write is in progress, the next one fails.
     FailWrite(ServerId),

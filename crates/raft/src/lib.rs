@@ -118,8 +118,12 @@
 //!   therefore mistake the denial of an older request for a denial of its current one, and a
 //!   pre-candidate can count a pre-vote that was granted in an earlier attempt for the same term.
 //!   Neither affects safety.
-//! - If only some links fail, a connected majority may need check quorum, and either pre-vote or
-//!   leader stickiness, to make progress.
+//! - A connected majority may need check quorum, and either pre-vote or leader stickiness, to make
+//!   progress. Even if every link works, the heartbeats of a deposed leader that missed a membership
+//!   change can make a voter ignore the only candidate.
+//! - An election needs two disk writes in a row and a round trip within one election timeout. The
+//!   timer restarts only if it expires during the first write, so a slower disk may succeed where a
+//!   faster one elects nobody.
 //! - Lease reads assume that all clocks run at the same rate.
 //! - Like Raft itself, this crate does not tolerate Byzantine faults.
 //!
@@ -161,8 +165,9 @@
 //! | §6 | A server uses the latest configuration in its log, committed or not | `adopt_configuration`, `roll_back_configuration` |
 //! | §6 | A joint configuration needs both majorities | `has_quorum`, `reached_by_quorum` |
 //! | §6 | A non-voter starts no election | `may_campaign` |
-//! | §6 | A server with a live leader ignores candidates, unless their election was forced | `is_disruptive`, `recent_leader` |
-//! | §7 | A snapshot replaces the applied entries | `take_snapshot`, `take_snapshot_if_due` |
+//! | §6 | A server with a live leader ignores candidates, unless their election was forced | `is_disruptive`, `is_unforced_challenge`, `recent_leader` |
+//! | This simulator's own | A server with a live leader also ignores the newer term of two kinds of reply | `is_late_vote_reply`, `is_reply_from_removed_server` |
+//! | §7 | A snapshot replaces the applied entries | `take_snapshot`, `handle_take_snapshot`, `take_snapshot_if_due` |
 //! | §7 | A follower that needs compacted entries receives the snapshot in chunks | `send_snapshot_chunk`, `pin_snapshot`, `handle_install_snapshot_reply` |
 //! | §7 | An installed snapshot replaces the log or a prefix of it | `handle_install_snapshot`, `store_chunk`, `install_snapshot` |
 //! | §8 | A leader may start its term with a no-op | `become_leader` |

@@ -2,7 +2,9 @@
 
 mod script {
     mod batches;
+    mod caveats;
     mod claims;
+    mod compacted;
     mod copy;
     mod errors;
     mod forms;
@@ -14,4 +16,5 @@ mod script {
     mod runner;
     mod split_vote;
     mod transcript;
+    mod wipes;
 }

@@ -116,6 +116,7 @@ fn describe_node(node: &Node, model: &Model, to: &Renaming) -> String {
     let voted_for = persistent.voted_for.map(|it| to[it.slot()]);
     let mut text =
         format!("{} {} {voted_for:?} {log:?}", to[node.id().slot()], persistent.current_term);
+    text += &format!(" {}", renamed_set(node.first_members(), to));
     let Some(server) = node.up() else {
         return text + " crashed";
     };
@@ -334,6 +335,26 @@ proptest! {
             }
         }
     }
+}
+
+#[test]
+fn a_wiped_server_can_campaign_only_if_it_is_still_a_voter() {
+    let bounds = Bounds { terms: 2, changes: 1, wipes: 1, ..Bounds::default() };
+    let model = Model { bounds, ..Model::for_rules(BrokenRules::default(), 3) };
+    let mut cache = StepCache::new(model, &SearchGoal::default());
+    let mut state = SearchState::start(&mut cache);
+    let [leader, follower, removed] = [0, 1, 2].map(at_slot);
+    for action in [
+        Action::Elect { candidate: leader, times: 1, asked: ServerSet::from_iter([follower]) },
+        Action::Members(ServerSet::first(2)),
+        Action::Exchange { leader, follower },
+        Action::Wipe(removed),
+        Action::Wipe(follower),
+    ] {
+        assert_eq!(action.execute(&mut state, &mut cache, None), ActionResult::Continues);
+    }
+    let may_campaign = [follower, removed].map(|id| state.up(id).map(raft::Server::may_campaign));
+    assert_eq!(may_campaign, [Some(true), Some(false)]);
 }
 
 fn exhaust(search: Search) -> SearchProgress {

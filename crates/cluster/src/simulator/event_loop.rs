@@ -138,6 +138,9 @@ impl Cluster {
 
     /// Logs the events of a server's step, sends its messages and starts its disk write.
     pub(crate) fn finish_step(&mut self, server: ServerId, events: &mut Vec<Event>) {
+        if !self.wiped.is_empty() {
+            self.update_wiped_servers();
+        }
         let mut step_events = std::mem::take(&mut self.step_events);
         let has_clients = self.clients.waiting() > 0;
         let answers =

@@ -75,6 +75,8 @@ pub struct Cluster {
     disks: Option<Box<Disks>>,
     /// The per-server write latency ranges, which override [`Settings::disk_us`].
     disk_latencies: Vec<(ServerId, (Micros, Micros))>,
+    /// The servers that have not been restarted since their disks were wiped.
+    wiped: ServerSet,
     deviations: Deviations,
     corrections: Corrections,
     safety: Option<Safety>,
@@ -153,6 +155,7 @@ impl Cluster {
             split_vote: None,
             disks: None,
             disk_latencies: Vec::new(),
+            wiped: ServerSet::default(),
             deviations: Deviations::default(),
             corrections: Corrections::default(),
             safety: Some(safety),

@@ -15,6 +15,7 @@
 //!   that are still in some server's log.
 //! - If the leader is still sending an old snapshot but has since taken a newer one, the transfer
 //!   restarts.
+//! - A voter that was wiped and is still down counts as one that never stored anything.
 //! - Per-server disk latencies are not included. To restore them, apply [`Cluster::disk_commands`]
 //!   to the new run.
 
@@ -208,6 +209,7 @@ impl Cluster {
             deliveries: _,
             disks: _,
             disk_latencies: _,
+            wiped: _,
             corrections: _,
             violation: _,
             step_events: _,
@@ -270,6 +272,7 @@ impl Cluster {
             split_vote: state.split_vote.clone(),
             disks: None,
             disk_latencies: Vec::new(),
+            wiped: ServerSet::default(),
             corrections: Corrections::default(),
             deviations: Deviations { past: state.deviators, ..Deviations::default() },
             safety: Some(safety),

@@ -265,7 +265,7 @@ impl Cluster {
 
     /// Notifies the safety checker and the leaders that a server has lost log entries. A leader's
     /// `matchIndex` for that server may now be too high.
-    fn report_log_loss(&mut self, id: ServerId, events: &mut Vec<Event>) {
+    pub(crate) fn report_log_loss(&mut self, id: ServerId, events: &mut Vec<Event>) {
         self.nodes
             .iter_mut()
             .filter_map(Node::server_mut)
@@ -351,25 +351,6 @@ impl Cluster {
             return Err(Refusal::NotWriting(id));
         }
         self.process(self.now, Next::Write(id), events);
-        Ok(())
-    }
-
-    /// Erases a server's disk. A running or paused server is restarted, and a crashed one stays
-    /// down.
-    pub(crate) fn wipe(&mut self, id: ServerId, events: &mut Vec<Event>) -> Result<(), Refusal> {
-        let was_crashed = self.existing_node(id)?.is_crashed();
-        self.steps += 1;
-        if !was_crashed {
-            self.crash_node(id, events);
-        }
-        self.update_node(id, Node::wiped);
-        self.init_disk(id);
-        self.report_log_loss(id, events);
-        self.log(events, EventKind::Operator(OperatorEvent::Wiped(id)));
-        if !was_crashed {
-            self.restart_node(id, events);
-        }
-        self.end_split_vote(events);
         Ok(())
     }
 }

@@ -11,8 +11,8 @@ use raft::{Server, ServerId, ServerSet};
 /// A reason why a run does not have to make progress.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Exception {
-    /// Without check quorum (§6.2), a leader that no quorum can answer keeps its followers from
-    /// timing out.
+    /// Without check quorum (§6.2), a leader that no quorum can answer keeps a follower in the
+    /// core from timing out or voting. After a membership change, this needs no failed link.
     LeaderWithoutQuorum,
     /// Without pre-vote (§9.6) or leader stickiness (§4.2.3), a server that gets no heartbeats
     /// deposes one leader after another.
@@ -20,14 +20,14 @@ pub enum Exception {
 }
 
 /// Returns the exception that applies to the cluster, if any.
-pub fn exception(cluster: &Cluster) -> Option<Exception> {
+pub fn exception(cluster: &Cluster, core: ServerSet) -> Option<Exception> {
     let config = cluster.settings().raft;
     let running = || cluster.nodes().iter().filter_map(Node::up);
     let reaches = |from: ServerId, to: ServerId| !cluster.network().is_cut(from, to);
     let holds_followers = |leader: &Server| {
         let follows = |it: &Server| it.role().known_leader() == Some(leader.id());
         let answering = connected_to(cluster, leader.id());
-        running().any(|it| follows(it) && reaches(leader.id(), it.id()))
+        running().any(|it| core.contains(it.id()) && follows(it) && reaches(leader.id(), it.id()))
             && !leader.configuration().has_quorum(answering, config.broken)
     };
     if !config.check_quorum && cluster.leaders().any(holds_followers) {

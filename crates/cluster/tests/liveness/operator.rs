@@ -20,8 +20,8 @@ impl Run {
         let members = self.cluster.configuration();
         let Some(voter) = self.random.server(members.voters()) else { return Ok(()) };
         let outsiders = self.cluster.servers().difference(members.voters());
-        match self.random.below(8) {
-            0..=2 => self.add_healthy_server(leader),
+        match self.random.below(10) {
+            0..=2 => self.next_server().map_or(Ok(()), |id| self.add_healthy_server(id, leader)),
             3 => self.add_dead_server(),
             4 => self.lose_read_round(),
             5 if self.has_core_quorum(members.voters().without(voter)) => {
@@ -38,6 +38,7 @@ impl Run {
                 }
                 None => Ok(()),
             },
+            7 | 8 => self.bring_back(),
             _ => self.request(Command::Transfer(leader, voter)),
         }
     }
@@ -61,10 +62,45 @@ impl Run {
         ServerId::new(self.cluster.nodes().len() + 1)
     }
 
-    /// Adds a new server, directly or as a learner. This must succeed and must not cost the leader
+    /// Removes a server unless it has left already, repairs and wipes it, and adds it again later.
+    fn bring_back(&mut self) -> Result<(), Failure> {
+        let members = self.cluster.configuration();
+        let servers = self.cluster.servers().difference(members.learners());
+        let is_spare = |id: &ServerId| self.has_core_quorum(members.voters().without(*id));
+        let spare = servers.iter().filter(is_spare).collect();
+        let Some(id) = self.random.server(spare) else { return Ok(()) };
+        self.request(Command::ChangeMembers(members.voters().without(id)))?;
+        if self.cluster.members().contains(id) {
+            return Ok(());
+        }
+        // A server that missed the change could win an election with the wiped server's vote.
+        let current = self.cluster.configuration();
+        for other in self.cluster.servers().difference(self.core).iter() {
+            if self.cluster.nodes()[other.slot()].configuration() != current {
+                self.apply(Command::Crash(other));
+            }
+        }
+        for outsider in self.cluster.servers().difference(current.everyone()).iter() {
+            self.apply(Command::Crash(outsider));
+            self.core.remove(outsider);
+        }
+        self.run_for(100 * MS)?;
+        let Some(leader) = self.cluster.leader() else { return Ok(()) };
+        for other in connected_to(&self.cluster, leader).union(self.core).iter() {
+            self.apply(Command::HealLink(id, other));
+            self.apply(Command::HealLink(other, id));
+        }
+        self.apply(Command::SetDisk(id, None));
+        self.apply(Command::Wipe(id));
+        self.apply(Command::Restart(id));
+        let delay = self.random.pick(&[0, 1_000]);
+        self.run_for(delay * MS)?;
+        self.add_healthy_server(id, leader)
+    }
+
+    /// Adds a server, directly or as a learner. This must succeed and must not cost the leader
     /// its office, even if the server's disk is slower than the others.
-    fn add_healthy_server(&mut self, leader: ServerId) -> Result<(), Failure> {
-        let Some(id) = self.next_server() else { return Ok(()) };
+    fn add_healthy_server(&mut self, id: ServerId, leader: ServerId) -> Result<(), Failure> {
         let voters = self.cluster.members().with(id);
         let is_learner_first = self.random.one_in(3);
         let command = if is_learner_first {

@@ -37,7 +37,9 @@ fn outcome(run: &mut Run) -> Outcome {
         Err(
             failure @ (Failure::Unsafe | Failure::RemovedServerLeads | Failure::DeadServerPromoted),
         ) => Outcome::Failed(failure),
-        Err(failure) => exception(&run.cluster).map_or(Outcome::Failed(failure), Outcome::Excused),
+        Err(failure) => {
+            exception(&run.cluster, run.core).map_or(Outcome::Failed(failure), Outcome::Excused)
+        }
     }
 }
 

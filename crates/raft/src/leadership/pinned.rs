@@ -82,26 +82,29 @@ impl PinnedSnapshots {
         Some((log.before(next_index), entries))
     }
 
-    /// Discards a follower's snapshot and entries once it has reached the leader's log. Entries
-    /// that the leader compacts later are retained again, because under load even a healthy
-    /// follower is a few entries behind.
+    /// Discards what a follower no longer needs. Its transfer is over once it has reached the
+    /// leader's log. Entries are still retained until it has the whole log, because under a steady
+    /// load the next compaction would otherwise overtake it again.
     pub(crate) fn record_progress(&mut self, log: &Log, follower: ServerId, match_index: Index) {
-        if let Some(pin) = self.0.iter_mut().find(|pin| pin.follower == follower)
+        if match_index == log.last_index() {
+            self.release(follower);
+        } else if let Some(pin) = self.0.iter_mut().find(|pin| pin.follower == follower)
             && match_index >= log.start().index
         {
-            (pin.snapshot, pin.entries) = (None, Log::after(log.start(), []));
+            pin.snapshot = None;
+            pin.entries = Log::after(log.start(), []);
         }
     }
 
-    /// Copies the entries up to `last`, which the leader is about to compact. Nothing is retained
-    /// any longer for a follower that had reached the leader's log but has since fallen silent.
-    pub(crate) fn retain_compacted(
-        &mut self,
-        log: &Log,
-        last: Index,
-        is_silent: impl Fn(ServerId) -> bool,
-    ) {
-        self.0.retain(|pin| pin.snapshot.is_some() || !is_silent(pin.follower));
+    /// Releases the pins for which `is_obsolete` holds. Its arguments are the follower and whether
+    /// that follower's transfer is over.
+    #[inline]
+    pub(crate) fn release_if(&mut self, is_obsolete: impl Fn(ServerId, bool) -> bool) {
+        self.0.retain(|pin| !is_obsolete(pin.follower, pin.snapshot.is_none()));
+    }
+
+    /// Copies the entries up to `last`, which the leader is about to compact.
+    pub(crate) fn retain_compacted(&mut self, log: &Log, last: Index) {
         for pin in &mut self.0 {
             for (_, entry) in log.iter().take_while(|(id, _)| id.index <= last) {
                 pin.entries.push(*entry);

@@ -178,6 +178,7 @@ impl Server {
     /// See [the caller's duties](crate#the-callers-duties).
     pub fn step(&mut self, now: Micros, input: Input<'_>, events: &mut Vec<StepEvent>) {
         let step = &mut Step { now, events };
+        self.leadership.expire_pins(now, self.config.election_timeout_max_us);
         match input {
             Input::Receive { from, message } => self.receive(step, from, message),
             Input::Timer(Timer::Election) => self.handle_election_timeout(step, false),
@@ -198,7 +199,7 @@ impl Server {
             Input::ChangeLearner(change, server) => {
                 self.handle_change_learner(step, change, server);
             }
-            Input::TakeSnapshot => self.take_snapshot(step),
+            Input::TakeSnapshot => self.handle_take_snapshot(step),
             Input::Transfer(target) => self.handle_transfer(step, target),
             Input::Written(written) => self.handle_written(step, written),
         }

@@ -20,18 +20,22 @@ impl Server {
         }
     }
 
+    /// Takes a snapshot at an operator's request. Unlike automatic snapshots, it cannot overtake a
+    /// follower again and again, so it retains entries only for a transfer in progress.
+    pub(crate) fn handle_take_snapshot(&mut self, step: &mut Step<'_>) {
+        self.leadership.pinned.release_if(|_, is_transfer_over| is_transfer_over);
+        self.take_snapshot(step);
+    }
+
     /// Replaces the applied prefix of the log with a snapshot (§7).
-    pub(crate) fn take_snapshot(&mut self, step: &mut Step<'_>) {
+    fn take_snapshot(&mut self, step: &mut Step<'_>) {
         let Some(last) = self.last_to_compact() else {
             return;
         };
         let (configuration, _) = self.configuration_at(last.index);
         let state = self.volatile.state_machine.clone();
         self.persistent.snapshot = Some(Arc::new(Snapshot { last, configuration, state }));
-        let (replied_at, timeout) =
-            (&self.leadership.replied_at, self.config.election_timeout_max_us);
-        let is_silent = |follower: ServerId| step.now >= replied_at[follower.slot()] + timeout;
-        self.leadership.pinned.retain_compacted(&self.persistent.log, last.index, is_silent);
+        self.leadership.pinned.retain_compacted(&self.persistent.log, last.index);
         self.persistent.log.compact(last);
         step.emit(Rule::TakeSnapshot, Effect::SnapshotTaken { last });
     }

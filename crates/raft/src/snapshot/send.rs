@@ -6,8 +6,8 @@
 //!
 //! To prevent this, the leader *pins* the snapshot as soon as the follower replies to a chunk. This
 //! means that the leader keeps the snapshot, along with every entry that it compacts afterward,
-//! until the follower has acknowledged them. Nothing is pinned for a follower that never replies,
-//! so such a follower is always offered the newest snapshot.
+//! until the follower has the whole log or falls silent. Nothing is pinned for a follower that never
+//! replies, so such a follower is always offered the newest snapshot.
 
 use std::sync::Arc;
 

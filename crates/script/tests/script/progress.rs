@@ -3,9 +3,9 @@
 
 use script::{Runner, parse};
 
-const THREE: &str = "cluster 3\ntimeout S1\nrun 100ms\n";
+pub const THREE: &str = "cluster 3\ntimeout S1\nrun 100ms\n";
 
-fn play(script: &str) {
+pub fn play(script: &str) {
     let mut runner = Runner::new();
     for line in &parse(script).unwrap_or_else(|error| panic!("{error}")).lines {
         if let Err(error) = runner.run_line(line, &mut Vec::new()) {
@@ -16,7 +16,7 @@ fn play(script: &str) {
 }
 
 /// Returns the lines that send a write at regular intervals.
-fn writes(count: usize, interval_ms: u32) -> String {
+pub fn writes(count: usize, interval_ms: u32) -> String {
     format!("request \"x\"\nrun {interval_ms}ms\n").repeat(count)
 }
 
@@ -134,11 +134,4 @@ fn a_candidate_with_a_slow_disk_rejoins() {
              expect S3 term <= 10"
         ));
     }
-}
-
-#[test]
-fn a_late_vote_reply_does_not_take_a_follower_from_its_leader() {
-    play(&format!(
-        "{THREE}forge S3->S2 RequestVoteReply term 9 refused\nrun 1s\nexpect leader S1 and S2 term 1"
-    ));
 }

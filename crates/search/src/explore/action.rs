@@ -229,7 +229,10 @@ fn add_faults(state: &SearchState, cache: &StepCache, actions: &mut Vec<Action>)
             Some(up) if may_crash(up) => actions.push(Action::Crash(server)),
             Some(_) => {}
         }
-        if state.used.wipes < cache.model.bounds.wipes {
+        // The simulator remembers a wiped server while it is down, in case it is removed. Wiping it
+        // after its restart has the same result and needs no such state.
+        let may_wipe = state.up(server).is_some() || cache.model.bounds.changes == 0;
+        if may_wipe && state.used.wipes < cache.model.bounds.wipes {
             actions.push(Action::Wipe(server));
         }
     }
@@ -478,7 +481,9 @@ impl Action {
             Self::Elect { candidate, asked, .. } => {
                 asked.union(only(candidate)).union(servers_deciding_membership(state))
             }
-            Self::Timeout(server) => only(server).union(servers_deciding_membership(state)),
+            Self::Timeout(server) | Self::Wipe(server) => {
+                only(server).union(servers_deciding_membership(state))
+            }
             Self::Exchange { leader, follower }
             | Self::UnansweredHeartbeat { leader, follower } => only(leader).union(only(follower)),
             Self::DeliverLate(nth) => only(state.envelopes[usize::from(nth)].to),
@@ -493,7 +498,6 @@ impl Action {
             | Self::Repeat(server)
             | Self::Crash(server)
             | Self::Restart(server)
-            | Self::Wipe(server)
             | Self::Heartbeat(server) => only(server),
             Self::Confirm { leader, asked } => asked.with(leader),
             // A membership change goes to the leader with the highest term, so it depends on every
@@ -529,7 +533,7 @@ impl Action {
     }
 }
 
-/// Returns the servers whose state determines whether a candidate is a member.
+/// Returns the servers whose state determines whether a candidate or wiped server is a member.
 ///
 /// The search normally forces elections, so that voters respond even if they have recently heard
 /// from a leader. However, only a member of the cluster can force an election. Until the first

@@ -105,7 +105,7 @@ impl StepCache {
                     || model.leases.is_some()
                     || model.extras.has(Extra::PreVote),
                 clocks: model.leases.map(|_| model.settings().clocks),
-                first_members: false,
+                first_members: model.bounds.wipes > 0 && model.bounds.changes > 0,
             },
             only_logs_matter: goal.depends_only_on_logs() && model.is_plain(),
             required_logs: RequiredLogs::new(goal),

@@ -451,10 +451,14 @@ impl Execution<'_> {
     fn wipe(&mut self, server: ServerId) -> Result<(), ActionResult> {
         self.state.used.wipes += 1;
         let (config, now) = (self.cache.settings.config_of(server), self.state.now);
-        let wiped = |node: Node| {
-            if node.is_up() { node.wiped().restarted(config, now) } else { node.wiped() }
-        };
-        self.apply_event(ScheduleEvent::Wipe(server), |it| it.change_node(server, wiped))
+        self.apply_event(ScheduleEvent::Wipe(server), |it| {
+            let nodes = it.state.servers.iter().map(|it| &it.node);
+            let wiped = it.state.server_state(server).node.wiped_among(nodes);
+            it.change_node(
+                server,
+                |node| if node.is_up() { wiped.restarted(config, now) } else { wiped },
+            )
+        })
     }
 
     fn change_node(

@@ -9,9 +9,9 @@ use crate::codec::bytes::{ByteReader, ByteWriter};
 
 /// The version of the simulator's rules, which determine how a run plays out.
 ///
-/// Increment it whenever the same settings and commands can produce different events than in the
-/// last release, and describe the change in `docs/compatibility.md`.
-pub const RULES_VERSION: u64 = 4;
+/// Increment it when a correction changes the events of any run. `docs/compatibility.md` says which
+/// changes are allowed.
+pub const RULES_VERSION: u64 = 5;
 
 /// The rules version and the outcome checksum of a saved run.
 #[derive(Clone, Copy)]

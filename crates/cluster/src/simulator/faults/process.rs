@@ -41,6 +41,7 @@ impl Cluster {
     pub(crate) fn restart_node(&mut self, id: ServerId, events: &mut Vec<Event>) {
         let (config, now) = (self.settings.config_of(id), self.now);
         self.update_node(id, |node| node.restarted(config, now));
+        self.wiped.remove(id);
         self.init_disk(id);
         self.log(events, EventKind::Operator(OperatorEvent::Restarted(id)));
     }
