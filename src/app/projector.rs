@@ -6,12 +6,12 @@ use text::{Locale, key};
 use yew::prelude::*;
 
 use crate::status::safety::{Safety, SafetyProps};
-use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::language_picker::Languages;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::use_shared;
+use crate::ui::{browser, focus};
 
 /// Properties of [`ProjectorHeader`].
 #[derive(Clone, PartialEq, Properties)]
@@ -31,7 +31,7 @@ pub fn ProjectorHeader(props: &ProjectorHeaderProps) -> Html {
     let toggle = |panel| shared.callback(UiAction::TogglePanel(panel));
     let onchoose = props.onlanguage.reform(|language| {
         // Otherwise the clicker's keys would go on choosing languages.
-        let _ = browser::focused().map(|selector| selector.blur());
+        focus::close_popover();
         language
     });
     html! {
@@ -40,7 +40,6 @@ pub fn ProjectorHeader(props: &ProjectorHeaderProps) -> Html {
                 <h1>{ shared.text(key!("app-title")) }</h1>
                 <Safety ..props.safety.clone() />
                 <div class="header-buttons">
-                    <Languages {onchoose} />
                     <Button class="presented-full" name={shared.text(key!("present-full-screen"))} key_name="F5"
                         onclick={|_| browser::set_full_screen(true)} />
                     if !presenter.has_window {
@@ -51,6 +50,7 @@ pub fn ProjectorHeader(props: &ProjectorHeaderProps) -> Html {
                     <Button class="presented-out" name={shared.text(key!("present-exit"))} key_name="Escape"
                         onclick={presenter.show_controls} />
                 </div>
+                <div class="menu" popover="auto"><Languages {onchoose} /></div>
             </header>
             if presenter.is_blank {
                 <div class="room-blank" onclick={presenter.unblank}></div>

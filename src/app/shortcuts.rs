@@ -166,7 +166,7 @@ fn handle(shared: &Shared, event: &KeyboardEvent, embedded: bool, covered_by: Op
         }
         Shortcut::FocusLanguage => {
             // The language selector is inside the menu.
-            click(".header:not(:has(#menu:popover-open)) .header-buttons > [popovertarget]");
+            focus::open_popover(".menu:has(.language):not(:popover-open)");
             focus::first(".language select");
         }
         Shortcut::Click(button) => {

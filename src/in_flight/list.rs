@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use app_state::{ClusterAction, UiAction};
-use cluster::{Cluster, Command, Envelope, EnvelopeId, Fate, Node};
+use cluster::{Cluster, Command, Envelope, EnvelopeId, Fate, Node, Origin};
 use explain::MessageLabel;
 use raft::{Entry, Message};
 use text::{Key, Texts, key};
@@ -98,18 +98,21 @@ impl MessageListProps {
                 <span class={classes!("flight-load", outcome_class(is_positive))}>
                     { card_content(&title, &short, entries.iter().map(cell)) }
                 </span>
-                if let Some(key) = self.obstacle(envelope) { <em>{ texts.get(key) }</em> }
+                if let Some(key) = self.tag(envelope) { <em>{ texts.get(key) }</em> }
             </>
         }
     }
 
-    /// Returns the tag of a message that would not arrive if it were delivered now.
-    fn obstacle(&self, envelope: &Envelope) -> Option<Key> {
+    /// Returns the tag of a duplicate, or of a message that would not arrive if it were delivered now.
+    fn tag(&self, envelope: &Envelope) -> Option<Key> {
         if self.cluster.is_blocked(envelope) {
             return Some(key!("message-waiting"));
         }
         let is_down = self.cluster.node(envelope.to).is_some_and(Node::is_crashed);
-        (is_down || envelope.fate == Fate::LostAtWall).then_some(key!("flight-lost"))
+        if is_down || envelope.fate == Fate::LostAtWall {
+            return Some(key!("flight-lost"));
+        }
+        matches!(envelope.origin, Origin::CopyOf(_)).then_some(key!("message-copy"))
     }
 
     /// Renders the buttons that deliver and drop `messages`, which are one row or the whole list.

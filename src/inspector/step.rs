@@ -5,7 +5,7 @@ use std::rc::Rc;
 use app_state::AppState;
 use cluster::history::Moment;
 use cluster::{Cluster, Envelope};
-use explain::{Check, Field, Inspection, Verdict};
+use explain::{Check, Condition, Field, Inspection, Verdict};
 use text::key;
 use yew::prelude::*;
 
@@ -86,6 +86,7 @@ fn check(shared: &Shared, check: &Check) -> Html {
     let (class, symbol) = match check.verdict {
         Verdict::Passed => ("passed", "✓"),
         Verdict::Failed => ("failed", "✕"),
+        Verdict::Unmet if check.condition == Condition::NoConflict => ("failed", "≠"),
         Verdict::Unmet => ("unmet", "–"),
         Verdict::Bypassed => ("bypassed", "!"),
     };

@@ -22,6 +22,11 @@ pub(crate) fn click(selector: &str) -> bool {
     find(selector).inspect(HtmlElement::click).is_some()
 }
 
+/// Opens the first popover that matches `selector`, if there is one.
+pub(crate) fn open_popover(selector: &str) {
+    let _ = find(selector).map(|popover| popover.show_popover());
+}
+
 /// Closes the open popover. Returns `false` if no popover was open.
 pub(crate) fn close_popover() -> bool {
     find(":popover-open").is_some_and(|popover| popover.hide_popover().is_ok())

@@ -11,11 +11,11 @@ use crate::engines::{Engine, scenarios};
 use crate::page::{Element, Page};
 use crate::share::share;
 
-/// Returns the labels of the buttons outside the stage and the log table.
+/// Returns the labels of the buttons outside the stage, the log table and the list of messages.
 fn buttons(page: &Page) -> Vec<String> {
     page.script(
         "return [...document.querySelectorAll('button')]
-             .filter(button => !button.closest('main, .logs, .narration-strip'))
+             .filter(button => !button.closest('main, .logs, .narration-strip, .flight'))
              .map(button => button.ariaLabel ?? button.innerText);",
         &[],
     )
@@ -150,7 +150,7 @@ fn check_iframe(frame: &CodeBlock) {
     page.wait_for_leader();
     let (state, fragment) = share(&page);
     let address: String = page.script("return location.origin + location.pathname;", &[]);
-    let html = frame.text.replace("https://…/", &address).replace("#r3.…", &fragment);
+    let html = frame.text.replace("https://…/", &address).replace("#r4.…", &fragment);
     let dir = TempDir::new("slides");
     let slides = dir.0.join("slides.html");
     fs::write(&slides, format!("<!doctype html>{html}")).expect("the directory is writable");

@@ -140,7 +140,7 @@ fn tab_reaches_the_next_message_and_its_buttons() {
         (1..).zip([("Deliver", "Enter"), ("Drop", "Space"), ("Duplicate", "Enter")])
     {
         page.server("S5").button(t!("server-open", server = "S5")).focus();
-        tab_to(&page, button, 4);
+        tab_to(&page, button, 10);
         page.press(&[key]);
         page.wait_until(button, |state| state.events == before.events + done);
     }

@@ -92,7 +92,9 @@ fn all_text_on_the_stage_is_legible() {
             check("with an entry");
             page.press(&["h"]);
             check("in hold mode");
-            page.press(&["c", "v", "n"]);
+            page.press(&["c"]);
+            page.force_split_vote();
+            page.press(&["n"]);
             page.click(t!("split-halves"));
             check("with a crash, a partition and many messages");
         }

@@ -59,6 +59,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-3/1-disks-and-members",
         "rules-3/2-rollback",
         "rules-3/3-split-vote-stepped",
+        "rules-4/1-catch-up-and-snapshot",
+        "rules-4/2-script",
+        "rules-4/3-custom-lesson",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -8,7 +8,8 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use diagnosis::{Report, is_routine};
+use cluster::Cluster;
+use diagnosis::{Report, Summary, is_routine};
 use raft::Micros;
 
 use crate::history::Timeline;
@@ -24,6 +25,8 @@ pub(crate) struct Spotlight {
     /// Whether the step has been shown for its reading time. It then stays for as long again, unless
     /// another notable step follows.
     is_read: bool,
+    /// Whether the running clock led to the latest step, rather than a step or a jump by the user.
+    was_running: bool,
     /// The latest step that has been considered.
     seen: Option<Rc<cluster::history::Moment>>,
 }
@@ -31,6 +34,13 @@ pub(crate) struct Spotlight {
 impl Spotlight {
     pub(crate) fn report(&self) -> Option<&Rc<Report>> {
         self.report.as_ref()
+    }
+
+    /// Returns whether the summary stays although the clock has stopped. A lecturer who pauses to
+    /// discuss what is stuck must not lose its explanation to the latest heartbeat.
+    pub(crate) fn keeps_summary(&self, cluster: &Cluster) -> bool {
+        self.was_running
+            && (cluster.leaders().count() > 1 || !Summary::of(cluster).remedies.is_empty())
     }
 
     /// Returns the report if it has a turning point that has not been read yet.
@@ -52,6 +62,7 @@ impl Spotlight {
             Some(seen) => past.iter().rposition(|it| Rc::ptr_eq(it, &seen)).map(|nth| nth + 1),
             None => (timeline.position() <= past.len() as u64).then_some(0),
         };
+        self.was_running = is_running || (self.was_running && first_new == Some(past.len()));
         if first_new != Some(past.len())
             && let Some(batch) = timeline.batch_report()
         {

@@ -51,7 +51,8 @@ impl AppState {
     /// the narration summarizes the cluster.
     #[must_use]
     pub fn report(&self) -> Option<Rc<Report>> {
-        let latest = || self.timeline.latest().filter(|_| !self.is_playing());
+        let is_summarized = || self.is_playing() || self.spotlight.keeps_summary(self.cluster());
+        let latest = || self.timeline.latest().filter(|_| !is_summarized());
         let latest = || Some(Rc::new(Report::new(latest()?, self.cluster())));
         self.spotlight.report().cloned().or_else(latest)
     }

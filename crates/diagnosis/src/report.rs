@@ -91,7 +91,11 @@ impl Report {
                 report.servers = report.servers.union(step.servers);
             }
         }
-        if report.turning_points.is_empty() {
+        if let [TurningPoint::SteppedDown(_, _, vote)] = &mut report.turning_points[..] {
+            // The summary lists this vote with the others.
+            *vote = None;
+        }
+        if matches!(report.turning_points[..], [] | [TurningPoint::SteppedDown(..)]) {
             report.servers = batch.reached;
         }
         Some(Self { batch: Some(batch), ..report })

@@ -622,6 +622,7 @@ fn markers(run: &TimelineRun<'_>, window: TimelineWindow, strip: Strip) -> Vec<M
                 marker.until = mark.at;
                 if priority(mark.kind) > priority(marker.mark.kind) {
                     marker.mark = *mark;
+                    marker.x = x;
                 }
             }
             None => markers.push(MarkGroup { x, mark: *mark, count: 1, until: mark.at }),

@@ -29,7 +29,8 @@ fn check(servers: usize, lang: &str, theme: &str) {
             all.extend(found.iter().map(|it| format!("{when} at {width} × {height}: {it}")));
         }
     };
-    page.press(&["h", "r", "r", "r", "c", "v"]);
+    page.press(&["h", "r", "r", "r", "c"]);
+    page.force_split_vote();
     check_screens("in an election", true);
     page.press(&["n"]);
     page.click(t!(lang => "split-halves"));

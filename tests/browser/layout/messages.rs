@@ -26,7 +26,9 @@ fn check_at_rest(servers: usize, lang: &str) {
     check_screens("after two requests");
     page.press(&["ArrowDown", "z"]);
     check_screens("with a duplicate");
-    page.press(&["Escape", "c", "v", "ArrowRight", "ArrowRight", "ArrowRight"]);
+    page.press(&["Escape", "c"]);
+    page.force_split_vote();
+    page.press(&["ArrowRight", "ArrowRight", "ArrowRight"]);
     check_screens("in an election");
     page.press(&["n"]);
     page.click(t!(lang => "split-halves"));
@@ -61,6 +63,9 @@ fn flying_messages_cover_nothing() {
     let page = Page::open_on(LAPTOP, "seed=3&speed=100");
     page.wait_for_leader();
     for key in ["r", "r", "v"] {
+        page.until("the key is enabled", |page| {
+            page.count(&format!("[aria-keyshortcuts={key} i]:enabled")) == 1
+        });
         page.press(&[key]);
         for _ in 0..8 {
             page.script::<()>("skip(100);", &[]);

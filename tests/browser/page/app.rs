@@ -51,6 +51,18 @@ impl Page {
         self.server_menu(name).button(label)
     }
 
+    /// Forces a split vote while the clock is stopped. If the messages in flight would prevent a tie,
+    /// delivers them first.
+    pub fn force_split_vote(&self) {
+        if self.count("[data-action=split-vote]:disabled") > 0 {
+            self.script::<()>("document.querySelector('[data-action=deliver-all]').click();", &[]);
+        }
+        self.press(&["v"]);
+        self.wait_until("an election", |state| {
+            state.servers.iter().any(|it| it.role == "candidate")
+        });
+    }
+
     /// Opens the page's menu and clicks one of its entries.
     pub fn click_in_menu(&self, label: &str) {
         self.open_menu();

@@ -1,6 +1,6 @@
-// Returns the elements that scroll, except the history, whose length has no limit.
+// Returns the elements that scroll, except the history and the list of messages, which can be long.
 return [document.scrollingElement, ...document.body.querySelectorAll("*")]
-  .filter((element) => !element.closest("[role=log]"))
+  .filter((element) => !element.closest("[role=log], .flight-rows"))
   .filter((element) => {
     const { overflowX, overflowY } = getComputedStyle(element);
     const root = element === document.scrollingElement;

@@ -140,3 +140,17 @@ fn a_batch_is_animated_as_a_whole_and_a_second_press_delivers_the_replies() {
     app.apply(ClockAction::Step);
     assert_eq!(app.0.animated_batch(), requests);
 }
+
+#[test]
+fn pausing_keeps_the_explanation_of_a_stuck_read_until_the_next_step() {
+    let Lecturer { mut app, .. } = Lecturer::new();
+    app.apply(ClusterAction::Read(None));
+    app.apply(ClockAction::PlayPause);
+    app.advance_clock(200_000);
+    app.apply(ClockAction::FinishReading);
+    app.apply(ClockAction::FinishReading);
+    app.apply(ClockAction::PlayPause);
+    assert!(app.0.report().is_none());
+    app.apply(ClockAction::Step);
+    assert!(app.0.report().is_some());
+}
