@@ -13,9 +13,6 @@
 //!
 //! The seeds are the same in every run. Set `PROPTEST_RNG_SEED` for different ones,
 //! `PROPTEST_CASES` for more, and `LIVENESS_SEED` to print the events of a single one.
-//!
-//! Seed 20141010008811, which is outside the default range, is known to fail. Its leader compacts
-//! every entry and sends one value per chunk. Writes commit, but the cluster never settles.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod liveness {

@@ -30,10 +30,11 @@ impl Leadership {
         Self { replied_at: [elected_at; MAX_SERVERS], ..Self::default() }
     }
 
-    /// Releases the pins of followers that have been silent for an election timeout. A transfer in
-    /// progress gets longer, or a follower with a slow disk could never finish one.
+    /// Releases the pins of followers that have been idle or silent for an election timeout. A
+    /// transfer in progress gets longer, or a follower with a slow disk could never finish one.
     #[inline]
     pub(crate) fn expire_pins(&mut self, now: Micros, election_timeout: Micros) {
+        self.pinned.release_idle(now, election_timeout);
         self.pinned.release_if(|follower, is_transfer_over| {
             let timeouts = if is_transfer_over { 1 } else { PATIENCE };
             now >= self.replied_at[follower.slot()] + timeouts * election_timeout

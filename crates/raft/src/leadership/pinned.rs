@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::log::{Entries, Log};
 use crate::state::Snapshot;
-use crate::types::{EntryId, Index, ServerId};
+use crate::types::{EntryId, Index, Micros, ServerId};
 
 /// The compacted data that a leader retains for one follower.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -14,6 +14,11 @@ struct Pin {
     snapshot: Option<Arc<Snapshot>>,
     /// The entries that the follower may still need, up to the start of the leader's log.
     entries: Log,
+    pinned_at: Micros,
+    /// Whether automatic snapshots were still overtaking the follower after an election timeout.
+    is_under_load: bool,
+    /// When the follower last made progress, if that gave it the whole log.
+    caught_up_at: Option<Micros>,
 }
 
 /// A leader's pinned snapshots and entries, at most one set per follower.
@@ -31,11 +36,18 @@ impl PinnedSnapshots {
     }
 
     /// Pins a snapshot for a follower, unless one is pinned already.
-    pub(crate) fn pin(&mut self, follower: ServerId, snapshot: Arc<Snapshot>) {
+    pub(crate) fn pin(&mut self, now: Micros, follower: ServerId, snapshot: Arc<Snapshot>) {
         if self.snapshot(follower).is_none() {
             self.release(follower);
             let entries = Log::after(snapshot.last, []);
-            self.0.push(Pin { follower, snapshot: Some(snapshot), entries });
+            self.0.push(Pin {
+                follower,
+                snapshot: Some(snapshot),
+                entries,
+                pinned_at: now,
+                is_under_load: false,
+                caught_up_at: None,
+            });
         }
     }
 
@@ -83,17 +95,40 @@ impl PinnedSnapshots {
     }
 
     /// Discards what a follower no longer needs. Its transfer is over once it has reached the
-    /// leader's log. Entries are still retained until it has the whole log, because under a steady
-    /// load the next compaction would otherwise overtake it again.
-    pub(crate) fn record_progress(&mut self, log: &Log, follower: ServerId, match_index: Index) {
-        if match_index == log.last_index() {
+    /// leader's log. Entries are still retained until it has the whole log, or the next compaction
+    /// would overtake it again. Under load, it has the whole log only until the next write, so the
+    /// pin stays until the writes pause.
+    pub(crate) fn record_progress(
+        &mut self,
+        now: Micros,
+        log: &Log,
+        follower: ServerId,
+        match_index: Index,
+    ) {
+        let Some(pin) = self.0.iter_mut().find(|pin| pin.follower == follower) else {
+            return;
+        };
+        pin.caught_up_at = (match_index == log.last_index()).then_some(now);
+        if pin.caught_up_at.is_some() && !pin.is_under_load {
             self.release(follower);
-        } else if let Some(pin) = self.0.iter_mut().find(|pin| pin.follower == follower)
-            && match_index >= log.start().index
-        {
+        } else if match_index >= log.start().index {
             pin.snapshot = None;
             pin.entries = Log::after(log.start(), []);
         }
+    }
+
+    /// Records that the leader is taking an automatic snapshot.
+    pub(crate) fn record_load(&mut self, now: Micros, election_timeout: Micros) {
+        for pin in &mut self.0 {
+            pin.is_under_load |= now >= pin.pinned_at + election_timeout;
+        }
+    }
+
+    /// Releases the pins of followers that had the whole log an election timeout ago and have
+    /// acknowledged nothing new since.
+    #[inline]
+    pub(crate) fn release_idle(&mut self, now: Micros, election_timeout: Micros) {
+        self.0.retain(|pin| pin.caught_up_at.is_none_or(|at| now < at + election_timeout));
     }
 
     /// Releases the pins for which `is_obsolete` holds. Its arguments are the follower and whether

@@ -388,7 +388,8 @@ impl Server {
         if (before.next_index, before.match_index) == (next_index, match_index) {
             return false;
         }
-        self.leadership.pinned.record_progress(&self.persistent.log, follower, match_index);
+        let log = &self.persistent.log;
+        self.leadership.pinned.record_progress(step.now, log, follower, match_index);
         step.emit(Rule::CountReplica, Effect::Progressed { follower, next_index, match_index });
         if match_index > self.volatile.commit_index {
             self.advance_commit_index(step);

@@ -16,6 +16,7 @@ impl Server {
     pub(crate) fn take_snapshot_if_due(&mut self, step: &mut Step<'_>) {
         let applied = self.volatile.last_applied - self.persistent.log.start().index;
         if self.config.snapshot_at.is_some_and(|length| applied >= length as Index) {
+            self.leadership.pinned.record_load(step.now, self.config.election_timeout_max_us);
             self.take_snapshot(step);
         }
     }

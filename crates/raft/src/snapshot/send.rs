@@ -6,7 +6,7 @@
 //!
 //! To prevent this, the leader *pins* the snapshot as soon as the follower replies to a chunk. This
 //! means that the leader keeps the snapshot, along with every entry that it compacts afterward,
-//! until the follower has the whole log or falls silent. Nothing is pinned for a follower that never
+//! until the follower has caught up or falls silent. Nothing is pinned for a follower that never
 //! replies, so such a follower is always offered the newest snapshot.
 
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use crate::message::{InstallSnapshot, InstallSnapshotReply, MessageKind};
 use crate::server::{Server, Step};
 use crate::state::Snapshot;
 use crate::state_machine::StateMachine;
-use crate::types::{EntryId, Index, ServerId, Value};
+use crate::types::{EntryId, Index, Micros, ServerId, Value};
 
 impl Server {
     /// Returns whether this leader is still using a snapshot other than its newest one to bring a
@@ -32,7 +32,7 @@ impl Server {
 
     /// Pins the newest snapshot for a follower that needs it, even if it has every entry before
     /// `known_next_index`.
-    fn pin_snapshot(&mut self, follower: ServerId, known_next_index: Index) {
+    fn pin_snapshot(&mut self, now: Micros, follower: ServerId, known_next_index: Index) {
         let Some(leader) = self.volatile.role.as_leader() else {
             return;
         };
@@ -40,7 +40,7 @@ impl Server {
         if self.leadership.pinned.log_from(&self.persistent.log, follower, next_index).is_none()
             && let Some(snapshot) = self.persistent.snapshot.clone()
         {
-            self.leadership.pinned.pin(follower, snapshot);
+            self.leadership.pinned.pin(now, follower, snapshot);
         }
     }
 
@@ -106,7 +106,7 @@ impl Server {
         self.record_contact(step, follower);
         if done {
             // A snapshot that fits in one chunk can be superseded before it is acknowledged too.
-            self.pin_snapshot(follower, last.index.saturating_add(1));
+            self.pin_snapshot(step.now, follower, last.index.saturating_add(1));
             return self.record_success(step, follower, last.index);
         }
         let progressed = self.record_chunk(follower, last, received);
@@ -114,7 +114,7 @@ impl Server {
             // The follower has lost its chunks, so restart the transfer with the newest snapshot.
             self.leadership.pinned.release(follower);
         }
-        self.pin_snapshot(follower, 0);
+        self.pin_snapshot(step.now, follower, 0);
         if progressed {
             self.send_append_entries(step, Rule::InstallSnapshot, follower);
         } else {

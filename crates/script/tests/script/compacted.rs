@@ -1,5 +1,7 @@
 //! A leader retains compacted data only while a follower is catching up from it.
 
+use script::{Runner, parse, transcript};
+
 use super::progress::{THREE, play, writes};
 
 /// Returns scripts that each end with S3 about to receive a snapshot.
@@ -50,5 +52,47 @@ fn a_transfer_survives_a_short_silence_but_not_a_long_one() {
              run {before}\nrequest \"c\"\nsettle\nsnapshot S1\nrun {after}\nheartbeat S1
              expect message S1->S3 InstallSnapshot last {offered}@1"
         ));
+    }
+}
+
+/// Returns scripts in which S3 needs a long transfer while the leader compacts every write.
+fn busy_setups() -> Vec<String> {
+    let mut setups = Vec::new();
+    for seed in 0..3 {
+        for pipeline in [1, 2, 8] {
+            setups.push(format!(
+                "seed {seed}\nset snapshot-at 1\nset snapshot-chunk 1\nset pipeline {pipeline}
+                 set latency 1ms..15ms\n{THREE}crash S3\n{}restart S3\n{}",
+                writes(40, 10),
+                writes(200, 10)
+            ));
+        }
+    }
+    setups
+}
+
+#[test]
+fn a_long_transfer_is_not_repeated_while_the_writes_continue() {
+    // Each gap lets S3 acknowledge the whole log.
+    let load = format!("run 50ms\n{}", writes(20, 5)).repeat(10);
+    for (case, setup) in busy_setups().iter().enumerate() {
+        let mut runner = Runner::new();
+        let mut count_chunks = |script: &str| {
+            let mut events = Vec::new();
+            for line in &parse(script).expect("the script is valid").lines {
+                runner.run_line(line, &mut events).expect("the line succeeds");
+            }
+            let lines = events.iter().map(transcript::line);
+            lines.filter(|it| it.contains("S1->S3") && it.contains("InstallSnapshot")).count()
+        };
+        assert!(count_chunks(setup) >= 40, "case {case}");
+        assert_eq!(count_chunks(&load), 0, "case {case}");
+    }
+}
+
+#[test]
+fn a_pause_in_the_writes_ends_the_retention_after_a_long_transfer() {
+    for setup in busy_setups() {
+        play(&format!("{setup}run 400ms\ncrash S3\nrequest \"z\"\nsettle\n{GETS_A_SNAPSHOT}"));
     }
 }
