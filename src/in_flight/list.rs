@@ -75,7 +75,7 @@ impl MessageListProps {
         let name = |key| texts.with(key, &[("label", label.as_str().into())]).into();
         let first = messages[0].id;
         html! {
-            <li key={first.0} class={classes!(has(self.next).then_some("next"))} data-message-row={ids.join(" ")}>
+            <li key={first.0} class={classes!(has(self.next).then_some("next"), has(self.selected).then_some("chosen"))} data-message-row={ids.join(" ")}>
                 <button type="button" class="flight-select" title={label.clone()}
                     aria-pressed={has(self.selected).to_string()}
                     onclick={shared.callback(UiAction::SelectMessage(Some(first)))}>{ content }</button>
@@ -91,14 +91,15 @@ impl MessageListProps {
             Message::AppendEntries(request) => &request.entries,
             _ => &[],
         };
+        let tag = self.tag(envelope);
         let cell = |it: &Entry| entry(&short_value(&it.payload), Some(it.term), classes!());
         html! {
             <>
                 <b>{ format!("{}→{}", envelope.from, envelope.to) }</b>
-                <span class={classes!("flight-load", outcome_class(is_positive))}>
+                <span class={classes!("flight-load", outcome_class(is_positive), tag.map(|_| "tagged"))}>
                     { card_content(&title, &short, entries.iter().map(cell)) }
                 </span>
-                if let Some(key) = self.tag(envelope) { <em>{ texts.get(key) }</em> }
+                if let Some(key) = tag { <em>{ texts.get(key) }</em> }
             </>
         }
     }

@@ -24,10 +24,11 @@ pub(super) fn messages(
     };
     let row = |(id, label): &(u64, String)| {
         let id = *id;
+        let is_selected = report.selected == Some(id);
         let name = |key| texts.with(key, &[("label", label.as_str().into())]);
         html! {
-            <li key={id} data-message-row={id.to_string()}>
-                <button type="button" class="flight-select" aria-pressed={(report.selected == Some(id)).to_string()}
+            <li key={id} class={classes!(is_selected.then_some("chosen"))} data-message-row={id.to_string()}>
+                <button type="button" class="flight-select" aria-pressed={is_selected.to_string()}
                     onclick={send.reform(move |_| Select(id))}><span class="flight-load">{ label }</span></button>
                 { button(name(key!("flight-deliver")), Some(Icon::Deliver), Ok(Deliver(id))) }
                 { button(name(key!("flight-drop")), Some(Icon::Cross), Ok(Drop(id))) }

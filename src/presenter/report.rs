@@ -16,18 +16,6 @@ use crate::ui::shared::Shared;
 pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
     let texts = &shared.texts;
     let has_diverged = state.has_diverged();
-    let server = |node: &Node| {
-        let server = ServerView::new(state.cluster(), node);
-        ServerReport {
-            server: server.id.to_string(),
-            symbol: symbol(&server).to_owned(),
-            state: status(texts, &server),
-            term: server.term,
-            log: server.log_text(),
-            is_crashed: server.state == NodeState::Crashed,
-            is_paused: server.state == NodeState::Paused,
-        }
-    };
     let task_text = |reading: &Reading| {
         let instruction =
             reading.requested_action().filter(|_| !has_diverged && !reading.is_replaying())?;
@@ -47,7 +35,6 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
         has_diverged,
         is_playing: state.is_playing(),
         is_holding: state.timeline().is_holding(),
-        time: state.cluster().now(),
         slowdown: state.playback().slowdown(),
         notice: state
             .ui()
@@ -63,7 +50,6 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
         messages: messages.iter().map(|it| (it.id.0, short_label(texts, it))).collect(),
         selected: state.ui().selected_message().map(|id| id.0),
         is_auto: state.playback().is_auto(),
-        servers: state.cluster().nodes().iter().map(server).collect(),
         ..StageReport::default()
     }
 }
@@ -79,8 +65,28 @@ fn lesson_position(reading: &Reading) -> LessonPosition {
     }
 }
 
+/// Adds the parts that change with every event. They are worth computing only while a presenter's
+/// window is connected.
+pub(super) fn add_details(report: &mut StageReport, state: &AppState, texts: &Texts) {
+    let server = |node: &Node| {
+        let server = ServerView::new(state.cluster(), node);
+        ServerReport {
+            server: server.id.to_string(),
+            symbol: symbol(&server).to_owned(),
+            state: status(texts, &server),
+            term: server.term,
+            log: server.log_text(),
+            is_crashed: server.state == NodeState::Crashed,
+            is_paused: server.state == NodeState::Paused,
+        }
+    };
+    report.servers = state.cluster().nodes().iter().map(server).collect();
+    report.time = state.cluster().now();
+    report.disabled = disabled(state, texts);
+}
+
 /// Lists the commands that the presenter's window must disable, each with the reason.
-pub(super) fn disabled(state: &AppState, texts: &Texts) -> Vec<(PresenterCommand, String)> {
+fn disabled(state: &AppState, texts: &Texts) -> Vec<(PresenterCommand, String)> {
     use PresenterCommand::{
         CrashLeader, Deliver, Heal, LeaderInMinority, Read, Request, Rewind, Split, SplitVote,
     };

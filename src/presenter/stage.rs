@@ -16,7 +16,7 @@ use web_sys::{KeyboardEvent, Window};
 use yew::prelude::*;
 
 use super::channel::Channel;
-use super::report::{disabled, report};
+use super::report::{add_details, report};
 use crate::lesson::custom;
 use crate::lesson::library::{FROM_A_FILE, Library};
 use crate::storage::autosave;
@@ -95,7 +95,7 @@ pub fn use_stage(
     });
     let mut report = report(state, shared);
     if *audience != Audience::Alone {
-        report.disabled = disabled(state, &shared.texts);
+        add_details(&mut report, state, &shared.texts);
     }
     let is_revealed = report.position.as_ref().is_some_and(|position| screen.reveals(position));
     {

@@ -146,7 +146,6 @@ impl PresenterCommand {
 
 /// The state of a stage, as reported to its presenters.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[serde(default)]
 pub struct StageReport {
     /// The language of the stage's user interface.
     pub lang: String,
@@ -170,10 +169,12 @@ pub struct StageReport {
     /// The number of real seconds per second of virtual time.
     pub slowdown: u32,
     /// Whether the speed is Auto.
+    #[serde(default)]
     pub is_auto: bool,
     /// The ID of the selected message.
     pub selected: Option<u64>,
     /// The commands that are not available, each with the reason.
+    #[serde(default)]
     pub disabled: Vec<(PresenterCommand, String)>,
     /// The text of the current notice, or else the announcement of the next recorded command.
     pub notice: Option<String>,
