@@ -1,5 +1,5 @@
 //! The page's binary. In release builds, `cargo xtask split` moves all code that is not needed for
-//! the first paint into a separate file. A development build is a single WebAssembly module.
+//! the main view into a separate file. A development build is a single WebAssembly module.
 
 use raft_workshop::app::deferred::{DEFERRED, DeferredPart};
 use wasm_split_helpers::SplitLoaderError;

@@ -1,5 +1,5 @@
 //! `cargo xtask split`: splits the page's WebAssembly module in two, and shrinks all modules. Code
-//! that is not needed for the first paint moves to the *deferred* module, which is downloaded
+//! that is not needed for the main view moves to the *deferred* module, which is downloaded
 //! later.
 //!
 //! Trunk cannot do this itself: the splitter has to run between the linker and `wasm-bindgen`, and
