@@ -77,8 +77,12 @@ pub fn App(props: &AppProps) -> Html {
         let provided = provided.setter();
         use_callback((), move |it, ()| provided.set(it))
     };
-    let background =
-        BackgroundProps { state: AppState::clone(&state), embedded: props.embedded, onprovide };
+    let background = BackgroundProps {
+        state: AppState::clone(&state),
+        has_work: state.has_work(),
+        embedded: props.embedded,
+        onprovide,
+    };
     let Provided { library, planning, presenter, room, open_file } = Provided::clone(&provided);
     let (room_code, room_role) = (room.code(), room.role());
     let is_guest = room.is_guest() && !room.is_attempting_challenge(&state);

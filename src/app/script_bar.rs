@@ -1,4 +1,4 @@
-//! The bar that shows a script's progress and its next line.
+//! The bar that shows a script's next line as its author wrote it, with the number that errors use.
 
 use app_state::Program;
 use app_state::RunAction;
@@ -20,15 +20,17 @@ pub struct ScriptBarProps {
 #[component]
 pub fn ScriptBar(props: &ScriptBarProps) -> Html {
     let shared = use_shared();
-    let (line, count) = props.program.progress();
-    let args = [("at", line.into()), ("count", count.into())];
+    let source = props.program.source();
+    let count = source.lines().count();
+    let next = props.program.next_line().map(|line| line.number);
+    let args = [("at", next.unwrap_or(count).into()), ("count", count.into())];
     html! {
         <section class="script-bar" aria-label={shared.text(key!("script-title"))}>
             <span class="script-place">{ shared.texts.with(key!("script-place"), &args) }</span>
             <span class="script-next">
-                if let Some(line) = props.program.next_line() {
+                if let Some(line) = next.and_then(|number| Program::source_line(source, number)) {
                     { shared.text(key!("script-next")) }{ " " }
-                    <code class="script-line">{ line.command.to_string() }</code>
+                    <code class="script-line">{ line.to_owned() }</code>
                 } else {
                     { shared.text(key!("script-end")) }
                 }

@@ -5,7 +5,9 @@ use cluster::Settings;
 use text::Locale;
 
 use crate::storage::{autosave, links};
-use crate::ui::browser::{fresh_seed, is_embedded, prefers_reduced_motion, query, query_param};
+use crate::ui::browser::{
+    fresh_seed, is_embedded, is_reload, prefers_reduced_motion, query, query_param,
+};
 
 /// The maximum number of seeds to try for a new cluster. We reject a seed if its first election
 /// ends in a split vote, which happens for about 2–3% of seeds.
@@ -51,7 +53,7 @@ pub fn initial_state(
         None => state,
     };
     // Do not report the same errors again after a reload.
-    let errors = (!errors.is_empty() && !autosave::is_reload()).then_some(errors);
+    let errors = (!errors.is_empty() && !is_reload()).then_some(errors);
     let notice = notice
         .or_else(|| state.ui().notice().cloned())
         .or(failed_language.map(Notice::NoTexts))

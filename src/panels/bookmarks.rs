@@ -12,7 +12,11 @@ use yew::prelude::*;
 
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
+use crate::ui::kept_text::{KeptText, use_kept_input};
 use crate::ui::shared::use_shared;
+
+/// The name of the bookmark that has not been added yet.
+const NEW_NAME: KeptText = KeptText("raft-workshop-typed-bookmark");
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BookmarksProps {
@@ -28,6 +32,7 @@ pub(super) struct BookmarksProps {
 pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
     let shared = use_shared();
     let field = use_node_ref();
+    let oninput = use_kept_input(&field, NEW_NAME);
     let bookmarks = props.branch.bookmarks();
     let existing = bookmarks.iter().find(|bookmark| bookmark.place == props.position);
     let suggested =
@@ -43,6 +48,7 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
             let typed = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
             let name = if typed.trim().is_empty() { suggested.clone() } else { typed };
             shared.dispatch(BranchAction::Bookmark(name));
+            NEW_NAME.set("");
             if let Some(field) = field {
                 field.set_value("");
                 blur(&field);
@@ -53,7 +59,7 @@ pub(super) fn Bookmarks(props: &BookmarksProps) -> Html {
         <>
             <form class="panel-row" {onsubmit}>
                 <input class="bookmark-name" ref={field} type="text" autocomplete="off"
-                    autofocus=true maxlength={MAX_NAME_CHARS.to_string()}
+                    autofocus=true {oninput} maxlength={MAX_NAME_CHARS.to_string()}
                     aria-label={shared.text(key!("bookmark-name"))} placeholder={suggested} />
                 <button type="submit" class="button main" disabled={is_full}
                     aria-description={limit_message.clone()} title={limit_message.clone()}>

@@ -10,6 +10,7 @@ mod members;
 mod new_cluster;
 mod picture;
 mod rules;
+mod script_field;
 mod server;
 mod settings;
 mod share;

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use app_state::{Action, AppState, Notice, UiAction};
+use app_state::{AppState, Notice, UiAction};
 use cluster::Cluster;
 use layout::qr::{Code, MAX_QR_CHARS};
 use lesson::FROM_A_FILE;
@@ -11,14 +11,15 @@ use script::Sentence;
 use share::file::{FileError, to_json_with_attachments};
 use share::link::{LinkError, to_fragment_with_attachments};
 use share::{Attachments, Saved, to_script};
-use text::key;
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use text::{Locale, key};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::picture::PictureExport;
+use super::script_field::ScriptField;
 use crate::lesson::custom;
-use crate::status::notice;
 use crate::storage::files;
+use crate::ui::browser::is_dark;
 use crate::ui::button::Button;
 use crate::ui::clipboard::{copy, select_all, use_copy_status};
 use crate::ui::download;
@@ -27,8 +28,8 @@ use crate::ui::link_address::{self, use_link_address};
 use crate::ui::qr::qr_code;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The width and height, in pixels, of the `<iframe>` that embeds the run in slides.
-const IFRAME_SIZE: (u32, u32) = (1280, 720);
+/// The attributes that fit an `<iframe>` under the heading of a default remark.js or reveal.js slide.
+const IFRAME_SIZE: &str = r#"width="100%" height="500" style="border:0""#;
 
 /// The longest link that every common chat app accepts, in characters.
 const SAFE_LINK_CHARS: usize = 2_000;
@@ -46,9 +47,13 @@ struct Contents {
     attachments: Attachments,
     /// The lines of the loaded script that have not run yet.
     remaining_script: String,
+    /// The whole source of that script.
+    script: Option<Rc<str>>,
+    /// The slowdown, or `None` at the Auto speed.
+    slowdown: Option<u32>,
     /// Whether a custom lesson is open whose source an earlier release did not keep.
     lacks_lesson: bool,
-    /// Whether that lesson resumes before a step that the user did out of order.
+    /// Whether the lesson resumes before a step that the user did out of order.
     resumes_earlier: bool,
     cluster: Rc<Cluster>,
 }
@@ -62,9 +67,11 @@ impl ShareProps {
             Rc::new(Contents {
                 saved,
                 lacks_lesson: is_custom && attachments.lesson.is_none(),
-                resumes_earlier: is_custom && reading.is_some_and(|it| it.is_out_of_order()),
+                resumes_earlier: reading.is_some_and(|it| it.is_out_of_order()),
                 attachments,
                 remaining_script: state.timeline().remaining_script(),
+                script: state.timeline().program().map(|it| it.source().clone()),
+                slowdown: (!state.playback().is_auto()).then(|| state.playback().slowdown()),
                 cluster: state.cluster().clone(),
             })
         };
@@ -109,7 +116,7 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
     html! {
         <div class="share">
             { match &link {
-                Ok(link) => html! { <LinkRow link={link.clone()} {starts_paused} oncopy={on_copy.clone()} /> },
+                Ok(link) => html! { <LinkRow link={link.clone()} slowdown={contents.slowdown} {starts_paused} oncopy={on_copy.clone()} /> },
                 Err(error) => html! { <p class="mistake">{ link_error(&shared, **error) }</p> },
             } }
             { attachment_notes(&shared, contents) }
@@ -126,7 +133,7 @@ fn ShareOptions(props: &ShareOptionsProps) -> Html {
                     aria-label={shared.text(key!("share-text-to-copy"))} />
             }
             <PictureExport cluster={contents.cluster.clone()} />
-            <ScriptField />
+            <ScriptField loaded={contents.script.clone()} />
             <p class="panel-reason">{ shared.text(key!("share-help")) }</p>
         </div>
     }
@@ -139,8 +146,11 @@ fn attachment_notes(shared: &Shared, contents: &Contents) -> Html {
             if !contents.attachments.scripts.is_empty() {
                 <p class="panel-reason">{ shared.text(key!("share-with-script")) }</p>
             }
-            if contents.attachments.lesson.is_some() {
-                <p class="panel-reason">{ shared.text(key!("share-with-lesson")) }</p>
+            if let Some(lesson) = &contents.attachments.lesson {
+                <p class="panel-reason">{ shared.text(match lesson.source.is_empty() {
+                    true => key!("share-with-course-lesson"),
+                    false => key!("share-with-lesson"),
+                }) }</p>
             }
             if contents.resumes_earlier {
                 <p class="share-warning">{ shared.text(key!("share-resumes-earlier")) }</p>
@@ -157,16 +167,21 @@ fn link_error(shared: &Shared, error: LinkError) -> String {
     shared.texts.with(key!("share-no-link"), &[("sentence", sentence.into())])
 }
 
-/// Returns the `<iframe>` markup that embeds the drawing of the cluster in slides.
-fn iframe_markup(link: &str, starts_paused: bool) -> String {
-    let address = link.replacen('#', if starts_paused { "?embed#" } else { "?embed&amp;play#" }, 1);
-    let (width, height) = IFRAME_SIZE;
-    format!("<iframe src=\"{address}\" width=\"{width}\" height=\"{height}\"></iframe>")
+/// Returns the `<iframe>` markup that embeds the run in slides, with the language, theme and speed
+/// that are on screen.
+fn iframe_markup(shared: &Shared, props: &LinkRowProps) -> String {
+    let play = if *props.starts_paused { "" } else { "&amp;play" };
+    let language = Locale::of(&shared.texts).code();
+    let theme = if is_dark() { "dark" } else { "light" };
+    let speed = props.slowdown.map(|it| format!("&amp;speed={it}")).unwrap_or_default();
+    let query = format!("?embed{play}&amp;lang={language}&amp;theme={theme}{speed}#");
+    format!("<iframe src=\"{}\" {IFRAME_SIZE}></iframe>", props.link.replacen('#', &query, 1))
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct LinkRowProps {
     link: String,
+    slowdown: Option<u32>,
     /// Whether the embed code starts paused.
     starts_paused: UseStateHandle<bool>,
     oncopy: Callback<String>,
@@ -182,7 +197,12 @@ fn LinkRow(props: &LinkRowProps) -> Html {
         let starts_paused = starts_paused.clone();
         Callback::from(move |_: MouseEvent| starts_paused.set(!*starts_paused))
     };
-    let copy = |text: String| props.oncopy.reform(move |_: MouseEvent| text.clone());
+    let link = props.link.clone();
+    let copy_link = props.oncopy.reform(move |_: MouseEvent| link.clone());
+    let copy_frame = {
+        let (shared, row) = (shared.clone(), props.clone());
+        props.oncopy.reform(move |_: MouseEvent| iframe_markup(&shared, &row))
+    };
     let code = use_memo(props.link.clone(), |link| Code::new(link));
     let toggle = {
         let shows_code = shows_code.clone();
@@ -203,13 +223,12 @@ fn LinkRow(props: &LinkRowProps) -> Html {
                 <p class="share-warning">{ shared.text(key!("share-long")) }</p>
             }
             <div class="panel-row">
-                <Button class="main" name={shared.text(key!("share-copy"))} onclick={copy(props.link.clone())} />
+                <Button class="main" name={shared.text(key!("share-copy"))} onclick={copy_link} />
                 <Button name={shared.text(key!("share-qr"))} reason={too_long} pressed={*shows_code}
                     onclick={toggle.clone()} />
             </div>
             <div class="panel-row">
-                <Button name={shared.text(key!("share-copy-frame"))}
-                    onclick={copy(iframe_markup(&props.link, *starts_paused))} />
+                <Button name={shared.text(key!("share-copy-frame"))} onclick={copy_frame} />
                 <Button name={shared.text(key!("share-start-paused"))} pressed={*starts_paused}
                     onclick={toggle_paused} />
             </div>
@@ -285,41 +304,5 @@ fn FileButton() -> Html {
             <input ref={node} type="file" hidden=true multiple=true
                 aria-label={shared.text(key!("share-file"))} {onchange} />
         </>
-    }
-}
-
-/// Renders a field for pasting a script.
-#[component]
-fn ScriptField() -> Html {
-    let shared = use_shared();
-    let node = use_node_ref();
-    let error = use_state_eq(|| None::<Notice>);
-    let play = {
-        let (shared, node, error) = (shared.clone(), node.clone(), error.setter());
-        Callback::from(move |_| {
-            let Some(field) = node.cast::<HtmlTextAreaElement>() else {
-                return;
-            };
-            // Show a syntax error next to the field rather than as a notice.
-            let notice = match Action::play_script(&field.value()) {
-                Action::Ui(UiAction::Notify(notice)) => Some(notice),
-                action => {
-                    shared.dispatch(action);
-                    None
-                }
-            };
-            error.set(notice);
-        })
-    };
-    let error = error.as_ref().map(|notice| notice::notice_text(&shared.texts, notice));
-    html! {
-        <details class="share-script">
-            <summary>{ shared.text(key!("share-paste")) }</summary>
-            <textarea ref={node} class="script" rows="6" spellcheck="false"
-                aria-label={shared.text(key!("share-script"))} aria-invalid={error.as_ref().map(|_| "true")}
-                placeholder={"cluster 3\nuntil leader\nrequest \"x\""} />
-            <p class="mistake" role="alert">{ error }</p>
-            <Button name={shared.text(key!("share-play"))} onclick={play} />
-        </details>
     }
 }

@@ -19,7 +19,6 @@ use super::channel::Channel;
 use super::report::{add_details, report};
 use crate::lesson::custom;
 use crate::lesson::library::{FROM_A_FILE, Library};
-use crate::storage::autosave;
 use crate::ui::device::use_wake_lock;
 use crate::ui::presenter::PresenterState;
 use crate::ui::shared::Shared;
@@ -183,7 +182,7 @@ fn set_up(link: &Rc<RefCell<StageLink>>) -> [Option<EventListener>; 2] {
         let timers = take_stored(TIMERS_KEY).and_then(|text| Timers::from_text(&text));
         link.timers = timers.unwrap_or_default();
         link.set_projected(
-            take_stored(PROJECTED_KEY).is_some_and(|it| it == "true") && autosave::is_reload(),
+            take_stored(PROJECTED_KEY).is_some_and(|it| it == "true") && browser::is_reload(),
         );
         link.channel = Channel::open(move |message| {
             if let PresenterMessage::Command(stage, command) = message {

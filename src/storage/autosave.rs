@@ -1,7 +1,7 @@
 //! Autosave, which lets the state survive a reload or a tab crash.
 //!
-//! Each tab saves its own state in session storage. The most recent state from any tab is also
-//! saved in local storage, so that it can be restored on a later visit.
+//! Each tab saves its own state in session storage. The most recent state that the user has worked
+//! on in any tab is also saved in local storage, so that it can be restored on a later visit.
 
 use std::cell::RefCell;
 
@@ -10,12 +10,11 @@ use gloo_events::EventListener;
 use script::Sentence;
 use share::store::StoreError;
 use text::key;
-use wasm_bindgen::JsCast;
-use web_sys::{NavigationType, PerformanceNavigationTiming, Storage};
+use web_sys::Storage;
 use yew::prelude::*;
 
 use crate::lesson::custom;
-use crate::ui::browser::{local_storage, session_storage};
+use crate::ui::browser::{is_reload, local_storage, session_storage};
 use crate::ui::shared::Shared;
 
 /// The storage key for the current state.
@@ -108,6 +107,8 @@ struct Autosave {
     latest: Option<AppState>,
     /// Whether `latest` has unsaved changes.
     is_dirty: bool,
+    /// Whether `latest` may replace the saved state of an earlier visit.
+    has_work: bool,
     saved_at_ms: f64,
     has_warned: bool,
 }
@@ -131,7 +132,7 @@ impl Autosave {
             storage.is_some_and(|storage| storage.set_item(SESSION_KEY, text).is_ok())
         };
         // We can restore from either storage, so only one of the writes has to succeed.
-        let written = [write(session_storage()), write(local_storage())];
+        let written = [write(session_storage()), self.has_work && write(local_storage())];
         if !written.contains(&true) {
             return Err(StorageError::NotSaved(Sentence::of(key!("store-no-room"))));
         }
@@ -172,7 +173,7 @@ fn record_offer() -> bool {
 /// Saves the state as it changes. Nothing is saved when the app is embedded in another page, so
 /// that a demo in a slide deck never overwrites the user's own work.
 #[hook]
-pub fn use_autosave(state: &AppState, shared: &Shared, embedded: bool) {
+pub fn use_autosave(state: &AppState, shared: &Shared, has_work: bool, embedded: bool) {
     let autosave = use_memo((), |()| RefCell::new(Autosave::default()));
     {
         let (autosave, shared) = (autosave.clone(), shared.clone());
@@ -184,6 +185,7 @@ pub fn use_autosave(state: &AppState, shared: &Shared, embedded: bool) {
             }
             let before = autosave.latest.replace(state.clone());
             autosave.is_dirty = !embedded;
+            autosave.has_work = has_work;
             if state.timeline().is_scrubbing() {
                 return;
             }
@@ -222,13 +224,4 @@ fn read(storage: Option<Storage>, name: &str) -> Option<String> {
 
 fn now_ms() -> f64 {
     web_sys::window().and_then(|window| window.performance()).map_or(0.0, |clock| clock.now())
-}
-
-/// Returns whether this page was reloaded, restored after a crash, or reached with Back or Forward.
-pub(crate) fn is_reload() -> bool {
-    let navigation = || {
-        let entries = web_sys::window()?.performance()?.get_entries_by_type("navigation");
-        entries.get(0).dyn_into::<PerformanceNavigationTiming>().ok()
-    };
-    navigation().is_some_and(|navigation| navigation.type_() != NavigationType::Navigate)
 }

@@ -1,10 +1,12 @@
 //! Opens a shared link: a simulation run that is encoded in the URL's fragment.
 
-use app_state::{Action, Notice, UiAction};
+use app_state::{Action, AppState, Notice, UiAction};
+use cluster::history::BranchId;
 use gloo_events::EventListener;
 use share::{Attachments, Opened, link};
 use yew::prelude::*;
 
+use crate::ui::browser::set_fragment;
 use crate::ui::shared::Shared;
 
 /// The prefix of the URL fragment that lets a browser tab join a shared room as the presenter. Such
@@ -29,18 +31,54 @@ pub fn linked_run() -> Option<Result<(Opened, Attachments), Notice>> {
     Some(link::open_with_attachments(&fragment()?).map_err(Notice::Link))
 }
 
-/// Opens links that are pasted into the address bar while the page is running.
+/// The parts of the state that a link no longer describes once they change.
+#[derive(Clone, PartialEq)]
+struct Scene {
+    branch: BranchId,
+    commands: usize,
+    lesson_page: Option<(String, usize)>,
+}
+
+impl Scene {
+    /// Returns `None` while the lesson of a link is loading.
+    fn of(state: &AppState) -> Option<Self> {
+        let branch = state.history().branch();
+        let reading = state.lessons().open_reading();
+        state.lessons().lesson_to_resume().is_none().then(|| Self {
+            branch: branch.id(),
+            commands: branch.commands().len(),
+            lesson_page: reading.map(|it| (it.lesson().slug.clone(), it.page())),
+        })
+    }
+}
+
+/// Opens links that are pasted into the address bar while the page is running, and removes a link
+/// from the address bar once the page shows something else. An embedded page keeps its link,
+/// because it has no other state to reload.
 #[hook]
-pub fn use_links(shared: &Shared) {
+pub fn use_links(shared: &Shared, state: &AppState, embedded: bool) {
+    let linked = use_mut_ref(|| None::<Scene>);
+    {
+        let linked = linked.clone();
+        use_effect_with(Scene::of(state), move |scene| {
+            if let Some(scene) = scene.as_ref().filter(|_| !embedded && has_run())
+                && linked.borrow_mut().get_or_insert_with(|| scene.clone()) != scene
+            {
+                set_fragment("");
+            }
+        });
+    }
     let shared = shared.clone();
     use_effect_with((), move |()| {
-        let listener = web_sys::window().map(|window| {
-            EventListener::new(&window, "hashchange", move |_| match linked_run() {
-                Some(Ok((opened, attached))) => shared.dispatch(Action::open(opened, attached)),
-                Some(Err(notice)) => shared.dispatch(UiAction::Notify(notice)),
-                None => {}
-            })
-        });
+        let open = move |_: &Event| match linked_run() {
+            Some(Ok((opened, attached))) => {
+                linked.take();
+                shared.dispatch(Action::open(opened, attached));
+            }
+            Some(Err(notice)) => shared.dispatch(UiAction::Notify(notice)),
+            None => {}
+        };
+        let listener = web_sys::window().map(|it| EventListener::new(&it, "hashchange", open));
         move || drop(listener)
     });
 }

@@ -1,7 +1,7 @@
 //! Access to the browser: the URL, storage, clipboard, theme and focus.
 
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::Storage;
+use web_sys::{NavigationType, PerformanceNavigationTiming, Storage};
 
 /// The local storage key for the theme. `index.html` reads the theme before the first paint.
 const THEME_KEY: &str = "raft-workshop-theme";
@@ -239,4 +239,13 @@ pub fn rem() -> f64 {
     // Use the browser's float parser, because Rust's would add 10 KB to the download.
     let pixels = size().map_or(f64::NAN, |size| js_sys::parse_float(&size));
     if pixels.is_finite() { pixels } else { 16.0 }
+}
+
+/// Returns whether this page was reloaded, restored after a crash, or reached with Back or Forward.
+pub(crate) fn is_reload() -> bool {
+    let navigation = || {
+        let entries = web_sys::window()?.performance()?.get_entries_by_type("navigation");
+        entries.get(0).dyn_into::<PerformanceNavigationTiming>().ok()
+    };
+    navigation().is_some_and(|navigation| navigation.type_() != NavigationType::Navigate)
 }

@@ -6,6 +6,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::browser::is_reload;
+use super::kept_text::KeptText;
+
+/// The text that the field shows, for after a reload.
+const SHOWN: KeptText = KeptText("raft-workshop-typed-value");
+
 /// Text that is being typed. It is copied into the app state just before the next action is
 /// dispatched.
 #[derive(Clone, Default)]
@@ -14,6 +20,7 @@ pub struct Draft(Rc<RefCell<Typing>>);
 #[derive(Default)]
 struct Typing {
     text: Option<String>,
+    has_been_shown: bool,
     /// The handle that re-renders the field.
     field: Option<UseForceUpdateHandle>,
 }
@@ -68,5 +75,14 @@ pub fn use_draft(draft: &Draft, committed: &str) -> String {
             draft.take();
         });
     }
-    draft.0.borrow().text.clone().unwrap_or_else(|| committed.to_owned())
+    let shown = draft.0.borrow().text.clone().unwrap_or_else(|| committed.to_owned());
+    let draft = draft.clone();
+    use_effect_with(shown.clone(), move |shown| {
+        let is_first = !std::mem::replace(&mut draft.0.borrow_mut().has_been_shown, true);
+        match is_first.then(|| SHOWN.get()).flatten().filter(|_| is_reload()) {
+            Some(text) => draft.set(text),
+            None => SHOWN.set(shown),
+        }
+    });
+    shown
 }

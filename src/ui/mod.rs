@@ -12,6 +12,7 @@ pub mod file_drop;
 pub(crate) mod focus;
 pub mod icon;
 pub mod image;
+pub(crate) mod kept_text;
 pub(crate) mod keyboard;
 pub mod language;
 pub mod language_picker;

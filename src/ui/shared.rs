@@ -20,13 +20,20 @@ const MAX_CALM_US: Micros = 500_000;
 pub struct Store {
     state: AppState,
     calm: AppState,
+    has_work: bool,
 }
 
 impl Store {
     /// Creates a store with this initial state.
     #[must_use]
     pub fn new(state: AppState) -> Self {
-        Self { calm: state.clone(), state }
+        Self { calm: state.clone(), state, has_work: false }
+    }
+
+    /// Returns whether the user has done any [work](Action::is_work) since the page loaded.
+    #[must_use]
+    pub fn has_work(&self) -> bool {
+        self.has_work
     }
 
     /// Returns the state for the parts of the page that do not show routine events, such as
@@ -63,12 +70,13 @@ impl Reducible for Store {
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let is_tick = matches!(action, Action::Clock(ClockAction::Tick(_)));
+        let has_work = self.has_work || action.is_work();
         let state = self.state.clone().after(action);
         if state == self.state {
             return self;
         }
         let calm = if is_tick && self.stays_calm_until(&state) { &self.calm } else { &state };
-        Rc::new(Self { calm: calm.clone(), state })
+        Rc::new(Self { calm: calm.clone(), state, has_work })
     }
 }
 

@@ -110,6 +110,12 @@ fn a_new_visit_starts_fresh_and_offers_the_last_session() {
     page.press(&["f"]);
     assert!(!page.has("button", t!("branches-last")));
 
+    // A visit without any work must not replace the saved session.
+    page.go_to("?seed=8&speed=5");
+    page.wait_for_leader();
+    page.press(&["f"]);
+    page.find("button", t!("branches-last"));
+
     page.go_to("?seed=7&speed=5");
     assert!(page.state().playing);
     assert_eq!(branches(&page), [format!("[{}]", t!("run-name", number = 1))]);

@@ -211,7 +211,8 @@ fn copy_buttons_write_to_the_clipboard() {
     assert_eq!(copied(t!("share-copy")), link(&page));
     let frame = copied(t!("share-copy-frame"));
     assert!(
-        frame.starts_with("<iframe src=\"") && frame.contains("?embed&amp;play#r3."),
+        frame.starts_with("<iframe src=\"")
+            && frame.contains("?embed&amp;play&amp;lang=en&amp;theme=light&amp;speed=5#r3."),
         "{frame}"
     );
     page.click(t!("share-start-paused"));
@@ -264,7 +265,13 @@ fn a_pasted_script_is_played() {
     let alert = panel.find("alert", "").text();
     assert!(pattern!("notice-script", line = 2).matches(&alert), "{alert}");
     assert_eq!(page.state(), before);
+    assert_eq!(page.texts(".script-line"), ["untill leader"]);
 
+    page.press(&["Escape"]);
+    page.reload();
+    share(&page);
+    let field = page.find("textbox", t!("share-script"));
+    assert_eq!(field.property("value"), "cluster 3\nuntill leader");
     field.clear();
     field.type_text("cluster 3\nuntil leader\nrequest \"x\"");
     page.click(t!("share-play"));

@@ -33,12 +33,28 @@ fn a_script_survives_a_reload_and_a_link_and_plays_to_its_end() {
     wait_for_next_line(&page, "until leader S1");
     let (_, fragment) = share(&page);
     assert!(page.body().contains(t!("share-with-script")));
+    assert_eq!(page.find("textbox", t!("share-script")).property("value"), SCRIPT);
     page.go_to(&format!("?speed=5{fragment}"));
     wait_for_next_line(&page, "until leader S1");
     page.click("Play");
     page.until("the script has ended", |page| page.body().contains(t!("script-end")));
     let state = page.wait_until("playback stops", |state| !state.playing);
     assert!(state.server("S1").is_leader() && state.server("S1").log == "a@1", "{state:?}");
+}
+
+#[test]
+fn a_link_opens_a_course_lesson_and_leaves_the_address_bar_when_it_is_outdated() {
+    let page = Page::open("lesson=old-term&page=2");
+    page.until("the lesson is open", |page| page.lesson_position().is_some());
+    let position = page.lesson_position();
+    let (_, fragment) = share(&page);
+    page.go_to(&format!("?speed=5{fragment}"));
+    page.until("the lesson is at its page", |page| page.lesson_position() == position);
+    let hash = |page: &Page| page.script::<String>("return location.hash;", &[]);
+    assert_eq!(hash(&page), fragment);
+    drop_file(&page, SCRIPT);
+    page.until("the link is gone", |page| hash(page).is_empty());
+    assert_eq!(page.lesson_position(), None);
 }
 
 #[test]

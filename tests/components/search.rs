@@ -169,14 +169,15 @@ fn messages_that_a_script_depends_on_are_not_dropped() {
 
 #[test]
 fn the_script_bar_shows_the_position_and_the_next_line() {
-    let mut program = Program::new("cluster 3\nhold\ntimeout S1").expect("the script is valid");
+    let mut program = Program::new("# A\ncluster 3\n\nhold\n partition S1 | S2 S3\nheal")
+        .expect("the script is valid");
     program.run_setup().expect("the setup lines succeed");
     let rendered = render::fragment(&fresh(5), html! { <ScriptBar {program} /> });
     assert_eq!(
         rendered.plain_text(".script-place"),
-        en!("script-place", at = 2_u64, count = 3_u64)
+        en!("script-place", at = 5_u64, count = 6_u64)
     );
-    assert_eq!(rendered.plain_text(".script-next"), format!("{} timeout S1", en!("script-next")));
+    assert_eq!(rendered.plain_text(".script-line"), "partition S1 | S2 S3");
     assert_eq!(rendered.reason(en!("script-leave")), None);
 }
 

@@ -136,6 +136,20 @@ impl Action {
             )
     }
 
+    /// Returns whether this action makes a session worth saving over an earlier one. Looking at a
+    /// panel, a lesson or a room does not.
+    #[must_use]
+    pub fn is_work(&self) -> bool {
+        use LessonAction::{AdvanceStory, ContinuePage, Open};
+        self.is_from_user()
+            && !matches!(
+                self,
+                Self::Ui(_)
+                    | Self::Lesson(Open(..) | AdvanceStory | ContinuePage)
+                    | Self::Run(RunAction::Mirror(_))
+            )
+    }
+
     /// Returns whether this action makes a browser tab stop mirroring the room's presenter.
     pub(crate) fn stops_following(&self) -> bool {
         use ClockAction::{Animate, FinishReading, FinishStep, Tick};

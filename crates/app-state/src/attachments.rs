@@ -1,8 +1,8 @@
-//! Saves and restores the loaded scripts and the custom lesson, which travel with a run as
-//! [`Attachments`].
+//! Saves and restores the loaded scripts and the lesson, which travel with a run as [`Attachments`].
 //!
-//! A lesson arrives as Markdown, which only the page can parse. Its progress and source wait in
-//! [`Lessons`](crate::Lessons) until the page resumes it, just as they do after a reload.
+//! A custom lesson arrives as Markdown, which only the page can parse. A lesson of the course has
+//! an empty source, and its progress names it. Progress and source wait in
+//! [`Lessons`](crate::Lessons) until the page resumes the lesson, just as they do after a reload.
 
 use std::iter;
 use std::rc::Rc;
@@ -22,11 +22,16 @@ pub type SourceOf<'a> = &'a dyn Fn(&Rc<Lesson>) -> Option<Rc<str>>;
 
 impl AppState {
     /// Returns the contents of a link or a file: the current branch, its scripts, and the open
-    /// lesson if it is a custom one.
+    /// lesson.
     #[must_use]
     pub fn shareable(&self, source_of: SourceOf<'_>) -> (Saved, Attachments) {
         let mut attachments = Attachments::default();
-        let open = self.custom_lesson(source_of).filter(|(_, progress)| !progress.shut);
+        let of_course = || {
+            let progress = self.lessons.stored().filter(|it| *it.slug != *FROM_A_FILE)?;
+            Some((Rc::from(""), progress))
+        };
+        let open =
+            self.custom_lesson(source_of).or_else(of_course).filter(|(_, progress)| !progress.shut);
         let resumed_at = self.cursor_after_reload().filter(|_| open.is_some());
         let (branch, cursor) = match resumed_at {
             Some(cursor) => (cursor.branch, cursor.clone()),
@@ -129,10 +134,15 @@ impl AppState {
         let ids = self.timeline.add_runs(other_runs.unwrap_or_default());
         let branch_of = |saved: BranchId| ids.get(saved.0 as usize).copied();
         if let Some(lesson) = &attachments.lesson {
-            let progress = resumable(lesson.progress.as_ref(), &branch_of, &self.timeline.cursor());
+            let saved = lesson.progress.as_ref();
+            let mut progress = resumable(saved, &branch_of, &self.timeline.cursor());
+            let of_course = saved.filter(|_| lesson.source.is_empty());
+            if let Some(saved) = of_course {
+                progress.slug = saved.slug.clone();
+            }
             self.lessons.set_reading(None);
             self.lessons.set_progress_to_resume(Some(progress));
-            self.lessons.set_source_to_resume(Some(lesson.source.clone()));
+            self.lessons.set_source_to_resume(of_course.is_none().then(|| lesson.source.clone()));
         }
         self.attach_scripts(attachments, &branch_of)?;
         let warning = opened.notice();

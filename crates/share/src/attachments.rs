@@ -63,11 +63,12 @@ pub struct ScriptStep {
     pub mode: Mode,
 }
 
-/// A custom lesson and the progress through it.
+/// A lesson and the progress through it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct AttachedLesson {
-    /// The Markdown of the lesson.
+    /// The Markdown of a custom lesson. It is empty for a lesson of the course, which the progress
+    /// names.
     pub source: Rc<str>,
     /// The progress. Browser storage keeps it in the session instead.
     pub progress: Option<StoredLesson>,

@@ -242,7 +242,7 @@ fn decode(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
         return Err(LinkError::TooLong);
     }
     let frame = fragment.strip_prefix('#').unwrap_or(fragment);
-    let (version, body) = decode_frame(KIND, VERSION, frame)?;
+    let (version, body) = decode_frame(KIND, VERSION, without_punctuation(frame))?;
     let mut bytes = ByteReader::new(&body);
     let (saved, stamp) = read(version, &mut bytes).ok_or(LinkError::Altered)?;
     let has_attachments = version > LAST_VERSION_WITHOUT_ATTACHMENTS;
@@ -251,6 +251,23 @@ fn decode(fragment: &str) -> Result<(Opened, Option<Vec<u8>>), LinkError> {
     bytes.end().ok_or(LinkError::Altered)?;
     check_length(&saved.run)?;
     Ok((replay::open(saved, stamp, MAX_LINK_WORK)?, compressed))
+}
+
+/// Removes the punctuation that follows a link in a sentence. A browser percent-encodes some of it.
+fn without_punctuation(mut frame: &str) -> &str {
+    let is_data = |it: char| it.is_ascii_alphanumeric() || matches!(it, '-' | '_');
+    loop {
+        let escape = frame.split_at_checked(frame.len().saturating_sub(3)).filter(|(_, end)| {
+            let byte = end.strip_prefix('%').and_then(|it| u8::from_str_radix(it, 16).ok());
+            byte.is_some_and(|it| !is_data(it.into()))
+        });
+        let shorter = escape.map(|it| it.0).or_else(|| frame.strip_suffix(|it| !is_data(it)));
+        // The dot after the version is not punctuation.
+        match shorter.filter(|it| it.contains('.')) {
+            Some(shorter) => frame = shorter,
+            None => return frame,
+        }
+    }
 }
 
 /// Works like [`open`], but discards the warning.

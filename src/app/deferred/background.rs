@@ -43,6 +43,8 @@ pub struct Provided {
 pub struct BackgroundProps {
     /// The app state.
     pub state: AppState,
+    /// Whether the user has done anything that is worth saving over an earlier session.
+    pub has_work: bool,
     /// Whether the page is embedded in another page.
     pub embedded: bool,
     /// The callback that receives the [`Provided`] values whenever they change.
@@ -72,8 +74,8 @@ pub fn Background(props: &BackgroundProps) -> Html {
     let shared = use_shared();
     let (state, embedded) = (&props.state, props.embedded);
     use_story_offer(&shared, embedded);
-    use_autosave(state, &shared, embedded);
-    use_links(&shared);
+    use_autosave(state, &shared, props.has_work, embedded);
+    use_links(&shared, state, embedded);
     use_focus_fallback();
     use_slide(&shared, state, embedded);
     let room = use_room(&shared, state, embedded);

@@ -96,15 +96,17 @@ fn assert_question_text_shown(window: &Window) {
     window.until(&format!("find('.lesson-text').textContent.includes({RIGHT_CHOICE:?})"));
 }
 
-/// Opens a reveal.js deck with a title slide, followed by one slide for each piece of embed code.
+/// Opens a default reveal.js deck with a title slide, followed by one slide for each piece of embed code.
 fn open_deck(window: &Window, frames: &[&str]) {
     let reveal = format!("file://{}/dist", required_env("RAFT_WORKSHOP_REVEAL"));
-    let slides: String = frames.iter().map(|it| format!("<section>{it}</section>")).collect();
+    let slides: String =
+        frames.iter().map(|it| format!("<section><h3>Raft</h3>{it}</section>")).collect();
     window.visit_markup(&format!(
         "<!doctype html><link rel=stylesheet href='{reveal}/reveal.css'>
+         <link rel=stylesheet href='{reveal}/theme/serif.css'>
          <div class=reveal><div class=slides><section>Title</section>{slides}</div></div>
          <script src='{reveal}/reveal.js'></script>
-         <script>Reveal.initialize({{ width: 1280, height: 720 }});</script>"
+         <script>Reveal.initialize();</script>"
     ));
     window.until("Reveal.isReady()");
 }
@@ -149,6 +151,12 @@ fn embed_lesson(window: &Window, frame: &str) {
     enter(window, 1, 0);
     assert_question_shown(window);
     window.enter_frame(None);
+    let [frame, slide]: [[f64; 4]; 2] = window.script(
+        "return ['iframe', '.slides'].map(it => document.querySelector(it).getBoundingClientRect())
+             .map(it => [-it.left, -it.top, it.right, it.bottom]);",
+    );
+    let is_inside = frame.iter().zip(slide).all(|(frame, slide)| *frame <= slide);
+    assert!(is_inside, "the frame {frame:?} should be inside the slide {slide:?}");
     window.checkpoint("lesson-slide");
 }
 
@@ -165,7 +173,7 @@ pub fn copied_embed_code_plays_a_script(engine: Engine) {
     window.until("find('.script-bar')");
     window.press('u');
     // The default speed suits an audience, but is slow for a test.
-    let copy_frame = || copy(&window, t!("share-copy-frame")).replacen('#', "&amp;speed=5#", 1);
+    let copy_frame = || copy(&window, t!("share-copy-frame")).replace("speed=20", "speed=5");
     let starting = copy_frame();
     window.click("button", t!("share-start-paused"));
     window.until(&format!("find('[aria-pressed=true]', {:?})", t!("share-start-paused")));

@@ -39,8 +39,17 @@ impl Program {
         (lines_run <= self.lines.len()).then(|| Self { lines_run, runner: None, ..self.clone() })
     }
 
-    pub(super) fn source(&self) -> &Rc<str> {
+    /// Returns the script as its author wrote it.
+    #[must_use]
+    pub fn source(&self) -> &Rc<str> {
         &self.source
+    }
+
+    /// Returns the text of the source line with this one-based number.
+    #[must_use]
+    pub fn source_line(source: &str, number: usize) -> Option<&str> {
+        let line = source.lines().nth(number.checked_sub(1)?)?;
+        Some(line.trim_start_matches('\u{feff}').trim())
     }
 
     /// Returns the next line, or `None` at the end.

@@ -34,6 +34,7 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
         }
         RunAction::OpenShared(opened, attachments) => {
             open_saved(state, &opened.saved)?;
+            state.lessons.set_closed(true);
             state.attach_to_opened(&opened, &attachments)?;
         }
         RunAction::LeaveScript => leave_script(state),
@@ -44,12 +45,13 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
     Ok(())
 }
 
-/// Runs a script's setup and pauses.
+/// Runs a script's setup and pauses. The lesson closes, because its run is no longer on screen.
 fn load(state: &mut AppState, mut program: Program) -> Outcome {
     let setup = program.run_setup().map_err(Notice::Script)?;
     let cursor = state.timeline.cursor();
     execute_all(state, &setup)?;
     state.timeline.record_line(0, program);
+    state.lessons.set_closed(true);
     state.undo.record_move(cursor, UndoLabel::Script);
     state.playback.pause();
     Ok(())

@@ -83,7 +83,12 @@ pub(super) fn undo_lesson_step(state: &mut AppState) -> Outcome {
 fn apply_next(state: &mut AppState, from: Direction) -> Option<UndoLabel> {
     let to = if from == Direction::Undo { Direction::Redo } else { Direction::Undo };
     loop {
-        let Entry { label, change } = state.undo.pop(from)?;
+        let Entry { label, mut change } = state.undo.pop(from)?;
+        // The lesson of a link or a file loads after its run, but is part of the same change.
+        if let (UndoLabel::OpenedRun, Change::Move(point)) = (&label, &mut change) {
+            point.after = state.choices();
+            state.lessons.set_progress_to_resume(None);
+        }
         if let Some(change) = apply(state, change) {
             state.undo.push(to, Entry { label: label.clone(), change });
             return Some(label);

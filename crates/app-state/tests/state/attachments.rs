@@ -1,4 +1,4 @@
-//! Tests that a link, a file and browser storage keep the loaded script or custom lesson, and the
+//! Tests that a link, a file and browser storage keep the loaded script or the lesson, and the
 //! position in it.
 
 use std::rc::Rc;
@@ -28,6 +28,12 @@ fn parsed(source: &str) -> Rc<Lesson> {
     lesson::read(FROM_A_FILE, source).expect("the lesson is valid").into()
 }
 
+const COURSE_ID: &str = "of-the-course";
+
+fn of_course() -> Rc<Lesson> {
+    lesson::read(COURSE_ID, LESSON).expect("the lesson is valid").into()
+}
+
 fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
     (lesson.slug == FROM_A_FILE).then(|| LESSON.into())
 }
@@ -35,6 +41,8 @@ fn source_of(lesson: &Rc<Lesson>) -> Option<Rc<str>> {
 /// Does what the page does once it has loaded: it installs the curriculum and resumes the lesson.
 fn resumed(state: AppState) -> AppState {
     let lesson = state.lessons().source_to_resume().map(|source| parsed(source));
+    let is_of_course = state.lessons().lesson_to_resume().is_some_and(|it| **it == *COURSE_ID);
+    let lesson = lesson.or_else(|| is_of_course.then(of_course));
     let state = state.after(LessonAction::InstallCurriculum(Rc::default()));
     state.after(LessonAction::Resume(lesson))
 }
@@ -137,11 +145,13 @@ proptest! {
     fn every_copy_has_the_same_state_and_continues_in_the_same_way(
         script in prop::option::weighted(0.6, prop::sample::select(&SCRIPTS[..])),
         animates: bool,
+        is_custom: bool,
         choices in vec((0..17_u8, any::<u8>()), 0..40),
     ) {
         let mut state = match script {
             Some(script) => TestApp::new(5).0.after(Action::play_script(script)),
-            None => reading(0),
+            None if is_custom => reading(0),
+            None => resumed(TestApp::new(5).0).after(LessonAction::Open(of_course(), 0)),
         };
         state = state.after(ClockAction::Animate(animates));
         let is_out_of_order = |it: &AppState| it.lessons().reading().is_some_and(Reading::is_out_of_order);
@@ -199,13 +209,14 @@ fn a_copy_of_a_script_plays_to_the_same_end() {
 }
 
 #[test]
-fn a_run_without_a_script_or_a_custom_lesson_has_no_attachments() {
-    let built_in = Rc::new(lesson::read("terms", LESSON).expect("the lesson is valid"));
+fn a_run_without_a_script_or_an_open_lesson_has_no_attachments() {
     let plain = TestApp::with_leader(3).0.0;
-    for state in [plain.clone(), plain.after(LessonAction::Open(built_in, 1))] {
-        assert_eq!(state.shareable(&source_of), (state.saved(), Attachments::default()));
-        assert!(state.stored_attachments(&source_of).is_empty());
-    }
+    assert_eq!(plain.shareable(&source_of), (plain.saved(), Attachments::default()));
+    assert!(plain.stored_attachments(&source_of).is_empty());
+    // The session itself names a lesson of the course.
+    assert!(
+        plain.after(LessonAction::Open(of_course(), 1)).stored_attachments(&source_of).is_empty()
+    );
     let closed = reading(1).after(LessonAction::Leave);
     assert!(closed.shareable(&source_of).1.is_empty());
     assert!(closed.stored_attachments(&source_of).lesson.is_some());
@@ -272,4 +283,30 @@ fn the_fixtures_open_at_their_position() {
         let (copy, _) = AppState::restored(&opened.stored).expect("the run replays");
         assert_eq!(summary(&resumed(copy.with_stored_attachments(&attached))), summary(&state));
     }
+}
+
+#[test]
+fn undoing_a_link_closes_its_lesson_whether_or_not_it_has_loaded() {
+    let (saved, attached) = reading(1).shareable(&source_of);
+    let fragment = link::to_fragment_with_attachments(&saved, &attached).expect("the run fits");
+    let (opened, attached) = link::open_with_attachments(&fragment).expect("the link opens");
+    let own = TestApp::new(5).0;
+    let loading = own.clone().after(Action::open(opened, attached));
+    let loaded = resumed(loading.clone());
+    for state in [loading, loaded.clone()] {
+        let undone = resumed(state.after(TravelAction::Undo));
+        assert_eq!(summary(&undone), summary(&own));
+        assert!(undone.shareable(&source_of).1.is_empty());
+    }
+    let redone = loaded.clone().after(TravelAction::Undo).after(TravelAction::Redo);
+    assert_eq!(summary(&redone), summary(&loaded));
+}
+
+#[test]
+fn a_script_closes_the_lesson_until_it_is_undone() {
+    let before = reading(1);
+    let state = before.clone().after(Action::play_script(SCRIPTS[0]));
+    assert!(!state.lessons().is_open());
+    assert!(state.clone().after(LessonAction::Forward).timeline().program().is_some());
+    assert_eq!(summary(&state.after(TravelAction::Undo)), summary(&before));
 }

@@ -329,3 +329,15 @@ fn an_unencodable_command_is_reported_with_its_number() {
     let saved = one_action(Command::Boot(s(1), persistent));
     assert_eq!(to_fragment(&saved), Err(LinkError::Unsayable(1)));
 }
+
+#[test]
+fn punctuation_after_a_link_is_ignored() {
+    let saved = one_action(Command::Crash(s(1)));
+    let fragment = to_fragment(&saved).expect("the run fits");
+    for end in [".", ")", ").", ",", "?!", "\"", "%22", "%3E.", "。", "%E3%80%82"] {
+        assert_eq!(from_fragment(&format!("{fragment}{end}")).as_ref(), Ok(&saved), "{end}");
+    }
+    for end in [".x", "%41"] {
+        assert_eq!(from_fragment(&format!("{fragment}{end}")), Err(LinkError::Altered), "{end}");
+    }
+}

@@ -1,0 +1,85 @@
+//! The field of the Share panel in which the user types or corrects a script.
+
+use std::rc::Rc;
+
+use app_state::{Notice, Program, RunAction};
+use text::key;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::status::notice::notice_text;
+use crate::ui::button::Button;
+use crate::ui::kept_text::KeptText;
+use crate::ui::shared::use_shared;
+
+/// The text that has been typed but not run.
+const DRAFT: KeptText = KeptText("raft-workshop-typed-script");
+
+/// The text that was last run from the field.
+const LAST_RUN: KeptText = KeptText("raft-workshop-run-script");
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct ScriptFieldProps {
+    /// The source of the loaded script.
+    pub(super) loaded: Option<Rc<str>>,
+}
+
+/// Renders the field. It starts with the draft, or else with the loaded script, or else with the
+/// script that it ran last.
+#[component]
+pub(super) fn ScriptField(props: &ScriptFieldProps) -> Html {
+    let shared = use_shared();
+    let node = use_node_ref();
+    let error = use_state_eq(|| None::<(Notice, String)>);
+    let starts_open = use_state_eq(|| false);
+    {
+        let (node, starts_open) = (node.clone(), starts_open.setter());
+        use_effect_with(props.loaded.clone(), move |loaded| {
+            let text = DRAFT.get().or(loaded.as_deref().map(String::from));
+            starts_open.set(text.is_some());
+            if let Some(field) = node.cast::<HtmlTextAreaElement>() {
+                field.set_value(&text.or_else(|| LAST_RUN.get()).unwrap_or_default());
+            }
+        });
+    }
+    let oninput = |event: InputEvent| {
+        DRAFT.set(&event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    };
+    let play = {
+        let (shared, node, error) = (shared.clone(), node.clone(), error.setter());
+        Callback::from(move |_| {
+            let text = node.cast::<HtmlTextAreaElement>().map(|it| it.value()).unwrap_or_default();
+            match checked(&text) {
+                Ok(program) => {
+                    LAST_RUN.set(&text);
+                    DRAFT.set("");
+                    error.set(None);
+                    shared.dispatch(RunAction::PlayScript(program));
+                }
+                Err(cause) => {
+                    let line = Program::source_line(&text, cause.line).unwrap_or_default();
+                    error.set(Some((Notice::Script(cause), line.to_owned())));
+                }
+            }
+        })
+    };
+    html! {
+        <details class="share-script" open={*starts_open}>
+            <summary>{ shared.text(key!("share-paste")) }</summary>
+            <textarea ref={node} class="script" rows="6" spellcheck="false" {oninput}
+                aria-label={shared.text(key!("share-script"))} aria-invalid={error.as_ref().map(|_| "true")}
+                placeholder={"cluster 3\nuntil leader\nrequest \"x\""} />
+            <p class="mistake" role="alert">{ error.as_ref().map(|it| notice_text(&shared.texts, &it.0)) }</p>
+            if let Some((_, line)) = &*error {
+                <p><code class="script-line">{ line.clone() }</code></p>
+            }
+            <Button name={shared.text(key!("share-play"))} onclick={play} />
+        </details>
+    }
+}
+
+/// Parses a script and tries its setup, so that an error is shown beside the text that caused it.
+fn checked(text: &str) -> Result<Program, script::Error> {
+    let program = Program::new(text)?;
+    program.clone().run_setup().map(|_| program)
+}
