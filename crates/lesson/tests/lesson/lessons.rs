@@ -144,6 +144,36 @@ fn every_page_asks_for_an_action_or_an_answer() {
     }));
 }
 
+/// Returns a lesson's predictions, the pages with both a question and a task, and their numbers.
+fn predictions(lesson: &Lesson) -> impl Iterator<Item = (usize, &Page)> {
+    (1..).zip(&lesson.pages).filter(|(_, page)| page.has_task() && !page.choices().is_empty())
+}
+
+/// The reader acts only after answering, so the text of a prediction describes the action as a
+/// condition and does not point at a button.
+#[test]
+fn a_prediction_does_not_ask_for_its_action() {
+    let is_button = |target: &Target| {
+        use CardPart::{Crash, Heartbeat, More, Pause, Request, Restart, Resume, Timeout};
+        let buttons = [Crash, Restart, Pause, Resume, Timeout, Heartbeat, Request, More];
+        matches!(target, Target::Button(_))
+            || matches!(target, Target::Server(_, Some(part)) if buttons.contains(part))
+    };
+    assert_none(&problems(|lesson| {
+        let mut problems = Vec::new();
+        for (number, page) in predictions(lesson) {
+            let buttons = page.targets().into_iter().filter(is_button);
+            problems.extend(buttons.map(|button| format!("page {number}: points at {button}")));
+            let blocks = page.body.iter().filter(|block| !matches!(block, Block::Choices(_)));
+            let text = format!(" {}", blocks.map(text_of).collect::<String>().to_lowercase());
+            if ![" if ", " если ", "如果"].iter().any(|word| text.contains(word)) {
+                problems.push(format!("page {number}: is not worded as a condition"));
+            }
+        }
+        problems
+    }));
+}
+
 fn count_sentences(block: &Block) -> usize {
     match block {
         Block::Heading(_) => 0,
