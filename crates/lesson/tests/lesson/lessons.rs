@@ -174,6 +174,18 @@ fn a_prediction_does_not_ask_for_its_action() {
     }));
 }
 
+/// A violation stops the run, and a banner then tells the reader to go back or start again.
+#[test]
+fn no_page_opens_on_a_stopped_run() {
+    let mut stopped = Vec::new();
+    for lesson in super::support::catalog("en").lessons() {
+        let states = (1..).zip(lesson.opening_states());
+        let pages = states.filter(|(_, cluster)| cluster.violation().is_some());
+        stopped.extend(pages.map(|(number, _)| format!("{} {number}", lesson.slug)));
+    }
+    assert_none(&stopped);
+}
+
 fn count_sentences(block: &Block) -> usize {
     match block {
         Block::Heading(_) => 0,
