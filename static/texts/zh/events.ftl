@@ -143,7 +143,7 @@ event-sends-on = { $server } 把请求“{ $values }”重定向到 { $leader }�
 event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
 event-is-handing-over = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
 event-asks-known = { $server } 立即回复“{ $values }”：它已经应用过这条命令。
-event-asks-unanswered = { $server } 没有响应请求“{ $values }”。
+event-asks-unanswered = { $server } 没有回复请求“{ $values }”。
 event-asks-again = 客户端向 { $server } 重试“{ $values }”：请求已超时。请求编号仍是 { $session }。
 event-takes-again = { $server } 在索引 { $index } 追加重试的命令“{ $values }”并开始复制。
 event-client-sent-on = { $server } 把客户端重定向到 { $leader }：只有领导者接受命令。
@@ -151,7 +151,7 @@ event-client-known = { $server } 立即回复：它已经应用过这个编号�
 event-client-handing-over = { $server } 拒绝请求：它正在转移领导权。
 event-client-no-leader = { $server } 拒绝请求：它不知道领导者是谁。
 event-skips = { $server } 跳过索引 { $id }：它已经应用过命令 { $session }。
-event-silent = { $server } 没有响应：客户端需要重试。
+event-silent = { $server } 没有回复：客户端需要重试。
 event-answers = { $server } 回复客户端：“{ $values }”已提交。
 event-unanswered = 客户端没有收到 { $server } 的回复：它无法知道“{ $values }”是否会被提交。
 event-writes =
@@ -185,8 +185,8 @@ event-backs-up-saved = 拒绝次数因此从 { $entries } 次减到 { $terms } �
 event-falls-back = { $server } 从索引 { $next } 重发：{ $follower } 缺少前面的条目，拒绝了流水线请求。
 event-applies =
     { $applied ->
-        [0] { event-range }
-       *[other] { event-range }（“{ $values }”）
+        [0] { event-range } 处的条目
+       *[other] { event-range } 处的条目（“{ $values }”）
     }
 event-commits = { $server } 提交{ event-applies }：加上 { $follower }，多数派已完成复制。
 event-commits-joint = { $server } 提交{ event-applies }：加上 { $follower }，C-old 和 C-new 的多数派都已完成复制。
@@ -213,7 +213,7 @@ event-reads-at-last = { $server } 继续处理推迟的读请求：它的 commit
 event-read-sent-on = { $server } 把读请求重定向到 { $leader }：它不是领导者。
 event-read-no-leader = { $server } 拒绝读请求：它不知道领导者是谁，客户端需要重试。
 event-reads-here = { $server } 收到跟随者读请求：它向 { $leader } 询问读索引。
-event-reads-unanswered = { $server } 没有响应读请求。
+event-reads-unanswered = { $server } 没有回复读请求。
 event-read-answered = { $server } 返回{ event-result }：多数派已确认它的领导权。
 event-read-unanswered = 客户端没有收到 { $server } 对读请求的回复。
 event-index-asked = { $server } 收到 { $follower } 的读索引请求：它先确认领导权再回复。
@@ -278,7 +278,7 @@ event-transfer-now = { $server } 开始把领导权转移给 { $target }：它�
 event-hands-over = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。
 event-transfer-ended = { $server } 中止领导权转移：{ $target } 没有及时接任。
 event-loses-quorum = 领导者 { $server } 退位：它在一个选举超时内没有收到多数派的回复。
-event-keeps-quorum = { $server } 仍是领导者：多数派仍在响应。
+event-keeps-quorum = { $server } 仍是领导者：多数派仍在回复。
 
 ## Late, duplicated and lost messages
 
@@ -331,9 +331,9 @@ event-lost-by-chance = { message-way }丢失：网络随机丢包。
 event-lost-at-partition = { message-way }丢失：两者之间存在网络分区。
 event-lost-receiver-crashed = { message-way }丢失：{ $to } 已崩溃。
 event-lost-dropped = { message-way }被丢弃：双方都不会得到通知。
-event-copied = { message-way }被复制：现在有两份在传输中。
-event-copied-unseen = 消息 { $note } 被复制：现在有两份在传输中。
-event-doubled = 网络复制了消息 { $notes }。
+event-copied = { message-way }被重复发送：现在有两份在传输中。
+event-copied-unseen = 消息 { $note } 被重复发送：现在有两份在传输中。
+event-doubled = 网络重复发送了消息 { $notes }。
 event-forged = 一条消息被注入网络：{ message-way }。
 event-cluster-full =
     { $server } 无法发送{ $count ->
@@ -537,8 +537,8 @@ caption-transfer = 把领导权转移给 { $target }
 caption-hands-over = 向 { $target } 发送 TimeoutNow
 caption-transfer-ended = 中止转移 · 已超时
 caption-is-handing-over = 拒绝客户端 · 正在转移领导权
-caption-loses-quorum = 退位 · 多数派没有响应
-caption-keeps-quorum = 仍是领导者 · 多数派有响应
+caption-loses-quorum = 退位 · 多数派没有回复
+caption-keeps-quorum = 仍是领导者 · 多数派有回复
 caption-skips = 跳过索引 { $id } · 已应用过
 caption-knows-answer = 立即回复 · 已应用过
 caption-client-unanswered = 没有回复客户端

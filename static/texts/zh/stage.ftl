@@ -17,7 +17,7 @@ button-split-vote = 瓜分选票
 button-request = 客户端请求
 message-deliver = 投递
 message-drop = 丢弃
-message-duplicate = 复制
+message-duplicate = 重复发送
 
 ## The other controls
 
@@ -164,7 +164,7 @@ client-answered = ✓ { $server } 确认“{ $value }”
 client-read-answered = ✓ { $server } 返回“{ $value }”
 client-read-nothing = ✓ { $server } 返回空状态
 client-read-stale = ✕ { $server } 返回过期的“{ $value }”
-client-unanswered = ✕ { $server } 没有响应
+client-unanswered = ✕ { $server } 没有回复
 client-lost = ✕ “{ $value }”未提交
 
 ## The safety properties: the five of Figure 3, and two for clients
