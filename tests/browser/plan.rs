@@ -71,14 +71,14 @@ fn a_plan_is_created_and_started_from_the_list() {
         ["terms", "problem"].map(|slug| catalog.get(slug).expect("the lesson exists"));
     let page = Page::open_with(PROJECTOR, REDUCED_MOTION, "");
     page.click(t!("button-lessons"));
-    let topic = |page: &Page| {
-        let buttons = page.find("region", t!("lessons-title")).buttons();
-        let topic = buttons.into_iter().find(|it| it.label().starts_with(&terms.chapter));
-        topic.inspect(|topic| topic.click()).is_some()
-    };
     page.find("searchbox", t!("lessons-search"));
-    page.until("the topic can be unfolded", topic);
-    for title in [&terms.title, &problem.title] {
+    for lesson in [terms, problem] {
+        page.until("the topic can be unfolded", |page| {
+            let buttons = page.find("region", t!("lessons-title")).buttons();
+            let topic = buttons.into_iter().find(|it| it.label().starts_with(&lesson.chapter));
+            topic.inspect(|topic| topic.click()).is_some()
+        });
+        let title = &lesson.title;
         page.until("the lesson list is open", |page| {
             page.has("checkbox", t!("plan-tick", title = title))
         });
