@@ -1,5 +1,7 @@
 //! The course as a whole: tracks, the order of choices, redirects, the glossary and key moments.
 
+use std::collections::BTreeSet;
+
 use lesson::{
     Block, Catalog, CompletedLessons, FROM_A_FILE, Glossary, Inline, LessonErrorKind, Page, Plan,
     Redirects, Track, choice_order, minutes,
@@ -29,6 +31,23 @@ fn every_lesson_of_a_track_exists() {
         let missing = track.slugs().iter().filter(|slug| catalog.get(slug).is_none());
         let missing: Vec<_> = missing.collect();
         assert!(missing.is_empty(), "{track:?}: {missing:?}");
+    }
+}
+
+/// **Next lesson** follows the course order, so it stays within a topic until the topic ends.
+#[test]
+fn every_language_has_the_same_topics_each_of_consecutive_lessons() {
+    let topics = |lang| -> Vec<(String, usize)> {
+        let catalog = catalog(lang);
+        let topics = catalog.lessons().chunk_by(|a, b| a.chapter == b.chapter);
+        topics.map(|lessons| (lessons[0].chapter.clone(), lessons.len())).collect()
+    };
+    let (names, sizes): (Vec<_>, Vec<_>) = topics("en").into_iter().unzip();
+    assert_eq!(names[..2], ["Leader election", "Log replication"]);
+    for lang in Locale::all().map(Locale::code) {
+        let (names, translated_sizes): (BTreeSet<_>, Vec<_>) = topics(lang).into_iter().unzip();
+        assert_eq!(names.len(), translated_sizes.len(), "{lang} splits a topic: {names:?}");
+        assert_eq!(translated_sizes, sizes, "{lang}");
     }
 }
 
