@@ -91,6 +91,7 @@ fn search_results(
     current: Option<&Rc<Reading>>,
 ) -> Html {
     let (terms, found) = (index.terms(query), index.lessons(query));
+    let excerpts: Vec<_> = found.iter().map(|found| index.excerpt(found, query)).collect();
     let answers: Vec<_> = index.answers(query).cloned().collect();
     if terms.is_empty() && found.is_empty() && answers.is_empty() {
         return html! { <p role="status">{ shared.text(key!("lessons-none")) }</p> };
@@ -105,7 +106,7 @@ fn search_results(
                 <h3>{ shared.text(key!("lessons-questions")) }</h3>
                 { questions(answers.into_iter().take(MAX_QUESTION_RESULTS)) }
             }
-            if !found.is_empty() { <LessonResults {found} query={query.to_owned()} current={current.cloned()} /> }
+            if !found.is_empty() { <LessonResults {found} {excerpts} current={current.cloned()} /> }
         </>
     }
 }
@@ -297,7 +298,8 @@ fn page_label(shared: &Shared, page: usize) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct LessonResultsProps {
     found: Vec<FoundPage>,
-    query: String,
+    /// The sentence to show for each of the `found` pages.
+    excerpts: Vec<String>,
     current: Option<Rc<Reading>>,
 }
 
@@ -309,10 +311,10 @@ fn LessonResults(props: &LessonResultsProps) -> Html {
     html! {
         <>
             <h3><span role="status">{ duration_summary(&shared.texts, &lessons) }</span></h3>
-            <ol class="chapter">{ for props.found.iter().map(|found| html! {
+            <ol class="chapter">{ for props.found.iter().zip(&props.excerpts).map(|(found, excerpt)| html! {
                 <li key={found.lesson.slug.clone()}>
                     <Entry lesson={found.lesson.clone()} page={found.page}
-                        text={found.excerpt(&props.query)} current={props.current.clone()} />
+                        text={excerpt.clone()} current={props.current.clone()} />
                 </li>
             }) }</ol>
         </>

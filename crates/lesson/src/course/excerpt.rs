@@ -2,9 +2,19 @@
 
 use std::slice;
 
-use super::query::{Query, normalize};
-use super::search::FoundPage;
+use super::query::Query;
+use super::search::{FoundPage, LessonIndex};
+use super::words::Stems;
 use crate::markdown::{Block, plain_text};
+
+impl LessonIndex {
+    /// Returns the sentence that shows why a page was found, like [`FoundPage::excerpt`], but also
+    /// counts synonyms of the query's words.
+    #[must_use]
+    pub fn excerpt(&self, found: &FoundPage, query: &str) -> String {
+        found.best_sentence(&Query::parse(query, &self.names))
+    }
+}
 
 impl FoundPage {
     /// Returns the sentence that contains the most words of the query. The candidates, in order of
@@ -12,6 +22,10 @@ impl FoundPage {
     /// Choices are left out, because most of them are false statements.
     #[must_use]
     pub fn excerpt(&self, query: &str) -> String {
+        self.best_sentence(&Query::parse(query, &[]))
+    }
+
+    fn best_sentence(&self, query: &Query) -> String {
         let lesson = &self.lesson;
         let questions = lesson.questions.iter().filter(|question| question.page == self.page);
         let page = lesson.pages.get(self.page).into_iter();
@@ -23,11 +37,9 @@ impl FoundPage {
         let mut candidates = vec![lesson.summary.as_str()];
         candidates.extend(questions.map(|question| question.text.as_str()));
         candidates.extend(texts.iter().flat_map(|text| sentences(text)));
-        let exact = Query::parse(query);
-        let approximate = exact.approximate();
         let matches = |sentence: &&str| {
-            let sentence = normalize(sentence);
-            (exact.count_in(&sentence), approximate.count_in(&sentence))
+            let stems = Stems::of(sentence);
+            query.terms.iter().map(|term| (term.quality_in(&stems) * 100.0) as u32).sum::<u32>()
         };
         // `max_by_key` returns the last maximum, so iterate in reverse to let the first win a tie.
         candidates.into_iter().rev().max_by_key(matches).unwrap_or_default().to_owned()

@@ -8,3 +8,4 @@ pub(crate) mod progress;
 mod query;
 pub(crate) mod search;
 pub(crate) mod track;
+mod words;

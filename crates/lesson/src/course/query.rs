@@ -1,131 +1,126 @@
-//! Parsing and matching of lesson search queries. The words of a query are stemmed, because people
-//! rarely type the exact form that a lesson uses.
+//! Parses a search query into terms, and expands them with the glossary's synonyms.
 
-use text::to_lowercase;
+use std::ops::Range;
 
-/// The lowest code point that is treated as Chinese. Chinese is written without spaces between
-/// words.
-const FIRST_CHINESE: char = '\u{2e80}';
+use super::words::{Stems, Word, is_chinese, words};
+use crate::format::glossary::GlossaryEntry;
 
-/// The characters that separate words. The period is not among them, because it occurs in section
-/// numbers such as 5.4.
-const PUNCTUATION: &str = "?!,:;()\"“”«»？！，。：；、（）";
+// How well a piece of text matches a term, from 0 to 1.
+pub(super) const SAME_WORD: f32 = 1.0;
+/// The heading of the term's glossary entry, which is the word that the lessons use.
+const GLOSSARY_TERM: f32 = 0.9;
+/// A longer word, such as "heartbeat" for "heartb".
+const LONGER_WORD: f32 = 0.7;
+const SYNONYM: f32 = 0.7;
+/// A word with the same first [`SIMILAR_WORD_CHARS`] letters.
+const SIMILAR_WORD: f32 = 0.3;
 
-/// Common English and Russian words that are ignored, because they say nothing about a query's
-/// topic.
-const STOP_WORDS: &str = "a after an and are as at be before by can do does for happen happens \
-    how i if in is it its may my of on or raft should that the to we what when which why will with \
-    would you \
-    а в если зачем и из как какой когда ли на нужен нужна нужно от по почему при с у что это";
+const SIMILAR_WORD_CHARS: usize = 5;
 
-/// An approximate match compares only this many letters at the start of each word.
-const APPROXIMATE_PREFIX_CHARS: usize = 5;
+/// The names of a glossary entry: its term, followed by its synonyms.
+#[derive(Debug)]
+pub(super) struct Names(pub(super) Vec<Stems>);
+
+impl Names {
+    pub(super) fn of(entry: &GlossaryEntry) -> Self {
+        Self([&entry.term].into_iter().chain(&entry.also).map(|name| Stems::of(name)).collect())
+    }
+}
 
 /// A parsed query.
 pub(super) struct Query {
-    /// The stems of all words.
-    all_stems: Vec<String>,
-    /// The stems of all words except stop words. If the query consists entirely of stop words, we
-    /// keep them all.
-    pub(super) stems: Vec<String>,
+    /// The whole query.
+    pub(super) stems: Stems,
+    pub(super) terms: Vec<Term>,
+}
+
+/// One word of a query, or two adjacent Chinese characters.
+pub(super) struct Term {
+    /// The positions of the term's words in the query.
+    span: Range<usize>,
+    /// The patterns that match the term, each with the quality of the match.
+    patterns: Vec<(Stems, f32)>,
 }
 
 impl Query {
-    pub(super) fn parse(text: &str) -> Self {
-        let text = normalize(text);
-        let words = || split_words(&text);
-        let is_significant = |word: &&str| !STOP_WORDS.split(' ').any(|stop| stop == *word);
-        let all_stems: Vec<_> = words().map(|word| stem(word).to_owned()).collect();
-        let stems: Vec<_> =
-            words().filter(is_significant).map(|word| stem(word).to_owned()).collect();
-        Self { stems: if stems.is_empty() { all_stems.clone() } else { stems }, all_stems }
+    /// Parses a query. Stop words are ignored, unless the query has no other words.
+    pub(super) fn parse(text: &str, glossary: &[Names]) -> Self {
+        let mut words = words(text);
+        if words.iter().all(|word| word.is_stop_word) {
+            words.iter_mut().for_each(|word| word.is_stop_word = false);
+        }
+        let mut terms: Vec<_> = (0..words.len()).filter_map(|at| Term::at(&words, at)).collect();
+        let mut start = 0;
+        while start < words.len() {
+            let Some((length, names)) = longest_name(&words[start..], glossary) else {
+                start += 1;
+                continue;
+            };
+            let end = start + length;
+            for term in terms.iter_mut().filter(|it| start <= it.span.start && it.span.end <= end) {
+                let quality = |nth| if nth == 0 { GLOSSARY_TERM } else { SYNONYM };
+                let names = names.0.iter().enumerate();
+                term.patterns.extend(names.map(|(nth, name)| (name.clone(), quality(nth))));
+            }
+            start = end;
+        }
+        Self { stems: Stems::of(text), terms }
     }
 
-    /// Returns a more tolerant query, with shorter stems and with Chinese phrases split into
-    /// overlapping pairs of characters.
-    pub(super) fn approximate(&self) -> Self {
-        let mut stems: Vec<String> = Vec::new();
-        for stem in &self.stems {
-            let letters: Vec<char> = stem.chars().collect();
-            for run in letters.chunk_by(|a, b| (*a >= FIRST_CHINESE) == (*b >= FIRST_CHINESE)) {
-                if run[0] >= FIRST_CHINESE {
-                    stems.extend(run.windows(2).map(String::from_iter));
-                } else {
-                    stems.push(run.iter().take(APPROXIMATE_PREFIX_CHARS).collect());
-                }
+    /// Returns whether `stems` contains every term or a synonym of it.
+    pub(super) fn occurs_in(&self, stems: &Stems) -> bool {
+        self.terms.iter().all(|term| term.quality_in(stems) >= SYNONYM)
+    }
+}
+
+impl Term {
+    /// Returns the term that starts at this word, if there is one.
+    fn at(words: &[Word], at: usize) -> Option<Self> {
+        let word = Some(&words[at]).filter(|word| !word.is_stop_word)?;
+        let character = |at: usize| {
+            words.get(at).filter(|word| !word.is_stop_word && word.stem.starts_with(is_chinese))
+        };
+        if character(at).is_some() {
+            if character(at + 1).is_some() {
+                let pair = Stems::of_words(&words[at..at + 2]);
+                return Some(Self { span: at..at + 2, patterns: vec![(pair, SAME_WORD)] });
+            }
+            if at.checked_sub(1).and_then(character).is_some() {
+                return None;
             }
         }
-        Self { all_stems: self.all_stems.clone(), stems }
+        let start: String = word.stem.chars().take(SIMILAR_WORD_CHARS).collect();
+        let patterns = vec![
+            (Stems::of_words(&words[at..=at]), SAME_WORD),
+            (Stems::starting_with(&word.stem), LONGER_WORD),
+            (Stems::starting_with(&start), SIMILAR_WORD),
+        ];
+        Some(Self { span: at..at + 1, patterns })
     }
 
-    /// Returns how many of the query's words occur in `text`, which must be normalized.
-    pub(super) fn count_in(&self, text: &str) -> usize {
-        self.stems.iter().filter(|word| has_prefix(text, word)).count()
-    }
-
-    /// Returns whether all of the query's words occur in `text`, which must be normalized.
-    pub(super) fn occurs_in(&self, text: &str) -> bool {
-        self.stems.iter().all(|word| has_prefix(text, word))
-    }
-
-    /// Returns whether `text` consists of exactly the query's words, ignoring word endings such as
-    /// plurals. `text` must be normalized.
-    pub(super) fn matches_exactly(&self, text: &str) -> bool {
-        let words: Vec<&str> = split_words(text).map(stem).collect();
-        words.len() == self.all_stems.len()
-            && words.iter().zip(&self.all_stems).all(|(word, query)| is_same_word(word, query))
+    /// Returns the quality of the term's best match in `stems`, or 0 if there is none.
+    pub(super) fn quality_in(&self, stems: &Stems) -> f32 {
+        let mut best = 0.0;
+        for (pattern, quality) in &self.patterns {
+            if *quality > best && stems.contains(pattern) {
+                best = *quality;
+            }
+        }
+        best
     }
 }
 
-fn split_words(text: &str) -> impl Iterator<Item = &str> {
-    text.split_whitespace().map(|word| word.trim_end_matches('.')).filter(|word| !word.is_empty())
-}
-
-/// Normalizes spelling variants: case, hyphens, punctuation, the Russian ё and the curly
-/// apostrophe.
-pub(super) fn normalize(text: &str) -> String {
-    let normalize_char = |c: char| match c {
-        'ё' => 'е',
-        '’' => '\'',
-        '-' | '‑' | '\u{a0}' => ' ',
-        c if PUNCTUATION.contains(c) => ' ',
-        c => c,
+/// Finds the longest glossary name that `words` start with. Returns its number of words and all
+/// the names of its entry.
+fn longest_name<'a>(words: &[Word], glossary: &'a [Names]) -> Option<(usize, &'a Names)> {
+    let length = |name: &Stems| {
+        let mut length = 0;
+        for stem in name.iter() {
+            words.get(length).filter(|it| it.is_form_of(stem))?;
+            length += 1;
+        }
+        (length > 0).then_some(length)
     };
-    to_lowercase(text).chars().map(normalize_char).collect()
-}
-
-/// Strips an English plural or a Russian case ending from a word.
-fn stem(word: &str) -> &str {
-    if word.is_ascii() {
-        let is_plural = word.len() > 3 && !word.ends_with("ss");
-        return word.strip_suffix('s').filter(|_| is_plural).unwrap_or(word);
-    }
-    let ending = match word.chars().count() {
-        _ if !word.chars().all(is_russian) => 0,
-        0..5 => 0,
-        5 => 1,
-        _ => 2,
-    };
-    word.char_indices().rev().nth(ending).map_or(word, |(at, last)| &word[..at + last.len_utf8()])
-}
-
-/// Returns whether two stems belong to the same word. Russian stems may differ by up to two
-/// trailing letters, because an ending can be longer than the part that [`stem`] removes.
-fn is_same_word(word: &str, other: &str) -> bool {
-    let (short, long) = if word.len() < other.len() { (word, other) } else { (other, word) };
-    let extra = long.strip_prefix(short).map(|ending| ending.chars().count());
-    extra == Some(0) || (extra.is_some_and(|extra| extra <= 2) && short.starts_with(is_russian))
-}
-
-fn is_russian(c: char) -> bool {
-    ('а'..='я').contains(&c)
-}
-
-/// Returns whether a word in `text` starts with `word`. A Chinese `word` matches anywhere, because
-/// Chinese has no word boundaries.
-pub(super) fn has_prefix(text: &str, word: &str) -> bool {
-    let is_word_char = |before: char| before.is_ascii_alphanumeric() || is_russian(before);
-    let is_chinese = word.starts_with(|first| first >= FIRST_CHINESE);
-    let starts_word = |at: usize| !text[..at].chars().next_back().is_some_and(is_word_char);
-    text.match_indices(word).any(|(at, _)| is_chinese || starts_word(at))
+    let longest = |names: &'a Names| Some((names.0.iter().filter_map(length).max()?, names));
+    glossary.iter().filter_map(longest).max_by_key(|(length, _)| *length)
 }

@@ -2,6 +2,7 @@
 //! title, keywords, text and explanations. It also covers the common questions that the lesson
 //! answers, and the names of the Raft rules that it disables.
 
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use cluster::Command;
@@ -9,32 +10,17 @@ use raft::BreakableRule;
 use script::Instruction;
 
 use super::catalog::{AnswerLocation, Catalog};
-use super::query::{Query, has_prefix, normalize};
-use crate::format::glossary::{Glossary, GlossaryEntry};
+use super::query::{Names, Query, SAME_WORD};
+use super::words::{Stems, words};
+use crate::format::glossary::GlossaryEntry;
 use crate::lesson::{Lesson, Page};
-use crate::markdown::{Block, Link, plain_text};
+use crate::markdown::plain_text;
 
-// The score of a match depends on where it occurs. A title scores high because it says what the
-// lesson is about, whereas the body mentions many other things.
-const TITLE: u32 = 50;
-const KEYWORD: u32 = 60;
-const QUESTION: u32 = 20;
-const SUMMARY: u32 = 19;
-const RULE: u32 = 15;
-const HEADING: u32 = 10;
-const BODY: u32 = 6;
-const LINKED_TERM: u32 = 5;
-const NOTES: u32 = 3;
+/// The maximum number of lessons in the results.
+const MAX_RESULTS: usize = 10;
 
-/// The bonus for a query that matches a whole title or keyword.
-const EXACT_MATCH: u32 = 1_000;
-
-/// The bonus for a query that matches a whole learner question.
-const EXACT_QUESTION: u32 = 500;
-
-/// The bonus that applies when a query has three or more words and a single learner question
-/// contains them all.
-const SIMILAR_QUESTION: u32 = 150;
+/// The weight of a term's further matches on a page, relative to its best match there.
+const REPETITION: f32 = 0.15;
 
 /// A search result.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,11 +35,10 @@ pub struct FoundPage {
 #[derive(Debug, Default)]
 pub struct LessonIndex {
     lessons: Vec<IndexedLesson>,
-    /// The learner questions, normalized by [`normalize`].
-    questions: Vec<(String, AnswerLocation)>,
-    /// The glossary entries. Each is paired with its term and synonyms, normalized by
-    /// [`normalize`].
-    terms: Vec<(Vec<String>, GlossaryEntry)>,
+    questions: Vec<(Stems, AnswerLocation)>,
+    entries: Vec<GlossaryEntry>,
+    /// The names of each of the `entries`.
+    pub(super) names: Vec<Names>,
 }
 
 #[derive(Debug)]
@@ -62,14 +47,42 @@ struct IndexedLesson {
     passages: Vec<Passage>,
 }
 
-/// A piece of a lesson's text, and the score that a match in it earns.
+/// A piece of a lesson's text.
 #[derive(Debug)]
 struct Passage {
-    page: usize,
-    score: u32,
-    /// The text, normalized by [`normalize`].
-    text: String,
+    /// The page index, or `None` for front matter that describes every page.
+    page: Option<usize>,
+    kind: Kind,
+    stems: Stems,
+    /// The number of words other than stop words, if the passage names a subject.
+    subject_words: Option<usize>,
 }
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Kind {
+    Title,
+    Keyword,
+    Question,
+    Summary,
+    Rule,
+    Text,
+}
+
+impl Kind {
+    /// Returns the weight of a match. A title says what the lesson is about, whereas the text
+    /// mentions many other things.
+    fn weight(self) -> f32 {
+        match self {
+            Self::Title => 1.0,
+            Self::Keyword | Self::Question => 0.9,
+            Self::Summary | Self::Rule => 0.7,
+            Self::Text => 0.5,
+        }
+    }
+}
+
+/// A passage, and the quality of its match with each term of a query.
+type Match<'a> = (&'a Passage, Vec<f32>);
 
 impl LessonIndex {
     /// Indexes the lessons. `rule_name` returns a rule's name as it appears in the UI.
@@ -77,47 +90,48 @@ impl LessonIndex {
     pub fn new(catalog: &Catalog, rule_name: &dyn Fn(BreakableRule) -> String) -> Self {
         let lesson = |lesson: &Rc<Lesson>| IndexedLesson {
             lesson: lesson.clone(),
-            passages: passages(lesson, catalog.glossary(), rule_name),
+            passages: passages(lesson, rule_name),
         };
-        let question = |answer: AnswerLocation| (normalize(&answer.question.text), answer);
+        let question = |answer: AnswerLocation| (Stems::of(&answer.question.text), answer);
+        let entries = catalog.glossary().entries();
         Self {
             lessons: catalog.lessons().iter().map(lesson).collect(),
             questions: catalog.answers().map(question).collect(),
-            terms: catalog.glossary().entries().iter().map(|it| (names(it), it.clone())).collect(),
+            entries: entries.to_vec(),
+            names: entries.iter().map(Names::of).collect(),
         }
     }
 
-    /// Returns the lessons that contain every word in the query, with the best match first. Each
-    /// result includes the page that matches best. If no lesson contains all the words, we fall
-    /// back to approximate matching, and return the lessons in which a single passage has more than
-    /// half of the words.
+    /// Returns up to ten lessons, ranked by the page of each that matches the query best. A word
+    /// also matches its synonyms in the glossary, and a rare word counts for more than a common
+    /// one. A page need not contain every word, so near matches follow the full ones.
     #[must_use]
     pub fn lessons(&self, query: &str) -> Vec<FoundPage> {
-        let query = Query::parse(query);
-        let found = self.ranked(&query, |lesson| lesson.has_all_words(&query));
-        if !found.is_empty() {
-            return found;
-        }
-        let query = query.approximate();
-        let has_most_words = |it: &Passage| 2 * query.count_in(&it.text) > query.stems.len().max(2);
-        self.ranked(&query, |lesson| lesson.passages.iter().any(has_most_words))
-    }
-
-    fn ranked(&self, query: &Query, matches: impl Fn(&IndexedLesson) -> bool) -> Vec<FoundPage> {
-        let found = |it: &IndexedLesson| {
-            let (score, page) = it.score(query)?;
-            Some((score, FoundPage { lesson: it.lesson.clone(), page }))
+        let query = Query::parse(query, &self.names);
+        let matches: Vec<_> = self.lessons.iter().map(|lesson| lesson.matches(&query)).collect();
+        let total: usize = self.lessons.iter().map(|lesson| lesson.passages.len()).sum();
+        let rarity = |nth: usize| {
+            let count = matches.iter().flatten().filter(|(_, quality)| quality[nth] > 0.0).count();
+            total.checked_div(count).map_or(0.0, |ratio| (2 * ratio * ratio).ilog2() as f32)
         };
-        let mut found: Vec<_> =
-            self.lessons.iter().filter(|it| matches(it)).filter_map(found).collect();
+        let rarities: Vec<f32> = (0..query.terms.len()).map(rarity).collect();
+        let mut found = Vec::new();
+        for (IndexedLesson { lesson, .. }, matches) in self.lessons.iter().zip(&matches) {
+            let scored = |page| (rank(page, matches, &query, &rarities), Reverse(page));
+            let best = (0..lesson.pages.len()).map(scored).max();
+            if let Some((rank, Reverse(page))) = best.filter(|_| !matches.is_empty()) {
+                found.push((rank, FoundPage { lesson: lesson.clone(), page }));
+            }
+        }
         // The sort is stable, so ties stay in course order.
-        found.sort_by_key(|(score, _)| u32::MAX - score);
-        found.into_iter().map(|(_, found)| found).collect()
+        found.sort_by_key(|(rank, _)| Reverse(*rank));
+        found.into_iter().take(MAX_RESULTS).map(|(_, found)| found).collect()
     }
 
-    /// Returns the common questions that contain every word in the query, in course order.
+    /// Returns the common questions that contain every word in the query or a synonym of it, in
+    /// course order.
     pub fn answers(&self, query: &str) -> impl Iterator<Item = &AnswerLocation> {
-        let query = Query::parse(query);
+        let query = Query::parse(query, &self.names);
         self.questions
             .iter()
             .filter(move |(text, _)| query.occurs_in(text))
@@ -128,84 +142,75 @@ impl LessonIndex {
     /// matches come first.
     #[must_use]
     pub fn terms(&self, query: &str) -> Vec<&GlossaryEntry> {
-        let query = Query::parse(query);
-        let matching =
-            self.terms.iter().filter(|(names, _)| names.iter().any(|it| query.occurs_in(it)));
+        let query = Query::parse(query, &[]);
+        let entries = self.names.iter().zip(&self.entries);
+        let matching = entries.filter(|(names, _)| names.0.iter().any(|it| query.occurs_in(it)));
         let (exact, others): (Vec<_>, Vec<_>) =
-            matching.partition(|(names, _)| names.iter().any(|name| query.matches_exactly(name)));
+            matching.partition(|(names, _)| names.0.contains(&query.stems));
         exact.into_iter().chain(others).map(|(_, entry)| entry).collect()
     }
 }
 
 impl IndexedLesson {
-    fn has_all_words(&self, query: &Query) -> bool {
-        query.stems.iter().all(|word| self.best_score(word).is_some())
-    }
-
-    fn best_score(&self, word: &str) -> Option<u32> {
-        let matching = self.passages.iter().filter(|passage| has_prefix(&passage.text, word));
-        matching.map(|passage| passage.score).max()
-    }
-
-    /// Returns the lesson's score and its best matching page.
-    fn score(&self, query: &Query) -> Option<(u32, usize)> {
-        let word_score: u32 = query.stems.iter().filter_map(|word| self.best_score(word)).sum();
-        let rank = |passage: &&Passage| {
-            let bonus = match passage.score {
-                TITLE | KEYWORD if query.matches_exactly(&passage.text) => EXACT_MATCH,
-                QUESTION if query.matches_exactly(&passage.text) => EXACT_QUESTION,
-                QUESTION if query.stems.len() > 2 && query.occurs_in(&passage.text) => {
-                    SIMILAR_QUESTION
-                }
-                _ => 0,
-            };
-            (bonus, query.count_in(&passage.text), passage.score)
+    /// Returns the passages that match any term of the query.
+    fn matches(&self, query: &Query) -> Vec<Match<'_>> {
+        let qualities = |passage: &Passage| -> Vec<f32> {
+            query.terms.iter().map(|term| term.quality_in(&passage.stems)).collect()
         };
-        // `max_by_key` returns the last maximum, so iterate in reverse to let the first passage win
-        // a tie.
-        let best = self.passages.iter().rev().max_by_key(rank)?;
-        let (bonus, count, score) = rank(&best);
-        // Words that occur in one passage score higher than the same words scattered over the
-        // lesson.
-        let proximity_bonus = count.saturating_sub(1) as u32 * score.max(QUESTION);
-        Some((word_score + proximity_bonus + bonus, best.page))
+        let all = self.passages.iter().map(|passage| (passage, qualities(passage)));
+        all.filter(|(_, qualities)| qualities.iter().any(|quality| *quality > 0.0)).collect()
     }
 }
 
-/// Returns a glossary entry's term and synonyms, normalized by [`normalize`].
-fn names(entry: &GlossaryEntry) -> Vec<String> {
-    [&entry.term].into_iter().chain(&entry.also).map(|name| normalize(name)).collect()
+/// Returns a page's rank, which is higher for a better match. A page whose title, keyword or
+/// question is the whole query outranks all others, and a title or keyword leads to the first page.
+/// Next come the pages that have all of the query's own words in one passage.
+fn rank(page: usize, matches: &[Match], query: &Query, rarities: &[f32]) -> (bool, bool, u32) {
+    let matches = || matches.iter().filter(|(passage, _)| passage.page.is_none_or(|it| it == page));
+    let is_exact = matches().any(|(passage, _)| {
+        passage.subject_words.is_some()
+            && passage.page.unwrap_or(0) == page
+            && passage.stems == query.stems
+    });
+    let is_literal = matches().any(|(_, qualities)| qualities.iter().all(|it| *it >= SAME_WORD));
+    let mut score = 0.0;
+    for (nth, rarity) in rarities.iter().enumerate() {
+        let weights = || matches().map(|(passage, quality)| passage.kind.weight() * quality[nth]);
+        let best = weights().fold(0.0, f32::max);
+        score += rarity * (best + REPETITION * (weights().sum::<f32>() - best).min(2.0));
+    }
+    // Words that together make up most of a title, keyword or question count once more.
+    let subject = |(passage, qualities): &Match| {
+        let matched: f32 = qualities.iter().sum();
+        let share = (matched / passage.subject_words?.max(1) as f32).min(1.0);
+        Some(share * qualities.iter().zip(rarities).map(|(a, b)| a * b).sum::<f32>())
+    };
+    score += matches().filter_map(subject).fold(0.0, f32::max);
+    (is_exact, is_literal, (score * 100.0) as u32)
 }
 
-fn passages(
-    lesson: &Lesson,
-    glossary: &Glossary,
-    rule_name: &dyn Fn(BreakableRule) -> String,
-) -> Vec<Passage> {
-    let passage =
-        |page: usize, score: u32, text: &str| Passage { page, score, text: normalize(text) };
+fn passages(lesson: &Lesson, rule_name: &dyn Fn(BreakableRule) -> String) -> Vec<Passage> {
+    let passage = |page: Option<usize>, kind: Kind, text: &str| {
+        let subject_words = matches!(kind, Kind::Title | Kind::Keyword | Kind::Question)
+            .then(|| words(text).iter().filter(|word| !word.is_stop_word).count());
+        Passage { page, kind, stems: Stems::of(text), subject_words }
+    };
     let mut passages = vec![
-        passage(0, TITLE, &lesson.title),
-        passage(0, SUMMARY, &lesson.summary),
-        passage(0, HEADING, &lesson.chapter),
-        passage(0, HEADING, &lesson.paper),
+        passage(None, Kind::Title, &lesson.title),
+        passage(None, Kind::Summary, &lesson.summary),
+        passage(None, Kind::Text, &lesson.chapter),
+        passage(None, Kind::Summary, &lesson.paper),
     ];
-    passages.extend(lesson.words.iter().map(|word| passage(0, KEYWORD, word)));
+    passages.extend(lesson.words.iter().map(|word| passage(None, Kind::Keyword, word)));
     let questions = lesson.questions.iter();
-    passages.extend(questions.map(|question| passage(question.page, QUESTION, &question.text)));
+    passages.extend(questions.map(|it| passage(Some(it.page), Kind::Question, &it.text)));
     for (nth, page) in lesson.pages.iter().enumerate() {
         let rules = disabled_rules(page).into_iter();
-        passages.extend(rules.map(|rule| passage(nth, RULE, &rule_name(rule))));
-        passages.push(passage(nth, BODY, &plain_text(&page.body)));
-        passages.push(passage(nth, BODY, &plain_text(page.explanation())));
-        // Index the speaker notes only if the lesson has no explanations. If it has any, readers
-        // never see the notes.
-        if !lesson.has_explanations() {
-            passages.push(passage(nth, NOTES, &plain_text(&page.notes)));
-        }
-        let links = page.body.iter().chain(page.explanation()).flat_map(Block::links);
-        let terms = links.filter_map(Link::glossary_id).filter_map(|id| glossary.get(id));
-        passages.extend(terms.map(|entry| passage(nth, LINKED_TERM, &names(entry).join(" "))));
+        passages.extend(rules.map(|rule| passage(Some(nth), Kind::Rule, &rule_name(rule))));
+        // Readers see the speaker notes only if the lesson has no explanations.
+        let answer = if lesson.has_explanations() { page.explanation() } else { &page.notes };
+        let texts = [&page.body[..], answer].map(plain_text);
+        passages.extend(texts.iter().map(|text| passage(Some(nth), Kind::Text, text)));
     }
     passages
 }

@@ -1,6 +1,6 @@
 //! Lesson search and the suggestion of the next lesson.
 
-use lesson::{Catalog, CompletedLessons, FoundPage, LessonIndex};
+use lesson::{Catalog, CompletedLessons, FoundPage, Glossary, LessonIndex};
 use raft::BreakableRule;
 use text::Locale;
 
@@ -194,6 +194,72 @@ fn a_question_with_unknown_words_finds_the_closest_lessons() {
     }
 }
 
+fn top_three(index: &LessonIndex, query: &str) -> Vec<String> {
+    index.lessons(query).iter().take(3).map(|it| it.lesson.slug.clone()).collect()
+}
+
+#[test]
+fn synonyms_and_loanwords_find_the_lesson() {
+    let failures = &["replica-fails", "leader-fails", "too-many-fail"][..];
+    let queries = [
+        ("en", "node crashes", failures),
+        ("en", "add a node", &["members"]),
+        ("en", "the primary is failing", &["leader-fails"]),
+        ("ru", "репликация лога", &["game-1"]),
+        ("ru", "нода упала", failures),
+        ("ru", "превоут", &["pre-vote"]),
+        ("ru", "стейт машина", &["state-machine"]),
+        ("zh", "节点宕机", failures),
+        ("zh", "leader宕机", &["leader-fails"]),
+    ];
+    let mut missed = Vec::new();
+    for lang in Locale::all().map(Locale::code) {
+        let index = index(&catalog(lang));
+        for (_, query, lessons) in queries.iter().filter(|(it, ..)| *it == lang) {
+            let found = top_three(&index, query);
+            if !found.iter().any(|slug| lessons.contains(&slug.as_str())) {
+                missed.push(format!("{query} leads to {found:?}"));
+            }
+        }
+    }
+    assert_eq!(missed, [""; 0]);
+}
+
+/// Indexes lessons with these slugs and pages, and a glossary in which a seal is a pinniped.
+fn index_of(lessons: &[(&str, &[&str])]) -> LessonIndex {
+    let read = |(slug, pages): &(&str, &[&str])| {
+        let text = test_support::lessons::lesson_file(pages);
+        lesson::read(slug, &text).expect("the lesson is valid")
+    };
+    let glossary = Glossary::read("## Seal {#seal}\nsynonyms: pinniped\n\nAn animal.\n");
+    let glossary = glossary.expect("the glossary is valid");
+    index(&Catalog::new(lessons.iter().map(read)).with_glossary(glossary))
+}
+
+#[test]
+fn one_page_with_all_the_words_outranks_scattered_words_and_near_matches_follow() {
+    let index = index_of(&[
+        ("a-scattered", &["A walrus.\n", "An otter.\n", "A walrus.\n", "An otter.\n"]),
+        ("b-partial", &["An otter.\n"]),
+        ("c-together", &["Nothing.\n", "A walrus meets an otter.\n"]),
+        ("d-unrelated", &["Nothing.\n"]),
+    ]);
+    assert_eq!(top_three(&index, "walrus otter"), ["c-together", "a-scattered", "b-partial"]);
+    assert_eq!(top_result(&index, "walrus otter"), Some(("c-together".to_owned(), 1)));
+    assert_eq!(index.lessons("walrus otter xylophone").len(), 3);
+    for query in ["", "?!", "§", "…"] {
+        assert_eq!(index.lessons(query), [], "{query}");
+    }
+}
+
+#[test]
+fn a_synonym_finds_a_page_that_does_not_link_its_glossary_entry() {
+    let index = index_of(&[("seals", &["Otters swim. Seals dive.\n"])]);
+    let found = index.lessons("pinnipeds");
+    assert_eq!(found.len(), 1);
+    assert_eq!(index.excerpt(&found[0], "pinnipeds"), "Seals dive.");
+}
+
 #[test]
 fn the_glossary_is_searched_by_term_and_by_synonym() {
     for lang in Locale::all().map(Locale::code) {
@@ -219,8 +285,8 @@ fn the_suggestion_follows_the_last_finished_lesson() {
     let slugs: Vec<&str> = catalog.lessons().iter().map(|lesson| lesson.slug.as_str()).collect();
     assert_eq!(next_slug("", &catalog).as_deref(), Some("first-minute"));
     assert_eq!(next_slug("first-minute", &catalog).as_deref(), Some(slugs[1]));
-    assert_eq!(next_slug("first-minute,game-1", &catalog).as_deref(), Some("game-2"));
-    assert_eq!(next_slug("game-2,game-1", &catalog).as_deref(), Some("game-3"));
+    assert_eq!(next_slug("first-minute,game-2", &catalog).as_deref(), Some("terms"));
+    assert_eq!(next_slug("terms,game-2", &catalog).as_deref(), Some("candidate"));
     let last = slugs[slugs.len() - 1];
     assert_eq!(next_slug(last, &catalog).as_deref(), Some("first-minute"));
     assert_eq!(next_slug(&slugs.join(","), &catalog), None);
