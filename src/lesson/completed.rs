@@ -12,8 +12,8 @@ use crate::ui::browser::local_storage;
 /// The storage key for the list of completed lessons.
 const STORAGE_KEY: &str = "raft-workshop-done";
 
-/// Returns the completed lessons, and records the current lesson when the user finishes it. Opening
-/// a lesson directly at its end does not count as finishing it.
+/// Returns the completed lessons, and records the current lesson when the user completes it.
+/// Opening a lesson directly at its end does not count.
 #[hook]
 pub fn use_completed_lessons(state: &AppState) -> Rc<CompletedLessons> {
     let done = use_state_eq(Rc::<CompletedLessons>::default);
@@ -21,8 +21,8 @@ pub fn use_completed_lessons(state: &AppState) -> Rc<CompletedLessons> {
     let setter = done.setter();
     use_effect_with((), move |()| setter.set(load_completed().into()));
     let (setter, known) = (done.setter(), (*done).clone());
-    let status =
-        state.lessons().reading().map(|reading| (reading.lesson().slug.clone(), is_done(reading)));
+    let lessons = state.lessons();
+    let status = lessons.reading().map(|it| (it.lesson().slug.clone(), lessons.is_completed()));
     use_effect_with(status, move |status| {
         let previous_status = previous_status.replace(status.clone());
         let Some((slug, true)) = status else { return };
@@ -39,8 +39,8 @@ pub fn use_completed_lessons(state: &AppState) -> Rc<CompletedLessons> {
     (*done).clone()
 }
 
-/// Returns whether the user has finished a lesson. A story (a lesson that advances automatically)
-/// also counts as finished if the user closes it early.
+/// Returns whether there is nothing to resume in a lesson: it is over, or it is a story (a lesson
+/// that advances automatically) and the user has closed it.
 pub(super) fn is_done(reading: &Reading) -> bool {
     reading.is_over() || (reading.lesson().is_story && reading.is_closed())
 }

@@ -29,7 +29,8 @@ pub(super) fn ControlLink(props: &ControlLinkProps) -> Html {
     html! { <button type="button" class="lesson-link control-link" {onclick}>{ text }</button> }
 }
 
-fn panel_of(target: &Target) -> Option<Panel> {
+/// Returns the panel that a control opens, if any.
+pub(super) fn panel_of(target: &Target) -> Option<Panel> {
     Some(match target {
         Target::Button(Control::Split) => Panel::Split,
         Target::Button(Control::New) => Panel::NewCluster,

@@ -26,7 +26,8 @@ pub fn Highlights(props: &HighlightsProps) -> Html {
     let visible = format!(".actions .button:is({all}) {{ display: inline-flex !important; }}");
     let raised = format!(":is(tr, td):is({all}) {{ position: relative; z-index: 2; }}");
     let inspector = format!(".app .side .why:is({all}) {{ display: flex; }}");
-    html! { <style>{ format!("{all} {{ {outline} }} {visible} {raised} {inspector}") }</style> }
+    let logs = format!(".logs:has({all}) {{ --logs--if-empty: flex; }}");
+    html! { <style>{ format!("{all} {{ {outline} }} {visible} {raised} {inspector} {logs}") }</style> }
 }
 
 /// Returns the CSS selector for a target.

@@ -38,6 +38,7 @@ use script::{ActionCounts, Instruction};
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
+use self::control_link::panel_of;
 use self::duration::progress_text;
 pub use self::handout::{Handout, HandoutProps};
 use self::highlights::Highlights;
@@ -102,6 +103,12 @@ pub struct LessonProps {
     /// The number of commands of each kind that the user has run while trying to reach the page's
     /// goal.
     pub commands_used: ActionCounts,
+    /// The number of pages that were correct on the first try, and the number of scored pages.
+    pub first_tries: (usize, usize),
+    /// Whether an answer to the page's question would be the first try.
+    pub is_first_try: bool,
+    /// Whether the lesson is over and has a missed question to repeat.
+    pub can_repeat: bool,
     /// The results of an audience poll.
     #[prop_or_default]
     pub poll: PollSlots,
@@ -118,6 +125,8 @@ pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
                 can_go_back={state.has_backward()} has_audience={state.lessons().has_audience()}
                 {progress} next={next.cloned()} continues={state.continues_page()}
                 autoplays={state.lessons().story_autoplays()} delay_ms={state.story_delay_ms()}
+                first_tries={state.lessons().first_tries()} is_first_try={state.lessons().is_first_try()}
+                can_repeat={state.lessons().can_repeat()}
                 commands_used={reading.commands_used(state.timeline())} {poll} />
         }
     })
@@ -129,11 +138,10 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let shared = use_shared();
     let LessonProps { reading, forward, can_go_back, autoplays, delay_ms, .. } = props.clone();
     use_continue(props.continues, task_key(&reading));
-    let detour_hint = detour_hint(forward.as_ref(), reading.goal().is_some());
+    let detour_hint = detour_hint(forward.as_ref(), shows_goal(&reading));
     // Keep showing the task after the user has departed from the lesson's script, because they can
     // still complete it.
-    let shows_task =
-        !matches!(forward, Some(Forward::Undo | Forward::Reveal)) && !reading.is_replaying();
+    let shows_task = forward != Some(Forward::Undo) && !reading.is_replaying();
     let instruction = reading.requested_action().filter(|_| shows_task).cloned();
     let has_goal = reading.lesson().pages[reading.page()].goal().is_some();
     html! {
@@ -149,8 +157,8 @@ pub fn Lesson(props: &LessonProps) -> Html {
             if reading.is_draft() && !props.has_audience { <Warnings lesson={reading.lesson().clone()} /> }
             <PageText reading={reading.clone()} has_audience={props.has_audience}
                 results={props.poll.answers.clone()} />
-            { status_line(&shared.texts, &reading, detour_hint) }
-            if let Some(limits) = reading.limits() {
+            { status_line(&shared.texts, props, detour_hint) }
+            if let Some(limits) = reading.limits().filter(|_| shows_goal(&reading)) {
                 <p class="lesson-limits" role="status">
                     { explain::task::limits(&shared.texts, limits, &props.commands_used) }
                 </p>
@@ -162,7 +170,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                     introduced={introduced_targets(&reading)} />
             }
             <Navigation {forward} {can_go_back} steps={reading.steps()} {autoplays}
-                onward={skip_review(props)} />
+                onward={skip_review(props).or_else(|| start_review(props))} />
         </section>
     }
 }
@@ -178,6 +186,19 @@ fn skip_review(props: &LessonProps) -> Option<(Key, Action)> {
     let next = |next| (key!("lesson-open-next"), LessonAction::Open(next, 0).into());
     let finish = |_| (key!("plan-finish"), UiAction::Open(Panel::Plan).into());
     props.next.clone().map(next).or_else(|| props.progress.map(finish)).filter(|_| is_reviewing)
+}
+
+/// Returns the label and action of the button that retries the missed questions, if the forward
+/// button leaves the lesson without them.
+fn start_review(props: &LessonProps) -> Option<(Key, Action)> {
+    let leaves =
+        matches!(props.forward, Some(Forward::NextLesson(_) | Forward::EndPlan | Forward::End));
+    (leaves && props.can_repeat).then(|| (key!("lesson-repeat"), LessonAction::Repeat.into()))
+}
+
+/// Returns whether the user is asked to reach a goal. An open question comes first.
+fn shows_goal(reading: &Reading) -> bool {
+    reading.goal().is_some() && !reading.has_open_question()
 }
 
 /// Renders the lesson's title, the page number and the button that leaves the lesson. In a story,
@@ -226,8 +247,8 @@ fn detour_hint(forward: Option<&Forward>, has_open_goal: bool) -> Option<Key> {
 
 /// Renders the status line. It stays in the DOM while empty, so that screen readers announce
 /// changes.
-fn status_line(texts: &Texts, reading: &Reading, detour_hint: Option<Key>) -> Html {
-    let has_open_goal = reading.goal().is_some();
+fn status_line(texts: &Texts, props: &LessonProps, detour_hint: Option<Key>) -> Html {
+    let has_open_goal = shows_goal(&props.reading);
     let class = match detour_hint {
         // Style the goal like a task, so that it leaves as much room for the server cards as any
         // other task does.
@@ -239,19 +260,19 @@ fn status_line(texts: &Texts, reading: &Reading, detour_hint: Option<Key>) -> Ht
         if detour_hint.is_some() { key!("lesson-trying-again") } else { key!("lesson-goal-shown") };
     html! {
         <p {class} role="status">
-            { detour_hint.map(|key| texts.get(key)).or_else(|| status(texts, reading)) }
+            { detour_hint.map(|key| texts.get(key)).or_else(|| status(texts, props)) }
             if has_open_goal { <span class="lesson-help">{ " " }{ texts.get(help) }</span> }
         </p>
     }
 }
 
 /// Returns the text for the status line, if there is anything to report. The text may say that the
-/// question comes before the task, that the lesson dropped the messages in flight, or that the user
-/// is retrying a question. It may also say whether the user has reached the page's goal, or give
-/// the final score.
-fn status(texts: &Texts, reading: &Reading) -> Option<String> {
-    if reading.has_open_question() && reading.requested_action().is_some() {
-        return Some(texts.get(key!("lesson-predict")));
+/// question is a prediction, a retry or no longer scored, or that the lesson dropped the messages in
+/// flight. It may also say whether the user has reached the page's goal, or give the final score.
+fn status(texts: &Texts, props: &LessonProps) -> Option<String> {
+    let reading = &*props.reading;
+    if let Some(key) = question_status(props) {
+        return Some(texts.get(key));
     }
     // Leave out the notice about dropped messages while the page's explanation is showing, because
     // the explanation needs the space.
@@ -260,10 +281,7 @@ fn status(texts: &Texts, reading: &Reading) -> Option<String> {
     if reading.has_dropped_all_messages() && !reading.is_replaying() && !is_explaining {
         return Some(texts.get(key!("lesson-cleared")));
     }
-    if reading.is_repeated() && reading.has_open_question() {
-        return Some(texts.get(key!("lesson-repeated")));
-    }
-    if reading.goal().is_some() {
+    if shows_goal(reading) {
         return Some(texts.get(key!("lesson-goal")));
     }
     if let Some(taken) = reading.steps_taken_to_goal() {
@@ -271,10 +289,27 @@ fn status(texts: &Texts, reading: &Reading) -> Option<String> {
         let steps = [("taken", taken.into()), ("enough", needed.min(taken).into())];
         return Some(texts.with(key!("lesson-goal-reached"), &steps));
     }
-    let (correct, count) = reading.first_tries();
+    let (correct, count) = props.first_tries;
     let score_args = [("right", correct.into()), ("count", count.into())];
-    let shows_score = count > 0 && reading.is_over() && !reading.is_replaying();
+    // A presenter who only reveals the answers has no score.
+    let has_score = count > 0 && (!props.has_audience || reading.has_graded_answers());
+    let shows_score = has_score && reading.is_free_play();
     shows_score.then(|| texts.with(key!("lesson-first-tries"), &score_args))
+}
+
+/// Returns the status of the page's question while it is open and has no feedback on screen.
+fn question_status(props: &LessonProps) -> Option<Key> {
+    let reading = &*props.reading;
+    if !reading.has_open_question() || reading.answer().is_missed(reading.choices()) {
+        None
+    } else if reading.is_repeated() {
+        Some(key!("lesson-repeated"))
+    } else if !props.is_first_try && !props.has_audience {
+        Some(key!("lesson-seen"))
+    } else {
+        let has_task = reading.lesson().pages[reading.page()].has_task();
+        (has_task && reading.steps().0 == 0).then_some(key!("lesson-predict"))
+    }
 }
 
 /// Returns all UI elements that the lesson has highlighted, up to and including the current page.
@@ -293,7 +328,8 @@ struct TaskProps {
     instruction: Option<Instruction>,
 }
 
-/// Renders the user's task and, after a delay, a hint.
+/// Renders the user's task, highlights its controls and, after a delay, adds a hint. If the task is
+/// done in a panel, clicking it opens that panel.
 #[component]
 fn Task(props: &TaskProps) -> Html {
     let shared = use_shared();
@@ -309,14 +345,24 @@ fn Task(props: &TaskProps) -> Html {
     let Some(instruction) = &props.instruction else {
         return html! {};
     };
+    let targets = Target::of_command(instruction);
+    let sentence = explain::task::sentence(&shared.texts, instruction);
     html! {
+        <>
         <div class="lesson-task" role="status">
             <b>{ shared.text(key!("lesson-your-turn")) }</b>{ " " }
-            { explain::task::sentence(&shared.texts, instruction) }
+            if let Some(panel) = targets.first().and_then(panel_of) {
+                <button type="button" class="lesson-link" onclick={shared.callback(UiAction::Open(panel))}>
+                    { sentence }
+                </button>
+            } else {
+                { sentence }
+            }
             if *shows_hint {
                 <p class="lesson-hint">{ explain::task::hint(&shared.texts, instruction) }</p>
-                <Highlights targets={Target::of_command(instruction)} />
             }
         </div>
+        <Highlights {targets} />
+        </>
     }
 }

@@ -43,7 +43,7 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
         !page.explanation().is_empty() && (reading.is_explained() || is_revealed);
     let shows_notes = has_answers_in_notes(lesson)
         && !page.notes.is_empty()
-        && !(*has_audience && reading.has_open_question())
+        && !reading.has_open_question()
         && (presenter.is_none() || is_revealed);
     let key = format!("{} {} {}", lesson.slug, reading.page(), reading.is_repeated());
     let area = use_node_ref();
@@ -88,7 +88,7 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
                     }
                 </>
             </div>
-            <Highlights targets={highlights.unwrap_or_else(|| page.targets())} />
+            <Highlights targets={highlights.unwrap_or_else(|| reading.text_targets())} />
         </ContextProvider<PanelOpener>>
     }
 }

@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::duration::{duration_summary, progress_text};
 use super::handout::HandoutButton;
+use super::library::Library;
 use super::navigation::ForwardButton;
 use super::plan_form::omitted_text;
 use super::planning::Planning;
@@ -49,10 +50,10 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
     let lessons = curriculum.plan.lessons(&curriculum.catalog);
     let is_over = *forward == Some(Forward::End) && !lessons.is_empty();
     let current = progress.filter(|_| !is_over).map_or(0, |progress| progress.lesson);
-    let done = if is_over { lessons.len() } else { current.saturating_sub(1) };
+    let done = use_context::<Library>().unwrap_or_default().done;
     let entry = |(nth, lesson): (usize, &Rc<Lesson>)| {
         let minutes = [("minutes", u64::from(lesson.minutes).into())];
-        let is_done = nth < done;
+        let is_done = done.contains(&lesson.slug);
         html! {
             <li key={lesson.slug.clone()} class={classes!(is_done.then_some("done"))}>
                 <button type="button" class="lesson-entry"

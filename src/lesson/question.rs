@@ -44,7 +44,8 @@ fn PageQuestion(props: &PageQuestionProps) -> Html {
         let choice = &choices[nth];
         let is_revealed = answer.is_graded(nth) || (answer.is_shown && choice.is_right);
         let (verdict, class) = match choice.is_right {
-            true => (key!("lesson-choice-right"), "right"),
+            true if answer.is_graded(nth) => (key!("lesson-choice-right"), "right"),
+            true => (key!("lesson-choice-shown"), "right"),
             false => (key!("lesson-choice-wrong"), "wrong"),
         };
         let is_selected = answer.marked == Some(nth);

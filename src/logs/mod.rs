@@ -9,7 +9,7 @@ mod window;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use app_state::AppState;
+use app_state::{AppState, Reading};
 use cluster::Cluster;
 use cluster::history::Moment;
 use layout::{LogRow, LogWindow};
@@ -56,6 +56,9 @@ pub struct LogsProps {
     /// Whether this is the Logs view rather than the table next to the stage.
     #[prop_or_default]
     pub is_large: bool,
+    /// Whether the lesson page is about `matchIndex` or `nextIndex`.
+    #[prop_or_default]
+    pub shows_progress: bool,
 }
 
 impl LogsProps {
@@ -63,7 +66,9 @@ impl LogsProps {
     #[must_use]
     pub fn of(state: &AppState, is_large: bool) -> Self {
         let (cluster, past) = (state.cluster().clone(), state.past().clone());
-        Self { cluster, past, is_playing: state.is_playing(), is_large }
+        let reading = state.lessons().open_reading();
+        let shows_progress = reading.is_some_and(Reading::is_about_follower_progress);
+        Self { cluster, past, is_playing: state.is_playing(), is_large, shows_progress }
     }
 }
 
@@ -71,14 +76,14 @@ impl LogsProps {
 #[component]
 pub fn Logs(props: &LogsProps) -> Html {
     let shared = use_shared();
-    let LogsProps { ref cluster, ref past, is_playing, is_large } = *props;
+    let LogsProps { ref cluster, ref past, is_playing, is_large, shows_progress } = *props;
     let node = use_node_ref();
     let space = use_space(&node);
     let first_index = use_state_eq(|| None::<Index>);
     let scroll_to =
         use_callback(first_index.setter(), |first: Option<Index>, setter| setter.set(first));
     let longest = layout::Logs::longest(cluster);
-    let (detail, columns) = fit(space.width / space.rem.max(1.0), longest, is_large);
+    let (detail, columns) = fit(space.width / space.rem.max(1.0), longest, is_large, shows_progress);
     // If all entries fit, start at index 1, even if that hides the empty column after the logs.
     let first = first_index.or((longest <= columns as Index).then_some(1));
     let window = LogWindow::new(first, columns, longest);
@@ -87,7 +92,7 @@ pub fn Logs(props: &LogsProps) -> Html {
         html! { <ServerLog key={row.server.id.number()} row={row.clone()} {detail} has_status={is_large} /> }
     };
     let rows = logs.rows.iter().map(row).collect();
-    let table = table::table(&shared.texts, &logs.columns, detail.titles(), rows);
+    let table = table::table(&shared.texts, &logs.columns, &detail.titles(), rows);
     let table = html! { <Scroller {window} scroll_to={scroll_to.clone()}>{ table }</Scroller> };
     let label = shared.text(key!("logs-title"));
     if is_large {
@@ -103,7 +108,7 @@ pub fn Logs(props: &LogsProps) -> Html {
         html! { if count > 0 { <button type="button" onclick={scroll_to.reform(move |_| to)}>{ text }</button> } }
     };
     html! {
-        <section class="logs" ref={node} aria-label={label.clone()}>
+        <section class={classes!("logs", (detail == Detail::Progress).then_some("progress"))} ref={node} aria-label={label.clone()}>
             <div class="logs-top">
                 <h2>{ label }</h2>
                 { page(window.earlier(), key!("logs-earlier"), -window.page()) }
@@ -117,15 +122,17 @@ pub fn Logs(props: &LogsProps) -> Html {
 
 /// Returns the level of detail and the number of entry columns for a table that is `width` rem
 /// wide. If space is tight, the extra columns are dropped first.
-fn fit(width: f64, longest: Index, is_large: bool) -> (Detail, usize) {
+fn fit(width: f64, longest: Index, is_large: bool, shows_progress: bool) -> (Detail, usize) {
     let is_wide = is_large && width > 60.0;
     let Widths { fixed, extra, entry } = if is_wide { LARGE } else { SMALL };
     let fixed = if is_large { fixed.max(7.0) } else { fixed };
     let capacity =
-        |detail: Detail| ((width - fixed - extra * detail.titles().len() as f64) / entry).floor();
+        |detail: Detail| ((width - fixed - extra * detail.columns().len() as f64) / entry).floor();
     let wanted = (longest as f64 + 1.0).max(MIN_COLUMNS);
     let detail = match () {
         () if is_wide => Detail::Full,
+        () if shows_progress && capacity(Detail::Progress) >= longest as f64 => Detail::Progress,
+        () if shows_progress => Detail::Next,
         () if capacity(Detail::StateMachine) >= wanted => Detail::StateMachine,
         () => Detail::Commit,
     };

@@ -23,21 +23,38 @@ pub(super) enum Detail {
     Commit,
     /// `commitIndex` and the state machine.
     StateMachine,
-    /// All columns, including `lastApplied`, `matchIndex` and `nextIndex`.
+    /// Only `nextIndex`.
+    Next,
+    /// `commitIndex`, `matchIndex` and `nextIndex`.
+    Progress,
+    /// All columns, including `lastApplied`.
     Full,
 }
 
+/// The titles of all columns to the right of the entries.
+const TITLES: [Key; 5] = [
+    key!("logs-commit"),
+    key!("logs-machine"),
+    key!("logs-applied"),
+    key!("logs-match"),
+    key!("logs-next"),
+];
+
 impl Detail {
-    /// Returns the titles of the columns to the right of the entries.
-    pub(super) fn titles(self) -> &'static [Key] {
-        const ALL: [Key; 5] = [
-            key!("logs-commit"),
-            key!("logs-machine"),
-            key!("logs-applied"),
-            key!("logs-match"),
-            key!("logs-next"),
-        ];
-        &ALL[..[1, 2, 5][self as usize]]
+    /// Returns the columns to the right of the entries, as indices into [`TITLES`].
+    pub(super) fn columns(self) -> &'static [usize] {
+        match self {
+            Self::Commit => &[0],
+            Self::StateMachine => &[0, 1],
+            Self::Next => &[4],
+            Self::Progress => &[0, 3, 4],
+            Self::Full => &[0, 1, 2, 3, 4],
+        }
+    }
+
+    /// Returns the titles of those columns.
+    pub(super) fn titles(self) -> Vec<Key> {
+        self.columns().iter().map(|&nth| TITLES[nth]).collect()
     }
 }
 
@@ -67,8 +84,8 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
         number(progress.map(|it| it.0)),
         number(progress.map(|it| it.1)),
     ];
-    let value = |(nth, value): (usize, String)| {
-        html! { <td class={classes!("log-extra", (nth == 0 && *has_committed).then_some("changed"))}>{ value }</td> }
+    let value = |&nth: &usize| {
+        html! { <td class={classes!("log-extra", (nth == 0 && *has_committed).then_some("changed"))}>{ &values[nth] }</td> }
     };
     let is_leader = server.role == RoleKind::Leader;
     html! {
@@ -79,7 +96,7 @@ pub(super) fn ServerLog(props: &ServerLogProps) -> Html {
                 if props.has_status { { card_substitute(texts, server) } }
             </th>
             { cells.iter().map(|(index, status)| render_cell(texts, server, *index, *status)).collect::<Html>() }
-            { values.into_iter().take(props.detail.titles().len()).enumerate().map(value).collect::<Html>() }
+            { props.detail.columns().iter().map(value).collect::<Html>() }
         </tr>
     }
 }

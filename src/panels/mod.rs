@@ -95,7 +95,8 @@ impl PanelContent {
             }),
             OpenPanel::Rules => {
                 let disabled = cluster.settings().raft.broken;
-                Self::Rules(RulesProps { disabled, leases: LeaseClocks::of(cluster) })
+                let wanted = state.lessons().open_reading().and_then(|it| it.next_rule());
+                Self::Rules(RulesProps { disabled, leases: LeaseClocks::of(cluster), wanted })
             }
             OpenPanel::Share => Self::Share(ShareProps::of(state)),
             OpenPanel::Branches => Self::Branches(BranchesProps {

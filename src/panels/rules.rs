@@ -18,6 +18,8 @@ pub(super) struct RulesProps {
     pub(super) disabled: BrokenRules,
     /// The clock drift, or `None` if lease reads are off.
     pub(super) leases: Option<LeaseClocks>,
+    /// The rule that the lesson asks for.
+    pub(super) wanted: Option<BreakableRule>,
 }
 
 /// The element id and the label of each tab.
@@ -38,6 +40,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
             panel.set_scroll_top(0);
         }
     });
+    use_scroll_to_rule(nodes[0].clone(), props.wanted);
     let tab = |(nth, (id, label)): (usize, (&'static str, Key))| {
         let onclick = {
             let selected = selected.setter();
@@ -81,6 +84,20 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
             </div>
         </>
     }
+}
+
+/// Scrolls the panel that contains `tab` to the switch of `rule`.
+#[hook]
+fn use_scroll_to_rule(tab: NodeRef, rule: Option<BreakableRule>) {
+    use_effect_with(rule, move |rule| {
+        let row = rule.and_then(|rule| {
+            let panel = tab.cast::<HtmlElement>()?.closest(".panel").ok()??;
+            panel.query_selector(&format!("[data-rule=\"{}\"]", rule.name())).ok()?
+        });
+        if let Some(row) = row {
+            row.scroll_into_view_with_bool(false);
+        }
+    });
 }
 
 /// Renders a rule's switch and a description of what the rule requires. For a disabled rule, also

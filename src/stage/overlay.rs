@@ -6,7 +6,7 @@ use std::rc::Rc;
 use app_state::{AppState, Reading};
 use cluster::{Cluster, EnvelopeId, Node};
 use layout::Layout;
-use lesson::{CardPart, Page, Target};
+use lesson::{CardPart, Target};
 use raft::{ServerId, ServerSet};
 use text::key;
 use yew::prelude::*;
@@ -91,8 +91,7 @@ fn targets(reading: &Reading) -> Vec<Target> {
     let mut targets = reading.requested_action().map(Target::of_command).unwrap_or_default();
     let (done, steps) = reading.steps();
     if done < steps || steps == 0 {
-        targets
-            .extend(reading.lesson().pages.get(reading.page()).into_iter().flat_map(Page::targets));
+        targets.extend(reading.text_targets());
     }
     targets
 }

@@ -50,7 +50,9 @@ fn wrong_answers_keep_the_question_in_view_and_the_next_lesson_on_offer() {
     page.until("both are marked", |page| page.count(".choices .wrong") == 2);
     assert!(text_fits(&page) && page.count(".choices p") == 1);
     choose(&page, "leader-completeness", 6, true);
-    page.find("button", t!("lesson-open-next"));
+    while !page.has("button", t!("lesson-open-next")) {
+        page.press(&["PageDown"]);
+    }
     page.click(t!("lesson-repeat"));
     page.find("button", t!("presenter-reveal"));
     page.click(t!("lesson-open-next"));
@@ -58,15 +60,16 @@ fn wrong_answers_keep_the_question_in_view_and_the_next_lesson_on_offer() {
 }
 
 #[test]
-fn a_control_named_in_the_text_opens_its_panel_below_the_question() {
+fn a_task_opens_its_panel_below_the_question_and_shows_its_rule() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=leader-completeness&page=4");
     wait_for(&page, "leader-completeness", 4);
     choose(&page, "leader-completeness", 4, true);
-    page.find("region", &lesson("leader-completeness").title)
-        .inside()
-        .button(t!("button-rules"))
-        .click();
-    page.until("the rules are open", |page| page.count(".rules-tabs") == 1);
+    page.until("the task appears", |page| page.count(".lesson-task button") == 1);
+    page.click(&page.script::<String>("return document.querySelector('.lesson-task button').innerText;", &[]));
+    let is_in_view = "const rule = document.querySelector('[data-rule=up-to-date-check]');
+        const box = rule?.getBoundingClientRect();
+        return !!box && rule.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));";
+    page.until("the rule is in view", |page| page.script(is_in_view, &[]));
     assert!(text_fits(&page));
 }
 
@@ -78,7 +81,7 @@ fn finishing_the_task_plays_the_rest_of_the_page_and_shows_the_explanation() {
         assert!(page.body().contains(t!(lang => "lesson-predict")));
         choose(&page, "old-term", 1, true);
         page.until("the task appears", |page| page.count(".lesson-task") == 1);
-        assert!(!is_explained(&page));
+        assert!(text_fits(&page) && !is_explained(&page));
         page.server_menu("S1");
         page.server_action("S1", t!(lang => "server-timeout")).click();
         page.wait_until("S1 is leader", |state| state.server("S1").role == "leader");
@@ -120,15 +123,14 @@ fn the_end_of_a_lesson_is_free_play() {
 
 #[test]
 fn finished_lessons_stay_marked_when_storage_is_full() {
-    let last = lesson("game-1").pages.len();
-    let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lesson=game-1&page={last}"));
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lesson=game-1");
     page.script::<()>(FULL_STORAGE, &[]);
     let finish = || {
         while !page.has("button", t!("lesson-open-next")) {
             page.press(&["PageDown"]);
         }
     };
-    wait_for(&page, "game-1", last);
+    wait_for(&page, "game-1", 1);
     finish();
     page.click(t!("lesson-open-next"));
     wait_for(&page, "game-2", 1);

@@ -111,6 +111,25 @@ fn answers_are_explained_and_first_tries_are_counted() {
     assert_eq!(navigation_buttons(&right).last().map(String::as_str), Some(en!("lesson-repeat")));
 }
 
+#[test]
+fn a_prediction_holds_back_its_task_and_a_revealed_answer_is_not_praised() {
+    let page = "If S1 times out, who leads?\n\n- [ ] S1\n  Not yet.\n\
+        - [x] Nobody\n  It needs votes.\n\n```raft\ncluster 3\nhold\nyou timeout S1\n```\n";
+    let open = apply(fresh(3), [Action::Lesson(LessonAction::Open(single_page_lesson(page), 0))]);
+    let rendered = render(&open);
+    assert!(!rendered.has(".lesson-task"));
+    assert_eq!(rendered.plain_text(".lesson-cleared"), en!("lesson-predict"));
+
+    let timeout = Action::Cluster(ClusterAction::Execute(Command::Timeout(s(1))));
+    let acted = render(&apply(open.clone(), [timeout]));
+    assert_eq!(acted.plain_text(".lesson-cleared"), en!("lesson-seen"));
+
+    let revealed = render(&apply(open, [Action::Lesson(LessonAction::Forward)]));
+    let feedback = format!("{} It needs votes.", en!("lesson-choice-shown"));
+    assert_eq!(revealed.plain_text(".choices .right p"), feedback);
+    assert!(revealed.has(".lesson-task"));
+}
+
 const EXPLAINED: &str = "Elect S1 and send a request.
 
 ```raft

@@ -366,6 +366,8 @@ pub enum LessonAction {
     Forward,
     /// Picks an answer to the page's multiple-choice question, by its index in the lesson file.
     Choose(usize),
+    /// Repeats the next missed question, if the lesson is over.
+    Repeat,
     /// Reports whether a presenter is in control.
     SetPresented(bool),
     /// Reverses the last [`Forward`](Self::Forward).

@@ -62,7 +62,8 @@ impl AppState {
             asked: prompt.map(|prompt| prompt.turn.command().clone()),
         };
         let branches = self.timeline.stored_branches();
-        Stored { branches, here: current, shown: viewpoint, seats, reading: self.lessons.stored() }
+        let reading = self.lessons.stored_with_score();
+        Stored { branches, here: current, shown: viewpoint, seats, reading }
     }
 
     /// Restores a stored state. Also returns the number of branches that could not be restored.

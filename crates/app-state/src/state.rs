@@ -183,7 +183,7 @@ impl AppState {
     #[must_use]
     pub fn lesson_has_next(&self) -> bool {
         let has_more =
-            |it: &Reading| it.is_replaying() || !it.is_over() || it.has_missed_questions();
+            |it: &Reading| it.is_replaying() || !it.is_over() || self.lessons.repeats_questions();
         self.is_following_lesson()
             && (self.lessons.reading().is_some_and(has_more) || self.lessons.must_reveal_answer())
     }

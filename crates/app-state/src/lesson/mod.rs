@@ -10,18 +10,23 @@
 //! workshop, and a *track* is a ready-made plan. A *prompt* asks the user to predict what a server
 //! does.
 
+mod attempt;
 mod questions;
 mod reading;
 mod recognize;
 mod steps;
 mod stored;
+mod subject;
 
 use std::rc::Rc;
 
 use lesson::{Curriculum, Lesson, PlanProgress, Track};
+use raft::ServerId;
 use share::store::StoredLesson;
 
+use self::attempt::Attempt;
 pub use self::reading::Reading;
+use self::reading::is_translation;
 pub(crate) use self::reading::{LessonPosition, Replay};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;
@@ -80,6 +85,8 @@ pub enum Forward {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Lessons {
     reading: Option<Rc<Reading>>,
+    /// The score in each lesson that has been opened in this tab.
+    attempts: Rc<Vec<Rc<Attempt>>>,
     curriculum: Rc<Curriculum>,
     /// The progress that was saved before a reload. It is kept here until the lesson has loaded.
     progress_to_resume: Option<Rc<StoredLesson>>,
@@ -223,10 +230,12 @@ impl Lessons {
 
     /// Returns whether the page's answer must be revealed before the lesson advances. A user who is
     /// reading alone may skip a question, unless it is being asked for the second time or is
-    /// followed by an explanation.
+    /// followed by a task or an explanation.
     pub(crate) fn must_reveal_answer(&self) -> bool {
         let may_skip = |it: &Reading| {
-            !it.is_repeated() && !self.has_audience() && it.current_page().explanation().is_empty()
+            let page = it.current_page();
+            let has_sequel = page.has_task() || !page.explanation().is_empty();
+            !it.is_repeated() && !self.has_audience() && !has_sequel
         };
         self.reading().is_some_and(|it| it.has_open_question() && !may_skip(it))
     }
@@ -252,7 +261,7 @@ impl Lessons {
             Forward::Step
         } else if !reading.is_over() {
             Forward::Turn
-        } else if reading.has_missed_questions() {
+        } else if self.repeats_questions() {
             Forward::Repeat
         } else if let Some(next) = self.curriculum.after(slug) {
             Forward::NextLesson(next.clone())
@@ -290,8 +299,12 @@ impl Lessons {
         self.reading = reading;
     }
 
-    /// Starts a lesson on its first page, before any of its lines have run.
-    pub(crate) fn start(&mut self, lesson: &Rc<Lesson>, timeline: &Timeline) {
+    /// Starts a lesson before any of its lines have run, in order to open it at `page`. Returns the
+    /// page to skip to.
+    ///
+    /// Returning to a later page brings back the user's answers, and the end of the lesson if the
+    /// user left it there. Starting over from the end of a lesson resets its score.
+    pub(crate) fn start(&mut self, lesson: &Rc<Lesson>, page: usize, timeline: &Timeline) -> usize {
         let cursor = timeline.cursor();
         // If another lesson is already open, inherit its origin, which is the point in the history
         // from which it was opened. Leaving the new lesson then restores the run that was on screen
@@ -300,8 +313,20 @@ impl Lessons {
             Some(reading) => reading.origin().cloned(),
             None => Some(cursor.clone()),
         };
-        self.reading = Some(Rc::new(Reading::new(lesson.clone(), cursor, origin)));
+        let mut reading = Reading::new(lesson.clone(), cursor, origin);
+        let is_finished = |it: &Reading| it.is_over() && it.lesson().slug == lesson.slug;
+        let mut target = page;
+        if page == 0 && self.reading().is_some_and(is_finished) {
+            Rc::make_mut(&mut self.attempts).retain(|it| !it.has_slug(&lesson.slug));
+        } else if let Some(attempt) = self.attempt_at(lesson).filter(|_| page > 0) {
+            reading.current.answers.clone_from(&attempt.answers);
+            if attempt.is_over && page == lesson.pages.len() - 1 {
+                target = usize::MAX;
+            }
+        }
+        self.reading = Some(Rc::new(reading));
         (self.autoplays, self.progress_to_resume) = (false, None);
+        target
     }
 
     pub(crate) fn set_closed(&mut self, is_closed: bool) {
@@ -313,12 +338,7 @@ impl Lessons {
     /// Switches to a translation, provided that each page has the same number of script lines in
     /// both languages.
     pub(crate) fn translate(&mut self, lesson: &Rc<Lesson>) {
-        let line_counts =
-            |it: &Lesson| it.pages.iter().map(|page| page.lines.len()).collect::<Vec<_>>();
-        let is_compatible = |it: &Reading| {
-            it.lesson.slug == lesson.slug && line_counts(&it.lesson) == line_counts(lesson)
-        };
-        if self.reading().is_some_and(is_compatible)
+        if self.reading().is_some_and(|it| is_translation(&it.lesson, lesson))
             && let Some(reading) = self.reading_mut()
         {
             reading.lesson = lesson.clone();
@@ -392,6 +412,119 @@ impl Lessons {
 
     pub(crate) fn take_progress_to_resume(&mut self) -> Option<Rc<StoredLesson>> {
         self.progress_to_resume.take()
+    }
+}
+
+// The score.
+impl Lessons {
+    /// Returns how many pages of the current lesson were answered correctly on the first try, and
+    /// how many have a question or an exercise in which the user plays a server.
+    #[must_use]
+    pub fn first_tries(&self) -> (usize, usize) {
+        self.attempt().map_or((0, 0), Attempt::first_tries)
+    }
+
+    /// Returns whether an answer to the question on screen would be the first try.
+    #[must_use]
+    pub fn is_first_try(&self) -> bool {
+        self.reading().zip(self.attempt()).is_none_or(|(it, attempt)| attempt.is_untried(it.page()))
+    }
+
+    /// Returns whether the user has reached the end of the current lesson and has answered or
+    /// skipped all of its questions. Opening it at a later page passes questions unseen.
+    #[must_use]
+    pub fn is_completed(&self) -> bool {
+        self.reading().zip(self.attempt()).is_some_and(|(reading, attempt)| {
+            let mut pages = 0..reading.lesson().pages.len();
+            reading.is_over() && !pages.any(|page| attempt.is_untried(page))
+        })
+    }
+
+    /// Returns whether the lesson is over and has a missed question to repeat.
+    #[must_use]
+    pub fn can_repeat(&self) -> bool {
+        self.reading().is_some_and(Reading::is_over) && self.next_missed_page().is_some()
+    }
+
+    /// Returns whether the forward key leads through the missed questions after the last page. It
+    /// does after a wrong answer, but a user who only skipped questions has to ask for them.
+    pub(crate) fn repeats_questions(&self) -> bool {
+        self.reading().is_some_and(|it| it.is_repeated() || it.has_wrong_choices())
+            && self.next_missed_page().is_some()
+    }
+
+    /// Returns the earliest page whose question still has to be repeated. A missed question is
+    /// repeated until it is answered correctly or its answer is revealed. An audience repeats only
+    /// its wrong answers, because the presenter reveals every answer.
+    pub(crate) fn next_missed_page(&self) -> Option<usize> {
+        let reading = self.reading()?;
+        let attempt = self.attempt().filter(|_| !self.has_audience());
+        (0..reading.lesson().pages.len()).find(|&page| {
+            let is_missed =
+                reading.has_wrong_choice(page) || attempt.is_some_and(|it| it.is_missed(page));
+            is_missed && reading.awaits_second_try(page)
+        })
+    }
+
+    /// Updates the score with what is on screen. `is_ahead` means that the user has run the cluster
+    /// past the lesson's last step.
+    pub(crate) fn observe(&mut self, is_ahead: bool) {
+        let Some(reading) = self.reading.clone() else { return };
+        if self.attempt().is_none() {
+            let attempts = Rc::make_mut(&mut self.attempts);
+            attempts.retain(|it| !it.has_slug(&reading.lesson().slug));
+            attempts.push(Rc::new(Attempt::new(&reading)));
+        }
+        let has_moved_on = reading.has_open_question() && (is_ahead || reading.steps().0 > 0);
+        self.update_attempt(|attempt, _| attempt.observe(&reading, has_moved_on));
+    }
+
+    /// Records that the user is moving on, which skips the page's question if it is open.
+    pub(crate) fn skip_question(&mut self) {
+        if self.reading().is_some_and(Reading::has_open_question) {
+            self.update_attempt(Attempt::skip_question);
+        }
+    }
+
+    /// Scores the user's answers for `server`, provided that the lesson asked for them. `None` means
+    /// that the user had the answers revealed.
+    pub(crate) fn record_exercise(&mut self, server: ServerId, is_correct: Option<bool>) {
+        if !self.reading().is_some_and(|it| it.asks_for(server)) {
+            return;
+        }
+        if let Some((is_correct, reading)) = is_correct.zip(self.reading_mut()) {
+            reading.record_exercise(is_correct);
+        }
+        if is_correct != Some(true) {
+            self.update_attempt(Attempt::fail_exercise);
+        }
+    }
+
+    /// Returns [`Self::stored`] together with the score. A link or a file omits the score, because it
+    /// is for someone else.
+    pub(crate) fn stored_with_score(&self) -> Option<StoredLesson> {
+        let mut stored = self.stored()?;
+        if let Some(attempt) = self.attempt() {
+            attempt.save_into(&mut stored.answers);
+        }
+        Some(stored)
+    }
+
+    fn attempt(&self) -> Option<&Attempt> {
+        self.attempt_at(self.reading()?.lesson())
+    }
+
+    fn attempt_at(&self, lesson: &Rc<Lesson>) -> Option<&Attempt> {
+        self.attempts.iter().find(|it| it.is_at(lesson)).map(|it| &**it)
+    }
+
+    /// Calls `update` with the attempt at the current lesson and the current page.
+    fn update_attempt(&mut self, update: impl FnOnce(&mut Attempt, usize)) {
+        let Some(reading) = &self.reading else { return };
+        let mut attempts = Rc::make_mut(&mut self.attempts).iter_mut();
+        if let Some(attempt) = attempts.find(|it| it.is_at(reading.lesson())) {
+            update(Rc::make_mut(attempt), reading.page());
+        }
     }
 }
 

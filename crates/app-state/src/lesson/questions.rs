@@ -1,5 +1,5 @@
-//! The multiple-choice questions on a lesson's pages. A question that the user gets wrong is
-//! *missed*, and is asked again after the last page.
+//! The multiple-choice questions on a lesson's pages. A question that the user gets wrong, skips or
+//! answers only after seeing the outcome is *missed*, and can be repeated after the last page.
 
 use std::rc::Rc;
 
@@ -36,39 +36,34 @@ impl Reading {
         self.current.is_repeated
     }
 
-    /// Returns how many pages were answered correctly on the first try, and how many were answered
-    /// in total. A page counts if it has a question or an exercise in which the user plays a server.
+    /// Returns whether the user has had a choice graded or has passed an exercise.
     #[must_use]
-    pub fn first_tries(&self) -> (usize, usize) {
-        let result =
-            |answer: &PageAnswer| answer.is_flawless(self.lesson.pages.get(answer.page)?.choices());
-        let results = || self.first_answers().filter_map(result);
-        (results().filter(|&is_flawless| is_flawless).count(), results().count())
-    }
-
-    fn first_answers(&self) -> impl Iterator<Item = &PageAnswer> {
-        self.current.answers.iter().filter(|answer| !answer.is_repeated)
-    }
-
-    fn has_wrong_choice(&self, answer: &PageAnswer) -> bool {
-        self.lesson.pages.get(answer.page).is_some_and(|page| answer.is_missed(page.choices()))
-    }
-
-    /// Returns the first checkpoint on the earliest page whose question still has to be repeated. A
-    /// missed question is repeated until it is answered correctly or its answer is revealed.
-    fn next_missed_question(&self) -> Option<&Checkpoint> {
-        let is_pending = |answer: &&PageAnswer| {
-            let second_try = self.current.answers.get(answer.page, true);
-            self.has_wrong_choice(answer)
-                && !second_try.is_settled(self.lesson.pages[answer.page].choices())
+    pub fn has_graded_answers(&self) -> bool {
+        let is_graded = |it: &PageAnswer| {
+            let page = self.lesson.pages.get(it.page);
+            page.is_some_and(|page| (0..page.choices().len()).any(|nth| it.is_graded(nth)))
         };
-        let first = self.first_answers().filter(is_pending).map(|answer| answer.page).min()?;
-        self.checkpoints().find(|it| it.page == first && !it.is_repeated)
+        self.current.answers.iter().any(|it| is_graded(it) || it.is_flawless(&[]) == Some(true))
     }
 
-    /// Returns whether a question will be repeated after the last page.
-    pub(crate) fn has_missed_questions(&self) -> bool {
-        self.next_missed_question().is_some()
+    pub(super) fn has_wrong_choice(&self, page: usize) -> bool {
+        self.current.answers.get(page, false).is_missed(self.lesson.pages[page].choices())
+    }
+
+    pub(super) fn has_wrong_choices(&self) -> bool {
+        (0..self.lesson.pages.len()).any(|page| self.has_wrong_choice(page))
+    }
+
+    /// Returns whether a page has a question that has not been settled in the review.
+    pub(super) fn awaits_second_try(&self, page: usize) -> bool {
+        let choices = self.lesson.pages[page].choices();
+        !choices.is_empty()
+            && !self.current.answers.get(page, true).is_settled(choices)
+            && self.first_checkpoint(page).is_some()
+    }
+
+    fn first_checkpoint(&self, page: usize) -> Option<&Checkpoint> {
+        self.checkpoints().find(|it| it.page == page && !it.is_repeated)
     }
 
     /// Returns the cursor at the end of the last page, where the review of missed questions began.
@@ -89,11 +84,13 @@ impl Reading {
         }
     }
 
-    /// Scores the user's answers for `server`, provided that the lesson asked for them.
-    pub(crate) fn record_exercise(&mut self, server: ServerId, is_correct: bool) {
-        if self.seats().contains(server) && !self.is_closed && !self.is_on_detour() {
-            self.save_answer(self.answer().with_exercise(is_correct));
-        }
+    /// Returns whether a prompt for `server` is one of the lesson's exercises.
+    pub(super) fn asks_for(&self, server: ServerId) -> bool {
+        self.seats().contains(server) && !self.is_closed && !self.is_on_detour()
+    }
+
+    pub(super) fn record_exercise(&mut self, is_correct: bool) {
+        self.save_answer(self.answer().with_exercise(is_correct));
     }
 
     /// Reveals the answer. Doing so counts as a step.
@@ -104,9 +101,9 @@ impl Reading {
         }
     }
 
-    /// Moves to the next missed question and returns the cursor for its page.
-    pub(crate) fn repeat_missed(&mut self) -> Option<Cursor> {
-        let missed = self.next_missed_question()?.clone();
+    /// Repeats the question on `page` and returns the cursor at which it was asked.
+    pub(crate) fn repeat(&mut self, page: usize) -> Option<Cursor> {
+        let missed = self.first_checkpoint(page)?.clone();
         let (answers, seats) = (self.current.answers.clone(), ServerSet::default());
         self.push(Checkpoint { answers, seats, verdict: None, is_repeated: true, ..missed });
         Some(self.current.cursor.clone())

@@ -173,9 +173,15 @@ impl Reading {
         (self.current.progress.steps(&page.lines, opening), count_steps(&page.lines[opening..]))
     }
 
-    /// Returns the instruction that the user is asked to perform next.
+    /// Returns the instruction that the user is asked to perform next. An open question comes
+    /// first, so there is none until it has been answered.
     #[must_use]
     pub fn requested_action(&self) -> Option<&Instruction> {
+        self.next_task().filter(|_| !self.has_open_question())
+    }
+
+    /// Returns the next line's instruction if it is a task, even one that has not been shown yet.
+    pub(super) fn next_task(&self) -> Option<&Instruction> {
         match &self.next_line()?.command {
             Instruction::You(instruction) => Some(instruction),
             _ => None,
@@ -324,7 +330,7 @@ impl Reading {
     /// server that the page's text refers to. Only references to a part of a server's card count.
     /// `servers` is the cluster size, and servers with a higher number are ignored.
     pub(crate) fn mentioned_server(&self, servers: usize) -> Option<ServerId> {
-        let requested = self.requested_action().map(Target::of_command).unwrap_or_default();
+        let requested = self.next_task().map(Target::of_command).unwrap_or_default();
         let targets = requested.into_iter().chain(self.current_page().targets());
         targets.filter_map(|target| target.card_server()).find(|server| server.slot() < servers)
     }
@@ -390,4 +396,10 @@ pub(super) fn strip_you_prefix(instruction: &Instruction) -> &Instruction {
         Instruction::You(inner) => inner,
         instruction => instruction,
     }
+}
+
+/// Returns whether two lessons have the same ID and the same number of script lines on each page.
+pub(super) fn is_translation(one: &Lesson, other: &Lesson) -> bool {
+    let line_count = |page: &Page| page.lines.len();
+    one.slug == other.slug && one.pages.iter().map(line_count).eq(other.pages.iter().map(line_count))
 }

@@ -28,7 +28,7 @@ impl Reading {
 
     /// Returns the value of the client request that the user is asked to send.
     pub(crate) fn requested_value(&self) -> Option<String> {
-        let Instruction::Apply { commands, .. } = self.requested_action()? else { return None };
+        let Instruction::Apply { commands, .. } = self.next_task()? else { return None };
         match &commands[..] {
             [Command::Request(_, value)] => Some(value.to_string()),
             _ => None,

@@ -76,8 +76,10 @@ fn play_pause(state: &mut AppState) -> Outcome {
         resume_if(state, !state.is_playing());
         return Ok(());
     }
-    // If the lesson's next step does nothing but let time pass, the Play button runs that step.
-    let only_waits = |it: &Reading| it.next_line_only_waits() && !it.is_replaying();
+    // If the lesson's next step does nothing but let time pass, the Play button runs that step. An
+    // open question comes first, and Play must not reveal its answer.
+    let only_waits =
+        |it: &Reading| it.next_line_only_waits() && !it.is_replaying() && !it.has_open_question();
     if state.is_following_lesson()
         && state.lessons.reading().is_some_and(only_waits)
         && !state.is_playing()

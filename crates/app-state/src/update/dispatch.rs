@@ -173,6 +173,7 @@ fn announce_fork(state: &mut AppState, before: &Snapshot) {
 /// rather than in every handler. It never changes the history.
 fn reconcile(state: &mut AppState, was_command: bool) {
     lesson_steps::track_detour(state, was_command);
+    lesson_steps::keep_score(state);
 
     state.ui.fit_to_servers(state.timeline.cluster().nodes().len());
     end_sharing(state);

@@ -26,7 +26,7 @@ use crate::undo_label::UndoLabel;
 pub(crate) fn open_lesson(state: &mut AppState, lesson: &Rc<Lesson>, page: usize) -> Outcome {
     finish_animation(state);
     state.playback.pause();
-    state.lessons.start(lesson, &state.timeline);
+    let page = state.lessons.start(lesson, page, &state.timeline);
     // Keep the Room or Share panel open. If one of them is open now, the user opened it while a
     // lesson named in the URL was still loading.
     let panel = state.ui.panel().filter(|panel| matches!(panel, Panel::Room | Panel::Share));
@@ -93,6 +93,7 @@ pub(super) fn step_forward(state: &mut AppState) -> Outcome {
         return Ok(());
     }
     state.playback.pause();
+    state.lessons.skip_question();
     match state.lessons.reading().and_then(|reading| reading.next_delivery(state.cluster())) {
         Some(id) => step::start(state, &PendingStep::Lesson, state.cluster().now(), Some(id)),
         None => play_next(state),
@@ -144,7 +145,9 @@ pub(super) fn show_saved_verdict(state: &mut AppState) {
 /// Repeats the next question that the user missed, and shows the cluster as it was on that
 /// question's page.
 pub(super) fn repeat_missed(state: &mut AppState) {
-    let Some(cursor) = state.lessons.reading_mut().and_then(Reading::repeat_missed) else {
+    finish_animation(state);
+    let page = state.lessons.next_missed_page().filter(|_| state.lessons.can_repeat());
+    let Some(cursor) = page.and_then(|page| state.lessons.reading_mut()?.repeat(page)) else {
         return;
     };
     state.playback.pause();

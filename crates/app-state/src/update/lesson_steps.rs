@@ -96,3 +96,14 @@ pub(super) fn track_detour(state: &mut AppState, was_command: bool) {
         if is_on_detour { reading.start_detour(was_command) } else { reading.end_detour() }
     }
 }
+
+/// Updates the score with the answers and outcomes that are on screen.
+pub(super) fn keep_score(state: &mut AppState) {
+    let is_ahead = state.lessons.reading().is_some_and(|reading| {
+        let (branch, cursor) = (state.history().branch(), reading.cursor());
+        let continues_lesson = branch.id() == cursor.branch
+            || branch.fork().is_some_and(|fork| fork.branch == cursor.branch);
+        continues_lesson && state.position() > cursor.position
+    });
+    state.lessons.observe(is_ahead && state.has_diverged());
+}

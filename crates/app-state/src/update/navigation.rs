@@ -59,6 +59,7 @@ pub(super) fn handle_lesson(state: &mut AppState, action: LessonAction) -> Outco
         LessonAction::InstallCurriculum(curriculum) => state.lessons.install(curriculum, false),
         LessonAction::InstallTrack(curriculum) => state.lessons.install(curriculum, true),
         LessonAction::Choose(choice) => state.lessons.choose_answer(choice),
+        LessonAction::Repeat => lesson::repeat_missed(state),
         LessonAction::SetPresented(is_presented) => state.lessons.set_presented(is_presented),
         LessonAction::Forward => return forward(state),
         LessonAction::Backward => return backward(state),

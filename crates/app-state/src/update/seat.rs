@@ -44,9 +44,7 @@ fn answer(state: &mut AppState) -> Outcome {
     };
     let graded = state.seats.grade(&prompt.turn, answers);
     let is_correct = graded.iter().all(|(_, is_correct)| *is_correct);
-    if let Some(reading) = state.lessons.reading_mut() {
-        reading.record_exercise(prompt.turn.server(), is_correct);
-    }
+    state.lessons.record_exercise(prompt.turn.server(), Some(is_correct));
     deliver(state, &prompt, resumes, Some(graded))?;
     if resumes && is_correct {
         resume_if(state, true);
@@ -65,6 +63,7 @@ fn reveal(state: &mut AppState) -> Outcome {
         state.lessons.reveal_answer();
         return Ok(());
     };
+    state.lessons.record_exercise(prompt.turn.server(), None);
     deliver(state, &prompt, resumes, None)
 }
 
@@ -137,6 +136,7 @@ fn answer_uncorrected(state: &mut AppState) -> Outcome {
     let Some((prompt, resumes)) = take_prompt(state) else {
         return Ok(());
     };
+    state.lessons.record_exercise(prompt.turn.server(), Some(false));
     deliver_deviating(state, &prompt.turn, deviation)?;
     abandon_line(state, prompt.line(), prompt.turn.before().mode());
     resume_if(state, resumes);

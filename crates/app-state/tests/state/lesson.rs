@@ -471,7 +471,7 @@ fn answer(mut state: AppState, is_correct: bool) -> AppState {
 
 #[test]
 fn the_score_counts_the_first_try_at_playing_a_server() {
-    let score = |state: &AppState| state.lessons().reading().map(|reading| reading.first_tries());
+    let score = |state: &AppState| Some(state.lessons().first_tries());
     let asked = seated().after(LessonAction::Forward).after(LessonAction::Forward);
     assert_eq!(score(&answer(asked.clone(), true)), Some((1, 1)));
     assert_eq!(score(&asked.clone().after(SeatAction::Reveal)), Some((0, 0)));

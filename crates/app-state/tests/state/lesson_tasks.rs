@@ -1,13 +1,14 @@
 //! On every page of every lesson, tries the command that the page asks for and every other
 //! available command. After each command, the lesson must either continue or offer to undo it.
+//! Also walks every track as different learners, and checks their scores.
 
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClusterAction, Forward, LessonAction, LinkDirections, SeatAction,
+    Action, AppState, ClusterAction, Forward, LessonAction, LinkDirections, Reading, SeatAction,
 };
 use cluster::{Cluster, Command};
-use lesson::Lesson;
+use lesson::{Catalog, Curriculum, Lesson, Target, Track};
 use script::{AppliedChange, Instruction, Runner};
 
 use super::lesson::{lesson_state, lessons};
@@ -199,4 +200,100 @@ fn every_available_command_keeps_the_lesson_going_or_can_be_undone() {
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(counted > 500, "{counted}");
+}
+
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Learner {
+    /// Answers each question correctly, and then does the task.
+    Predicts,
+    /// Does the task, and then answers correctly.
+    ActsFirst,
+    /// Only presses the forward key.
+    Skips,
+}
+
+fn reading(state: &AppState) -> &Reading {
+    state.lessons().reading().expect("a lesson is open")
+}
+
+/// Returns the first task on the current page, whether or not it is shown.
+fn first_task(reading: &Reading) -> Option<&Instruction> {
+    reading.lesson().pages[reading.page()].lines.iter().find_map(|line| match &line.command {
+        Instruction::You(task) => Some(&**task),
+        _ => None,
+    })
+}
+
+/// Answers the open question or prompt correctly.
+fn answer(state: AppState) -> AppState {
+    let Some(prompt) = state.playback().prompt().cloned() else {
+        let correct = reading(&state).choices().iter().position(|it| it.is_right);
+        return state.after(LessonAction::Choose(correct.expect("a choice is correct")));
+    };
+    let questions = prompt.turn.questions().iter().enumerate();
+    let choose = questions.map(|(nth, it)| SeatAction::Choose(nth, it.right.clone()));
+    choose.fold(state, AppState::after).after(SeatAction::Answer)
+}
+
+/// Reads a lesson to its end. Also returns the number of pages that asked something, and the number
+/// of those on which the learner acted first.
+fn read(mut state: AppState, learner: Learner) -> (AppState, usize, usize) {
+    let mut asked = Vec::new();
+    let mut acted = 0;
+    while !matches!(state.forward(), Some(Forward::NextLesson(_) | Forward::EndPlan)) {
+        let page = reading(&state);
+        let is_asked = page.has_open_question() || state.playback().prompt().is_some();
+        asked.extend(is_asked.then_some(page.page()));
+        if let Some(task) = first_task(page).filter(|_| page.has_open_question()) {
+            let highlighted = page.text_targets();
+            assert!(!Target::of_command(task).iter().any(|it| highlighted.contains(it)));
+            assert_eq!((page.requested_action(), state.next_message()), (None, None));
+            if learner == Learner::ActsFirst && page.steps().0 == 0 {
+                let commands = commands_for(task, state.cluster()).expect("the task can be done");
+                state = issue(state, &commands);
+                acted += 1;
+            }
+        }
+        let answers = is_asked && learner != Learner::Skips;
+        state = if answers { answer(state) } else { state.after(LessonAction::Forward) };
+        assert_ne!(state.forward(), Some(Forward::Repeat), "nobody answers incorrectly");
+    }
+    asked.dedup();
+    (state, asked.len(), acted)
+}
+
+#[test]
+fn three_learners_get_honest_scores_on_every_track() {
+    let catalog = Rc::new(Catalog::new(lessons().iter().map(|it| Lesson::clone(it))));
+    for (track, learner) in Track::ALL.iter().flat_map(|track| {
+        [Learner::Predicts, Learner::ActsFirst, Learner::Skips].map(|learner| (track, learner))
+    }) {
+        let curriculum = Rc::new(Curriculum { catalog: catalog.clone(), plan: track.plan(&catalog) });
+        let mut state = lesson_state().after(LessonAction::InstallTrack(curriculum.clone()));
+        let mut scores = Vec::new();
+        let mut predictions = 0;
+        for lesson in curriculum.plan.lessons(&catalog) {
+            let at = format!("{track:?} {learner:?} {}", lesson.slug);
+            state = state.after(LessonAction::Open(lesson.clone(), 0));
+            assert!(!state.lessons().is_completed(), "{at}");
+            let (end, asked, acted) = read(state, learner);
+            let correct = if learner == Learner::Skips { 0 } else { asked - acted };
+            assert_eq!(end.lessons().first_tries(), (correct, asked), "{at}");
+            assert!(end.lessons().is_completed(), "{at}");
+            let has_questions = lesson.pages.iter().any(|page| !page.choices().is_empty());
+            let can_repeat = acted > 0 || (learner == Learner::Skips && has_questions);
+            assert_eq!(end.lessons().can_repeat(), can_repeat, "{at}");
+            assert_eq!(reading(&end.clone().after(LessonAction::Repeat)).is_repeated(), can_repeat);
+            scores.push((lesson, (correct, asked)));
+            predictions += acted;
+            state = end;
+        }
+        assert_eq!(predictions > 0, learner == Learner::ActsFirst);
+        // The browser's Back button reopens an earlier lesson at its last page.
+        for (lesson, score) in scores.into_iter().rev() {
+            state = state.after(LessonAction::Open(lesson.clone(), lesson.pages.len() - 1));
+            assert!(reading(&state).is_free_play(), "{}", lesson.slug);
+            assert_eq!(state.lessons().first_tries(), score, "{}", lesson.slug);
+        }
+    }
 }

@@ -37,7 +37,7 @@ fn visible_state(state: &AppState) -> (usize, bool, Option<Forward>, Rc<Cluster>
 }
 
 fn first_tries(state: &AppState) -> (usize, usize) {
-    state.lessons().reading().expect("a lesson is open").first_tries()
+    state.lessons().first_tries()
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn a_wrong_answer_allows_another_try() {
     let correct = choose(&wrong, &[1]);
     let is_open = [&start, &wrong, &correct].map(|state| visible_state(state).1);
     assert_eq!(is_open, [true, true, false]);
-    assert_eq!((first_tries(&correct), first_tries(&choose(&start, &[1]))), ((0, 1), (1, 1)));
+    assert_eq!((first_tries(&correct), first_tries(&choose(&start, &[1]))), ((0, 3), (1, 3)));
     assert!(choose(&correct, &[0]) == correct, "a correctly answered question is closed");
     assert!(choose(&start, &[7]) == start, "there is no such answer");
     assert!(
@@ -63,7 +63,7 @@ fn a_solo_reader_may_skip_a_question() {
         assert_ne!(state.forward(), Some(Forward::Reveal));
         state = forward(&state);
     }
-    assert_eq!((visible_state(&state).0, first_tries(&state)), (2, (0, 0)));
+    assert_eq!((visible_state(&state).0, first_tries(&state)), (2, (0, 3)));
 }
 
 /// A presenter can always advance without choosing an answer, and a revealed answer earns no
@@ -77,7 +77,7 @@ fn with_an_audience_forward_reveals_the_answer_first_and_back_hides_it() {
         trail.push(visible_state(&state));
     }
     let asked = trail.iter().filter(|state| state.2 == Some(Forward::Reveal)).count();
-    assert_eq!((asked, first_tries(&state)), (3, (0, 0)));
+    assert_eq!((asked, first_tries(&state)), (3, (0, 3)));
     trail.pop();
     for before in trail.iter().rev() {
         state = state.after(LessonAction::Backward);
@@ -93,7 +93,7 @@ fn an_audience_choice_is_graded_when_the_answer_is_revealed() {
     assert_eq!(selected.forward(), Some(Forward::Reveal));
     // The button in the presenter's window does the same as the key.
     let shown = selected.after(SeatAction::Reveal);
-    assert_eq!((shown.forward(), first_tries(&shown)), (Some(Forward::Turn), (1, 1)));
+    assert_eq!((shown.forward(), first_tries(&shown)), (Some(Forward::Turn), (1, 3)));
 }
 
 /// Goes through all pages. On the second and third, the first answer is wrong.
@@ -130,14 +130,51 @@ fn a_command_during_a_repeated_question_can_be_undone() {
     assert!(visible_state(&forward(&acted)) == visible_state(&again));
 }
 
+fn restored(state: &AppState) -> AppState {
+    let (restored, _) = AppState::restored(&state.stored()).expect("the run can be replayed");
+    restored.after(ClockAction::Animate(false)).after(LessonAction::Resume(Some(lesson())))
+}
+
+#[test]
+fn going_back_neither_improves_nor_loses_a_first_try() {
+    let undone = |choice| choose(&lesson_state(), &[choice]).after(TravelAction::Undo);
+    for (first, second, correct) in [(0, 1, 0), (1, 0, 1)] {
+        for state in [undone(first), restored(&undone(first))] {
+            assert!(visible_state(&state).1 && !state.lessons().is_first_try());
+            assert_eq!(first_tries(&choose(&state, &[second])), (correct, 3));
+        }
+    }
+}
+
+#[test]
+fn play_leaves_a_question_open_and_its_outcome_ends_the_first_try() {
+    let page = "Who will lead?\n\n- [ ] Nobody\n  Timers expire.\n- [x] Somebody\n\n\
+        ```raft\ncluster 3\nuntil leader\n```\n\n> [!EXPLANATION]\n> A timer expires.\n";
+    let lesson = Rc::new(lesson::read("u", &lesson_file(&[page])).expect("the lesson is valid"));
+    let playing = lesson_state().after(LessonAction::Open(lesson, 0)).after(ClockAction::PlayPause);
+    assert!(playing.is_playing() && visible_state(&playing).1);
+    let score_after = |micros| {
+        let returned = playing.clone().after(ClockAction::Tick(micros)).after(LessonAction::Return);
+        assert!(visible_state(&returned).1);
+        first_tries(&choose(&returned, &[1]))
+    };
+    assert_eq!([score_after(1), score_after(1_000_000)], [(1, 1), (0, 1)]);
+}
+
+#[test]
+fn a_lesson_that_was_opened_at_its_last_page_is_not_completed() {
+    let late = choose(&lesson_state().after(LessonAction::Open(lesson(), 2)), &[1]);
+    assert_eq!((first_tries(&late), late.lessons().is_completed()), ((1, 3), false));
+}
+
+#[test]
+fn starting_over_from_the_end_resets_the_score() {
+    assert_eq!(first_tries(&at_last_page().after(LessonAction::Open(lesson(), 0))), (0, 3));
+}
+
 #[test]
 fn answers_survive_a_reload() {
     let end = at_last_page();
-    let restored = |state: &AppState| {
-        let (restored, _) = AppState::restored(&state.stored()).expect("the run can be replayed");
-        let restored = restored.after(ClockAction::Animate(false));
-        restored.after(LessonAction::Resume(Some(lesson())))
-    };
     let reloaded = restored(&end);
     assert!((visible_state(&reloaded), first_tries(&reloaded)) == (visible_state(&end), (1, 3)));
     // A question that was being repeated is repeated again after the reload.
