@@ -83,7 +83,8 @@ pub fn Logs(props: &LogsProps) -> Html {
     let scroll_to =
         use_callback(first_index.setter(), |first: Option<Index>, setter| setter.set(first));
     let longest = layout::Logs::longest(cluster);
-    let (detail, columns) = fit(space.width / space.rem.max(1.0), longest, is_large, shows_progress);
+    let (detail, columns) =
+        fit(space.width / space.rem.max(1.0), longest, is_large, shows_progress);
     // If all entries fit, start at index 1, even if that hides the empty column after the logs.
     let first = first_index.or((longest <= columns as Index).then_some(1));
     let window = LogWindow::new(first, columns, longest);

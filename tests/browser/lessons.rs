@@ -65,7 +65,12 @@ fn a_task_opens_its_panel_below_the_question_and_shows_its_rule() {
     wait_for(&page, "leader-completeness", 4);
     choose(&page, "leader-completeness", 4, true);
     page.until("the task appears", |page| page.count(".lesson-task button") == 1);
-    page.click(&page.script::<String>("return document.querySelector('.lesson-task button').innerText;", &[]));
+    page.click(
+        &page.script::<String>(
+            "return document.querySelector('.lesson-task button').innerText;",
+            &[],
+        ),
+    );
     let is_in_view = "const rule = document.querySelector('[data-rule=up-to-date-check]');
         const box = rule?.getBoundingClientRect();
         return !!box && rule.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));";

@@ -100,7 +100,7 @@ fn a_plan_is_created_and_started_from_the_list() {
     let last = problem.pages.len();
     page.go_to(&format!("?lesson=problem&page={last}"));
     page.until("the lesson is open", |page| page.lesson_position().is_some());
-    let next = &catalog.after("problem").expect("another lesson follows").title;
+    let next = &catalog.after("problem").expect("another lesson follows").slug;
     let title = |page: &Page| page.find("region", &problem.title).text();
     page.until("the lesson is over", |page| {
         page.has("button", t!("lesson-open-next")) || {
@@ -108,7 +108,8 @@ fn a_plan_is_created_and_started_from_the_list() {
             false
         }
     });
-    assert!(title(&page).contains(next), "{}", title(&page));
+    page.click(t!("lesson-open-next"));
+    wait_for_lesson(&page, next);
 
     page.click(t!("button-lessons"));
     page.until("the plan is remembered", |page| plan(page).contains(sum));

@@ -60,7 +60,8 @@ impl Attempt {
     /// Returns whether this is an attempt at `lesson`, in any language. All custom lessons have the
     /// same ID, so they are compared in full.
     pub(super) fn is_at(&self, lesson: &Rc<Lesson>) -> bool {
-        self.lesson == *lesson || (lesson.slug != FROM_A_FILE && is_translation(&self.lesson, lesson))
+        self.lesson == *lesson
+            || (lesson.slug != FROM_A_FILE && is_translation(&self.lesson, lesson))
     }
 
     pub(super) fn has_slug(&self, slug: &str) -> bool {

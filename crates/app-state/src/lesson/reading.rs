@@ -401,5 +401,6 @@ pub(super) fn strip_you_prefix(instruction: &Instruction) -> &Instruction {
 /// Returns whether two lessons have the same ID and the same number of script lines on each page.
 pub(super) fn is_translation(one: &Lesson, other: &Lesson) -> bool {
     let line_count = |page: &Page| page.lines.len();
-    one.slug == other.slug && one.pages.iter().map(line_count).eq(other.pages.iter().map(line_count))
+    one.slug == other.slug
+        && one.pages.iter().map(line_count).eq(other.pages.iter().map(line_count))
 }

@@ -64,7 +64,8 @@ fn is_control(target: &Target) -> bool {
 
 /// Returns whether two targets may highlight the same message.
 fn share_messages(one: &Target, other: &Target) -> bool {
-    let is_messages = |it: &Target| matches!(it, Target::Notes(..) | Target::Place(Landmark::Notes));
+    let is_messages =
+        |it: &Target| matches!(it, Target::Notes(..) | Target::Place(Landmark::Notes));
     match (one, other) {
         (Target::Notes(from, to, _), Target::Notes(other_from, other_to, _)) => {
             from == other_from && to == other_to

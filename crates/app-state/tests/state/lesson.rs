@@ -472,19 +472,20 @@ fn answer(mut state: AppState, is_correct: bool) -> AppState {
 #[test]
 fn the_score_counts_the_first_try_at_playing_a_server() {
     let score = |state: &AppState| Some(state.lessons().first_tries());
+    // S2 gets messages on the first and the last page.
     let asked = seated().after(LessonAction::Forward).after(LessonAction::Forward);
-    assert_eq!(score(&answer(asked.clone(), true)), Some((1, 1)));
-    assert_eq!(score(&asked.clone().after(SeatAction::Reveal)), Some((0, 0)));
+    assert_eq!(score(&answer(asked.clone(), true)), Some((1, 2)));
+    assert_eq!(score(&asked.clone().after(SeatAction::Reveal)), Some((0, 2)));
     let wrong = answer(asked, false);
-    assert_eq!(score(&wrong), Some((0, 1)));
+    assert_eq!(score(&wrong), Some((0, 2)));
     let lesson = wrong.lessons().reading().map(|reading| reading.lesson().clone());
     let (restored, _) = AppState::restored(&wrong.stored()).expect("the run can be replayed");
-    assert_eq!(score(&restored.after(LessonAction::Resume(lesson))), Some((0, 1)));
+    assert_eq!(score(&restored.after(LessonAction::Resume(lesson))), Some((0, 2)));
     let mut again = wrong.after(LessonAction::Backward);
     if again.playback().prompt().is_none() {
         again = again.after(LessonAction::Forward);
     }
-    assert_eq!(score(&answer(again, true)), Some((0, 1)));
+    assert_eq!(score(&answer(again, true)), Some((0, 2)));
     // A server that the user chose to play is not one of the lesson's exercises.
     let own = lesson_state().after(LessonAction::Forward).after(SeatAction::Take(server(2)));
     assert_eq!(score(&answer(own.after(LessonAction::Forward), true)), Some((0, 0)));

@@ -268,7 +268,8 @@ fn three_learners_get_honest_scores_on_every_track() {
     for (track, learner) in Track::ALL.iter().flat_map(|track| {
         [Learner::Predicts, Learner::ActsFirst, Learner::Skips].map(|learner| (track, learner))
     }) {
-        let curriculum = Rc::new(Curriculum { catalog: catalog.clone(), plan: track.plan(&catalog) });
+        let curriculum =
+            Rc::new(Curriculum { catalog: catalog.clone(), plan: track.plan(&catalog) });
         let mut state = lesson_state().after(LessonAction::InstallTrack(curriculum.clone()));
         let mut scores = Vec::new();
         let mut predictions = 0;
