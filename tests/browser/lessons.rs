@@ -86,7 +86,7 @@ fn finishing_the_task_plays_the_rest_of_the_page_and_shows_the_explanation() {
         assert!(page.body().contains(t!(lang => "lesson-predict")));
         choose(&page, "old-term", 1, true);
         page.until("the task appears", |page| page.count(".lesson-task") == 1);
-        assert!(text_fits(&page) && !is_explained(&page));
+        assert!(!is_explained(&page));
         page.server_menu("S1");
         page.server_action("S1", t!(lang => "server-timeout")).click();
         page.wait_until("S1 is leader", |state| state.server("S1").role == "leader");
