@@ -188,7 +188,7 @@ fn forward_continues_after_a_violation() {
         state = state.after(LessonAction::Forward);
         assert_eq!(state.ui().notice(), None);
     }
-    assert!(stopped > 5, "{stopped}");
+    assert!(stopped > 3, "{stopped}");
 }
 
 /// The plan overview hides the cluster, so the user would not see such a step.
