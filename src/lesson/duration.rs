@@ -2,12 +2,18 @@
 
 use std::rc::Rc;
 
+use app_state::sync::duration::minutes;
 use lesson::{Lesson, PlanProgress};
 use text::{Texts, key};
 
 /// Returns a label with the number of lessons and their total duration.
 pub(crate) fn duration_summary(texts: &Texts, lessons: &[Rc<Lesson>]) -> String {
-    let minutes = lesson::minutes(lessons);
+    plan_summary(texts, lessons, false)
+}
+
+/// Returns the same label for a plan, whose duration includes the games if `plays_games` is set.
+pub(crate) fn plan_summary(texts: &Texts, lessons: &[Rc<Lesson>], plays_games: bool) -> String {
+    let minutes = minutes(lessons, plays_games);
     texts.with(key!("lessons-sum"), &[("count", lessons.len().into()), ("minutes", minutes.into())])
 }
 

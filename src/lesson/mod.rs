@@ -111,7 +111,7 @@ pub struct LessonProps {
 pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
     let reading = state.lessons().shared_reading().filter(|reading| !reading.is_closed());
     reading.map_or_else(Html::default, |reading| {
-        let progress = state.lessons().plan_progress();
+        let progress = state.plan_progress();
         let next = state.lessons().curriculum().after(&reading.lesson().slug);
         html! {
             <Lesson reading={reading.clone()} forward={state.forward()}

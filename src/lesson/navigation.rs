@@ -30,9 +30,9 @@ pub(crate) fn forward_label(forward: &Forward) -> Option<Key> {
         Forward::Room(RoomStep::Discuss) => key!("game-discuss"),
         Forward::Room(RoomStep::NextLesson) => key!("lesson-open-next"),
         Forward::Room(RoomStep::Summarize) => key!("room-results"),
-        Forward::Room(RoomStep::Stage | RoomStep::Exam) => key!("room-continue"),
-        Forward::Room(RoomStep::Confirm | RoomStep::Cancel) => key!("game-move-on"),
+        Forward::Room(RoomStep::Confirm) => key!("game-move-on"),
         Forward::Room(RoomStep::Stay) | Forward::End => return None,
+        Forward::Room(_) => key!("room-continue"),
     })
 }
 

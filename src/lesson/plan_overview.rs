@@ -3,12 +3,13 @@
 
 use std::rc::Rc;
 
+use app_state::sync::duration::minutes;
 use app_state::{AppState, Forward, LessonAction, Panel, UiAction};
 use lesson::{Curriculum, Lesson, PlanProgress};
 use text::key;
 use yew::prelude::*;
 
-use super::duration::{duration_summary, progress_text};
+use super::duration::{plan_summary, progress_text};
 use super::handout::HandoutButton;
 use super::navigation::ForwardButton;
 use super::plan_form::omitted_text;
@@ -29,13 +30,15 @@ pub struct PlanOverviewProps {
     pub forward: Option<Forward>,
     /// The offer to open a room.
     pub room_offer: Html,
+    /// Whether the durations include the games on the phones.
+    pub plays_games: bool,
 }
 
 /// Renders [`PlanOverview`] with properties taken from the app state.
 pub fn plan_overview(state: &AppState, room_offer: Html) -> Html {
     html! {
-        <PlanOverview curriculum={state.lessons().curriculum().clone()} progress={state.lessons().plan_progress()}
-            forward={state.forward()} {room_offer} />
+        <PlanOverview curriculum={state.lessons().curriculum().clone()} progress={state.plan_progress()}
+            forward={state.forward()} {room_offer} plays_games={state.plays_games()} />
     }
 }
 
@@ -43,7 +46,7 @@ pub fn plan_overview(state: &AppState, room_offer: Html) -> Html {
 #[component]
 pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
     let shared = use_shared();
-    let PlanOverviewProps { curriculum, progress, forward, room_offer } = props;
+    let PlanOverviewProps { curriculum, progress, forward, room_offer, plays_games } = props;
     let planning = use_context::<Planning>().unwrap_or_default();
     let track = planning.track;
     let lessons = curriculum.plan.lessons(&curriculum.catalog);
@@ -51,7 +54,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
     let current = progress.filter(|_| !is_over).map_or(0, |progress| progress.lesson);
     let done = if is_over { lessons.len() } else { current.saturating_sub(1) };
     let entry = |(nth, lesson): (usize, &Rc<Lesson>)| {
-        let minutes = [("minutes", u64::from(lesson.minutes).into())];
+        let minutes = [("minutes", minutes(std::slice::from_ref(lesson), *plays_games).into())];
         let is_done = nth < done;
         html! {
             <li key={lesson.slug.clone()} class={classes!(is_done.then_some("done"))}>
@@ -72,7 +75,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
                 if curriculum.catalog.lessons().is_empty() {
                     <p role="status">{ shared.text(key!("lessons-loading")) }</p>
                 } else {
-                    <span class="lessons-sum">{ duration_summary(&shared.texts, &lessons) }</span>
+                    <span class="lessons-sum">{ plan_summary(&shared.texts, &lessons, *plays_games) }</span>
                 }
                 <Button name={shared.text(key!("button-close"))} icon={Icon::Cross} compact=true
                     onclick={shared.callback(UiAction::Close)} />

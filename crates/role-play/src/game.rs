@@ -58,6 +58,18 @@ impl Game {
         }
     }
 
+    /// Returns the estimated duration of the game and its discussion, in minutes.
+    #[must_use]
+    pub fn minutes(self) -> u64 {
+        match self {
+            Self::Replication => 7,
+            Self::Election => 4,
+            Self::SplitVote => 5,
+            Self::Rollback => 8,
+            Self::Membership => 8,
+        }
+    }
+
     pub(crate) fn settings(self, seed: u64) -> Settings {
         let servers = if self == Self::Membership { 3 } else { self.servers() };
         // Players follow only Figure 2, which has no leader stickiness.

@@ -37,4 +37,6 @@ pub struct RoomKeys {
     pub(crate) backward: Option<RoomStep>,
     /// The step whose key was pressed, until the session has received it.
     pub(crate) pressed: Option<RoomStep>,
+    /// Whether this tab presents a room.
+    pub(crate) is_presenter: bool,
 }

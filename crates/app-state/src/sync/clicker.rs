@@ -11,7 +11,7 @@ use super::activity::Activity;
 use crate::{AppState, Forward, Panel, RoomKeys, RoomStep};
 
 /// Returns the game that the lesson with this ID teaches.
-fn game_of(slug: &str) -> Option<Game> {
+pub(super) fn game_of(slug: &str) -> Option<Game> {
     let number: usize = slug.strip_prefix("game-")?.parse().ok()?;
     Game::ALL.into_iter().find(|game| game.number() == number)
 }
@@ -65,7 +65,7 @@ pub(super) fn keys(state: &AppState, room: &Room, play: &RolePlay, activity: Act
         Activity::Summary => Some(RoomStep::Summarize),
     };
     let backward = (is_guided && activity.replaces_stage()).then_some(RoomStep::Stage);
-    RoomKeys { forward, backward, pressed: None }
+    RoomKeys { forward, backward, ..RoomKeys::default() }
 }
 
 fn from_stage(state: &AppState, room: &Room, play: &RolePlay) -> Option<RoomStep> {

@@ -51,7 +51,7 @@ impl Director {
             Some(_) if self.is_confirming() => RoomKeys {
                 forward: Some(RoomStep::Confirm),
                 backward: Some(RoomStep::Cancel),
-                pressed: None,
+                ..RoomKeys::default()
             },
             Some(activity) => clicker::keys(state, client.room(), play, activity),
         }

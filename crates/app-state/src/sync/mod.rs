@@ -9,6 +9,7 @@ mod clicker;
 mod conductor;
 mod cue;
 mod director;
+pub mod duration;
 mod follower;
 mod following;
 mod lesson_source;

@@ -246,6 +246,7 @@ impl Session {
         };
         // The keys depend on the state, so update them once the other actions have been applied.
         let keys = self.director.keys(&self.client, state, &self.play);
+        let keys = RoomKeys { is_presenter: self.client.is_presenter(), ..keys };
         if actions.is_empty() && keys != state.room.keys {
             actions.push(UiAction::SetRoomKeys(keys).into());
         }

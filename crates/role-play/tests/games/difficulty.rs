@@ -191,3 +191,27 @@ fn the_correct_choice_is_equally_likely_in_every_position() {
     let total: usize = positions.iter().sum();
     assert!(positions.iter().all(|count| 5 * count > total), "{positions:?}");
 }
+
+/// The estimate allows 12 seconds for each turn that depends on an earlier one, and two minutes for
+/// the discussion.
+#[test]
+fn the_estimated_duration_matches_the_number_of_successive_turns() {
+    let measured = Game::ALL.map(|game| {
+        let mut turns = 0_u64;
+        for seed in 0..SEEDS {
+            let mut class = Class::start(game, game.servers() as u32, seed, false);
+            while let mut tasks = class.tasks()
+                && !tasks.is_empty()
+            {
+                // Election timers run only when nothing else happens, and the shortest expires.
+                let shortest = tasks.iter().map(|task| task.delay_ms).min();
+                tasks.retain(|task| Some(task.delay_ms) == shortest);
+                tasks.iter().for_each(|task| answer_correctly(&mut class, task));
+                turns += 1;
+            }
+        }
+        println!("{game:?}: {} turns", turns / u64::from(SEEDS));
+        (turns * 12).div_ceil(60 * u64::from(SEEDS)) + 2
+    });
+    assert_eq!(Game::ALL.map(Game::minutes), measured);
+}
