@@ -29,7 +29,8 @@ mod state {
     mod script_playback;
     mod seat;
     mod session;
-    mod start;
+    mod slips;
+mod start;
     mod steps;
     mod story;
     mod travel;

@@ -1,7 +1,7 @@
 //! A class in a room, without browsers or sockets: a real host, and a session and an app state for
 //! each tab.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::net::Ipv4Addr;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -10,9 +10,11 @@ use app_state::sync::{Activity, Effect, Now, Session, SessionEvent};
 use app_state::{Action, AppState, ClockAction, LessonAction, Panel};
 use cluster::Settings;
 use lesson::{Catalog, Curriculum, FROM_A_FILE, Lesson, Track};
+use proptest::prelude::Rng;
+use proptest::test_runner::{RngAlgorithm, TestRng};
 use role_play::Move;
 use room::{
-    Client, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomHost, RoomQuestion, RoomToken,
+    Client, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomEntry, RoomHost, RoomQuestion, RoomToken,
     StoreOp, ToHost,
 };
 
@@ -52,6 +54,12 @@ pub struct Tab {
     pub source: Option<Rc<str>>,
     page: PageId,
     was_exam_open: bool,
+    /// The actions that have been dispatched, but that `state` does not reflect yet.
+    dispatched: VecDeque<Action>,
+    /// The messages in flight to the host.
+    outbox: VecDeque<ToHost>,
+    /// The messages in flight from the host.
+    inbox: VecDeque<Arc<str>>,
 }
 
 impl Tab {
@@ -85,7 +93,12 @@ pub struct Class {
     track: Option<Track>,
     now_ms: u64,
     connections: u64,
+    /// The source of random delays. Without it, every queue is emptied in every step.
+    delays: Option<TestRng>,
 }
+
+/// The time that a presenter takes before a deliberate action, in milliseconds.
+const PAUSE_MS: u64 = 1_100;
 
 fn token(nth: usize) -> RoomToken {
     RoomToken::new([nth as u8; 16])
@@ -107,6 +120,28 @@ impl Class {
         class
     }
 
+    /// Delays messages and dispatched actions at random from now on.
+    pub fn delay_randomly(&mut self, seed: [u8; 32]) {
+        self.delays = Some(TestRng::from_seed(RngAlgorithm::ChaCha, &seed));
+    }
+
+    /// Removes and returns the items of a tab's queue that arrive in this step.
+    fn arrivals<T>(&mut self, nth: usize, queue: fn(&mut Tab) -> &mut VecDeque<T>) -> Vec<T> {
+        let queue = queue(&mut self.tabs[nth]);
+        let random = self.delays.as_mut().map(|delays| delays.next_u32() as usize);
+        queue.drain(..random.map_or(queue.len(), |it| it % (queue.len() + 1))).collect()
+    }
+
+    /// Returns the stored entries that members have submitted, in log order.
+    pub fn accepted(&self) -> Vec<RoomEntry> {
+        let entry = |record: &StoreOp| {
+            let StoreOp::Entry { text, .. } = record else { return None };
+            let mut record: serde_json::Value = serde_json::from_str(text).ok()?;
+            serde_json::from_value(record["entry"].take()).ok().filter(|_| record["id"] != 0)
+        };
+        self.disk.iter().filter_map(entry).collect()
+    }
+
     fn code(&self) -> String {
         self.tabs[0].session.client().code().to_owned()
     }
@@ -122,6 +157,9 @@ impl Class {
             source: None,
             page: PageId(0),
             was_exam_open: false,
+            dispatched: VecDeque::new(),
+            outbox: VecDeque::new(),
+            inbox: VecDeque::new(),
         };
         match self.tabs.get_mut(nth) {
             Some(closed) => {
@@ -156,13 +194,8 @@ impl Class {
         for effect in effects {
             let tab = &mut self.tabs[nth];
             match effect {
-                Effect::Send(message) => {
-                    let text = serde_json::to_string(&message).expect("the message serializes");
-                    let (from, message) = (Ipv4Addr::LOCALHOST.into(), ToHost::read(&text));
-                    let (now_ms, page) = (self.now_ms, tab.page);
-                    self.host.handle(PageMessage { now_ms, page, from, message, chance: 1 });
-                }
-                Effect::Dispatch(action) => tab.apply(action),
+                Effect::Send(message) => tab.outbox.push_back(message),
+                Effect::Dispatch(action) => tab.dispatched.push_back(action),
                 Effect::ParseLesson(source) => {
                     let lesson = lesson::read(FROM_A_FILE, &source).ok().map(Rc::new);
                     tab.session.set_parsed_lesson(&source, lesson);
@@ -174,27 +207,37 @@ impl Class {
         }
     }
 
-    /// Lets every tab synchronize once, and delivers the host's messages. Returns whether anything
-    /// happened.
+    /// Lets every tab apply its dispatched actions and synchronize once, and delivers messages.
+    /// Returns whether anything happened or is still queued.
     pub fn step(&mut self) -> bool {
         self.now_ms += 100;
         let mut is_busy = false;
         for nth in 0..self.tabs.len() {
+            let actions = self.arrivals(nth, |tab| &mut tab.dispatched);
             let tab = &mut self.tabs[nth];
+            actions.into_iter().for_each(|action| tab.apply(action));
             let now = Now { ms: self.now_ms, virtual_time: tab.state.cluster().now(), random: 7 };
             tab.session.set_open_source(tab.source.clone());
             let mut effects = tab.start_exam();
             effects.extend(tab.session.sync(&tab.state, now, false));
-            is_busy |= !effects.is_empty();
             self.perform(nth, effects);
+            is_busy |= !self.tabs[nth].dispatched.is_empty() || !self.tabs[nth].outbox.is_empty();
+            for message in self.arrivals(nth, |tab| &mut tab.outbox) {
+                let text = serde_json::to_string(&message).expect("the message serializes");
+                let (from, message) = (Ipv4Addr::LOCALHOST.into(), ToHost::read(&text));
+                let (now_ms, page) = (self.now_ms, self.tabs[nth].page);
+                self.host.handle(PageMessage { now_ms, page, from, message, chance: 1 });
+            }
         }
         self.host.tick(self.now_ms);
         self.disk.extend(self.host.take_unsaved());
         let mut queues = Queues::default();
         self.host.flush(&mut queues);
         for nth in 0..self.tabs.len() {
-            for text in queues.0.remove(&self.tabs[nth].page).unwrap_or_default() {
-                is_busy = true;
+            let tab = &mut self.tabs[nth];
+            tab.inbox.extend(queues.0.remove(&tab.page).unwrap_or_default());
+            is_busy |= !tab.inbox.is_empty();
+            for text in self.arrivals(nth, |tab| &mut tab.inbox) {
                 self.receive(nth, SessionEvent::Message(&text));
             }
         }
@@ -206,13 +249,19 @@ impl Class {
         assert!((0..500).any(|_| !self.step() && !self.step()), "the room never comes to rest");
     }
 
-    /// Applies an action in a tab without waiting for the room.
+    /// Dispatches an action in a tab without waiting for the room.
     pub fn press(&mut self, nth: usize, action: impl Into<Action>) {
-        self.tabs[nth].apply(action);
+        self.tabs[nth].dispatched.push_back(action.into());
     }
 
-    /// Applies an action in a tab and lets the room react.
+    /// Lets the time pass that separates a deliberate action from the previous one.
+    pub fn pause(&mut self) {
+        self.now_ms += PAUSE_MS;
+    }
+
+    /// Applies a deliberate action in a tab and lets the room react.
     pub fn apply(&mut self, nth: usize, action: impl Into<Action>) {
+        self.pause();
         self.press(nth, action);
         self.settle();
     }
@@ -263,6 +312,8 @@ impl Class {
     /// Tells a tab that its connection is lost.
     pub fn disconnect(&mut self, nth: usize) {
         self.host.remove_client(self.now_ms, self.tabs[nth].page);
+        self.tabs[nth].outbox.clear();
+        self.tabs[nth].inbox.clear();
         self.receive(nth, SessionEvent::Closed { is_outage: false });
     }
 
@@ -312,10 +363,19 @@ impl Class {
         assert!((0..1_000).any(|_| !self.play_turn()), "the game never ends");
     }
 
+    /// Sends a vote from a phone, if a poll is open, without waiting for the room.
+    pub fn cast(&mut self, phone: usize, choice: u8) {
+        let session = &mut self.tabs[phone].session;
+        if let Some(Poll { question, choices, .. }) = session.client().room().poll.clone() {
+            let chosen = [choice % choices].into();
+            let effects = session.ask(RoomAction::Vote { question, chosen });
+            self.perform(phone, effects);
+        }
+    }
+
     /// Votes for the first choice from a phone, if a poll is open.
     pub fn vote(&mut self, phone: usize) {
-        if let Some(poll) = self.tabs[phone].session.client().room().poll.clone() {
-            self.ask(phone, RoomAction::Vote { question: poll.question, chosen: [0].into() });
-        }
+        self.cast(phone, 0);
+        self.settle();
     }
 }
