@@ -12,6 +12,7 @@
 //! idempotent.
 
 mod code;
+mod kept_votes;
 mod live_room;
 mod page_queues;
 mod rate_limit;
@@ -395,8 +396,12 @@ impl RoomHost {
         let Some((outcome, entry)) = room.stored_mut().submit(now_ms, member, id, action) else {
             return;
         };
-        if let Some(entry) = entry {
-            self.append_entry(&code, entry);
+        if let Some(record) = entry {
+            let starts_poll = matches!(record.entry.act, RoomAction::Ask(_));
+            self.append_entry(&code, record);
+            let room = self.rooms.get(&code).filter(|_| starts_poll);
+            let restored = room.map(|room| room.stored().restore_votes(now_ms));
+            restored.into_iter().flatten().for_each(|record| self.append_entry(&code, record));
         }
         let reply = match outcome {
             Ok(number) => FromHost::Accepted { id, number },

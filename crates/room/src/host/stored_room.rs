@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::kept_votes::KeptVotes;
 use super::rate_limit::RateLimit;
 use super::record::StoredEntry;
 use crate::limits::{MAX_ACTIONS_PER_SECOND, MAX_PARTICIPANTS, MAX_PRESENTER_ACTIONS_PER_SECOND};
@@ -56,6 +57,8 @@ pub struct StoredRoom {
     room: Room,
     #[serde(default, skip_serializing_if = "Journal::is_empty")]
     journal: Journal,
+    #[serde(default, skip_serializing_if = "KeptVotes::is_empty")]
+    kept_votes: KeptVotes,
     presenter: MemberRecord,
     /// The single-use secret that lets another presenter page join.
     #[serde(default)]
@@ -109,6 +112,7 @@ impl StoredRoom {
             last_ms: now_ms,
             room: Room::default(),
             journal: Journal::default(),
+            kept_votes: KeptVotes::default(),
             presenter: MemberRecord::new(presenter),
             invitation: None,
             members: BTreeMap::new(),
@@ -244,6 +248,17 @@ impl StoredRoom {
         Some((outcome, stored))
     }
 
+    /// Returns the entries that restore the votes of the poll that has just been started. The caller
+    /// must append them in order.
+    pub fn restore_votes(&self, now_ms: u64) -> Vec<StoredEntry> {
+        let record = |(number, (by, action))| {
+            let entry = RoomEntry { number, ..self.next_entry(now_ms, by, action) };
+            StoredEntry { entry, id: 0, token: None }
+        };
+        let actions = self.kept_votes.restore(&self.room, &self.journal);
+        (self.room.number + 1..).zip(actions).map(record).collect()
+    }
+
     fn next_entry(&self, now_ms: u64, by: Member, action: RoomAction) -> RoomEntry {
         let at_ms = now_ms.saturating_sub(self.opened_ms);
         RoomEntry { number: self.room.number + 1, at_ms, by, act: action }
@@ -251,6 +266,7 @@ impl StoredRoom {
 
     /// Appends an entry whose stored size is `bytes`.
     pub fn push(&mut self, entry: RoomEntry, bytes: usize) {
+        self.kept_votes.record(&self.room, &self.journal, &entry);
         self.journal.record(&self.room, &entry);
         self.room.apply(&entry);
         self.last_ms = self.opened_ms + entry.at_ms;

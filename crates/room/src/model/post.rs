@@ -1,7 +1,7 @@
 //! The posts in a room's journal, and the rounds that they form.
 //!
 //! The host does not know the rules of the games. It only recognizes the presenter's posts that
-//! start and stop a round, in order to limit what participants post in between.
+//! start, stop and resume a round, in order to limit what participants post in between.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +15,9 @@ const START: &str = r#"{"start":"#;
 
 /// The post that ends a round.
 const STOP: &str = r#""stop""#;
+
+/// The post that reopens the latest round.
+const RESUME: &str = r#""resume""#;
 
 /// The beginning of a post that is not part of any game.
 const CUE: &str = r#"{"cue":"#;
@@ -54,9 +57,13 @@ impl<'a> OpenRound<'a> {
     /// than the web app may use posts without rounds. After the presenter's first such post, the
     /// result is an empty round, so that only the limit of the whole journal applies.
     pub(super) fn of(posts: &'a [Post]) -> Option<Self> {
-        let is_boundary = |it: &Post| it.is_from_presenter(START) || it.is_from_presenter(STOP);
-        match posts.iter().rposition(is_boundary) {
-            Some(first) => posts[first].is_from_presenter(START).then(|| Self(&posts[first..])),
+        let is_boundary =
+            |it: &&Post| [START, STOP, RESUME].iter().any(|text| it.is_from_presenter(text));
+        match posts.iter().rfind(is_boundary) {
+            Some(last) if last.is_from_presenter(STOP) => None,
+            Some(_) => {
+                Some(Self(&posts[posts.iter().rposition(|it| it.is_from_presenter(START))?..]))
+            }
             None => posts.iter().any(|it| !it.is_from_presenter(CUE)).then_some(Self(&[])),
         }
     }

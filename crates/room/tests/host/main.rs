@@ -65,6 +65,27 @@ fn a_retried_action_is_applied_once_and_gets_the_same_reply() {
 }
 
 #[test]
+fn asking_again_returns_the_votes_only_after_the_presenter_opts_in() {
+    let mut sim = Simulation::default();
+    let (presenter, anna) = (sim.open(1), sim.enter(2, "Anna"));
+    let vote = RoomAction::Vote { question: RoomQuestion::Exam(1), chosen: [1].into() };
+    let present = |sim: &mut Simulation, first_id: u64, actions: &[RoomAction]| {
+        for (id, act) in (first_id..).zip(actions.iter().cloned()) {
+            sim.send(&presenter, ToHost::Do { id, act });
+            sim.take_messages(&presenter);
+        }
+    };
+    present(&mut sim, 1, &[ask(1)]);
+    sim.send(&anna, ToHost::Do { id: 1, act: vote.clone() });
+    present(&mut sim, 2, &[ask(2), ask(1)]);
+    assert!(sim.room().votes.is_empty());
+    sim.send(&anna, ToHost::Do { id: 2, act: vote });
+    let keep_votes = RoomAction::post(r#"{"cue":"keep-votes"}"#.to_owned());
+    present(&mut sim, 4, &[keep_votes, ask(2), ask(1)]);
+    assert_eq!(sim.room().votes.len(), 1);
+}
+
+#[test]
 fn a_second_connection_with_the_same_token_replaces_the_first() {
     let mut sim = Simulation::default();
     sim.open(1);
