@@ -62,11 +62,9 @@ impl Game {
     #[must_use]
     pub fn minutes(self) -> u64 {
         match self {
-            Self::Replication => 7,
-            Self::Election => 4,
-            Self::SplitVote => 5,
-            Self::Rollback => 8,
-            Self::Membership => 8,
+            Self::Election | Self::SplitVote => 4,
+            Self::Replication | Self::Membership => 6,
+            Self::Rollback => 7,
         }
     }
 
@@ -98,7 +96,7 @@ impl Game {
             (Self::Rollback, Rules::V1) => (elect_and_commit(s1, "a"), vec![isolate(1)]),
             // S2 leads term 2, but its entries never reach S3, so S3 cannot win (§5.4.1). Once S2
             // is reelected, its `nextIndex` is two entries too high for both followers (§5.3).
-            (Self::Rollback, Rules::V2) => {
+            (Self::Rollback, _) => {
                 let mut completed = elect_and_commit(s1, "a");
                 completed.extend([isolate(1), Command::Timeout(s2), isolate(2)]);
                 completed.extend([request(s2, "b"), request(s2, "c"), isolate(1)]);
@@ -107,10 +105,17 @@ impl Game {
             (Self::Membership, Rules::V1) => (elect_and_commit(s1, "a"), Vec::new()),
             // S1 is elected with an entry in its log, so the new servers fail its first consistency
             // check.
-            (Self::Membership, Rules::V2) => {
+            (Self::Membership, _) => {
                 ([elect_and_commit(s2, "a"), elect_and_commit(s1, "b")].concat(), Vec::new())
             }
         }
+    }
+
+    /// Returns the servers in the order in which they get their first player.
+    pub(crate) fn seating_order(self, rules: Rules) -> impl Iterator<Item = ServerId> {
+        let favors_joiners = self == Self::Membership && rules >= Rules::V3;
+        let numbers = if favors_joiners { [1, 4, 5, 2, 3] } else { [1, 2, 3, 4, 5] };
+        numbers.into_iter().take(self.servers()).map(server)
     }
 
     /// Returns the servers in the order in which they get a second player. The server whose player

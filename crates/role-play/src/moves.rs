@@ -31,6 +31,8 @@ pub enum Move {
     Pause(bool),
     /// The presenter ends the round.
     Stop,
+    /// The presenter reopens the latest round, which continues from where it was ended.
+    Resume,
     /// The presenter injects or repairs a fault.
     Fault {
         /// The affected group.

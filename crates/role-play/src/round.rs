@@ -65,7 +65,9 @@ impl RolePlay {
                     Round::new(self.rounds.len(), *game, *rules, *seed, players, *uncorrected);
                 self.rounds.push(Rc::new(round));
             }
-        } else if let Some(round) = self.rounds.last_mut().filter(|round| !round.is_stopped) {
+        } else if let Some(round) = self.rounds.last_mut()
+            && (!round.is_stopped || next == Move::Resume)
+        {
             Rc::make_mut(round).apply(by, next);
         }
     }
@@ -87,6 +89,12 @@ impl RolePlay {
     #[must_use]
     pub fn current(&self) -> Option<&Rc<Round>> {
         self.rounds.last().filter(|round| !round.is_stopped)
+    }
+
+    /// Returns the latest round if the presenter ended it while groups were still playing.
+    #[must_use]
+    pub fn resumable(&self) -> Option<&Rc<Round>> {
+        self.rounds.last().filter(|round| round.is_stopped && round.unfinished().next().is_some())
     }
 }
 
@@ -171,6 +179,7 @@ impl Round {
         match (by, next) {
             (None, Move::Pause(is_paused)) => self.is_paused = is_paused,
             (None, Move::Stop) => self.is_stopped = true,
+            (None, Move::Resume) => self.is_stopped = false,
             (None, Move::Fault { group, fault }) => self.group_mut(group)?.inject(fault),
             (None, Move::Away(player)) => self.group_of(player)?.set_away(player, true),
             (Some(player), Move::Join) => match self.group_of(player) {

@@ -14,9 +14,11 @@ pub enum Rules {
     /// Games 4 and 5 start with logs that force rejections, every rejection and every important
     /// count is a question, and extra players sit where they are needed most.
     V2,
+    /// In game 5, the two joining servers get players before the old followers do.
+    V3,
 }
 
 impl Rules {
     /// The rules for new rounds.
-    pub const LATEST: Self = Self::V2;
+    pub const LATEST: Self = Self::V3;
 }

@@ -180,7 +180,7 @@ impl Group {
     /// busiest of those that have the fewest.
     pub(crate) fn next_seat(&self) -> ServerId {
         let player_count = |server: &ServerId| self.seats[server.slot()].players.len();
-        let emptiest = self.seats.iter().map(|seat| seat.server).min_by_key(player_count);
+        let emptiest = self.game.seating_order(self.rules).min_by_key(player_count);
         let server = match emptiest {
             Some(it) if self.rules == Rules::V1 || player_count(&it) == 0 => emptiest,
             _ => self.game.busiest_first().min_by_key(player_count),

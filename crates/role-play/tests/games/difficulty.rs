@@ -215,3 +215,13 @@ fn the_estimated_duration_matches_the_number_of_successive_turns() {
     });
     assert_eq!(Game::ALL.map(Game::minutes), measured);
 }
+
+#[test]
+fn seven_players_play_every_joining_server_and_both_leaders_in_game_5() {
+    let mut class = Class::start(Game::Membership, 7, 1, false);
+    for group in &class.round().groups {
+        assert!([0, 3, 4].iter().all(|slot| group.seats()[*slot].players.len() == 1));
+    }
+    class.finish(20);
+    class.assert_reached("seven players");
+}

@@ -97,3 +97,17 @@ fn a_game_under_the_second_rules_replays_as_it_was_played() {
         ]
     );
 }
+
+#[test]
+fn the_third_rules_change_only_game_5() {
+    assert_eq!(
+        Game::ALL.map(|game| fingerprint(game, r#","rules":"v3""#)),
+        [
+            2452163011964936538,
+            9416965246008843110,
+            9908024486039239390,
+            2330171084299802744,
+            16241029368406411679
+        ]
+    );
+}
