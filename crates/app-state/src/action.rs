@@ -121,7 +121,9 @@ impl Action {
                         | LessonAction::SetPresented(_)
                         | LessonAction::Resume(_)
                 )
-                | Self::Ui(UiAction::Scrub(_) | UiAction::SetRoomKeys(_))
+                | Self::Ui(
+                    UiAction::Scrub(_) | UiAction::SetRoomKeys(_) | UiAction::EndRoomBatch(_)
+                )
         )
     }
 
@@ -443,6 +445,8 @@ pub enum UiAction {
     Scrub(bool),
     /// Sets what the forward and back keys do in a room.
     SetRoomKeys(RoomKeys),
+    /// Marks the end of the batch of actions with this number, which a room's session dispatched.
+    EndRoomBatch(u64),
 }
 
 /// Whether an action applies to one direction of a link or to both.

@@ -30,7 +30,7 @@ mod state {
     mod seat;
     mod session;
     mod slips;
-mod start;
+    mod start;
     mod steps;
     mod story;
     mod travel;

@@ -12,6 +12,10 @@ pub enum RoomStep {
     StartPlan,
     /// Starts a game on the phones.
     Play(Game),
+    /// Resumes the game that was ended early.
+    Resume,
+    /// Reveals the answer to the question that the phones vote on.
+    Reveal,
     /// Ends the game and opens its discussion.
     Discuss,
     /// Leaves the discussion for the lesson that follows the game's lesson.
@@ -26,7 +30,7 @@ pub enum RoomStep {
     Confirm,
     /// Cancels a step that would interrupt a game.
     Cancel,
-    /// Does nothing, because the workshop is over.
+    /// Does nothing, because the workshop is over or the groups are still playing.
     Stay,
 }
 
@@ -39,4 +43,6 @@ pub struct RoomKeys {
     pub(crate) pressed: Option<RoomStep>,
     /// Whether this tab presents a room.
     pub(crate) is_presenter: bool,
+    /// Whether the forward key leaves it to the session to reveal an answer, because phones vote.
+    pub(crate) has_voters: bool,
 }

@@ -4,6 +4,7 @@ use role_play::RolePlay;
 use room::{Room, RoomQuestion};
 
 use super::cue::{Cues, Screen};
+use crate::AppState;
 use crate::ui::Panel;
 
 /// What a room is doing. It is a function of the room's log, so every tab that has the same entries
@@ -64,5 +65,14 @@ impl Activity {
     /// Returns whether this activity suspends the lesson and its polls.
     pub(super) fn replaces_stage(self) -> bool {
         self.panel() == Some(Panel::Room)
+    }
+}
+
+impl AppState {
+    /// Returns whether the screen shows another activity instead of the stage, in which case nothing
+    /// may describe the stage's cluster.
+    #[must_use]
+    pub fn is_stage_replaced(&self) -> bool {
+        matches!(self.ui.panel(), Some(Panel::Room | Panel::Exam))
     }
 }

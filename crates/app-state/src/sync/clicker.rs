@@ -50,21 +50,38 @@ pub(super) fn lesson_after_game(state: &AppState, play: &RolePlay) -> Option<Rc<
     state.lessons.curriculum().after(&lesson.slug).cloned()
 }
 
+/// Returns whether some group has not finished the current game.
+pub(super) fn is_playing(play: &RolePlay) -> bool {
+    play.current().is_some_and(|round| round.unfinished().next().is_some())
+}
+
 /// Returns the steps that the two keys take during an activity.
 pub(super) fn keys(state: &AppState, room: &Room, play: &RolePlay, activity: Activity) -> RoomKeys {
     let panel = state.ui.panel();
     // With none of these open, the keys step through the cluster, such as a group's replay.
     let is_guided = matches!(panel, Some(Panel::Room | Panel::Plan)) || state.lessons.is_open();
+    let is_at_end = state.timeline.is_at_end();
     let forward = match activity {
         Activity::Exam(_) => None,
         Activity::Stage | Activity::Vote | Activity::Challenge => from_stage(state, room, play),
+        // A replay ends where the game did.
+        Activity::Discussion(_) if !is_guided && is_at_end => Some(RoomStep::Discuss),
+        Activity::Summary if !is_guided && is_at_end => Some(RoomStep::Summarize),
+        Activity::Game(_) if !is_guided && is_at_end && !is_playing(play) => {
+            Some(RoomStep::Discuss)
+        }
         _ if !is_guided => None,
         Activity::Game(_) => Some(RoomStep::Discuss),
         Activity::Discussion(_) => Some(from_discussion(state, play)),
         Activity::Summary if panel == Some(Panel::Room) => Some(RoomStep::Stay),
         Activity::Summary => Some(RoomStep::Summarize),
     };
-    let backward = (is_guided && activity.replaces_stage()).then_some(RoomStep::Stage);
+    let backward = match activity {
+        _ if !is_guided || !activity.replaces_stage() => None,
+        Activity::Game(_) if is_playing(play) => Some(RoomStep::Stay),
+        Activity::Discussion(_) if play.resumable().is_some() => Some(RoomStep::Resume),
+        _ => Some(RoomStep::Stage),
+    };
     RoomKeys { forward, backward, ..RoomKeys::default() }
 }
 

@@ -88,6 +88,11 @@ impl Conductor {
         self.publish_error
     }
 
+    /// Returns whether the table's state has reached the position that the room last saw.
+    pub(super) fn has_caught_up(&self) -> bool {
+        self.has_caught_up
+    }
+
     /// Returns what to do next at this table, or `None` if there is nothing to do. `now` is the
     /// table's virtual time. `connected` lists the participants who are online, and `now_ms` is the
     /// wall-clock time.

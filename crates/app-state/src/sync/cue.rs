@@ -20,6 +20,8 @@ pub(super) enum Cue {
     Order(String),
     /// Carries a part of a custom lesson.
     Lesson(LessonPart),
+    /// Makes the host return a question's votes whenever the question is asked again.
+    KeepVotes,
 }
 
 /// What a room shows when it has neither a game nor a poll.
@@ -52,6 +54,7 @@ pub(super) struct Cues {
     screen: (Screen, usize),
     pub(super) order: Option<Rc<str>>,
     pub(super) lesson: LessonSource,
+    pub(super) keeps_votes: bool,
 }
 
 impl Cues {
@@ -63,6 +66,7 @@ impl Cues {
                 Cue::Show { screen, rounds } => self.screen = (screen, rounds),
                 Cue::Order(order) => self.order = Some(order.into()),
                 Cue::Lesson(part) => self.lesson.append(&part),
+                Cue::KeepVotes => self.keeps_votes = true,
             }
         }
         self.applied = journal.posts().len();

@@ -5,7 +5,7 @@ use role_play::{Game, Move, RolePlay, Rules};
 use room::{Client, RoomAction};
 
 use super::activity::Activity;
-use super::clicker;
+use super::clicker::{self, is_playing};
 use super::cue::{Cue, Cues, Screen};
 use crate::{Action, AppState, LessonAction, Panel, RoomKeys, RoomStep, UiAction};
 
@@ -108,6 +108,7 @@ impl Director {
         let step = match (step, self.unconfirmed.take()) {
             (RoomStep::Confirm, Some(step)) => step,
             (RoomStep::Confirm | RoomStep::Cancel | RoomStep::Stay, _) => return Vec::new(),
+            (RoomStep::Resume, _) if play.resumable().is_none() => return Vec::new(),
             _ if is_playing(play) => {
                 self.unconfirmed = Some(step);
                 return vec![UiAction::Open(Panel::Room).into()];
@@ -123,6 +124,10 @@ impl Director {
             RoomStep::Play(game) => {
                 let start = start(client, game, scene.seed);
                 submit(client, [Some(start.into()), withdraw_poll(client)]);
+                return vec![UiAction::Open(Panel::Room).into()];
+            }
+            RoomStep::Resume => {
+                submit(client, [Some(Move::Resume.into()), withdraw_poll(client)]);
                 return vec![UiAction::Open(Panel::Room).into()];
             }
             RoomStep::Discuss => (Screen::Discussion, Some(Panel::Room)),
@@ -141,11 +146,6 @@ impl Director {
         let open = next.flatten().map(|lesson| LessonAction::Open(lesson, 0).into());
         panel.map(|panel| UiAction::Open(panel).into()).into_iter().chain(open).collect()
     }
-}
-
-/// Returns whether some group has not finished the current game.
-fn is_playing(play: &RolePlay) -> bool {
-    play.current().is_some_and(|round| round.unfinished().next().is_some())
 }
 
 /// Returns the action that changes the screen from the `previous` activity to `activity`. There is

@@ -5,6 +5,7 @@
 //! [`Session`] is a tab's whole side of a room, and the other types are its parts.
 
 mod activity;
+mod batches;
 mod clicker;
 mod conductor;
 mod cue;
@@ -12,10 +13,13 @@ mod director;
 pub mod duration;
 mod follower;
 mod following;
+mod key_guard;
 mod lesson_source;
 mod mirror;
+mod polls;
 mod presenting;
 mod ranking;
+mod reply_vote;
 mod session;
 mod side_tables;
 mod standby;
@@ -28,6 +32,7 @@ pub use self::follower::{Divergence, MirrorError, RunMirror};
 pub use self::following::is_attempting_challenge;
 pub use self::presenting::Now;
 pub use self::ranking::most_advanced;
+pub use self::reply_vote::ReplyVote;
 pub use self::session::{Effect, RoomError, Session, SessionEvent};
 pub use self::side_tables::next_side_table_action;
 pub use self::writer::{PublishError, RunWriter, checksum};

@@ -7,19 +7,19 @@
 //! The main cluster view is called the *stage*, and it shows one group. The remaining groups are
 //! *hidden* and run in the background.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use cluster::Cluster;
 use lesson::{FROM_A_FILE, Lesson};
 use raft::Micros;
-use room::{Client, Poll, Room, RoomAction, RoomQuestion};
+use room::{Client, Room, RoomAction};
 use script::Sentence;
 use text::key;
 
 use super::activity::Activity;
 use super::conductor::Conductor;
 use super::follower::{Divergence, RunMirror};
+use super::polls::{poll_action, question_id};
 use super::side_tables::next_side_table_action;
 use crate::{
     Action, AppState, ClockAction, Notice, Panel, Reading, RunAction, SeatAction, UiAction,
@@ -60,15 +60,25 @@ impl CustomLesson {
     }
 }
 
+/// Whether a presenter's tab may publish its runs.
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+enum Role {
+    /// The tab only reads the room, because another tab conducts or this one has not caught up.
+    #[default]
+    Reading,
+    /// The tab has dispatched the room's state, but does not show it yet.
+    TakingOver,
+    /// The tab's runs are authoritative.
+    Conducting,
+}
+
 /// The state of all groups.
 #[derive(Default)]
 pub(super) struct Presenting {
     groups: Vec<PresentedGroup>,
     /// The index of the group on the stage.
     shown: usize,
-    /// Whether this tab is the conductor and has caught up with the previous conductor. If so, this
-    /// tab's runs are authoritative.
-    conducts: bool,
+    role: Role,
     /// The index of the group that the user has asked to see.
     requested: Option<usize>,
     /// Whether the lessons have failed to load, in which case a takeover does not wait for them.
@@ -99,17 +109,40 @@ impl Presenting {
     /// Creates the state for a tab that is already the conductor. `shown` is the index of the group
     /// on the stage.
     pub(super) fn conducting(shown: usize) -> Self {
-        Self { shown, conducts: true, ..Self::default() }
+        Self { shown, role: Role::Conducting, ..Self::default() }
     }
 
     /// Returns whether this tab is the conductor and has the authoritative runs.
     pub(super) fn conducts(&self) -> bool {
-        self.conducts
+        self.role == Role::Conducting
+    }
+
+    /// Completes a takeover. The tab's state must reflect all dispatched actions.
+    pub(super) fn finish_takeover(&mut self) {
+        if self.role == Role::TakingOver {
+            self.role = Role::Conducting;
+        }
+    }
+
+    /// Catches up with a room that has made this tab its conductor. Returns `None` if the tab has
+    /// caught up or cannot do so. It has no access to the client, so nothing is published meanwhile.
+    pub(super) fn catch_up(
+        &mut self,
+        room: &Room,
+        state: &AppState,
+        now_ms: u64,
+    ) -> Option<Vec<Action>> {
+        self.lacks_lessons |= matches!(state.ui().notice(), Some(Notice::NoLessons));
+        if self.conducts() {
+            return None;
+        }
+        let actions = self.stand_by(room, state, !self.awaits_lessons(room, state), now_ms);
+        (!actions.is_empty() || !self.has_sync_error()).then_some(actions)
     }
 
     /// Returns the index of the group on the stage, or `None` if this tab is not the conductor.
     pub(super) fn conducted(&self) -> Option<usize> {
-        self.conducts.then_some(self.shown)
+        self.conducts().then_some(self.shown)
     }
 
     pub(super) fn custom_lesson(&self) -> &CustomLesson {
@@ -131,7 +164,7 @@ impl Presenting {
     pub(super) fn has_unpublished_page(&self, client: &Client, state: &AppState) -> bool {
         let shown = client.room().tables.get(self.shown).and_then(|it| it.shown.lesson.as_ref());
         let is_new = |it: &Reading| shown.is_none_or(|shown| shown.question() != question_id(it));
-        self.conducts
+        self.conducts()
             && client.is_conductor()
             && !self.has_sync_error()
             && state.lessons().open_reading().is_some_and(is_new)
@@ -147,18 +180,20 @@ impl Presenting {
         state: &AppState,
         now: Now,
     ) -> Vec<Action> {
-        let conducts = client.is_conductor();
         self.lacks_lessons |= matches!(state.ui().notice(), Some(Notice::NoLessons));
-        if conducts && self.conducts {
-            return self.conduct(client, activity, state, now);
+        if client.is_conductor() {
+            return if self.conducts() {
+                self.conduct(client, activity, state, now)
+            } else {
+                Vec::new()
+            };
         }
         let is_conductor_gone = client.is_conductor_gone(now.ms);
         let has_user_acted = state.room().wants_to_conduct() || self.requested.is_some();
-        if !conducts && client.is_idle() && (has_user_acted || is_conductor_gone) {
+        if client.is_idle() && (has_user_acted || is_conductor_gone) {
             client.submit(RoomAction::Conduct);
         }
-        let takes_over = conducts && !self.awaits_lessons(client.room(), state);
-        self.stand_by(client.room(), state, takes_over, now.ms)
+        self.stand_by(client.room(), state, false, now.ms)
     }
 
     /// Returns whether the room has a lesson open that this tab is still loading. Taking over now
@@ -191,11 +226,14 @@ impl Presenting {
         let (room, connected, now_ms) = (client.room(), client.connected(), now.ms);
         let shown = u8::try_from(self.shown).unwrap_or(u8::MAX);
         let switch = (room.stage != shown).then_some(RoomAction::Stage(shown));
-        if let Some(action) = switch.or_else(|| poll_action(state, room, activity)) {
+        self.create_groups(room, state, now_ms);
+        // A reload rewinds to before the open prompt, whose poll must stay.
+        let has_caught_up = self.groups[self.shown].conductor.has_caught_up();
+        let poll = || poll_action(state, client, activity).filter(|_| has_caught_up);
+        if let Some(action) = switch.or_else(poll) {
             client.submit(action);
             return Vec::new();
         }
-        self.create_groups(room, state, now_ms);
         let (mut actions, mut room_actions) = (Vec::new(), Vec::new());
         for group in &mut self.groups {
             let step = match &mut group.hidden {
@@ -237,12 +275,12 @@ impl Presenting {
         takes_over: bool,
         now_ms: u64,
     ) -> Vec<Action> {
-        self.conducts = false;
+        self.role = Role::Reading;
         self.create_groups(room, state, now_ms);
         if self.shown != usize::from(room.stage) {
             return self.show(room.stage.into(), state).into_iter().collect();
         }
-        self.conducts = takes_over;
+        let mut has_taken_over = takes_over;
         let mut actions = Vec::new();
         for (number, group) in (0..).zip(&mut self.groups) {
             let last = room.tables.get(usize::from(number)).map_or(0, |group| group.number);
@@ -260,7 +298,7 @@ impl Presenting {
                 false => group.follower.stand_by(group_state, room, number),
             };
             group.replay_failed = next.is_err();
-            self.conducts &= next.is_ok();
+            has_taken_over &= next.is_ok();
             (group.conductor, group.last_tick_ms) = (Conductor::new(number), now_ms);
             match (hidden, next) {
                 (None, Ok(mut mirrored)) => {
@@ -283,9 +321,12 @@ impl Presenting {
                 (hidden, Err(_)) => group.hidden = hidden,
             }
         }
+        if has_taken_over {
+            self.role = Role::TakingOver;
+        }
         // Warn now if this tab's replay differs from the previous conductor's run. From here on,
         // this tab's runs are authoritative, so the mismatch would never be detected again.
-        if self.conducts && self.has_mismatch() {
+        if has_taken_over && self.has_mismatch() {
             let warning = Sentence::of(key!("room-replay-differs"));
             actions.push(UiAction::Notify(Notice::Replay { warning, skipped_branches: 0 }).into());
         }
@@ -344,7 +385,7 @@ impl Presenting {
     /// Returns whether this tab is on standby and its replay keeps diverging from the conductor's
     /// run.
     pub(super) fn has_diverged(&self) -> bool {
-        !self.conducts && self.has_mismatch()
+        !self.conducts() && self.has_mismatch()
     }
 
     fn has_mismatch(&self) -> bool {
@@ -391,52 +432,4 @@ fn advance_hidden(hidden: &mut AppState, shown: &AppState, elapsed_ms: u64) {
     actions.push(ClockAction::Tick(hidden.cluster().now() + elapsed_us).into());
     let at_speed = hidden.clone().with_slowdown(shown.playback().slowdown());
     *hidden = actions.into_iter().fold(at_speed, AppState::after);
-}
-
-/// Returns the action, if any, that makes the room's poll match the current lesson page. The action
-/// opens, reveals or withdraws the poll.
-fn poll_action(state: &AppState, room: &Room, activity: Activity) -> Option<RoomAction> {
-    let withdraw = room.poll.is_some().then_some(RoomAction::PutAway);
-    if activity.replaces_stage() {
-        return withdraw;
-    }
-    // Leave the poll alone during an exam, which takes precedence over a lesson. Also leave it
-    // alone while a lesson is still being restored after a reload. No lesson is open at that point,
-    // so we would withdraw the poll by mistake.
-    if room.exam_number().is_some() || state.lessons().lesson_to_resume().is_some() {
-        return None;
-    }
-    let reading = state.lessons().open_reading();
-    let Some((poll, is_shown, right)) = reading.and_then(poll_of) else {
-        return withdraw;
-    };
-    if room.poll.as_ref() != Some(&poll) {
-        return if is_shown { withdraw } else { Some(RoomAction::Ask(poll)) };
-    }
-    if !room.revealed {
-        return is_shown.then_some(RoomAction::Reveal { right });
-    }
-    // A vote ends when the page starts to play its answer, so that the phones show the stage.
-    let is_playing_answer = is_shown && reading.is_some_and(|it| it.steps().0 > 0);
-    withdraw.filter(|_| is_playing_answer && !poll.is_challenge())
-}
-
-/// Returns the current lesson page's poll, whether its answer is revealed, and the correct choices.
-fn poll_of(reading: &Reading) -> Option<(Poll, bool, Option<BTreeSet<u8>>)> {
-    let question = question_id(reading);
-    if reading.lesson().pages[reading.page()].goal().is_some() {
-        let poll = Poll { question, choices: 1, several: false };
-        return Some((poll, reading.steps().0 > 0, Some([0].into())));
-    }
-    let choices = reading.choices();
-    let right = choices.iter().position(|choice| choice.is_right);
-    let right = right.and_then(|nth| Some([nth.try_into().ok()?].into()));
-    let choices = choices.len().try_into().unwrap_or(u8::MAX);
-    let poll = Poll { question, choices, several: false };
-    (choices > 0).then_some((poll, reading.answer().is_shown, right))
-}
-
-/// Returns the identifier that the room uses for the question on the current lesson page.
-pub(super) fn question_id(reading: &Reading) -> RoomQuestion {
-    RoomQuestion::Page { lesson: reading.lesson().slug.clone(), page: reading.page() }
 }

@@ -3,6 +3,7 @@
 //! The tab reports what happens on its connection to [`Session::receive`], and calls
 //! [`Session::sync`] after every change and on a timer. Both return the [`Effect`]s to perform.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use cluster::Cluster;
@@ -11,17 +12,23 @@ use role_play::RolePlay;
 use room::{Client, HostError, ParticipantId, Reception, RoomAction, RoomRefusal, ToHost};
 
 use super::activity::Activity;
+use super::batches::Batches;
 use super::cue::{Cue, Cues};
 use super::director::{Director, Scene, submit};
 use super::follower::{Divergence, MirrorError};
 use super::following::Following;
+use super::key_guard::{Decision, KeyGuard};
+use super::polls::open_question;
 use super::presenting::{CustomLesson, Now, Presenting};
-use crate::{Action, AppState, RoomKeys, RoomStep, RunAction, UiAction};
+use crate::{Action, AppState, Forward, RoomKeys, RoomStep, RunAction, SeatAction, UiAction};
 
 /// How long to show the warning that an action came too late, in milliseconds. The host rejects an
 /// action as too late if another of the presenter's tabs has become the conductor. The warning is
 /// brief because the audience may see it too.
 const LATE_WARNING_MS: u64 = 8_000;
+
+/// The expiry time of a rejection that is shown until the activity or the poll changes.
+const UNTIL_NEXT_ACTIVITY: u64 = u64::MAX;
 
 /// The number of participants to remove at a time, and the pause between two such batches in
 /// milliseconds. Together they stay below the host's rate limit.
@@ -78,6 +85,8 @@ pub struct Session {
     /// The role-play games, computed from the client's journal.
     play: RolePlay,
     cues: Cues,
+    batches: Batches,
+    guard: KeyGuard,
     director: Director,
     presenting: Presenting,
     following: Following,
@@ -102,6 +111,8 @@ impl Session {
             client,
             play: RolePlay::default(),
             cues: Cues::default(),
+            batches: Batches::default(),
+            guard: KeyGuard::default(),
             director: Director::default(),
             presenting: conducted.map(Presenting::conducting).unwrap_or_default(),
             following: Following::default(),
@@ -120,6 +131,7 @@ impl Session {
         if self.client.room().over {
             return Vec::new();
         }
+        let before = (self.activity(), self.client.room().poll.clone());
         let reception = match event {
             SessionEvent::Open => return vec![Effect::Send(self.client.greeting())],
             SessionEvent::Message(text) => self.client.receive(text),
@@ -131,6 +143,9 @@ impl Session {
             SessionEvent::Closed { .. } => Reception::Gap,
         };
         self.read_journal();
+        if before != (self.activity(), self.client.room().poll.clone()) {
+            self.rejection.take_if(|(_, until_ms)| *until_ms == UNTIL_NEXT_ACTIVITY);
+        }
         let effect = match reception {
             Reception::News if self.client.room().over => Some(Effect::Ended),
             Reception::News => self.client.is_connected().then_some(Effect::Admitted),
@@ -218,7 +233,11 @@ impl Session {
                     self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
                 }
             }
-            _ => self.rejection = Some((reason, u64::MAX)),
+            // The next question is already on the screen.
+            RoomAction::Vote { .. } if reason != RoomRefusal::Revealed => {
+                self.rejection = Some((reason, now_ms + LATE_WARNING_MS));
+            }
+            _ => self.rejection = Some((reason, UNTIL_NEXT_ACTIVITY)),
         }
     }
 
@@ -232,12 +251,16 @@ impl Session {
         if self.client.room().over {
             return Self::sync_without_room(state);
         }
+        if !self.batches.are_applied(state, now.ms) {
+            return Vec::new();
+        }
+        self.presenting.finish_takeover();
+        self.guard.observe(self.decision(state), now.ms);
         let before = (self.is_confirming(), self.is_lesson_unsent);
         let has_expired = self.rejection.take_if(|(_, until_ms)| now.ms >= *until_ms).is_some();
         let mut actions = match (self.client.is_caught_up(), self.client.is_presenter()) {
             _ if state.room.keys.pressed.is_some() => {
-                state.room.keys.pressed.into_iter().for_each(|step| self.director.request(step));
-                Vec::new()
+                self.press(state, now.ms).into_iter().collect()
             }
             (false, _) => self.await_room(state, is_reconnecting).into_iter().collect(),
             (true, true) => self.present(state, now),
@@ -246,13 +269,41 @@ impl Session {
         };
         // The keys depend on the state, so update them once the other actions have been applied.
         let keys = self.director.keys(&self.client, state, &self.play);
-        let keys = RoomKeys { is_presenter: self.client.is_presenter(), ..keys };
-        if actions.is_empty() && keys != state.room.keys {
+        let is_presenter = self.client.is_presenter();
+        let has_voters = is_presenter && !self.client.room().participants.is_empty();
+        let keys = RoomKeys { is_presenter, has_voters, ..keys };
+        if (actions.is_empty() || state.room.keys.pressed.is_some()) && keys != state.room.keys {
             actions.push(UiAction::SetRoomKeys(keys).into());
         }
+        self.batches.end(&mut actions, state, now.ms);
         let has_changed = has_expired || before != (self.is_confirming(), self.is_lesson_unsent);
         let effects = actions.into_iter().map(Effect::Dispatch).chain(self.send());
         effects.chain(has_changed.then_some(Effect::Render)).collect()
+    }
+
+    /// Returns what the forward key would settle.
+    fn decision(&self, state: &AppState) -> Option<Decision> {
+        if self.is_confirming() {
+            return Some(Decision::Confirmation);
+        }
+        open_question(state, self.client.room()).map(Decision::Vote)
+    }
+
+    /// Handles the key that the presenter has pressed, unless the press is a slip.
+    fn press(&mut self, state: &AppState, now_ms: u64) -> Option<Action> {
+        let step = state.room.keys.pressed?;
+        if matches!(step, RoomStep::Reveal | RoomStep::Confirm) && !self.guard.admits(now_ms) {
+            return None;
+        }
+        if step != RoomStep::Reveal {
+            self.director.request(step);
+            return None;
+        }
+        match state.forward()? {
+            Forward::Answer => Some(SeatAction::Answer.into()),
+            Forward::ShowAnswer | Forward::Reveal => Some(SeatAction::Reveal.into()),
+            _ => None,
+        }
     }
 
     /// Returns the effects that release the state of a tab that is no longer in a room.
@@ -286,6 +337,11 @@ impl Session {
     }
 
     fn present(&mut self, state: &AppState, now: Now) -> Vec<Action> {
+        if self.client.is_conductor()
+            && let Some(actions) = self.presenting.catch_up(self.client.room(), state, now.ms)
+        {
+            return actions;
+        }
         if self.client.is_idle() {
             let has_new_page = self.presenting.has_unpublished_page(&self.client, state);
             let (play, cues) = (&self.play, &self.cues);
@@ -296,9 +352,18 @@ impl Session {
             }
             self.remove_next(now.ms);
             self.send_lesson(state);
+            self.keep_votes();
         }
         let activity = self.activity();
         self.presenting.sync(&mut self.client, activity, state, now)
+    }
+
+    /// Asks the host to keep the votes, once the room has had a poll that the presenter can return to.
+    fn keep_votes(&mut self) {
+        let has_space = self.rejection() != Some(RoomRefusal::Full);
+        if !self.cues.keeps_votes && self.client.room().poll.is_some() && has_space {
+            self.client.submit(Cue::KeepVotes.into());
+        }
     }
 
     fn remove_next(&mut self, now_ms: u64) {
@@ -324,6 +389,14 @@ impl Session {
     pub fn conduct(&mut self, action: RoomAction) -> Vec<Effect> {
         submit(&mut self.client, [Some(action)]);
         self.send().into_iter().chain([Effect::Render]).collect()
+    }
+
+    /// Reveals the answer to the exam question, unless that question has only just appeared.
+    pub fn reveal_exam(&mut self, right: BTreeSet<u8>, now_ms: u64) -> Vec<Effect> {
+        if !self.guard.admits(now_ms) {
+            return Vec::new();
+        }
+        self.conduct(RoomAction::Reveal { right: Some(right) })
     }
 
     /// Stores the order of the lessons in the room, for the presenter's other tabs.

@@ -9,6 +9,7 @@ use super::{seat, travel, undo};
 use crate::action::{LessonAction, TravelAction};
 use crate::lesson::Forward;
 use crate::notice::Notice;
+use crate::room::RoomStep;
 use crate::state::AppState;
 use crate::ui::Panel;
 
@@ -106,6 +107,9 @@ pub(super) fn forward(state: &mut AppState) -> Outcome {
     match forward {
         Forward::StartPlan(next) | Forward::NextLesson(next) => {
             return open_lesson(state, &next, 0);
+        }
+        Forward::Answer | Forward::ShowAnswer | Forward::Reveal if state.room.keys.has_voters => {
+            state.room.keys.pressed = Some(RoomStep::Reveal);
         }
         Forward::Answer | Forward::ShowAnswer => return seat::finish_prompt(state),
         Forward::Continue | Forward::Step | Forward::Turn => return lesson::step_forward(state),

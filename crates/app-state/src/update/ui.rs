@@ -26,6 +26,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::NextSide(server) => state.ui.move_to_next_side(server),
         UiAction::Scrub(is_scrubbing) => state.timeline.set_scrubbing(is_scrubbing),
         UiAction::SetRoomKeys(keys) => state.room.keys = keys,
+        UiAction::EndRoomBatch(number) => state.room.batch = number,
     }
     Ok(())
 }

@@ -1,10 +1,10 @@
 //! Tests that a room has one activity, and that the forward and back keys lead through a workshop.
 
-use app_state::sync::Activity;
-use app_state::{Forward, LessonAction, Panel, RoomStep, UiAction};
+use app_state::sync::{Activity, ReplyVote};
+use app_state::{Forward, LessonAction, Panel, RoomStep, TravelAction, UiAction};
 use lesson::Track;
 use role_play::Game;
-use room::ParticipantId;
+use room::{ParticipantId, Room, RoomRefusal};
 
 use super::class::{Class, lesson};
 
@@ -35,6 +35,8 @@ fn the_forward_key_leads_through_every_lesson_game_and_discussion() {
     for _ in 0..1_000 {
         class.apply(0, LessonAction::Forward);
         let activity = class.activity();
+        let is_prompted = class.tabs[0].state.playback().prompt().is_some();
+        assert!(!is_prompted || activity == Activity::Vote, "the phones cannot answer");
         votes += usize::from(activity == Activity::Vote);
         trail.push(match activity {
             Activity::Stage | Activity::Vote => {
@@ -132,3 +134,101 @@ fn the_keys_continue_the_lessons_without_a_connection() {
     assert_eq!(class.tabs[0].lesson_page(), Some(("game-2".to_owned(), 0)));
 }
 
+fn room(class: &Class) -> &Room {
+    class.tabs[1].session.client().room()
+}
+
+#[test]
+fn a_game_that_was_left_early_resumes_with_its_moves() {
+    let mut class = playing();
+    class.play_turn();
+    let round = class.tabs[1].session.play().current().cloned();
+    class.apply(0, LessonAction::Backward);
+    assert!(!class.tabs[0].session.is_confirming());
+    class.apply(0, LessonAction::Forward);
+    class.apply(0, LessonAction::Forward);
+    assert_eq!(class.activity(), Activity::Discussion(0));
+    class.restart_host();
+    class.apply(0, LessonAction::Backward);
+    assert!(class.tabs[1].session.play().current() == round.as_ref());
+    class.finish_game();
+    assert_eq!(class.tabs[1].session.play().rounds()[0].unfinished().count(), 0);
+}
+
+#[test]
+fn a_held_key_never_ends_a_game() {
+    let mut class = playing();
+    for _ in 0..50 {
+        class.press(0, LessonAction::Forward);
+        class.step();
+    }
+    assert_eq!(class.activity(), Activity::Game(0));
+}
+
+/// Presses the forward key until a new vote is open, about a server's reply or not.
+fn advance_to_vote(class: &mut Class, is_about_reply: bool) {
+    let is_found = (0..100).any(|_| {
+        class.apply(0, LessonAction::Forward);
+        let poll = room(class).poll.as_ref().filter(|_| !room(class).revealed);
+        poll.is_some_and(|poll| ReplyVote::of(&poll.question).is_some() == is_about_reply)
+    });
+    assert!(is_found, "the lesson has no such vote");
+}
+
+#[test]
+fn a_question_keeps_its_votes_and_is_scored_once() {
+    for is_about_reply in [false, true] {
+        let mut class = Class::new(Track::Workshop, 2);
+        class.apply(0, LessonAction::Open(lesson("game-1"), 0));
+        advance_to_vote(&mut class, is_about_reply);
+        class.vote(1);
+        let (poll, votes) = (room(&class).poll.clone(), room(&class).votes.clone());
+        class.apply(0, TravelAction::Undo);
+        assert_ne!(room(&class).poll, poll);
+        class.restart_host();
+        class.apply(0, LessonAction::Forward);
+        class.resume(0);
+        assert_eq!((&room(&class).poll, &room(&class).votes), (&poll, &votes));
+
+        class.apply(0, LessonAction::Forward);
+        class.vote(2);
+        assert_eq!(class.tabs[2].session.rejection(), Some(RoomRefusal::Revealed));
+        while room(&class).poll == poll {
+            class.apply(0, LessonAction::Backward);
+        }
+        assert_eq!(class.tabs[2].session.rejection(), None);
+        class.apply(0, LessonAction::Forward);
+        assert_eq!((&room(&class).votes, room(&class).revealed), (&votes, true));
+        assert!(room(&class).correct_votes().is_some());
+        class.apply(0, LessonAction::Forward);
+        assert_eq!(room(&class).participants[&ParticipantId(1)].answered, 1);
+    }
+}
+
+#[test]
+fn the_forward_key_returns_from_the_end_of_a_replay() {
+    let mut class = playing();
+    class.finish_game();
+    class.apply(0, LessonAction::Forward);
+    class.apply(0, LessonAction::Leave);
+    class.apply(0, UiAction::Close);
+    class.apply(0, TravelAction::Back);
+    class.apply(0, LessonAction::Forward);
+    assert_eq!(class.tabs[0].state.ui().panel(), None);
+    class.apply(0, LessonAction::Forward);
+    let screen = (class.activity(), class.tabs[0].state.ui().panel());
+    assert_eq!(screen, (Activity::Discussion(0), Some(Panel::Room)));
+}
+
+#[test]
+fn the_remaining_time_includes_the_games_that_the_room_will_play() {
+    let all_games = Game::ALL.map(Game::minutes).iter().sum();
+    for (track, games) in [(Track::Workshop, all_games), (Track::Core, 0)] {
+        let mut class = Class::new(track, 1);
+        class.apply(0, LessonAction::Open(lesson("game-1"), 0));
+        let state = &class.tabs[0].state;
+        let [with, without] = [state.plan_progress(), state.lessons().plan_progress()]
+            .map(|progress| progress.expect("the lesson is planned").minutes_left);
+        assert_eq!(with - without, games);
+    }
+}

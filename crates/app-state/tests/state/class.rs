@@ -14,8 +14,8 @@ use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use role_play::Move;
 use room::{
-    Client, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomEntry, RoomHost, RoomQuestion, RoomToken,
-    StoreOp, ToHost,
+    Client, PageId, PageMessage, PageQueues, Poll, RoomAction, RoomEntry, RoomHost, RoomQuestion,
+    RoomToken, StoreOp, ToHost,
 };
 
 thread_local! {

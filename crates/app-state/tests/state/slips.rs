@@ -203,7 +203,10 @@ fn check_event(class: &mut Class, device: usize, event: &Event) {
         Event::Burst(_) | Event::Forward | Event::Backward => {
             assert!(!is_undecided || after.activity == before.activity, "a slip ended the game");
             let is_seen = |it: &RoomQuestion| Some(it) == before.question.as_ref();
-            assert!(revealed_since(class, last_entry).iter().all(is_seen), "a slip revealed a vote");
+            assert!(
+                revealed_since(class, last_entry).iter().all(is_seen),
+                "a slip revealed a vote"
+            );
         }
         _ => {}
     }

@@ -1,0 +1,144 @@
+//! Keeps the room's poll on the question that the presenter's screen shows. The host keeps the votes
+//! of a poll that is withdrawn, and returns them when its question is asked again.
+
+use std::collections::BTreeSet;
+
+use lesson::seat::Topic;
+use room::{Client, Poll, Room, RoomAction, RoomQuestion};
+
+use super::activity::Activity;
+use super::reply_vote::ReplyVote;
+use crate::{AppState, Reading};
+
+/// The question on the presenter's screen.
+struct Asked {
+    poll: Poll,
+    /// The correct choices.
+    right: Option<BTreeSet<u8>>,
+    /// Whether the answer is revealed.
+    is_shown: bool,
+}
+
+/// Returns the action, if any, that opens, reveals or withdraws the room's poll to match `state`.
+pub(super) fn poll_action(
+    state: &AppState,
+    client: &Client,
+    activity: Activity,
+) -> Option<RoomAction> {
+    let room = client.room();
+    let withdraw = room.poll.is_some().then_some(RoomAction::PutAway);
+    if activity.replaces_stage() {
+        return withdraw;
+    }
+    // An exam takes precedence over a lesson. While a lesson is being restored after a reload, no
+    // lesson is open, so we would withdraw its poll by mistake.
+    if room.exam_number().is_some()
+        || state.lessons().lesson_to_resume().is_some()
+        || shows_reply(state, room)
+    {
+        return None;
+    }
+    let Some(Asked { poll, right, is_shown }) = asked(state, room) else {
+        return withdraw;
+    };
+    if room.poll.as_ref() != Some(&poll) {
+        let mut scored = client.journal().scored().iter();
+        let has_votes_to_show =
+            !is_shown || scored.any(|it| it.question.as_ref() == Some(&poll.question));
+        return if has_votes_to_show && !is_over(state, &poll) {
+            Some(RoomAction::Ask(poll))
+        } else {
+            withdraw
+        };
+    }
+    if !room.revealed {
+        return is_shown.then_some(RoomAction::Reveal { right });
+    }
+    withdraw.filter(|_| is_over(state, &poll))
+}
+
+/// Returns whether a page has started to play its answer, which the phones should follow on the
+/// stage.
+fn is_over(state: &AppState, poll: &Poll) -> bool {
+    let is_playing_answer =
+        |it: &Reading| question_id(it) == poll.question && it.answer().is_shown && it.steps().0 > 0;
+    !poll.is_challenge() && state.lessons().open_reading().is_some_and(is_playing_answer)
+}
+
+/// Returns whether the room has revealed a server's reply, and the stage still shows that reply. This
+/// does not depend on the verdict, which a tab loses when it reloads or takes over.
+fn shows_reply(state: &AppState, room: &Room) -> bool {
+    let vote = room.poll.as_ref().and_then(|poll| ReplyVote::of(&poll.question));
+    let is_shown = |(vote, reading): (ReplyVote, &Reading)| {
+        (vote.lesson.as_str(), vote.page) == (reading.lesson().slug.as_str(), reading.page())
+            && state.position().checked_sub(1) == Some(vote.position)
+    };
+    room.revealed
+        && state.playback().prompt().is_none()
+        && vote.zip(state.lessons().open_reading()).is_some_and(is_shown)
+}
+
+/// Returns the question on the presenter's screen if its answer is still hidden.
+pub(super) fn open_question(state: &AppState, room: &Room) -> Option<RoomQuestion> {
+    if let Some(number) = room.exam_number() {
+        return (!room.revealed).then_some(RoomQuestion::Exam(number));
+    }
+    asked(state, room).filter(|it| !it.is_shown).map(|it| it.poll.question)
+}
+
+fn asked(state: &AppState, room: &Room) -> Option<Asked> {
+    let reading = state.lessons().open_reading()?;
+    // Participants who have seats answer for their own servers instead.
+    let has_seats = room.participants.values().any(|it| it.seat.is_some());
+    reply_question(state, reading).filter(|_| !has_seats).or_else(|| page_question(reading))
+}
+
+/// Returns the question of how a server replies, if the open prompt or its verdict has it.
+fn reply_question(state: &AppState, reading: &Reading) -> Option<Asked> {
+    let (turn, is_shown) = match state.playback().prompt() {
+        Some(prompt) => (&prompt.turn, false),
+        None => (&state.seats().verdict().filter(|it| it.is_current(state.timeline()))?.turn, true),
+    };
+    let envelope = turn.message()?;
+    let vote = ReplyVote {
+        lesson: reading.lesson().slug.clone(),
+        page: reading.page(),
+        server: turn.server(),
+        kind: envelope.message.kind().name().to_owned(),
+        message: envelope.id,
+        position: state.position().checked_sub(is_shown.into())?,
+    };
+    let topic = if vote.is_about_role() { Topic::Role } else { Topic::Response };
+    let question = turn.questions().iter().find(|it| it.topic == topic)?;
+    let choices = vote.choices();
+    let right = choices.iter().position(|it| *it == question.right)?;
+    let poll = Poll { question: vote.question(), choices: choices.len() as u8, several: false };
+    Some(Asked { poll, right: only(Some(right)), is_shown })
+}
+
+/// Returns the page's multiple-choice question or its challenge.
+fn page_question(reading: &Reading) -> Option<Asked> {
+    let poll = |choices| Poll { question: question_id(reading), choices, several: false };
+    if reading.lesson().pages[reading.page()].goal().is_some() {
+        return Some(Asked {
+            poll: poll(1),
+            right: only(Some(0)),
+            is_shown: reading.steps().0 > 0,
+        });
+    }
+    let choices = reading.choices();
+    (!choices.is_empty()).then(|| Asked {
+        poll: poll(choices.len().try_into().unwrap_or(u8::MAX)),
+        right: only(choices.iter().position(|choice| choice.is_right)),
+        is_shown: reading.answer().is_shown,
+    })
+}
+
+fn only(choice: Option<usize>) -> Option<BTreeSet<u8>> {
+    Some([choice?.try_into().ok()?].into())
+}
+
+/// Returns the identifier that the room uses for the question on the current lesson page.
+pub(super) fn question_id(reading: &Reading) -> RoomQuestion {
+    RoomQuestion::Page { lesson: reading.lesson().slug.clone(), page: reading.page() }
+}
