@@ -158,6 +158,7 @@ fn classes(state: &AppState) -> Classes {
         } else {
             "has-panel"
         }),
+        state.is_stage_replaced().then_some("has-activity"),
         state.lessons().is_open().then_some("has-lesson"),
         state.lessons().introduces_controls().then_some("has-story"),
         state.prompted_server().map(|_| "asking"),
@@ -191,8 +192,10 @@ fn top_section(state: &AppState, is_projected: bool, onlanguage: Callback<Locale
                 <Header {safety} panel={state.ui().panel()} view={state.ui().view()} {onlanguage} />
             }
             <div class="above">
-                <Banner cluster={state.cluster().clone()} />
-                if state.lessons().is_open() { { part(Part::Roles(state.clone())) } }
+                if !state.is_stage_replaced() {
+                    <Banner cluster={state.cluster().clone()} />
+                    if state.lessons().is_open() { { part(Part::Roles(state.clone())) } }
+                }
             </div>
         </>
     }

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use app_state::sync::duration;
 use lesson::{Block, Catalog, Curriculum, Lesson, Page, Plan};
 use presenter_protocol::follow::StageFollower;
 use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
@@ -14,7 +15,7 @@ use yew::prelude::*;
 
 use super::messages::messages;
 use super::thumbnail::Thumbnail;
-use crate::lesson::duration::{duration_summary, progress_text};
+use crate::lesson::duration::{plan_summary, progress_text};
 use crate::lesson::markdown::blocks;
 use crate::ui::browser;
 use crate::ui::button::Button;
@@ -68,6 +69,10 @@ impl DashboardProps {
         Curriculum { plan: Plan::read(text, &catalog).0, catalog }
     }
 
+    fn plays_games(&self) -> bool {
+        self.follower.report().is_some_and(|report| report.plays_games)
+    }
+
     /// Returns the lesson after the open one.
     fn next_lesson(&self) -> Option<Rc<Lesson>> {
         let (lesson, _) = self.open_lesson()?;
@@ -79,6 +84,8 @@ impl DashboardProps {
 #[component]
 pub fn Dashboard(props: &DashboardProps) -> Html {
     let report = props.follower.report();
+    let live = report.filter(|_| props.follower.is_connected());
+    let is_replaced = report.is_some_and(|report| report.is_replaced);
     html! {
         <div class="presenter" onmousedown={browser::prevent_focus_on_click}>
             { header(props) }
@@ -89,13 +96,16 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                     { report.and_then(|report| report.violation.clone()) }
                 }
             </p>
-            <main class="presenter-main">
-                <div class="presenter-column">
-                    { props.page().map(|page| notes(props, page)) }
-                    if let Some(report) = report.filter(|_| props.follower.is_connected()) {
-                        { messages(&props.texts, report, &props.oncommand) }
-                    }
-                </div>
+            if let Some(room) = live.and_then(|report| report.room.clone()) {
+                <p class="presenter-room" role="status">{ room }</p>
+            }
+            <main class={classes!("presenter-main", is_replaced.then_some("replaced"))}>
+                if !is_replaced {
+                    <div class="presenter-column">
+                        { props.page().map(|page| notes(props, page)) }
+                        { live.map(|report| messages(&props.texts, report, &props.oncommand)) }
+                    </div>
+                }
                 if props.open_lesson().is_some() {
                     <div class="presenter-pages">{ current_page(props) }{ next_page(props) }</div>
                 }
@@ -104,12 +114,8 @@ pub fn Dashboard(props: &DashboardProps) -> Html {
                     { lessons(props) }
                 </div>
             </main>
-            if let Some(report) = report {
-                if props.follower.is_connected() {
-                    { cluster_summary(props, report) }
-                }
-                { controls(props, report) }
-            }
+            { live.filter(|_| !is_replaced).map(|report| cluster_summary(props, report)) }
+            { report.map(|report| if is_replaced { activity_controls(props, report) } else { controls(props, report) }) }
         </div>
     }
 }
@@ -144,7 +150,11 @@ fn header(props: &DashboardProps) -> Html {
 /// Describes how far the presenter is through the lesson plan and how much time remains.
 fn plan_progress(props: &DashboardProps) -> Option<String> {
     let (lesson, position) = props.open_lesson()?;
-    let progress = props.curriculum().progress(&lesson.slug, position.page)?;
+    let progress = duration::plan_progress(
+        &props.curriculum(),
+        (&lesson.slug, position.page),
+        props.plays_games(),
+    )?;
     Some(progress_text(&props.texts, progress))
 }
 
@@ -251,7 +261,8 @@ fn lessons(props: &DashboardProps) -> Html {
     let title = if plan.is_empty() { key!("lessons-title") } else { key!("plan-title") };
     let current = props.open_lesson().map(|(lesson, _)| lesson.slug.as_str());
     let entry = |lesson: &Rc<Lesson>| {
-        let minutes = [("minutes", u64::from(lesson.minutes).into())];
+        let minutes = duration::minutes(std::slice::from_ref(lesson), props.plays_games());
+        let minutes = [("minutes", minutes.into())];
         let is_open = current == Some(lesson.slug.as_str());
         html! {
             <li>
@@ -271,7 +282,7 @@ fn lessons(props: &DashboardProps) -> Html {
             <h2 id="presenter-lessons">{ props.text(title) }</h2>
             { match &lessons {
                 Some(lessons) => html! { <>
-                    <p class="presenter-soft">{ duration_summary(&props.texts, lessons) }</p>
+                    <p class="presenter-soft">{ plan_summary(&props.texts, lessons, props.plays_games()) }</p>
                     <ol>{ for lessons.iter().map(entry) }</ol>
                 </> },
                 None => html! { <p role="status">{ props.text(status) }</p> },
@@ -384,6 +395,18 @@ fn CommandLine(props: &CommandLineProps) -> Html {
                 placeholder="transfer S1 S2" {onkeydown} />
             <span class="presenter-mistake" role="alert">{ (*syntax_error).clone() }</span>
         </span>
+    }
+}
+
+/// Renders the controls that apply while another activity replaces the cluster.
+fn activity_controls(props: &DashboardProps, report: &StageReport) -> Html {
+    let offline = (!props.follower.is_connected()).then(|| props.text(key!("presenter-alone")));
+    html! {
+        <footer class="presenter-controls">
+            { navigation(props, report, offline.clone()) }
+            <Button name={props.text(key!("presenter-blank"))} key_name="B" pressed={report.is_blank}
+                reason={offline} onclick={props.send(PresenterCommand::Blank)} />
+        </footer>
     }
 }
 

@@ -1,6 +1,6 @@
 //! Describes the audience's window for the presenter's window.
 
-use app_state::{Action, AppState, Reading};
+use app_state::{Action, AppState, Forward, Reading};
 use cluster::{Command, Node, NodeState};
 use layout::ServerView;
 use presenter_protocol::message::{LessonPosition, PresenterCommand, ServerReport, StageReport};
@@ -15,6 +15,23 @@ use crate::ui::shared::Shared;
 /// Returns the report for presenters, without the fields that the link to them fills in.
 pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
     let texts = &shared.texts;
+    let common = StageReport {
+        lang: texts.lang().to_owned(),
+        plan: state.lessons().curriculum().plan.to_text(),
+        plays_games: state.plays_games(),
+        ..StageReport::default()
+    };
+    if state.is_stage_replaced() {
+        let forward = match state.forward() {
+            Some(forward @ Forward::Room(_)) => forward_label(&forward),
+            _ => Some(key!("room-continue")),
+        };
+        return StageReport {
+            forward: forward.map(|name| texts.get(name)),
+            is_replaced: true,
+            ..common
+        };
+    }
     let has_diverged = state.has_diverged();
     let task_text = |reading: &Reading| {
         let instruction =
@@ -25,7 +42,6 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
     let messages = if state.is_playing() { Vec::new() } else { state.in_flight() };
     let upcoming = || (!state.is_playing()).then(|| upcoming_text(state, texts))?;
     StageReport {
-        lang: texts.lang().to_owned(),
         position: state.lessons().reading().map(lesson_position),
         task: state.lessons().reading().and_then(task_text),
         forward: match state.forward() {
@@ -41,7 +57,6 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
             .notice()
             .map(|notice| notice::notice_text(texts, notice))
             .or_else(upcoming),
-        plan: state.lessons().curriculum().plan.to_text(),
         view: state.ui().view(),
         violation: state
             .cluster()
@@ -50,7 +65,7 @@ pub(super) fn report(state: &AppState, shared: &Shared) -> StageReport {
         messages: messages.iter().map(|it| (it.id.0, short_label(texts, it))).collect(),
         selected: state.ui().selected_message().map(|id| id.0),
         is_auto: state.playback().is_auto(),
-        ..StageReport::default()
+        ..common
     }
 }
 

@@ -49,8 +49,8 @@ struct Latest {
     report: StageReport,
     /// Whether a panel is open or something is selected, in which case Escape dismisses that first.
     has_dismissible: bool,
-    /// Whether the list of lessons covers the stage.
-    is_list_open: bool,
+    /// The open panel.
+    panel: Option<Panel>,
     /// Whether the lesson page's question or a prompt is waiting for an answer.
     awaits_answer: bool,
 }
@@ -77,15 +77,15 @@ struct StageLink {
     latest: Option<Latest>,
 }
 
-/// Connects the page to the presenter's windows, unless the page is embedded. `has_room` says
-/// whether the page hosts a shared room, which also counts as presenting.
+/// Connects the page to the presenter's windows, unless the page is embedded. `room` is the
+/// status of the room that the page hosts, which also counts as presenting.
 #[hook]
 pub fn use_stage(
     shared: &Shared,
     state: &AppState,
     library: &Library,
     embedded: bool,
-    has_room: bool,
+    room: Option<String>,
 ) -> PresenterState {
     let audience = use_state_eq(Audience::default);
     let is_projected = use_state_eq(|| false);
@@ -93,8 +93,9 @@ pub fn use_stage(
     let link = use_memo((), |()| {
         RefCell::new(StageLink::new(audience.setter(), is_projected.setter(), screen.setter()))
     });
-    let mut report = report(state, shared);
-    if *audience != Audience::Alone {
+    let has_room = room.is_some();
+    let mut report = StageReport { room, ..report(state, shared) };
+    if *audience != Audience::Alone && !report.is_replaced {
         add_details(&mut report, state, &shared.texts);
     }
     let is_revealed = report.position.as_ref().is_some_and(|position| screen.reveals(position));
@@ -107,7 +108,7 @@ pub fn use_stage(
             has_dismissible: state.ui().panel().is_some()
                 || state.ui().open_server().is_some()
                 || state.ui().selected_message().is_some(),
-            is_list_open: state.ui().panel() == Some(Panel::Lessons),
+            panel: state.ui().panel(),
             awaits_answer: state.playback().prompt().is_some()
                 || state.forward() == Some(Forward::Reveal),
         };
@@ -255,16 +256,15 @@ fn receive(link: &Rc<RefCell<StageLink>>, stage: Option<&str>, command: &Present
         (_, PresenterCommand::ResetTimer) => stage_link.timers.reset(now_ms()),
         (_, command) => {
             let latest = stage_link.latest.as_ref();
-            let latest = latest.map(|it| (it.shared.clone(), it.open.clone(), it.is_list_open));
+            let applies =
+                |it: &&Latest| !it.report.is_replaced || command.applies_without_cluster();
+            let latest =
+                latest.filter(applies).map(|it| (it.shared.clone(), it.open.clone(), it.panel));
             // Release the borrow first: dispatching can re-render synchronously, and rendering
             // borrows the link again.
             drop(stage_link);
-            if let Some((shared, open, is_list_open)) = latest {
-                // Close the lesson list, so that the audience sees the effect of the command.
-                if is_list_open {
-                    shared.dispatch(UiAction::Close);
-                }
-                execute(&shared, &open, command);
+            if let Some((shared, open, panel)) = latest {
+                execute(&shared, &open, panel, command);
             }
             return;
         }
@@ -291,12 +291,25 @@ fn watch_presenter(link: Rc<RefCell<StageLink>>, remaining_ms: u32) -> Timeout {
     })
 }
 
-fn execute(shared: &Shared, open: &Callback<(String, usize)>, command: &PresenterCommand) {
+fn execute(
+    shared: &Shared,
+    open: &Callback<(String, usize)>,
+    panel: Option<Panel>,
+    command: &PresenterCommand,
+) {
+    // Close the lesson list, so that the audience sees the effect of the command.
+    if panel == Some(Panel::Lessons) {
+        shared.dispatch(UiAction::Close);
+    }
     match command {
         PresenterCommand::Open(slug, page) => {
             shared.dispatch(UiAction::Close);
             open.emit((slug.clone(), *page));
         }
+        PresenterCommand::Forward if panel == Some(Panel::Exam) => {
+            focus::click(".exam .main");
+        }
+        _ if panel == Some(Panel::Exam) => {}
         command => command.action().into_iter().for_each(|action| shared.dispatch(action)),
     }
 }

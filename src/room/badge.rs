@@ -2,14 +2,16 @@
 //! and lists the players who have yet to answer.
 
 use app_state::sync::Activity;
-use app_state::{AppState, Panel, UiAction};
+use app_state::{AppState, Forward, Panel, UiAction};
 use room::Client;
 use text::key;
 use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
-use super::game_labels::{group_status, title};
+use super::game_labels::{group_status, groups_done, title};
 use super::labels::{group_name, group_waiting_text};
+use super::question::poll_status;
+use crate::lesson::ForwardButton;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
@@ -24,8 +26,8 @@ pub struct RoomBadgeProps {
     pub state: AppState,
 }
 
-/// Renders the badge if this browser tab is presenting a room. Otherwise, if the user has closed a
-/// tab that was presenting a room, renders an offer to resume that room.
+/// Renders the badge if this browser tab is presenting a room. Otherwise, if another tab has
+/// presented a room that is still open, renders an offer to resume that room.
 #[component]
 pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
     let shared = use_shared();
@@ -40,9 +42,13 @@ pub fn RoomBadge(props: &RoomBadgeProps) -> Html {
         true => shared.texts.get(key!("room-results")),
         false => shared.texts.with(key!("room-badge"), &[("code", client.code().into())]),
     };
+    let is_replay = room.watched().is_some() && !props.state.lessons().is_open();
+    let after_replay =
+        props.state.forward().filter(|it| is_replay && matches!(it, Forward::Room(_)));
     html! {
         <div class="room-badge">
             <Button {name} onclick={shared.callback(UiAction::Open(Panel::Room))} />
+            if let Some(forward) = after_replay { <ForwardButton {forward} /> }
             if !room.is_over() {
                 { for lines(&shared, &room, &client).into_iter().map(|line| html! { <p>{ line }</p> }) }
             }
@@ -64,17 +70,7 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
             .take(MAX_LINES)
             .collect(),
     };
-    let play = room.play();
-    let on_phones = match (room.activity(), play.rounds().last()) {
-        (Some(Activity::Game(_)), Some(round)) => Some(title(shared, round.game)),
-        (Some(Activity::Discussion(_)), Some(round)) => {
-            let game = [("game", title(shared, round.game).into())];
-            Some(shared.texts.with(key!("room-discussion"), &game))
-        }
-        (Some(Activity::Summary), _) => Some(shared.texts.get(key!("room-results"))),
-        _ => None,
-    };
-    if let Some(activity) = on_phones.filter(|_| room.watched().is_none()) {
+    if let Some(activity) = activity_name(shared, room).filter(|_| room.watched().is_none()) {
         lines = vec![shared.texts.with(key!("room-on-phones"), &[("activity", activity.into())])];
     }
     let offline =
@@ -85,8 +81,44 @@ fn lines(shared: &Shared, room: &RoomState, client: &Client) -> Vec<String> {
     lines
 }
 
-/// Renders an offer to resume a room, if the user has closed the browser tab that was presenting
-/// it.
+/// Returns the name of the activity, unless it takes place on the stage.
+fn activity_name(shared: &Shared, room: &RoomState) -> Option<String> {
+    let play = room.play();
+    match (room.activity(), play.rounds().last()) {
+        (Some(Activity::Game(_)), Some(round)) => Some(title(shared, round.game)),
+        (Some(Activity::Discussion(_)), Some(round)) => {
+            let game = [("game", title(shared, round.game).into())];
+            Some(shared.texts.with(key!("room-discussion"), &game))
+        }
+        (Some(Activity::Summary), _) => Some(shared.texts.get(key!("room-results"))),
+        (Some(Activity::Exam(_)), _) => Some(shared.texts.get(key!("room-exam"))),
+        _ => None,
+    }
+}
+
+/// Describes the room in one line for the presenter's window, or returns `None` if this tab presents
+/// no room.
+pub fn room_status(shared: &Shared, room: &RoomState) -> Option<String> {
+    let session =
+        room.session().filter(|it| it.client().is_presenter() && it.client().is_member())?;
+    let (texts, client) = (&shared.texts, session.client());
+    let progress = match session.play().current().filter(|_| !room.is_over()) {
+        Some(round) if session.is_confirming() => {
+            texts.with(key!("game-unfinished"), &[("count", round.unfinished().count().into())])
+        }
+        Some(round) => groups_done(shared, round),
+        None if client.room().poll.is_some() => poll_status(shared, client.room()),
+        None => {
+            texts.with(key!("room-people"), &[("count", client.room().participants.len().into())])
+        }
+    };
+    let code = texts.with(key!("room-badge"), &[("code", client.code().into())]);
+    let warning = room.warning().map(|key| texts.get(key));
+    let parts = [Some(code), activity_name(shared, room), Some(progress), warning];
+    Some(parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
+}
+
+/// Renders an offer to resume a room that another tab of this browser has presented.
 #[component]
 pub(super) fn Resume() -> Html {
     let shared = use_shared();

@@ -7,6 +7,7 @@
 //! time.
 
 use std::cell::Ref;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use app_state::sync::{
@@ -22,11 +23,11 @@ use script::Sentence;
 use text::{Key, key};
 use yew::prelude::*;
 
-use super::connection::ConnectionEvent;
-use super::labels::{name_by_id, name_of};
+use super::connection::{ConnectionEvent, now_ms};
+use super::labels::name_by_id;
 use super::membership::{
-    ROOM_PARAM, clear_offer, offer_membership, save_ended_room, take_offered_membership,
-    withdraw_offer,
+    ROOM_PARAM, forget_presenter, offer_membership, save_ended_room, stored_presenter,
+    take_offered_membership, withdraw_offer,
 };
 use super::tab::{Tab, random_token};
 use super::watch::Watch;
@@ -175,7 +176,7 @@ impl RoomState {
             let seat = it.seat.filter(|seat| usize::from(seat.table) == group);
             if let Some(slot) = seat.and_then(|seat| usize::from(seat.server).checked_sub(1)) {
                 names.resize(names.len().max(slot + 1), Vec::new());
-                names[slot].push(name_of(shared, *id, it));
+                names[slot].push(name_by_id(shared, client.room(), *id));
             }
         }
         let abbreviate = |names: Vec<String>| match &names[..] {
@@ -248,15 +249,15 @@ impl RoomState {
         Callback::from(move |_| room.ask(action.clone()))
     }
 
-    /// Returns the code of a room that the user can resume, because they closed the tab that was
-    /// presenting it. Returns `None` if this tab is already in a room.
+    /// Returns the code of a room that the user can resume, because another tab of this browser has
+    /// presented it. Returns `None` if this tab is already in a room.
     pub(super) fn resumable(&self) -> Option<String> {
         self.tab.get().resumable.clone()
     }
 
     /// Rejoins the [resumable](Self::resumable) room as its presenter.
     pub(super) fn resume(&self) {
-        match self.resumable().and_then(|code| take_offered_membership(&code)) {
+        match stored_presenter() {
             Some(client) => self.tab.enter(Session::new(client, None)),
             None => self.forget_resumable(),
         }
@@ -264,7 +265,7 @@ impl RoomState {
 
     /// Stops offering the [resumable](Self::resumable) room.
     pub(super) fn forget_resumable(&self) {
-        clear_offer();
+        forget_presenter(None);
         self.tab.get_mut().resumable = None;
         self.tab.render();
     }
@@ -365,6 +366,11 @@ impl RoomState {
     /// first asks to take over.
     pub fn conduct(&self, action: RoomAction) {
         self.tab.update(|session| session.conduct(action));
+    }
+
+    /// Reveals the answer to the exam question.
+    pub(super) fn reveal_exam(&self, right: BTreeSet<u8>) {
+        self.tab.update(|session| session.reveal_exam(right, now_ms()));
     }
 
     /// Resumes following the presenter.

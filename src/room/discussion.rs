@@ -2,15 +2,17 @@
 
 use std::cmp::Reverse;
 
+use cluster::Node;
 use role_play::results::Tally;
 use role_play::{Decision, Outcome, Round, Topic};
 use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
-use super::game_labels::{question_and_rule, tally_text};
-use super::games::watch;
+use super::game_labels::{groups_done, question_and_rule, tally_text};
+use super::games::{resume_button, watch};
 use super::labels::group_name;
+use crate::seat::cells;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::Shared;
@@ -58,10 +60,31 @@ pub(super) fn missed_rules<'a>(
     }
 }
 
+/// Renders the servers of one group as the game left them. A group that reached the goal is preferred.
+fn final_logs(shared: &Shared, round: &Round) -> Html {
+    let reached = round.groups.iter().position(|it| it.outcome() == Some(Outcome::Reached));
+    let nth = reached.unwrap_or(0);
+    let row = |node: &Node| {
+        let role = node.up().map_or(key!("game-down"), |it| explain::role_key(it.role().kind()));
+        html! {
+            <tr>
+                <th scope="row">{ node.id().to_string() }</th>
+                <td>{ shared.text(role) }</td>
+                <td>{ shared.text(key!("card-term")) }{ " " }{ node.persistent().current_term }</td>
+                <td>{ cells(shared, &node.persistent().log, 1) }</td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <h3>{ shared.texts.with(key!("game-final-logs"), &[("number", (nth + 1).into())]) }</h3>
+            <table class="room-final-logs">{ for round.groups[nth].cluster().nodes().iter().map(row) }</table>
+        </>
+    }
+}
+
 /// Renders the discussion of a round for the projector.
 pub(super) fn discussion(shared: &Shared, room: &RoomState, round: &Round) -> Html {
-    let done = round.groups.iter().filter(|it| it.outcome() == Some(Outcome::Reached)).count();
-    let counts = [("done", done.into()), ("groups", round.groups.len().into())];
     let replay = |nth| {
         html! {
             <Button name={group_name(shared, nth)} icon={Icon::Play} onclick={watch(shared, room, round, nth)} />
@@ -70,11 +93,16 @@ pub(super) fn discussion(shared: &Shared, room: &RoomState, round: &Round) -> Ht
     html! {
         <div class="room-discussion">
             <p>
-                { shared.texts.with(key!("game-groups-done"), &counts) }{ " · " }
+                { groups_done(shared, round) }{ " · " }
                 { tally_text(shared, Tally::of(decisions(round))) }
             </p>
-            <h3>{ shared.text(key!("room-missed")) }</h3>
-            { missed_rules(shared, decisions(round)) }
+            if let Some(button) = resume_button(shared, room) { <div class="panel-row">{ button }</div> }
+            if decisions(round).all(Decision::is_right) {
+                { final_logs(shared, round) }
+            } else {
+                <h3>{ shared.text(key!("room-missed")) }</h3>
+                { missed_rules(shared, decisions(round)) }
+            }
             <h3>{ shared.text(key!("game-replay")) }</h3>
             <div class="panel-row">{ for (0..round.groups.len()).map(replay) }</div>
         </div>

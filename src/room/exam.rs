@@ -81,10 +81,8 @@ fn PresentedExam(props: &PresentedExamProps) -> Html {
         Callback::from(move |_: MouseEvent| ask_room(&state, exam::next_number(number)))
     };
     let onreveal = {
-        let right = Some(task.correct_choices());
-        Callback::from(move |_: MouseEvent| {
-            state.conduct(RoomAction::Reveal { right: right.clone() })
-        })
+        let right = task.correct_choices();
+        Callback::from(move |_: MouseEvent| state.reveal_exam(right.clone()))
     };
     let progress = shared.texts.with(key!("exam-number"), &[("number", (number + 1).into())]);
     html! {

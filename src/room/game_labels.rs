@@ -127,3 +127,10 @@ pub(super) fn tally_text(shared: &Shared, tally: Tally) -> String {
     let args = [("right", tally.right.into()), ("answered", tally.answered.into())];
     shared.texts.with(key!("room-tally"), &args)
 }
+
+/// Describes how many groups have reached the goal.
+pub(super) fn groups_done(shared: &Shared, round: &Round) -> String {
+    let done = round.groups.iter().filter(|it| it.outcome() == Some(Outcome::Reached)).count();
+    let counts = [("done", done.into()), ("groups", round.groups.len().into())];
+    shared.texts.with(key!("game-groups-done"), &counts)
+}

@@ -27,8 +27,7 @@ pub(super) fn Games() -> Html {
         return html! {};
     };
     let current = play.current();
-    let unfinished = current.iter().flat_map(|round| round.unfinished());
-    let unfinished: Vec<String> = unfinished.map(|nth| (nth + 1).to_string()).collect();
+    let unfinished = current.map_or(0, |round| round.unfinished().count());
     let reason = match client.room().participants.is_empty() {
         true => Some(shared.text(key!("room-nobody"))),
         false => (!play.can_start()).then(|| shared.text(key!("game-too-many"))),
@@ -48,14 +47,13 @@ pub(super) fn Games() -> Html {
                     if is_confirmed { confirm.emit(()) } else { cancel.emit(()) }
                 },
             );
-        let question =
-            shared.texts.with(key!("game-unfinished"), &[("groups", unfinished.join(", ").into())]);
+        let question = shared.texts.with(key!("game-unfinished"), &[("count", unfinished.into())]);
         html! { <Confirm {question} action={shared.text(key!("game-move-on"))} {onanswer} /> }
     });
     html! {
         <section class="games" aria-labelledby="games-title">
             <h3 id="games-title">{ shared.text(key!("game-games")) }</h3>
-            <div class="panel-row">{ for Game::ALL.map(start) }</div>
+            <div class="panel-row">{ for Game::ALL.map(start) }{ resume_button(&shared, &room) }</div>
             if let Some(round) = current { { controls(&shared, &room, round) } }
             { confirmation }
             if client.journal().is_round_flooded() {
@@ -68,6 +66,13 @@ pub(super) fn Games() -> Html {
             }
         </section>
     }
+}
+
+/// Renders the button that resumes the latest game, if it was ended early.
+pub(super) fn resume_button(shared: &Shared, room: &RoomState) -> Option<Html> {
+    let game = room.play().resumable().filter(|_| room.is_presented())?.game;
+    let name = shared.texts.with(key!("game-reopen"), &[("number", game.number().into())]);
+    Some(html! { <Button {name} icon={Icon::Play} onclick={room.step(RoomStep::Resume)} /> })
 }
 
 /// Renders the goal and the buttons that pause and end the round.

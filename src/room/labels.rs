@@ -1,22 +1,22 @@
 //! The localized text for participants' names, "Waiting for" notices and room errors.
 
 use app_state::sync::RoomError;
-use room::{Client, HostError, Participant, ParticipantId, Room, RoomRefusal, RoomSeat};
+use room::{Client, HostError, ParticipantId, Room, RoomRefusal, RoomSeat};
 use text::{Key, key};
 
 use crate::ui::shared::Shared;
 
-/// Returns a participant's name, or a numbered placeholder if they gave none.
-pub(super) fn name_of(shared: &Shared, id: ParticipantId, participant: &Participant) -> String {
-    if participant.name.is_empty() {
+/// Returns the name of a participant, who may have left the room. A participant without a name gets
+/// a numbered placeholder, and a name that an earlier participant has gets a number.
+pub(super) fn name_by_id(shared: &Shared, room: &Room, id: ParticipantId) -> String {
+    let name = room.participants.get(&id).map_or("", |it| it.name.as_str());
+    if name.is_empty() {
         return shared.texts.with(key!("room-guest"), &[("number", u64::from(id.0).into())]);
     }
-    participant.name.clone()
-}
-
-/// Returns the name of a participant, who may have left the room.
-pub(super) fn name_by_id(shared: &Shared, room: &Room, id: ParticipantId) -> String {
-    name_of(shared, id, room.participants.get(&id).unwrap_or(&Participant::default()))
+    match room.participants.range(..id).filter(|(_, other)| other.name == name).count() {
+        0 => name.to_owned(),
+        earlier => format!("{name} ({})", earlier + 1),
+    }
 }
 
 /// Returns a participant's name. In the presenter's browser tabs, the name is marked as offline if

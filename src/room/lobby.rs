@@ -27,7 +27,7 @@ use super::discussion::discussion;
 use super::game_labels::title;
 use super::games::Games;
 use super::groups::Groups;
-use super::labels::{error_text, name_of, rejection_text, retention_notice};
+use super::labels::{error_text, name_by_id, rejection_text, retention_notice};
 use super::results::Results;
 use crate::lesson::ForwardButton;
 use crate::ui::browser;
@@ -340,7 +340,7 @@ fn person(
     tally: Option<&Tally>,
 ) -> Html {
     let is_connected = client.connected().contains(&id);
-    let name = name_of(shared, id, it);
+    let name = name_by_id(shared, client.room(), id);
     let remove = shared.texts.with(key!("room-remove"), &[("name", name.clone().into())]);
     let state = state.clone();
     let onclick = Callback::from(move |_: MouseEvent| state.ask(RoomAction::Remove(id)));

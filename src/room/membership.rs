@@ -2,7 +2,8 @@
 //!
 //! A *membership* is the identity that a tab uses to rejoin its room after a reload. When a tab
 //! closes, it *offers* its membership by copying it to local storage. The next tab that opens the
-//! room can then take over that membership.
+//! room can then take over that membership. A presenter's membership is also in local storage for as
+//! long as the room is open, so that it survives a crash of the browser.
 
 use room::{Client, ParticipantId, RoomToken};
 
@@ -17,6 +18,9 @@ const TAB_KEY: &str = "raft-workshop-room";
 
 /// The local storage key for the membership that a closed tab has offered.
 const CLOSED_TAB_KEY: &str = "raft-workshop-room-left";
+
+/// The local storage key for the membership of the latest presenter's tab.
+const PRESENTER_KEY: &str = "raft-workshop-room-presenter";
 
 /// The session storage key for the final state of a room that has ended. We save that state so that
 /// the results survive a reload.
@@ -43,6 +47,12 @@ pub(super) fn save_membership(membership: Option<(&Client, Option<usize>)>) {
             (code, client.token(), client.participant_id(), client.is_presenter(), group);
         serde_json::to_string(&membership).ok()
     });
+    if let (Some(local), Some(text), Some((client, _))) = (local_storage(), &text, membership)
+        && client.is_presenter()
+    {
+        // If storage is unavailable, the room cannot be resumed after a crash.
+        let _ = local.set_item(PRESENTER_KEY, text);
+    }
     // If storage is unavailable, the user drops out of the room when they reload the page.
     let _ = match text {
         Some(text) => storage.set_item(TAB_KEY, &text),
@@ -73,18 +83,34 @@ pub(super) fn withdraw_offer() {
 }
 
 /// Discards the membership that a closed tab has offered.
-pub(super) fn clear_offer() {
+fn clear_offer() {
     if let Some(storage) = local_storage() {
         // If this fails, the next tab takes over the offered membership.
         let _ = storage.remove_item(CLOSED_TAB_KEY);
     }
 }
 
-/// Returns the room's code if a closed tab has offered a presenter's membership.
-pub(super) fn resumable() -> Option<String> {
-    let offered = local_storage()?.get_item(CLOSED_TAB_KEY).ok()??;
-    let (code, _, _, is_presenter, _): Membership = serde_json::from_str(&offered).ok()?;
-    is_presenter.then_some(code)
+/// Returns a client for the presenter's membership that is stored under `key` in local storage.
+fn presenter_in(key: &str) -> Option<Client> {
+    let text = local_storage()?.get_item(key).ok()??;
+    let (code, token, you, is_presenter, _): Membership = serde_json::from_str(&text).ok()?;
+    is_presenter.then(|| Client::returning(token, &code, you, true))
+}
+
+/// Returns a client for the room that this browser last presented, unless that room has ended.
+pub(super) fn stored_presenter() -> Option<Client> {
+    [CLOSED_TAB_KEY, PRESENTER_KEY].into_iter().find_map(presenter_in)
+}
+
+/// Discards the stored presenter's membership with this token, or any if `token` is `None`.
+pub(super) fn forget_presenter(token: Option<RoomToken>) {
+    for key in [CLOSED_TAB_KEY, PRESENTER_KEY] {
+        let is_match = |client: Client| token.is_none_or(|token| token == client.token());
+        if let Some(storage) = local_storage().filter(|_| presenter_in(key).is_some_and(is_match)) {
+            // If this fails, the room is offered again.
+            let _ = storage.remove_item(key);
+        }
+    }
 }
 
 /// Saves or clears the final state of a room that has ended.

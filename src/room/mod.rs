@@ -38,10 +38,10 @@ mod results;
 mod tab;
 mod watch;
 
-pub use self::badge::RoomBadge;
+pub use self::badge::{RoomBadge, room_status};
 pub use self::controller::{RoomRole, RoomState, use_room};
 pub use self::exam::ExamSheet;
 pub use self::lobby::{Lobby, LobbyProps};
 pub use self::participant::{ParticipantView, ParticipantViewProps};
 pub use self::plan::{room_offer, use_room_plan};
-pub use self::question::poll_slots;
+pub use self::question::{ReplyAnswers, poll_slots};

@@ -50,7 +50,7 @@ pub fn ParticipantView(props: &ParticipantViewProps) -> Html {
     let is_prompted =
         matches!(role, Some(RoomRole::Seat(_))) && state.playback().prompt().is_some();
     use_vibration(is_prompted.then(|| state.position()));
-    if let Some(screen) = full_screen(&room, is_prompted, onlanguage) {
+    if let Some(screen) = full_screen(&room, state, is_prompted, onlanguage) {
         return screen;
     }
     let cluster = state.cluster();

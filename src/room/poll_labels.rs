@@ -3,9 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use app_state::sync::ReplyVote;
+use lesson::seat::{Answer, SeatResponse};
 use lesson::{Block, Inline, Lesson};
 use room::RoomQuestion;
-use text::key;
+use text::{Texts, key};
 
 use crate::exam::{name, question_text};
 use crate::lesson::Library;
@@ -18,6 +20,8 @@ pub(super) struct PollLabels {
     pub(super) activity: String,
     /// The number of the page or question, followed by the question if this browser has it.
     pub(super) question: String,
+    /// The question without the sentences that lead up to it, or its number if it is unknown.
+    pub(super) short_question: String,
     choices: Vec<String>,
 }
 
@@ -35,18 +39,30 @@ impl PollLabels {
                 (texts.get(key!("room-exam")), place, wording)
             }
             RoomQuestion::Page { lesson, page } => {
+                let vote = ReplyVote::of(question);
+                let lesson = vote.as_ref().map_or(lesson, |vote| &vote.lesson);
                 let known = library.catalog.as_ref().and_then(|catalog| catalog.get(lesson));
                 let title = known.map_or_else(|| lesson.clone(), |lesson| lesson.title.clone());
                 let number = [("number", page.saturating_add(1).into())];
                 let place = texts.with(key!("room-page-number"), &number);
-                (title, place, known.and_then(|lesson| page_wording(lesson, *page)))
+                let wording = match &vote {
+                    Some(vote) => Some(reply_wording(texts, vote)),
+                    None => known.and_then(|lesson| page_wording(lesson, *page)),
+                };
+                (title, place, wording)
             }
         };
         match wording {
             Some((text, choices)) => {
-                Self { activity, question: format!("{place}: {text}"), choices }
+                let short_question = last_question(&text).to_owned();
+                Self { activity, question: format!("{place}: {text}"), short_question, choices }
             }
-            None => Self { activity, question: place, choices: Vec::new() },
+            None => Self {
+                activity,
+                question: place.clone(),
+                short_question: place,
+                choices: Vec::new(),
+            },
         }
     }
 
@@ -63,6 +79,30 @@ impl PollLabels {
         let text = |nth: usize| self.choices.get(nth).cloned().unwrap_or(format!("#{}", nth + 1));
         chosen.iter().map(|nth| text((*nth).into())).collect::<Vec<_>>().join(", ")
     }
+}
+
+/// Returns the question of a vote on a server's reply, and the text of each choice.
+pub(super) fn reply_wording(texts: &Texts, vote: &ReplyVote) -> (String, Vec<String>) {
+    let args = [("server", vote.server.into()), ("kind", vote.kind.clone().into())];
+    let choice = |answer| match answer {
+        Answer::Role(role) => texts.get(explain::role_key(role)),
+        Answer::Response(SeatResponse::Yes) => texts.with(key!("seat-yes"), &args[1..]),
+        Answer::Response(SeatResponse::No) => texts.with(key!("seat-no"), &args[1..]),
+        _ => texts.get(key!("seat-silence")),
+    };
+    let question =
+        if vote.is_about_role() { key!("room-role-question") } else { key!("room-reply-question") };
+    (texts.with(question, &args), vote.choices().map(choice).into())
+}
+
+/// Returns the last sentence that is a question, or the whole text if there is none.
+fn last_question(text: &str) -> &str {
+    let Some((mark, sign)) = text.rmatch_indices(['?', '？']).next() else {
+        return text;
+    };
+    let end_of = |stop: &&str| text[..mark].rfind(*stop).map(|start| start + stop.len());
+    let start = [". ", "? ", "! ", "。", "？", "！"].iter().filter_map(end_of).max();
+    &text[start.unwrap_or(0)..mark + sign.len()]
 }
 
 /// Returns the question on a lesson page, which is the last paragraph before the choices, and the
@@ -87,4 +127,16 @@ fn plain_text(line: &[Inline]) -> String {
         Inline::Break => " ".to_owned(),
     };
     line.iter().map(text).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::last_question;
+
+    #[test]
+    fn only_the_question_of_a_paragraph_is_kept() {
+        assert_eq!(last_question("S1 leads (§5.2). Who votes? Guess."), "Who votes?");
+        assert_eq!(last_question("S1 崩溃了。谁当选？"), "谁当选？");
+        assert_eq!(last_question("Choose a server."), "Choose a server.");
+    }
 }

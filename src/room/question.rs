@@ -8,13 +8,15 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use app_state::LessonAction;
+use app_state::sync::ReplyVote;
 use lesson::{Block, Lesson, PageChoice, choice_order};
-use room::{Client, Poll, RoomAction, RoomQuestion, ShownLesson};
+use room::{Client, Poll, Room, RoomAction, RoomQuestion, ShownLesson};
 use text::key;
 use yew::prelude::*;
 
 use super::controller::{RoomRole, RoomState};
 use super::labels::{name_with_presence, waiting_for};
+use super::poll_labels::reply_wording;
 use crate::lesson::{Library, PollSlots, custom, markdown};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
@@ -38,10 +40,17 @@ fn find(
 /// the index that identifies the choice in a vote.
 fn display_order(poll: Option<&Poll>) -> impl Iterator<Item = (usize, u8)> {
     let order = poll.map(|poll| match &poll.question {
-        RoomQuestion::Page { lesson, page } => choice_order(lesson, *page, poll.choices.into()),
-        RoomQuestion::Exam(_) => (0..poll.choices.into()).collect(),
+        RoomQuestion::Page { lesson, page } if ReplyVote::of(&poll.question).is_none() => {
+            choice_order(lesson, *page, poll.choices.into())
+        }
+        _ => (0..poll.choices.into()).collect(),
     });
     (1..).zip(order.into_iter().flatten().map(|nth| nth as u8))
+}
+
+/// Returns the room's poll if it is about a server's reply.
+pub(super) fn reply_vote(client: &Client) -> Option<ReplyVote> {
+    ReplyVote::of(&client.room().poll.as_ref()?.question)
 }
 
 /// Returns the vote that this participant has cast in the poll, if any.
@@ -59,8 +68,8 @@ pub(super) fn SharedPage() -> Html {
         return html! {};
     };
     let room = client.room();
-    // During an exam, the exam panel is shown instead.
-    if room.exam_number().is_some() {
+    // An exam and a vote on a reply have their own screens.
+    if room.exam_number().is_some() || reply_vote(&client).is_some() {
         return html! {};
     }
     let shown = room.tables.get(usize::from(room.stage)).and_then(|it| it.shown.lesson.as_deref());
@@ -157,7 +166,30 @@ fn choices(shared: &Shared, state: &RoomState, client: &Client, texts: &[PageCho
 
 /// Returns the components that show the poll's results on a lesson's page.
 pub fn poll_slots() -> PollSlots {
-    PollSlots { answers: html! { <RoomAnswers /> }, goal: html! { <RoomGoal /> } }
+    PollSlots { answers: html! { <PageAnswers /> }, goal: html! { <RoomGoal /> } }
+}
+
+/// Renders the results of the vote on a page's own question.
+#[component]
+fn PageAnswers() -> Html {
+    let state = use_context::<RoomState>().unwrap_or_default();
+    let is_about_reply = state.client().is_some_and(|client| reply_vote(&client).is_some());
+    html! { if !is_about_reply { <RoomAnswers /> } }
+}
+
+/// Renders the results of the vote on a server's reply, next to the prompt.
+#[component]
+pub fn ReplyAnswers() -> Html {
+    let shared = use_shared();
+    let state = use_context::<RoomState>().unwrap_or_default();
+    let client =
+        state.client().filter(|it| it.is_presenter() && !it.room().participants.is_empty());
+    let Some(vote) = client.and_then(|client| reply_vote(&client)) else {
+        return html! {};
+    };
+    let names: Vec<AttrValue> =
+        reply_wording(&shared.texts, &vote).1.into_iter().map(Into::into).collect();
+    html! { <div class="room-reply-answers"><RoomAnswers {names} /></div> }
 }
 
 /// Renders the status of a challenge. The presenter sees how many participants have solved it, and
@@ -191,19 +223,9 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
         return html! {};
     };
     let room = client.room();
-    let (answered, people) = (room.votes.len(), room.participants.len());
+    let answered = room.votes.len();
     let is_challenge = room.poll.as_ref().is_some_and(Poll::is_challenge);
-    let status = match room.correct_votes().filter(|_| answered > 0 && !is_challenge) {
-        None => {
-            let parts = [("answered", answered.into()), ("people", people.into())];
-            let key = if is_challenge { key!("room-reached") } else { key!("room-answered") };
-            shared.texts.with(key, &parts)
-        }
-        Some(correct) => {
-            let parts = [("right", correct.into()), ("answered", answered.into())];
-            shared.texts.with(key!("room-right"), &parts)
-        }
-    };
+    let status = poll_status(&shared, room);
     let bar = |(number, nth): (usize, u8)| {
         let chosen = room.votes.values().filter(|chosen| chosen.contains(&nth)).count();
         let share = 100 * chosen / answered.max(1);
@@ -227,5 +249,22 @@ pub(super) fn RoomAnswers(props: &RoomAnswersProps) -> Html {
             if !missing.is_empty() { <small>{ waiting_for(&shared, &missing) }</small> }
             if room.revealed && !is_challenge { <ol>{ for display_order(room.poll.as_ref()).map(bar) }</ol> }
         </div>
+    }
+}
+
+/// Describes how many participants have answered or, after the reveal, how many were correct.
+pub(super) fn poll_status(shared: &Shared, room: &Room) -> String {
+    let answered = room.votes.len();
+    let is_challenge = room.poll.as_ref().is_some_and(Poll::is_challenge);
+    match room.correct_votes().filter(|_| answered > 0 && !is_challenge) {
+        None => {
+            let parts = [("answered", answered.into()), ("people", room.participants.len().into())];
+            let key = if is_challenge { key!("room-reached") } else { key!("room-answered") };
+            shared.texts.with(key, &parts)
+        }
+        Some(correct) => {
+            let parts = [("right", correct.into()), ("answered", answered.into())];
+            shared.texts.with(key!("room-right"), &parts)
+        }
     }
 }

@@ -1,13 +1,13 @@
 //! The presenter's summary of a room: the games, the questions most often missed, and the ranking.
 
+use role_play::Round;
 use role_play::results::{Standing, Subject, Tally, most_missed, ranking};
-use role_play::{Outcome, Round};
 use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
 use super::export::results_csv;
-use super::game_labels::{question_and_rule, tally_text, title};
+use super::game_labels::{groups_done, question_and_rule, tally_text, title};
 use super::games::watch;
 use super::labels::{group_name, name_by_id};
 use super::poll_labels::PollLabels;
@@ -101,8 +101,6 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
 
 /// Renders a round's result, with one button per group to replay that group's game.
 fn game(shared: &Shared, room: &RoomState, round: &Round) -> Html {
-    let done = round.groups.iter().filter(|it| it.outcome() == Some(Outcome::Reached)).count();
-    let counts = [("done", done.into()), ("groups", round.groups.len().into())];
     let tally = Tally::of(round.groups.iter().flat_map(|group| group.decisions()));
     let replay = |nth| {
         html! {
@@ -112,7 +110,7 @@ fn game(shared: &Shared, room: &RoomState, round: &Round) -> Html {
     html! {
         <li>
             <b>{ title(shared, round.game) }</b>
-            <p>{ shared.texts.with(key!("game-groups-done"), &counts) }{ " · " }{ tally_text(shared, tally) }</p>
+            <p>{ groups_done(shared, round) }{ " · " }{ tally_text(shared, tally) }</p>
             <div class="panel-row" role="group" aria-label={shared.text(key!("game-replay"))}>
                 { for (0..round.groups.len()).map(replay) }
             </div>
@@ -131,7 +129,7 @@ fn miss(shared: &Shared, library: &Library, (subject, tally): &(Subject, Tally))
             let labels = PollLabels::new(shared, library, question);
             let answer =
                 texts.with(key!("room-missed-answer"), &[("answer", labels.answer(right).into())]);
-            (format!("{}, {}", labels.activity, labels.question), answer)
+            (labels.short_question, format!("{} · {answer}", labels.activity))
         }
     };
     let counts = [("wrong", tally.wrong().into()), ("answered", tally.answered.into())];

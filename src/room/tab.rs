@@ -14,8 +14,8 @@ use yew::prelude::*;
 use super::absence::Absences;
 use super::connection::{Connection, ConnectionEvent, now_ms};
 use super::membership::{
-    ROOM_PARAM, client_from_presenter_link, ended_room, resumable, save_ended_room,
-    save_membership, saved_membership,
+    ROOM_PARAM, client_from_presenter_link, ended_room, forget_presenter, save_ended_room,
+    save_membership, saved_membership, stored_presenter,
 };
 use super::watch::Watch;
 use crate::lesson::custom;
@@ -40,8 +40,7 @@ pub(super) struct TabState {
     pub(super) connection: Connection,
     pub(super) watch: Option<Watch>,
     absences: Absences,
-    /// The code of a room that the user can resume, because they closed the tab that was presenting
-    /// it.
+    /// The code of a room that the user can resume, because another tab has presented it.
     pub(super) resumable: Option<String>,
     pub(super) error: Option<RoomError>,
     /// The code of the room to join. It comes from the URL, or the user typed it in.
@@ -89,6 +88,7 @@ impl Tab {
                 let client = session.as_ref().map(Session::client);
                 save_membership(None);
                 save_ended_room(client);
+                client.into_iter().for_each(|it| forget_presenter(Some(it.token())));
                 // The presenter stays connected so that the host keeps the room. That way, phones
                 // that wake up later can still fetch the results.
                 if !client.is_some_and(Client::is_presenter) {
@@ -126,6 +126,14 @@ impl Tab {
 
     /// Disconnects from the room and records the reason.
     pub(super) fn leave(&self, error: Option<RoomError>) {
+        // The room can still be resumed if another tab has taken it over, or after a retry.
+        let is_gone = matches!(
+            error,
+            None | Some(RoomError::Host(HostError::NoRoom | HostError::Refused(_)))
+        );
+        if let Some(session) = self.get().session.as_ref().filter(|_| is_gone) {
+            forget_presenter(Some(session.client().token()));
+        }
         self.get_mut().leave(error);
         // After a version mismatch, keep the membership so that a reload rejoins the room.
         if error != Some(RoomError::Host(HostError::Version)) {
@@ -180,7 +188,7 @@ impl Tab {
         } else if let Some((client, group)) = saved_membership() {
             self.enter(Session::new(client, group));
         } else {
-            self.get_mut().resumable = resumable();
+            self.get_mut().resumable = stored_presenter().map(|it| it.code().to_owned());
         }
         self.get_mut().invited = query_param(ROOM_PARAM).filter(|code| !code.is_empty());
         self.render();

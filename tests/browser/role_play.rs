@@ -80,7 +80,7 @@ fn the_presenter_controls_a_game_and_is_warned_before_leaving_it_unfinished() {
     ann.until("the game is paused", |page| page.body().contains(t!("game-paused")));
     presenter.click(t!("game-resume"));
     presenter.click(titles()[1]);
-    let warning = t!("game-unfinished", groups = "1");
+    let warning = t!("game-unfinished", count = 1);
     presenter.until("the presenter is warned", |page| page.body().contains(warning));
     presenter.click(t!("room-cancel"));
 
@@ -112,14 +112,18 @@ fn the_presenter_controls_a_game_and_is_warned_before_leaving_it_unfinished() {
 }
 
 #[test]
-fn a_presenter_who_closed_the_tab_can_resume_the_room() {
+fn a_presenter_can_resume_the_room_after_a_crash_or_closing_the_tab() {
     let host = RoomHost::start();
     let (presenter, code) = open_room(&host, "seed=7");
-    // Make the reload act like closing and reopening the tab, which clears the session storage.
-    presenter.script::<()>("addEventListener('pagehide', () => sessionStorage.clear());", &[]);
-    presenter.reload();
-    presenter.click(t!("room-resume", code = code));
-    presenter.until("the page presents again", |page| room_status(page).0 == "presenter");
+    // Both lose the session storage, but a crashed tab cannot copy anything from it first.
+    let crash = "sessionStorage.clear(); Storage.prototype.setItem = () => {};";
+    let close = "addEventListener('pagehide', () => sessionStorage.clear());";
+    for failure in [crash, close] {
+        presenter.script::<()>(failure, &[]);
+        presenter.reload();
+        presenter.click(t!("room-resume", code = code));
+        presenter.until("the page presents again", |page| room_status(page).0 == "presenter");
+    }
     join(&host, &code, "Ann");
     presenter.click(t!("room-badge", code = code));
     wait_for_participants(&presenter, 1);

@@ -110,6 +110,12 @@ pub fn expect_only_connection_errors(pages: &[&Page]) {
     }
 }
 
+/// Moves the page's clock past the time for which a new vote ignores the forward key.
+pub fn pause_before_reveal(presenter: &Page) {
+    presenter.until("the vote is open", |page| page.count(".room-answers") == 1);
+    presenter.script::<()>("const now = Date.now; Date.now = () => now() + 1000;", &[]);
+}
+
 pub fn has_question(page: &Page) -> bool {
     page.script("return !!document.querySelector('.seat-question');", &[])
 }
@@ -479,6 +485,7 @@ fn the_room_votes_on_a_lesson_question() {
         page.body().contains(t!("room-answered", answered = 2, people = 2))
     });
     assert!(!lesson_text(&presenter).contains("1\n1"), "the votes are hidden");
+    pause_before_reveal(&presenter);
     presenter.click(t!("presenter-reveal"));
     for phone in &phones {
         phone.until("the phone shows the answer", |page| {
@@ -514,6 +521,7 @@ fn a_custom_lesson_reaches_the_phones_as_text() {
     presenter.until("the vote arrives", |page| {
         page.body().contains(t!("room-answered", answered = 1, people = 1))
     });
+    pause_before_reveal(&presenter);
     presenter.press(&["PageDown"]);
     phone.until("the phone shows the reason", |page| page.body().contains("It is markup."));
 }
@@ -602,6 +610,7 @@ fn the_exam_runs_from_either_device_and_is_scored() {
     let (verdict, _) = correct.split_once("S1").expect("the verdict lists the servers");
     assert!(!exam(&laptop).contains(verdict), "the answer is still hidden");
 
+    pause_before_reveal(&laptop);
     laptop.click(t!("presenter-reveal"));
     tablet.until("the tablet shows the result", |page| {
         exam(page).contains(t!("room-right", right = 1, answered = 2))

@@ -8,7 +8,10 @@ use crate::catalog::t;
 use crate::host::RoomHost;
 use crate::page::{LAPTOP, PHONE, Page};
 use crate::role_play::{PLAY, groups, titles, wait_for_screen};
-use crate::room::{enter_room, expect_only_connection_errors, room_status, wait_for_participants};
+use crate::room::{
+    enter_room, expect_only_connection_errors, pause_before_reveal, room_status,
+    wait_for_participants,
+};
 
 /// An upper bound on the key presses, so that a workshop that goes in circles ends the test.
 const MAX_PRESSES: usize = 1_000;
@@ -78,6 +81,7 @@ fn vote(presenter: &Page, phones: &[Page], code: &str, closes_tab: bool) {
         presenter.until("the plan is back", |page| page.count(".lesson-plan") == 1);
         wait_for_text(presenter, answered);
     }
+    pause_before_reveal(presenter);
     press_for(presenter, t!("presenter-reveal"));
     for phone in phones {
         phone.until("the phone shows the answer", |page| page.count(".phone .choices .right") == 1);
@@ -164,6 +168,9 @@ fn a_clicker_runs_the_workshop_with_five_phones() {
             vote(&presenter, &phones, &code, games == 1);
             votes.push(games);
         } else {
+            if before.next == t!("presenter-reveal") || presenter.count(".seat-question") > 0 {
+                pause_before_reveal(&presenter);
+            }
             presenter.press(&["PageDown"]);
             presenter.until("the key press has an effect", |page| projector(page) != before);
         }

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use app_state::{Panel, UiAction};
 use expect_test::expect;
 use lesson::{Catalog, Lesson, read};
 use presenter_protocol::follow::StageFollower;
@@ -16,7 +17,7 @@ use raft_workshop::status::safety::SafetyProps;
 use text::Texts;
 use yew::prelude::*;
 
-use super::render::{Rendered, en, fragment};
+use super::render::{Rendered, en, fragment, page};
 use super::states::{fresh, violated};
 
 fn lesson(slug: &str, order: u32) -> Lesson {
@@ -173,4 +174,17 @@ fn a_disconnected_window_says_so_and_keeps_its_last_report() {
     assert_eq!(rendered.plain_text(".presenter-alarm"), en!("presenter-alone"));
     assert_eq!(rendered.plain_text("h1"), "Title a");
     assert!(rendered.reason(en!("button-crash-leader")).is_some());
+}
+
+#[test]
+fn nothing_describes_the_cluster_while_a_room_replaces_it() {
+    let state = violated().after(UiAction::Open(Panel::Room));
+    assert_eq!(page(&state).plain_text(".above"), "");
+    assert_ne!(page(&violated()).plain_text(".above"), "");
+
+    let room = Some("Room KFRM4T".to_owned());
+    let rendered =
+        dashboard(following(StageReport { room, is_replaced: true, ..StageReport::default() }));
+    assert_eq!(rendered.plain_text(".presenter-room"), "Room KFRM4T");
+    assert!(!rendered.has(".presenter-cluster, .presenter-column, .presenter-command"));
 }

@@ -97,6 +97,12 @@ enum ViewDef {
 }
 
 impl PresenterCommand {
+    /// Returns whether this command applies while another activity replaces the cluster.
+    #[must_use]
+    pub fn applies_without_cluster(&self) -> bool {
+        matches!(self, Self::Forward | Self::Backward | Self::Step | Self::Back | Self::Open(..))
+    }
+
     /// Returns the action for this command, or `None` if the command does not affect the app state.
     #[must_use]
     pub fn action(&self) -> Option<Action> {
@@ -198,6 +204,16 @@ pub struct StageReport {
     /// The ID and label of each message in flight, in the order of their delivery. The list is
     /// empty while the clock is running.
     pub messages: Vec<(u64, String)>,
+    /// The status of the room that the stage presents, in one line.
+    #[serde(default)]
+    pub room: Option<String>,
+    /// Whether the plan includes the games on the phones.
+    #[serde(default)]
+    pub plays_games: bool,
+    /// Whether the audience sees another activity instead of the cluster. If so, the report describes
+    /// neither the cluster nor the lesson.
+    #[serde(default)]
+    pub is_replaced: bool,
 }
 
 impl StageReport {

@@ -13,7 +13,7 @@ use crate::lesson::planning::use_plan;
 use crate::lesson::url::use_lesson_url;
 use crate::lesson::{Library, Planning};
 use crate::presenter::use_stage;
-use crate::room::{RoomBadge, RoomState, use_room, use_room_plan};
+use crate::room::{RoomBadge, RoomState, room_status, use_room, use_room_plan};
 use crate::storage::autosave::{use_autosave, use_story_offer};
 use crate::storage::files;
 use crate::storage::links::use_links;
@@ -81,7 +81,7 @@ pub fn Background(props: &BackgroundProps) -> Html {
     use_lesson_url(&shared, state, &library, embedded);
     let planning = use_plan(&shared, state, &library, embedded);
     use_room_plan(&room, &planning);
-    let presenter = use_stage(&shared, state, &library, embedded, room.is_presented());
+    let presenter = use_stage(&shared, state, &library, embedded, room_status(&shared, &room));
     let open_file = {
         let shared = shared.clone();
         use_callback((), move |dropped, ()| files::open(&shared, &dropped))

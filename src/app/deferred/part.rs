@@ -16,7 +16,8 @@ use crate::lesson::{
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
-    ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, poll_slots, room_offer,
+    ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, ReplyAnswers, poll_slots,
+    room_offer,
 };
 use crate::seat::{seat_bar, seat_panel};
 
@@ -91,7 +92,7 @@ impl Part {
             Self::Lesson(state) => lesson_page(&state, poll_slots()),
             Self::Roles(state) => role_strip(&state),
             Self::SeatBar(state) => seat_bar(&state),
-            Self::SeatPanel(state) => seat_panel(&state),
+            Self::SeatPanel(state) => html! { <>{ seat_panel(&state) }<ReplyAnswers /></> },
             Self::Panel(state) => panel(&state),
             Self::ScriptBar(props) => html! { <ScriptBar ..*props /> },
             Self::PrintView(props) => html! { <PrintView ..props /> },

@@ -145,7 +145,7 @@ impl Player<'_> {
             && group.outcome().is_none();
         html! {
             <>
-                { server_state(shared, round.game, group.cluster(), seat.server, input) }
+                { server_state(shared, Some(round.game), group.cluster(), seat.server, input) }
                 if has_healed { <p class="phone-healed">{ shared.text(key!("game-healed")) }</p> }
             </>
         }

@@ -3,9 +3,11 @@
 
 mod frame;
 mod game;
+mod reply;
 mod server;
 mod task;
 
+use app_state::AppState;
 use app_state::sync::Activity;
 use role_play::results::{Tally, ranking};
 use text::{Locale, key};
@@ -15,6 +17,8 @@ use yew::prelude::*;
 use self::frame::{Frame, LanguageChoice};
 pub(super) use self::frame::{Identity, lesson_seat, notice};
 use self::game::GameScreen;
+use self::reply::reply_screen;
+use super::badge::Resume;
 use super::controller::RoomState;
 use super::discussion::{decisions, missed_rules};
 use super::game_labels::{tally_text, title};
@@ -27,6 +31,7 @@ use crate::ui::shared::use_shared;
 /// `true` if a lesson is waiting for this participant to answer for their server.
 pub(super) fn full_screen(
     room: &RoomState,
+    state: &AppState,
     is_prompted: bool,
     onlanguage: &Callback<Locale>,
 ) -> Option<Html> {
@@ -35,7 +40,7 @@ pub(super) fn full_screen(
         Some(Activity::Summary) => html! { <ResultScreen /> },
         Some(Activity::Game(round)) => html! { <GameScreen key={round} /> },
         Some(Activity::Discussion(_)) => html! { <DiscussionScreen /> },
-        Some(Activity::Vote) if !is_prompted => html! { <VoteScreen /> },
+        Some(Activity::Vote) if !is_prompted => html! { <VoteScreen state={state.clone()} /> },
         Some(Activity::Stage | Activity::Vote | Activity::Challenge | Activity::Exam(_)) => {
             return None;
         }
@@ -55,6 +60,7 @@ fn JoinScreen() -> Html {
     let field = use_node_ref();
     let code = room.invited().unwrap_or_default();
     let status = shared.texts.with(key!("room-join-title"), &[("code", code.clone().into())]);
+    let is_own = room.resumable().is_some_and(|it| it.eq_ignore_ascii_case(&code));
     let onsubmit = {
         let (room, field) = (room.clone(), field.clone());
         Callback::from(move |event: SubmitEvent| {
@@ -66,6 +72,7 @@ fn JoinScreen() -> Html {
     let onclick = Callback::from(move |_: MouseEvent| room.leave());
     html! {
         <Frame screen="join" {status}>
+            if is_own { <Resume /> }
             <form class="room-join" {onsubmit}>
                 <label>{ shared.text(key!("room-name")) }
                     <input ref={field} name="name" autocomplete="nickname" maxlength="40" dir="auto" autofocus=true />
@@ -77,9 +84,14 @@ fn JoinScreen() -> Html {
     }
 }
 
+#[derive(Clone, PartialEq, Properties)]
+struct VoteScreenProps {
+    state: AppState,
+}
+
 /// Renders a lesson's poll and nothing else.
 #[component]
-fn VoteScreen() -> Html {
+fn VoteScreen(props: &VoteScreenProps) -> Html {
     let shared = use_shared();
     let room = use_context::<RoomState>().unwrap_or_default();
     let is_turn = room.client().is_some_and(|it| own_vote(&it).is_none() && !it.room().revealed);
@@ -96,6 +108,7 @@ fn VoteScreen() -> Html {
     };
     html! {
         <Frame screen="vote" seat={lesson_seat(&room)} status={shared.text(status)} {is_turn}>
+            { reply_screen(&shared, &room, &props.state) }
             <SharedPage />
         </Frame>
     }

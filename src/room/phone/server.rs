@@ -13,9 +13,10 @@ use crate::ui::names::term_class;
 use crate::ui::shared::Shared;
 
 /// Renders the parts of a server's state that its player needs in order to handle `input`.
+/// `game` is `None` in a lesson.
 pub(super) fn server_state(
     shared: &Shared,
-    game: Game,
+    game: Option<Game>,
     cluster: &Cluster,
     id: ServerId,
     input: Option<&Input>,
@@ -37,7 +38,7 @@ pub(super) fn server_state(
     ];
     let mut details =
         node.up().map(|it| role_details(shared, cluster, it, input)).unwrap_or_default();
-    if game == Game::Membership {
+    if game == Some(Game::Membership) {
         details.push((texts.get(key!("game-members")), members(shared, node.configuration())));
     }
     let fact =

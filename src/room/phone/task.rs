@@ -219,7 +219,7 @@ pub(super) fn correction(
         <>
             { for feedback.decisions.iter().filter(|it| !it.is_right()).map(item) }
             <p class="phone-label">{ shared.text(key!("game-before")) }</p>
-            { server_state(shared, game, before, server, Some(input)) }
+            { server_state(shared, Some(game), before, server, Some(input)) }
             if let Input::Message(envelope) = input { { message_card(shared, envelope) } }
             if feedback.took_effect {
                 <p>{ shared.text(key!("game-took-effect")) }</p>

@@ -13,7 +13,7 @@ game-membership = Add two servers
 game-goal-replication = Commit the word RAFT on every server, one letter per log entry. S1 is the leader.
 game-goal-election = Elect a leader that every server follows. The first server whose election timer expires becomes a candidate.
 game-goal-split-vote = S1 and S2 became candidates at the same moment. Keep holding elections until one server wins a majority.
-game-goal-rollback = The leader S1 is cut off from the others, and S3 has started an election. Elect a leader that has an up-to-date log. It then repairs the other logs, including that of S1 when the network heals.
+game-goal-rollback = S1, the leader of term 1, is cut off. S2 won term 2, but S3 has started another election. Elect a leader that has an up-to-date log. It then repairs the other logs, including that of S1 when the network heals.
 game-goal-membership = Add S4 and S5. First commit the joint configuration C-old,new, in which both the old and the new members decide. The leader then appends C-new; commit that too.
 
 ## The presenter
@@ -26,7 +26,12 @@ game-too-many = This room has reached its limit on games. Open a new room.
 game-pause = Pause game
 game-resume = Resume game
 game-stop = End game
-game-unfinished = Groups still playing: { $groups }. Move on anyway?
+game-reopen = Resume game { $number }
+game-unfinished =
+    { $count ->
+        [one] { $count } group is still playing. Move on anyway?
+       *[other] { $count } groups are still playing. Move on anyway?
+    }
 game-move-on = Move on
 game-watch = Watch
 game-replay = Replay
@@ -39,6 +44,7 @@ game-simulator = simulator
 game-progress = { $server } leads term { $term }, commitIndex { $index }
 game-no-leader = No leader in term { $term }
 game-groups-done = { $done } of { $groups } groups reached the goal
+game-final-logs = Final state of group { $number }
 
 ## The state of a group or a player
 

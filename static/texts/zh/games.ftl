@@ -11,7 +11,7 @@ game-membership = 添加两台服务器
 game-goal-replication = 在所有服务器上提交单词 RAFT，每个日志条目一个字母。S1 是领导者。
 game-goal-election = 选出一位所有服务器都认可的领导者。最先选举超时的服务器成为候选人。
 game-goal-split-vote = S1 和 S2 同时成为候选人。持续选举，直到有服务器获得多数票。
-game-goal-rollback = 领导者 S1 与其他服务器失联，S3 已发起选举。请选出日志足够新的领导者，由它修复其他服务器的日志，并在网络恢复后修复 S1 的日志。
+game-goal-rollback = 任期 1 的领导者 S1 与其他服务器失联。S2 赢得了任期 2，但 S3 又发起了选举。请选出日志足够新的领导者，由它修复其他服务器的日志，并在网络恢复后修复 S1 的日志。
 game-goal-membership = 加入 S4 和 S5。先提交联合配置 C-old,new，此时新旧成员共同决策。随后领导者会追加 C-new，再把它提交。
 
 ## The presenter
@@ -24,7 +24,8 @@ game-too-many = 此房间的游戏次数已达上限，请新建房间。
 game-pause = 暂停游戏
 game-resume = 继续游戏
 game-stop = 结束游戏
-game-unfinished = 以下小组尚未完成：{ $groups }。仍要继续吗？
+game-reopen = 继续游戏 { $number }
+game-unfinished = 还有 { $count } 个小组尚未完成。仍要继续吗？
 game-move-on = 仍然继续
 game-watch = 观看
 game-replay = 回放
@@ -37,6 +38,7 @@ game-simulator = 模拟器
 game-progress = 领导者 { $server }，任期 { $term }，commitIndex { $index }
 game-no-leader = 任期 { $term } 没有领导者
 game-groups-done = { $groups } 个小组中有 { $done } 个达成目标
+game-final-logs = 第 { $number } 组的最终状态
 
 ## The state of a group or a player
 
@@ -144,4 +146,4 @@ game-term-log = R₁ 表示在任期 1 追加的命令 R。条目上方的数字
 game-term-commit = 你已知的最后一个已提交条目的索引。领导者通过 leaderCommit 发送自己的值。
 game-term-match = 领导者已确认某个跟随者拥有的最后索引，以及接下来要发给它的索引。
 game-term-prev = 新条目之前那个条目的索引和任期。你的日志必须包含该条目。
-game-term-last = 候选人最后一个条目的索引和任期。最后任期较大的日志更新；任期相同时，较长的日志更新。
+game-term-last = 候选人最后一个条目的索引和任期。最后任期较大的日志较新；任期相同时，较长的日志较新。
