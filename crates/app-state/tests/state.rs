@@ -29,6 +29,7 @@ mod state {
     mod script_playback;
     mod seat;
     mod session;
+    mod slips;
     mod start;
     mod steps;
     mod story;

@@ -1,16 +1,12 @@
 //! Tests that a room has one activity, and that the forward and back keys lead through a workshop.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use app_state::sync::Activity;
-use app_state::{Forward, LessonAction, Panel, RoomStep, UiAction};
+use app_state::sync::{Activity, ReplyVote};
+use app_state::{Forward, LessonAction, Panel, RoomStep, TravelAction, UiAction};
 use lesson::Track;
-use proptest::prelude::*;
 use role_play::Game;
-use room::{ParticipantId, RoomQuestion};
-use test_support::cases::cases;
+use room::{ParticipantId, Room, RoomRefusal};
 
-use super::class::{Class, Tab, lesson};
+use super::class::{Class, lesson};
 
 /// Opens a lesson at its end in the presenter's tab.
 fn finish_lesson(class: &mut Class, slug: &str) {
@@ -39,6 +35,8 @@ fn the_forward_key_leads_through_every_lesson_game_and_discussion() {
     for _ in 0..1_000 {
         class.apply(0, LessonAction::Forward);
         let activity = class.activity();
+        let is_prompted = class.tabs[0].state.playback().prompt().is_some();
+        assert!(!is_prompted || activity == Activity::Vote, "the phones cannot answer");
         votes += usize::from(activity == Activity::Vote);
         trail.push(match activity {
             Activity::Stage | Activity::Vote => {
@@ -136,124 +134,101 @@ fn the_keys_continue_the_lessons_without_a_connection() {
     assert_eq!(class.tabs[0].lesson_page(), Some(("game-2".to_owned(), 0)));
 }
 
-/// Something that can happen during a workshop. The numbers select a tab, a lesson or a game.
-#[derive(Clone, Copy, Debug)]
-enum Event {
-    Forward,
-    Backward,
-    OpenPage(usize, usize),
-    EndOfLesson(usize),
-    StartGame(usize),
-    EndGame,
-    OpenExam,
-    Vote,
-    PlayTurn,
-    FinishGame,
-    Reload(usize),
-    Resume(usize),
-    AddDevice,
-    RestartHost,
+fn room(class: &Class) -> &Room {
+    class.tabs[1].session.client().room()
 }
 
-fn event() -> impl Strategy<Value = Event> {
-    prop_oneof![
-        8 => Just(Event::Forward),
-        2 => Just(Event::Backward),
-        3 => (1..=3_usize, 0..3_usize).prop_map(|(game, page)| Event::OpenPage(game, page)),
-        2 => (1..=3_usize).prop_map(Event::EndOfLesson),
-        2 => (0..3_usize).prop_map(Event::StartGame),
-        1 => Just(Event::EndGame),
-        1 => Just(Event::OpenExam),
-        2 => Just(Event::Vote),
-        1 => Just(Event::PlayTurn),
-        1 => Just(Event::FinishGame),
-        3 => (0..4_usize).prop_map(Event::Reload),
-        3 => (0..4_usize).prop_map(Event::Resume),
-        1 => Just(Event::AddDevice),
-        1 => Just(Event::RestartHost),
-    ]
+#[test]
+fn a_game_that_was_left_early_resumes_with_its_moves() {
+    let mut class = playing();
+    class.play_turn();
+    let round = class.tabs[1].session.play().current().cloned();
+    class.apply(0, LessonAction::Backward);
+    assert!(!class.tabs[0].session.is_confirming());
+    class.apply(0, LessonAction::Forward);
+    class.apply(0, LessonAction::Forward);
+    assert_eq!(class.activity(), Activity::Discussion(0));
+    class.restart_host();
+    class.apply(0, LessonAction::Backward);
+    assert!(class.tabs[1].session.play().current() == round.as_ref());
+    class.finish_game();
+    assert_eq!(class.tabs[1].session.play().rounds()[0].unfinished().count(), 0);
 }
 
-fn presenters(class: &Class) -> impl Iterator<Item = (usize, &Tab)> {
-    class.tabs.iter().enumerate().filter(|(_, tab)| tab.session.client().is_presenter())
-}
-
-/// What no failure may change: the activity, the lesson page and the votes.
-type Progress = (Activity, Option<(String, usize)>, BTreeMap<ParticipantId, BTreeSet<u8>>);
-
-/// Checks that all screens agree, and returns the workshop's progress.
-fn check(class: &Class) -> Progress {
-    let (activity, page) = (class.activity(), class.tabs[0].lesson_page());
-    let room = class.tabs[0].session.client().room();
-    let has_poll = matches!(activity, Activity::Vote | Activity::Challenge | Activity::Exam(_));
-    assert_eq!(room.poll.is_some(), has_poll, "{activity:?}");
-    for (nth, tab) in presenters(class) {
-        let panel = tab.state.ui().panel().filter(|it| matches!(it, Panel::Room | Panel::Exam));
-        assert_eq!(
-            (panel, tab.lesson_page()),
-            (activity.panel(), page.clone()),
-            "tab {nth}, {activity:?}"
-        );
-        let is_asking = tab.state.lessons().open_reading().is_some_and(|it| it.has_open_question());
-        assert!(!is_asking || activity != Activity::Stage, "the phones do not show the question");
+#[test]
+fn a_held_key_never_ends_a_game() {
+    let mut class = playing();
+    for _ in 0..50 {
+        class.press(0, LessonAction::Forward);
+        class.step();
     }
-    if let Some(RoomQuestion::Page { lesson, page: index }) =
-        room.poll.clone().map(|it| it.question)
-    {
-        assert_eq!(page, Some((lesson, index)));
-    }
-    (activity, page, room.votes.clone())
+    assert_eq!(class.activity(), Activity::Game(0));
 }
 
-/// Applies an event on one of the presenter's devices. Returns whether the event is a failure or a
-/// new device, which must not change the progress.
-fn happen(class: &mut Class, device: usize, event: Event) -> bool {
-    let request = |class: &mut Class, step| {
-        class.apply(device, UiAction::Open(Panel::Room));
-        class.tabs[device].session.request(step);
-        class.settle();
-    };
-    let game_lesson = |number: usize| lesson(&format!("game-{number}"));
-    match event {
-        Event::Forward => class.apply(device, LessonAction::Forward),
-        Event::Backward => class.apply(device, LessonAction::Backward),
-        Event::OpenPage(game, page) => {
-            class.apply(device, LessonAction::Open(game_lesson(game), page))
-        }
-        Event::EndOfLesson(game) => {
-            class.apply(device, LessonAction::Open(game_lesson(game), usize::MAX))
-        }
-        Event::StartGame(nth) => request(class, RoomStep::Play(Game::ALL[nth])),
-        Event::EndGame if matches!(class.activity(), Activity::Game(_)) => {
-            request(class, RoomStep::Stage)
-        }
-        Event::OpenExam => class.apply(device, UiAction::Open(Panel::Exam)),
-        Event::Vote => class.vote(1),
-        Event::PlayTurn => drop(class.play_turn()),
-        Event::FinishGame => class.finish_game(),
-        Event::Reload(nth) => class.reload(nth % class.tabs.len()),
-        Event::Resume(nth) => class.resume(nth % class.tabs.len()),
-        Event::AddDevice if class.tabs.len() < 4 => drop(class.add_device()),
-        Event::RestartHost => class.restart_host(),
-        Event::AddDevice | Event::EndGame => {}
-    }
-    matches!(event, Event::Reload(_) | Event::Resume(_) | Event::AddDevice | Event::RestartHost)
+/// Presses the forward key until a new vote is open, about a server's reply or not.
+fn advance_to_vote(class: &mut Class, is_about_reply: bool) {
+    let is_found = (0..100).any(|_| {
+        class.apply(0, LessonAction::Forward);
+        let poll = room(class).poll.as_ref().filter(|_| !room(class).revealed);
+        poll.is_some_and(|poll| ReplyVote::of(&poll.question).is_some() == is_about_reply)
+    });
+    assert!(is_found, "the lesson has no such vote");
 }
 
-proptest! {
-    #![proptest_config(cases(60))]
-
-    #[test]
-    fn every_screen_shows_the_same_activity_whatever_happens(
-        events in prop::collection::vec((any::<bool>(), event()), 1..30)
-    ) {
+#[test]
+fn a_question_keeps_its_votes_and_is_scored_once() {
+    for is_about_reply in [false, true] {
         let mut class = Class::new(Track::Workshop, 2);
-        let mut progress = check(&class);
-        for (uses_last_device, event) in events {
-            let device = presenters(&class).last().filter(|_| uses_last_device).map_or(0, |it| it.0);
-            let is_failure = happen(&mut class, device, event);
-            let before = std::mem::replace(&mut progress, check(&class));
-            prop_assert!(!is_failure || before == progress, "{event:?}: {before:?}, {progress:?}");
+        class.apply(0, LessonAction::Open(lesson("game-1"), 0));
+        advance_to_vote(&mut class, is_about_reply);
+        class.vote(1);
+        let (poll, votes) = (room(&class).poll.clone(), room(&class).votes.clone());
+        class.apply(0, TravelAction::Undo);
+        assert_ne!(room(&class).poll, poll);
+        class.restart_host();
+        class.apply(0, LessonAction::Forward);
+        class.resume(0);
+        assert_eq!((&room(&class).poll, &room(&class).votes), (&poll, &votes));
+
+        class.apply(0, LessonAction::Forward);
+        class.vote(2);
+        assert_eq!(class.tabs[2].session.rejection(), Some(RoomRefusal::Revealed));
+        while room(&class).poll == poll {
+            class.apply(0, LessonAction::Backward);
         }
+        assert_eq!(class.tabs[2].session.rejection(), None);
+        class.apply(0, LessonAction::Forward);
+        assert_eq!((&room(&class).votes, room(&class).revealed), (&votes, true));
+        assert!(room(&class).correct_votes().is_some());
+        class.apply(0, LessonAction::Forward);
+        assert_eq!(room(&class).participants[&ParticipantId(1)].answered, 1);
+    }
+}
+
+#[test]
+fn the_forward_key_returns_from_the_end_of_a_replay() {
+    let mut class = playing();
+    class.finish_game();
+    class.apply(0, LessonAction::Forward);
+    class.apply(0, LessonAction::Leave);
+    class.apply(0, UiAction::Close);
+    class.apply(0, TravelAction::Back);
+    class.apply(0, LessonAction::Forward);
+    assert_eq!(class.tabs[0].state.ui().panel(), None);
+    class.apply(0, LessonAction::Forward);
+    let screen = (class.activity(), class.tabs[0].state.ui().panel());
+    assert_eq!(screen, (Activity::Discussion(0), Some(Panel::Room)));
+}
+
+#[test]
+fn the_remaining_time_includes_the_games_that_the_room_will_play() {
+    let all_games = Game::ALL.map(Game::minutes).iter().sum();
+    for (track, games) in [(Track::Workshop, all_games), (Track::Core, 0)] {
+        let mut class = Class::new(track, 1);
+        class.apply(0, LessonAction::Open(lesson("game-1"), 0));
+        let state = &class.tabs[0].state;
+        let [with, without] = [state.plan_progress(), state.lessons().plan_progress()]
+            .map(|progress| progress.expect("the lesson is planned").minutes_left);
+        assert_eq!(with - without, games);
     }
 }
