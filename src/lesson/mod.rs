@@ -53,6 +53,7 @@ pub(crate) use self::roles::role_strip;
 pub(crate) use self::story::StoryOffer;
 use self::story::StoryTimer;
 use self::warnings::Warnings;
+use crate::ui::browser::is_embedded;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterButton;
@@ -338,7 +339,9 @@ fn Task(props: &TaskProps) -> Html {
         let setter = shows_hint.setter();
         use_effect_with(props.instruction.is_some(), move |&has_task| {
             setter.set(false);
-            let timer = has_task.then(|| Timeout::new(HINT_DELAY_MS, move || setter.set(true)));
+            // An embedded page lacks the controls that the hints name.
+            let has_hint = has_task && !is_embedded();
+            let timer = has_hint.then(|| Timeout::new(HINT_DELAY_MS, move || setter.set(true)));
             move || drop(timer)
         });
     }
