@@ -287,7 +287,9 @@ fn is_behind(state: &AppState, published: &GroupView) -> bool {
 fn caught_up_with(state: &AppState, published: &GroupView) -> Option<AppState> {
     let lesson =
         published.lesson.as_deref().filter(|it| !it.is_left && is_behind(state, published))?;
-    let unanimated = state.off_screen().after(ClockAction::Animate(false));
+    let mut unanimated = state.off_screen().after(ClockAction::Animate(false));
+    // The forward key would act on an open panel instead of the lesson.
+    unanimated.ui.set_panel(None);
     let states = std::iter::successors(Some(unanimated), |candidate| {
         Some(candidate.clone().after(LessonAction::Forward))
     });
@@ -296,7 +298,7 @@ fn caught_up_with(state: &AppState, published: &GroupView) -> Option<AppState> {
     let candidate = within_line
         .take(MAX_FORWARDS_PER_LINE)
         .find(|candidate| !is_behind(candidate, published))?;
-    Some(candidate.after(ClockAction::Animate(state.playback.animates())))
+    Some(candidate.with_ui_of(state).after(ClockAction::Animate(state.playback.animates())))
 }
 
 /// Returns whether delivering `message` now would make the run diverge from the lesson's script.

@@ -32,6 +32,8 @@ pub(super) struct Director {
     requested: Option<RoomStep>,
     /// The step that waits for confirmation, because groups are still playing.
     unconfirmed: Option<RoomStep>,
+    /// Whether this tab has started or resumed a game, and the host has yet to answer.
+    is_starting_game: bool,
 }
 
 impl Director {
@@ -53,6 +55,7 @@ impl Director {
                 backward: Some(RoomStep::Cancel),
                 ..RoomKeys::default()
             },
+            Some(_) if self.is_starting_game => game_keys(state),
             Some(activity) => clicker::keys(state, client.room(), play, activity),
         }
     }
@@ -62,6 +65,7 @@ impl Director {
     pub(super) fn sync(&mut self, client: &mut Client, scene: Scene<'_>) -> Vec<Action> {
         let Scene { state, play, cues, .. } = scene;
         let (activity, panel) = (Activity::of(client.room(), play, cues), state.ui.panel());
+        self.is_starting_game = false;
         let previous_panel = std::mem::replace(&mut self.panel, panel);
         let previous = self.shown.replace(activity);
         if previous != Some(activity) {
@@ -102,6 +106,13 @@ impl Director {
         step.map(|step| self.take(step, client, scene)).unwrap_or_default()
     }
 
+    /// Starts or resumes a game. The keys change before the panel opens, or they could close it.
+    fn enter_game(&mut self, first: Move, client: &mut Client, state: &AppState) -> Vec<Action> {
+        self.is_starting_game = true;
+        submit(client, [Some(first.into()), withdraw_poll(client)]);
+        vec![UiAction::SetRoomKeys(game_keys(state)).into(), UiAction::Open(Panel::Room).into()]
+    }
+
     /// Takes a step, unless it first needs to be confirmed.
     fn take(&mut self, step: RoomStep, client: &mut Client, scene: Scene<'_>) -> Vec<Action> {
         let Scene { state, play, .. } = scene;
@@ -123,13 +134,9 @@ impl Director {
             }
             RoomStep::Play(game) => {
                 let start = start(client, game, scene.seed);
-                submit(client, [Some(start.into()), withdraw_poll(client)]);
-                return vec![UiAction::Open(Panel::Room).into()];
+                return self.enter_game(start, client, state);
             }
-            RoomStep::Resume => {
-                submit(client, [Some(Move::Resume.into()), withdraw_poll(client)]);
-                return vec![UiAction::Open(Panel::Room).into()];
-            }
+            RoomStep::Resume => return self.enter_game(Move::Resume, client, state),
             RoomStep::Discuss => (Screen::Discussion, Some(Panel::Room)),
             RoomStep::Summarize => (Screen::Summary, Some(Panel::Room)),
             RoomStep::Exam => (Screen::Stage, Some(Panel::Exam)),
@@ -146,6 +153,11 @@ impl Director {
         let open = next.flatten().map(|lesson| LessonAction::Open(lesson, 0).into());
         panel.map(|panel| UiAction::Open(panel).into()).into_iter().chain(open).collect()
     }
+}
+
+/// Returns the keys for a game that is starting.
+fn game_keys(state: &AppState) -> RoomKeys {
+    RoomKeys { forward: Some(RoomStep::Discuss), backward: Some(RoomStep::Stay), ..state.room.keys }
 }
 
 /// Returns the action that changes the screen from the `previous` activity to `activity`. There is
