@@ -157,7 +157,12 @@ impl Director {
 
 /// Returns the keys for a game that is starting.
 fn game_keys(state: &AppState) -> RoomKeys {
-    RoomKeys { forward: Some(RoomStep::Discuss), backward: Some(RoomStep::Stay), ..state.room.keys }
+    RoomKeys {
+        forward: Some(RoomStep::Discuss),
+        backward: Some(RoomStep::Stay),
+        pressed: None,
+        ..state.room.keys
+    }
 }
 
 /// Returns the action that changes the screen from the `previous` activity to `activity`. There is

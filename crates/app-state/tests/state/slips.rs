@@ -86,6 +86,8 @@ fn happen(class: &mut Class, device: usize, event: &Event) {
                 class.step();
             }
         }
+        // The page offers no Undo while another activity replaces the stage.
+        Event::Undo if class.tabs[device].state.is_stage_replaced() => {}
         Event::Undo => class.press(device, TravelAction::Undo),
         Event::OpenPage(game, page) => class.press(device, open(game, page)),
         Event::EndOfLesson(game) => class.press(device, open(game, usize::MAX)),
