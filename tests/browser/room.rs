@@ -439,6 +439,7 @@ fn an_early_delivery_does_not_derail_a_game() {
     presenter.until("a phone plays S1", |_| phones.iter().any(|phone| is_s1(&phone)));
     let leader = phones.iter().find(is_s1).expect("a phone matches");
     wait_for_seats(&presenter);
+    pause_before_reveal(&presenter);
     presenter.until("the leader has sent its messages", |page| {
         page.press(&["PageDown"]);
         // Advancing before the phones have caught up would skip the leader's turn.
