@@ -93,8 +93,7 @@ pub fn use_stage(
     let link = use_memo((), |()| {
         RefCell::new(StageLink::new(audience.setter(), is_projected.setter(), screen.setter()))
     });
-    let has_room = room.is_some();
-    let mut report = StageReport { room, ..report(state, shared) };
+    let mut report = StageReport { room: room.clone(), ..report(state, shared) };
     if *audience != Audience::Alone && !report.is_replaced {
         add_details(&mut report, state, &shared.texts);
     }
@@ -130,7 +129,7 @@ pub fn use_stage(
             }
         });
     }
-    use_presented(shared, has_room || *is_projected || *audience != Audience::Alone);
+    use_presented(shared, room.is_some() || *is_projected || *audience != Audience::Alone);
     let has_window = audience.hides_controls();
     let is_projected = has_window || *is_projected;
     use_wake_lock(is_projected);
@@ -147,11 +146,10 @@ pub fn use_stage(
         })
     });
     let [open, project, unblank, show_controls] = (*callbacks).clone();
-    let is_blank = screen.is_blank;
     PresenterState {
         is_projected,
         has_window,
-        is_blank,
+        is_blank: screen.is_blank,
         is_revealed,
         open,
         project,
