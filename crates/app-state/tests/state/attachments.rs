@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, LessonAction, Notice, Preset, Reading,
+    Action, AppState, ClockAction, ClusterAction, LessonAction, Notice, Preset, Reading, RunAction,
     TravelAction,
 };
-use cluster::{Cluster, Command};
+use cluster::{Cluster, Command, Settings};
 use lesson::{FROM_A_FILE, Lesson};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -145,12 +145,11 @@ proptest! {
     fn every_copy_has_the_same_state_and_continues_in_the_same_way(
         script in prop::option::weighted(0.6, prop::sample::select(&SCRIPTS[..])),
         animates: bool,
-        is_custom: bool,
         choices in vec((0..17_u8, any::<u8>()), 0..40),
     ) {
         let mut state = match script {
             Some(script) => TestApp::new(5).0.after(Action::play_script(script)),
-            None if is_custom => reading(0),
+            None if choices.len() % 2 == 0 => reading(0),
             None => resumed(TestApp::new(5).0).after(LessonAction::Open(of_course(), 0)),
         };
         state = state.after(ClockAction::Animate(animates));
@@ -243,7 +242,7 @@ fn a_lesson_without_usable_progress_restarts_its_page() {
     attachments.lesson = Some(AttachedLesson::new(LESSON.into()));
     assert_eq!(summary(&resumed(opened_with(&state, attachments))), summary(&reading(0)));
 
-    let elsewhere = state.clone().after(Action::load_scenario("cluster 1"));
+    let elsewhere = state.clone().after(RunAction::NewCluster(Settings::default()));
     let (_, mut attachments) = elsewhere.shareable(&source_of);
     attachments.lesson.iter_mut().for_each(|lesson| lesson.other_runs.clear());
     assert_eq!(summary(&resumed(opened_with(&elsewhere, attachments))), summary(&state));
