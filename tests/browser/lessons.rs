@@ -123,7 +123,7 @@ fn the_end_of_a_lesson_is_free_play() {
     page.wait_until("S1 has crashed", |state| state.server("S1").alive == "crashed");
     assert!(is_explained(&page) && !page.body().contains(t!("lesson-unfit")));
     page.click(t!("lesson-open-next"));
-    wait_for(&page, "game-2", 1);
+    wait_for(&page, "two-notes", 1);
 }
 
 #[test]
@@ -138,10 +138,10 @@ fn finished_lessons_stay_marked_when_storage_is_full() {
     wait_for(&page, "game-1", 1);
     finish();
     page.click(t!("lesson-open-next"));
-    wait_for(&page, "game-2", 1);
+    wait_for(&page, "two-notes", 1);
     finish();
     page.click(t!("button-lessons"));
-    page.find("searchbox", t!("lessons-search")).type_text("Game");
+    page.find("searchbox", t!("lessons-search")).type_text("AppendEntries");
     page.until("both are marked", |page| page.count(".lesson-entry .lesson-done") == 2);
 }
 

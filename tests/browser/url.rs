@@ -99,9 +99,9 @@ fn going_back_from_a_lesson_restores_the_run() {
     page.press(&["e"]);
     open_from_list(&page, "terms");
     wait_for(&page, "terms", 1);
+    assert_eq!(page.script::<String>("return location.hash;", &[]), "");
     page.navigate_history("back");
     page.wait_until("the run is restored", |now| *now == played);
-    assert_eq!(page.script::<String>("return location.hash;", &[]), fragment);
 }
 
 #[test]
