@@ -20,7 +20,7 @@ use super::stalls::Stalls;
 use super::states::MAX_STATES;
 use crate::format::{Applied, LineContent, MAX_NAMES};
 use crate::model::location::Position;
-use crate::model::observation::{Observation, ObservedEvent, ObservedState};
+use crate::model::observation::{FinalState, Observation, ObservedEvent, ObservedState};
 use crate::model::options::TraceOptions;
 use crate::model::reason::{TraceError, TraceReason};
 
@@ -158,7 +158,7 @@ impl TraceChecker {
     }
 
     /// Returns each server's name and last known state.
-    pub(super) fn final_states(&self) -> Vec<(String, ObservedState)> {
+    pub(super) fn final_states(&self) -> Vec<(String, FinalState)> {
         self.servers
             .iter()
             .map(|(name, it)| (name.clone(), it.final_state(&self.cluster)))

@@ -10,8 +10,8 @@ use super::states::PossibleStates;
 use crate::format::{Applied, SnapshotRequest, SnapshotStep, System};
 use crate::model::location::Position;
 use crate::model::observation::{
-    ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole, ObservedRpc,
-    ObservedState,
+    FinalState, ObservedEntryId, ObservedEvent, ObservedLog, ObservedMessage, ObservedRole,
+    ObservedRpc, ObservedState,
 };
 use crate::model::options::{TraceOption, TraceOptions};
 use crate::model::reason::TraceReason;
@@ -543,15 +543,14 @@ impl KnownServer {
     }
 
     /// Returns the last reported state, with lastApplied as the `apply` and `restore` lines show it.
-    /// Of the log, only the last index is kept.
-    pub(crate) fn final_state(&self, cluster: &ClusterKnowledge) -> ObservedState {
+    pub(crate) fn final_state(&self, cluster: &ClusterKnowledge) -> FinalState {
         let ObservedState { term, role, commit, applied, ref log, .. } = self.last_known;
         let is_installed = |index| {
             !cluster.may_refuse_snapshots || log.as_ref().is_some_and(|log| log.first > index)
         };
         let applied = applied.max(self.applied_entries.reached(0, &is_installed));
-        let log = log.as_ref().map(|log| log.tail(0).into());
-        ObservedState { term, role, log, commit, applied, ..ObservedState::default() }
+        let last_index = log.as_ref().map(|log| log.last_index());
+        FinalState { term, role, last_index, commit, applied }
     }
 
     /// If the election timer has been running for more than twice its timeout, returns the elapsed

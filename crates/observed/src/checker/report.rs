@@ -9,7 +9,7 @@ use text::{Texts, key};
 use super::rules::{RULES, RaftRule, checks};
 use crate::format::System;
 use crate::model::location::TraceLocation;
-use crate::model::observation::ObservedState;
+use crate::model::observation::FinalState;
 use crate::model::reason::TraceReason;
 
 /// A problem that is not a violation, such as input that could not be used or a cluster that makes
@@ -110,7 +110,7 @@ pub struct TraceRun {
     pub(super) has_failed: bool,
     /// Each server's name and last known state, if the test failed without a violation.
     #[serde(default)]
-    pub(crate) final_states: Vec<(String, ObservedState)>,
+    pub(crate) final_states: Vec<(String, FinalState)>,
 }
 
 impl TraceRun {

@@ -89,6 +89,17 @@ pub struct ObservedState {
     pub next_index: Vec<(String, u64)>,
 }
 
+/// A summary of a server's last known state. Unlike [`ObservedState`], it shares no log, so a
+/// report that contains it can be sent to another thread.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct FinalState {
+    pub(crate) term: Option<u64>,
+    pub(crate) role: Option<ObservedRole>,
+    pub(crate) last_index: Option<u64>,
+    pub(crate) commit: Option<u64>,
+    pub(crate) applied: Option<u64>,
+}
+
 /// A server's role.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[expect(missing_docs, reason = "the roles of the paper")]

@@ -12,7 +12,7 @@ use super::moment::ObservedMoment;
 use super::run::ObservedRun;
 use crate::checker::report::TraceRun;
 use crate::model::observation::{
-    ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
+    FinalState, ObservedEvent, ObservedMessage, ObservedRole, ObservedRpc, ObservedState,
 };
 
 impl ObservedMoment {
@@ -212,12 +212,12 @@ impl TraceRun {
     pub fn describe_final_states(&self, texts: &Texts) -> Vec<String> {
         let unknown = || Arg::from(texts.get(key!("trace-not-logged")));
         let number = |value: Option<u64>| value.map_or_else(unknown, Arg::from);
-        let describe = |(name, state): &(String, ObservedState)| {
+        let describe = |(name, state): &(String, FinalState)| {
             let args = [
                 ("server", name.as_str().into()),
                 ("role", state.role.map_or_else(unknown, |it| texts.get(role_key(it)).into())),
                 ("term", number(state.term)),
-                ("last", number(state.log.as_ref().map(|log| log.last_index()))),
+                ("last", number(state.last_index)),
                 ("commit", number(state.commit)),
                 ("applied", number(state.applied)),
             ];

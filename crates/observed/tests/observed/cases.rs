@@ -132,6 +132,14 @@ fn a_test_that_fails_without_a_violation_shows_the_final_states() {
 }
 
 #[test]
+fn an_outcome_can_be_returned_from_another_thread() {
+    let worker = std::thread::spawn(|| {
+        check(TraceReader::default(), &[("f", &case("12-two-tests.jsonl"))]).0
+    });
+    assert_eq!(worker.join().expect("the check finishes").report.runs.len(), 2);
+}
+
+#[test]
 fn a_vote_that_may_be_unrecorded_is_not_shown_as_denied() {
     let run = ObservedRun::of(&observed::decode_text(&case("39-vote-not-recorded.jsonl")));
     assert_eq!(run.at(run.violations()[0].0).map(|it| it.consent), Some(None));
