@@ -69,7 +69,7 @@ fn an_unsupported_language_falls_back() {
 #[test]
 fn the_browser_language_is_the_default() {
     let page = Page::open("seed=42");
-    for (languages, lang) in [("'zh-CN', 'en'", "zh"), ("'de', 'ru-RU'", "ru"), ("'de'", "en")] {
+    for (languages, lang) in [("'zh-CN', 'en'", "zh"), ("'xx', 'ru-RU'", "ru"), ("'xx'", "en")] {
         page.add_init_script(&format!(
             "Object.defineProperty(navigator, 'languages', {{
                  configurable: true, get: () => [{languages}],

@@ -44,7 +44,7 @@ fn an_invalid_value_is_reported_with_the_valid_ones() {
         ("speed=1.5", "1–1000"),
         ("speed=", "1–1000"),
         ("theme=blue", "light, dark"),
-        ("lang=fr", "en, ru, zh"),
+        ("lang=xx", "en, ru, zh"),
     ] {
         let expected = (UrlOptions::default(), vec![format!("{parameter}: {valid_values}")]);
         assert_eq!(parse(parameter), expected, "{parameter}");

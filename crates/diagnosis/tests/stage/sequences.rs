@@ -7,7 +7,7 @@ use app_state::{Action, AppState, ClockAction};
 use diagnosis::{Outlook, Report, Side};
 use layout::ClientRpc;
 use raft::ServerSet;
-use text::{Language, Texts};
+use text::{Locale, Texts};
 
 use super::claims::{self, Checked};
 use super::presenter::{FIRST_EXPERT, Presenter};
@@ -156,14 +156,16 @@ fn run(
 #[test]
 fn the_stage_says_nothing_false_whichever_controls_are_pressed() {
     let count = std::env::var("RAFT_WORKSHOP_SEQUENCES").map_or(Ok(SEQUENCES), |it| it.parse());
-    let languages = Language::ALL
-        .map(|it| Texts::from_ftl(it.code(), it.catalog()).expect("the catalog is valid"));
+    let languages: Vec<Texts> = Locale::all()
+        .map(|it| Texts::from_ftl(it.code(), it.catalog()).expect("the catalog is valid"))
+        .collect();
     let (mut failures, mut seen) = (Vec::new(), BTreeSet::new());
     let count = count.expect("RAFT_WORKSHOP_SEQUENCES is a number");
     let seeds = (0..count).map(|nth| nth / 2 + nth % 2 * FIRST_EXPERT);
     for seed in seeds.chain(RARE_SEEDS.iter().copied()) {
         let (mut presenter, mut pressed) = (Presenter::new(seed), Vec::new());
-        let mut audience = Audience::new(&languages[seed as usize % 3], presenter.open());
+        let mut audience =
+            Audience::new(&languages[seed as usize % languages.len()], presenter.open());
         if let Err(error) = run(&mut audience, &mut presenter, &mut pressed) {
             pressed.dedup();
             println!("seed {seed}: {error}");

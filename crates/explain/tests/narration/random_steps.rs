@@ -12,7 +12,7 @@ use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Effect, Message, MessageKind, Persistent, Rule};
 use test_support::cases::cases;
 use test_support::schedule::{self, Schedule};
-use text::{Language, Texts};
+use text::{Locale, Texts};
 
 /// What the runs have covered so far.
 #[derive(Default)]
@@ -166,8 +166,9 @@ fn every_step_has_an_inspection_that_agrees_with_the_engine() {
         schedule::contested_elections(40..100).boxed(),
         schedule::lease_hazards(40..100).boxed(),
     ];
-    let languages = Language::ALL
-        .map(|it| Texts::from_ftl(it.code(), it.catalog()).expect("the catalog is valid"));
+    let languages: Vec<Texts> = Locale::all()
+        .map(|it| Texts::from_ftl(it.code(), it.catalog()).expect("the catalog is valid"))
+        .collect();
     let mut runner = TestRunner::new(cases(120));
     let mut coverage = Coverage::default();
     for case in 0..runner.config().cases as usize {
