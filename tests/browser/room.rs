@@ -110,10 +110,14 @@ pub fn expect_only_connection_errors(pages: &[&Page]) {
     }
 }
 
-/// Moves the page's clock past the time for which a new vote ignores the forward key.
+/// Moves the page's clock past the time for which a new screen ignores the forward key.
+pub fn pause_before_key(presenter: &Page) {
+    presenter.script::<()>("const now = Date.now; Date.now = () => now() + 1000;", &[]);
+}
+
 pub fn pause_before_reveal(presenter: &Page) {
     presenter.until("the vote is open", |page| page.count(".room-answers") == 1);
-    presenter.script::<()>("const now = Date.now; Date.now = () => now() + 1000;", &[]);
+    pause_before_key(presenter);
 }
 
 pub fn has_question(page: &Page) -> bool {

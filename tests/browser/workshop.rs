@@ -9,7 +9,7 @@ use crate::host::RoomHost;
 use crate::page::{LAPTOP, PHONE, Page};
 use crate::role_play::{PLAY, groups, titles, wait_for_screen};
 use crate::room::{
-    enter_room, expect_only_connection_errors, pause_before_reveal, room_status,
+    enter_room, expect_only_connection_errors, pause_before_key, pause_before_reveal, room_status,
     wait_for_participants,
 };
 
@@ -45,6 +45,7 @@ fn wait_for_text(page: &Page, text: &str) {
 /// Waits until the projector says that the forward key does this, and presses it.
 fn press_for(presenter: &Page, label: &str) {
     presenter.until(label, |page| projector(page).next == label);
+    pause_before_key(presenter);
     presenter.press(&["PageDown"]);
 }
 
@@ -120,6 +121,7 @@ fn play_game(presenter: &Page, phones: &mut Vec<Page>, number: usize) {
     phones.iter().for_each(|phone| wait_for_screen(phone, "lots"));
     match number {
         1 => {
+            presenter.until("the game has started", |page| !groups(page).is_empty());
             press_for(presenter, t!("game-discuss"));
             presenter.until("the presenter is warned", |page| page.count(".room-confirm") == 1);
             presenter.press(&["PageUp"]);

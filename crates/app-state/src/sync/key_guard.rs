@@ -3,6 +3,8 @@
 
 use room::RoomQuestion;
 
+use super::activity::Activity;
+
 /// How long the key is ignored after a decision appears, in milliseconds.
 const HOLD_MS: u64 = 1_000;
 
@@ -16,6 +18,8 @@ pub(super) enum Decision {
     Confirmation,
     /// Whether to reveal the answer to a question.
     Vote(RoomQuestion),
+    /// Whether to leave an activity that replaces the stage, such as a game or its discussion.
+    Leave(Activity),
 }
 
 /// The decision on the screen, and the time until which the key is ignored.

@@ -286,13 +286,15 @@ impl Session {
         if self.is_confirming() {
             return Some(Decision::Confirmation);
         }
-        open_question(state, self.client.room()).map(Decision::Vote)
+        let leave = Some(self.activity()).filter(|it| it.replaces_stage()).map(Decision::Leave);
+        leave.or_else(|| open_question(state, self.client.room()).map(Decision::Vote))
     }
 
     /// Handles the key that the presenter has pressed, unless the press is a slip.
     fn press(&mut self, state: &AppState, now_ms: u64) -> Option<Action> {
         let step = state.room.keys.pressed?;
-        if matches!(step, RoomStep::Reveal | RoomStep::Confirm) && !self.guard.admits(now_ms) {
+        let is_forward = step == RoomStep::Reveal || Some(step) == state.room.keys.forward;
+        if is_forward && !self.guard.admits(now_ms) {
             return None;
         }
         if step != RoomStep::Reveal {

@@ -206,6 +206,27 @@ fn a_question_keeps_its_votes_and_is_scored_once() {
 }
 
 #[test]
+fn a_double_press_moves_through_a_game_as_a_single_press_does() {
+    let screens =
+        [(Activity::Game(0), false), (Activity::Game(0), true), (Activity::Discussion(0), false)];
+    for gap in 1..=8 {
+        let mut class = Class::new(Track::Workshop, 2);
+        finish_lesson(&mut class, "game-1");
+        for expected in screens {
+            class.pause();
+            class.press(0, LessonAction::Forward);
+            for _ in 0..gap {
+                class.step();
+            }
+            class.press(0, LessonAction::Forward);
+            class.settle();
+            let screen = (class.activity(), class.tabs[0].session.is_confirming());
+            assert_eq!(screen, expected, "presses {gap}00 ms apart");
+        }
+    }
+}
+
+#[test]
 fn the_forward_key_returns_from_the_end_of_a_replay() {
     let mut class = playing();
     class.finish_game();
