@@ -96,7 +96,7 @@ fn assert_question_text_shown(window: &Window) {
     window.until(&format!("find('.lesson-text').textContent.includes({RIGHT_CHOICE:?})"));
 }
 
-/// Opens a default reveal.js deck with a title slide, followed by one slide for each piece of embed code.
+/// Opens a default reveal.js deck with a title slide and one slide for each piece of embed code.
 fn open_deck(window: &Window, frames: &[&str]) {
     let reveal = format!("file://{}/dist", required_env("RAFT_WORKSHOP_REVEAL"));
     let slides: String =
@@ -115,7 +115,8 @@ fn open_deck(window: &Window, frames: &[&str]) {
 fn enter(window: &Window, slide: u32, frame: u32) {
     window.enter_frame(None);
     window.script::<bool>(&format!("Reveal.slide({slide}); return true;"));
-    window.until("!document.getAnimations().some(it => it.playState === 'running')");
+    // Wait only for the slide's transition. The deck's arrow bounces for 100 seconds.
+    window.until("!document.getAnimations().some(it => it instanceof CSSTransition)");
     window.enter_frame(Some(frame));
     window.wait_for_app();
 }
