@@ -56,7 +56,8 @@ impl Page {
                         failed.push(format!("{} returned status {status:?}", addresses[&request]));
                     }
                 }
-                Some("Network.loadingFailed") => {
+                // Closing or reloading a window cancels its downloads, which is not a failure.
+                Some("Network.loadingFailed") if params["canceled"] != true => {
                     let address = addresses.get(&request);
                     failed.push(format!("{address:?} failed: {}", params["errorText"]));
                 }
