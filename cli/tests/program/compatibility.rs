@@ -65,6 +65,9 @@ fn saved_runs_keep_their_elections_commits_and_replies() {
         "rules-5/1-deliver-all",
         "rules-5/2-script",
         "rules-5/3-course-lesson",
+        "rules-6/1-clicker",
+        "rules-6/2-script",
+        "rules-6/3-tour",
     ] {
         let (events, stderr) = play(&fixture(&format!("{name}.json")));
         let lines = fs::read_to_string(fixture(&format!("{name}.story")));

@@ -112,6 +112,11 @@ fn rules_5_files_and_links_keep_their_outcomes() {
 }
 
 #[test]
+fn rules_6_files_and_links_keep_their_outcomes() {
+    assert_outcomes_kept("rules-6", ["1-clicker", "2-script", "3-tour"]);
+}
+
+#[test]
 fn rules_4_files_and_links_keep_their_script_or_lesson() {
     for (name, scripts, has_lesson) in [("2-script", 1, false), ("3-custom-lesson", 0, true)] {
         let json = fixture(&format!("rules-4/{name}.json"));
@@ -131,8 +136,8 @@ fn rules_3_files_and_links_keep_their_outcomes() {
 }
 
 #[test]
-fn rules_3_to_5_storage_keeps_its_outcome() {
-    for dir in ["rules-3", "rules-4", "rules-5"] {
+fn rules_3_to_6_storage_keeps_its_outcome() {
+    for dir in ["rules-3", "rules-4", "rules-5", "rules-6"] {
         let storage = parse(&fixture(&format!("{dir}/storage.json")));
         let opened = store::open(text(&storage["localStorage"]["raft-workshop-session"]));
         let opened = opened.expect("the session opens");
