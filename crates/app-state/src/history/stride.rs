@@ -77,7 +77,8 @@ impl Timeline {
     }
 
     /// Returns whether only a part of a batch has been executed, which is possible after a seek.
-    pub(crate) fn is_inside_batch(&self) -> bool {
+    #[must_use]
+    pub fn is_inside_batch(&self) -> bool {
         self.batch_at(self.position).is_some_and(|it| it.start < self.position)
     }
 

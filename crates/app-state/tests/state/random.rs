@@ -283,8 +283,7 @@ proptest! {
             let before = state.clone();
             let action = action(&state, random_choice);
             // Only Step leaves the middle of a batch in a way that Back retraces.
-            let may_end_batch = !matches!(action, Action::Clock(ClockAction::Step)) && before.position() > 0
-                && [1, 0].iter().all(|ago| before.history().branch().is_command(before.position() - ago));
+            let may_end_batch = !matches!(action, Action::Clock(ClockAction::Step)) && before.timeline().is_inside_batch();
             state = state.after(action);
             assert_invariants(&state);
             let took_one_step = state.position() == before.position() + 1
