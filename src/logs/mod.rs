@@ -38,6 +38,9 @@ pub struct LogsProps {
     /// Whether a click on an entry asks if it is safe.
     #[prop_or_default]
     pub explains_entries: bool,
+    /// The index up to which the table shows the cluster's log as committed.
+    #[prop_or_default]
+    pub committed: Index,
     /// The entry whose copies are marked.
     #[prop_or_default]
     pub selected: Option<EntryId>,
@@ -65,6 +68,7 @@ impl LogsProps {
             stopped,
             selected,
             explains_entries: state.explains_entries(),
+            committed: state.committed_index().unwrap_or(0),
             is_large,
             shows_progress,
         }
@@ -81,6 +85,7 @@ pub fn Logs(props: &LogsProps) -> Html {
         stopped,
         selected,
         explains_entries,
+        committed,
         is_large,
         shows_progress,
     } = *props;
@@ -104,14 +109,14 @@ pub fn Logs(props: &LogsProps) -> Html {
         {selected} {explains_entries} /> }
     };
     let rows = logs.rows.iter().map(row).collect();
-    let table = table::table(&shared.texts, &logs.columns, &detail.headers(), rows);
+    let table = table::table(&shared.texts, &logs.columns, committed, &detail.headers(), rows);
     let next_entry = logs.entry_before(selected);
     let table = html! { <Scroller {window} scroll_to={scroll_to.clone()} {next_entry}>{ table }</Scroller> };
     let label = shared.text(key!("logs-title"));
     if is_large {
         return html! {
             <main class="logs large" ref={node} aria-label={label} {style}>
-                <Bar {window} cluster={cluster.clone()} {scroll_to} />
+                <Bar {window} {committed} cluster={cluster.clone()} {scroll_to} />
                 { table }
             </main>
         };
@@ -126,7 +131,7 @@ pub fn Logs(props: &LogsProps) -> Html {
                 <h2>{ label }</h2>
                 { page(window.earlier(), key!("logs-earlier"), -window.page()) }
                 { page(window.later(), key!("logs-later"), window.page()) }
-                <small>{ shared.text(key!("logs-hint")) }</small>
+                { table::table_key(&shared.texts, longest, committed) }
             </div>
             { table }
         </section>

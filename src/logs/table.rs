@@ -1,19 +1,32 @@
 //! The markup of a log table. Both the main page and the trace viewer use it.
 
 use layout::Column;
+use raft::Index;
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
 /// Renders a table with one column per log index, followed by one column for each title and width
-/// (in rem) in `extra`.
-pub fn table(texts: &Texts, columns: &[Column], extra: &[(Key, f64)], rows: Html) -> Html {
+/// (in rem) in `extra`. The columns up to the index `committed` are marked.
+pub fn table(
+    texts: &Texts,
+    columns: &[Column],
+    committed: Index,
+    extra: &[(Key, f64)],
+    rows: Html,
+) -> Html {
     let column = |column: &Column| {
+        let is_committed = column.index <= committed;
         html! {
-            <th key={column.index} scope="col" class={classes!("log-index", column.conflict.then_some("conflict"))}>
+            <th key={column.index} scope="col" class={classes!("log-index", column.conflict.then_some("conflict"), is_committed.then_some("cluster-committed"))}>
                 { column.index }
                 if column.conflict {
                     <span aria-hidden="true">{ "≠" }</span>
                     <span class="only-heard">{ " " }{ texts.get(key!("logs-conflict")) }</span>
+                } else if column.index == committed {
+                    <span aria-hidden="true">{ "✓" }</span>
+                }
+                if is_committed {
+                    <span class="only-heard">{ " " }{ texts.get(key!("logs-committed")) }</span>
                 }
             </th>
         }
@@ -21,9 +34,13 @@ pub fn table(texts: &Texts, columns: &[Column], extra: &[(Key, f64)], rows: Html
     let extra = extra
         .iter()
         .map(|(key, width)| html! { <th scope="col" class="log-extra" style={format!("width: {width}rem")}>{ texts.get(*key) }</th> });
+    let marked = columns.iter().filter(|column| column.index <= committed).count();
     html! {
         <table class="log-table">
             <caption class="only-heard">{ texts.get(key!("logs-title")) }</caption>
+            if marked > 0 {
+                <colgroup><col />{ for (0..marked).map(|_| html! { <col class="cluster-committed" /> }) }</colgroup>
+            }
             <thead>
                 <tr>
                     <th scope="col" class="log-name">{ texts.get(key!("logs-index")) }</th>
@@ -33,6 +50,20 @@ pub fn table(texts: &Texts, columns: &[Column], extra: &[(Key, f64)], rows: Html
             </thead>
             <tbody>{ rows }</tbody>
         </table>
+    }
+}
+
+/// Renders the table's key, which explains only what the table shows.
+pub(super) fn table_key(texts: &Texts, longest: Index, committed: Index) -> Html {
+    html! {
+        <small>
+            if committed > 0 {
+                <span class="cluster-committed">{ "✓ " }{ texts.get(key!("logs-committed")) }</span>
+                { " " }{ texts.get(key!("logs-known")) }
+            } else if longest > 0 {
+                { texts.get(key!("logs-hint")) }
+            }
+        </small>
     }
 }
 

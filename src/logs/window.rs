@@ -10,6 +10,7 @@ use text::{Key, key};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
+use super::table::table_key;
 use crate::ui::button::Button;
 use crate::ui::latest::use_latest;
 use crate::ui::names::term_class;
@@ -24,6 +25,7 @@ const OVERVIEW_SAMPLES: Index = 120;
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BarProps {
     pub(super) window: LogWindow,
+    pub(super) committed: Index,
     pub(super) cluster: Rc<Cluster>,
     pub(super) scroll_to: Callback<Option<Index>>,
 }
@@ -32,7 +34,7 @@ pub(super) struct BarProps {
 #[component]
 pub(super) fn Bar(props: &BarProps) -> Html {
     let shared = use_shared();
-    let BarProps { window, cluster, scroll_to } = props;
+    let BarProps { window, committed, cluster, scroll_to } = props;
     let conflicts = layout::Logs::conflicts(cluster);
     let page = |key: Key, count: Index, none_key: Key, by: i64| {
         let to = window.moved(by);
@@ -51,7 +53,7 @@ pub(super) fn Bar(props: &BarProps) -> Html {
         <div class="logs-bar">
             if window.earlier() + window.later() == 0 {
                 <h2>{ shared.text(key!("logs-title")) }</h2>
-                <small>{ shared.text(key!("logs-hint")) }</small>
+                { table_key(&shared.texts, window.longest, *committed) }
             } else {
                 { page(key!("logs-earlier"), window.earlier(), key!("logs-none-earlier"), -window.page()) }
                 { overview(&shared, props, conflicts) }
@@ -77,7 +79,7 @@ fn miniature(log: &Log, length: Index) -> Html {
 
 /// Renders all logs in miniature, under a slider that frames their visible part.
 fn overview(shared: &Shared, props: &BarProps, conflicts: Option<(Index, Index)>) -> Html {
-    let BarProps { window, cluster, scroll_to } = props;
+    let BarProps { window, cluster, scroll_to, .. } = props;
     let window = *window;
     let oninput = scroll_to.reform(move |event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();

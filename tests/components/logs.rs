@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use app_state::{AppState, ClockAction, ClusterAction, UiAction};
+use app_state::{AppState, ClockAction, ClusterAction, SeatAction, UiAction};
 use cluster::Command;
 use raft_workshop::logs::Logs;
 use share::View;
@@ -48,9 +48,20 @@ fn conflicting_logs_are_marked_in_the_header_and_in_the_cells() {
     rendered.assert_snapshot_of(".logs-top, .logs caption, .logs thead", "logs");
     rendered.assert_snapshot_of("[data-log-row=S1]", "logs-old-leader");
     rendered.assert_snapshot_of("[data-log-row=S3]", "logs-new-leader");
-    assert_eq!(rendered.plain_text("th.conflict"), format!("1≠ {}", en!("logs-conflict")));
+    let header = format!("1≠ {} {}", en!("logs-conflict"), en!("logs-committed"));
+    assert_eq!(rendered.plain_text("th.conflict"), header);
     assert_eq!(rendered.all(".log-table .entry.doomed").len(), 2);
     assert_eq!(large(partitioned()).reason(en!("logs-to-conflict", index = 1_u64)), None);
+}
+
+#[test]
+fn the_commit_mark_outlasts_every_server_but_is_hidden_from_a_player() {
+    let marks = |state: &AppState| page(state).all("col.cluster-committed").len();
+    let crashes = (1..=5).map(|number| ClusterAction::Execute(Command::Crash(s(number))));
+    let crashed = apply(partitioned(), crashes);
+    assert_eq!((marks(&partitioned()), marks(&crashed)), (1, 1));
+    assert_eq!(page(&crashed).all(".log-table .entry.committed").len(), 0);
+    assert_eq!(marks(&apply(partitioned(), [SeatAction::Take(s(4))])), 0);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use cluster::{Cluster, Command, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Next};
 use diagnosis::{Durability, Report};
-use raft::Micros;
+use raft::Index;
 
 use crate::lesson::{Forward, Reading};
 use crate::playback::{Pace, PendingStep};
@@ -72,6 +72,15 @@ impl AppState {
         self.playback.prompt().is_none()
             && !self.lessons.is_telling_story()
             && !self.lessons.open_reading().is_some_and(Reading::has_open_question)
+    }
+
+    /// Returns how far the cluster has committed, whether or not any server knows that. Returns `None`
+    /// if that could answer an open question, or tell a player more than their server knows.
+    #[must_use]
+    pub fn committed_index(&self) -> Option<Index> {
+        let may_show = self.explains_entries() && self.seats.taken().is_empty();
+        let safety = self.cluster().safety().filter(|_| may_show)?;
+        Some(safety.committed_len() as Index)
     }
 
     /// Returns whether the selected log entry is safe. This takes the place of [`Self::report`].

@@ -5,14 +5,16 @@
 ## The log table. A column title has room for about eight characters.
 
 logs-title = Logs
-logs-hint = filled = committed · click one: is it safe?
+logs-hint = filled = known to be committed
+logs-committed = committed
+logs-known = filled = the server knows it
 logs-index = index
 logs-commit = commit
 logs-machine = state
 logs-applied = lastApplied
 logs-match = matchIndex
 logs-next = nextIndex
-logs-scroll = Log table. The arrow keys scroll it, and Enter asks whether an entry is safe.
+logs-scroll = Log table. The arrow keys scroll it, and Enter asks whether an entry can be lost.
 logs-window = Visible part of the logs
 logs-part = entries { $first } to { $last } of { $count }
 logs-earlier = ‹ { $count } earlier

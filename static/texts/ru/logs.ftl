@@ -1,7 +1,9 @@
 ## The log table. A column title has room for about eight characters.
 
 logs-title = Журналы
-logs-hint = закрашена = зафиксирована · нажмите
+logs-hint = заливка = известно о фиксации
+logs-committed = зафиксировано
+logs-known = заливка = сервер знает
 logs-index = №
 logs-commit = коммит
 logs-machine = данные

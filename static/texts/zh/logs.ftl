@@ -1,7 +1,9 @@
 ## The log table. A column title has room for about eight characters.
 
 logs-title = 日志
-logs-hint = 实心 = 已提交 · 点击查看是否安全
+logs-hint = 实心 = 已知已提交
+logs-committed = 已提交
+logs-known = 实心 = 该服务器已得知
 logs-index = 索引
 logs-commit = 已提交
 logs-machine = 状态机
