@@ -45,7 +45,7 @@ impl Columns {
     ) -> Self {
         let longest = layout::Logs::longest(cluster);
         let is_roomy = is_large && width > FULL_DETAIL_REM * 0.75;
-        let (min_font, max_font) = if is_roomy { (1.3, 2.0) } else { (1.05, f64::INFINITY) };
+        let (min_font, max_font) = if is_roomy { (1.3, 4.0) } else { (1.05, f64::INFINITY) };
         let entry = widest_entry(cluster, first, longest);
         // An index may be followed by the sign for a conflict.
         let narrowest = (entry * min_font).max((digits(longest + 1) + 0.9) * DIGIT_EM) + GAP_REM;
