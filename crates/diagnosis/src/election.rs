@@ -5,6 +5,7 @@ use raft::{BreakableRule, Role, Server, ServerSet, Term};
 
 use crate::quorum::{Count, reaches_majority};
 use crate::reach::{attainable_votes, may_win, reached, received_votes, servers_where};
+use crate::timing::ShortTimeout;
 
 /// The votes that a candidate or leader has received.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -56,12 +57,16 @@ pub struct SplitVote {
 
 impl SplitVote {
     /// Returns the split vote, once the candidates have received every vote that they can get. An
-    /// election that fails because too few servers can take part is not a split vote.
+    /// election that fails because too few servers can take part, or because its timeout is too
+    /// short, is not a split vote.
     #[must_use]
     pub fn of(cluster: &Cluster) -> Option<Self> {
         let may_vote_twice = cluster.settings().raft.broken.contains(BreakableRule::VoteOnce)
             || !cluster.about_to_deviate().is_empty();
-        candidates(cluster).filter(|_| !may_vote_twice).find_map(|it| Self::around(cluster, it))
+        if may_vote_twice || ShortTimeout::of(cluster).is_some() {
+            return None;
+        }
+        candidates(cluster).find_map(|it| Self::around(cluster, it))
     }
 
     fn around(cluster: &Cluster, candidate: &Server) -> Option<Self> {

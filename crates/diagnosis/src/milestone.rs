@@ -15,6 +15,8 @@ pub enum Milestone {
     Defeated,
     /// A leader committed an entry.
     Committed,
+    /// A membership change took effect or was completed.
+    Reconfigured,
     /// An entry is stored on a majority, but the leader did not commit it because the entry is from
     /// an earlier term.
     CommitHeldBack,
@@ -42,10 +44,17 @@ pub enum Milestone {
 impl Milestone {
     /// Returns the milestone of a step in which the user intervened, or `None` for any other step.
     pub(crate) fn of_intervention(moment: &Moment) -> Option<Self> {
+        // A wipe restarts the server at once.
+        let is_down = |id| {
+            !moment
+                .events
+                .iter()
+                .any(|event| event.kind == EventKind::Operator(OperatorEvent::Restarted(id)))
+        };
         let of_event = |event: &Event| {
             Some(match &event.kind {
                 EventKind::Operator(OperatorEvent::Crashed(id))
-                    if moment.before.leader() == Some(*id) =>
+                    if moment.before.leader() == Some(*id) && is_down(*id) =>
                 {
                     Self::LeaderDown
                 }
@@ -68,6 +77,7 @@ impl Milestone {
             Self::Timeout => "timeout",
             Self::Defeated => "defeated",
             Self::Committed => "committed",
+            Self::Reconfigured => "reconfigured",
             Self::CommitHeldBack => "commit-held-back",
             Self::Deposed => "deposed",
             Self::Elected => "elected",

@@ -5,7 +5,7 @@ use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use cluster::{Cluster, EventKind, Loss, Origin, ServerEvent};
+use cluster::{Cluster, Envelope, EventKind, Loss, NetworkEvent, Node, Origin, ServerEvent};
 use raft::{Effect, Index, Message, Reason, Rule, ServerId};
 
 use crate::milestone::is_routine;
@@ -20,7 +20,8 @@ const REPEAT_STEPS: usize = 100;
 /// Returns whether the last of `moments` carries news. `after` is the cluster just after it.
 ///
 /// Heartbeats and their replies do not. Nor do messages that end at a partition or at a crashed
-/// server, or resent requests that get the same answer as before.
+/// server, or resent requests that get the same answer as before. A request that is resent because a
+/// message was dropped does.
 #[must_use]
 pub fn is_news(moments: &[Rc<Moment>], after: &Cluster) -> bool {
     let Some((moment, earlier)) = moments.split_last() else { return false };
@@ -28,7 +29,15 @@ pub fn is_news(moments: &[Rc<Moment>], after: &Cluster) -> bool {
     if moment.events.iter().any(is_disk) || !TurningPoint::all(moment, after).is_empty() {
         return true;
     }
-    let Some(envelope) = message_of(moment) else { return !is_routine(&moment.events) };
+    let Some(envelope) = message_of(moment) else {
+        let mut resent = moment.events.iter().filter_map(|event| match &event.kind {
+            EventKind::Network(NetworkEvent::Sent(sent)) => {
+                Some(sent).filter(|sent| sent.origin == Origin::Sent(Rule::Retry))
+            }
+            _ => None,
+        });
+        return !is_routine(&moment.events) || resent.any(|request| follows_drop(request, earlier));
+    };
     let Origin::Sent(rule) = envelope.origin else { return true };
     let (outcome, is_resent) = (Outcome::of(moment), matches!(rule, Rule::Retry | Rule::Heartbeat));
     let is_same = |it: &Rc<Moment>| {
@@ -44,11 +53,59 @@ pub fn is_news(moments: &[Rc<Moment>], after: &Cluster) -> bool {
     match outcome.kind {
         OutcomeKind::Lost(Loss::ByChance) => !is_resent && !moment.before.is_routine(envelope),
         OutcomeKind::Lost(loss) => loss == Loss::Dropped,
+        _ if rule == Rule::Retry && follows_drop(envelope, earlier) => true,
+        _ if is_repeated_confirmation(&moment.before, envelope) => false,
         OutcomeKind::Refused(_) | OutcomeKind::Voted if is_resent && only_refuses => {
             !earlier.iter().rev().take(REPEAT_STEPS).any(is_same)
         }
         OutcomeKind::Replicated(_) => true,
         kind => kind.is_refusal() || !is_routine(&moment.events) || !(is_append || is_resent),
+    }
+}
+
+/// Returns whether the last message between the two ends of `envelope` was dropped.
+fn follows_drop(envelope: &Envelope, earlier: &[Rc<Moment>]) -> bool {
+    let ends = [(envelope.from, envelope.to), (envelope.to, envelope.from)];
+    let is_between = |moment: &&Rc<Moment>| {
+        message_of(moment).is_some_and(|other| ends.contains(&(other.from, other.to)))
+    };
+    let last = earlier.iter().rev().take(REPEAT_STEPS).find(is_between);
+    last.is_some_and(|moment| Outcome::of(moment).kind == OutcomeKind::Lost(Loss::Dropped))
+}
+
+/// Returns whether a follower confirms its leader, but has already done so for every waiting read.
+fn is_repeated_confirmation(before: &Cluster, envelope: &Envelope) -> bool {
+    let Message::ReadIndexReply(reply) = envelope.message else { return false };
+    let receiver = before.node(envelope.to).and_then(Node::up);
+    let leader = receiver.filter(|server| server.current_term() == reply.term);
+    leader.and_then(|server| server.role().as_leader()).is_some_and(|leader| {
+        let mut confirmed =
+            leader.reads.iter().filter(|read| (1..=reply.round).contains(&read.round));
+        confirmed.all(|read| read.confirmed_by.contains(envelope.from))
+    })
+}
+
+/// A series of like refusals, which takes one press of the clicker and one sentence.
+#[derive(Clone, Debug)]
+pub struct Refusals(Outcome);
+
+impl Refusals {
+    /// Returns the series that a step starts, if the step does no more than refuse or ignore a message.
+    /// `after` is the cluster just after it.
+    #[must_use]
+    pub fn of(moment: &Rc<Moment>, after: &Cluster) -> Option<Self> {
+        use OutcomeKind::{Denied, Late, Refused};
+        let outcome = Outcome::of(moment);
+        let is_refusal = matches!(outcome.kind, Denied(_) | Late(_) | Refused(_));
+        (is_refusal && TurningPoint::all(moment, after).is_empty()).then_some(Self(outcome))
+    }
+
+    /// Returns whether another series continues this one. Refusals that the audience expects are all
+    /// alike. Any other refusal is alike only if it has the same reason.
+    #[must_use]
+    pub fn is_like(&self, other: &Self) -> bool {
+        let is_expected = |series: &Self| !series.0.kind.needs_explaining();
+        (is_expected(self) && is_expected(other)) || self.0.is_like(&other.0)
     }
 }
 

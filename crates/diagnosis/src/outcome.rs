@@ -51,6 +51,9 @@ pub enum OutcomeKind {
     Denied(Option<Reason>),
     /// A server rejected or ignored a request.
     Refused(Reason),
+    /// Candidates were denied votes by servers that had already voted, and no single denial speaks
+    /// for all of them. The outcome's receivers are the candidates.
+    Rivalry,
     /// A leader lowered a follower's `nextIndex` after a rejection (§5.3).
     BackedUp,
     /// A candidate received a vote or a pre-vote.
@@ -131,6 +134,7 @@ impl OutcomeKind {
             self,
             Self::Denied(_)
                 | Self::Refused(_)
+                | Self::Rivalry
                 | Self::BackedUp
                 | Self::SkippedDuplicate(_)
                 | Self::ReadDelayed
@@ -157,7 +161,7 @@ impl OutcomeKind {
             Self::Late(_) => 2,
             Self::Followed | Self::Confirmed | Self::Replicated(_) => 3,
             Self::Denied(_) | Self::BackedUp => 4,
-            Self::Refused(_) | Self::SkippedDuplicate(_) | Self::ReadDelayed => 5,
+            Self::Refused(_) | Self::Rivalry | Self::SkippedDuplicate(_) | Self::ReadDelayed => 5,
             Self::LearnedCommit(..) | Self::Counted => 6,
             Self::Other => 7,
             Self::Voted | Self::Appended(..) => 8,
@@ -193,7 +197,29 @@ impl Outcome {
         is_alike
     }
 
-    fn is_like(&self, other: &Self) -> bool {
+    /// Returns this outcome, or one for all such `outcomes` if it is about a vote that was already cast.
+    pub(crate) fn with_rivals(&self, outcomes: &[Self]) -> Self {
+        let denied = |outcome: &Self| {
+            let term = message_of(&outcome.moment)?.message.term();
+            match outcome.kind {
+                OutcomeKind::Refused(Reason::AlreadyVoted(_)) => Some((term, outcome.senders)),
+                OutcomeKind::Denied(Some(Reason::AlreadyVoted(_))) => {
+                    Some((term, outcome.receivers))
+                }
+                _ => None,
+            }
+        };
+        let term = denied(self).map(|(term, _)| term);
+        let in_term = outcomes.iter().filter_map(denied).filter(|(other, _)| Some(*other) == term);
+        let groups: Vec<ServerSet> = in_term.map(|(_, candidates)| candidates).collect();
+        if groups.len() < 2 {
+            return self.clone();
+        }
+        let receivers = groups.into_iter().fold(ServerSet::default(), ServerSet::union);
+        Self { kind: OutcomeKind::Rivalry, receivers, ..self.clone() }
+    }
+
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
         use OutcomeKind::{BackedUp, Denied, Late, Lost, Other, ReadDelayed, Refused, Routine};
         let Some((a, b)) = message_of(&self.moment).zip(message_of(&other.moment)) else {
             return false;

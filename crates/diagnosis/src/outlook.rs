@@ -1,12 +1,13 @@
 //! Decides whether a cluster can elect a leader and commit, and if not, why.
 
 use cluster::{Cluster, Fate, Node};
-use raft::{Index, Server, ServerId, ServerSet, Term};
+use raft::{Index, RoleKind, Server, ServerId, ServerSet, Term};
 
 use crate::election::{SplitVote, candidates, is_ignored};
 use crate::quorum::{Count, contenders, reaches_majority, support};
 use crate::reach::{entries_in_flight, may_still_reply, may_win, reached, servers_where};
 use crate::stall::Stall;
+use crate::timing::ShortTimeout;
 
 /// The state of a cluster's leadership.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -31,14 +32,17 @@ pub enum Outlook {
     CutOff(ServerId, Isolation, Option<Obstacle>),
     /// This leader reaches a server that is in this higher term.
     Outdated(ServerId, Term),
-    /// These servers are requesting votes, and may win. The count is that of the first one.
-    Election(ServerSet, Count),
+    /// These servers, in this role, are requesting votes or pre-votes, and may win. The count is that
+    /// of the first one.
+    Election(ServerSet, RoleKind, Count),
     /// The current election is a tie.
     SplitVote(SplitVote),
     /// No running server leads, and this paused one was the last to do so.
     Paused(ServerId),
     /// No server leads, and nothing prevents an election.
     NoLeader,
+    /// No server leads, and elections time out before the votes return.
+    TimingOut(ShortTimeout),
     /// No server leads, and none can be elected.
     Blocked(Obstacle),
     /// The network is set to lose every message.
@@ -116,6 +120,12 @@ impl Outlook {
         if let Some(split) = SplitVote::of(cluster) {
             return Self::SplitVote(split);
         }
+        if let Some(timing) = ShortTimeout::of(cluster)
+            && leader.is_none()
+            && Obstacle::of(cluster).is_none()
+        {
+            return Self::TimingOut(timing);
+        }
         let is_hopeful = |it: &&Server| {
             it.role().as_campaigning().is_some()
                 && (reaches_majority(cluster, it) || may_win(cluster, it))
@@ -125,8 +135,11 @@ impl Outlook {
                 })
         };
         let hopeful = || cluster.nodes().iter().filter_map(Node::up).filter(is_hopeful);
-        if let Some(first) = hopeful().next() {
-            return Self::Election(hopeful().map(Server::id).collect(), support(cluster, first));
+        // A pre-vote is of no interest while an election is in progress.
+        if let Some(first) = hopeful().min_by_key(|server| server.role().as_candidate().is_none()) {
+            let role = first.role().kind();
+            let rivals = hopeful().filter(|server| server.role().kind() == role).map(Server::id);
+            return Self::Election(rivals.collect(), role, support(cluster, first));
         }
         if let Some(leader) = leader {
             return Self::under(cluster, leader);

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Envelope, Fate, Node};
-use raft::{Message, Server, ServerId, ServerSet};
+use raft::{Index, Message, Server, ServerId, ServerSet};
 
 /// Returns the running servers that can answer an RPC from `from`, which takes an open link in each
 /// direction. The set includes `from`.
@@ -46,6 +46,10 @@ pub(crate) fn arriving(
     let all = cluster.network().envelopes().iter();
     all.filter(move |it| (it.from, it.to, it.fate) == (from, to, Fate::Arrives))
         .map(|it| &it.message)
+}
+
+pub(crate) fn commit_index(node: Option<&Node>) -> Option<Index> {
+    node?.server().map(|server: &Server| server.volatile().commit_index)
 }
 
 pub(crate) fn servers_where(cluster: &Cluster, predicate: impl Fn(&Node) -> bool) -> ServerSet {

@@ -6,14 +6,16 @@ use cluster::history::Moment;
 use cluster::{
     ClientEvent, Cluster, Event, EventKind, Node, OperatorEvent, ReadEvent, ServerEvent,
 };
-use raft::{Effect, ServerId, ServerSet};
+use raft::{Effect, Server, ServerId, ServerSet};
 
 use crate::election::is_ignored;
 use crate::milestone::{Milestone, is_routine};
 use crate::outcome::{Outcome, OutcomeKind};
-use crate::outlook::{Obstacle, Outlook};
+use crate::outlook::{Isolation, Obstacle, Outlook};
 use crate::quorum::reaches_majority;
-use crate::turning_point::{TurningPoint, commit_index, server_events};
+use crate::reach::commit_index;
+use crate::timing::ShortTimeout;
+use crate::turning_point::{TurningPoint, server_events};
 
 /// The number of turning points whose sentences fit in the narration line.
 const MAX_TURNING_POINTS: usize = 3;
@@ -152,7 +154,9 @@ impl Report {
                 Outlook::Leads { stall: Some(_), .. } | Outlook::CutOff(..)
             )
         };
-        Obstacle::of(cluster).is_some() || (self.servers.iter().any(is_hopeless) && is_stuck())
+        Obstacle::of(cluster).is_some()
+            || is_timing_out(cluster)
+            || (self.servers.iter().any(is_hopeless) && is_stuck())
     }
 
     /// Returns the candidate and the voter, if the step is the arrival of a vote.
@@ -263,6 +267,15 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
         _ => false,
     });
     let main = main.filter(|it| refusal.is_none_or(|no| it.kind.weight() > no.kind.weight()));
+    // A server that has gone on to append entries is past its rejection.
+    let is_past = |refusal: &&Outcome| {
+        main.is_some_and(|main| {
+            matches!(main.kind, OutcomeKind::Appended(..))
+                && main.moment.place > refusal.moment.place
+                && refusal.receivers.difference(main.receivers).is_empty()
+        })
+    };
+    let refusal = refusal.filter(|refusal| !is_past(refusal));
     // Votes for one candidate are only half of the picture if a rival gets some too.
     let is_rival = |it: &&Outcome| {
         main.is_some_and(|main| {
@@ -270,7 +283,12 @@ fn narrated(points: &[TurningPoint], outcomes: &[Outcome]) -> Vec<Outcome> {
         })
     };
     let rival = outcomes.iter().find(is_rival).filter(|_| refusal.is_none());
-    rival.into_iter().chain(main).chain(refusal).cloned().collect()
+    let main = main.map(|main| main.with_rivals(outcomes));
+    rival.cloned().into_iter().chain(main).chain(refusal.cloned()).collect()
+}
+
+fn is_timing_out(cluster: &Cluster) -> bool {
+    ShortTimeout::of(cluster).is_some() && cluster.leader().is_none()
 }
 
 fn starts_election(moment: &Moment) -> bool {
@@ -300,10 +318,22 @@ fn consequence(moment: &Moment, after: &Cluster) -> Option<Outlook> {
             _ => {}
         }
     }
-    let outlook = match asked.filter(|node| node.is_leader()).and_then(Node::up) {
-        Some(leader) => Outlook::under(after, leader),
-        None if affects_progress && Obstacle::of(after).is_some() => Outlook::of(after),
+    // A leader that is transferring leadership has rejected the request for that reason.
+    let accepts =
+        |server: &&Server| server.role().as_leader().is_some_and(|role| role.transfer.is_none());
+    let outlook = match asked.and_then(Node::up).filter(accepts) {
+        Some(leader) => match Outlook::under(after, leader) {
+            // The confirmations for a new read cannot be in flight yet.
+            Outlook::CutOff(id, _, obstacle) if after.clients().pending().eq([(id, None)]) => {
+                Outlook::CutOff(id, Isolation::Reading, obstacle)
+            }
+            outlook => outlook,
+        },
+        None if affects_progress && (Obstacle::of(after).is_some() || is_timing_out(after)) => {
+            Outlook::of(after)
+        }
         None => return None,
     };
-    matches!(outlook, Outlook::CutOff(..) | Outlook::Blocked(_)).then_some(outlook)
+    matches!(outlook, Outlook::CutOff(..) | Outlook::Blocked(_) | Outlook::TimingOut(_))
+        .then_some(outlook)
 }

@@ -3,6 +3,7 @@
 use cluster::{Cluster, Node};
 use raft::{BreakableRule, Index, Payload, Server, ServerId};
 
+use crate::durability::Survivor;
 use crate::quorum::reaches_majority;
 use crate::reach::{arriving, may_still_reply, reached};
 use crate::remedy::{Remedy, repairs};
@@ -14,7 +15,7 @@ pub enum Stall {
     Read,
     /// The leader's log ends at this index with an entry from an earlier term, which it cannot
     /// commit by counting replicas (§5.4.2).
-    EarlierTerm(Index),
+    EarlierTerm(Index, Option<Survivor>),
     /// A request is pending at this leader of an older term, which has no majority.
     AtOldLeader(ServerId),
     /// A request is pending at this paused server.
@@ -36,7 +37,7 @@ impl Stall {
     /// Returns the most pressing stall under a leader that reaches a majority.
     pub(crate) fn under(cluster: &Cluster, leader: &Server) -> Option<Self> {
         let is_idle = !expects_entry(cluster, leader);
-        let missing_entry = missing_own_entry(leader).filter(|_| is_idle);
+        let missing_entry = missing_own_entry(cluster, leader).filter(|_| is_idle);
         unreachable_target(cluster, leader)
             .or(missing_entry.filter(|it| *it == Self::Read))
             .or_else(|| stranded_request(cluster, leader))
@@ -49,7 +50,7 @@ impl Stall {
     pub(crate) fn remedies(self, cluster: &Cluster, leader: ServerId) -> Vec<Remedy> {
         let reconnect = |id| repairs(cluster, |it| reached(it, leader).contains(id));
         match self {
-            Self::Read | Self::EarlierTerm(_) | Self::Leftover(..) => vec![Remedy::Request],
+            Self::Read | Self::EarlierTerm(..) | Self::Leftover(..) => vec![Remedy::Request],
             Self::AtOldLeader(id)
             | Self::AtPaused(id)
             | Self::AtFollower(id)
@@ -93,7 +94,7 @@ fn expects_entry(cluster: &Cluster, leader: &Server) -> bool {
         || (retries && cluster.clients().pending().any(|(_, value)| value.is_some()))
 }
 
-fn missing_own_entry(leader: &Server) -> Option<Stall> {
+fn missing_own_entry(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     let last = leader.persistent().log.last();
     let role = leader.role().as_leader()?;
     if last.term == leader.current_term() {
@@ -104,7 +105,7 @@ fn missing_own_entry(leader: &Server) -> Option<Stall> {
     }
     let is_held_back = last.index > leader.volatile().commit_index
         && !leader.config().broken.contains(BreakableRule::CurrentTermCommit);
-    is_held_back.then_some(Stall::EarlierTerm(last.index))
+    is_held_back.then(|| Stall::EarlierTerm(last.index, Survivor::unmarked(cluster, leader)))
 }
 
 fn stranded_request(cluster: &Cluster, leader: &Server) -> Option<Stall> {

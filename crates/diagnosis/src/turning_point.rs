@@ -6,18 +6,21 @@ use raft::{
     Effect, Index, Payload, Reason, RoleKind, Rule, Server, ServerId, ServerSet, StepEvent, Term,
 };
 
+use crate::durability::Survivor;
 use crate::election::{SplitVote, is_ignored};
 use crate::milestone::Milestone;
-use crate::quorum::reaches_majority;
-use crate::reach::may_win;
+use crate::protection::committed_term;
+use crate::quorum::{Count, reaches_majority};
+use crate::reach::{commit_index, may_win};
+use crate::timing::ShortTimeout;
 
 /// An event that changes the course of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TurningPoint {
     /// These servers, which can win, took this role in this term: candidate or pre-candidate.
     TimedOut(ServerSet, RoleKind, Term),
-    /// This server became the leader of this term.
-    Elected(ServerId, Term),
+    /// This server became the leader of this term, with the previous leader's write if it survived.
+    Elected(ServerId, Term, Option<Survivor>),
     /// This leader stepped down, possibly on seeing this higher term.
     SteppedDown(ServerId, Option<Term>),
     /// This candidate can no longer win this term, because a voter found its log outdated.
@@ -31,7 +34,18 @@ pub enum TurningPoint {
     CommittedEverywhere(Index, Vec<Payload>),
     /// This leader learned that a majority stores this index, but did not commit it,
     /// because the entry is from an earlier term (§5.4.2).
-    CommitHeldBack(ServerId, Index),
+    CommitHeldBack(ServerId, Index, Option<Survivor>),
+    /// This leader appended a configuration in which these servers vote, now that they have caught up (§6).
+    CaughtUp(ServerId, ServerSet),
+    /// A leader committed the configuration that ends a change of the voters (§6).
+    MembersCommitted {
+        /// The voters.
+        voters: ServerSet,
+        /// The new ones among them.
+        added: ServerSet,
+        /// The size of their majority.
+        count: Count,
+    },
     /// Followers replaced conflicting entries.
     Overwritten {
         /// The followers.
@@ -62,6 +76,11 @@ impl TurningPoint {
                 let point = Self::of_event(moment, after, id, event).filter(|it| it.holds(after));
                 all.extend(point.filter(|it| !all.contains(it)));
             }
+            if let Some(change) = members_committed(moment, after) {
+                let has_writes = applied(moment).iter().any(|payload| payload.value().is_some());
+                all.retain(|point| has_writes || !matches!(point, Self::Committed(..)));
+                all.insert(0, change);
+            }
             all.extend(committed_everywhere(moment, after).filter(|_| all.is_empty()));
         }
         let was_split = |term| SplitVote::of(&moment.before).is_some_and(|old| old.term == term);
@@ -76,11 +95,20 @@ impl TurningPoint {
             Effect::BecameCandidate { .. } | Effect::BecamePreCandidate { .. }
                 if server.role().as_campaigning().is_some()
                     && reaches_majority(after, server)
-                    && !is_ignored(after, server) =>
+                    && !is_ignored(after, server)
+                    && ShortTimeout::of(after).is_none() =>
             {
                 Self::TimedOut([id].into_iter().collect(), server.role().kind(), term)
             }
-            Effect::BecameLeader { term, .. } => Self::Elected(id, term),
+            Effect::BecameLeader { term, .. } => {
+                Self::Elected(id, term, Survivor::of_failover(after, server))
+            }
+            Effect::MembersChanged { from, to }
+                if matches!(event.rule, Rule::ChangeMembers | Rule::ChangeOneServer) =>
+            {
+                let added = to.voters().difference(from.voters());
+                return (!added.is_empty()).then_some(Self::CaughtUp(id, added));
+            }
             Effect::SteppedDown { .. } if before.is_leader() => {
                 let newer = (term > before.persistent().current_term).then_some(term);
                 Self::SteppedDown(id, newer)
@@ -96,7 +124,7 @@ impl TurningPoint {
             Effect::CommitHeldBack { id: entry, .. }
                 if !knows_majority(before.server()?, entry.index) =>
             {
-                Self::CommitHeldBack(id, entry.index)
+                Self::CommitHeldBack(id, entry.index, Survivor::unmarked(after, server))
             }
             Effect::Truncated { first, .. } => {
                 let old = before.persistent().log.iter().filter(|(it, _)| it.index >= first.index);
@@ -125,7 +153,7 @@ impl TurningPoint {
             Self::TimedOut(servers, kind, term) => {
                 servers.iter().all(|id| role(id) == Some((*kind, *term)))
             }
-            Self::Elected(id, term) => role(*id) == Some((RoleKind::Leader, *term)),
+            Self::Elected(id, term, _) => role(*id) == Some((RoleKind::Leader, *term)),
             Self::Defeated(id, term) => {
                 role(*id) == Some((RoleKind::Candidate, *term))
                     && now.node(*id).and_then(Node::server).is_some_and(|it| !may_win(now, it))
@@ -134,11 +162,13 @@ impl TurningPoint {
                 kind == RoleKind::Follower && term.is_none_or(|term| term == current)
             }),
             Self::SplitVote(split) => SplitVote::of(now).as_ref() == Some(split),
-            Self::CommitHeldBack(id, index) => {
+            Self::CommitHeldBack(id, index, _) => {
                 commit_index(now.node(*id)).is_some_and(|commit| commit < *index)
             }
             Self::Committed(..)
             | Self::CommittedEverywhere(..)
+            | Self::CaughtUp(..)
+            | Self::MembersCommitted { .. }
             | Self::Overwritten { .. }
             | Self::Violation => true,
         }
@@ -173,19 +203,12 @@ impl TurningPoint {
             Self::SteppedDown(..) => Milestone::Deposed,
             Self::SplitVote(_) => Milestone::SplitVote,
             Self::Committed(..) | Self::CommittedEverywhere(..) => Milestone::Committed,
+            Self::CaughtUp(..) | Self::MembersCommitted { .. } => Milestone::Reconfigured,
             Self::CommitHeldBack(..) => Milestone::CommitHeldBack,
             Self::Overwritten { .. } => Milestone::Overwritten,
             Self::Violation => Milestone::Violation,
         }
     }
-}
-
-/// Returns the term of the committed entry at `index`, or `None` if no server has committed that
-/// far or the entry is known only from a snapshot.
-#[must_use]
-pub fn committed_term(cluster: &Cluster, index: Index) -> Option<Term> {
-    let (entry, _) = cluster.safety()?.commitments().nth(index.checked_sub(1)? as usize)?;
-    Some(entry.term).filter(|term| *term > 0)
 }
 
 /// Iterates over what the servers did in a step.
@@ -194,10 +217,6 @@ pub(crate) fn server_events(moment: &Moment) -> impl Iterator<Item = (ServerId, 
         EventKind::Server(ServerEvent::Acted(id, event)) => Some((*id, event)),
         _ => None,
     })
-}
-
-pub(crate) fn commit_index(node: Option<&Node>) -> Option<Index> {
-    node?.server().map(|server: &Server| server.volatile().commit_index)
 }
 
 /// Returns whether a leader knows that a majority stores its log up to `index`.
@@ -235,4 +254,22 @@ fn committed_everywhere(moment: &Moment, after: &Cluster) -> Option<TurningPoint
     let is_everywhere = after.nodes().iter().all(|node| commit_index(Some(node)) == Some(index));
     (is_everywhere && payloads.iter().any(|it| it.value().is_some()))
         .then_some(TurningPoint::CommittedEverywhere(index, payloads))
+}
+
+/// Returns the change of the voters that a step completed by committing its last configuration.
+fn members_committed(moment: &Moment, after: &Cluster) -> Option<TurningPoint> {
+    let was_committed = moment.before.safety()?.committed_len() as Index;
+    let (leader, index, members) = server_events(moment).find_map(|(leader, event)| {
+        let Effect::Applied { id, payload } = event.effect else { return None };
+        let members = payload.members().filter(|members| !members.is_joint())?;
+        (id.index > was_committed).then_some((leader, id.index, members))
+    })?;
+    let leader = moment.before.node(leader)?;
+    let (previous, _) = leader.persistent().configuration_at(leader.first_members(), index - 1);
+    let voters = members.voters();
+    (voters != previous.old()).then(|| TurningPoint::MembersCommitted {
+        voters,
+        added: voters.difference(previous.old()),
+        count: Count::new(after, members, voters),
+    })
 }

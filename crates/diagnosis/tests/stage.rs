@@ -8,14 +8,17 @@ mod stage {
     mod claims;
     mod durability;
     mod experiments;
+    mod failover;
     mod findings;
     mod legibility;
     mod navigation;
     mod presenter;
     mod promises;
     mod reasons;
+    mod sentences;
     mod sequences;
     mod skipping;
+    mod soundness;
     mod stuck;
     mod tour;
 }

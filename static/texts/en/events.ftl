@@ -8,11 +8,11 @@
 
 ## [startup]
 
-violation-two-leaders = { $first } and { $second } were both elected leader of term { $term }.
+violation-two-leaders = { $first } and { $second } both became leader of term { $term }.
 violation-leader-rewrote = { $leader }, the leader of term { $term }, overwrote its own log at index { $index }.
 violation-logs-differ = { $first } and { $second } both store index { $id }, but their logs differ up to that entry.
 violation-leader-lacks = { $leader }, the leader of term { $term }, is missing index { $id }, which was committed in term { $committed }.
-violation-applied-differently = At index { $index }, { $first } applied an entry from term { $firstterm } and { $second } applied one from term { $secondterm }.
+violation-applied-differently = At index { $index }, { $first } applied an entry from term { $firstterm } and later { $second } applied one from term { $secondterm }.
 violation-applied-twice = { $server } applied client command { $session } twice, at indexes { $first } and { $second }.
 violation-stale-read =
     { $server } served a stale read at { $at } ms. It missed “{ $value }”, which { $other } had { $how ->
@@ -74,8 +74,7 @@ event-campaigns-again = { $server } starts a new election for term { $term }: it
 event-campaigns-alone = { $server } is elected leader of term { $term }: its own vote is a majority.
 event-retry-votes = { $server } resends RequestVote: it has no reply from { $silent }.
 event-retry-pre-votes = { $server } resends PreVote: it has no reply from { $silent }.
-event-retry-nobody = { $server } has nothing to resend.
-event-may-not-campaign = { $server } does not start an election: it is not a voting member.
+event-retry-nobody = { $server } resends nothing: no retry is due.
 event-asks-first = { $server } times out and starts a pre-vote for term { $term }: it has not heard from a leader for { $ms } ms.
 event-asks-first-untimed = { $server } times out and starts a pre-vote for term { $term }: it keeps its current term until it knows that it can win.
 event-asks-first-again = { $server } repeats its pre-vote for term { $term }: it did not get a majority within { $ms } ms.
@@ -118,7 +117,7 @@ event-votes-remembered =
         [several] { $server } vote for { $candidate }: they have no record of a vote in term { $term }, and { $candidate }’s log is up to date.
        *[single] { $server } votes for { $candidate }: it has no record of a vote in term { $term }, and { $candidate }’s log is up to date.
     }
-event-votes-again = { $server } repeats its vote for { $candidate }: it already voted for { $candidate } in term { $term }.
+event-votes-again = { $server } repeats its vote for { $candidate }: the request came again, and it already voted for { $candidate } in term { $term }.
 event-rejects-stale =
     { $subjects ->
         [several] { $server } reject { $from }’s request: term { $theirs } is stale, and the current term is { $ours }.
@@ -128,6 +127,11 @@ event-rejects-begun =
     { $subjects ->
         [several] { $server } deny { $from } a pre-vote: term { $ours } has already begun.
        *[single] { $server } denies { $from } a pre-vote: term { $ours } has already begun.
+    }
+event-rejects-behind =
+    { $subjects ->
+        [several] { $server } deny { $from } a pre-vote: their own logs are more up to date than { $from }’s.
+       *[single] { $server } denies { $from } a pre-vote: its own log is more up to date than { $from }’s.
     }
 event-rejects-voted =
     { $subjects ->
@@ -163,8 +167,11 @@ event-denied = { $server } gets no { $kind ->
         [promise] pre-vote
        *[vote] vote
     } from { $voter }: { $why ->
-        [behind] its own log is less up to date
-        [rival] a rival candidate has already voted for itself
+        [behind] { $server }’s log is less up to date
+        [rival] { $subjects ->
+            [several] they are rival candidates, and already voted for themselves
+           *[single] { $voter } is a rival candidate, and already voted for itself
+        }
         [voted] a server votes once per term, and { $other } asked first
         [leader] leader { $other } was still active
         [lease] a leader may still hold a lease
@@ -181,7 +188,10 @@ event-steps-down =
         [leader] Leader { $server }
         [candidate] Candidate { $server }
        *[other] { $server }
-    } steps down to follower: { $from } has the higher term { $term }.
+    } steps down to follower: { $via ->
+        [reply] { $from } rejected its request, and replied with
+       *[request] { $from } has
+    } the higher term { $term }.
 event-follows =
     { $subjects ->
         [several] { $server } recognize { $leader } as the leader of term { $term }.
@@ -203,7 +213,7 @@ event-range =
     }
 event-heartbeat = { $server } sends heartbeats: they assert its leadership of term { $term }.
 event-heartbeat-entries = { $server } sends heartbeats for term { $term }: they carry unacknowledged entries to { $lacking }.
-event-heartbeat-nobody = { $server } sends no heartbeats: it has no followers.
+event-heartbeat-nobody = { $server } sends no heartbeats: it is the only member.
 event-hears =
     { $subjects ->
         [several] { $server } receive a heartbeat from { $leader }: they reset their election timers.
@@ -287,11 +297,14 @@ event-answer =
 event-backs-up = { $server } retries from index { $next }: { $follower } failed the consistency check, so { $server } decrements its nextIndex.
 event-backs-up-far =
     { $server } retries from index { $next }: { $hint ->
-        [end] { $follower }’s log ends at index { $place }
-       *[other] it skips { $follower }’s conflicting term { $term }, which starts at index { $place }
+        [end] { $place ->
+            [0] { $follower }’s log is empty
+           *[other] { $follower }’s log ends at index { $place }
+        }
+       *[other] it skips the entries of { $follower }’s conflicting term { $term } that it lacks itself
     }.
 event-backs-up-saved = This cuts the rejections from { $entries } to { $terms }.
-event-falls-back = { $server } resends from index { $next }: { $follower } rejected a pipelined request because it lacks earlier entries.
+event-falls-back = { $server } resends from index { $next }: { $follower } rejected a pipelined request because it lacked earlier entries.
 event-indexes = { $count ->
         [1] index
        *[other] indexes
@@ -316,8 +329,8 @@ event-holds-back =
     }, but only entries from the current term { $term } are committed by counting replicas.
 event-learns-commit =
     { $subjects ->
-        [several] { $server } commit { event-applies }: they learned the leader’s commitIndex.
-       *[single] { $server } commits { event-applies }: it learned the leader’s commitIndex.
+        [several] { $server } commit { event-applies }: they learned the leader’s commitIndex, and apply the log that far.
+       *[single] { $server } commits { event-applies }: it learned the leader’s commitIndex, and applies the log that far.
     }
 
 ## Reads (§8)
@@ -348,7 +361,7 @@ event-confirms =
         [several] { $server } confirm that { $leader } is still their leader.
        *[single] { $server } confirms that { $leader } is still its leader.
     }
-event-confirmed = { $server } receives { $follower }’s confirmation of its leadership.
+event-confirmed = { $server } receives { $follower }’s confirmation: a read waits until a majority has confirmed its leadership.
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
@@ -369,11 +382,10 @@ event-learners =
         [none] without learners
        *[other] with learners ({ $learners })
     }: the voters do not change, so one entry is enough.
-event-joined = { $server } starts up: it is not a member yet.
 event-catch-up = { $server } first replicates its log to { $newcomers }: a new server votes only after catching up, so that it cannot delay commits.
-event-crashed-with-pending-change = { $server } crashes: the request to add { $newcomers } was not in its log yet, so it must be repeated to the next leader.
+event-crashed-with-pending-change = { $server } crashes. The request to add { $newcomers } was not in its log yet, so it must be repeated to the next leader.
 event-catch-up-stalled = { $server } abandons adding { $newcomers }: catching up takes too long. The change can be requested again.
-event-joins-side = Leader { $server }’s side of the partition gains { $newcomers }: a new server must first receive the leader’s log.
+event-joins-side = { $newcomers } will be on leader { $server }’s side of the partition: a new server must first receive the leader’s log.
 event-catch-up-lost = { $server } abandons adding { $newcomers }: it is no longer the leader. Repeat the request to the next leader.
 event-newcomer-deposes = { $newcomer } will also depose the next leader if its term keeps rising: wipe its disk before adding it.
 event-catch-up-ended = { $server } cancels the membership change: { $newcomers } will not vote.
@@ -381,11 +393,11 @@ event-joint = { $server } appends C-old,new: every decision now needs a majority
 event-one-server = { $server } changes the members to { $old }: only one server differs, so old and new majorities always overlap.
 event-joint-follows = { $server } uses C-old,new as soon as it stores it: every decision needs a majority of { $old } and a majority of { $new }.
 event-leaves-joint = { $server } appends C-new: C-old,new is committed. The members are now { $old }.
-event-members-follow = { $server } switches to C-new: the members are now { $old }.
+event-members-follow = { $server } switches to C-new: the voters are { $old }.
 event-members-back = { $server } reverts to the members { $old }: the newer configuration entry was truncated.
 event-leaves-cluster = Leader { $server } steps down: the new configuration is committed, and it is not a voter in it.
 event-not-a-voter = { $server } ignores { $from }’s { message-word }: it is not a voting member.
-event-lease-may-hold = { $server } ignores { $from }: a leader that it recently confirmed may still hold a lease.
+event-lease-may-hold = { $server } ignores { $from }’s { message-word }: a leader that it recently confirmed may still hold a lease.
 event-takes-snapshot = { $server } takes a snapshot: it replaces the log up to index { $last }.
 event-sends-snapshot = { $server } sends { $follower } its snapshot up to index { $last }: the entries that { $follower } needs are compacted.
 event-stores-chunk =
@@ -394,7 +406,7 @@ event-stores-chunk =
        *[other] { $received } values
     } so far.
 event-installs = { $server } replaces its log with the leader’s snapshot up to index { $last }: the entries that it lacks were compacted.
-event-installs-and-keeps = { $server } installs the snapshot up to index { $last }: it keeps the entries that follow.
+event-installs-and-keeps = { $server } installs the snapshot up to index { $last }: it keeps any entries that follow.
 event-snapshot-known = { $server } already has this chunk of the snapshot up to index { $last }.
 event-next-chunk =
     { $received ->
@@ -402,7 +414,7 @@ event-next-chunk =
        *[other] { $server } sends the next snapshot chunk: { $follower } has reached offset { $received }.
     }
 event-chunk-missing = { $server } rejects { $from }’s snapshot chunk: an earlier chunk is missing at offset { $received }.
-event-transfer = { $server } starts transferring leadership to { $target }: it stops accepting commands and brings { $target }’s log up to date.
+event-transfer = { $server } starts transferring leadership to { $target }: it stops accepting commands, and waits until { $target }’s log is up to date.
 event-transfer-now = { $server } starts transferring leadership to { $target }: it stops accepting commands.
 event-hands-over = { $server } sends TimeoutNow to { $target }: their logs now match.
 event-transfer-ended = { $server } aborts the leadership transfer: { $target } did not take over in time.
@@ -451,7 +463,7 @@ event-late-place =
     }.
 event-late-snapshot = { event-ignores-late }: it is no longer sending the snapshot up to index { $last }.
 event-late-read = { event-ignores-late }: that read is no longer waiting for it.
-event-stale-request = { $server } ignores { $from }’s reply: it rejects a request from an earlier term and confirms nothing in term { $term }.
+event-stale-request = { $server } ignores { $from }’s reply: that reply answers a request from an earlier term, so it confirms nothing in term { $term }.
 event-leads-itself = { $server } ignores the message: it is the leader of term { $term } itself, so no correct server sent this.
 event-leads-too = { $server } ignores { $from }’s { message-word }: both are leaders of term { $term }.
 event-is-copy = (The message is a duplicate.)
@@ -478,7 +490,6 @@ event-lost-dropped =
        *[single] { message-way } is dropped: neither server is notified.
     }
 event-copied = { message-way } is duplicated: two copies are in flight.
-event-copied-unseen = Message { $note } is duplicated: two copies are in flight.
 event-doubled =
     The network duplicates { $count ->
         [1] message
@@ -505,10 +516,8 @@ event-restarted =
     }.
 event-restarted-forgot = Its commitIndex starts at 0.
 event-restarted-snapshot = Its commitIndex starts at { $commit }, from its snapshot.
-event-restarted-unseen = { $server } restarts as a follower: it recovers its term, vote and log from disk.
 event-paused = { $server } is paused: it keeps its state, and its incoming messages wait.
 event-resumed = { $server } resumes: it continues in the state that it had when it was paused.
-event-booted = { $server } starts from a preset persistent state.
 event-disk-writes-first = { $server } persists { $what } before sending: its messages must stay true after a crash.
 event-disk-writes = { $server } starts writing { $what } to disk.
 event-disk-wrote = { $server } has persisted { $what }: any messages that waited for the write are sent.
@@ -518,6 +527,7 @@ event-deviates = { $server } is overridden: it will handle its next request as i
 event-overridden-no = { $server } rejects { $from }’s { message-word }: it was instructed to, and it skipped Raft’s checks.
 event-overridden-silence = { $server } does not answer { $from }’s { message-word }: it was instructed to ignore it.
 event-wiped = { $server }’s disk is wiped: its term, vote and log are lost.
+event-wiped-running = { $server }’s disk is wiped: it restarts without its term, vote and log.
 event-write-will-fail = { $server }’s next disk write will fail.
 event-disk-set = Disk writes on { $server } now take { $min }–{ $max } ms.
 event-disk-reset = { $server } uses the cluster’s disk latency again.
@@ -552,6 +562,7 @@ event-splitting =
            *[other] { $servers } time out together and compete for the other votes
         }
     }.
+event-splitting-pre-vote = A split vote is set up for term { $term }: { $servers } must first win a pre-vote, and only then can the votes split.
 event-vote-split = Term { $term } ended without a leader: no candidate won a majority. Randomized timeouts make another split vote unlikely.
 event-vote-split-again = Term { $term } ended without a leader: no candidate won a majority. With randomized timeouts disabled, the next vote may split too.
 event-violated = Safety violated: { $violation }
@@ -605,7 +616,7 @@ explanation-newer-term = a higher term must make it a follower
 explanation-no-majority = it has no majority
 explanation-no-answers = no majority has confirmed it
 explanation-older-term = index { $id } is from an earlier term
-explanation-few-copies = no majority stores the entry
+explanation-few-copies = no majority has acknowledged the entry
 explanation-other-entry = { $leader } has a different entry there
 explanation-lacks-it = { $follower } lacks that entry
 explanation-gap = { $follower }’s log ends before index { $prev }

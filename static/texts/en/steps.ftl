@@ -33,6 +33,7 @@ narration-election =
         [1] is
        *[other] are
     } requesting votes, and the winner needs { narration-needed }.
+narration-pre-vote = A pre-vote is in progress: before starting an election, { $servers } must be promised { narration-needed }.
 narration-leads = { $server } is the leader of term { $term }. Its heartbeats keep the followers’ election timers from expiring.
 narration-leads-some = { $server } is the leader of term { $term }. It reaches { $have } of { $members } { narration-voters }, which is enough to commit.
 narration-leads-alone = { $server } is the leader of term { $term }. It is the only voter, so it is a majority by itself.
@@ -44,12 +45,20 @@ narration-all-cut-off = Leader { $server } cannot reach a majority: it cannot co
 narration-outdated = { $server } still acts as the leader: it has not heard that term { $term } has begun.
 narration-two-leaders = { $server } is the leader of term { $term }. { $other } has not heard of that term and still acts as the leader of term { $old }.
 narration-still-leads = { $other } still acts as the leader of term { $old }.
+narration-write-survived = The write “{ $value }” survived.
+narration-survived-committed = “{ $value }” survived and stays committed. Leader { $server } learns this only by committing an entry of its own term.
+narration-survived-uncommitted = “{ $value }” survived and cannot be lost. Leader { $server } commits it only together with an entry of its own term.
+narration-ms = { $fixed ->
+        [yes] { $min } ms
+       *[no] { $min }–{ $max } ms
+    }
+narration-short-timeout = The election timeout is too short for this network: a vote takes { $trip } to return, and a candidate waits { $timeout }.
 narration-stall-loss = No message arrives: the network loses all of them.
 narration-stall-read = Leader { $server } cannot serve the read yet: it must first commit an entry of its own term.
 narration-stall-earlier-term = Leader { $server } cannot mark index { $index } as committed: it must first commit an entry of its own term.
 narration-stall-old-leader = { $server } is the leader of term { $term }. A request is stuck at the old leader { $other }, which has no majority.
 narration-stall-paused = { $server } is the leader of term { $term }. A request is stuck at { $other }, which is paused.
-narration-stall-follower = A read is stuck at { $other }: it cannot exchange messages with leader { $server }.
+narration-stall-follower = A read is stuck at { $other }: it cannot exchange messages with the current leader, { $server }.
 narration-stall-joining = { $other } cannot catch up on the log: leader { $server } gets no replies from it.
 narration-stall-transfer = { $server } cannot transfer leadership: its messages do not get through to { $other }.
 narration-stall-leftover = { $other } keeps an uncommitted entry at index { $index }: leader { $server } has no entry to overwrite it with.
@@ -64,7 +73,20 @@ narration-remedy-loss = Lower the message loss.
 narration-timeouts = { $servers } start elections for term { $term }: each votes for itself and requests votes.
 narration-pre-votes = { $servers } start pre-votes for term { $term }: a pre-vote changes no server’s term.
 narration-defeated = { $server } loses the election for term { $term }.
-narration-committed-everywhere = All { $count } servers have committed “{ $values }”: the leader’s commitIndex has reached every follower.
+narration-rivalry = { $servers } { $count ->
+        [1] is
+       *[other] are
+    } denied votes: a server that has already voted in term { $term } cannot vote again.
+narration-caught-up = { $servers } { $count ->
+        [1] has
+       *[other] have
+    } caught up.
+narration-members-committed = The membership change is complete: { $count ->
+        [0] only { $voters } can vote now
+        [1] { $servers } now votes
+       *[other] { $servers } now vote
+    }, and a majority is { $needed } of { $members }.
+narration-committed-everywhere = All { $count } servers have committed “{ $values }”: each has applied the log that far to its state machine.
 narration-overwrites =
     { $servers } { $count ->
         [1] overwrites
@@ -79,7 +101,7 @@ narration-overwrites =
 step-inspector = Inspector
 step-tab = This step
 step-tab-clients = Clients
-step-empty = Press Step to see the checks that a server makes on each message or timeout.
+step-empty = Press Step to see the checks that a server makes. Click a log entry to learn whether it can be lost.
 step-in-flight = in flight
 step-not-delivered = Deliver this message to see how { $server } handles it.
 step-own-rule = This is the simulator’s own rule. In the paper, a server adopts a newer term from every reply.
@@ -104,6 +126,7 @@ step-check-lost = Message is lost
 step-check-follows-raft = Server follows Raft
 step-check-deviates = Server deviates from Raft
 step-check-term = Term is not stale
+step-check-higher-term = Term is higher
 step-check-stale-term = Term is stale
 step-check-future-term = Term has not begun
 step-check-begun-term = Term has already begun
@@ -253,31 +276,36 @@ entry-copies = { $have } of { $members } { $set ->
         [new] voters in C-new
        *[only] voters
     }
-entry-safe = { entry-name } is safe: it is committed, and no server that lacks it can win an election.
-entry-unprotected = { entry-name } is committed, but not guaranteed: Raft needs all of its rules and reliable disks.
-entry-superseded = { entry-name } is lost: a different entry is committed at that index and will overwrite it.
-entry-too-few = { entry-name } is not committed: it is stored on { entry-copies }, and a majority is { $needed }.
-entry-no-leader = { entry-name } is not committed: it is stored on { entry-copies }, but no running leader has it.
-entry-earlier-term = { entry-name } is not committed: it is stored on { entry-copies }, but it is from an earlier term.
-entry-unacknowledged = { entry-name } is not committed: it is stored on { entry-copies }, but leader { $leader } does not know that yet.
-entry-threat = { $server } could still win { $count ->
-        [0] with its own vote
-        [1] with the vote of { $servers }
-       *[other] with the votes of { $servers }
-    }, and overwrite { $when ->
-        [later] it once they are up and connected.
-       *[now] it.
-    }
-entry-title = Is “{ $value }” safe? Index { $index }, term { $term }
-entry-on-majority = Stored on a majority
-entry-on-minority = Not stored on a majority
+entry-safe = { entry-name } cannot be lost: it is committed, so every future leader will have it.
+entry-safe-uncommitted = { entry-name } cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
+entry-lost = { entry-name } is lost: every future leader will have a different entry at index { $conflict }, so it will be deleted.
+entry-leader-lacks = { entry-name } can still be lost: leader { $server } lacks it, and its next write will erase every copy that it reaches.
+entry-leader-conflicts = { entry-name } can still be lost: leader { $server } has a conflicting entry, and overwrites every copy that it reaches.
+entry-outvoted = { entry-name } can still be lost: { $server } lacks it, and { $when ->
+        [later] could later win
+       *[now] could win
+    } an election with { $count ->
+        [0] its own vote
+        [1] the vote of { $servers }
+       *[other] the votes of { $servers }
+    }.
+entry-unwritten = { entry-name } can still be lost: it is on disk at { entry-copies }, and a crash would erase the other copies.
+entry-unprotected = { entry-name } may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
+entry-unproven = { entry-name } may still be lost: it is stored on { entry-copies }, but a leader without it is not ruled out yet.
+entry-too-few = { entry-name } may still be lost: it is stored on { entry-copies }, and a majority is { $needed }.
+entry-title = Can “{ $value }” be lost? Index { $index }, term { $term }
+entry-on-majority = On disk at a majority
+entry-on-minority = Not on disk at a majority
 entry-committed = { $count ->
         [0] Committed, but no server knows that now
        *[other] Committed, as known to
     }
 entry-uncommitted = Not committed
-entry-no-rival = No server that lacks it can win with these logs
+entry-no-rival = No server that lacks it can win
 entry-rival = A server that lacks it can win
+entry-leader = The leader lacks it
+entry-conflict = A conflicting entry will replace it
+entry-no-guarantee = A future leader might lack it
 entry-needs-copies = A leader must first replicate it to a majority
 entry-needs-replies = The leader commits it when a majority has acknowledged it
 entry-needs-newer = A leader that has it must first commit an entry of its own term

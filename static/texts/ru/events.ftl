@@ -67,7 +67,6 @@ event-campaigns-alone = { $server } избран лидером терма { $te
 event-retry-votes = { $server } повторяет RequestVote: нет ответа от { $silent }.
 event-retry-pre-votes = { $server } повторяет PreVote: нет ответа от { $silent }.
 event-retry-nobody = { $server } ничего не отправляет повторно.
-event-may-not-campaign = { $server } не начинает выборы: у него нет права голоса.
 event-asks-first = { $server } начинает pre-vote для терма { $term } по таймауту: от лидера нет сообщений уже { $ms } мс.
 event-asks-first-untimed = { $server } начинает pre-vote для терма { $term } по таймауту: он не повысит терм, пока не узнает, что может победить.
 event-asks-first-again = { $server } повторяет pre-vote для терма { $term }: за { $ms } мс он не набрал большинства.
@@ -107,7 +106,7 @@ event-votes-remembered =
         [several] { $server } голосуют за { $candidate }: сохранённого голоса в терме { $term } у них нет, а журнал { $candidate } актуален.
        *[single] { $server } голосует за { $candidate }: сохранённого голоса в терме { $term } у него нет, а журнал { $candidate } актуален.
     }
-event-votes-again = { $server } повторяет свой голос за { $candidate }: в терме { $term } он уже голосовал за него.
+event-votes-again = { $server } повторяет свой голос за { $candidate }: запрос пришёл снова, а в терме { $term } он уже голосовал за него.
 event-rejects-stale =
     { $subjects ->
         [several] { $server } отклоняют запрос { $from }: терм { $theirs } устарел, текущий терм — { $ours }.
@@ -117,6 +116,11 @@ event-rejects-begun =
     { $subjects ->
         [several] { $server } отказывают { $from } в pre-vote: терм { $ours } уже начался.
        *[single] { $server } отказывает { $from } в pre-vote: терм { $ours } уже начался.
+    }
+event-rejects-behind =
+    { $subjects ->
+        [several] { $server } отказывают { $from } в предварительном голосе: их журналы актуальнее, чем у { $from }.
+       *[single] { $server } отказывает { $from } в предварительном голосе: его журнал актуальнее, чем у { $from }.
     }
 event-rejects-voted =
     { $subjects ->
@@ -170,7 +174,10 @@ event-steps-down =
         [leader] Лидер { $server }
         [candidate] Кандидат { $server }
        *[other] { $server }
-    } становится фолловером: у { $from } более высокий терм { $term }.
+    } становится фолловером: { $via ->
+        [reply] { $from } отклонил его запрос и сообщил
+       *[request] у { $from }
+    } более высокий терм { $term }.
 event-follows =
     { $subjects ->
         [several] { $server } признают { $leader } лидером терма { $term }.
@@ -192,7 +199,7 @@ event-range =
     }
 event-heartbeat = { $server } рассылает heartbeat: так он подтверждает лидерство в терме { $term }.
 event-heartbeat-entries = { $server } рассылает heartbeat в терме { $term }: вместе с ними уходят неподтверждённые записи для { $lacking }.
-event-heartbeat-nobody = { $server } не рассылает heartbeat: у него нет фолловеров.
+event-heartbeat-nobody = { $server } не рассылает heartbeat: в составе только он.
 event-hears =
     { $subjects ->
         [several] { $server } получают heartbeat от { $leader }: они сбрасывают таймеры выборов.
@@ -276,8 +283,11 @@ event-answer =
 event-backs-up = { $server } повторяет отправку с индекса { $next }: { $follower } не прошёл проверку согласованности, и { $server } уменьшает его nextIndex.
 event-backs-up-far =
     { $server } повторяет отправку с индекса { $next }: { $hint ->
-        [end] журнал { $follower } кончается на индексе { $place }
-       *[other] он пропускает конфликтующий терм { $term }, который у { $follower } начинается с индекса { $place }
+        [end] { $place ->
+            [0] журнал { $follower } пуст
+           *[other] журнал { $follower } кончается на индексе { $place }
+        }
+       *[other] он пропускает записи конфликтующего терма { $term }, которые есть только у { $follower }
     }.
 event-backs-up-saved = Число отказов сокращается с { $entries } до { $terms }.
 event-falls-back = { $server } повторяет отправку с индекса { $next }: { $follower } отклонил запрос из конвейера, так как ему не хватает предыдущих записей.
@@ -305,8 +315,8 @@ event-holds-back =
     }, но подсчётом реплик фиксируются только записи текущего терма { $term }.
 event-learns-commit =
     { $subjects ->
-        [several] { $server } фиксируют { event-applies }: они узнали commitIndex лидера.
-       *[single] { $server } фиксирует { event-applies }: он узнал commitIndex лидера.
+        [several] { $server } фиксируют { event-applies }: они узнали commitIndex лидера и применяют журнал до этого места.
+       *[single] { $server } фиксирует { event-applies }: он узнал commitIndex лидера и применяет журнал до этого места.
     }
 
 ## Reads (§8)
@@ -337,7 +347,7 @@ event-confirms =
         [several] { $server } подтверждают, что { $leader } всё ещё их лидер.
        *[single] { $server } подтверждает, что { $leader } всё ещё его лидер.
     }
-event-confirmed = { $server } получает от { $follower } подтверждение лидерства.
+event-confirmed = { $server } получает подтверждение от { $follower }: чтение ждёт, пока лидерство подтвердит большинство.
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
@@ -358,7 +368,6 @@ event-learners =
         [none] без учеников
        *[other] с учениками ({ $learners })
     }: голосующие не меняются, поэтому хватает одной записи.
-event-joined = { $server } запущен: в состав кластера он пока не входит.
 event-catch-up = { $server } сначала реплицирует журнал на { $newcomers }: новый сервер получает право голоса, только догнав лидера, чтобы не задерживать коммиты.
 event-crashed-with-pending-change = { $server } падает: запрос на добавление { $newcomers } ещё не попал в журнал, его нужно повторить следующему лидеру.
 event-catch-up-stalled = { $server } прекращает добавление { $newcomers }: журнал не удалось передать вовремя. Запрос можно повторить.
@@ -370,7 +379,7 @@ event-joint = { $server } добавляет C-old,new: теперь любом�
 event-one-server = { $server } меняет состав на { $old }: разница в один сервер, поэтому старое и новое большинство всегда пересекаются.
 event-joint-follows = { $server } переходит на C-old,new, не дожидаясь коммита: любому решению нужно большинство среди { $old } и большинство среди { $new }.
 event-leaves-joint = { $server } добавляет C-new: запись C-old,new зафиксирована. Теперь состав — { $old }.
-event-members-follow = { $server } переходит на C-new: теперь состав — { $old }.
+event-members-follow = { $server } переходит на C-new: право голоса есть у { $old }.
 event-members-back = { $server } возвращается к составу { $old }: запись с новой конфигурацией усечена.
 event-leaves-cluster = { $server } слагает полномочия: запись C-new зафиксирована, а он в этот состав не входит.
 event-not-a-voter = { $server } игнорирует { message-word } от { $from }: у него нет права голоса.
@@ -379,7 +388,7 @@ event-takes-snapshot = { $server } делает снапшот: он замен�
 event-sends-snapshot = { $server } отправляет { $follower } снапшот до записи { $last }: нужных ему записей в журнале уже нет.
 event-stores-chunk = { $server } сохраняет фрагмент снапшота { $leader } до записи { $last }: получено значений — { $received }.
 event-installs = { $server } заменяет журнал снапшотом лидера до записи { $last }: недостающие ему записи уже сжаты.
-event-installs-and-keeps = { $server } устанавливает снапшот до записи { $last }: следующие записи он сохраняет.
+event-installs-and-keeps = { $server } устанавливает снапшот до записи { $last }: следующие записи, если они есть, он сохраняет.
 event-snapshot-known = У { $server } уже есть этот фрагмент снапшота до записи { $last }.
 event-next-chunk =
     { $received ->
@@ -387,7 +396,7 @@ event-next-chunk =
        *[other] { $server } отправляет следующий фрагмент снапшота: { $follower } дошёл до смещения { $received }.
     }
 event-chunk-missing = { $server } отклоняет фрагмент снапшота от { $from }: не хватает фрагмента со смещением { $received }.
-event-transfer = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды и досылает { $target } недостающие записи.
+event-transfer = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды и ждёт, пока { $target } получит недостающие записи.
 event-transfer-now = { $server } начинает передачу лидерства серверу { $target }: он перестаёт принимать команды.
 event-hands-over = { $server } отправляет { $target } TimeoutNow: их журналы теперь совпадают.
 event-transfer-ended = { $server } отменяет передачу лидерства: { $target } не стал лидером вовремя.
@@ -462,7 +471,6 @@ event-lost-dropped =
        *[single] Отброшен { message-way }: ни один из серверов об этом не узнает.
     }
 event-copied = Продублирован { message-way }: в пути две копии.
-event-copied-unseen = Сообщение { $note } продублировано: в пути две копии.
 event-doubled =
     Сеть дублирует { $count ->
         [1] сообщение
@@ -489,10 +497,8 @@ event-restarted =
     }.
 event-restarted-forgot = commitIndex начинается с 0.
 event-restarted-snapshot = commitIndex берётся из снапшота и равен { $commit }.
-event-restarted-unseen = { $server } перезапускается фолловером: терм, голос и журнал он читает с диска.
 event-paused = { $server } приостановлен: состояние сохраняется, входящие сообщения ждут.
 event-resumed = { $server } возобновляет работу: он продолжает с того состояния, в котором был приостановлен.
-event-booted = { $server } запускается с заданным персистентным состоянием.
 event-disk-writes-first = { $server } сохраняет { $what } до отправки сообщений: данные, на которые они опираются, должны пережить сбой.
 event-disk-writes = { $server } начинает записывать на диск { $what }.
 event-disk-wrote = { $server } сохранил { $what }: сообщения, ждавшие записи, отправляются.
@@ -502,6 +508,7 @@ event-deviates = { $server } переведён на ручное управле
 event-overridden-no = { $server } отклоняет { message-word } от { $from }: ответ задан вручную, проверки Raft пропущены.
 event-overridden-silence = { $server } не отвечает на { message-word } от { $from }: ему указано проигнорировать запрос.
 event-wiped = Диск { $server } стёрт: терм, голос и журнал потеряны.
+event-wiped-running = Диск { $server } стёрт: сервер перезапускается без терма, голоса и журнала.
 event-write-will-fail = Следующая запись на диск { $server } завершится ошибкой.
 event-disk-set = Запись на диск { $server } теперь занимает { $min }–{ $max } мс.
 event-disk-reset = У { $server } снова общая для кластера задержка диска.
@@ -532,6 +539,7 @@ event-splitting =
            *[other] у { $servers } таймаут наступает одновременно, и они борются за остальные голоса
         }
     }.
+event-splitting-pre-vote = Подготовлено разделение голосов в терме { $term }: сначала { $servers } нужно пройти предварительное голосование.
 event-vote-split = Терм { $term } закончился без лидера: никто не набрал большинства. Благодаря случайным таймаутам повтор маловероятен.
 event-vote-split-again = Терм { $term } закончился без лидера: никто не набрал большинства. Случайные таймауты отключены, и голоса могут разделиться снова.
 event-violated = Безопасность нарушена: { $violation }
@@ -584,7 +592,7 @@ explanation-newer-term = при более высоком терме он обя
 explanation-no-majority = у него нет большинства
 explanation-no-answers = большинство этого не подтвердило
 explanation-older-term = запись { $id } относится к прошлому терму
-explanation-few-copies = этой записи нет у большинства
+explanation-few-copies = большинство не подтвердило эту запись
 explanation-other-entry = у { $leader } там другая запись
 explanation-lacks-it = у { $follower } нет этой записи
 explanation-gap = журнал { $follower } не доходит до записи { $prev }

@@ -28,6 +28,7 @@ narration-election =
         [1] собирает
        *[other] собирают
     } голоса, для победы нужно набрать { narration-needed }.
+narration-pre-vote = Идёт предварительное голосование: прежде чем начать выборы, { $servers } нужно набрать { narration-needed }.
 narration-leads = { $server } — лидер терма { $term }. Его heartbeat не дают истечь таймерам выборов у фолловеров.
 narration-leads-some = { $server } — лидер терма { $term }. Ему доступны { $have } из { $members } { narration-voters }, этого хватает для фиксации.
 narration-leads-alone = { $server } — лидер терма { $term }. Голосует только он, поэтому сам составляет большинство.
@@ -39,6 +40,14 @@ narration-all-cut-off = Лидеру { $server } недоступно больш
 narration-outdated = { $server } всё ещё считает себя лидером: он не знает, что начался терм { $term }.
 narration-two-leaders = { $server } — лидер терма { $term }. { $other } об этом терме не знает и всё ещё считает себя лидером терма { $old }.
 narration-still-leads = { $other } всё ещё считает себя лидером терма { $old }.
+narration-write-survived = Запись «{ $value }» сохранилась.
+narration-survived-committed = Запись «{ $value }» сохранилась и остаётся зафиксированной. Лидер { $server } узнает об этом, зафиксировав запись своего терма.
+narration-survived-uncommitted = Запись «{ $value }» сохранилась и уже не пропадёт. Лидер { $server } зафиксирует её только вместе с записью своего терма.
+narration-ms = { $fixed ->
+        [yes] { $min } мс
+       *[no] { $min }–{ $max } мс
+    }
+narration-short-timeout = Таймаут выборов слишком мал для этой сети: ответа нужно ждать { $trip }, а кандидат ждёт { $timeout }.
 narration-stall-loss = Сообщения не доходят: сеть теряет их все.
 narration-stall-read = Лидер { $server } пока не может ответить на чтение: сначала нужно зафиксировать запись своего терма.
 narration-stall-earlier-term = Лидер { $server } не может считать запись { $index } зафиксированной: сначала нужно зафиксировать запись своего терма.
@@ -59,7 +68,20 @@ narration-remedy-loss = Уменьшите долю потерь.
 narration-timeouts = { $servers } начинают выборы в терме { $term }: каждый голосует за себя и запрашивает голоса.
 narration-pre-votes = { $servers } начинают pre-vote для терма { $term }: pre-vote не меняет термы серверов.
 narration-defeated = { $server } проигрывает выборы в терме { $term }.
-narration-committed-everywhere = Все серверы ({ $count }) зафиксировали «{ $values }»: каждый фолловер узнал commitIndex лидера.
+narration-rivalry = { $servers } { $count ->
+        [1] получает
+       *[other] получают
+    } отказы: кто уже голосовал в терме { $term }, не может голосовать снова.
+narration-caught-up = { $servers } { $count ->
+        [1] догнал
+       *[other] догнали
+    } лидера.
+narration-members-committed = Смена состава завершена: { $count ->
+        [0] право голоса осталось у { $voters }
+        [1] { $servers } теперь голосует
+       *[other] { $servers } теперь голосуют
+    }, а большинство — { $needed } из { $members }.
+narration-committed-everywhere = Все серверы ({ $count }) зафиксировали «{ $values }»: каждый применил журнал до этого места к своему автомату.
 narration-overwrites =
     { $servers } { $count ->
         [1] заменяет
@@ -74,7 +96,7 @@ narration-overwrites =
 step-inspector = Инспектор
 step-tab = Этот шаг
 step-tab-clients = Клиенты
-step-empty = Нажмите «Шаг», чтобы увидеть, что сервер проверяет при каждом сообщении или таймауте.
+step-empty = Нажмите «Шаг», чтобы увидеть проверки сервера, или запись в журнале, чтобы узнать, может ли она пропасть.
 step-in-flight = в пути
 step-not-delivered = Доставьте сообщение, чтобы увидеть, как его обработает { $server }.
 step-own-rule = Это собственное правило симулятора. В статье сервер принимает более новый терм из любого ответа.
@@ -99,6 +121,7 @@ step-check-lost = Сообщение потеряно
 step-check-follows-raft = Сервер следует Raft
 step-check-deviates = Сервер отступает от Raft
 step-check-term = Терм не устарел
+step-check-higher-term = Терм выше текущего
 step-check-stale-term = Терм устарел
 step-check-future-term = Терм ещё не начался
 step-check-begun-term = Терм уже начался
@@ -248,31 +271,36 @@ entry-copies = { $have } из { $members } { $set ->
         [new] в C-new
        *[only] серверов
     }
-entry-safe = { entry-name } в безопасности: она зафиксирована, и сервер без неё не может выиграть выборы.
-entry-unprotected = { entry-name } зафиксирована, но без гарантий: Raft нужны все его правила и надёжные диски.
-entry-superseded = { entry-name } потеряна: по этому индексу зафиксирована другая запись, которая её заменит.
-entry-too-few = { entry-name } не зафиксирована: она есть у { entry-copies }, а большинство — { $needed }.
-entry-no-leader = { entry-name } не зафиксирована: она есть у { entry-copies }, но работающего лидера среди них нет.
-entry-earlier-term = { entry-name } не зафиксирована: она есть у { entry-copies }, но создана в прошлом терме.
-entry-unacknowledged = { entry-name } не зафиксирована: она есть у { entry-copies }, но лидер { $leader } об этом ещё не знает.
-entry-threat = { $server } ещё может победить { $count ->
+entry-safe = { entry-name } не может пропасть: она зафиксирована, поэтому будет у каждого будущего лидера.
+entry-safe-uncommitted = { entry-name } не может пропасть: лидер её ещё не зафиксировал, но сервер без неё не выиграет выборы.
+entry-lost = { entry-name } потеряна: у каждого будущего лидера по индексу { $conflict } будет другая запись, и эту удалят.
+entry-leader-lacks = { entry-name } ещё может пропасть: её нет у лидера { $server }, и его следующая запись удалит её всюду, куда дойдёт.
+entry-leader-conflicts = { entry-name } ещё может пропасть: у лидера { $server } другая запись, и она заменит эту всюду, куда дойдёт.
+entry-outvoted = { entry-name } ещё может пропасть: её нет у { $server }, а он { $when ->
+        [later] позже может
+       *[now] может
+    } выиграть выборы { $count ->
         [0] с одним своим голосом
         [1] с голосом { $servers }
        *[other] с голосами { $servers }
-    } и заменить { $when ->
-        [later] её после устранения сбоев.
-       *[now] её.
-    }
-entry-title = Сохранится ли «{ $value }»? Индекс { $index }, терм { $term }
-entry-on-majority = Есть у большинства
-entry-on-minority = Нет у большинства
+    }.
+entry-unwritten = { entry-name } ещё может пропасть: на диске она есть у { entry-copies }, а остальные копии не переживут сбоя.
+entry-unprotected = { entry-name }, возможно, ещё пропадёт: с отключённым правилом или неисправным сервером Raft ничего не гарантирует.
+entry-unproven = { entry-name }, возможно, ещё пропадёт: она есть у { entry-copies }, но лидер без неё пока не исключён.
+entry-too-few = { entry-name }, возможно, ещё пропадёт: она есть у { entry-copies }, а большинство — { $needed }.
+entry-title = Может ли «{ $value }» пропасть? Индекс { $index }, терм { $term }
+entry-on-majority = На диске у большинства
+entry-on-minority = Нет на диске у большинства
 entry-committed = { $count ->
         [0] Зафиксирована, но сейчас никто этого не знает
        *[other] Зафиксирована, это известно
     }
 entry-uncommitted = Не зафиксирована
-entry-no-rival = С такими журналами без неё не победить
+entry-no-rival = Сервер без неё не победит
 entry-rival = Сервер без неё может победить
+entry-leader = Её нет у лидера
+entry-conflict = Её заменит конфликтующая запись
+entry-no-guarantee = У будущего лидера её может не быть
 entry-needs-copies = Сначала лидер должен реплицировать её на большинство
 entry-needs-replies = Лидер зафиксирует её, когда ответит большинство
 entry-needs-newer = Сначала лидер, у которого она есть, должен зафиксировать запись своего терма

@@ -66,8 +66,7 @@ event-campaigns-again = { $server } 重新发起选举，任期为 { $term }：�
 event-campaigns-alone = { $server } 当选任期 { $term } 的领导者：它自己的一票就是多数。
 event-retry-votes = { $server } 重发 RequestVote：尚未收到 { $silent } 的回复。
 event-retry-pre-votes = { $server } 重发 PreVote：尚未收到 { $silent } 的回复。
-event-retry-nobody = { $server } 没有需要重发的消息。
-event-may-not-campaign = { $server } 不发起选举：它不是有投票权的成员。
+event-retry-nobody = { $server } 此刻没有需要重发的消息。
 event-asks-first = { $server } 超时，发起任期 { $term } 的预投票：它已有 { $ms } ms 没有收到领导者的消息。
 event-asks-first-untimed = { $server } 超时，发起任期 { $term } 的预投票：确认能当选之前，它不增加任期。
 event-asks-first-again = { $server } 再次发起任期 { $term } 的预投票：它在 { $ms } ms 内没有获得多数票。
@@ -107,9 +106,10 @@ event-votes-remembered =
         [several] { $server } 投票给 { $candidate }：它们没有任期 { $term } 的投票记录，且 { $candidate } 的日志足够新。
        *[single] { $server } 投票给 { $candidate }：它没有任期 { $term } 的投票记录，且 { $candidate } 的日志足够新。
     }
-event-votes-again = { $server } 再次确认投票给 { $candidate }：它在任期 { $term } 已经投给了 { $candidate }。
+event-votes-again = { $server } 再次确认投票给 { $candidate }：请求再次到达，而它在任期 { $term } 已经投给了 { $candidate }。
 event-rejects-stale = { $server } 拒绝 { $from } 的请求：任期 { $theirs } 已过期，当前任期是 { $ours }。
 event-rejects-begun = { $server } 拒绝 { $from } 的预投票：任期 { $ours } 已经开始。
+event-rejects-behind = { $server } 拒绝 { $from } 的预投票：{ $from } 的日志不够新。
 event-rejects-voted =
     { $subjects ->
         [several] { $server } 拒绝投票给 { $from }：它们在任期 { $term } 已经投给了 { $other }。
@@ -159,7 +159,10 @@ event-steps-down =
         [leader] 领导者 { $server }
         [candidate] 候选人 { $server }
        *[other] { $server }
-    } 退为跟随者：{ $from } 的任期 { $term } 更高。
+    } 退为跟随者：{ $via ->
+        [reply] { $from } 拒绝了它的请求，并回复了更高的任期 { $term }
+       *[request] { $from } 的任期 { $term } 更高
+    }。
 event-follows = { $server } 承认 { $leader } 是任期 { $term } 的领导者。
 event-gives-way =
     { $role ->
@@ -177,7 +180,7 @@ event-range =
     }
 event-heartbeat = { $server } 发送心跳：以维持它在任期 { $term } 的领导权。
 event-heartbeat-entries = { $server } 发送任期 { $term } 的心跳：同时向 { $lacking } 重发未确认的条目。
-event-heartbeat-nobody = { $server } 不发送心跳：它没有跟随者。
+event-heartbeat-nobody = { $server } 不发送心跳：它是唯一的成员。
 event-hears =
     { $subjects ->
         [several] { $server } 收到 { $leader } 的心跳：它们重置选举计时器。
@@ -239,8 +242,11 @@ event-answer = { $server } 收到 { $follower } 的确认：matchIndex 不变。
 event-backs-up = { $server } 从索引 { $next } 重试：{ $follower } 未通过一致性检查，因此 { $server } 递减它的 nextIndex。
 event-backs-up-far =
     { $server } 从索引 { $next } 重试：{ $hint ->
-        [end] { $follower } 的日志只到索引 { $place }
-       *[other] 它跳过 { $follower } 从索引 { $place } 开始的冲突任期 { $term }
+        [end] { $place ->
+            [0] { $follower } 的日志为空
+           *[other] { $follower } 的日志只到索引 { $place }
+        }
+       *[other] 它跳过冲突任期 { $term } 中只有 { $follower } 才有的条目
     }。
 event-backs-up-saved = 拒绝次数因此从 { $entries } 次减到 { $terms } 次。
 event-falls-back = { $server } 从索引 { $next } 重发：{ $follower } 缺少前面的条目，拒绝了流水线请求。
@@ -261,8 +267,8 @@ event-holds-back =
     }已存有它，但只有当前任期 { $term } 的条目才能通过统计副本来提交。
 event-learns-commit =
     { $subjects ->
-        [several] { $server } 提交{ event-applies }：它们得知了领导者的 commitIndex。
-       *[single] { $server } 提交{ event-applies }：它得知了领导者的 commitIndex。
+        [several] { $server } 提交{ event-applies }：它们得知了领导者的 commitIndex，并应用到此为止的日志。
+       *[single] { $server } 提交{ event-applies }：它得知了领导者的 commitIndex，并应用到此为止的日志。
     }
 
 ## Reads (§8)
@@ -293,7 +299,7 @@ event-confirms =
         [several] { $server } 确认 { $leader } 仍是它们的领导者。
        *[single] { $server } 确认 { $leader } 仍是它的领导者。
     }
-event-confirmed = { $server } 收到 { $follower } 对其领导权的确认。
+event-confirmed = { $server } 收到 { $follower } 的确认：读请求要等到多数派确认其领导权。
 
 ## Membership changes (§6), snapshots (§7) and leadership transfer
 
@@ -314,7 +320,6 @@ event-learners =
         [none] 没有学习者
        *[other] 以 { $learners } 为学习者
     }的配置：投票成员不变，一个条目就够了。
-event-joined = { $server } 已启动：它还不是集群成员。
 event-catch-up = { $server } 先把日志复制给 { $newcomers }：新服务器追上进度后才有投票权，以免拖慢提交。
 event-crashed-with-pending-change = { $server } 崩溃：添加 { $newcomers } 的请求还没写入日志，需要向下一任领导者重新提出。
 event-catch-up-stalled = { $server } 放弃添加 { $newcomers }：追赶日志耗时过长。可以重新请求这次变更。
@@ -326,7 +331,7 @@ event-joint = { $server } 追加 C-old,new：此后每个决定都需要 { $old 
 event-one-server = { $server } 把成员改为 { $old }：只相差一台服务器，因此新旧多数派必有交集。
 event-joint-follows = { $server } 存入 C-old,new 后立即采用：每个决定都需要 { $old } 的多数派以及 { $new } 的多数派。
 event-leaves-joint = { $server } 追加 C-new：C-old,new 已提交。现在的成员是 { $old }。
-event-members-follow = { $server } 切换到 C-new：现在的成员是 { $old }。
+event-members-follow = { $server } 切换到 C-new：有投票权的是 { $old }。
 event-members-back = { $server } 把成员恢复为 { $old }：较新的配置条目已被截断。
 event-leaves-cluster = { $server } 退位：C-new 已提交，而它不在其中。
 event-not-a-voter = { $server } 忽略 { $from } 的{ message-word }：它不是有投票权的成员。
@@ -335,7 +340,7 @@ event-takes-snapshot = { $server } 生成快照：快照取代了到索引 { $la
 event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：{ $follower } 需要的条目已被压缩。
 event-stores-chunk = { $server } 保存 { $leader } 的一个快照分块（到索引 { $last } 为止）：目前已收到 { $received } 个值。
 event-installs = { $server } 用领导者到索引 { $last } 为止的快照替换自己的日志：它缺少的条目已被压缩。
-event-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：它保留其后的条目。
+event-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：其后如有条目，它会保留。
 event-snapshot-known = { $server } 已有这个快照分块（到索引 { $last } 为止）。
 event-next-chunk =
     { $received ->
@@ -343,7 +348,7 @@ event-next-chunk =
        *[other] { $server } 发送下一个快照分块：{ $follower } 已接收到偏移 { $received } 处。
     }
 event-chunk-missing = { $server } 拒绝 { $from } 的快照分块：缺少偏移 { $received } 处的分块。
-event-transfer = { $server } 开始把领导权转移给 { $target }：它停止接受命令，并补齐 { $target } 的日志。
+event-transfer = { $server } 开始把领导权转移给 { $target }：它停止接受命令，并等待 { $target } 的日志补齐。
 event-transfer-now = { $server } 开始把领导权转移给 { $target }：它停止接受命令。
 event-hands-over = { $server } 向 { $target } 发送 TimeoutNow：两者的日志已经一致。
 event-transfer-ended = { $server } 中止领导权转移：{ $target } 没有及时接任。
@@ -418,7 +423,6 @@ event-lost-dropped =
        *[single] { message-way }被丢弃：双方都不会得到通知。
     }
 event-copied = { message-way }被重复发送：现在有两份在传输中。
-event-copied-unseen = 消息 { $note } 被重复发送：现在有两份在传输中。
 event-doubled = 网络重复发送了消息 { $notes }。
 event-forged = 一条消息被注入网络：{ message-way }。
 event-cluster-full =
@@ -441,10 +445,8 @@ event-restarted =
     }。
 event-restarted-forgot = commitIndex 从 0 开始。
 event-restarted-snapshot = commitIndex 取自快照，为 { $commit }。
-event-restarted-unseen = { $server } 以跟随者身份重启：从磁盘恢复任期、投票和日志。
 event-paused = { $server } 已暂停：状态保持不变，发给它的消息排队等待。
 event-resumed = { $server } 恢复运行：它从暂停时的状态继续。
-event-booted = { $server } 以预设的持久状态启动。
 event-disk-writes-first = { $server } 发送消息前先持久化{ $what }：消息的内容在崩溃后也必须成立。
 event-disk-writes = { $server } 开始持久化{ $what }。
 event-disk-wrote = { $server } 已持久化{ $what }：等待这次写入的消息随即发出。
@@ -454,6 +456,7 @@ event-deviates = { $server } 被人为接管：它将按指定方式处理下一
 event-overridden-no = { $server } 拒绝 { $from } 的{ message-word }：这是人为指定的，它没有执行 Raft 的检查。
 event-overridden-silence = { $server } 不回复 { $from } 的{ message-word }：它被指定忽略这个请求。
 event-wiped = { $server } 的磁盘被清空：任期、投票和日志全部丢失。
+event-wiped-running = { $server } 的磁盘被清空：它重启后没有任期、投票和日志。
 event-write-will-fail = { $server } 的下一次磁盘写入将会失败。
 event-disk-set = { $server } 的磁盘写入现在需要 { $min }–{ $max } ms。
 event-disk-reset = { $server } 恢复使用集群的磁盘延迟。
@@ -484,6 +487,7 @@ event-splitting =
            *[other] { $servers } 同时超时，争夺其余的选票
         }
     }。
+event-splitting-pre-vote = 已为任期 { $term } 安排选票瓜分：{ $servers } 必须先通过预投票，选票才可能被瓜分。
 event-vote-split = 任期 { $term } 没有选出领导者：没有候选人获得多数票。随机超时使再次瓜分的可能性很小。
 event-vote-split-again = 任期 { $term } 没有选出领导者：没有候选人获得多数票。随机超时已关闭，下一次选票可能再被瓜分。
 event-violated = 安全性被违反：{ $violation }
@@ -536,7 +540,7 @@ explanation-newer-term = 遇到更高的任期必须退为跟随者
 explanation-no-majority = 它没有获得多数票
 explanation-no-answers = 多数派没有确认
 explanation-older-term = 索引 { $id }属于之前的任期
-explanation-few-copies = 多数派并未存有该条目
+explanation-few-copies = 多数派并未确认该条目
 explanation-other-entry = 领导者 { $leader } 在该位置的条目不同
 explanation-lacks-it = 跟随者 { $follower } 缺少该条目
 explanation-gap = 跟随者 { $follower } 的日志还不到索引 { $prev }

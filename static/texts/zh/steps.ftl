@@ -24,6 +24,7 @@ narration-no-side = 无法选出领导者：分区的任何一侧都没有正常
 narration-cut-links = 无法选出领导者：链路中断，没有服务器能与多数派双向通信。
 narration-no-candidate = 无法选出领导者：能联系上多数派的服务器，要么日志过旧，要么不是投票成员。
 narration-election = 选举进行中：{ $servers } 正在请求投票，当选要获得{ narration-needed }。
+narration-pre-vote = 预投票进行中：{ $servers } 要先获得{ narration-needed }的承诺，才能发起选举。
 narration-leads = { $server } 是任期 { $term } 的领导者。它的心跳使跟随者的选举计时器不会超时。
 narration-leads-some = { $server } 是任期 { $term } 的领导者。它能联系上 { $members } { narration-voters }中的 { $have } 个，足以提交。
 narration-leads-alone = { $server } 是任期 { $term } 的领导者。它是唯一的投票成员，自己就是多数派。
@@ -35,6 +36,14 @@ narration-all-cut-off = 领导者 { $server } 联系不上多数派：它无法�
 narration-outdated = { $server } 仍以领导者自居：它还不知道任期 { $term } 已经开始。
 narration-two-leaders = { $server } 是任期 { $term } 的领导者。{ $other } 还不知道这个任期，仍以任期 { $old } 的领导者自居。
 narration-still-leads = { $other } 仍自认为是任期 { $old } 的领导者。
+narration-write-survived = 写入的“{ $value }”保留了下来。
+narration-survived-committed = “{ $value }”保留了下来，且仍是已提交的。领导者 { $server } 要提交一个本任期的条目才能得知这一点。
+narration-survived-uncommitted = “{ $value }”保留了下来，且不会丢失。领导者 { $server } 只能随本任期的条目一起提交它。
+narration-ms = { $fixed ->
+        [yes] { $min } ms
+       *[no] { $min }–{ $max } ms
+    }
+narration-short-timeout = 选举超时对这个网络来说太短：选票往返需要 { $trip }，而候选人只等待 { $timeout }。
 narration-stall-loss = 没有消息能送达：网络丢弃了全部消息。
 narration-stall-read = 领导者 { $server } 还不能回复读请求：它必须先提交一个本任期的条目。
 narration-stall-earlier-term = 领导者 { $server } 不能把索引 { $index } 标为已提交：它必须先提交一个本任期的条目。
@@ -55,7 +64,13 @@ narration-remedy-loss = 请降低丢包率。
 narration-timeouts = { $servers } 发起任期 { $term } 的选举：各自投票给自己并请求选票。
 narration-pre-votes = { $servers } 发起任期 { $term } 的预投票：预投票不会改变任何服务器的任期。
 narration-defeated = { $server } 在任期 { $term } 的选举中落败。
-narration-committed-everywhere = 全部 { $count } 台服务器都已提交“{ $values }”：每个跟随者都得知了领导者的 commitIndex。
+narration-rivalry = { $servers } 的投票请求被拒绝：在任期 { $term } 已经投过票的服务器不能再投。
+narration-caught-up = { $servers } 已追上进度。
+narration-members-committed = 成员变更已完成：{ $count ->
+        [0] 现在只有 { $voters } 有投票权
+       *[other] { $servers } 现在有投票权
+    }，多数派是 { $members } 台中的 { $needed } 台。
+narration-committed-everywhere = 全部 { $count } 台服务器都已提交“{ $values }”：每台都已把到此为止的日志应用到状态机。
 narration-overwrites =
     { $servers } 在索引 { $index } 处用“{ $new }”覆盖“{ $old }”：{ $committed ->
         [yes] 一个已提交的条目丢失了
@@ -67,7 +82,7 @@ narration-overwrites =
 step-inspector = 检查器
 step-tab = 当前步骤
 step-tab-clients = 客户端
-step-empty = 点击“单步”，查看服务器对每条消息或每次超时所做的检查。
+step-empty = 点击“单步”查看服务器所做的检查。点击日志条目，了解它是否会丢失。
 step-in-flight = 传输中
 step-not-delivered = 投递这条消息，查看 { $server } 如何处理。
 step-own-rule = 这是本模拟器自己的规则。在论文中，服务器会采纳任何回复中更新的任期。
@@ -92,6 +107,7 @@ step-check-lost = 消息丢失
 step-check-follows-raft = 服务器遵循 Raft
 step-check-deviates = 服务器偏离 Raft
 step-check-term = 任期未过期
+step-check-higher-term = 任期更高
 step-check-stale-term = 任期已过期
 step-check-future-term = 该任期尚未开始
 step-check-begun-term = 该任期已经开始
@@ -241,30 +257,35 @@ entry-copies = { $set ->
         [new] C-new 的
        *[only] 集群
     } { $members } 台服务器中的 { $have } 台
-entry-safe = { entry-name }是安全的：它已提交，缺少它的服务器无法赢得选举。
-entry-unprotected = { entry-name }已提交，但没有保证：Raft 需要全部规则和可靠的磁盘。
-entry-superseded = { entry-name }已丢失：该索引上已提交了另一个条目，它将被覆盖。
-entry-too-few = { entry-name }尚未提交：它存于{ entry-copies }，而多数派需要 { $needed } 台。
-entry-no-leader = { entry-name }尚未提交：它存于{ entry-copies }，但其中没有运行中的领导者。
-entry-earlier-term = { entry-name }尚未提交：它存于{ entry-copies }，但来自之前的任期。
-entry-unacknowledged = { entry-name }尚未提交：它存于{ entry-copies }，但领导者 { $leader } 还不知道。
-entry-threat = { $server } { $when ->
-        [later] 在故障恢复后仍可能
-       *[now] 仍可能
+entry-safe = { entry-name }不会丢失：它已提交，因此今后的每个领导者都会有它。
+entry-safe-uncommitted = { entry-name }不会丢失：虽然还没有领导者提交它，但缺少它的服务器无法赢得选举。
+entry-lost = { entry-name }已丢失：今后的每个领导者在索引 { $conflict } 都是另一个条目，因此它将被删除。
+entry-leader-lacks = { entry-name }仍可能丢失：领导者 { $server } 没有它，其下一次写入会在所到达的每台服务器上删除它。
+entry-leader-conflicts = { entry-name }仍可能丢失：领导者 { $server } 有一个冲突的条目，会在所到达的每台服务器上取代它。
+entry-outvoted = { entry-name }仍可能丢失：{ $server } 没有它，却{ $when ->
+        [later] 可能在以后
+       *[now] 可能
     }{ $count ->
         [0] 凭自己的一票
        *[other] 凭 { $servers } 的选票
-    }当选并覆盖它。
-entry-title = “{ $value }”安全吗？索引 { $index }，任期 { $term }
-entry-on-majority = 已存于多数派
-entry-on-minority = 未存于多数派
+    }赢得选举。
+entry-unwritten = { entry-name }仍可能丢失：只有{ entry-copies }已将它写入磁盘，其余副本会在崩溃时消失。
+entry-unprotected = { entry-name }或许仍会丢失：关闭了安全规则或有服务器行为异常时，Raft 不作任何保证。
+entry-unproven = { entry-name }或许仍会丢失：它存于{ entry-copies }，但还不能排除出现缺少它的领导者。
+entry-too-few = { entry-name }或许仍会丢失：它存于{ entry-copies }，而多数派需要 { $needed } 台。
+entry-title = “{ $value }”会丢失吗？索引 { $index }，任期 { $term }
+entry-on-majority = 已写入多数派的磁盘
+entry-on-minority = 未写入多数派的磁盘
 entry-committed = { $count ->
         [0] 已提交，但目前没有服务器知道
        *[other] 已提交，知道的服务器有
     }
 entry-uncommitted = 未提交
-entry-no-rival = 按现有日志，缺少它的服务器无法当选
+entry-no-rival = 缺少它的服务器无法当选
 entry-rival = 缺少它的服务器可以当选
+entry-leader = 领导者没有它
+entry-conflict = 与它冲突的条目将取代它
+entry-no-guarantee = 今后的领导者可能没有它
 entry-needs-copies = 领导者必须先把它复制到多数派
 entry-needs-replies = 多数派确认后，领导者才会提交它
 entry-needs-newer = 持有它的领导者必须先提交一个自己任期的条目

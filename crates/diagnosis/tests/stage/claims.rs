@@ -56,14 +56,15 @@ fn promises_progress(cluster: &Cluster) -> bool {
         && !cluster.network().envelopes().iter().any(|it| moves_majority(it))
 }
 
-/// Returns whether a leader is in joint consensus and cannot reach one of its two majorities.
-fn lacks_joint_majority(cluster: &Cluster, leader: ServerId) -> bool {
+/// Returns whether a leader is changing the members, and cannot reach a majority that this takes. Its
+/// configuration is then joint, or no longer the one that it had in `earlier`.
+fn lacks_new_majority(earlier: &Cluster, cluster: &Cluster, leader: ServerId) -> bool {
     let network = cluster.network();
     let up = cluster.nodes().iter().filter(|it| it.is_up()).map(Node::id);
     let reachable = up.filter(|id| !network.is_cut(leader, *id) && !network.is_cut(*id, leader));
-    let configuration = cluster.nodes()[leader.slot()].configuration();
-    configuration.is_joint()
-        && !configuration.has_quorum(reachable.collect(), cluster.settings().raft.broken)
+    let [old, new] = [earlier, cluster].map(|state| state.nodes()[leader.slot()].configuration());
+    (new.is_joint() || new != old)
+        && !new.has_quorum(reachable.collect(), cluster.settings().raft.broken)
 }
 
 /// Returns whether all servers have the same configuration.
@@ -78,7 +79,7 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
             require!(is_leader(cluster, leader) && card(cluster, leader).term == term, claim);
             require!(stale.is_none_or(|(id, old)| is_leader(cluster, id) && old < term), claim);
             let loses_majority =
-                |now: &Cluster| lacks_joint_majority(now, leader) || !is_leader(now, leader);
+                |now: &Cluster| lacks_new_majority(cluster, now, leader) || !is_leader(now, leader);
             require!(commits_unless(cluster, only(leader), IMPOSSIBLE_US, loses_majority), claim);
         }
         Outlook::CutOff(leader, isolation, obstacle) => {
@@ -91,9 +92,9 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
             require!(is_leader(cluster, leader) && card(cluster, leader).term < term, claim);
             require!(cluster.servers().iter().any(|id| card(cluster, id).term == term), claim);
         }
-        Outlook::Election(servers, _) => {
-            let roles = [RoleKind::Candidate, RoleKind::PreCandidate];
-            require!(servers.iter().all(|id| roles.contains(&card(cluster, id).role)), claim);
+        Outlook::Election(servers, role, _) => {
+            require!([RoleKind::Candidate, RoleKind::PreCandidate].contains(&role), claim);
+            require!(servers.iter().all(|id| card(cluster, id).role == role), claim);
         }
         Outlook::SplitVote(ref split) => split_vote(cluster, split)?,
         Outlook::Paused(leader) => {
@@ -111,6 +112,7 @@ pub fn outlook(cluster: &Cluster, claim: &Outlook) -> Checked {
         Outlook::TotalLoss => {
             require!(!commits_within(cluster, cluster.servers(), IMPOSSIBLE_US), claim)
         }
+        Outlook::TimingOut(_) => require!(cluster.leader().is_none(), claim),
         Outlook::Blocked(obstacle) => blocked(cluster, obstacle)?,
     }
     // If nobody is going to be elected, the narration has to say so as soon as that is certain.
@@ -155,7 +157,7 @@ fn stalled(cluster: &Cluster, leader: ServerId, claim: Stall) -> Checked {
     let is_pending_at = |now: &Cluster, id| now.clients().pending().any(|(at, _)| at == id);
     let is_stuck = |now: &Cluster| match claim {
         Stall::Read => now.clients().pending().any(|(_, value)| value.is_none()),
-        Stall::EarlierTerm(index) => card(now, leader).commit < Some(index),
+        Stall::EarlierTerm(index, _) => card(now, leader).commit < Some(index),
         Stall::AtOldLeader(id) | Stall::AtPaused(id) | Stall::AtFollower(id) => {
             is_pending_at(now, id)
         }
@@ -234,7 +236,10 @@ pub fn report(now: &Cluster, report: &Report) -> Checked {
                 let cards = || servers.iter().map(|id| card(now, id));
                 require!(cards().all(|it| (it.role, it.term) == (*role, *term)), claim);
             }
-            TurningPoint::Elected(id, term) => {
+            TurningPoint::Elected(id, term, survivor) => {
+                let has =
+                    |entry: raft::EntryId| card(&report.after, *id).log.last_index() >= entry.index;
+                require!(survivor.is_none_or(|survivor| has(survivor.entry)), claim);
                 require!(is_leader(now, *id) && card(now, *id).term == *term, claim);
             }
             TurningPoint::Defeated(id, term) => {
@@ -263,7 +268,21 @@ pub fn report(now: &Cluster, report: &Report) -> Checked {
                     claim
                 );
             }
-            TurningPoint::CommitHeldBack(id, index) => {
+            TurningPoint::CaughtUp(id, added) => {
+                let voters =
+                    |cluster: &Cluster| cluster.nodes()[id.slot()].configuration().voters();
+                require!(added.intersection(voters(before)).is_empty(), claim);
+                require!(added.difference(voters(&report.after)).is_empty(), claim);
+            }
+            TurningPoint::MembersCommitted { voters, .. } => {
+                let committed = now.safety().into_iter().flat_map(|safety| safety.committed());
+                let mut configurations = committed.filter_map(|payload| payload.members());
+                require!(
+                    configurations.any(|found| !found.is_joint() && found.voters() == *voters),
+                    claim
+                );
+            }
+            TurningPoint::CommitHeldBack(id, index, _) => {
                 require!(card(now, *id).commit < Some(*index), claim)
             }
             TurningPoint::Overwritten { servers, index, old, new, was_committed } => {

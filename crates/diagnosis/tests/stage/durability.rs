@@ -1,10 +1,9 @@
-//! Checks the answer to "is this entry safe?" by holding elections on a copy of the cluster.
+//! Checks the answer to "can this entry be lost?" by holding elections on a copy of the cluster.
 
 use std::collections::BTreeSet;
 
-use app_state::{Action, AppState};
-use cluster::{Cluster, Command, Settings};
-use diagnosis::{Commitment, Durability};
+use cluster::{Cluster, Command};
+use diagnosis::{Commitment, Durability, Prospect};
 use expect_test::expect;
 use raft::{BreakableRule, EntryId, Message, ServerId, ServerSet};
 use test_support::cases::has_fresh_seeds;
@@ -64,26 +63,25 @@ fn check(cluster: &Cluster, claim: &Durability, context: &str) {
         is_committed,
         "{context}: {claim:?}"
     );
-    let has_all_rules = cluster.settings().raft.broken.is_empty();
-    assert_eq!(claim.is_safe(), is_committed && has_all_rules, "{context}: {claim:?}");
-    match claim.threat {
-        Some((rival, voters)) => {
-            assert_ne!(
-                cluster.nodes()[rival.slot()].persistent().log.term_at(index),
-                Some(term),
-                "{context}"
-            );
-            assert!(wins(cluster, rival, voters), "{context}: {claim:?}");
+    let lacks =
+        |id: ServerId| cluster.nodes()[id.slot()].persistent().log.term_at(index) != Some(term);
+    let is_true = match claim.prospect {
+        Prospect::Outvoted { rival, voters, .. } => lacks(rival) && wins(cluster, rival, voters),
+        Prospect::Overruled { leader, .. } => lacks(leader) && cluster.leader() == Some(leader),
+        Prospect::Safe => {
+            let mut others =
+                cluster.members().difference(claim.holders).iter().filter(|id| lacks(*id));
+            cluster.settings().raft.broken.is_empty()
+                && !others.any(|id| wins(cluster, id, cluster.servers()))
         }
-        None => {
-            let mut others = cluster.members().difference(claim.holders).iter();
-            assert!(!others.any(|id| wins(cluster, id, cluster.servers())), "{context}: {claim:?}");
-        }
-    }
+        Prospect::Unprotected => !cluster.settings().raft.broken.is_empty(),
+        Prospect::Lost(_) | Prospect::Unwritten | Prospect::Unproven => !is_committed,
+    };
+    assert!(is_true, "{context}: {claim:?}");
 }
 
 #[test]
-fn the_named_rival_wins_and_without_one_nobody_can() {
+fn the_named_rival_wins_and_nobody_wins_without_a_safe_entry() {
     let mut seen = BTreeSet::new();
     explore(|state, context| {
         let logs = state.cluster().nodes().iter().flat_map(|it| it.persistent().log.iter());
@@ -94,30 +92,114 @@ fn the_named_rival_wins_and_without_one_nobody_can() {
                 let claim =
                     Durability::of(&cluster, EntryId { index, term }).expect("the entry exists");
                 check(&cluster, &claim, context);
-                let name = format!("{:?}", claim.commitment);
-                seen.insert((name.split('(').next().map(str::to_owned), claim.threat.is_some()));
+                seen.insert(
+                    format!("{:?}", claim.prospect).split([' ', '(']).take(1).collect::<String>(),
+                );
             }
         }
     });
-    assert!(has_fresh_seeds() || seen.len() >= 9, "the sequences reached only {seen:?}");
+    assert!(has_fresh_seeds() || seen.len() >= 6, "the sequences reached only {seen:?}");
+}
+
+/// Plays a script, and returns the answers for the entries with these indexes and terms.
+fn answers(script: &str, entries: &[(u64, u64)]) -> String {
+    let mut runner = script::Runner::new();
+    for line in script::lines(script) {
+        runner.run_line(&line.expect("the line parses"), &mut Vec::new()).expect("the line runs");
+    }
+    let answer = |&(index, term)| {
+        let claim =
+            Durability::of(runner.cluster(), EntryId { index, term }).expect("the entry exists");
+        let line = explain::narrate_entry(&Texts::english(), &claim);
+        format!("{} {}\n", line.headline, line.reason)
+    };
+    entries.iter().map(answer).collect()
 }
 
 #[test]
-fn an_entry_on_a_majority_can_still_be_lost_in_figure_8() {
-    let script = "hold\ntimeout S1\ndeliver all\ndeliver all\ndrop all\nrequest S1 \"a\"\ndeliver S1->S2\ndrop all
-        crash S1\ntimeout S5\ndeliver all\ndeliver all\nrequest S5 \"b\"\ndrop all\ncrash S5\nrestart S1
-        split S4\ntimeout S1\ndrop all\ntimeout S1\nflow\nrun 120ms";
-    let state = AppState::new(Settings::default()).expect("the settings are valid");
-    let state = state.after(Action::play_lines(script));
-    assert_eq!(state.ui().notice(), None);
-    let answers = [1, 2].map(|term| {
-        let claim =
-            Durability::of(state.cluster(), EntryId { index: 1, term }).expect("the entry exists");
-        let line = explain::narrate_entry(&Texts::english(), &claim);
-        format!("{} {}\n", line.headline, line.reason)
-    });
+fn figure_8_gets_the_papers_answers() {
+    let b = "hold\ntimeout S1\ndeliver all\ndeliver all\ndrop all\nrequest S1 \"a\"\ndeliver S1->S2\ndrop all
+        crash S1\ntimeout S5\ndeliver all\ndeliver all\nrequest S5 \"b\"\ndrop all";
+    let c = format!(
+        "{b}\ncrash S5\nrestart S1\nsplit S4\ntimeout S1\ndrop all\ntimeout S1\nflow\nrun 120ms\nhold"
+    );
+    let d = format!(
+        "{c}\ncrash S1\nheal\nrestart S5\ntimeout S5\ndrop all\ntimeout S5\ndeliver all\ndeliver all"
+    );
+    let e = format!("{c}\nrequest S1 \"c\"\ndeliver all");
+    let frames = [b, &c, &d, &e].map(|script| answers(script, &[(1, 1), (1, 2)]));
     expect![[r#"
-        “a” at index 1 is not committed: it is stored on 3 of 5 voters, but it is from an earlier term. S5 could still win with the votes of S1, S2 and S3, and overwrite it once they are up and connected.
-        “b” at index 1 is not committed: it is stored on 1 of 5 voters, and a majority is 3. S1 could still win with the votes of S2 and S3, and overwrite it.
-    "#]].assert_eq(&answers.concat());
+        “a” at index 1 can still be lost: leader S5 has a conflicting entry, and overwrites every copy that it reaches.
+        “b” at index 1 can still be lost: S2 lacks it, and could win an election with the votes of S3 and S4.
+
+        “a” at index 1 can still be lost: S5 lacks it, and could later win an election with the votes of S1, S2 and S3.
+        “b” at index 1 can still be lost: leader S1 has a conflicting entry, and overwrites every copy that it reaches.
+
+        “a” at index 1 can still be lost: leader S5 has a conflicting entry, and overwrites every copy that it reaches.
+        “b” at index 1 can still be lost: S2 lacks it, and could win an election with the votes of S3 and S4.
+
+        “a” at index 1 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
+        “b” at index 1 is lost: every future leader will have a different entry at index 1, so it will be deleted.
+    "#]].assert_eq(&frames.join("\n"));
+}
+
+/// The second question of the quiz in Ongaro's user study. Only the first two entries are safe.
+#[test]
+fn the_quiz_gets_its_model_answer() {
+    let script = "hold
+        boot! S1 term 3 log a@1 b@1 c@2 d@2 e@2 f@2
+        boot! S2 term 3 log a@1 b@1 x@1 y@3
+        boot! S3 term 3 log a@1 b@1 c@2 d@2 e@2
+        boot! S4 term 3 log a@1
+        boot! S5 term 3 log a@1 b@1 c@2 d@2 e@2 f@2
+        timeout S1\ndeliver S1->*\ndeliver *->S1\ndrop all\nrequest \"g\"\ndrop all";
+    let entries = [(1, 1), (2, 1), (3, 2), (5, 2), (7, 4), (4, 3)];
+    expect![[r#"
+        “a” at index 1 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
+        “b” at index 2 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
+        “c” at index 3 can still be lost: S2 lacks it, and could win an election with the votes of S3, S4 and S5.
+        “e” at index 5 can still be lost: S2 lacks it, and could win an election with the votes of S3, S4 and S5.
+        “g” at index 7 can still be lost: S2 lacks it, and could win an election with the votes of S3, S4 and S5.
+        “y” at index 4 can still be lost: leader S1 has a conflicting entry, and overwrites every copy that it reaches.
+    "#]].assert_eq(&answers(script, &entries));
+}
+
+#[test]
+fn in_figure_7_every_entry_on_a_majority_is_safe_up_to_index_9() {
+    let script = "cluster 7\nhold
+        boot S1 term 7 log a@1 b@1 c@1 d@4 e@4 f@5 g@5 h@6 i@6 j@6
+        boot S2 term 7 log a@1 b@1 c@1 d@4 e@4 f@5 g@5 h@6 i@6
+        boot S3 term 7 log a@1 b@1 c@1 d@4
+        boot S4 term 7 log a@1 b@1 c@1 d@4 e@4 f@5 g@5 h@6 i@6 j@6 k@6
+        boot S5 term 7 log a@1 b@1 c@1 d@4 e@4 f@5 g@5 h@6 i@6 j@6 l@7 m@7
+        boot S6 term 7 log a@1 b@1 c@1 d@4 e@4 n@4 o@4
+        boot S7 term 7 log a@1 b@1 c@1 p@2 q@2 r@2 s@3 t@3 u@3 v@3 w@3";
+    let entries = [(9, 6), (10, 6), (11, 7), (6, 4), (11, 3)];
+    expect![[r#"
+        “i” at index 9 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
+        “j” at index 10 can still be lost: S2 lacks it, and could win an election with the votes of S3, S6 and S7.
+        “l” at index 11 can still be lost: S4 lacks it, and could win an election with the votes of S1, S2, S3, S6 and S7.
+        “n” at index 6 is lost: every future leader will have a different entry at index 6, so it will be deleted.
+        “w” at index 11 is lost: every future leader will have a different entry at index 4, so it will be deleted.
+    "#]].assert_eq(&answers(&script.replace("boot", "boot!"), &entries));
+}
+
+#[test]
+fn only_disks_and_the_rules_for_the_log_matter() {
+    let elected = "timeout S1\nuntil leader S1\nrun 100ms";
+    let committed = format!("{elected}\nrequest \"a\"\nrun 100ms");
+    let scripts = [
+        format!("{elected}\nhold\nrequest \"a\"\ndeliver all\ncrash S1"),
+        format!("set disk 40ms..40ms\n{elected}\nrequest \"a\"\nrun 20ms"),
+        format!("{committed}\nbreak random-timeouts\nbreak read-confirmation"),
+        format!("{committed}\nbreak persist-log"),
+        format!("{committed}\nwipe S1\nwipe S2\nwipe S3"),
+    ];
+    expect![[r#"
+        “a” at index 1 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
+        “a” at index 1 can still be lost: it is on disk at 0 of 5 voters, and a crash would erase the other copies.
+        “a” at index 1 cannot be lost: it is committed, so every future leader will have it.
+        “a” at index 1 may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
+        “a” at index 1 can still be lost: S1 lacks it, and could win an election with the votes of S2 and S3.
+    "#]].assert_eq(&scripts.map(|script| answers(&script, &[(1, 1)])).concat());
 }

@@ -112,7 +112,7 @@ fn healing_names_the_deposed_leader_and_the_lost_entry() {
         S5 is the leader of term 5. A request is stuck at the old leader S1, which has no majority. Heal the network.
         S5 appends “b” at index 1: it replicates the client’s command before committing it.
         S5 commits “b” at index 1: with S3, a majority stores it.
-        S3 commits “b” at index 1: it learned the leader’s commitIndex.
+        S3 commits “b” at index 1: it learned the leader’s commitIndex, and applies the log that far.
         S5 is the leader of term 5. A request is stuck at the old leader S1, which has no majority. Heal the network.
         The network is healed: no link is blocked anymore.
         S2 overwrites “a” with “b” at index 1: “a” was not committed.
@@ -167,7 +167,7 @@ fn a_new_server_joins_the_leader_or_the_narration_says_why_not() {
     demo.play(3_300);
     demo.assert_lines(&expect![[r#"
         The network is partitioned: only S1, S2 and S3 form a majority, so only they can win a new election or commit a new command.
-        Leader S1’s side of the partition gains S6: a new server must first receive the leader’s log.
+        S6 will be on leader S1’s side of the partition: a new server must first receive the leader’s log.
         The network is partitioned: only S1, S2, S3, S4 and S5 form a majority, so only they can win a new election or commit a new command.
         S6 cannot catch up on the log: leader S1 gets no replies from it. Heal the network.
         S1 abandons adding S6: catching up takes too long. The change can be requested again.
@@ -203,11 +203,11 @@ fn the_summary_says_what_is_stuck_and_what_frees_it() {
     expect![[r#"
         Leader S1 cannot serve the read yet: it must first commit an entry of its own term. Send a client request.
         Leader S1 cannot serve the read yet: it must first commit an entry of its own term. Send a client request.
-        Leader S4 cannot mark index 1 as committed: it must first commit an entry of its own term. Send a client request.
+        “a” survived and cannot be lost. Leader S4 commits it only together with an entry of its own term. Send a client request.
         S4 is the leader of term 2. A request is stuck at S1, which is paused. Resume S1.
         S1 keeps an uncommitted entry at index 1: leader S2 has no entry to overwrite it with. Send a client request.
         S6 cannot catch up on the log: leader S1 gets no replies from it. Heal the network.
-        Leader S1 cannot mark index 1 as committed: it must first commit an entry of its own term. Send a client request.
+        “a” survived and stays committed. Leader S1 learns this only by committing an entry of its own term. Send a client request.
         S1 cannot transfer leadership: its messages do not get through to S2. Restart S2.
         No leader can be elected: 1 of 5 voters is running, and a majority is 3. Heal the network. Restart S1 and S2.
         Leader S1 cannot commit: too few replies reach it. Its heartbeats still get through, so those followers start no election. Heal the network.
@@ -248,7 +248,7 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
         S1 commits “a” at index 1: with S2, a majority stores it.
         S3 times out and starts an election for term 2: it votes for itself and requests votes.
         S2, S4 and S5 deny S3 their votes: their own logs are more up to date than S3’s.
-        S3 loses the election for term 2. S3 gets no vote from S2, S4 and S5: its own log is less up to date.
+        S3 loses the election for term 2. S3 gets no vote from S2, S4 and S5: S3’s log is less up to date.
     "#]]);
     let mut demo = campaigning();
     demo.press(ClockAction::PlayPause);
@@ -260,8 +260,8 @@ fn a_candidate_with_a_short_log_loses_with_the_same_words_however_it_is_played()
         S5 denies S3 its vote: it has log entries, and S3 has an empty log.
         S2 and S5 deny S3 their votes: their own logs are more up to date than S3’s.
         S2, S4 and S5 deny S3 their votes: their own logs are more up to date than S3’s.
-        S3 loses the election for term 2. S3 gets no vote from S5: its own log is less up to date.
-        S3 loses the election for term 2. S3 gets no vote from S4 and S5: its own log is less up to date.
+        S3 loses the election for term 2. S3 gets no vote from S5: S3’s log is less up to date.
+        S3 loses the election for term 2. S3 gets no vote from S4 and S5: S3’s log is less up to date.
     "#]]);
 }
 
@@ -301,15 +301,15 @@ fn a_retried_command_is_applied_once_and_a_removed_leader_says_why_it_leaves() {
         The client retries “a” at S2: the request timed out. It keeps its ID, C1.1.
         S3 times out and starts an election for term 2: it has not heard from a leader for 206 ms.
         S3 and S4 start elections for term 2: each votes for itself and requests votes.
-        S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority.
-        S3 does not commit index 1 (term 1): a majority stores it, but only entries from the current term 2 are committed by counting replicas.
+        S3 is elected leader of term 2: with S5’s vote it has 3 of 5, a majority. The write “a” survived.
+        “a” survived and cannot be lost. Leader S3 commits it only together with an entry of its own term.
         S3 is the leader of term 2. It reaches 4 of 5 voters, which is enough to commit.
         S3 appends “a” at index 2: the client got no reply and retried its command.
         S3 commits “a” at index 1. S3 skips the duplicate at index 2: the client retried that command, and a command is applied only once.
         S3 is the leader of term 2. It reaches 4 of 5 voters, which is enough to commit.
-        S3 is asked to change the membership: the new members are S1, S2, S4 and S5.
+        S3 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S4 and S5.
         S3 commits “C-old,new” at index 3: with S5, majorities of both C-old and C-new store the log that far.
-        S3 commits “C-new” at index 4. Leader S3 steps down: the new configuration is committed, and it is not a voter in it.
+        The membership change is complete. Leader S3 steps down: the new configuration is committed, and it is not a voter in it.
     "#]]);
 }
 
@@ -348,4 +348,41 @@ fn pausing_keeps_the_verdict_of_a_split_vote() {
     demo.press(ClockAction::SetPlaying(false));
     assert!(verdict.starts_with("Split vote"), "{verdict}");
     assert_eq!(demo.audience.line(), verdict);
+}
+
+#[test]
+fn a_join_says_why_the_server_waits_and_when_it_votes() {
+    let texts = Texts::english();
+    let mut demo = Demo::with_leader(&texts, 5);
+    demo.press(ClusterAction::Request(None));
+    demo.play(150);
+    demo.lines.clear();
+    demo.press(ClusterAction::Execute(Command::ChangeMembers(raft::ServerSet::first(6))));
+    demo.play(200);
+    demo.assert_lines(&expect![[r#"
+        S1 first replicates its log to S6: a new server votes only after catching up, so that it cannot delay commits.
+        S6 appends “a” at index 1. All 6 servers have committed “a”: each has applied the log that far to its state machine.
+        S6 has caught up. S1 appends C-old,new: every decision now needs a majority of S1, S2, S3, S4 and S5 and a majority of S1, S2, S3, S4, S5 and S6.
+        S1 commits “C-old,new” at index 2: with S6, majorities of both C-old and C-new store the log that far.
+        The membership change is complete: S6 now votes, and a majority is 4 of 6.
+        S4 commits “C-new” at index 3: it learned the leader’s commitIndex, and applies the log that far.
+        S1 is the leader of term 1. Its heartbeats keep the followers’ election timers from expiring.
+    "#]]);
+}
+
+#[test]
+fn an_erased_disk_and_a_repeated_value_are_called_what_they_are() {
+    let texts = Texts::english();
+    let mut demo = Demo::with_leader(&texts, 5);
+    for line in ["request \"a\"", "request \"a\"", "wipe S2", "wipe S1", "crash S3", "wipe S3"] {
+        demo.press(Action::play_lines(line));
+    }
+    demo.assert_lines(&expect![[r#"
+        S1 appends “a” at index 1: it replicates the client’s command before committing it.
+        S1 appends “a” at index 2: it replicates the client’s command before committing it.
+        S2’s disk is wiped: it restarts without its term, vote and log.
+        S1’s disk is wiped: it restarts without its term, vote and log.
+        S3 crashes: it loses its volatile state. Its term, vote and log are on disk.
+        S3’s disk is wiped: its term, vote and log are lost.
+    "#]]);
 }

@@ -3,10 +3,11 @@
 use app_state::{
     Action, AppState, ClockAction, ClusterAction, LinkDirections, Preset, TravelAction, UiAction,
 };
-use cluster::{Cluster, Command, Settings};
-use raft::{LearnerChange, ServerId};
+use cluster::{Cluster, Command, Deviation, Settings};
+use raft::{BreakableRule, LearnerChange, ServerId};
 use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
+use script::switches::Switch;
 
 /// The first seed whose presenter also uses the server panel, adds servers and tries more settings.
 pub const FIRST_EXPERT: u64 = 1_000_000;
@@ -70,6 +71,56 @@ impl Presenter {
             3 => Command::Transfer(cluster.leader().unwrap_or(server), server),
             _ => Command::ReadHere(server),
         }
+    }
+
+    /// Returns the settings after one change in the Settings panel.
+    fn changed_settings(&mut self, mut settings: Settings) -> Settings {
+        let switch = Switch::ALL[self.below(Switch::ALL.len())];
+        match self.below(12) {
+            0 => settings.loss_percent = [0, 20, 100][self.below(3)],
+            1 => settings.duplication_percent = 30,
+            2 => (settings.latency_min_us, settings.latency_max_us) = (200_000, 250_000),
+            3 => (settings.raft.snapshot_at, settings.raft.snapshot_chunk) = (Some(2), 1),
+            _ => {
+                let value = switch.value(&settings).is_none().then_some(switch.range().0);
+                return switch.set(&settings, value);
+            }
+        }
+        settings
+    }
+
+    /// Works like [`Self::presses`], but also damages disks, changes the settings, gives wrong answers
+    /// in a server's seat, and toggles the rule with the number `rule`, if there is one.
+    pub fn presses_anything(&mut self, state: &AppState, rule: u64) -> Vec<Action> {
+        let cluster = state.cluster();
+        let server =
+            ServerId::new(self.below(cluster.nodes().len()) + 1).expect("the server exists");
+        let rule = BreakableRule::ALL.get(rule as usize % (2 * BreakableRule::ALL.len()));
+        let copy = cluster.network().envelopes().first().map(|envelope| envelope.message.clone());
+        let command = match (self.below(40), rule, copy) {
+            (nth, Some(rule), _)
+                if nth == 0 || (nth < 30 && cluster.settings().raft.broken.is_empty()) =>
+            {
+                return vec![ClusterAction::ToggleRule(*rule).into()];
+            }
+            (1..=4, ..) => Command::Set(self.changed_settings(*cluster.settings())),
+            (5, ..) => Command::Wipe(server),
+            (6, ..) => Command::FailWrite(server),
+            (7, ..) => Command::TakeSnapshot(server),
+            (8, ..) => Command::Heartbeat(server),
+            (9, ..) => Command::SetTimer(server, 5_000),
+            (10, ..) => Command::SetDisk(server, self.one_in(2).then_some((5_000, 40_000))),
+            (11, ..) => Command::Deviate(
+                server,
+                [Deviation::Yes, Deviation::No, Deviation::Silence][self.below(3)],
+            ),
+            (12, None, Some(message)) => {
+                Command::Forge(server, cluster.leader().unwrap_or(server), message)
+            }
+            (13..=16, ..) => return vec![ClusterAction::Request(None).into()],
+            _ => return self.presses(state),
+        };
+        vec![ClusterAction::Execute(command).into()]
     }
 
     /// Returns the clicks for one use of a control.

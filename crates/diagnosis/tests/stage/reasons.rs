@@ -119,10 +119,12 @@ fn refusals(moment: &Moment) -> Vec<&'static str> {
             (Effect::CommitHeldBack { id: entry, .. }, _) if was_on_majority(id, entry.index) => {
                 None
             }
-            (Effect::CommitHeldBack { .. }, _) => Some("only entries from the current term"),
+            (Effect::CommitHeldBack { .. }, _) => {
+                Some("only entries from the current term|an entry of its own term")
+            }
             (Effect::ReadTaken { index: None, .. }, _) => Some("must first commit"),
             (Effect::Progressed { .. }, _) if event.rule == Rule::BackUp => {
-                Some("consistency check|log ends|conflicting term|lacks earlier")
+                Some("consistency check|log ends|log is empty|conflicting term|lacked earlier")
             }
             (Effect::SteppedDown { .. }, _) => Some(match event.rule {
                 Rule::CheckQuorum => "not heard from a majority",

@@ -137,8 +137,9 @@ pub(crate) struct ConfigChange {
 impl ConfigChange {
     /// Returns whether a leader changes only the learners and keeps the same voters.
     pub(crate) fn keeps_voters(&self) -> bool {
-        let starts_change = matches!(self.rule, Rule::ChangeMembers | Rule::ChangeOneServer);
-        starts_change && !self.to.is_joint() && self.from.old() == self.to.old()
+        let is_appended =
+            matches!(self.rule, Rule::ChangeMembers | Rule::ChangeOneServer | Rule::AppendEntries);
+        is_appended && self.from.parts().eq(self.to.parts()) && !self.to.is_joint()
     }
 
     /// Returns whether a leader changes the voters without going through joint consensus.

@@ -3,7 +3,7 @@
 
 use std::cmp::Ordering;
 
-use raft::{BreakableRule, BrokenRules, EntryId, Index, RoleKind, Server, ServerSet};
+use raft::{BreakableRule, BrokenRules, EntryId, Index, RoleKind, Rule, Server, ServerSet};
 use text::{Arg, Key, key};
 
 use super::condition::Condition;
@@ -55,6 +55,9 @@ impl<'a> Checklist<'a> {
         let key = match (condition, verdict) {
             // The disabled rule lets the server truncate although there is no conflict.
             (Condition::NoConflict, Verdict::Bypassed) => condition.key(true),
+            (Condition::TermIsCurrent, Verdict::Passed) if self.effects.newer_term.is_some() => {
+                key!("step-check-higher-term")
+            }
             (Condition::IsCandidate | Condition::IsLeader, Verdict::Bypassed) => {
                 key!("step-check-keeps-role")
             }
@@ -74,15 +77,17 @@ impl<'a> Checklist<'a> {
         self.add(condition, Verdict::bypassed_if(is_violated), values);
     }
 
-    /// Returns the checks, after marking the one that decided the outcome. We mark the failed check
-    /// if there is one, or else the first bypassed check. Failing that, we mark the check that
-    /// caused the main state change, and as a last resort the final check.
+    /// Returns the checks, after marking the one that decided the outcome. We mark the term if it
+    /// made the server step down, and otherwise the failed check or the first bypassed one. Failing that,
+    /// we mark the check that caused the main state change, and as a last resort the final check.
     pub(super) fn finish(mut self) -> Vec<Check> {
         let find = |condition, verdict| {
             self.checks.iter().position(|it| (it.condition, it.verdict) == (condition, verdict))
         };
         let find_verdict = |verdict| self.checks.iter().position(|check| check.verdict == verdict);
-        let deciding = find_verdict(Verdict::Failed)
+        let deciding = find(Condition::TermIsCurrent, Verdict::Passed)
+            .filter(|_| self.is_about_stepping_down())
+            .or_else(|| find_verdict(Verdict::Failed))
             .or_else(|| find_verdict(Verdict::Bypassed))
             .or_else(|| find(Condition::NoConflict, Verdict::Unmet))
             .or_else(|| find(Condition::OwnTerm, Verdict::Unmet))
@@ -95,6 +100,17 @@ impl<'a> Checklist<'a> {
             self.checks[deciding].is_deciding = true;
         }
         self.checks
+    }
+
+    /// Returns whether the server yielded to a message's term, and that is the main news of the step.
+    /// For a candidate, it is so only if the message had no other effect.
+    fn is_about_stepping_down(&self) -> bool {
+        let effects = self.effects;
+        let has_other_news = effects.rejected.is_some()
+            || effects.voted_for.is_some()
+            || !effects.appended.is_empty();
+        matches!(effects.stepped_down, Some(Rule::NewerTerm | Rule::RecognizeLeader))
+            && (self.server.is_leader() || !has_other_news)
     }
 
     /// Returns the name of the role that the server has once it has processed the message's term.

@@ -138,7 +138,11 @@ impl Condition {
     /// for this `reason`.
     pub(super) fn from_reason(reason: Reason, kind: MessageKind) -> Self {
         match reason {
-            Reason::StaleTerm { .. } if kind == MessageKind::PreVote => Self::TermIsFuture,
+            Reason::StaleTerm { theirs, ours }
+                if kind == MessageKind::PreVote || theirs == ours =>
+            {
+                Self::TermIsFuture
+            }
             Reason::StaleTerm { .. } => Self::TermIsCurrent,
             Reason::AlreadyVoted(_) => Self::NotVoted,
             Reason::LogBehind { .. } => Self::UpToDate,

@@ -48,7 +48,7 @@ impl Checklist<'_> {
         let passed = match failed {
             Some(failed) if let Some(at) = all.iter().position(|it| *it == failed) => &all[..at],
             // Leader stickiness applies before the term is checked.
-            Some(Condition::NoActiveLeader) => &[],
+            Some(Condition::NoActiveLeader | Condition::TermIsFuture) => &[],
             Some(Condition::NotLeader) => &all[..1],
             _ => all,
         };
@@ -146,7 +146,8 @@ impl Checklist<'_> {
             _ if prev == EntryId::default() => self.text(key!("step-value-log-start"), &[]),
             None => self.text(key!("step-value-no-entry"), &[index]),
             Some(ours) => {
-                let compared = ("comparison", comparison(prev.term, ours).into());
+                let operator = if prev.term == ours { '=' } else { '≠' };
+                let compared = ("comparison", format!("{} {operator} {ours}", prev.term).into());
                 self.text(key!("step-value-entry-term"), &[index, compared])
             }
         }

@@ -1,11 +1,14 @@
 //! Builds the contents of the step inspector for a simulation step or for a message in flight.
 
+use std::rc::Rc;
+
+use cluster::history::Moment;
 use cluster::{
     Cluster, DiskEvent, Envelope, Event, EventKind, Fate, Loss, NetworkEvent, Node, OperatorEvent,
     ServerEvent,
 };
 use diagnosis::{OutcomeKind, Report, message_of};
-use raft::{ServerId, Timer};
+use raft::{Rule, ServerId, Timer};
 use text::{Texts, key};
 
 use super::checklist::Checklist;
@@ -69,7 +72,15 @@ pub fn inspect_step(texts: &Texts, before: &Cluster, events: &[Event]) -> Inspec
 /// the other servers.
 #[must_use]
 pub fn inspect_report(texts: &Texts, report: &Report) -> Inspection {
-    let mut inspection = inspect_step(texts, &report.moment.before, &report.moment.events);
+    // A sentence about several commits names the reply that completed the last one.
+    let commits = |moment: &&Rc<Moment>| {
+        moment.events.iter().any(|event| {
+            matches!(&event.kind, EventKind::Server(ServerEvent::Acted(_, acted)) if acted.rule == Rule::AdvanceCommitIndex)
+        })
+    };
+    let last_commit = report.moments.iter().rfind(commits).filter(|_| commits(&&report.moment));
+    let moment = last_commit.unwrap_or(&report.moment);
+    let mut inspection = inspect_step(texts, &moment.before, &moment.events);
     let group = report.outcomes.first().filter(|it| {
         report.turning_points.is_empty() && it.steps > 1 && !matches!(it.kind, OutcomeKind::Lost(_))
     });

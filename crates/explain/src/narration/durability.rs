@@ -1,75 +1,92 @@
-//! Words the answer to the question whether a log entry is safe.
+//! Words the answer to the question whether a log entry can be lost.
 
-use diagnosis::{Commitment, Durability};
+use diagnosis::{Commitment, Durability, Prospect};
 use raft::ServerSet;
-use text::{Arg, Texts, key};
+use text::{Arg, Key, Texts, key};
 
 use super::line::Narration;
 use super::outlook::count_args;
-use crate::format::{join_sentences, payload, servers};
+use crate::format::{payload, servers};
 use crate::inspection::condition::Condition;
 use crate::inspection::report::{Check, Inspection, Verdict};
 
-/// Returns the verdict on an entry, with what is missing and who could overwrite it.
+/// Returns the verdict on an entry, followed by its reason.
 #[must_use]
 pub fn narrate_entry(texts: &Texts, claim: &Durability) -> Narration {
-    let key = match claim.commitment {
-        Commitment::Committed(_) if claim.is_safe() => key!("entry-safe"),
-        Commitment::Committed(_) => key!("entry-unprotected"),
-        Commitment::Superseded => key!("entry-superseded"),
-        Commitment::TooFewCopies => key!("entry-too-few"),
-        Commitment::NoLeader => key!("entry-no-leader"),
-        Commitment::EarlierTerm(_) => key!("entry-earlier-term"),
-        Commitment::Unacknowledged(_) => key!("entry-unacknowledged"),
+    let mut args = args(claim);
+    let is_committed = matches!(claim.commitment, Commitment::Committed(_));
+    let key = match claim.prospect {
+        Prospect::Safe if is_committed => key!("entry-safe"),
+        Prospect::Safe => key!("entry-safe-uncommitted"),
+        Prospect::Lost(index) => {
+            args.push(("conflict", index.into()));
+            key!("entry-lost")
+        }
+        Prospect::Overruled { leader, conflicts } => {
+            args.push(("server", leader.into()));
+            if conflicts { key!("entry-leader-conflicts") } else { key!("entry-leader-lacks") }
+        }
+        Prospect::Outvoted { rival, voters, is_blocked } => {
+            args.extend([
+                ("server", rival.into()),
+                ("servers", servers(texts, voters).into()),
+                ("count", voters.len().into()),
+                ("when", if is_blocked { "later" } else { "now" }.into()),
+            ]);
+            key!("entry-outvoted")
+        }
+        Prospect::Unwritten => key!("entry-unwritten"),
+        Prospect::Unprotected => key!("entry-unprotected"),
+        Prospect::Unproven if claim.count.is_majority() => key!("entry-unproven"),
+        Prospect::Unproven => key!("entry-too-few"),
     };
-    let mut text = texts.with(key, &args(claim));
-    let threat = claim.threat.filter(|_| claim.commitment != Commitment::Superseded);
-    if let Some((rival, voters)) = threat {
-        let voters = [("servers", servers(texts, voters).into()), ("count", voters.len().into())];
-        let when = if claim.is_threat_blocked { "later" } else { "now" };
-        let args = [&[("server", rival.into()), ("when", when.into())], &voters[..]].concat();
-        text = join_sentences(texts, text, texts.with(key!("entry-threat"), &args));
-    }
-    Narration::new(text, None)
+    Narration::new(texts.with(key, &args), None)
 }
 
-/// Returns the facts behind the verdict: who stores the entry, and who knows that it is committed.
+/// Returns the facts behind the verdict: who stores the entry, who knows that it is committed, and who
+/// could replace it.
 #[must_use]
 pub fn inspect_entry(texts: &Texts, claim: &Durability) -> Inspection {
-    let args = args(claim);
-    let check = |condition, holds: bool, keys: [_; 2], named: ServerSet| Check {
+    let check = |condition, (key, verdict): (Key, Verdict), named: ServerSet| Check {
         condition,
-        finding: texts.with(keys[usize::from(!holds)], &[("count", named.len().into())]),
+        finding: texts.with(key, &[("count", named.len().into())]),
         values: servers(texts, named),
-        verdict: if holds { Verdict::Passed } else { Verdict::Failed },
+        verdict,
         // Each of the checks is part of the answer.
         is_deciding: true,
     };
-    let (known_by, next) = match claim.commitment {
-        Commitment::Committed(servers) => (Some(servers), None),
-        Commitment::Superseded => (None, None),
-        Commitment::TooFewCopies => (None, Some(key!("entry-needs-copies"))),
-        Commitment::Unacknowledged(_) => (None, Some(key!("entry-needs-replies"))),
-        Commitment::NoLeader | Commitment::EarlierTerm(_) => {
-            (None, Some(key!("entry-needs-newer")))
+    let stored = match claim.count.is_majority() {
+        true => (key!("entry-on-majority"), Verdict::Passed),
+        false => (key!("entry-on-minority"), Verdict::Failed),
+    };
+    let (committed, known_by) = match claim.commitment {
+        Commitment::Committed(servers) => ((key!("entry-committed"), Verdict::Passed), servers),
+        _ => ((key!("entry-uncommitted"), Verdict::Unmet), ServerSet::default()),
+    };
+    let (future, rival) = match claim.prospect {
+        Prospect::Safe => ((key!("entry-no-rival"), Verdict::Passed), None),
+        Prospect::Lost(_) => ((key!("entry-conflict"), Verdict::Failed), None),
+        Prospect::Overruled { leader, .. } => {
+            ((key!("entry-leader"), Verdict::Failed), Some(leader))
+        }
+        Prospect::Outvoted { rival, .. } => ((key!("entry-rival"), Verdict::Failed), Some(rival)),
+        Prospect::Unwritten | Prospect::Unprotected | Prospect::Unproven => {
+            ((key!("entry-no-guarantee"), Verdict::Failed), None)
         }
     };
-    let stored = [key!("entry-on-majority"), key!("entry-on-minority")];
-    let committed = [key!("entry-committed"), key!("entry-uncommitted")];
-    let unrivaled = [key!("entry-no-rival"), key!("entry-rival")];
-    let rivals: ServerSet = claim.threat.iter().map(|(rival, _)| *rival).collect();
+    let next = match (claim.prospect, claim.commitment) {
+        (Prospect::Lost(_), _) | (_, Commitment::Committed(_)) => None,
+        (_, Commitment::TooFewCopies) => Some(key!("entry-needs-copies")),
+        (_, Commitment::Unacknowledged) => Some(key!("entry-needs-replies")),
+        (_, Commitment::NoLeader) => Some(key!("entry-needs-newer")),
+    };
     Inspection {
-        title: texts.with(key!("entry-title"), &args),
+        title: texts.with(key!("entry-title"), &args(claim)),
         section: "§5.4",
         checks: vec![
-            check(Condition::Replicated, claim.count.is_majority(), stored, claim.holders),
-            check(
-                Condition::LeaderCommit,
-                known_by.is_some(),
-                committed,
-                known_by.unwrap_or_default(),
-            ),
-            check(Condition::UpToDate, rivals.is_empty(), unrivaled, rivals),
+            check(Condition::Replicated, stored, claim.holders),
+            check(Condition::LeaderCommit, committed, known_by),
+            check(Condition::UpToDate, future, rival.into_iter().collect()),
         ],
         result: next.map(|key| texts.get(key)).unwrap_or_default(),
         ..Inspection::default()
@@ -83,8 +100,5 @@ fn args(claim: &Durability) -> Vec<(&'static str, Arg)> {
         ("term", claim.entry.term.into()),
     ];
     args.extend(count_args(claim.count));
-    if let Commitment::EarlierTerm(leader) | Commitment::Unacknowledged(leader) = claim.commitment {
-        args.push(("leader", leader.into()));
-    }
     args
 }

@@ -3,6 +3,7 @@
 
 use cluster::Cluster;
 use diagnosis::{Milestone, OutcomeKind, Outlook, Report, Summary, TurningPoint};
+use raft::Rule;
 use text::Texts;
 
 use super::outcome::{intervention_line, outcome_line};
@@ -74,7 +75,9 @@ fn sentences(texts: &Texts, report: &Report) -> Vec<(Explanation, bool)> {
         all.extend(turning_point_line(texts, report, point).zip(Some(says_no)));
     }
     for outcome in report.outcomes.iter().filter(|_| intervention.is_none()) {
-        all.extend(outcome_line(texts, outcome).zip(Some(outcome.kind.is_refusal())));
+        let Some(line) = outcome_line(texts, outcome) else { continue };
+        let says_no = outcome.kind.is_refusal() || line.rule == Some(Rule::NewerTerm);
+        all.push((line, says_no));
     }
     // A follower that catches up appends the entries before it commits them.
     if let [TurningPoint::CommittedEverywhere(..)] = report.turning_points[..] {

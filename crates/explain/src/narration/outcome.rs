@@ -1,17 +1,27 @@
 //! Chooses the sentence about an outcome from the explanations of its step.
 
 use cluster::history::Moment;
-use diagnosis::{Milestone, Outcome, OutcomeKind};
+use cluster::{DiskEvent, EventKind, ServerEvent};
+use diagnosis::{Milestone, Outcome, OutcomeKind, message_of};
 use raft::Rule;
 use text::{Texts, key};
 
 use crate::context::narrator::Narrator;
 use crate::explanation::Explanation;
-use crate::protocol::rejection;
+use crate::format::servers;
 use crate::protocol::step::{explain, explain_step_with_state};
+use crate::protocol::{disk, rejection};
 
 /// Returns the sentence for an outcome. Its subject is plural if several servers share it.
 pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanation> {
+    if outcome.kind == OutcomeKind::Rivalry {
+        let args = [
+            ("servers", servers(texts, outcome.receivers).into()),
+            ("count", outcome.receivers.len().into()),
+            ("term", message_of(&outcome.moment)?.message.term().into()),
+        ];
+        return Some(Explanation::new(texts.with(key!("narration-rivalry"), &args)));
+    }
     let Moment { before, events, .. } = &*outcome.moment;
     let lines =
         explain(Narrator { group: Some(outcome), ..Narrator::new(texts, Some(before)) }, events);
@@ -23,7 +33,7 @@ pub(super) fn outcome_line(texts: &Texts, outcome: &Outcome) -> Option<Explanati
         OutcomeKind::SkippedDuplicate(_) => &[Rule::Deduplicate],
         OutcomeKind::Replicated(_) => &[Rule::CountReplica],
         OutcomeKind::ReadDelayed => &[Rule::ReadIndex],
-        _ => &[Rule::ClientRequest, Rule::TimeoutNow],
+        _ => &[Rule::ClientRequest, Rule::TimeoutNow, Rule::ReadIndex],
     };
     // Prefer explanations that are about a server. The others can be off topic: for example, the
     // remark that a forced split vote has ended is about the previous term.
@@ -41,9 +51,25 @@ pub(super) fn intervention_line(
     moment: &Moment,
     kind: Milestone,
 ) -> Option<Explanation> {
+    let failed_write = moment.events.iter().find_map(|event| match event.kind {
+        EventKind::Server(ServerEvent::Disk(server, DiskEvent::Failed)) => Some(server),
+        _ => None,
+    });
+    if let Some(server) = failed_write {
+        return Some(disk::explain_event(&Narrator::new(texts, None), server, DiskEvent::Failed));
+    }
+    let lines = explain_step_with_state(texts, &moment.before, &moment.events);
+    if let Some(violation) =
+        lines.iter().find(|line| line.server.is_some() && !line.violated_rules.is_empty())
+    {
+        return Some(violation.clone());
+    }
     if kind == Milestone::LeaderDown {
         let leader = [("server", moment.before.leader()?.into())];
         return Some(Explanation::new(texts.with(key!("narration-leader-down"), &leader)));
     }
-    explain_step_with_state(texts, &moment.before, &moment.events).into_iter().next()
+    // What the leader does about a membership change says more than the request for it.
+    let rules = [Rule::CatchUp, Rule::ChangeMembers, Rule::ChangeOneServer];
+    let change = lines.iter().rfind(|line| line.rule.is_some_and(|rule| rules.contains(&rule)));
+    change.or(lines.first()).cloned()
 }

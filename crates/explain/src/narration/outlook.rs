@@ -1,12 +1,12 @@
 //! The sentences about the state of a cluster's leadership.
 
 use cluster::{Cluster, Node};
-use diagnosis::{Count, Isolation, Obstacle, Outlook, SplitVote, Votes};
-use raft::{BreakableRule, ServerId};
+use diagnosis::{Count, Isolation, Obstacle, Outlook, ShortTimeout, SplitVote, Votes};
+use raft::{BreakableRule, RoleKind, ServerId};
 use text::{Arg, Texts, key};
 
 use super::stall::stall_text;
-use crate::format::servers;
+use crate::format::{ms, servers};
 
 /// Returns the sentence for an outlook.
 pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) -> String {
@@ -43,16 +43,17 @@ pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) 
         Outlook::Outdated(id, term) => {
             (key!("narration-outdated"), vec![("server", id.into()), ("term", term.into())], None)
         }
-        Outlook::Election(candidates, count) => {
+        Outlook::Election(candidates, role, count) => {
+            let key = match role {
+                RoleKind::PreCandidate => key!("narration-pre-vote"),
+                _ => key!("narration-election"),
+            };
             let names = ("servers", servers(texts, candidates).into());
-            (
-                key!("narration-election"),
-                vec![names, ("count", candidates.len().into())],
-                Some(count),
-            )
+            (key, vec![names, ("count", candidates.len().into())], Some(count))
         }
         Outlook::SplitVote(ref split) => return split_vote_text(texts, cluster, split, None),
         Outlook::Paused(id) => (key!("narration-paused"), vec![("server", id.into())], None),
+        Outlook::TimingOut(timing) => return short_timeout_text(texts, timing),
         Outlook::TotalLoss => (key!("narration-stall-loss"), Vec::new(), None),
         Outlook::NoLeader => (key!("narration-no-leader"), Vec::new(), None),
         Outlook::Blocked(Obstacle::TooFewUp(count)) => {
@@ -66,6 +67,20 @@ pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) 
     };
     args.extend(count.into_iter().flat_map(count_args));
     texts.with(key, &args)
+}
+
+fn short_timeout_text(texts: &Texts, timing: ShortTimeout) -> String {
+    let range = |(min, max)| {
+        let [first, last] = [min, max].map(|end| ms(texts, end));
+        let is_fixed = if min == max { "yes" } else { "no" };
+        texts.with(
+            key!("narration-ms"),
+            &[("min", first), ("max", last), ("fixed", is_fixed.into())],
+        )
+    };
+    let args =
+        [("trip", range(timing.round_trip).into()), ("timeout", range(timing.timeout).into())];
+    texts.with(key!("narration-short-timeout"), &args)
 }
 
 /// Returns the verdict on a split vote. Its tally is the one on the candidates' cards. `last_vote`

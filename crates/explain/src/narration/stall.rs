@@ -1,6 +1,6 @@
 //! The sentences about what is stuck and what would free it.
 
-use diagnosis::{Remedy, Stall};
+use diagnosis::{Remedy, Stall, Survivor};
 use raft::{ServerId, Term};
 use text::{Texts, key};
 
@@ -10,7 +10,10 @@ use crate::format::servers;
 pub(super) fn stall_text(texts: &Texts, leader: ServerId, term: Term, stall: Stall) -> String {
     let (key, other, index) = match stall {
         Stall::Read => (key!("narration-stall-read"), None, None),
-        Stall::EarlierTerm(index) => (key!("narration-stall-earlier-term"), None, Some(index)),
+        Stall::EarlierTerm(_, Some(survivor)) => return survivor_text(texts, leader, survivor),
+        Stall::EarlierTerm(index, None) => {
+            (key!("narration-stall-earlier-term"), None, Some(index))
+        }
         Stall::AtOldLeader(id) => (key!("narration-stall-old-leader"), Some(id), None),
         Stall::AtPaused(id) => (key!("narration-stall-paused"), Some(id), None),
         Stall::AtFollower(id) => (key!("narration-stall-follower"), Some(id), None),
@@ -23,6 +26,16 @@ pub(super) fn stall_text(texts: &Texts, leader: ServerId, term: Term, stall: Sta
     args.extend(other.map(|id| ("other", id.into())));
     args.extend(index.map(|index| ("index", index.into())));
     texts.with(key, &args)
+}
+
+/// Returns the sentence for a write that survived a failover, but that the new leader cannot mark as
+/// committed yet (§5.4.2).
+pub(super) fn survivor_text(texts: &Texts, leader: ServerId, survivor: Survivor) -> String {
+    let key = match survivor.is_committed {
+        true => key!("narration-survived-committed"),
+        false => key!("narration-survived-uncommitted"),
+    };
+    texts.with(key, &[("server", leader.into()), ("value", survivor.value.to_string().into())])
 }
 
 /// Returns the sentence that asks the user to apply a remedy.

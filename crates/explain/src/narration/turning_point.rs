@@ -2,11 +2,12 @@
 
 use cluster::history::Moment;
 use cluster::{Cluster, EventKind, ServerEvent};
-use diagnosis::{Report, TurningPoint};
+use diagnosis::{Report, Survivor, TurningPoint};
 use raft::{Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
 use text::{Arg, Texts, key};
 
-use super::outlook::split_vote_text;
+use super::outlook::{count_args, split_vote_text};
+use super::stall::survivor_text;
 use crate::context::narrator::Narrator;
 use crate::errors::commands::violation;
 use crate::explanation::Explanation;
@@ -39,9 +40,11 @@ pub(super) fn turning_point_line(
             };
             (key, [names(*set), vec![("term", term.into())]].concat())
         }
-        TurningPoint::Elected(id, term) => {
-            return by(*id, &[Rule::CountVotes])
-                .map(|it| with_old_leader(texts, report, *term, it));
+        TurningPoint::Elected(id, term, survivor) => {
+            let line = by(*id, &[Rule::CountVotes])?;
+            let remarks = election_remark(texts, cluster, *term, *survivor).into_iter();
+            let text = remarks.fold(line.text, |text, remark| join_sentences(texts, text, remark));
+            return Some(Explanation { text, ..line });
         }
         TurningPoint::Defeated(id, term) => {
             (key!("narration-defeated"), vec![("server", (*id).into()), ("term", (*term).into())])
@@ -52,19 +55,30 @@ pub(super) fn turning_point_line(
             return by(*id, &rules);
         }
         TurningPoint::SplitVote(split) => {
-            return Some(Explanation::new(split_vote_text(
-                texts,
-                cluster,
-                split,
-                report.counted_vote(),
-            )));
+            let text = split_vote_text(texts, cluster, split, report.counted_vote());
+            return Some(Explanation::new(text));
         }
         TurningPoint::Committed(id, _) => return by(*id, &[Rule::AdvanceCommitIndex]),
         TurningPoint::CommittedEverywhere(_, applied) => (
             key!("narration-committed-everywhere"),
             vec![("count", cluster.nodes().len().into()), ("values", values(applied))],
         ),
-        TurningPoint::CommitHeldBack(id, _) => return by(*id, &[Rule::CurrentTermOnly]),
+        TurningPoint::CommitHeldBack(id, _, None) => return by(*id, &[Rule::CurrentTermOnly]),
+        TurningPoint::CommitHeldBack(id, _, Some(survivor)) => {
+            return Some(Explanation::new(survivor_text(texts, *id, *survivor)));
+        }
+        TurningPoint::CaughtUp(id, added) => {
+            let line = by(*id, &[Rule::ChangeMembers, Rule::ChangeOneServer])?;
+            let cause = texts.with(key!("narration-caught-up"), &names(*added));
+            return Some(Explanation { text: join_sentences(texts, cause, line.text), ..line });
+        }
+        TurningPoint::MembersCommitted { voters, added, count } => {
+            let voters = vec![("voters", servers(texts, *voters).into())];
+            (
+                key!("narration-members-committed"),
+                [names(*added), voters, count_args(*count).into()].concat(),
+            )
+        }
         // Only a disabled rule deletes entries without replacing them, and its sentence says so.
         TurningPoint::Overwritten { new, .. } if new.is_empty() => return None,
         TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
@@ -117,10 +131,22 @@ fn applied_in(moment: &Moment) -> impl Iterator<Item = (EntryId, Payload)> {
     })
 }
 
-/// Adds to the sentence about an election that a leader of an earlier term remains, if one does.
-fn with_old_leader(texts: &Texts, report: &Report, term: Term, line: Explanation) -> Explanation {
-    let Some(old) = report.after.leaders().find(|it| it.current_term() < term) else { return line };
-    let args = [("other", old.id().into()), ("old", old.current_term().into())];
-    let text = join_sentences(texts, line.text, texts.with(key!("narration-still-leads"), &args));
-    Explanation { text, ..line }
+/// Returns what to add to the election of the leader of `term`: that an earlier leader remains, or
+/// else that its last write survived.
+fn election_remark(
+    texts: &Texts,
+    cluster: &Cluster,
+    term: Term,
+    survivor: Option<Survivor>,
+) -> Option<String> {
+    if let Some(old) = cluster.leaders().find(|leader| leader.current_term() < term) {
+        let args = [("other", old.id().into()), ("old", old.current_term().into())];
+        return Some(texts.with(key!("narration-still-leads"), &args));
+    }
+    Some(
+        texts.with(
+            key!("narration-write-survived"),
+            &[("value", survivor?.value.to_string().into())],
+        ),
+    )
 }

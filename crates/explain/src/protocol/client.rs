@@ -20,9 +20,12 @@ pub(crate) fn request(
 ) -> Vec<Explanation> {
     let args = [("server", reaction.server.into()), ("values", value.to_string().into())];
     if let Some((id, payload)) = reaction.effects.appended.first() {
-        // A retry that a follower has redirected arrives like a new request.
+        // A retry that a follower has redirected arrives like a new request. Only its session shows
+        // that it is one, because two requests can have the same value.
         let log = narrator.node(reaction.server).map(|node| &node.persistent().log);
-        let key = if log.is_some_and(|log| log.iter().any(|(_, it)| it.payload == *payload)) {
+        let is_retry = matches!(payload, Payload::Command(..))
+            && log.is_some_and(|log| log.entries().any(|entry| entry.payload == *payload));
+        let key = if is_retry {
             key!("event-takes-again")
         } else if reaction.effects.cluster_size() == 1 {
             key!("event-takes-alone")

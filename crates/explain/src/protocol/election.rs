@@ -20,12 +20,7 @@ pub(crate) fn timeout(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<E
         }
         return lines;
     }
-    let Some(term) = reaction.effects.candidate_term else {
-        let text = narrator
-            .texts
-            .with(key!("event-may-not-campaign"), &[("server", reaction.server.into())]);
-        return vec![Explanation::for_rule(Rule::ElectionTimeout, text)];
-    };
+    let Some(term) = reaction.effects.candidate_term else { return Vec::new() };
     let args = [("server", reaction.server.into()), ("term", term.into())];
     if reaction.effects.won.is_some() {
         return won_alone(narrator, reaction, term);
@@ -348,6 +343,7 @@ pub(crate) fn newer_term(
         ("server", reaction.server.into()),
         ("from", envelope.from.into()),
         ("term", term.into()),
+        ("via", if envelope.message.kind().is_reply() { "reply" } else { "request" }.into()),
         narrator.role_arg(reaction.server),
     ];
     if let Some(violation) = narrator.missed_step_down(reaction) {

@@ -28,6 +28,7 @@ pub(crate) fn explain(
         EventKind::Operator(event) => operator(narrator, event, step),
         EventKind::Client(event) => client(narrator, event),
         EventKind::Violated(violation) => Some(violated(narrator, violation)),
+        EventKind::Server(ServerEvent::Disk(server, _)) if is_wiped(*server, step) => None,
         EventKind::Server(ServerEvent::Disk(server, disk_event)) => {
             Some(disk::explain_event(narrator, *server, *disk_event))
         }
@@ -42,7 +43,7 @@ fn network(narrator: &Narrator<'_>, event: &NetworkEvent) -> Option<Explanation>
         NetworkEvent::Sent(envelope) => Some(
             Explanation::new(texts.with(key!("event-forged"), &message_args(envelope))).notable(),
         ),
-        NetworkEvent::Duplicated(envelope, _) => Some(duplicated(narrator, *envelope)),
+        NetworkEvent::Duplicated(envelope, _) => duplicated(narrator, *envelope),
         NetworkEvent::Delivered(_) | NetworkEvent::NoRoom(_) => None,
     }
 }
@@ -53,11 +54,19 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         Explanation::new(texts.with(key, &[("server", server.into())])).about(server).notable()
     };
     match event {
+        // Wiping a running server crashes and restarts it, and one sentence covers all three events.
+        OperatorEvent::Crashed(server) if is_wiped(*server, step) => {
+            Some(about_server(key!("event-wiped-running"), *server))
+        }
+        OperatorEvent::Restarted(server) | OperatorEvent::Wiped(server)
+            if is_wiped(*server, step) =>
+        {
+            None
+        }
         OperatorEvent::Crashed(server) => Some(crashed(narrator, *server, step)),
-        OperatorEvent::Restarted(server) => Some(restarted(narrator, *server)),
+        OperatorEvent::Restarted(server) => restarted(narrator, *server),
         OperatorEvent::Paused(server) => Some(about_server(key!("event-paused"), *server)),
         OperatorEvent::Resumed(server) => Some(about_server(key!("event-resumed"), *server)),
-        OperatorEvent::Booted(server) => Some(about_server(key!("event-booted"), *server)),
         OperatorEvent::Set(settings) => Some(settings_changed(narrator, settings)),
         OperatorEvent::TimerSet(server, in_us) => Some(timer_set(narrator, *server, *in_us)),
         OperatorEvent::Split(sides) => {
@@ -74,7 +83,6 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
             let args = [("from", (*from).into()), ("to", (*to).into())];
             Some(Explanation::new(texts.with(key!("event-link-healed"), &args)).notable())
         }
-        OperatorEvent::Joined(server) => Some(about_server(key!("event-joined"), *server)),
         OperatorEvent::Broken(rule) => Some(rule_toggled(narrator, *rule, key!("event-broken"))),
         OperatorEvent::Mended(rule) => Some(rule_toggled(narrator, *rule, key!("event-restored"))),
         OperatorEvent::SplittingVote(term, candidates) => {
@@ -98,11 +106,22 @@ fn operator(narrator: &Narrator<'_>, event: &OperatorEvent, step: &[Event]) -> O
         OperatorEvent::WriteWillFail(server) => {
             Some(about_server(key!("event-write-will-fail"), *server))
         }
-        OperatorEvent::MembersAsked(..)
+        OperatorEvent::Booted(_)
+        | OperatorEvent::Joined(_)
+        | OperatorEvent::MembersAsked(..)
         | OperatorEvent::LearnerAsked(..)
         | OperatorEvent::TransferAsked(..)
         | OperatorEvent::SnapshotAsked(_) => None,
     }
+}
+
+/// Returns whether a step wiped the disk of a server that was running.
+fn is_wiped(server: ServerId, step: &[Event]) -> bool {
+    let has = |event| {
+        step.iter()
+            .any(|other| matches!(&other.kind, EventKind::Operator(found) if *found == event))
+    };
+    has(OperatorEvent::Wiped(server)) && has(OperatorEvent::Crashed(server))
 }
 
 fn client(narrator: &Narrator<'_>, event: &ClientEvent) -> Option<Explanation> {
@@ -144,15 +163,12 @@ fn lost(narrator: &Narrator<'_>, envelope: &Envelope, loss: Loss) -> Explanation
     if loss == Loss::Dropped { line.notable() } else { line }
 }
 
-fn duplicated(narrator: &Narrator<'_>, envelope: EnvelopeId) -> Explanation {
-    let original = narrator.before.and_then(|before| before.network().envelope(envelope));
-    let text = match original {
-        Some(envelope) => narrator.texts.with(key!("event-copied"), &message_args(envelope)),
-        None => {
-            narrator.texts.with(key!("event-copied-unseen"), &[("note", text::Arg::of(envelope))])
-        }
-    };
-    Explanation::new(text).notable()
+fn duplicated(narrator: &Narrator<'_>, envelope: EnvelopeId) -> Option<Explanation> {
+    let original = narrator.before?.network().envelope(envelope)?;
+    Some(
+        Explanation::new(narrator.texts.with(key!("event-copied"), &message_args(original)))
+            .notable(),
+    )
 }
 
 fn crashed(narrator: &Narrator<'_>, server: ServerId, step: &[Event]) -> Explanation {
@@ -172,30 +188,24 @@ fn crashed(narrator: &Narrator<'_>, server: ServerId, step: &[Event]) -> Explana
     })
 }
 
-fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Explanation {
-    let name = ("server", server.into());
-    let text = match narrator.before.and_then(|before| before.node(server)) {
-        None => narrator.texts.with(key!("event-restarted-unseen"), &[name]),
-        Some(node) => {
-            let persistent = node.persistent();
-            let args = [
-                name,
-                ("term", persistent.current_term.into()),
-                ("voted", server_or_nobody(persistent.voted_for)),
-                ("count", persistent.log.last_index().into()),
-            ];
-            let started = narrator.texts.with(key!("event-restarted"), &args);
-            let commit = match &persistent.snapshot {
-                None => narrator.texts.get(key!("event-restarted-forgot")),
-                Some(snapshot) => {
-                    let commit = [("commit", snapshot.last.index.into())];
-                    narrator.texts.with(key!("event-restarted-snapshot"), &commit)
-                }
-            };
-            join_sentences(narrator.texts, started, commit)
+fn restarted(narrator: &Narrator<'_>, server: ServerId) -> Option<Explanation> {
+    let persistent = narrator.before?.node(server)?.persistent();
+    let args = [
+        ("server", server.into()),
+        ("term", persistent.current_term.into()),
+        ("voted", server_or_nobody(persistent.voted_for)),
+        ("count", persistent.log.last_index().into()),
+    ];
+    let started = narrator.texts.with(key!("event-restarted"), &args);
+    let commit = match &persistent.snapshot {
+        None => narrator.texts.get(key!("event-restarted-forgot")),
+        Some(snapshot) => {
+            let commit = [("commit", snapshot.last.index.into())];
+            narrator.texts.with(key!("event-restarted-snapshot"), &commit)
         }
     };
-    Explanation::for_rule(Rule::Start, text).about(server).notable()
+    let text = join_sentences(narrator.texts, started, commit);
+    Some(Explanation::for_rule(Rule::Start, text).about(server).notable())
 }
 
 fn settings_changed(narrator: &Narrator<'_>, settings: &Settings) -> Explanation {
@@ -303,7 +313,10 @@ fn majority_side(before: Option<&Cluster>, sides: &[ServerSet]) -> ServerSet {
     // The command has succeeded on this cluster before.
     let _ = cluster.apply(&Command::Split(sides.to_vec()), &mut Vec::new());
     let sides = sides.iter().map(|side| Side::new(&cluster, *side));
-    sides.filter(|side| side.count.is_majority()).flat_map(|side| side.up.iter()).collect()
+    let up = sides.filter(|side| side.count.is_majority()).flat_map(|side| side.up.iter());
+    let is_learner =
+        |id| cluster.node(id).is_some_and(|node| node.configuration().learners().contains(id));
+    up.filter(|id| !is_learner(*id)).collect()
 }
 
 fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet) -> Explanation {
@@ -315,7 +328,9 @@ fn forced_split_vote(narrator: &Narrator<'_>, term: Term, candidates: ServerSet)
         ("count", candidates.len().into()),
         ("all", if all_are_candidates { "yes" } else { "no" }.into()),
     ];
-    Explanation::new(narrator.texts.with(key!("event-splitting"), &args)).section("§5.2").notable()
+    let has_pre_vote = narrator.before.is_some_and(|before| before.settings().raft.pre_vote);
+    let key = if has_pre_vote { key!("event-splitting-pre-vote") } else { key!("event-splitting") };
+    Explanation::new(narrator.texts.with(key, &args)).section("§5.2").notable()
 }
 
 fn violated(narrator: &Narrator<'_>, violation: &Violation) -> Explanation {

@@ -93,6 +93,9 @@ pub(crate) fn sentence(
         Reason::AlreadyVoted(other) => {
             format(key!("event-rejects-voted"), &[("other", other.into())])
         }
+        Reason::LogBehind { .. } if matches!(envelope.message, Message::PreVote(_)) => {
+            format(key!("event-rejects-behind"), &[])
+        }
         Reason::LogBehind { theirs, ours } => {
             let (key, theirs, ours) = match theirs.term == ours.term {
                 true => (key!("event-rejects-shorter"), theirs.index, ours.index),

@@ -136,13 +136,16 @@ fn config_changed(
             vec![violation],
         );
     }
+    // A separate sentence explains that the follower appended the entry. This one is about the new
+    // configuration, so it cites §6.
+    let cited = if rule == Rule::AppendEntries { Rule::ChangeMembers } else { rule };
     if change.keeps_voters() {
         let learners = match to.learners() {
             none if none.is_empty() => "none".to_owned(),
             learners => servers(narrator.texts, learners),
         };
         let args = [("server", reaction.server.into()), ("learners", learners.into())];
-        return Explanation::for_rule(rule, narrator.texts.with(key!("event-learners"), &args))
+        return Explanation::for_rule(cited, narrator.texts.with(key!("event-learners"), &args))
             .notable();
     }
     let key = match (rule, to.is_joint()) {
@@ -153,15 +156,12 @@ fn config_changed(
         (_, true) => key!("event-joint-follows"),
         (_, false) => key!("event-members-follow"),
     };
-    // A separate sentence explains that the follower appended the entry. This one is about the new
-    // configuration, so it cites §6.
-    let rule = if rule == Rule::AppendEntries { Rule::ChangeMembers } else { rule };
     let args = [
         ("server", reaction.server.into()),
         ("old", servers(narrator.texts, to.old()).into()),
         ("new", servers(narrator.texts, to.new_members().unwrap_or_default()).into()),
     ];
-    Explanation::for_rule(rule, narrator.texts.with(key, &args)).notable()
+    Explanation::for_rule(cited, narrator.texts.with(key, &args)).notable()
 }
 
 fn snapshot(narrator: &Narrator<'_>, reaction: &Reaction<'_>, last: EntryId) -> Explanation {
@@ -213,7 +213,8 @@ pub(crate) fn learner_request(
         [("server", reaction.server.into()), ("target", target.into()), learner_change(change)];
     let text = narrator.texts.with(key!("event-asked-for-learner"), &args);
     let request_line = Explanation::for_rule(Rule::ChangeMembers, text).notable();
-    [request_line].into_iter().chain(violating_commit(narrator, reaction)).collect()
+    let lines = [request_line].into_iter().chain(violating_commit(narrator, reaction));
+    lines.chain(catch_up(narrator, reaction)).collect()
 }
 
 /// Explains a request to change the cluster's membership.
@@ -231,6 +232,13 @@ pub(crate) fn membership_request(
     let text = narrator.texts.with(key!("event-asked-for-members"), &args);
     let mut lines = vec![Explanation::for_rule(Rule::ChangeMembers, text).notable()];
     lines.extend(violating_commit(narrator, reaction));
+    lines.extend(catch_up(narrator, reaction));
+    lines
+}
+
+/// Explains that a request makes new servers catch up, or cancels that.
+fn catch_up(narrator: &Narrator<'_>, reaction: &Reaction<'_>) -> Vec<Explanation> {
+    let mut lines = Vec::new();
     let learners = [
         (reaction.effects.catch_up, key!("event-catch-up")),
         (reaction.effects.catch_up_ended, key!("event-catch-up-ended")),

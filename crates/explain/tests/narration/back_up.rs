@@ -23,7 +23,7 @@ fn backing_up_by_terms_reports_the_round_trips_saved() {
     assert_narration(
         &format!("{FIGURE_7_F}\ndeliver S2->S1!\ndeliver S1->S3\ndeliver S3->S1!"),
         expect![[r#"
-            §5.3 S1 retries from index 7: it skips S2’s conflicting term 3, which starts at index 7. This cuts the rejections from 7 to 2.
+            §5.3 S1 retries from index 7: it skips the entries of S2’s conflicting term 3 that it lacks itself. This cuts the rejections from 7 to 2.
             §5.3 S1 retries from index 4: S3’s log ends at index 3. This cuts the rejections from 7 to 1.
         "#]],
     );
@@ -42,7 +42,7 @@ fn a_rejected_pipelined_request_resets_next_index() {
     assert_narration(
         script,
         expect![[r#"
-            §5.3 S1 resends from index 1: S2 rejected a pipelined request because it lacks earlier entries.
+            §5.3 S1 resends from index 1: S2 rejected a pipelined request because it lacked earlier entries.
         "#]],
     );
 }

@@ -155,7 +155,7 @@ fn a_candidate_gets_no_majority() {
          step!",
         expect![[r#"
             [§5.1, §5.5 S1 resends RequestVote: it has no reply from S2 and S3.]
-            [§5.2, §5.4.1 S3 repeats its vote for S1: it already voted for S1 in term 1.]
+            [§5.2, §5.4.1 S3 repeats its vote for S1: the request came again, and it already voted for S1 in term 1.]
             §5.2 S1 is elected leader of term 1: with S3’s vote it has 2 of 3, a majority.
             [§5.2 S1 sends heartbeats immediately: they prevent new elections.]
             [§5.2 S1 sends heartbeats: they assert its leadership of term 1.]
@@ -192,7 +192,7 @@ fn a_candidate_learns_of_a_leader_or_a_newer_term() {
          deliver S1->S2
          deliver S2->S1 RequestVoteReply!",
         expect![[r#"
-            §5.1 Candidate S1 steps down to follower: S2 has the higher term 2.
+            §5.1 Candidate S1 steps down to follower: S2 rejected its request, and replied with the higher term 2.
         "#]],
     );
 }
@@ -212,7 +212,7 @@ fn a_duplicated_vote() {
          deliver S3->S1",
         expect![[r#"
             S1’s RequestVote to S2 is duplicated: two copies are in flight.
-            [§5.2, §5.4.1 S2 repeats its vote for S1: it already voted for S1 in term 1. (The message is a duplicate.)]
+            [§5.2, §5.4.1 S2 repeats its vote for S1: the request came again, and it already voted for S1 in term 1. (The message is a duplicate.)]
             [§5.2 S1 receives S2’s vote again: it counts only once, so S1 still has 2 and needs 3.]
         "#]],
     );
@@ -247,17 +247,17 @@ fn a_request_is_replicated_committed_and_answered() {
             §5.3 S1 replies to the client: “x” is committed.
             [§5.3 S1 learns that S3 stores its log up to index 1.]
             §5.3 S2 appends “y” at index 2: its log matches S1’s at index 1.
-            §5.3 S2 commits “x” at index 1: it learned the leader’s commitIndex.
+            §5.3 S2 commits “x” at index 1: it learned the leader’s commitIndex, and applies the log that far.
             §5.3 S2 appends “z” at index 3: its log matches S1’s at index 2.
             §5.3, §5.4.2 S1 commits “y” at index 2: with S2, a majority stores it.
             §5.3 S1 replies to the client: “y” is committed.
             §5.3, §5.4.2 S1 commits “z” at index 3: with S2, a majority stores it.
             §5.3 S1 replies to the client: “z” is committed.
             §5.3 S3 appends “y z” at indexes 2–3: its log matches S1’s at index 1.
-            §5.3 S3 commits “x” at index 1: it learned the leader’s commitIndex.
+            §5.3 S3 commits “x” at index 1: it learned the leader’s commitIndex, and applies the log that far.
             [§5.3 S3 acknowledges the request: it already stores this entry.]
             [§5.2 S1 sends heartbeats for term 1: they carry unacknowledged entries to S3.]
-            §5.3 S2 commits “y z” at indexes 2–3: it learned the leader’s commitIndex.
+            §5.3 S2 commits “y z” at indexes 2–3: it learned the leader’s commitIndex, and applies the log that far.
             [§5.3 S1 receives S2’s acknowledgment: matchIndex does not change.]
         "#]],
     );
@@ -283,7 +283,7 @@ fn several_entries_at_once() {
             §5.3 S2 appends “a b” at indexes 1–2: it replicates leader S1’s log.
             §5.3, §5.4.2 S1 commits “a b” at indexes 1–2: with S2, a majority stores them.
             §5.3 S1 replies to the clients: “a b” are committed.
-            §5.3 S2 commits “a b” at indexes 1–2: it learned the leader’s commitIndex.
+            §5.3 S2 commits “a b” at indexes 1–2: it learned the leader’s commitIndex, and applies the log that far.
         "#]],
     );
 }
@@ -450,11 +450,11 @@ fn a_deposed_leader_returns() {
             [§5.2 S3 sends heartbeats for term 2: they carry unacknowledged entries to S1 and S2.]
             §5.1 Leader S1 steps down to follower: S3 is the leader of term 2.
             §5.3 S1 overwrites indexes 1–2 with “d”: its own entry from term 1 conflicts with leader S3’s log. The old entries were never committed.
-            §5.3 S1 commits “d” at index 1: it learned the leader’s commitIndex.
+            §5.3 S1 commits “d” at index 1: it learned the leader’s commitIndex, and applies the log that far.
             The client gets no reply from S1: it cannot know whether “b c” will be committed.
             [§5.2 S2 recognizes S3 as the leader of term 2.]
             §5.3 S2 overwrites indexes 1–2 with “d”: its own entry from term 1 conflicts with leader S3’s log. The old entries were never committed.
-            §5.3 S2 commits “d” at index 1: it learned the leader’s commitIndex.
+            §5.3 S2 commits “d” at index 1: it learned the leader’s commitIndex, and applies the log that far.
         "#]],
     );
 }
@@ -614,7 +614,7 @@ fn lost_duplicated_and_forged_messages() {
             A message is injected into the network: S1’s AppendEntries to S2.
             [§5.2 S2 recognizes S1 as the leader of term 1. (The message was injected.)]
             §5.3 S2 appends “b c” at indexes 1–2: it replicates leader S1’s log.
-            §5.3 S2 commits “b” at index 1: it learned the leader’s commitIndex.
+            §5.3 S2 commits “b” at index 1: it learned the leader’s commitIndex, and applies the log that far.
         "#]],
     );
 }
@@ -628,7 +628,7 @@ fn a_single_server_cluster() {
             §5.3 S1 appends the client’s command “x” at index 1.
             §5.3, §5.4.2 S1 commits “x” at index 1: its own copy completes a majority.
             §5.3 S1 replies to the client: “x” is committed.
-            [§5.2 S1 sends no heartbeats: it has no followers.]
+            [§5.2 S1 sends no heartbeats: it is the only member.]
         "#]],
     );
 }

@@ -62,7 +62,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
                 The network is partitioned into S1 S2 | S3 S4: with the majority rule disabled, half of the servers can elect and commit.
                 §5.2 S1 becomes leader of term 1 with S2’s vote. Raft forbids this, because it has no majority.
                 [§5.2 S1 sends heartbeats immediately: they prevent new elections.]
-                §5.3, §5.4.2 S1 commits up to index 1 and applies “x”. Raft forbids this, because no majority stores the entry.
+                §5.3, §5.4.2 S1 commits up to index 1 and applies “x”. Raft forbids this, because no majority has acknowledged the entry.
                 §5.3 S1 replies to the client: “x” is committed.
             "#]],
         ),
@@ -96,7 +96,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
                 [§5.2 S2 recognizes S1 as the leader of term 2.]
                 §5.3 S2 appends “c” at index 1.
                 §5.3 S2 accepts S1’s AppendEntries. Raft forbids this, because S2’s log ends before index 2 (term 1).
-                §5.3, §5.4.2 S1 commits up to index 3 and applies “a b c”. Raft forbids this, because no majority stores the entry.
+                §5.3, §5.4.2 S1 commits up to index 3 and applies “a b c”. Raft forbids this, because no majority has acknowledged the entry.
                 §5.3 S1 replies to the client: “c” is committed.
             "#]],
         ),
@@ -254,7 +254,7 @@ fn a_violating_commit_is_reported_even_if_another_follows_immediately() {
          deliver S1->S2
          deliver S2->S1!",
         expect![[r#"
-            §5.3, §5.4.2 S1 commits up to index 2 and applies “C-old,new C-new”. Raft forbids this, because no majority stores the entry.
+            §5.3, §5.4.2 S1 commits up to index 2 and applies “C-old,new C-new”. Raft forbids this, because no majority has acknowledged the entry.
             §6 S1 appends C-new: C-old,new is committed. The members are now S1.
         "#]],
     );

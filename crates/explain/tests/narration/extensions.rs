@@ -57,7 +57,7 @@ fn a_pending_addition_lost_with_its_leader_is_explained_with_a_remedy() {
     assert_narration(
         &script("deliver S1->S3\ndeliver S3->S1!"),
         expect![[r#"
-            §5.1 Leader S1 steps down to follower: S3 has the higher term 2.
+            §5.1 Leader S1 steps down to follower: S3 rejected its request, and replied with the higher term 2.
             §6 S1 abandons adding S3: it is no longer the leader. Repeat the request to the next leader.
             §6 S3 will also depose the next leader if its term keeps rising: wipe its disk before adding it.
         "#]],
@@ -65,7 +65,7 @@ fn a_pending_addition_lost_with_its_leader_is_explained_with_a_remedy() {
     assert_narration(
         &script("crash S1!\nrestart S1"),
         expect![[r#"
-            S1 crashes: the request to add S3 was not in its log yet, so it must be repeated to the next leader.
+            S1 crashes. The request to add S3 was not in its log yet, so it must be repeated to the next leader.
         "#]],
     );
 }
@@ -86,8 +86,8 @@ fn a_single_server_change() {
             [§5.3 S1 learns that S4 stores its log up to index 1: it sends the next entries.]
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
             §5.3 S2 appends “C-new” at index 2: its log matches S1’s at index 1.
-            §5.3 S2 commits index 1: it learned the leader’s commitIndex.
-            §6 S2 switches to C-new: the members are now S1, S2, S3 and S4.
+            §5.3 S2 commits index 1: it learned the leader’s commitIndex, and applies the log that far.
+            §6 S2 switches to C-new: the voters are S1, S2, S3 and S4.
         "#]],
     );
 }
@@ -110,8 +110,9 @@ fn a_learner_is_added_and_promoted() {
             §6 S1 appends a configuration with learners (S4): the voters do not change, so one entry is enough.
             [§5.2 S4 recognizes S1 as the leader of term 1.]
             §5.3 S4 appends “C-new” at index 1: it replicates leader S1’s log.
-            §6 S4 switches to C-new: the members are now S1, S2 and S3.
+            §6 S4 switches to C-new: the voters are S1, S2 and S3.
             §6 S1 is asked to promote S4 to a voter.
+            §6 S1 first replicates its log to S4: a new server votes only after catching up, so that it cannot delay commits.
             §6 S1 is asked to demote S2 to a learner.
             §6 S1 appends C-old,new: every decision now needs a majority of S1, S2, S3 and S4 and a majority of S1, S3 and S4.
             §6 S1 is asked to remove the learner S2.
@@ -189,7 +190,7 @@ fn a_read_waits_until_leadership_is_confirmed() {
             §8 S1 delays a read: to know what is committed, it must first commit an entry from its own term.
             §8 S1 receives a read: before answering, it confirms with a majority that it is still the leader.
             [§8 S2 confirms that S1 is still its leader.]
-            [§8 S1 receives S2’s confirmation of its leadership.]
+            [§8 S1 receives S2’s confirmation: a read waits until a majority has confirmed its leadership.]
             §8 S1 returns “a”: a majority has confirmed its leadership.
         "#]],
     );

@@ -42,7 +42,7 @@ fn an_election() {
             > Bypassed: Times out early | forced
             = Becomes candidate · Sends RequestVote to S2, S3, S4 and S5 [currentTerm 1] [votedFor S1]
             S1 → S3 RequestVote [term 1] [lastLogIndex 0] [lastLogTerm 0] §5.2, §5.4.1
-              Passed: Term is not stale | 1 > 0, moves to term 1
+              Passed: Term is higher | 1 > 0, moves to term 1
               Passed: No other vote in this term | votedFor = null
             > Passed: Candidate’s log is up to date | same term, last index 0 = 0
             = Reply: voteGranted = true, term = 1 [currentTerm 1] [votedFor S1]
@@ -121,9 +121,9 @@ fn a_stale_log_is_denied_a_vote_and_then_overwritten() {
         ),
         expect![[r#"
             S2 → S1 RequestVote [term 2] [lastLogIndex 0] [lastLogTerm 0] §5.4.1
-              Passed: Term is not stale | 2 > 1, moves to term 2
+            > Passed: Term is higher | 2 > 1, moves to term 2
               Passed: No other vote in this term | votedFor = null
-            > Failed: Candidate’s log is behind | last term 0 < 1
+              Failed: Candidate’s log is behind | last term 0 < 1
             = Steps down to follower · Reply: voteGranted = false, term = 2 [currentTerm 2] [votedFor null]
             S2 → S1 AppendEntries [term 2] [prevLogIndex 0] [prevLogTerm 0] [entries [b]] [leaderCommit 0] §5.3
               Passed: Term is not stale | 2 = 2

@@ -31,13 +31,16 @@ impl Coverage {
     fn check_step(&mut self, texts: &Texts, before: &Cluster, after: &Cluster, events: &[Event]) {
         self.steps += 1;
         let lines = explain::explain_step_with_state(texts, before, events);
-        let without_state = explain::explain_step(texts, events);
         check_lines(&lines, events);
-        check_lines(&without_state, events);
-        assert_eq!(
-            lines.iter().map(|line| line.rule).collect::<Vec<_>>(),
-            without_state.iter().map(|line| line.rule).collect::<Vec<_>>(),
-        );
+        // A server's list of received messages has no earlier cluster to go by.
+        if matches!(events[0].kind, EventKind::Network(NetworkEvent::Delivered(_))) {
+            let without_state = explain::explain_step(texts, events);
+            check_lines(&without_state, events);
+            assert_eq!(
+                lines.iter().map(|line| line.rule).collect::<Vec<_>>(),
+                without_state.iter().map(|line| line.rule).collect::<Vec<_>>(),
+            );
+        }
         self.rules.extend(lines.iter().filter_map(|line| line.rule));
         check_captions(texts, before, events);
         for envelope in after.network().envelopes().iter().rev().take(9) {

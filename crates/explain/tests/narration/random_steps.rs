@@ -59,12 +59,16 @@ fn check_delivery(moment: &Moment, envelope: &Envelope, checks: &[Check]) {
     };
     let is_rejected = has(|_, it| matches!(it, Effect::Refused { .. } | Effect::Ignored { .. }));
     let deciding = checks.iter().find(|check| check.is_deciding).expect("a check decides");
-    assert_eq!(
-        deciding.verdict == Verdict::Failed,
-        is_rejected,
-        "{checks:#?} {:#?}",
-        moment.events
-    );
+    let has_failure = checks.iter().any(|check| check.verdict == Verdict::Failed);
+    assert_eq!(has_failure, is_rejected, "{checks:#?} {:#?}", moment.events);
+    // The term decides if it makes the server step down. Otherwise a failed check does.
+    let yields = has(|_, effect| matches!(effect, Effect::SteppedDown { .. }))
+        && deciding.condition == Condition::TermIsCurrent;
+    assert!(yields || (deciding.verdict == Verdict::Failed) == is_rejected, "{checks:#?}");
+    let was_leader = moment.before.node(envelope.to).is_some_and(cluster::Node::is_leader);
+    let is_deposed =
+        has(|rule, effect| rule == Rule::NewerTerm && matches!(effect, Effect::SteppedDown { .. }));
+    assert!(yields || !(was_leader && is_deposed), "{checks:#?} {:#?}", moment.events);
     let state = moment.before.node(envelope.to).expect("the receiver exists").persistent();
     for check in checks {
         if let Some(holds) = figure_2(check.condition, envelope, state) {

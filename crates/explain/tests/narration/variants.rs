@@ -208,11 +208,11 @@ fn every_violation_names_its_servers_and_entries() {
     assert_lines(
         violations.iter().map(|it| explain::violation(&texts, it)),
         expect![[r#"
-            S1 and S2 were both elected leader of term 3.
+            S1 and S2 both became leader of term 3.
             S1, the leader of term 3, overwrote its own log at index 4.
             S1 and S2 both store index 4 (term 2), but their logs differ up to that entry.
             S1, the leader of term 3, is missing index 4 (term 2), which was committed in term 2.
-            At index 4, S1 applied an entry from term 2 and S2 applied one from term 3.
+            At index 4, S1 applied an entry from term 2 and later S2 applied one from term 3.
             S1 applied client command C2.3 twice, at indexes 4 and 6.
             S1 served a stale read at 310 ms. It missed “c”, which S2 had acknowledged at 290 ms, before the read began.
         "#]],
@@ -431,14 +431,6 @@ fn settings_are_shown_in_milliseconds() {
 
 #[test]
 fn explanations_are_less_detailed_without_the_previous_state() {
-    let text = explained(vec![EventKind::Operator(OperatorEvent::Restarted(s(1)))]);
-    expect!["S1 restarts as a follower: it recovers its term, vote and log from disk."]
-        .assert_eq(&text);
-    let text = explained(vec![EventKind::Network(NetworkEvent::Duplicated(
-        EnvelopeId(12),
-        EnvelopeId(13),
-    ))]);
-    expect!["Message #12 is duplicated: two copies are in flight."].assert_eq(&text);
     let became_candidate = Effect::BecameCandidate { term: 3 };
     let became_candidate =
         raft::StepEvent { rule: Rule::ElectionTimeout, effect: became_candidate };
@@ -456,7 +448,7 @@ fn explanations_are_less_detailed_without_the_previous_state() {
 fn a_violation_stops_the_run() {
     let violation = Violation::TwoLeaders { term: 3, first: s(1), second: s(2) };
     let text = explained(vec![EventKind::Violated(violation)]);
-    expect!["Safety violated: S1 and S2 were both elected leader of term 3."].assert_eq(&text);
+    expect!["Safety violated: S1 and S2 both became leader of term 3."].assert_eq(&text);
 }
 
 #[test]

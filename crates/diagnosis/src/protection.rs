@@ -1,0 +1,177 @@
+//! Proves that every future leader will have a log entry (§5.4.3), whether or not it is committed.
+//!
+//! The proof holds for any sequence of crashes, partitions, requests and lost or reordered messages. It
+//! assumes that no disk is erased from now on. If it fails, the entry may be safe all the same.
+
+use cluster::{Cluster, Envelope, Node, Origin, Property};
+use raft::{
+    BreakableRule, BrokenRules, EntryId, Index, Message, Persistent, Server, ServerSet, Term,
+};
+
+use crate::reach::{received_votes, servers_where};
+
+/// The rules that play no part in protecting the log.
+const UNRELATED_RULES: [BreakableRule; 4] = [
+    BreakableRule::RandomTimeouts,
+    BreakableRule::ReadConfirmation,
+    BreakableRule::CommitBeforeRead,
+    BreakableRule::SessionDedup,
+];
+
+/// Returns the term of the committed entry at `index`, or `None` if no server has committed that
+/// far or the entry is known only from a snapshot.
+#[must_use]
+pub fn committed_term(cluster: &Cluster, index: Index) -> Option<Term> {
+    let (entry, _) = cluster.safety()?.commitments().nth(index.checked_sub(1)? as usize)?;
+    Some(entry.term).filter(|term| *term > 0)
+}
+
+/// Returns whether Raft's guarantees for the log apply. They do not once a rule that protects it is
+/// disabled or violated, a disk lies, or a server or a message does not follow the protocol.
+pub(crate) fn is_guaranteed(cluster: &Cluster) -> bool {
+    let settings = cluster.settings();
+    let is_enabled = |rule| !settings.raft.broken.contains(rule);
+    let violated = cluster.violation().map(cluster::Violation::property);
+    BreakableRule::ALL.into_iter().all(|rule| is_enabled(rule) || UNRELATED_RULES.contains(&rule))
+        && settings.disk_lies.is_empty()
+        && cluster.deviators().union(cluster.about_to_deviate()).is_empty()
+        && violated.is_none_or(|property| !Property::FIGURE_3.contains(&property))
+        && cluster.network().envelopes().iter().all(|envelope| envelope.origin != Origin::Forged)
+}
+
+/// The copies of one entry in a cluster.
+#[derive(Clone, Copy)]
+pub(crate) struct Copies<'a> {
+    cluster: &'a Cluster,
+    entry: EntryId,
+    /// Whether a leader has committed the entry, even if no server remembers that.
+    pub(crate) is_committed: bool,
+}
+
+impl<'a> Copies<'a> {
+    pub(crate) fn of(cluster: &'a Cluster, entry: EntryId) -> Self {
+        let known_term = |node: &Node| {
+            let server =
+                node.server().filter(|server| server.volatile().commit_index >= entry.index);
+            server?.persistent().log.term_at(entry.index)
+        };
+        let committed = committed_term(cluster, entry.index)
+            .or_else(|| cluster.nodes().iter().find_map(known_term));
+        Self { cluster, entry, is_committed: committed == Some(entry.term) }
+    }
+
+    /// Returns the servers that have the entry in their log or in their snapshot.
+    pub(crate) fn holders(self) -> ServerSet {
+        servers_where(self.cluster, |node| self.is_in(node.persistent()))
+    }
+
+    /// Returns the holders that would still have the entry after a crash.
+    pub(crate) fn durable_holders(self) -> ServerSet {
+        servers_where(self.cluster, |node| {
+            self.states(node).into_iter().all(|state| self.is_in(state))
+        })
+    }
+
+    /// Returns whether the entry cannot be lost. A later entry that wins every election protects all
+    /// entries before it (§5.4.2), and the first entry of a term is the one with the most copies.
+    pub(crate) fn are_safe(self) -> bool {
+        let is_protected_by_later_entry = |node: &Node| {
+            let log = &node.persistent().log;
+            let mut term = self.entry.term;
+            let ids = [log.start()].into_iter().chain(log.iter().map(|(id, _)| id));
+            let mut first_of_terms = ids.filter(|id| {
+                id.index > self.entry.index && std::mem::replace(&mut term, id.term) != id.term
+            });
+            self.is_in(node.persistent())
+                && first_of_terms.any(|id| Self::of(self.cluster, id).win_every_election())
+        };
+        is_guaranteed(self.cluster)
+            && (self.win_every_election()
+                || self.cluster.nodes().iter().any(is_protected_by_later_entry))
+    }
+
+    fn is_in(self, state: &Persistent) -> bool {
+        if self.entry.index < state.log.start().index {
+            return self.is_committed;
+        }
+        state.log.term_at(self.entry.index) == Some(self.entry.term)
+    }
+
+    /// Returns a server's state in memory, and the state that a crash would leave.
+    fn states(self, node: &'a Node) -> [&'a Persistent; 2] {
+        [node.persistent(), self.cluster.disk(node.id()).unwrap_or(node.persistent())]
+    }
+
+    /// Returns whether a majority stores the entry, and no log without it is more up-to-date or can
+    /// become so. That majority then denies its vote to every candidate that lacks the entry.
+    fn win_every_election(self) -> bool {
+        let (nodes, holders) = (self.cluster.nodes(), self.durable_holders());
+        let is_majority_for = |node: &Node| {
+            [self.entry.index, Index::MAX].into_iter().any(|up_to| {
+                let (members, _) = node.persistent().configuration_at(node.first_members(), up_to);
+                holders.contains(node.id()) && members.has_quorum(holders, BrokenRules::default())
+            })
+        };
+        let has_later_term =
+            |state: &Persistent| !self.is_in(state) && state.log.last().term > self.entry.term;
+        let may_lead = |server: &Server| {
+            !self.is_in(server.persistent())
+                && server.current_term() >= self.entry.term
+                && (server.is_leader() || self.may_win_with_earlier_votes(server, holders))
+        };
+        nodes.iter().any(is_majority_for)
+            && !nodes.iter().flat_map(|node| self.states(node)).any(has_later_term)
+            && !nodes.iter().filter_map(Node::server).any(may_lead)
+            && !self.may_be_overwritten_by_former_leader()
+    }
+
+    /// Returns whether a candidate may win with votes that `holders` cast before they got the entry.
+    fn may_win_with_earlier_votes(self, candidate: &Server, holders: ServerSet) -> bool {
+        let (id, term) = (candidate.id(), candidate.current_term());
+        let is_vote = |envelope: &Envelope| matches!(envelope.message, Message::RequestVoteReply(reply) if reply.granted && reply.term == term);
+        let in_flight = self.cluster.network().envelopes().iter();
+        let arriving = in_flight.filter(|envelope| envelope.to == id && is_vote(envelope));
+        let cast =
+            received_votes(candidate).union(arriving.map(|envelope| envelope.from).collect());
+        let can_vote = |state: &Persistent| {
+            (state.current_term, state.voted_for.is_some_and(|other| other != id)) <= (term, false)
+        };
+        let undecided =
+            servers_where(self.cluster, |node| self.states(node).into_iter().any(can_vote));
+        let votes = cast.union(undecided.difference(holders));
+        candidate.role().as_candidate().is_some()
+            && !cast.intersection(holders).is_empty()
+            && candidate.configuration().has_quorum(votes, BrokenRules::default())
+    }
+
+    /// Returns whether entries from a later leader that lacked this one may still be on their way,
+    /// in a message or in a disk write.
+    fn may_be_overwritten_by_former_leader(self) -> bool {
+        let Some(safety) = self.cluster.safety() else { return true };
+        let later_leaders = || {
+            let later = safety.elected().filter(|(term, ..)| *term > self.entry.term);
+            later.map(|(term, _, log)| {
+                let stored = log.get(self.entry.index as usize - 1);
+                (term, stored.is_some_and(|stored| stored.term == self.entry.term))
+            })
+        };
+        let may_conflict = |message: &Message| {
+            let changes_log = match message {
+                Message::AppendEntries(request) => !request.entries.is_empty(),
+                other => matches!(other, Message::InstallSnapshot(_)),
+            };
+            changes_log
+                && message.term() > self.entry.term
+                && !later_leaders().any(|leader| leader == (message.term(), true))
+        };
+        // A write in progress may hold a log that is neither the one on disk nor the one in memory.
+        let may_be_writing_conflict = |node: &Node| {
+            let [memory, disk] = self.states(node);
+            let terms = disk.current_term..memory.current_term;
+            !terms.is_empty()
+                && later_leaders().any(|(term, had_entry)| terms.contains(&term) && !had_entry)
+        };
+        self.cluster.network().envelopes().iter().any(|envelope| may_conflict(&envelope.message))
+            || self.cluster.nodes().iter().any(may_be_writing_conflict)
+    }
+}
