@@ -1,13 +1,14 @@
 //! Finds the routine steps that Step and Back pass over while Skip heartbeats is on.
 //!
-//! A press then consists of a *leap* over routine steps and one ordinary step. Leaps run the same
+//! A press then consists of a *leap* over routine steps and one ordinary step. If that step
+//! would be a refusal, the leap goes on to the last of a series of like ones. Leaps run the same
 //! steps as single presses would, so they never change a run.
 
 use std::rc::Rc;
 
 use cluster::history::Moment;
 use cluster::{Cluster, Command, EnvelopeId, Mode, Next};
-use diagnosis::is_news;
+use diagnosis::{Refusals, is_news};
 use raft::Micros;
 
 use crate::playback::PendingStep;
@@ -16,7 +17,7 @@ use crate::state::AppState;
 /// The most steps that one leap covers.
 const MAX_LEAP: u64 = 1_000;
 
-/// The routine steps before the next news.
+/// The steps before the one that ends a press.
 pub(crate) struct Leap {
     /// The position after the last of them.
     pub(crate) end: u64,
@@ -51,6 +52,7 @@ impl AppState {
         let mut moments: Vec<_> = self.past().iter().cloned().collect();
         let mut cluster = self.cluster().clone();
         let horizon = cluster.now() + quiet_span(&cluster);
+        let mut last_news: Option<(Leap, Option<Refusals>)> = None;
         for place in start..=start + MAX_LEAP {
             let until = cluster.now();
             let recorded = self.history().branch().follow(place, &cluster);
@@ -67,18 +69,32 @@ impl AppState {
                 || (message.is_some() && message == self.ui.selected_message())
                 || self.seats.turn_before(&before, &command, true).is_some();
             let (mut after, mut events) = (Cluster::clone(&before), Vec::new());
-            after.apply(&command, &mut events).ok()?;
-            moments.push(Rc::new(Moment { place, before, events: events.into() }));
+            if after.apply(&command, &mut events).is_err() {
+                break;
+            }
+            let moment = Rc::new(Moment { place, before, events: events.into() });
+            moments.push(moment.clone());
             if needs_user || known_end.map_or_else(|| is_news(&moments, &after), |end| end == place)
             {
-                return (place > start).then_some(Leap { end: place, until, message });
+                let may_continue = !needs_user && known_end.is_none();
+                let refusals = Refusals::of(&moment, &after).filter(|_| may_continue);
+                if let Some((_, Some(series))) = &last_news
+                    && refusals.as_ref().is_none_or(|next| !series.is_like(next))
+                {
+                    break;
+                }
+                let ends_press = refusals.is_none();
+                last_news = Some((Leap { end: place, until, message }, refusals));
+                if ends_press {
+                    break;
+                }
             }
             if known_end.is_none() && after.now() > horizon {
                 break;
             }
             cluster = Rc::new(after);
         }
-        None
+        last_news.map(|(leap, _)| leap).filter(|leap| leap.end > start)
     }
 
     /// Returns the position at which Back ends, once it has gone back one ordinary step. That is

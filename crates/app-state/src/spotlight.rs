@@ -68,7 +68,9 @@ impl Spotlight {
         };
         self.was_running = is_running || (self.was_running && first_new == Some(past.len()));
         if first_new != Some(past.len())
-            && let Some(batch) = timeline.batch_report()
+            && let Some(batch) = timeline
+                .batch_report()
+                .or_else(|| timeline.refusals_report().filter(|_| !is_running))
         {
             self.report = Some(Rc::new(batch));
             self.is_read = !is_running;

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use cluster::Command;
 use cluster::history::TimedCommand;
-use diagnosis::Report;
+use diagnosis::{Refusals, Report};
 
 use super::timeline::Timeline;
 
@@ -54,6 +54,18 @@ impl Timeline {
             None => self.history.branch().moments(start..self.position),
         };
         Report::of_batch(&moments, &self.cluster)
+    }
+
+    /// Reports on the latest press of Step as a whole, if it ended with a series of like refusals.
+    pub(crate) fn refusals_report(&self) -> Option<Report> {
+        let (start, _) = self.leaps.iter().find(|(_, end)| end + 1 == self.position)?;
+        let series = Refusals::of(self.past.back()?, &self.cluster)?;
+        let moments: Vec<_> =
+            self.past.iter().filter(|moment| moment.place >= *start).cloned().collect();
+        let first = moments.windows(2).position(|pair| {
+            Refusals::of(&pair[0], &pair[1].before).is_some_and(|earlier| earlier.is_like(&series))
+        })?;
+        Report::of_batch(&moments[first..], &self.cluster)
     }
 
     /// Returns the position that the Step button goes to when it replays recorded history.

@@ -1,9 +1,11 @@
 //! The laws of Skip heartbeats, checked after every control of the random sequences.
 
 use app_state::{AppState, ClockAction, ClusterAction, Preset, TravelAction, UiAction};
-use cluster::{Cluster, Settings};
-use diagnosis::message_of;
+use cluster::{Cluster, Command, Settings};
+use diagnosis::{Milestone, OutcomeKind, Report, message_of};
+use expect_test::expect;
 use layout::ServerView;
+use test_support::cases::seeds;
 
 use super::navigation::{branches, explore};
 
@@ -19,7 +21,7 @@ fn cards(cluster: &Cluster) -> Vec<impl PartialEq + use<>> {
 }
 
 #[test]
-fn step_skips_only_routine_and_ends_with_the_marked_message() {
+fn step_skips_only_routine_and_refusals_and_ends_with_the_marked_message() {
     let mut leaps = 0;
     explore(|state, context| {
         let mut state = skipping(state).after(TravelAction::Seek(u64::MAX));
@@ -27,7 +29,21 @@ fn step_skips_only_routine_and_ends_with_the_marked_message() {
             let after = state.clone().after(ClockAction::Step);
             let steps = after.position() - state.position();
             let Some(last) = after.timeline().latest().filter(|_| steps > 0) else { break };
-            assert!(cards(&last.before) == cards(state.cluster()), "{context}: news was skipped");
+            // A step that changes a card is passed over only as one of the refusals that the press narrates.
+            let narrated = after.report().map(|report| report.moments.clone()).unwrap_or_default();
+            let first = narrated.first().unwrap_or(last);
+            assert!(cards(&first.before) == cards(state.cluster()), "{context}: news was skipped");
+            for pair in narrated.windows(2) {
+                let step = Report::new(&pair[0], &pair[1].before);
+                let refuses = step.outcomes.iter().all(|outcome| {
+                    outcome.kind.is_refusal() || matches!(outcome.kind, OutcomeKind::Late(_))
+                });
+                let is_idle = cards(&pair[0].before) == cards(&pair[1].before);
+                assert!(
+                    step.turning_points.is_empty() && (refuses || is_idle),
+                    "{context}: {step:?}"
+                );
+            }
             assert!(steps == 1 || !state.timeline().is_holding(), "{context}");
             let was_in_flight = |id: &_| state.cluster().network().envelope(*id).is_some();
             assert_eq!(
@@ -130,8 +146,85 @@ fn the_second_leader_is_a_few_presses_away() {
             counts.partition_point(|it| *it <= 10)
         )
     });
-    expect_test::expect![
-        "median 33, at most 10 for 0 seeds; skipping: median 5, at most 10 for 78 seeds"
-    ]
-    .assert_eq(&summary.join("; skipping: "));
+    expect!["median 33, at most 10 for 0 seeds; skipping: median 5, at most 10 for 79 seeds"]
+        .assert_eq(&summary.join("; skipping: "));
+}
+
+/// Forces a split vote, and returns the reports of the presses that lead to its verdict.
+fn split_vote_presses(state: &AppState) -> Vec<std::rc::Rc<Report>> {
+    let mut state = state.clone().after(ClusterAction::Execute(Command::SplitVote));
+    let mut reports = Vec::new();
+    while state.report().and_then(|report| report.milestone()) != Some(Milestone::SplitVote) {
+        state = state.after(ClockAction::Step);
+        reports.extend(state.report());
+        assert!(reports.len() < 100, "the verdict never comes");
+    }
+    reports
+}
+
+#[test]
+fn every_vote_of_a_split_vote_gets_its_own_press() {
+    for seed in seeds(1..=40) {
+        let reports = split_vote_presses(&with_leader(seed));
+        let is_vote = |report: &&std::rc::Rc<Report>| {
+            report.counted_vote().is_some()
+                || report.outcomes.iter().any(|outcome| outcome.kind == OutcomeKind::Voted)
+        };
+        // Two servers vote, and two candidates receive those votes.
+        let votes: Vec<_> =
+            reports.iter().filter(is_vote).map(|report| report.moments.len()).collect();
+        assert_eq!(votes, [1; 4], "seed {seed}");
+        assert!(reports.len() <= 10, "seed {seed}: {} presses", reports.len());
+    }
+}
+
+#[test]
+fn the_verdict_of_a_split_vote_is_a_few_presses_away() {
+    let summary = [false, true].map(|skips| {
+        let presses = |seed| {
+            split_vote_presses(&with_leader(seed).after(ClockAction::SkipHeartbeats(skips))).len()
+        };
+        // Fixed seeds: the result is a snapshot.
+        let mut counts: Vec<usize> = (1..=100).map(presses).collect();
+        counts.sort_unstable();
+        format!("median {}, most {}", counts[50], counts[99])
+    });
+    expect!["median 26, most 33; skipping: median 8, most 10"]
+        .assert_eq(&summary.join("; skipping: "));
+}
+
+/// Returns the narration after each of a number of presses.
+fn lines(mut state: AppState, presses: usize) -> Vec<String> {
+    let press = |_| {
+        state = state.clone().after(ClockAction::Step);
+        let line = explain::narrate_step(&text::Texts::english(), &*state.report()?);
+        Some(format!("{} {}", line.headline, line.reason))
+    };
+    (0..presses).filter_map(press).collect()
+}
+
+#[test]
+fn a_repeated_confirmation_takes_no_press() {
+    for seed in seeds(1..=20) {
+        let state = with_leader(seed).after(ClusterAction::Request(None));
+        let state = state.after(ClusterAction::DeliverAll).after(ClusterAction::DeliverAll);
+        let state = state.after(ClusterAction::SplitPreset(Preset::LeaderInMinority));
+        let lines = lines(state.after(ClusterAction::Read(None)), 8);
+        let confirmations = lines.iter().filter(|line| line.contains("’s confirmation"));
+        assert_eq!(confirmations.count(), 1, "seed {seed}: {lines:#?}");
+    }
+}
+
+#[test]
+fn a_dropped_vote_is_resent_and_repeated_before_it_is_counted() {
+    for seed in seeds(1..=20) {
+        let state = with_leader(seed).after(ClusterAction::DropAll);
+        let follower = state.cluster().leaders().flat_map(|leader| leader.peers().iter()).next();
+        let state =
+            state.after(ClusterAction::Execute(Command::Timeout(follower.expect("it has one"))));
+        let lines = lines(state.after(ClusterAction::DeliverAll).after(ClusterAction::DropAll), 2);
+        let is_told =
+            lines[0].contains("resends RequestVote") && lines[1].contains("repeats its vote");
+        assert!(is_told, "seed {seed}: {lines:#?}");
+    }
 }
