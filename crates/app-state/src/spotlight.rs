@@ -3,13 +3,11 @@
 //! While the clock is stopped, that is the latest step. While it runs, steps follow each other
 //! faster than anyone can read, so a step keeps the *spotlight* until it has been read, a more
 //! important step follows, or it no longer matches the screen. At the Auto speed, the clock slows
-//! down until a turning point has been read: see [`AppState::frame_span_us`](crate::AppState::frame_span_us).
+//! down until a turning point or the user's own action has been read: see [`AppState::frame_span_us`](crate::AppState::frame_span_us).
 
-use std::cell::OnceCell;
 use std::rc::Rc;
 
-use cluster::Cluster;
-use diagnosis::{Explained, Report, SplitVote, Summary, is_routine};
+use diagnosis::{Explained, Report, is_routine, message_of};
 use raft::Micros;
 
 use crate::history::Timeline;
@@ -25,6 +23,8 @@ pub(crate) struct Spotlight {
     /// Whether the step has been shown for its reading time. It then stays for as long again, unless
     /// another notable step follows.
     is_read: bool,
+    /// Whether the step is the user's own action, other than delivering or dropping a message.
+    is_action: bool,
     /// Whether the running clock led to the latest step, rather than a step or a jump by the user.
     was_running: bool,
     /// The refusals that the running clock has stopped for since the last command.
@@ -39,17 +39,17 @@ impl Spotlight {
     }
 
     /// Returns whether the summary stays although the clock has stopped. A lecturer who pauses to
-    /// discuss what is stuck must not lose its explanation to the latest heartbeat.
-    pub(crate) fn keeps_summary(&self, cluster: &Cluster) -> bool {
+    /// discuss it must not lose it to the latest heartbeat.
+    pub(crate) fn keeps_summary(&self) -> bool {
         self.was_running
-            && (cluster.leaders().count() > 1
-                || SplitVote::of(cluster).is_some()
-                || !Summary::of(cluster).remedies.is_empty())
     }
 
-    /// Returns the report if it has a turning point or a refusal that has not been read yet.
+    /// Returns the report if it has a turning point, a refusal or the user's action, and has not been
+    /// read yet.
     pub(crate) fn unread_turning_point(&self) -> Option<&Rc<Report>> {
-        self.report.as_ref().filter(|it| !self.is_read && it.needs_reading())
+        self.report
+            .as_ref()
+            .filter(|report| !self.is_read && (self.is_action || report.needs_reading()))
     }
 
     /// Records that another period of reading time has passed.
@@ -73,7 +73,7 @@ impl Spotlight {
                 .or_else(|| timeline.refusals_report().filter(|_| !is_running))
         {
             self.report = Some(Rc::new(batch));
-            self.is_read = !is_running;
+            (self.is_read, self.is_action) = (!is_running, false);
             return;
         }
         match first_new {
@@ -112,6 +112,7 @@ impl Spotlight {
         let is_wanted = || new.needs_reading() || (new.is_notable() && (is_command || has_room()));
         if merged.is_some() || (!self.explained.covers(&new) && is_wanted()) {
             self.explained.add(&new);
+            self.is_action = is_command && message_of(&new.moment).is_none();
             (self.report, self.is_read) = (Some(Rc::new(merged.unwrap_or(new))), false);
         }
     }
@@ -122,9 +123,10 @@ impl Spotlight {
 pub struct ReadingTimer {
     timed: Option<(Rc<Report>, bool)>,
     remaining_ms: f64,
-    /// The virtual time at which the step will lose the spotlight, if that is soon. It takes a
-    /// simulation to find, so we look only once.
-    deadline: OnceCell<Option<Micros>>,
+    /// The virtual time at which the step will lose the spotlight, if that is before `horizon`.
+    deadline: Option<Micros>,
+    /// How far we have looked for the deadline. That takes a simulation, so we look far and seldom.
+    horizon: f64,
 }
 
 impl ReadingTimer {
@@ -137,16 +139,22 @@ impl ReadingTimer {
     }
 
     /// Returns the speed at which the clock gets from `now` to the end of an unread turning point
-    /// just as it has been read, in virtual microseconds per real millisecond. `find_deadline`
-    /// looks for that end within a number of real milliseconds.
+    /// just as it has been read, in virtual microseconds per real millisecond. Returns `None` if that
+    /// end is out of reach at `speed`. `find_deadline` looks for it before a virtual time.
     pub(crate) fn speed_limit(
         &mut self,
         spotlight: &Spotlight,
         now: f64,
-        find_deadline: impl FnOnce(f64) -> Option<Micros>,
+        speed: f64,
+        find_deadline: impl FnOnce(Micros) -> Option<Micros>,
     ) -> Option<f64> {
         self.follow(spotlight.unread_turning_point()?, false);
-        let deadline = (*self.deadline.get_or_init(|| find_deadline(self.remaining_ms)))? as f64;
+        let reach = speed * self.remaining_ms;
+        if self.deadline.is_none() && now + reach > self.horizon {
+            self.horizon = now + 2.0 * reach;
+            self.deadline = find_deadline(self.horizon as Micros);
+        }
+        let deadline = self.deadline? as f64;
         (now < deadline && self.remaining_ms > 0.0).then(|| (deadline - now) / self.remaining_ms)
     }
 
@@ -158,7 +166,7 @@ impl ReadingTimer {
         *self = Self {
             timed: Some((report.clone(), is_read)),
             remaining_ms: f64::from(READING_MS) * report.sentences() as f64,
-            deadline: OnceCell::new(),
+            ..Self::default()
         };
     }
 }

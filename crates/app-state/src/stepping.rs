@@ -21,7 +21,10 @@ impl AppState {
             return crate::lesson::story_pace(self.cluster());
         }
         if self.playback.is_auto() {
-            return Pace::auto(self.cluster(), self.spotlight.unread_turning_point().is_none());
+            // After the user's own action, the wait for what follows from it is the reading time.
+            let may_skip =
+                self.spotlight.unread_turning_point().is_none_or(|report| !report.needs_reading());
+            return Pace::auto(self.cluster(), may_skip);
         }
         Pace { slowdown: self.playback.slowdown(), is_fast_forward: false }
     }
@@ -35,19 +38,13 @@ impl AppState {
     pub fn frame_span_us(&self, timer: &mut ReadingTimer, now: f64, elapsed_ms: f64) -> f64 {
         let pace = self.pace();
         let speed = 1_000.0 / f64::from(pace.slowdown);
-        if pace.is_fast_forward {
-            // Do not fast-forward past the next event, which may be worth watching.
-            let due = self.timeline.due().map_or(f64::MAX, |at| at as f64);
-            return (speed * elapsed_ms).min((due - now).max(1.0));
-        }
-        let find_deadline = |within_ms: f64| {
-            // The pace can at most double while a turning point is unread.
-            let horizon = (now + 2.0 * speed * within_ms) as Micros;
-            Some(self.readable_until(horizon)).filter(|at| *at < horizon)
-        };
-        let limit =
-            self.playback.is_auto().then(|| timer.speed_limit(&self.spotlight, now, find_deadline));
-        limit.flatten().map_or(speed, |limit| limit.min(speed)) * elapsed_ms
+        let find_deadline = |horizon| Some(self.readable_until(horizon)).filter(|at| *at < horizon);
+        let limit = (self.playback.is_auto())
+            .then(|| timer.speed_limit(&self.spotlight, now, speed, find_deadline));
+        let span = limit.flatten().map_or(speed, |limit| limit.min(speed)) * elapsed_ms;
+        // Do not fast-forward past the next event, which may be worth watching.
+        let due = self.timeline.due().filter(|_| pace.is_fast_forward);
+        due.map_or(span, |at| span.min((at as f64 - now).max(1.0)))
     }
 
     /// Returns the event that the narration, the inspector and the highlight describe, or `None` if
@@ -59,7 +56,7 @@ impl AppState {
         if has_leaped && self.playback.animation().is_some() {
             return None;
         }
-        let is_summarized = || self.is_playing() || self.spotlight.keeps_summary(self.cluster());
+        let is_summarized = || self.is_playing() || self.spotlight.keeps_summary();
         let latest = || self.timeline.latest().filter(|_| !is_summarized());
         let latest = || Some(Rc::new(Report::new(latest()?, self.cluster())));
         self.spotlight.report().cloned().or_else(latest)

@@ -91,7 +91,7 @@ fn newest_term(cluster: &Cluster) -> Term {
 
 /// Asserts that the first election after `fault` starts within four seconds of real time. In some
 /// runs, a client request was sent up to one round trip before the fault. If a partitioned leader
-/// still commits that request, the narration of the commit may add another second.
+/// still commits that request, the commit is narrated after the fault, which adds up to three seconds.
 fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
     let mut longest = [(0, 0, 0); 2];
     for (servers, seed) in
@@ -110,7 +110,7 @@ fn assert_election_starts_soon(fault: impl Fn(&Cluster) -> ClusterAction) {
             |player: &Player| player.app.cluster().safety().map(|it| it.committed_len());
         let committed_before = committed(&player);
         let (wait, fast_forwarded) = player.play_until(|cluster| newest_term(cluster) > term);
-        let reading_us = if committed(&player) > committed_before { SECOND_US } else { 0 };
+        let reading_us = if committed(&player) > committed_before { 3 * SECOND_US } else { 0 };
         let wait = wait.saturating_sub(reading_us);
         assert!(
             fast_forwarded >= SECOND_US / 2,
@@ -254,6 +254,33 @@ fn every_turning_point_is_narrated_for_its_reading_time() {
                     assert!(is_read, "{servers} servers, seed {seed}: {:?}", report.turning_points);
                 }
             }
+        }
+    }
+}
+
+#[test]
+fn the_presenters_own_action_is_narrated_for_the_reading_time() {
+    let controls = [
+        ClusterAction::Request(None),
+        ClusterAction::CrashLeader,
+        ClusterAction::SplitPreset(Preset::LeaderInMinority),
+        ClusterAction::Request(None),
+        ClusterAction::Execute(Command::Heal),
+        ClusterAction::Execute(Command::SplitVote),
+    ];
+    for seed in seeds(1..=12) {
+        let mut player = Player::with_leader(5 + seed as usize % 3, seed);
+        for control in &controls {
+            player.play_until(|cluster| cluster.leader().is_some());
+            player.app.apply(control.clone());
+            let place = player.app.0.position() - 1;
+            player.real_us = 0;
+            while player.app.0.report().is_some_and(|report| report.moment.place == place) {
+                player.frame();
+            }
+            let is_read = player.real_us >= Micros::from(READING_MS) * 1_000;
+            assert!(is_read, "seed {seed}, {control:?}: {} µs", player.real_us);
+            player.play_for(seed % 12 * 7_000);
         }
     }
 }
