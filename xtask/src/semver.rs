@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The commit of the last release.
-const LAST_RELEASE: &str = "0ced66b4";
+const LAST_RELEASE: &str = "943d8d9b";
 
 /// The crates whose public API is stable.
 const LIBRARIES: [&str; 13] = [
