@@ -5,6 +5,8 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use test_support::cases::{has_fresh_seeds, seeds};
+
 use super::CUT_OFF;
 use crate::page::{LAPTOP, PHONE, PHONE_SIDEWAYS, PROJECTOR, Page, Screen, TABLET};
 
@@ -23,9 +25,12 @@ pub fn screens() -> Vec<Screen> {
     screens_for("")
 }
 
-/// Returns the screens of [`screens`], with the random sizes that `seed` determines.
+/// Returns the screens of [`screens`], with the random sizes that `seed` determines. Fuzzing varies them.
 pub fn screens_for(seed: &str) -> Vec<Screen> {
     let mut hasher = DefaultHasher::new();
+    if has_fresh_seeds() {
+        seeds(0..1_u64).for_each(|fresh| fresh.hash(&mut hasher));
+    }
     let mut random = |min: u32, max: u32| {
         seed.hash(&mut hasher);
         min + (hasher.finish() % u64::from(max - min)) as u32
