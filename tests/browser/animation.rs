@@ -88,6 +88,6 @@ fn record() {
     page.click(t!("button-request"));
     recording.record(|state| state.servers.iter().all(|server| server.commit == 1), 1000);
     page.click(t!("button-crash-leader"));
-    recording.record(|state| state.leader().is_some(), 2500);
+    recording.record(|state| state.leader().is_some(), 3000);
     recording.save();
 }

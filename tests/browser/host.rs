@@ -27,22 +27,30 @@ pub struct RoomHost {
 impl RoomHost {
     /// Starts a host with an empty store file.
     pub fn start() -> Self {
+        Self::with_store_file(&[])
+    }
+
+    /// Starts a host whose invitations name this public address.
+    pub fn behind(address: &str) -> Self {
+        Self::with_store_file(&["--address", address])
+    }
+
+    fn with_store_file(options: &[&str]) -> Self {
         let dir = TempDir::new("rooms");
         let file = dir.0.join("rooms");
-        Self::launch(["--rooms", &file.to_string_lossy()], Some(dir))
+        Self::launch(&[&["--rooms", &*file.to_string_lossy()], options].concat(), Some(dir))
     }
 
     /// Starts two hosts that share this NATS server, behind one load balancer.
     pub fn pair(nats: &Nats) -> [Self; 2] {
-        let hosts = [(); 2].map(|()| Self::launch(["--nats", &nats.url], None));
+        let hosts = [(); 2].map(|()| Self::launch(&["--nats", &nats.url], None));
         let url = balance(hosts.each_ref().map(|host| host.address.clone()));
         hosts.map(|host| Self { url: url.clone(), ..host })
     }
 
-    fn launch([store, location]: [&str; 2], dir: Option<TempDir>) -> Self {
-        let arguments = ["--dir", &required_env("RAFT_WORKSHOP_DIST"), store, location]
-            .map(str::to_owned)
-            .to_vec();
+    fn launch(options: &[&str], dir: Option<TempDir>) -> Self {
+        let mut arguments = vec!["--dir".to_owned(), required_env("RAFT_WORKSHOP_DIST")];
+        arguments.extend(options.iter().map(|option| (*option).to_owned()));
         let port = Port::reserve();
         let (process, address) =
             serve(&required_env("RAFT_WORKSHOP_HOST"), &port.number.to_string(), &arguments);

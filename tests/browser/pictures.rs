@@ -12,7 +12,8 @@ use crate::page::{LAPTOP, PHONE, Page, REDUCED_MOTION, Screen};
 use crate::role_play::{PLAY, start, titles, wait_for_screen};
 use crate::room::{join, open_room, wait_for_participants};
 
-/// Outlines each element, and puts its name at the given percentages of its width and height.
+/// Outlines each element, and puts its name at the given percentages of its width and height. A negative
+/// percentage puts the name outside.
 const LABEL: &str = "
     for (const [selector, name, x, y] of arguments[0]) {
         const { left, top, width, height } = document.querySelector(selector).getBoundingClientRect();
@@ -21,7 +22,7 @@ const LABEL: &str = "
             width: ${width - 4}px; height: ${height - 2}px; border: 2px solid #b0206a; border-radius: 6px`;
         const label = frame.appendChild(document.createElement('b'));
         label.textContent = name;
-        label.style.cssText = `position: absolute; left: ${x}%; top: ${y}%; translate: -${x}% -${y}%;
+        label.style.cssText = `position: absolute; left: ${x}%; top: ${y}%; translate: ${-x}% ${-y}%;
             padding: 0 8px; font-size: 18px; color: white; background: #b0206a`;
     }";
 
@@ -73,12 +74,12 @@ fn presenting() {
     page.point_at(".narration-strip");
     page.press(&["r", "PageDown"]);
     let labels = json!([
-        [".stage", "Stage", 0, 100],
-        [".narration-strip", "Narration", 0, 100],
+        [".stage", "Stage", 0, 70],
+        [".narration-strip", "Narration", 0, 0],
         [".logs", "Logs", 100, 100],
         ["[data-inspector]", "Inspector", 100, 0],
         [".flight", "Messages", 100, 100],
-        [".timeline", "Timeline", 0, 100],
+        [".timeline", "Timeline", 0, -100],
     ]);
     page.script::<()>(LABEL, &[labels]);
     save("presenting", &[&page]);
@@ -87,7 +88,7 @@ fn presenting() {
 #[test]
 #[ignore = "rewrites a picture in docs/"]
 fn room() {
-    let host = RoomHost::start();
+    let host = RoomHost::behind("https://raft.example.org/");
     let (presenter, code) = open_room(&host, "seed=7&theme=light");
     let phones = [""; 3].map(|name| join(&host, &code, name));
     wait_for_participants(&presenter, phones.len());
