@@ -195,6 +195,19 @@ fn terms_and_logs(group: &Group) -> Vec<String> {
     group.cluster().nodes().iter().map(describe).collect()
 }
 
+/// Answers every question of the first round correctly. Of two timers, the lower server's expires.
+fn finish_game(play: &mut RolePlay) {
+    let next_task = |play: &RolePlay| {
+        play.current()?.groups.iter().find_map(|group| group.tasks().next().cloned())
+    };
+    let correct =
+        |question: &Question| question.choices.iter().position(|choice| *choice == question.right);
+    while let Some(task) = next_task(play) {
+        let answers = task.questions.iter().filter_map(correct).map(|nth| nth as u8).collect();
+        play.apply(Some(task.player), Move::Play { round: 0, task: task.id, answers });
+    }
+}
+
 #[test]
 fn a_stored_game_that_was_ended_midway_resumes_and_reaches_its_goal() {
     let host = host_with_store(KEPT_VOTES);
@@ -209,13 +222,76 @@ fn a_stored_game_that_was_ended_midway_resumes_and_reaches_its_goal() {
     play.apply(None, Move::Resume);
     let group = |play: &RolePlay| play.current().expect("the game is on").groups[0].clone();
     assert_eq!(terms_and_logs(&group(&play)), ["1: a@1 x@1 y@1", "3: a@1 b@2 c@2", "3: a@1"]);
-    while let Some(task) = group(&play).seats().iter().find_map(|seat| seat.task.clone()) {
-        let right = |it: &Question| it.choices.iter().position(|choice| *choice == it.right);
-        let answers = task.questions.iter().filter_map(right).map(|nth| nth as u8).collect();
-        play.apply(Some(task.player), Move::Play { round: 0, task: task.id, answers });
-    }
+    finish_game(&mut play);
     assert_eq!(group(&play).outcome(), Some(Outcome::Reached));
     assert_eq!(terms_and_logs(&group(&play)), ["4: a@1 b@2 c@2 !@4"; 3]);
+}
+
+/// Returns a stored room with one revealed vote and game 4, which was ended midway under the rules
+/// `v4`. One latecomer shares a server, another has formed a group, and a timer has expired.
+fn room_with_latecomers() -> (Room, Journal) {
+    let host = host_with_store(include_bytes!("fixtures/format-2-latecomers.rooms"));
+    room_and_journal(&host, "4N8CVX", "02c81f89833ee40147fe8f9b8d9becab")
+}
+
+#[test]
+fn a_format_2_store_keeps_its_revealed_vote() {
+    let (room, journal) = room_with_latecomers();
+    let scores: Vec<_> = room.participants.values().map(|one| (&*one.name, one.right)).collect();
+    assert_eq!(
+        scores,
+        [("Player 1", 1), ("Игрок, \"2\"", 0), ("=1+1", 1), ("<b>x</b>", 0), ("", 1)]
+    );
+    assert_eq!((room.number, room.revealed, room.locked, room.over), (49, true, false, false));
+    let (run, shown) = (&room.tables[0].run, &room.tables[0].shown);
+    assert_eq!((run.acts.len(), shown.place, &*shown.checksum), (3, 2, "8ab7d2a00c14d039"));
+    let question = RoomQuestion::Page { lesson: "game-0#3/RequestVote/2/1".to_owned(), page: 1 };
+    assert_eq!(room.poll.map(|poll| poll.question), Some(question.clone()));
+    let [scored] = journal.scored() else { panic!("the vote was scored once") };
+    let chosen: Vec<u8> = scored.answers.iter().flat_map(|(_, chosen, _)| chosen.clone()).collect();
+    assert_eq!((&scored.question, &scored.right), (&Some(question), &[0].into()));
+    assert_eq!((chosen, journal.posts().len()), (vec![0, 1, 0, 2, 0], 11));
+}
+
+#[test]
+fn a_stored_game_with_latecomers_and_an_expired_timer_resumes_and_reaches_its_goal() {
+    let (room, journal) = room_with_latecomers();
+    let mut play = RolePlay::default();
+    play.catch_up(&journal);
+    let ranking = results::ranking(&room, &play);
+    let totals: Vec<_> = ranking
+        .iter()
+        .map(|row| (row.player.0, row.rank, row.tally.right, row.tally.answered))
+        .collect();
+    assert_eq!(totals, [(1, 1, 2, 2), (3, 1, 2, 2), (5, 1, 1, 1), (2, 4, 0, 2), (4, 4, 0, 1)]);
+    assert_eq!(play.resumable().map(|round| round.game.number()), Some(4));
+
+    play.apply(None, Move::Resume);
+    let groups = |play: &RolePlay| play.current().expect("the game is on").groups.clone();
+    let [first, second] = &groups(&play)[..] else { panic!("there are two groups") };
+    let players = |group: &Group| -> Vec<Vec<u32>> {
+        group.seats().iter().map(|seat| seat.players.iter().map(|id| id.0).collect()).collect()
+    };
+    // Each task is its player, whether that player's timer has expired, and the time left to wait.
+    let tasks = |group: &Group| -> Vec<_> {
+        let has_timed_out = |player| group.seat_of(player).is_some_and(|seat| seat.has_timed_out);
+        group
+            .tasks()
+            .map(|task| (task.player.0, has_timed_out(task.player), task.delay_ms))
+            .collect()
+    };
+    assert_eq!(players(first), [vec![1], vec![2, 4], vec![3]]);
+    assert_eq!(terms_and_logs(first), ["1: a@1 x@1 y@1", "3: a@1 b@2 c@2", "3: a@1"]);
+    assert_eq!(tasks(first), [(4, true, 0)]);
+    assert_eq!(players(second), [vec![5], vec![], vec![]]);
+    assert_eq!(terms_and_logs(second), ["1: a@1", "2: a@1 b@2 c@2", "3: a@1"]);
+    assert_eq!(tasks(second), [(5, false, 0)]);
+
+    finish_game(&mut play);
+    for group in groups(&play) {
+        assert_eq!(group.outcome(), Some(Outcome::Reached));
+        assert_eq!(terms_and_logs(&group), ["4: a@1 b@2 c@2 !@4"; 3]);
+    }
 }
 
 #[test]
