@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use cluster::{Cluster, Command, Envelope, Node};
-use raft::{Server, ServerId, ServerSet, Value};
+use raft::{Index, Server, ServerId, ServerSet, Term, Value};
 
 use crate::game::Game;
 
@@ -114,14 +114,30 @@ fn has_traffic(cluster: &Cluster, id: ServerId) -> bool {
 /// player.
 pub(crate) fn should_campaign(cluster: &Cluster, id: ServerId, played: ServerSet) -> bool {
     let side = reachable(cluster, id);
-    let freshness = |server: &Server| {
-        let last = server.persistent().log.last();
-        (last.term, last.index)
-    };
     let candidates = side.clone().filter(|it| it.may_campaign());
     let best = candidates.max_by_key(|it| (freshness(it), played.contains(it.id())));
     best.is_some_and(|best| {
         let voters = side.map(Server::id).collect();
         best.id() == id && best.configuration().has_quorum(voters, cluster.settings().raft.broken)
     })
+}
+
+/// Returns whether server `id` cannot win an election because its log is outdated (§5.4.1), while
+/// the server with the best log on its side of the network can.
+pub(crate) fn is_sure_to_lose(cluster: &Cluster, id: ServerId) -> bool {
+    let side = reachable(cluster, id);
+    let can_win = |candidate: &Server| {
+        let voters = side.clone().filter(|voter| freshness(voter) <= freshness(candidate));
+        let voters = voters.map(Server::id).collect();
+        candidate.configuration().has_quorum(voters, cluster.settings().raft.broken)
+    };
+    let is_best = |server: &Server| should_campaign(cluster, server.id(), ServerSet::default());
+    side.clone().any(|server| server.id() == id && !can_win(server))
+        && side.clone().any(|server| is_best(server) && can_win(server))
+}
+
+/// Returns the key by which one log is more up-to-date than another (§5.4.1).
+fn freshness(server: &Server) -> (Term, Index) {
+    let last = server.persistent().log.last();
+    (last.term, last.index)
 }

@@ -19,9 +19,11 @@ pub enum Rules {
     /// The first election timer to expire stops the others. Latecomers form new groups, and never
     /// take over a question that another player is answering.
     V4,
+    /// The players of a group start at most one election that an outdated log is sure to lose.
+    V5,
 }
 
 impl Rules {
     /// The rules for new rounds.
-    pub const LATEST: Self = Self::V4;
+    pub const LATEST: Self = Self::V5;
 }

@@ -21,7 +21,9 @@ use self::quiz::Quiz;
 use self::recording::Recording;
 pub use self::seat::{Feedback, Seat, Task};
 use crate::game::{Game, first_server};
-use crate::inputs::{Input, inbox, is_caught_up, next_input, reachable, should_campaign};
+use crate::inputs::{
+    Input, inbox, is_caught_up, is_sure_to_lose, next_input, reachable, should_campaign,
+};
 use crate::moves::Fault;
 use crate::question::{Choice, Decision, Question, Situation, find_reply, simulate_input};
 use crate::rules::Rules;
@@ -65,6 +67,8 @@ pub struct Group {
     /// Whether the network partition that the game starts with is still in place.
     has_initial_partition: bool,
     stalled_heartbeats: u32,
+    /// Whether a player has started an election that an outdated log was sure to lose.
+    had_hopeless_election: bool,
     random: Pcg32,
 }
 
@@ -94,6 +98,7 @@ impl Group {
             feedback: BTreeMap::new(),
             last_task: 0,
             stalled_heartbeats: 0,
+            had_hopeless_election: false,
             random: Pcg32::new(seed, 0),
         };
         for player in players {
@@ -168,6 +173,17 @@ impl Group {
     fn first_to_time_out(&self, server: ServerId) -> Option<ServerId> {
         let mut side = reachable(self.cluster(), server).map(Server::id);
         side.find(|id| self.seats[id.slot()].has_timed_out)
+    }
+
+    /// Returns whether a server gets no election timer, because its election would be the group's
+    /// second hopeless one. A longer timer would not do: that of its rival does not run while the
+    /// player reads a correction.
+    #[must_use]
+    pub fn is_timer_held(&self, server: ServerId) -> bool {
+        self.rules >= Rules::V5
+            && self.had_hopeless_election
+            && next_input(self.game, self.cluster(), server) == Some(Input::Timeout)
+            && is_sure_to_lose(self.cluster(), server)
     }
 
     /// Returns the result of a player's latest task.
@@ -353,6 +369,8 @@ impl Group {
     fn perform(&mut self, server: ServerId, input: &Input) -> Option<Vec<cluster::Event>> {
         let before = progress(self.cluster());
         self.seats[server.slot()].has_timed_out = false;
+        self.had_hopeless_election |=
+            *input == Input::Timeout && is_sure_to_lose(self.cluster(), server);
         let events = self.recording.execute(input.command(server))?;
         if progress(self.cluster()) != before {
             self.stalled_heartbeats = 0;
@@ -432,8 +450,10 @@ impl Group {
         if self.seats[server.slot()].has_timed_out {
             return Some(Input::Timeout);
         }
+        let may_time_out =
+            || self.first_to_time_out(server).is_none() && !self.is_timer_held(server);
         next_input(self.game, self.cluster(), server)
-            .filter(|input| *input != Input::Timeout || self.first_to_time_out(server).is_none())
+            .filter(|input| *input != Input::Timeout || may_time_out())
     }
 
     /// Returns the player who gets a seat's task: the one who already has it, or else the one who has

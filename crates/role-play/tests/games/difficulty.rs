@@ -88,6 +88,36 @@ fn game_4_asks_about_both_log_checks_in_any_order_of_play() {
     }
 }
 
+/// Plays game 4 with players in random order, except that the timer of S3 wins every race. Returns
+/// the number of elections that S3 starts, counting no further than 5.
+fn hopeless_elections(rules: Rules, players: u32, seed: u32) -> usize {
+    let mut class = Class::gather(players, seed);
+    class.begin(Game::Rollback, rules, seed, false);
+    let mut count = 0;
+    while count < 5
+        && let tasks @ [_, ..] = &class.tasks()[..]
+    {
+        let is_hopeless =
+            |task: &&Task| task.input == Input::Timeout && server_of(&class, task) == 3;
+        let hopeless = tasks.iter().find(is_hopeless);
+        count += usize::from(hopeless.is_some());
+        let task = hopeless.unwrap_or(&tasks[class.random_below(tasks.len())]);
+        class.post(Some(task.player), Move::Expire { round: 0, task: task.id });
+        class.perform(task, 30);
+    }
+    assert_eq!(class.group().outcome().is_some(), count < 5);
+    count
+}
+
+#[test]
+fn the_hopeless_election_of_game_4_repeats_at_most_once() {
+    for seed in seeds(0..SEEDS) {
+        let counts =
+            [Rules::V4, Rules::LATEST].map(|rules| hopeless_elections(rules, 3 + seed % 2, seed));
+        assert_eq!(counts, [5, 1], "seed {seed}");
+    }
+}
+
 #[test]
 fn the_leader_of_game_1_decides_each_commit() {
     for group in full_groups(Game::Replication, Rules::LATEST, answer_correctly) {
