@@ -27,8 +27,7 @@ use super::connection::{ConnectionEvent, now_ms};
 use super::ended;
 use super::labels::name_by_id;
 use super::membership::{
-    ROOM_PARAM, forget_presenter, offer_membership, stored_presenter, take_offered_membership,
-    withdraw_offer,
+    ROOM_PARAM, forget_presenter, stored_presenter, take_offered_membership, withdraw_offer,
 };
 use super::tab::{Tab, random_token};
 use super::watch::Watch;
@@ -453,11 +452,13 @@ pub fn use_room(shared: &Shared, state: &AppState, embedded: bool) -> RoomState 
             let on_event = tab.on_event();
             withdraw_offer();
             let visibility_listeners = web_sys::window().and_then(|window| {
-                let on_close = EventListener::new(&window, "pagehide", |_| offer_membership(true));
+                let (closing, hiding) = (tab.clone(), tab.clone());
+                let on_close =
+                    EventListener::new(&window, "pagehide", move |_| closing.suspend(true));
                 let document = window.document()?;
                 let observed = document.clone();
                 let on_change = EventListener::new(&document, "visibilitychange", move |_| {
-                    if observed.hidden() { offer_membership(false) } else { withdraw_offer() }
+                    if observed.hidden() { hiding.suspend(false) } else { withdraw_offer() }
                 });
                 Some([on_close, on_change])
             });

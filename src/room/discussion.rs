@@ -1,17 +1,16 @@
 //! The discussion that follows a game: how the groups did, and the rules that players got wrong.
 
-use std::cmp::Reverse;
-
 use role_play::results::Tally;
-use role_play::{Decision, Outcome, Round, Topic};
+use role_play::{Decision, Outcome, Round};
 use text::key;
 use yew::prelude::*;
 
 use super::cluster_table::cluster_table;
 use super::controller::RoomState;
-use super::game_labels::{groups_done, question_and_rule, tally_text};
+use super::game_labels::{groups_done, tally_text};
 use super::games::{resume_button, watch};
 use super::labels::group_name;
+use super::mistakes::missed_rules;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::Shared;
@@ -22,36 +21,6 @@ const MAX_TOPICS: usize = 3;
 /// Returns every decision that was made in a round.
 pub(super) fn decisions(round: &Round) -> impl Iterator<Item = &Decision> + Clone {
     round.groups.iter().flat_map(|group| group.decisions())
-}
-
-/// Renders a list item with the rule for each question that was answered wrongly in `decisions`,
-/// starting with the most frequently missed.
-pub(super) fn missed_rules<'a>(
-    shared: &Shared,
-    decisions: impl Iterator<Item = &'a Decision> + Clone,
-) -> Vec<Html> {
-    let mut missed: Vec<(Topic, Tally)> = Vec::new();
-    for topic in decisions.clone().filter(|it| !it.is_right()).map(|it| it.question.topic) {
-        if missed.iter().all(|(listed, _)| *listed != topic) {
-            missed.push((
-                topic,
-                Tally::of(decisions.clone().filter(|it| it.question.topic == topic)),
-            ));
-        }
-    }
-    missed.sort_by_key(|(_, tally)| Reverse(tally.wrong()));
-    let item = |(topic, tally): &(Topic, Tally)| {
-        let (question, rule) = question_and_rule(*topic);
-        let counts = [("wrong", tally.wrong().into()), ("answered", tally.answered.into())];
-        html! {
-            <li>
-                <b>{ shared.text(question) }</b>{ " " }
-                <small>{ shared.texts.with(key!("room-missed-count"), &counts) }</small>
-                <p>{ shared.text(rule) }</p>
-            </li>
-        }
-    };
-    missed.iter().map(item).collect()
 }
 
 /// Renders the servers of one group as the game left them. A group that reached the goal is preferred.

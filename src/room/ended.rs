@@ -1,7 +1,8 @@
 //! Stores the results of rooms that have ended, because the host deletes such rooms.
 //!
 //! The results stay in local storage until the user discards them. Session storage has those that
-//! this tab shows, so that a reload returns to them.
+//! this tab shows, so that a reload returns to them. A phone may sleep through the end, so it also
+//! stores its results so far whenever its page is hidden.
 
 use room::Client;
 
@@ -10,6 +11,9 @@ use crate::ui::browser::{local_storage, session_storage};
 
 /// The key in session storage, and the prefix of the keys in local storage.
 const KEY: &str = "raft-workshop-room-ended";
+
+/// The local storage key for a participant's results in a room that was still open.
+const INTERIM_KEY: &str = "raft-workshop-room-interim";
 
 fn local_key(code: &str, is_presenter: bool) -> String {
     let role = if is_presenter { "presenter" } else { "participant" };
@@ -24,15 +28,40 @@ fn parse(text: &str) -> Option<Client> {
     client.room().over.then_some(client)
 }
 
+fn serialize(client: &Client) -> Option<String> {
+    let (code, you) = (client.code().to_owned(), client.participant_id());
+    let membership: Membership = (code, client.token(), you, client.is_presenter(), None);
+    serde_json::to_string(&(membership, client.snapshot())).ok()
+}
+
 /// Saves the results that this tab shows. Returns `None` if they will not outlast the tab.
 pub(super) fn save(client: &Client) -> Option<()> {
-    let (code, is_presenter) = (client.code(), client.is_presenter());
-    let membership: Membership =
-        (code.to_owned(), client.token(), client.participant_id(), is_presenter, None);
-    let text = serde_json::to_string(&(membership, client.snapshot())).ok()?;
+    let text = serialize(client)?;
+    discard_interim(client);
     // If this fails, the user has to reopen the results after a reload.
     let _ = session_storage().map(|storage| storage.set_item(KEY, &text));
-    local_storage()?.set_item(&local_key(code, is_presenter), &text).ok()
+    local_storage()?.set_item(&local_key(client.code(), client.is_presenter()), &text).ok()
+}
+
+/// Saves a participant's results so far, replacing those of any earlier room.
+pub(super) fn save_interim(client: &Client) {
+    if let Some((storage, text)) = local_storage().zip(serialize(client)) {
+        // If this fails, the results last only as long as the tab.
+        let _ = storage.set_item(INTERIM_KEY, &text);
+    }
+}
+
+/// Returns the results so far that a participant's browser has saved for this client's room.
+pub(super) fn interim(client: &Client) -> Option<Client> {
+    let saved = parse(&local_storage()?.get_item(INTERIM_KEY).ok()??)?;
+    (!client.is_presenter() && saved.code().eq_ignore_ascii_case(client.code())).then_some(saved)
+}
+
+fn discard_interim(client: &Client) {
+    if let Some(storage) = local_storage().filter(|_| interim(client).is_some()) {
+        // If this fails, they stay until the next room replaces them.
+        let _ = storage.remove_item(INTERIM_KEY);
+    }
 }
 
 /// Returns the results that this tab showed before a reload, unless the URL names another room.
@@ -62,6 +91,7 @@ pub(super) fn close() {
 /// Deletes a room's results.
 pub(super) fn discard(client: &Client) {
     close();
+    discard_interim(client);
     // If this fails, they are offered again.
     let _ =
         local_storage().map(|it| it.remove_item(&local_key(client.code(), client.is_presenter())));

@@ -1,6 +1,6 @@
 //! The localized text of the role-play games, their questions and their answers.
 
-use raft::{Configuration, MessageKind};
+use raft::Configuration;
 use role_play::results::Tally;
 use role_play::{Choice, Game, Group, Outcome, Round, Seat, Topic};
 use room::Client;
@@ -52,16 +52,22 @@ pub(super) fn question_and_rule(topic: Topic) -> (Key, Key) {
     }
 }
 
-/// Returns the key of the rule for handling a kind of message, if the games have one.
-pub(super) fn message_rule(kind: MessageKind) -> Option<Key> {
-    let topic = match kind {
-        MessageKind::RequestVote => Topic::GrantVote,
-        MessageKind::RequestVoteReply => Topic::CountVotes,
-        MessageKind::AppendEntries => Topic::AcceptEntries,
-        MessageKind::AppendEntriesReply => Topic::StepDown,
-        _ => return None,
-    };
-    Some(question_and_rule(topic).1)
+/// Returns the message key for a topic's title, which makes sense without a question's state.
+pub(super) fn topic_title(topic: Topic) -> Key {
+    match topic {
+        Topic::GrantVote => key!("game-topic-grant-vote"),
+        Topic::RecordVote => key!("game-topic-record-vote"),
+        Topic::StartElection => key!("game-topic-start-election"),
+        Topic::CountVotes => key!("game-topic-count-votes"),
+        Topic::StepDown => key!("game-topic-step-down"),
+        Topic::AppendCommand => key!("game-topic-append-command"),
+        Topic::AcceptEntries => key!("game-topic-accept-entries"),
+        Topic::StoreEntries => key!("game-topic-store-entries"),
+        Topic::FollowCommit => key!("game-topic-follow-commit"),
+        Topic::AdvanceCommit => key!("game-topic-advance-commit"),
+        Topic::BackUp => key!("game-topic-back-up"),
+        Topic::UseConfiguration => key!("game-topic-use-configuration"),
+    }
 }
 
 /// Describes an answer to a question about this topic.

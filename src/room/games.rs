@@ -3,6 +3,7 @@
 
 use app_state::RoomStep;
 use cluster::{Cluster, Node};
+use raft::ServerId;
 use role_play::{Fault, Group, Move, Round, Seat};
 use room::Client;
 use text::key;
@@ -134,13 +135,33 @@ fn summary(
             <p class="game-servers">{ for group.seats().iter().map(server) }</p>
             <p class="game-group-status">{ status }</p>
             <p class="game-group-progress">{ progress(shared, group.cluster()) }</p>
+            { absentees(shared, client, group) }
         </>
     }
 }
 
+/// Names the players whose turns others are playing, so that the class can call them back.
+fn absentees(shared: &Shared, client: &Client, group: &Group) -> Option<Html> {
+    let away = group.seats().iter().flat_map(|seat| &seat.away);
+    let in_room = away.filter(|id| client.room().participants.contains_key(id));
+    let names: Vec<String> = in_room.map(|id| name_by_id(shared, client.room(), *id)).collect();
+    let text = shared.texts.with(key!("game-absent"), &[("names", names.join(", ").into())]);
+    (group.outcome().is_none() && !names.is_empty())
+        .then(|| html! { <p class="game-absent">{ text }</p> })
+}
+
+/// Returns whether a partition separates a server from all the others.
+fn is_cut_off(cluster: &Cluster, server: ServerId) -> bool {
+    cluster.servers().iter().all(|other| other == server || cluster.network().is_cut(server, other))
+}
+
 fn seat_classes(group: &Group, seat: &Seat) -> Classes {
     let is_down = group.cluster().node(seat.server).is_none_or(Node::is_crashed);
-    classes!(is_awaited(seat).then_some("asked"), is_down.then_some("crashed"))
+    classes!(
+        is_awaited(seat).then_some("asked"),
+        is_down.then_some("crashed"),
+        is_cut_off(group.cluster(), seat.server).then_some("cut-off")
+    )
 }
 
 /// Renders a server's name and the symbol of its role.
@@ -173,6 +194,7 @@ fn details(shared: &Shared, room: &RoomState, client: &Client, round: &Round, nt
             </div>
             <p class="game-group-status">{ group_status(shared, client, round, group) }</p>
             <p class="game-group-progress">{ progress(shared, group.cluster()) }</p>
+            { absentees(shared, client, group) }
             <table>{ for group.seats().iter().map(|seat| row(shared, room, client, (nth, group), seat)) }</table>
         </>
     }
@@ -190,7 +212,10 @@ fn progress(shared: &Shared, cluster: &Cluster) -> String {
     };
     let (term, index) = (leader.current_term(), leader.volatile().commit_index);
     let args = [("server", leader.id().into()), ("term", term.into()), ("index", index.into())];
-    shared.texts.with(key!("game-progress"), &args)
+    match is_cut_off(cluster, leader.id()) {
+        true => shared.texts.with(key!("game-leader-cut-off"), &args[..2]),
+        false => shared.texts.with(key!("game-progress"), &args),
+    }
 }
 
 /// Renders a table row with a server's players and log, and the buttons that let the presenter

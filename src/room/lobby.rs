@@ -3,18 +3,18 @@
 
 use std::rc::Rc;
 
-use app_state::sync::{Activity, RoomError};
+use app_state::sync::Activity;
 use app_state::{Forward, RoomStep, UiAction};
 use cluster::Cluster;
 use room::{Client, RoomAction};
 use text::key;
 use yew::prelude::*;
 
-use super::badge::{Resume, results_button};
 use super::confirm::Confirm;
 use super::controller::{RoomRole, RoomState};
 use super::devices::Devices;
 use super::discussion::discussion;
+use super::entry::entry_screen;
 use super::game_labels::title;
 use super::games::{GameBoard, game_controls, leave_confirmation};
 use super::invitation::Invitation;
@@ -63,7 +63,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
         });
     }
     let (heading, content) = match (room.client().filter(|_| is_open), room.activity()) {
-        (None, _) => (shared.text(key!("room-title")), no_room(&shared, &room)),
+        (None, _) => (shared.text(key!("room-title")), entry_screen(&shared, &room)),
         (_, activity) if activity == Some(Activity::Summary) || *screen == Screen::Results => {
             (shared.text(key!("room-results")), results(&shared, &room, &screen))
         }
@@ -152,34 +152,6 @@ fn end_confirmation(shared: &Shared, room: &RoomState, screen: &UseStateHandle<S
         }
     });
     html! { <Confirm question={shared.text(question)} action={shared.text(action)} {onanswer} /> }
-}
-
-/// Renders the options to open a room, to join one or to return to one.
-fn no_room(shared: &Shared, room: &RoomState) -> Html {
-    let open = {
-        let room = room.clone();
-        Callback::from(move |_: MouseEvent| room.open())
-    };
-    let join = {
-        let (shared, room) = (shared.clone(), room.clone());
-        Callback::from(move |_: MouseEvent| {
-            shared.dispatch(UiAction::Close);
-            room.ask_for_code();
-        })
-    };
-    html! {
-        <div class="lobby-start">
-            <p>{ shared.text(key!("room-intro")) }</p>
-            <Resume />
-            <div class="panel-row">
-                <Button class={classes!(room.resumable().is_none().then_some("main"))}
-                    name={shared.text(key!("room-open"))} onclick={open} />
-                <Button name={shared.text(key!("room-join-title"))} onclick={join} />
-                { for room.stored_results().iter().map(|code| results_button(shared, room, code)) }
-            </div>
-            if room.error() == Some(RoomError::NoHost) { <pre>{ "raft-workshop serve --lan" }</pre> }
-        </div>
-    }
 }
 
 fn show(screen: &UseStateHandle<Screen>, next: Screen) -> Callback<MouseEvent> {

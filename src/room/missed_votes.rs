@@ -1,17 +1,13 @@
 //! Remembers the votes that a participant got wrong. A phone that reloads or sleeps for long gets a
 //! snapshot of the room, which lacks the scored votes.
 
-use std::collections::BTreeSet;
-
-use room::{Client, RoomQuestion, RoomToken};
+use app_state::sync::review::MissedVote;
+use room::{Client, RoomToken};
 
 use crate::ui::browser::local_storage;
 
 /// The local storage key for the latest participant's token and missed votes.
 const KEY: &str = "raft-workshop-room-missed";
-
-/// A question and its correct choices.
-type MissedVote = (RoomQuestion, BTreeSet<u8>);
 
 fn stored(client: &Client) -> Option<Vec<MissedVote>> {
     let text = local_storage()?.get_item(KEY).ok()??;

@@ -9,7 +9,6 @@ use lesson::{Block, Inline, Lesson};
 use room::RoomQuestion;
 use text::{Texts, key};
 
-use super::game_labels::message_rule;
 use crate::exam::{name, question_text};
 use crate::lesson::Library;
 use crate::ui::shared::Shared;
@@ -21,8 +20,8 @@ pub(super) struct PollLabels {
     pub(super) activity: String,
     /// The number of the page or question, followed by the question if this browser has it.
     pub(super) question: String,
-    /// The question without the sentences that lead up to it, or its number if it is unknown.
-    pub(super) short_question: String,
+    /// The question, or its number if this browser does not have it.
+    pub(super) wording: String,
     /// The reason for the correct answer.
     pub(super) reason: Option<String>,
     choices: Vec<String>,
@@ -50,8 +49,7 @@ impl PollLabels {
                 ((texts.get(key!("room-exam")), place), wording, None)
             }
             Question::Reply(vote) => {
-                let rule = message_rule(vote.kind).map(|rule| texts.get(rule));
-                (locate(&vote.lesson, vote.page), Some(reply_wording(texts, &vote)), rule)
+                (locate(&vote.lesson, vote.page), Some(reply_wording(texts, &vote)), None)
             }
             Question::Page { lesson, page } => {
                 let wording = find(&lesson).and_then(|it| page_wording(it, page));
@@ -60,13 +58,11 @@ impl PollLabels {
                 (locate(&lesson, page), wording, right.map(|it| plain_text(&it.why)))
             }
         };
-        let (question, short_question, choices) = match wording {
-            Some((text, choices)) => {
-                (format!("{place}: {text}"), last_question(&text).to_owned(), choices)
-            }
+        let (question, wording, choices) = match wording {
+            Some((text, choices)) => (format!("{place}: {text}"), text, choices),
             None => (place.clone(), place, Vec::new()),
         };
-        Self { activity, question, short_question, reason, choices }
+        Self { activity, question, wording, reason, choices }
     }
 
     /// Describes a question that the player of a server answered during a lesson. The room does not
@@ -98,16 +94,6 @@ pub(super) fn reply_wording(texts: &Texts, vote: &ReplyVote) -> (String, Vec<Str
     (texts.with(question, &args), vote.choices().map(choice).into())
 }
 
-/// Returns the last sentence that is a question, or the whole text if there is none.
-fn last_question(text: &str) -> &str {
-    let Some((mark, sign)) = text.rmatch_indices(['?', '？']).next() else {
-        return text;
-    };
-    let end_of = |stop: &&str| text[..mark].rfind(*stop).map(|start| start + stop.len());
-    let start = [". ", "? ", "! ", "。", "？", "！"].iter().filter_map(end_of).max();
-    &text[start.unwrap_or(0)..mark + sign.len()]
-}
-
 /// Returns the question on a lesson page, which is the last paragraph before the choices, and the
 /// text of each choice.
 fn page_wording(lesson: &Lesson, page: usize) -> Option<(String, Vec<String>)> {
@@ -130,16 +116,4 @@ fn plain_text(line: &[Inline]) -> String {
         Inline::Break => " ".to_owned(),
     };
     line.iter().map(text).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::last_question;
-
-    #[test]
-    fn only_the_question_of_a_paragraph_is_kept() {
-        assert_eq!(last_question("S1 leads (§5.2). Who votes? Guess."), "Who votes?");
-        assert_eq!(last_question("S1 崩溃了。谁当选？"), "谁当选？");
-        assert_eq!(last_question("Choose a server."), "Choose a server.");
-    }
 }

@@ -1,24 +1,25 @@
 //! The presenter's summary of a room: the games, the questions most often missed, and the ranking.
 
+use app_state::sync::review;
 use role_play::Round;
-use role_play::results::{Standing, Subject, Tally, most_missed, ranking};
+use role_play::results::{Standing, Subject, Tally, ranking};
+use room::Room;
 use text::key;
 use yew::prelude::*;
 
 use super::controller::RoomState;
+use super::discussion::decisions;
 use super::export::results_csv;
-use super::game_labels::{groups_done, question_and_rule, tally_text, title};
-use super::games::watch;
-use super::labels::{group_name, name_by_id};
-use super::poll_labels::PollLabels;
+use super::game_labels::{groups_done, tally_text, title};
+use super::labels::name_by_id;
+use super::mistakes::Mistake;
 use crate::lesson::Library;
 use crate::ui::button::Button;
 use crate::ui::download::save_text;
-use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
 
-/// The maximum length of the list of most-missed questions.
-const MAX_MISSED: usize = 5;
+/// The maximum length of the list of most-missed questions. More would not fit a projector.
+const MAX_MISSED: usize = 3;
 
 /// Properties of [`Results`].
 #[derive(Clone, PartialEq, Properties)]
@@ -52,18 +53,12 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
             has_failed.set(!matches!(saved, Some(Ok(()))));
         })
     };
-    let (standings, missed) = (ranking(client.room(), &play), most_missed(client.journal(), &play));
-    let minimum = standings.iter().find_map(|it| it.missed_minimum);
-    let standing = |it: &Standing| {
-        html! {
-            <tr class={it.missed_minimum.map(|_| "room-few-answers")}>
-                <th scope="row">{ it.rank }</th>
-                <td><bdi>{ name_by_id(&shared, client.room(), it.player) }</bdi></td>
-                <td><b>{ format!("{}%", it.tally.percent()) }</b></td>
-                <td>{ tally_text(&shared, it.tally) }</td>
-            </tr>
-        }
+    let (standings, missed) =
+        (ranking(client.room(), &play), review::of_class(client.journal(), &play));
+    let mistake = |(subject, tally): &(Subject, Tally)| {
+        Mistake::new(&shared, &library, subject).with_tally(&shared, *tally)
     };
+    let minimum = standings.iter().find_map(|it| it.missed_minimum);
     html! {
         <>
             <div class="panel-row">
@@ -77,19 +72,19 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
                 if !play.rounds().is_empty() {
                     <section>
                         <h3>{ shared.text(key!("game-games")) }</h3>
-                        <ul>{ for play.rounds().iter().map(|round| game(&shared, &room, round)) }</ul>
+                        <ul>{ for play.rounds().iter().map(|round| game(&shared, round)) }</ul>
                     </section>
                 }
                 if !missed.is_empty() {
-                    <section>
+                    <section class="room-most-missed">
                         <h3>{ shared.text(key!("room-missed")) }</h3>
-                        <ol>{ for missed.iter().take(MAX_MISSED).map(|it| miss(&shared, &library, it)) }</ol>
+                        <ol>{ for missed.iter().take(MAX_MISSED).map(mistake) }</ol>
                     </section>
                 }
                 if !standings.is_empty() && !client.room().answering.hides_scores {
                     <section>
                         <h3>{ shared.text(key!("room-ranking")) }</h3>
-                        <table>{ for standings.iter().map(standing) }</table>
+                        <table>{ for standings.iter().map(|standing| ranking_row(&shared, client.room(), standing)) }</table>
                         if let Some(count) = minimum {
                             <p class="room-few-answers">{ shared.texts.with(key!("room-ranking-minimum"), &[("count", count.into())]) }</p>
                         }
@@ -100,45 +95,25 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     }
 }
 
-/// Renders a round's result, with one button per group to replay that group's game.
-fn game(shared: &Shared, room: &RoomState, round: &Round) -> Html {
-    let tally = Tally::of(round.groups.iter().flat_map(|group| group.decisions()));
-    let replay = |nth| {
-        html! {
-            <Button name={group_name(shared, nth)} icon={Icon::Play} onclick={watch(shared, room, round, nth)} />
-        }
-    };
+/// Renders a participant's row in the ranking.
+fn ranking_row(shared: &Shared, room: &Room, standing: &Standing) -> Html {
     html! {
-        <li>
-            <b>{ title(shared, round.game) }</b>
-            <p>{ groups_done(shared, round) }{ " · " }{ tally_text(shared, tally) }</p>
-            <div class="panel-row" role="group" aria-label={shared.text(key!("game-replay"))}>
-                { for (0..round.groups.len()).map(replay) }
-            </div>
-        </li>
+        <tr class={standing.missed_minimum.map(|_| "room-few-answers")}>
+            <th scope="row">{ standing.rank }</th>
+            <td><bdi>{ name_by_id(shared, room, standing.player) }</bdi></td>
+            <td><b>{ format!("{}%", standing.tally.percent()) }</b></td>
+            <td>{ tally_text(shared, standing.tally) }</td>
+        </tr>
     }
 }
 
-fn miss(shared: &Shared, library: &Library, (subject, tally): &(Subject, Tally)) -> Html {
-    let texts = &shared.texts;
-    let (question, answer) = match subject {
-        Subject::Game(topic) => {
-            let (question, rule) = question_and_rule(*topic);
-            (texts.get(question), texts.get(rule))
-        }
-        Subject::Poll(question, right) => {
-            let labels = PollLabels::new(shared, library, question);
-            let answer =
-                texts.with(key!("room-missed-answer"), &[("answer", labels.answer(right).into())]);
-            (labels.short_question, format!("{} · {answer}", labels.activity))
-        }
-    };
-    let counts = [("wrong", tally.wrong().into()), ("answered", tally.answered.into())];
+/// Renders a round's result.
+fn game(shared: &Shared, round: &Round) -> Html {
     html! {
         <li>
-            <b>{ question }</b>
-            <div>{ answer }</div>
-            <p>{ texts.with(key!("room-missed-count"), &counts) }</p>
+            <b>{ title(shared, round.game) }</b>
+            <p>{ groups_done(shared, round) }</p>
+            <p>{ tally_text(shared, Tally::of(decisions(round))) }</p>
         </li>
     }
 }

@@ -15,8 +15,8 @@ use yew::prelude::*;
 use super::connection::{Connection, ConnectionEvent, now_ms};
 use super::ended;
 use super::membership::{
-    ROOM_PARAM, client_from_presenter_link, forget_presenter, requested_code, save_membership,
-    saved_membership, stored_presenter,
+    ROOM_PARAM, client_from_presenter_link, forget_presenter, offer_membership, requested_code,
+    save_membership, saved_membership, stored_presenter,
 };
 use super::watch::Watch;
 use crate::lesson::custom;
@@ -102,6 +102,12 @@ impl Tab {
                 }
             }
             Effect::ParseLesson(source) => self.clone().parse_lesson(source),
+            Effect::Leave(RoomError::Host(HostError::NoRoom))
+                if let Some(results) = self.last_results() =>
+            {
+                save_membership(None);
+                self.show_results(results);
+            }
             Effect::Leave(error) => self.leave(Some(error)),
             Effect::Render => self.render(),
         }
@@ -121,6 +127,23 @@ impl Tab {
                 Timeout::new(RETRY_MS, move || self.parse_lesson(source)).forget();
             }
         });
+    }
+
+    /// Returns a participant's results as this browser last saw them.
+    fn last_results(&self) -> Option<Client> {
+        let tab = self.get();
+        let session = tab.session.as_ref()?;
+        session.last_results().or_else(|| ended::interim(session.client()))
+    }
+
+    /// Saves what must outlast a page that is being hidden or, if `is_closed`, closed.
+    pub(super) fn suspend(&self, is_closed: bool) {
+        offer_membership(is_closed);
+        let tab = self.get();
+        let open = tab.session.as_ref().filter(|session| !session.client().room().over);
+        if let Some(results) = open.and_then(Session::last_results) {
+            ended::save_interim(&results);
+        }
     }
 
     /// Shows the results of a room that has ended.

@@ -3,7 +3,7 @@
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BTreeMap, BTreeSet};
 
-use room::{Journal, ParticipantId, Room, RoomQuestion};
+use room::{ParticipantId, Room, RoomQuestion};
 
 use crate::question::{Decision, Topic};
 use crate::round::RolePlay;
@@ -66,7 +66,8 @@ pub struct Standing {
     pub missed_minimum: Option<usize>,
 }
 
-fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
+/// Iterates over the answers in all games.
+pub fn decisions(play: &RolePlay) -> impl Iterator<Item = &Decision> {
     play.rounds().iter().flat_map(|round| &round.groups).flat_map(|group| group.decisions())
 }
 
@@ -103,37 +104,38 @@ pub fn ranking(room: &Room, play: &RolePlay) -> Vec<Standing> {
     tallies.iter().map(standing).collect()
 }
 
-/// A question that several people may have answered.
+/// What a question tests.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Subject {
-    /// A kind of question in the games.
-    Game(Topic),
+    /// A rule of Raft, which many questions apply to different states.
+    Rule(Topic),
     /// A question from a lesson or the exam, and its correct choices.
     Poll(RoomQuestion, BTreeSet<u8>),
 }
 
-/// Returns every question that someone answered incorrectly, starting with the most frequently
-/// missed.
-#[must_use]
-pub fn most_missed(journal: &Journal, play: &RolePlay) -> Vec<(Subject, Tally)> {
-    let mut topics: BTreeMap<Topic, Tally> = BTreeMap::new();
-    for decision in decisions(play) {
-        topics.entry(decision.question.topic).or_default().add(decision.is_right());
+impl Decision {
+    /// Returns this answer as an item for [`most_missed`].
+    #[must_use]
+    pub fn graded(&self) -> (Subject, Tally) {
+        (Subject::Rule(self.question.topic), Tally::of([self]))
     }
-    // A question that was asked again has several entries in the journal.
-    let mut polls: Vec<(Subject, Tally)> = Vec::new();
-    for scored in journal.scored() {
-        let Some(question) = scored.question.clone() else { continue };
-        let subject = Subject::Poll(question, scored.right.clone());
-        let earlier = polls.iter().position(|(other, _)| *other == subject);
-        let mut tally = earlier.map(|nth| polls.remove(nth).1).unwrap_or_default();
-        scored.answers.iter().for_each(|(.., is_correct)| tally.add(*is_correct));
-        polls.push((subject, tally));
+}
+
+/// Adds up the answers by subject, and returns each subject that has a wrong answer, starting with
+/// the most frequently missed.
+pub fn most_missed(answers: impl Iterator<Item = (Subject, Tally)>) -> Vec<(Subject, Tally)> {
+    let mut totals: Vec<(Subject, Tally)> = Vec::new();
+    for (subject, tally) in answers {
+        if let Some((_, total)) = totals.iter_mut().find(|(other, _)| *other == subject) {
+            total.right += tally.right;
+            total.answered += tally.answered;
+        } else {
+            totals.push((subject, tally));
+        }
     }
-    let all = topics.into_iter().map(|(topic, tally)| (Subject::Game(topic), tally)).chain(polls);
-    let mut missed: Vec<_> = all.filter(|(_, tally)| tally.wrong() > 0).collect();
-    missed.sort_by_key(|(_, tally)| (Reverse(tally.wrong()), tally.right));
-    missed
+    totals.retain(|(_, tally)| tally.wrong() > 0);
+    totals.sort_by_key(|(_, tally)| (Reverse(tally.wrong()), tally.right));
+    totals
 }
 
 /// Formats rows as a CSV file for spreadsheets.

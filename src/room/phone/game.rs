@@ -209,6 +209,16 @@ impl Player<'_> {
         }
     }
 
+    /// Names the other players of this server, if it has any.
+    fn partners(&self) -> Option<Html> {
+        let partners = self.seat.present().filter(|id| *id != self.you);
+        let names: Vec<String> =
+            partners.map(|id| name_by_id(self.shared, self.client.room(), id)).collect();
+        let args = [("names", names.join(", ").into())];
+        (!names.is_empty())
+            .then(|| html! { <p>{ self.shared.texts.with(key!("game-shared"), &args) }</p> })
+    }
+
     fn mailboxes(&self) -> Html {
         let count = [("count", self.group.inbox(self.seat.server).len().into())];
         html! {
@@ -223,9 +233,6 @@ impl Player<'_> {
     /// goal.
     fn assignment(&self, onclick: Callback<MouseEvent>) -> Html {
         let Self { shared, round, seat, .. } = self;
-        let partners = seat.players.iter().filter(|id| **id != self.you);
-        let partners: Vec<String> =
-            partners.map(|id| name_by_id(shared, self.client.room(), *id)).collect();
         self.frame("lots", shared.texts.get(key!("game-lots-status")), html! {
             <>
                 <div class="phone-center">
@@ -234,9 +241,7 @@ impl Player<'_> {
                         <p class="phone-big">{ seat.server.to_string() }</p>
                         <p>{ group_name(shared, self.group_index) }</p>
                     </div>
-                    if !partners.is_empty() {
-                        <p>{ shared.texts.with(key!("game-shared"), &[("names", partners.join(", ").into())]) }</p>
-                    }
+                    { self.partners() }
                     <h2>{ title(shared, round.game) }</h2>
                     <p>{ prose(goal(shared, round.game)) }</p>
                     <p class="phone-label">{ prose(shared.text(key!("game-how"))) }</p>
@@ -318,8 +323,10 @@ impl Player<'_> {
         };
         self.frame("waiting", status, html! {
             <>
+                { self.partners() }
                 { self.state() }
                 { self.mailboxes() }
+                if group.is_timer_held(seat.server) { <p>{ shared.text(key!("game-timer-held")) }</p> }
                 { skip }
                 { self.last_turn() }
                 { variables(shared) }

@@ -9,7 +9,8 @@ mod server;
 mod task;
 
 use app_state::AppState;
-use app_state::sync::Activity;
+use app_state::sync::{Activity, review};
+use role_play::RolePlay;
 use role_play::results::{Tally, ranking};
 use room::Client;
 use text::{Locale, key};
@@ -22,10 +23,10 @@ use self::join::JoinScreen;
 use self::reply::reply_screen;
 use super::cluster_table::cluster_table;
 use super::controller::RoomState;
-use super::discussion::{decisions, missed_rules};
+use super::discussion::decisions;
 use super::game_labels::{tally_text, title};
 use super::missed_votes;
-use super::poll_labels::PollLabels;
+use super::mistakes::{Mistake, missed_rules};
 use super::question::{SharedPage, own_vote};
 use crate::lesson::Library;
 use crate::ui::button::Button;
@@ -117,20 +118,11 @@ fn DiscussionScreen() -> Html {
     }
 }
 
-/// Renders a list item for each vote that the participant got wrong.
-fn missed_questions(shared: &Shared, library: &Library, client: &Client) -> Vec<Html> {
-    let item = |(question, right)| {
-        let labels = PollLabels::new(shared, library, &question);
-        let answer = [("answer", labels.answer(&right).into())];
-        html! {
-            <li>
-                <b>{ labels.short_question }</b>{ " " }<small>{ labels.activity }</small>
-                <p>{ shared.texts.with(key!("room-missed-answer"), &answer) }</p>
-                <p>{ labels.reason }</p>
-            </li>
-        }
-    };
-    missed_votes::all(client).into_iter().map(item).collect()
+/// Renders a list item for each rule and each question that the participant got wrong.
+fn own_mistakes(shared: &Shared, library: &Library, client: &Client, play: &RolePlay) -> Vec<Html> {
+    let Some(you) = client.participant_id() else { return Vec::new() };
+    let item = |(subject, count)| Mistake::new(shared, library, &subject).for_review(shared, count);
+    review::of_participant(you, play, &missed_votes::all(client)).into_iter().map(item).collect()
 }
 
 /// Renders the participant's own result, in the summary and after the room has ended.
@@ -160,10 +152,7 @@ fn ResultScreen() -> Html {
         let room = room.clone();
         Callback::from(move |_: MouseEvent| room.leave())
     };
-    let all = play.rounds().iter().flat_map(|round| decisions(round));
-    let mut missed =
-        missed_rules(&shared, all.filter(|it| Some(it.player) == client.participant_id()));
-    missed.extend(missed_questions(&shared, &library, &client));
+    let missed = own_mistakes(&shared, &library, &client, &play);
     let status = if room.is_over() { key!("room-over") } else { key!("room-results") };
     html! {
         <Frame screen="result" status={shared.text(status)}>

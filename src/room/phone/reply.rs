@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::server::{server_state, variables};
 use super::task::explanation;
 use crate::room::controller::RoomState;
-use crate::room::game_labels::message_rule;
+use crate::room::game_labels::question_and_rule;
 use crate::room::poll_labels::reply_wording;
 use crate::room::question::{own_vote, reply_vote};
 use crate::seat::message_card;
@@ -51,7 +51,7 @@ pub(super) fn reply_screen(shared: &Shared, room: &RoomState, state: &AppState) 
                         if let Some(wrong) = wrong { <p><del>{ line(key!("seat-said"), wrong) }</del></p> }
                         <p><b>{ line(key!("room-missed-answer"), right) }</b></p>
                         { for before.and_then(|cluster| reasons(shared, &cluster, &vote)).unwrap_or_default() }
-                        if let Some(rule) = message_rule(vote.kind) { <p class="phone-label">{ prose(shared.text(rule)) }</p> }
+                        if let Some((_, rule)) = vote.topic().map(question_and_rule) { <p class="phone-label">{ prose(shared.text(rule)) }</p> }
                     </div>
                 } else if chosen.is_some() {
                     { shared.text(key!("room-voted")) }

@@ -42,7 +42,9 @@ game-crash = Crash { $server }
 game-restart = Restart { $server }
 game-stand-in = Let the simulator play for { $name }
 game-simulator = simulator
+game-absent = Away: { $names }
 game-progress = { $server } leads term { $term }, commitIndex { $index }
+game-leader-cut-off = { $server }, the leader of term { $term }, is cut off
 game-no-leader = No leader in term { $term }
 game-groups-done = { $done } of { $groups } groups reached the goal
 game-final-logs = Final state of group { $number }
@@ -92,6 +94,7 @@ game-do-change = Your turn: start the membership change
 game-timer = No leader: wait for your election timer
 game-timer-help = Every server waits for a random time. If yours runs out first, you become a candidate.
 game-timer-again = This election gave you no majority. If your timer runs out first, you start another one in a new term.
+game-timer-held = Your log is too outdated to win an election. To save time, the game now lets another server time out first.
 game-heartbeat-help = A follower does not have your current term, your commitIndex or all your entries yet. Send AppendEntries to update it. One that has no entries is a heartbeat.
 game-change-help = The operator wants these members: { $servers }. The new servers first catch up on your log, and then you append C-old,new.
 game-routine = This is routine, so one tap applies the rules for you.
@@ -135,18 +138,30 @@ game-no-members = none yet
 ## The rule behind each question
 
 game-rule-grant-vote = Grant the vote if the request’s term is at least your own, you have not voted for another server in that term, and the candidate’s log is at least as up-to-date as yours. Compare the last terms first, then the lengths.
+game-topic-grant-vote = Granting a vote
 game-rule-record-vote = A higher term replaces yours and clears your vote. If you grant the vote, record the candidate in votedFor.
+game-topic-record-vote = Persisting the term and vote
 game-rule-start-election = A new candidate increments its term and votes for itself.
+game-topic-start-election = Starting an election
 game-rule-count-votes = A candidate becomes leader once more than half of all servers, including itself, have voted for it. Until then it remains a candidate.
+game-topic-count-votes = Counting votes
 game-rule-step-down = Become a follower when you see a higher term, or AppendEntries from the leader of your own term. A lower term changes nothing.
+game-topic-step-down = Becoming a follower
 game-rule-append-command = The leader appends the command to its log with its current term. The small number on an entry is that term.
+game-topic-append-command = Appending a client’s command
 game-rule-accept-entries = Accept if the message’s term is at least your own and your entry at prevLogIndex has the term prevLogTerm. Index 0 always matches.
+game-topic-accept-entries = Accepting AppendEntries
 game-rule-store-entries = A rejected message leaves your log unchanged. Otherwise the entries go right after prevLogIndex. Keep those that you already have. If one of yours has a different term, delete it and all that follow.
+game-topic-store-entries = Storing the entries of AppendEntries
 game-rule-follow-commit = If you accept, raise commitIndex to leaderCommit, but not beyond the last entry that this message covers.
+game-topic-follow-commit = A follower’s commitIndex after AppendEntries
 game-rule-advance-commit = Commit the highest entry of your own term that a majority stores, counting yourself and this reply.
+game-topic-advance-commit = The leader’s commitIndex after a reply
 game-rule-joint = Under C-old,new, it needs both a majority of the old members and a majority of the new ones.
 game-rule-back-up = After a rejection, the leader decrements that follower’s nextIndex and tries again.
+game-topic-back-up = Lowering nextIndex
 game-rule-use-configuration = A server uses the latest configuration in its log as soon as it stores the entry, without waiting for the commit.
+game-topic-use-configuration = Switching to a new configuration
 
 ## The variables on a phone
 

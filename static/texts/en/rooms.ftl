@@ -10,7 +10,13 @@ button-room = Room
 
 room-title = Play with an audience
 room-title-open = The room is open
-room-intro = Participants scan a QR code to join from their phones. They can follow the simulation, answer questions and play the servers.
+room-intro = Participants scan a QR code to join from their phones. They need no app or account.
+room-use-follow = Follow along
+room-use-follow-help = Every phone shows your cluster, step by step.
+room-use-vote = Vote
+room-use-vote-help = A lesson’s questions become votes, and you reveal the answer.
+room-use-play = Play the servers
+room-use-play-help = Groups elect a leader and repair logs, with one server per phone.
 room-open = Open room
 room-code = Room code
 room-join = Join
@@ -163,6 +169,11 @@ room-ranking-minimum = Players with fewer than { $count } answers are ranked las
 room-missed-answer = Correct answer: { $answer }
 room-missed = Most often missed
 room-missed-count = { $wrong } of { $answered } answers wrong
+room-missed-times =
+    { $count ->
+        [one] { $count } mistake
+       *[other] { $count } mistakes
+    }
 room-tally = { $right } of { $answered } correct
 room-own-rank = Rank { $rank } of { $people }
 room-own-empty = You did not answer any questions.

@@ -36,7 +36,9 @@ game-crash = 让 { $server } 崩溃
 game-restart = 重启 { $server }
 game-stand-in = 由模拟器代替 { $name }
 game-simulator = 模拟器
+game-absent = 暂时离开：{ $names }
 game-progress = 领导者 { $server }，任期 { $term }，commitIndex { $index }
+game-leader-cut-off = 任期 { $term } 的领导者 { $server } 已被隔离
 game-no-leader = 任期 { $term } 没有领导者
 game-groups-done = { $groups } 个小组中有 { $done } 个达成目标
 game-final-logs = 第 { $number } 组的最终状态
@@ -86,6 +88,7 @@ game-do-change = 轮到你了：开始成员变更
 game-timer = 没有领导者：请等待选举超时
 game-timer-help = 每台服务器等待的时间都是随机的。如果你最先超时，就会成为候选人。
 game-timer-again = 你在这轮选举中没有获得多数票。如果你最先超时，就会在新的任期再发起选举。
+game-timer-held = 你的日志太旧，无法赢得选举。为节省时间，游戏这次让其他服务器先超时。
 game-heartbeat-help = 有跟随者还不知道你的任期或 commitIndex，或者缺少条目。请发送 AppendEntries 来同步。不带条目的 AppendEntries 就是心跳。
 game-change-help = 管理员要求把成员改为 { $servers }。新服务器先追上你的日志，随后你再追加 C-old,new。
 game-routine = 这是常规情况，点一下即可按规则处理。
@@ -129,18 +132,30 @@ game-no-members = 暂无
 ## The rule behind each question
 
 game-rule-grant-vote = 如果请求的任期不小于你的任期、你在该任期内没有投给别人，并且候选人的日志至少和你的一样新，就同意投票。先比较最后条目的任期，再比较长度。
+game-topic-grant-vote = 是否投票
 game-rule-record-vote = 更高的任期会取代你的任期并清空投票。如果同意投票，就把候选人记入 votedFor。
+game-topic-record-vote = 持久化任期和投票
 game-rule-start-election = 新的候选人把任期加一，并投票给自己。
+game-topic-start-election = 发起选举
 game-rule-count-votes = 候选人获得超过半数服务器（包括自己）的选票后成为领导者，在此之前仍是候选人。
+game-topic-count-votes = 统计选票
 game-rule-step-down = 看到更高的任期，或收到本任期领导者的 AppendEntries 时，转为跟随者。更低的任期不改变任何状态。
+game-topic-step-down = 转为跟随者
 game-rule-append-command = 领导者把命令连同当前任期追加到日志。条目右下角的小数字就是任期。
+game-topic-append-command = 追加客户端命令
 game-rule-accept-entries = 如果消息的任期不小于你的任期，且你在 prevLogIndex 处的条目任期等于 prevLogTerm，就接受。索引 0 总是匹配。
+game-topic-accept-entries = 是否接受 AppendEntries
 game-rule-store-entries = 拒绝时日志不变。接受后，条目紧接在 prevLogIndex 之后，已有的条目保持不变。如果你的某个条目任期不同，就删除它及其后的所有条目。
+game-topic-store-entries = 保存 AppendEntries 中的条目
 game-rule-follow-commit = 接受后，把 commitIndex 提高到 leaderCommit，但不能超过这条消息覆盖的最后一个条目。
+game-topic-follow-commit = 跟随者收到 AppendEntries 后的 commitIndex
 game-rule-advance-commit = 提交已存储在多数派上（包括你自己和这条回复）的本任期最新条目。
+game-topic-advance-commit = 领导者收到回复后的 commitIndex
 game-rule-joint = 在 C-old,new 下，需要新旧成员各自的多数派。
 game-rule-back-up = 被拒绝后，领导者把该跟随者的 nextIndex 减一并重试。
+game-topic-back-up = 回退 nextIndex
 game-rule-use-configuration = 服务器一旦存入配置条目，就立即使用日志中最新的配置，无需等待提交。
+game-topic-use-configuration = 启用新配置
 
 ## The variables on a phone
 

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 use role_play::{Move, Round, Seat, Task};
 use room::{Client, ParticipantId};
 
-/// How long a group waits for a disconnected player, in milliseconds. This is enough for a reload.
+/// How long a group waits for a disconnected player during their turn, in milliseconds. This is enough
+/// for a reload.
 const MAX_OFFLINE_MS: u64 = 5_000;
 
 /// Returns how long a group waits for a connected player's task, in milliseconds.
@@ -20,6 +21,7 @@ fn patience_ms(task: &Task) -> u64 {
 /// The times at which this tab began to wait, in milliseconds.
 #[derive(Default)]
 pub(super) struct Absences {
+    /// The keys are the disconnected players whose turn it is.
     offline: BTreeMap<ParticipantId, u64>,
     /// The keys are the indexes of a round and a group, and the ID of a task.
     awaited: BTreeMap<(usize, usize, u32), u64>,
@@ -52,11 +54,11 @@ impl Absences {
 
     fn replace_offline(&mut self, client: &Client, round: &Round, now_ms: u64) -> Option<Move> {
         let groups = || round.unfinished().map(|nth| &round.groups[nth]);
-        let players = groups().flat_map(|group| group.seats()).flat_map(Seat::present);
+        let players = groups().flat_map(|group| group.tasks()).map(|task| task.player);
         track(&mut self.offline, players.filter(|id| !client.connected().contains(id)), now_ms);
         groups().find_map(|group| {
             let mut present = group.seats().iter().flat_map(Seat::present);
-            let is_awaited = present.any(|id| !self.offline.contains_key(&id));
+            let is_awaited = present.any(|id| client.connected().contains(&id));
             let is_gone = |id: &ParticipantId| {
                 let is_overdue =
                     self.offline.get(id).is_some_and(|since| now_ms >= since + MAX_OFFLINE_MS);

@@ -21,6 +21,7 @@ mod polls;
 mod presenting;
 mod question;
 mod ranking;
+pub mod review;
 mod session;
 mod side_tables;
 mod standby;

@@ -3,6 +3,7 @@
 use cluster::EnvelopeId;
 use lesson::seat::{Answer, SeatResponse};
 use raft::{MessageKind, RoleKind, ServerId};
+use role_play::Topic;
 use room::{Room, RoomQuestion};
 
 /// The question of a poll.
@@ -47,6 +48,18 @@ impl ReplyVote {
     #[must_use]
     pub fn is_about_role(&self) -> bool {
         self.kind.is_reply()
+    }
+
+    /// Returns the rule that decides the vote, if the games have one for this kind of message.
+    #[must_use]
+    pub fn topic(&self) -> Option<Topic> {
+        match self.kind {
+            MessageKind::RequestVote => Some(Topic::GrantVote),
+            MessageKind::RequestVoteReply => Some(Topic::CountVotes),
+            MessageKind::AppendEntries => Some(Topic::AcceptEntries),
+            MessageKind::AppendEntriesReply => Some(Topic::StepDown),
+            _ => None,
+        }
     }
 
     /// Returns the poll's choices.

@@ -9,7 +9,10 @@ use std::rc::Rc;
 use cluster::Cluster;
 use lesson::{FROM_A_FILE, Lesson};
 use role_play::RolePlay;
-use room::{Client, HostError, ParticipantId, Reception, RoomAction, RoomRefusal, ToHost};
+use role_play::results::ranking;
+use room::{
+    Client, FromHost, HostError, ParticipantId, Reception, RoomAction, RoomRefusal, ToHost,
+};
 
 use super::absence::Absences;
 use super::activity::Activity;
@@ -452,6 +455,21 @@ impl Session {
     #[must_use]
     pub fn client(&self) -> &Client {
         &self.client
+    }
+
+    /// Returns the results to show to a participant if the room turns out to be gone: the room as
+    /// this tab last saw it, marked as ended. Returns `None` if they have answered nothing.
+    #[must_use]
+    pub fn last_results(&self) -> Option<Client> {
+        let you = self.client.participant_id().filter(|_| !self.client.is_presenter())?;
+        ranking(self.client.room(), &self.play).iter().find(|standing| standing.player == you)?;
+        let mut room = self.client.room().clone();
+        room.over = true;
+        // Before the summary, the others' later answers may still have changed the ranks.
+        room.answering.hides_scores |= self.activity() != Activity::Summary;
+        let mut client = self.client.clone();
+        client.handle(FromHost::Short(Box::new(room)));
+        Some(client)
     }
 
     /// Returns the room's role-play games.

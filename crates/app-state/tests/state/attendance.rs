@@ -5,11 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use app_state::RoomStep;
+use app_state::sync::{ReplyVote, Session, review};
+use cluster::EnvelopeId;
 use lesson::Track;
 use proptest::prelude::*;
-use raft::ServerId;
-use role_play::{Game, Move, Round, Rules, Task};
-use room::ParticipantId;
+use raft::{MessageKind, ServerId};
+use role_play::results::Subject;
+use role_play::{Game, Group, Move, Round, Rules, Task, Topic};
+use room::{ParticipantId, RoomQuestion};
 use test_support::cases::cases;
 
 use super::class::Class;
@@ -203,6 +206,79 @@ fn the_checks_find_the_faults_of_the_third_rules() {
     let known =
         [Fault::CrowdedGroup, Fault::NeverAsked, Fault::QuestionTakenAway, Fault::LaterTimerWon];
     assert_eq!([Rules::V3, Rules::LATEST].map(found), [known.into(), [].into()]);
+}
+
+/// Starts game 1 with three phones. Returns the class and the tab of a follower.
+fn replication_game() -> (Class, usize) {
+    let mut class = Class::new(Track::Workshop, 3);
+    class.tabs[0].session.request(RoomStep::Play(Game::Replication));
+    class.settle();
+    let follower = first_group(&class).seats()[1].players[0].0 as usize;
+    (class, follower)
+}
+
+fn first_group(class: &Class) -> Rc<Group> {
+    class.tabs[0].session.play().rounds()[0].groups[0].clone()
+}
+
+#[test]
+fn a_sleeping_player_gets_five_seconds_from_the_start_of_their_turn() {
+    for nap_ms in [0, 3_000, 7_000, 40_000] {
+        let (mut class, follower) = replication_game();
+        class.set_asleep(follower, true);
+        class.wait(1_000);
+        class.wait(nap_ms);
+        class.play_turn();
+        class.wait(3_000);
+        assert!(first_group(&class).seats()[1].task.is_some(), "{nap_ms}");
+        class.wait(2_000);
+        assert!(first_group(&class).seats()[1].is_abandoned(), "{nap_ms}");
+    }
+}
+
+#[test]
+fn a_phone_that_sleeps_through_the_end_has_its_score_and_only_a_final_rank() {
+    let (mut class, follower) = replication_game();
+    let last_results = |class: &Class, nth: usize| class.tabs[nth].session.last_results();
+    assert_eq!(last_results(&class, follower), None, "nothing has been answered");
+    class.finish_game();
+    let during_the_game = last_results(&class, follower);
+    class.tabs[0].session.request(RoomStep::Summarize);
+    class.settle();
+    assert_eq!(last_results(&class, 0), None, "the presenter has no results of their own");
+    for (client, hides_rank) in [(during_the_game, true), (last_results(&class, follower), false)] {
+        let ended = Session::new(client.expect("the player has answered"), None);
+        let room = ended.client().room();
+        assert_eq!((room.over, room.answering.hides_scores), (true, hides_rank));
+        assert_eq!(ended.play().rounds()[0].groups[0].decisions(), first_group(&class).decisions());
+    }
+}
+
+#[test]
+fn a_review_counts_reply_votes_under_the_rules_of_the_games() {
+    let (mut class, follower) = replication_game();
+    class.finish_game();
+    let vote = |kind, position| {
+        let (lesson, server) = ("game-2".to_owned(), ServerId::new(3).expect("S3 is a server"));
+        let vote = ReplyVote { lesson, page: 2, server, kind, message: EnvelopeId(1), position };
+        (vote.into(), [position as u8].into())
+    };
+    let page = RoomQuestion::Page { lesson: "game-2".to_owned(), page: 5 };
+    let mut votes = vec![(page.clone(), [1].into())];
+    votes.extend(MessageKind::ALL.into_iter().flat_map(|kind| [vote(kind, 0), vote(kind, 1)]));
+    let (you, play) = (ParticipantId(follower as u32), class.tabs[0].session.play());
+    let mistakes = review::of_participant(you, play, &votes);
+    let counts = |mistakes: &[(Subject, usize)], subject: &Subject| -> Vec<usize> {
+        mistakes.iter().filter(|(other, _)| other == subject).map(|(_, count)| *count).collect()
+    };
+    for topic in [Topic::GrantVote, Topic::CountVotes, Topic::AcceptEntries, Topic::StepDown] {
+        let rule = Subject::Rule(topic);
+        let in_game: usize = counts(&review::of_participant(you, play, &[]), &rule).iter().sum();
+        assert_eq!(counts(&mistakes, &rule), [in_game + 2], "{topic:?}");
+    }
+    let polls: Vec<_> =
+        mistakes.into_iter().filter(|(subject, _)| matches!(subject, Subject::Poll(..))).collect();
+    assert_eq!(polls, [(Subject::Poll(page, [1].into()), 1)]);
 }
 
 proptest! {

@@ -8,7 +8,7 @@ mod stored;
 use cluster::{Command, Property};
 use role_play::results::{self, Subject, Tally};
 use role_play::{
-    Choice, Fault, Game, Input, Move, Outcome, Question, RolePlay, Rules, Task, Topic,
+    Choice, Decision, Fault, Game, Input, Move, Outcome, Question, RolePlay, Rules, Task, Topic,
 };
 use room::{ParticipantId, RoomAction};
 use test_support::cases::seeds;
@@ -117,11 +117,11 @@ fn a_second_vote_is_corrected_or_elects_two_leaders() {
     let corrected = grant_every_vote(false);
     corrected.assert_reached("corrected");
     assert!(!corrected.group().commands().iter().any(|it| matches!(it, Command::Deviate(..))));
-    let missed = results::most_missed(&corrected.journal, &corrected.play);
+    let missed = results::most_missed(results::decisions(&corrected.play).map(Decision::graded));
     assert!(
         missed
             .iter()
-            .any(|(it, tally)| *it == Subject::Game(Topic::GrantVote) && tally.wrong() == 2)
+            .any(|(it, tally)| *it == Subject::Rule(Topic::GrantVote) && tally.wrong() == 2)
     );
 
     let uncorrected = grant_every_vote(true);

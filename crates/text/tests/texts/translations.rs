@@ -208,3 +208,19 @@ fn selectors_have_the_english_variants_or_all_required_plural_forms() {
         assert_none(lang, "has invalid selectors", &problems);
     }
 }
+
+/// A name cannot be inflected, so Russian can use it only as a sentence's subject or after a colon.
+#[test]
+fn russian_never_needs_to_inflect_a_players_name() {
+    let files = [
+        include_str!("../../../../static/texts/ru/games.ftl"),
+        include_str!("../../../../static/texts/ru/rooms.ftl"),
+    ];
+    let lines = files.into_iter().flat_map(str::lines);
+    let prefixes: Vec<&str> =
+        lines.filter_map(|line| Some(line.split_once("{ $name")?.0)).collect();
+    assert!(prefixes.len() > 5, "too few texts with a name were found");
+    for prefix in prefixes {
+        assert!(prefix.ends_with(" = ") || prefix.ends_with(": "), "{prefix}");
+    }
+}
