@@ -49,6 +49,13 @@ fn the_goal_can_be_any_condition() {
 }
 
 #[test]
+fn a_goal_matches_the_entries_of_clients_that_retry() {
+    let output = run_cli(&["search", "--until", "S1 log a@1", "--client-retries", "1"]);
+    assert_eq!(output.code, Some(0), "{}", output.err);
+    assert_eq!(run_cli_with_input(&["play", "-"], output.out.as_bytes()).code, Some(0));
+}
+
+#[test]
 fn a_search_that_finds_nothing_reports_what_it_left_out() {
     for arguments in [
         &["--until", "S1 log a@2 b@1"][..],

@@ -10,7 +10,9 @@ use raft::{
 };
 use text::{Key, key};
 
-use crate::language::notation::{Comparison, Field, MessageFilter, MessageText, Number, Span};
+use crate::language::notation::{
+    Comparison, Field, MessageFilter, MessageText, Number, Span, entries_match,
+};
 use crate::sentence::{Sentence, SentencePart};
 
 /// The maximum number of characters to show when an error message quotes a log or a list.
@@ -243,9 +245,8 @@ impl Fact {
             }
             Self::LogText(server, text) => persistent(*server)
                 .is_some_and(|persistent| concat_equals(log_values(&persistent.log), text)),
-            Self::Log(server, entries) => {
-                persistent(*server).is_some_and(|persistent| persistent.log.entries().eq(entries))
-            }
+            Self::Log(server, entries) => persistent(*server)
+                .is_some_and(|persistent| entries_match(entries, persistent.log.entries())),
             Self::Terms(server, terms) => persistent(*server).is_some_and(|persistent| {
                 persistent.log.entries().map(|entry| entry.term).eq(terms.iter().copied())
             }),

@@ -7,7 +7,7 @@ use std::fmt;
 
 use cluster::Envelope;
 use raft::{
-    AppendEntries, AppendEntriesReply, BackUpHint, Configuration, Entries, EntryId,
+    AppendEntries, AppendEntriesReply, BackUpHint, Configuration, Entries, Entry, EntryId,
     InstallSnapshot, InstallSnapshotReply, Message, MessageKind, Micros, Payload, PreVote,
     PreVoteReply, ReadIndex, ReadIndexReply, RequestVote, RequestVoteReply, ServerId, ServerSet,
     Term, TimeoutNow, Value,
@@ -322,9 +322,24 @@ impl Field {
             | (Self::Offset(expected), Self::Offset(found))
             | (Self::Received(expected), Self::Received(found))
             | (Self::Round(expected), Self::Round(found)) => expected.holds(found.value),
+            (Self::Entries(expected), Self::Entries(found)) => {
+                entries_match(expected, found.iter())
+            }
             _ => self == actual,
         }
     }
+}
+
+/// Returns whether two lists of entries are printed alike. The notation omits a command's session.
+pub(crate) fn entries_match<'a>(
+    expected: &[Entry],
+    actual: impl Iterator<Item = &'a Entry>,
+) -> bool {
+    let as_printed = |entry: &Entry| match entry.payload {
+        Payload::Command(_, value) => Entry { payload: Payload::Value(value), ..*entry },
+        _ => *entry,
+    };
+    actual.map(as_printed).eq(expected.iter().map(as_printed))
 }
 
 impl fmt::Display for Field {

@@ -3,7 +3,8 @@
 use cluster::{Cluster, Command, EnvelopeId, MAX_ENVELOPES, Refusal, Settings};
 use proptest::collection::vec;
 use proptest::prelude::*;
-use raft::{Config, MAX_SERVERS, ServerId, ServerSet};
+use raft::{Config, MAX_SERVERS, MessageKind, ServerId, ServerSet};
+use script::{Instruction, MessageText};
 use test_support::value;
 
 use super::cases;
@@ -95,6 +96,42 @@ impl Reader<'_> {
                 3 => Command::Cut(self.server(), self.server()),
                 _ => Command::SetTimer(self.server(), u64::from(self.byte()) * 1_000),
             },
+        }
+    }
+}
+
+/// Returns conditions that quote every log and every `AppendEntries` in flight.
+fn quoting_conditions(cluster: &Cluster) -> Vec<String> {
+    let logs = cluster.nodes().iter().filter_map(|node| {
+        let entries: Vec<_> = node.persistent().log.entries().map(ToString::to_string).collect();
+        (!entries.is_empty()).then(|| format!("{} log {}", node.id(), entries.join(" ")))
+    });
+    let envelopes = cluster.network().envelopes().iter();
+    let appends =
+        envelopes.filter(|envelope| envelope.message.kind() == MessageKind::AppendEntries);
+    let messages = appends.map(|envelope| {
+        format!("message {}->{} {}", envelope.from, envelope.to, MessageText(&envelope.message))
+    });
+    logs.chain(messages).collect()
+}
+
+proptest! {
+    #![proptest_config(cases(200))]
+
+    #[test]
+    fn an_entry_matches_as_it_is_printed(bytes in vec(any::<u8>(), 0..MAX_BYTES)) {
+        let mut reader = Reader(bytes.iter());
+        let mut cluster = Cluster::new(reader.settings()).expect("these settings are valid");
+        while reader.0.len() > 0 {
+            // A random command may be rejected.
+            let _ = cluster.apply(&reader.command(&cluster), &mut Vec::new());
+        }
+        for text in quoting_conditions(&cluster) {
+            let script = script::parse(&format!("expect {text}")).expect("the condition parses");
+            let Instruction::Expect(conditions) = &script.lines[0].command else {
+                panic!("{text} is not a condition");
+            };
+            prop_assert!(conditions.hold(&cluster), "{}", text);
         }
     }
 }

@@ -52,3 +52,12 @@ fn a_wiped_former_voter_can_elect_a_server_that_missed_the_change() {
     play(&format!("{wipe}\nrestart S2\nuntil violated leader-completeness"));
     play(&format!("{wipe}\nwipe S2\nrestart S2\nrun 2s\nexpect safe"));
 }
+
+#[test]
+fn a_removed_server_that_kept_campaigning_needs_a_wipe_or_pre_vote_to_be_added_again() {
+    let removal = "timeout S1\nuntil leader S1\ncrash S5\nremove S5\nrun 1s\nrestart S5\nrun 1s";
+    let (add, everyone) = ("add S5\nrun 2s", "members S1 S2 S3 S4 S5");
+    play(&format!("{removal}\n{add}\n{add}\nexpect not {everyone}"));
+    play(&format!("{removal}\nwipe S5\n{add}\nexpect {everyone}"));
+    play(&format!("set pre-vote on\n{removal}\n{add}\nexpect {everyone}"));
+}
