@@ -97,7 +97,7 @@ fn check(arguments: &CheckArguments, interrupt: &Interrupt) -> Result<ExitCode> 
     fail_if_unreadable(arguments, &outcome)?;
     if summary.verdict() == Verdict::Unchecked {
         match outcome.report.system() {
-            Some(system) => bail!("nothing could be checked: the {system} log is too short"),
+            Some(system) => bail!("nothing could be checked in the {system} log"),
             None => bail!("nothing could be checked: no event has the fields that a rule needs"),
         }
     }

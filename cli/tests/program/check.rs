@@ -128,7 +128,7 @@ fn an_operator_is_asked_for_more_logs_rather_than_for_fields() {
     expect![[r#"
         This hashicorp/raft log shows too few term changes to check. Use a longer log, and add the logs of the other servers.
         Rules checked: 0 of 32; 1 of 1 line used. See --details.
-        error: nothing could be checked: the hashicorp/raft log is too short
+        error: nothing could be checked in the hashicorp/raft log
     "#]].assert_eq(&in_terminal(&["check", &log]));
 }
 

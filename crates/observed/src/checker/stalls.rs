@@ -121,9 +121,13 @@ impl Stalls {
             if *step.event == ObservedEvent::TimedOut {
                 self.elections.entry(term).or_insert(step.cluster.line.position);
             }
-            if step.is_leader() && !step.was_leader() {
-                self.saw_leader(term);
-            }
+        }
+        // A log may give the term only when an election starts.
+        if let Some(term) = step.term().or(step.before.last_known.term)
+            && step.is_leader()
+            && !step.was_leader()
+        {
+            self.saw_leader(term);
         }
         if let Some(message) = step.received()
             && let (ObservedRpc::RequestVote { .. }, Some(term)) = (&message.rpc, message.term)

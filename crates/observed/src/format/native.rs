@@ -66,7 +66,7 @@ pub(super) struct NativeFormat {
     /// Whether the parser has read a step yet. The header ends at the first step.
     has_read_step: bool,
     /// The server name to use for lines without a `server` field. It is derived from the file name,
-    /// and is cleared as soon as any line has that field.
+    /// and is cleared as soon as a line names another server.
     default_server: Option<String>,
     /// The role that each unrecognized `role` value, such as `2`, stands for. We learn this from
     /// events that imply a role.
@@ -79,9 +79,9 @@ impl TraceFormat for NativeFormat {
             .iter()
             .filter_map(|line| Fields::parse(&line[object_starts(line).next()?..]).ok());
         let peers = |(fields, _): (Fields, usize)| {
-            ["from", "to", "votedFor"].into_iter().find_map(|it| vote(fields.json(it)?)?)
+            ["from", "to", "votedFor", "server"].into_iter().find_map(|it| vote(fields.json(it)?)?)
         };
-        // If the lines refer to peers by number, the server in `node2.log` must be named `2` so
+        // If the lines refer to servers by number, the server in `node2.log` must be named `2` so
         // that those references match.
         let is_numbered =
             objects.filter_map(peers).next().is_some_and(|it| it.parse::<u64>().is_ok());
@@ -167,7 +167,7 @@ impl NativeFormat {
             return Ok(None);
         };
         self.has_read_step = true;
-        self.default_server.take_if(|_| server.is_some());
+        self.default_server.take_if(|default| *default != name);
         let kind = event_kind(event);
         let mut step =
             Step { fields, server: &name, kind, snapshot: None, notices: RefCell::default() };

@@ -107,7 +107,10 @@ impl TestTracker {
             has_passed.then_some(TestResult::Passed)
         };
         self.has_failed |= matches!(result, Some(TestResult::Failed(_)));
-        line[..line.floor_char_boundary(MAX_CHARS)].clone_into(&mut self.last_output);
+        // A blank line or a row of separators explains nothing.
+        if line.contains(char::is_alphanumeric) {
+            line[..line.floor_char_boundary(MAX_CHARS)].clone_into(&mut self.last_output);
+        }
         result
     }
 

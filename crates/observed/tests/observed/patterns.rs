@@ -102,3 +102,18 @@ fn one_pattern_reads_tab_separated_columns() {
         read(r"state ^{time}\t{server}\t{event}\t{term}", "0.5\ta\tleader\t1\n0.7\tb\tleader\t1\n");
     assert_eq!(run.violations()[0].1.rule.name, "election-safety");
 }
+
+#[test]
+fn a_file_name_names_the_server_until_a_line_names_another() {
+    let findings = |leader: u8| {
+        let patterns = "state term={term} vote={votedFor}\nleader Node {server} leads";
+        let patterns = PatternSet::for_server_files(patterns).expect("the patterns are valid");
+        let log = format!("term=1 vote=1\nNode {leader} leads\nterm=2 vote=1\nterm=2 vote=2\n");
+        let files = [("node1.log", log.as_bytes()), ("node2.log", b"term=1 vote=1\n")];
+        super::cases::check(TraceReader::with_patterns(patterns), &files).1
+    };
+    let (is_skipped, votes_twice) = ("missing field `server`", "node1.log:4 vote-once");
+    let [own, other] = [1, 2].map(findings);
+    assert!(own.contains(votes_twice) && !own.contains(is_skipped), "{own}");
+    assert!(other.contains(is_skipped) && !other.contains(votes_twice), "{other}");
+}

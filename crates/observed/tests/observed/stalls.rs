@@ -54,6 +54,19 @@ fn elections_without_a_winner_count_only_if_a_majority_takes_part() {
 }
 
 #[test]
+fn an_election_is_won_even_if_the_leader_does_not_repeat_its_term() {
+    let elections = |role: &str| -> String {
+        let election = |term: u8| {
+            line(term % 3, "candidate", &format!(r#""term":{term}"#))
+                + &line(term % 3, "state", &format!(r#""role":"{role}""#))
+        };
+        (1..=12).map(election).collect()
+    };
+    assert_eq!(stalls(&elections("leader")), [""; 0]);
+    assert_eq!(stalls(&elections("follower")), ["no-leader"]);
+}
+
+#[test]
 fn a_partition_that_heals_is_not_a_stall() {
     let trace = |is_delivered: bool| -> String {
         let election = |term: u8| {

@@ -31,6 +31,12 @@ fn a_passing_test_gets_no_warning_about_progress() {
 }
 
 #[test]
+fn a_separator_is_not_quoted_as_the_reason_for_a_failure() {
+    let found = findings(&leaderless("no luck\n########\n\n-=-=-=\nexit status 1"));
+    assert!(found.contains("the test reports: no luck (exit status 1)"), "{found}");
+}
+
+#[test]
 fn a_tester_that_dies_has_failed_at_its_last_event() {
     for output in
         ["2031/07/04 12:00:00 snapshot decode error", "2031/07/04 12:00:00 no luck\nexit status 1"]
