@@ -47,8 +47,7 @@ impl StopReason {
         }
     }
 
-    /// Converts an error that occurred while writing the trace. The caller knows the destination, and
-    /// decides whether a closed pipe is a failure.
+    /// Converts an error that occurred while writing the trace.
     fn from_trace_error(error: io::Error) -> Self {
         Self::WriteFailed(anyhow!(error).context("cannot write the trace"))
     }

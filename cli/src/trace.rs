@@ -1,12 +1,12 @@
 //! `raft-workshop trace`: runs a script and writes its trace for `raft.tla`.
 
-use std::io::{self, ErrorKind};
+use std::io::{self, BufWriter};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::Result;
 
-use crate::output::stdout;
+use crate::output::IgnoreBrokenPipe;
 use crate::play::PlaySource;
 use crate::player::{Outputs, TraceWriter, play};
 
@@ -32,7 +32,7 @@ Examples:
   raft-workshop trace first.raft --out first.jsonl
 
 Exit codes: 0 on success; 1 if the script is invalid, fails an expectation or cannot be traced;
-2 on a usage error or an I/O error.";
+2 on a usage or I/O error. If the reader closes the pipe, the script still runs to its end.";
 
 /// Runs the script and writes its trace.
 ///
@@ -44,11 +44,8 @@ pub fn run(arguments: &TraceArguments) -> Result<ExitCode> {
         return source.trace_to_file(path, None);
     }
     source.check_traceable()?;
-    let mut out = stdout();
+    // The exit code is the script's result, so the script runs on after a reader such as `head` exits.
+    let mut out = BufWriter::new(IgnoreBrokenPipe(io::stdout().lock()));
     let trace_writer = Some(TraceWriter::new(&mut out));
-    source.finish(play(&source.text, Outputs { transcript: None, trace_writer })).or_else(|error| {
-        // A reader such as `head` has all that it wants.
-        let kind = error.downcast_ref().map(io::Error::kind);
-        if kind == Some(ErrorKind::BrokenPipe) { Ok(ExitCode::SUCCESS) } else { Err(error) }
-    })
+    source.finish(play(&source.text, Outputs { transcript: None, trace_writer }))
 }

@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Stdio};
 
-use super::binary::{file, program};
+use super::binary::{file, program, run_cli};
 
 /// A script that would run far longer than any test.
 const LONG: &[u8] = b"cluster 9\nset heartbeat 1ms\nrun 3600s\nrun 3600s\n";
@@ -19,9 +19,9 @@ fn start(name: &str, arguments: &[&str]) -> Child {
 #[test]
 fn output_starts_before_the_run_ends() {
     let mut child = start("first-lines.raft", &[]);
-    let out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
-    let lines: Vec<String> = out.lines().take(50).map_while(Result::ok).collect();
-    assert_eq!(lines.len(), 50);
+    // The pipe stays open until the end of the test, because closing it would end the run.
+    let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
+    assert_eq!(out.by_ref().lines().take(50).map_while(Result::ok).count(), 50);
     assert!(child.try_wait().is_ok_and(|ended| ended.is_none()), "the run should still be going");
     child.kill().and_then(|()| child.wait()).expect("the process can be killed");
 }
@@ -44,17 +44,18 @@ fn a_closed_pipe_ends_the_run_silently() {
 }
 
 #[test]
-fn a_closed_pipe_ends_a_trace_silently() {
-    let script = file("half-read.raft", &[b"set max-entries 1\n", LONG].concat());
-    let mut command = program(&["trace", &script]);
-    let mut child =
-        command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
-    let mut out = BufReader::new(child.stdout.take().expect("standard output is a pipe"));
-    out.read_line(&mut String::new()).expect("the program prints a line");
-    drop(out);
-    let output = child.wait_with_output().expect("the program exits");
-    let stderr = String::from_utf8_lossy(&output.stderr);
-    assert_eq!((output.status.code(), &*stderr), (Some(0), ""));
+fn a_closed_pipe_does_not_change_the_result_of_a_trace() {
+    for (condition, code) in [("leader", 0), ("S1 term 99", 1)] {
+        let script = format!("cluster 3\nset max-entries 1\nrun 20s\nexpect {condition}\n");
+        let script = file("unread-trace.raft", script.as_bytes());
+        let (reader, writer) = std::io::pipe().expect("a pipe can be created");
+        drop(reader);
+        let unread =
+            program(&["trace", &script]).stdout(writer).output().expect("the program runs");
+        let read = run_cli(&["trace", &script]);
+        assert_eq!((unread.status.code(), read.code), (Some(code), Some(code)));
+        assert_eq!(String::from_utf8_lossy(&unread.stderr), read.err);
+    }
 }
 
 #[cfg(unix)]
