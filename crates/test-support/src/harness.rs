@@ -10,8 +10,8 @@ use cluster::{
     Settings,
 };
 use raft::{
-    Index, Leader, Message, MessageKind, Micros, Persistent, RoleKind, Server, ServerId, ServerSet,
-    Term, Timer,
+    Index, Message, MessageKind, Micros, Persistent, RoleKind, Server, ServerId, ServerSet, Term,
+    Timer,
 };
 
 use super::{s, terms};
@@ -184,11 +184,6 @@ impl TestCluster {
     /// Returns a server's `commitIndex`.
     pub fn commit(&self, number: usize) -> Index {
         self.server(number).volatile().commit_index
-    }
-
-    #[track_caller]
-    pub fn leader_state(&self, number: usize) -> &Leader {
-        self.server(number).role().as_leader().expect("the server is a leader")
     }
 
     /// Returns the messages in flight, oldest first.
