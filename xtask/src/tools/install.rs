@@ -32,6 +32,11 @@ const FAST_BUILD_SETTINGS: [(&str, &str); 3] = [
     ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16"),
 ];
 
+/// C compiler flags that turn off the AVX-512 code in libdeflate 1.23, which Trunk locks. That code
+/// uses a target attribute that GCC 16 has removed.
+const PORTABLE_C_FLAGS: &str = "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI \
+                                -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ";
+
 /// Ensures that a compilation target is installed.
 ///
 /// # Errors
@@ -230,18 +235,37 @@ fn fetch(tool: &Tool, version: &str, scratch: &Scratch) -> Result<()> {
                 }
                 shell::run(command.args(lock))
             };
-            // A registry mirror may lack a version that the lock file names.
-            install(Some("--locked")).or_else(|_| {
-                say!("warning: cannot build {} with its lock file; trying without it", tool.name);
-                install(None)
-            })
+            build_crate(tool, version, scratch, install)
         }
         ToolSource::Npm => {
             let mut command = npm_install(tool.name, version, &scratch.staging);
-            shell::run(command.args(is_offline().then_some("--offline")))
+            shell::run(command.args(is_offline().then_some("--offline"))).context(NETWORK_HINT)
         }
     }
-    .context(NETWORK_HINT)
+}
+
+/// Builds a tool by calling `install` with Cargo's option for the lock file, if any. The error says
+/// whether the download or the compilation failed.
+fn build_crate(
+    tool: &Tool,
+    version: &str,
+    scratch: &Scratch,
+    install: impl Fn(Option<&str>) -> Result<()>,
+) -> Result<()> {
+    let mut result = install(Some("--locked"));
+    // A registry mirror may lack a version that the lock file names.
+    if result.is_err() && !scratch.has_started_compiling() {
+        say!("warning: cannot download {} with its lock file; trying without it", tool.name);
+        result = install(None);
+    }
+    match result {
+        Err(_) if scratch.has_started_compiling() => bail!(
+            "it was downloaded but does not compile here; see the compiler's error above. Fix that \
+             error, or choose another C compiler with `CC` if C code failed{}",
+            prebuilt::advice(tool, version)
+        ),
+        result => result.context(NETWORK_HINT),
+    }
 }
 
 /// Runs the installers until one provides a binary that works on this system, and returns whether
@@ -277,6 +301,8 @@ fn cargo_install(name: &str, version: &str, features: &str, scratch: &Scratch) -
     command.args(["--features", features]);
     command.arg("--root").arg(&scratch.staging).arg("--target-dir").arg(&scratch.build);
     command.envs(FAST_BUILD_SETTINGS);
+    let own_flags = env::var("CFLAGS").unwrap_or_default();
+    command.env("CFLAGS", format!("{PORTABLE_C_FLAGS} {own_flags}").trim_end());
     // Suppresses Cargo's advice to add the scratch directory to PATH.
     shell::prepend_path(&mut command, &[scratch.staging.join("bin")]);
     command
@@ -325,6 +351,11 @@ impl Scratch {
         File::create(&self.lock)
             .and_then(|file| file.lock().map(|()| file))
             .with_context(|| format!("cannot lock {}", self.lock.display()))
+    }
+
+    /// Returns whether Cargo has begun to compile, which it does after all downloads.
+    fn has_started_compiling(&self) -> bool {
+        self.build.join("release").is_dir()
     }
 
     /// Creates the staging directory, or empties it.
@@ -383,6 +414,32 @@ mod tests {
         assert!(!fetches_with_binstall("echo trunk 1.2.3", 1)?, "the download failed");
         assert!(!fetches_with_binstall("echo trunk 1.2.4", 0)?, "the version is wrong");
         assert!(!fetches_with_binstall("exit 127", 0)?, "the binary needs a newer libc");
+        Ok(())
+    }
+
+    /// Builds Trunk with a Cargo that fails. Returns the number of attempts and the error.
+    fn failed_build(is_downloaded: bool) -> Result<(usize, String)> {
+        let dir = test_support::programs::TempDir::new("build");
+        let scratch = Scratch::next_to(&dir.0.join("trunk"))?;
+        let attempts = std::cell::Cell::new(0);
+        let result = build_crate(&crate::tools::TRUNK, "1.2.3", &scratch, |_| {
+            attempts.set(attempts.get() + 1);
+            if is_downloaded {
+                fs::create_dir_all(scratch.build.join("release"))?;
+            }
+            bail!("Cargo failed")
+        });
+        Ok((attempts.get(), format!("{:#}", result.expect_err("Cargo failed"))))
+    }
+
+    #[test]
+    fn only_a_failed_download_is_retried_and_blamed_on_the_network() -> Result<()> {
+        let (attempts, error) = failed_build(false)?;
+        assert!(attempts == 2 && error.contains(NETWORK_HINT), "{attempts}: {error}");
+        let (attempts, error) = failed_build(true)?;
+        assert_eq!(attempts, 1);
+        assert!(error.contains("does not compile") && !error.contains("offline"), "{error}");
+        assert!(error.contains("cargo-binstall, or put trunk 1.2.3 in PATH"), "{error}");
         Ok(())
     }
 

@@ -18,6 +18,22 @@ pub fn installers(tool: &Tool, version: &str, dir: &Path) -> Vec<Command> {
     commands
 }
 
+/// Returns a sentence on how to get a tool without compiling it, with a leading period. Returns an
+/// empty string if there is no other way.
+pub fn advice(tool: &Tool, version: &str) -> String {
+    let installers = installers(tool, version, Path::new(""));
+    let names: Vec<_> =
+        installers.iter().map(|command| command.get_program().to_string_lossy()).collect();
+    if names.is_empty() {
+        return String::new();
+    }
+    format!(
+        ". To use a prebuilt binary instead, install {}, or put {} {version} in PATH",
+        names.join(" or "),
+        tool.name
+    )
+}
+
 fn micromamba(name: &str, version: &str, dir: &Path) -> Command {
     let mut command = Command::new("micromamba");
     command.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
