@@ -31,6 +31,11 @@ async fn participant() -> Result<&'static DeferredPart, SplitLoaderError> {
 }
 
 fn main() {
+    if cfg!(not(target_family = "wasm")) {
+        eprintln!("The page runs only in a browser. To open it, run `cargo xtask serve`.");
+        eprintln!("For the command-line tool, run `cargo run -p raft-workshop-cli -- --help`.");
+        std::process::exit(2);
+    }
     raft_workshop::run(|scope| match scope {
         Scope::Participant => Box::pin(async { participant().await.ok() }),
         Scope::Everything => Box::pin(async { everything().await.ok() }),

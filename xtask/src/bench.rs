@@ -215,7 +215,7 @@ fn in_browser(toolbox: &Toolbox, name: &str) -> Result<()> {
     let server = StaticServer::start(project::dist_dir())?;
     let driver = Driver::start()?;
     let mut command = shell::cargo();
-    command.args(["bench", "--package", "raft-workshop"]);
+    command.args(["bench", "--package", project::PAGE_PACKAGE]);
     // The benchmark binary only drives the browser, so it need not be optimized. The `dev` profile
     // lets it reuse what the tests have already compiled.
     command.args(["--profile", "dev", "--bench", name]);

@@ -8,6 +8,9 @@ use std::{
 
 use anyhow::{Context, Result};
 
+/// The package in the workspace root, which is the web page.
+pub const PAGE_PACKAGE: &str = "raft-workshop-page";
+
 /// Returns the workspace root.
 pub fn root() -> PathBuf {
     // Prefer the path that `cargo run` sets at run time, which is right even if the checkout has

@@ -28,7 +28,9 @@ use crate::{
         server::StaticServer,
     },
     dist::{self, budget},
-    package, project, shell,
+    package,
+    project::{self, PAGE_PACKAGE},
+    shell,
     tools::{self, Need, missing::Missing, platform::Platform, toolbox::Toolbox, trunk},
 };
 
@@ -191,9 +193,6 @@ const SNAPSHOT_STEPS: [&str; 2] = [NATIVE, "browser"];
 
 /// The package whose determinism tests also run in WebAssembly.
 const WASM_TEST_PACKAGE: &str = "cluster";
-
-/// The page's package.
-const PAGE_PACKAGE: &str = "raft-workshop";
 
 /// The name of the CLI binary. Browser tests start it as the server for rooms (shared sessions).
 const CLI_BINARY: &str = "raft-workshop";

@@ -46,3 +46,37 @@ pub fn command(toolbox: &Toolbox, subcommand: &str) -> Command {
     }
     command
 }
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use crate::{project, shell, tools::WASM_TARGET};
+
+    /// Returns a line with the features of each package that Cargo builds for these arguments.
+    fn packages(arguments: &[&str]) -> BTreeSet<String> {
+        let mut command = shell::cargo();
+        command.args(["tree", "--edges=normal,no-proc-macro", "--prefix=none", "--format={p} {f}"]);
+        command.args(["--target", WASM_TARGET]);
+        let tree = shell::output(command.args(arguments)).expect("Cargo runs");
+        let lines = tree.lines().map(|line| line.trim_end_matches("(*)").trim().to_owned());
+        lines.filter(|line| !line.is_empty()).collect()
+    }
+
+    /// Trunk cannot pass `--package`, so Cargo unifies the features of all default members.
+    #[test]
+    fn the_default_members_add_no_feature_to_the_page() {
+        let (page, default) = (packages(&["--package", project::PAGE_PACKAGE]), packages(&[]));
+        assert_eq!(page.difference(&default).collect::<Vec<_>>(), [""; 0]);
+    }
+
+    #[test]
+    fn every_other_package_is_a_default_member() {
+        let names = |arguments: &[&str]| -> BTreeSet<String> {
+            let lines = packages(arguments);
+            lines.iter().filter_map(|line| Some(line.split_once(' ')?.0.to_owned())).collect()
+        };
+        let (all, default) = (names(&["--depth=0", "--workspace"]), names(&["--depth=0"]));
+        assert_eq!(all.difference(&default).collect::<Vec<_>>(), ["pack", "raft-workshop-cli"]);
+    }
+}
