@@ -36,7 +36,7 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
         }
     }
     out.as_deref().map(prepare_output).transpose()?;
-    let dist = out.clone().unwrap_or_else(project::dist_dir);
+    let dist = out.unwrap_or_else(project::dist_dir);
     let toolbox = Toolbox::with(trunk::NEEDS_UNOPTIMIZED)?;
     if is_single {
         build_page(&toolbox, &dist)?;
@@ -44,9 +44,6 @@ pub fn run(mut arguments: lexopt::Parser) -> Result<()> {
         say!("Built {}. It opens in a browser without a server.", dist.join(SINGLE_FILE).display());
     } else {
         build_into(&toolbox, &dist)?;
-        if out.is_none() {
-            update_documented_policy()?;
-        }
         say!("Built the page in {}. Any static web server can serve it.", dist.display());
         say!("See {HOSTING_DOC} for the required HTTP headers.");
     }
@@ -160,26 +157,6 @@ fn headers(dist: &Path) -> Result<String> {
     Ok(text)
 }
 
-/// Updates the Content Security Policy in the documented web server configurations.
-fn update_documented_policy() -> Result<()> {
-    let path = project::root().join(HOSTING_DOC);
-    let text = fs::read_to_string(&path).with_context(|| HOSTING_DOC.to_owned())?;
-    let policy = policy::for_pages_in(&project::root())?;
-    fs::write(&path, with_policy(&text, &policy)).with_context(|| HOSTING_DOC.to_owned())
-}
-
-/// Replaces every Content Security Policy in `text` with `policy`. Each one starts at `default-src`
-/// and ends before the next double quote.
-fn with_policy(text: &str, policy: &str) -> String {
-    let mut parts = text.split("default-src ");
-    let mut updated = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        updated += policy;
-        updated += part.find('"').map_or("", |end| &part[end..]);
-    }
-    updated
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -193,14 +170,5 @@ mod tests {
         prepare_output(&out).expect_err("the build would delete the file");
         fs::rename(out.join("thesis.tex"), out.join("page-0123456789abcdef_bg.wasm"))?;
         prepare_output(&out)
-    }
-
-    #[test]
-    fn replaces_the_policy_in_every_configuration() {
-        let configs = "add \"default-src 'old'; x\";\nset \"default-src y\"";
-        assert_eq!(
-            with_policy(configs, "default-src z"),
-            "add \"default-src z\";\nset \"default-src z\""
-        );
     }
 }

@@ -109,21 +109,24 @@ mod tests {
         assert!(policy(&hashes([page].into_iter())).contains(expected));
     }
 
+    /// Replaces every Content Security Policy in `text` with `policy`. Each one starts at
+    /// `default-src` and ends before the next double quote.
+    fn with_policy(text: &str, policy: &str) -> String {
+        let mut parts = text.split("default-src ");
+        let mut updated = parts.next().unwrap_or_default().to_owned();
+        for part in parts {
+            updated += policy;
+            updated += part.find('"').map_or("", |end| &part[end..]);
+        }
+        updated
+    }
+
     #[test]
     fn the_documented_policy_is_current() {
         let policy = for_pages_in(&project::root()).expect("the page can be read");
-        let doc = fs::read_to_string(project::root().join(super::super::files::HOSTING_DOC));
-        let doc = doc.expect("the doc page exists");
-        let found = doc.matches(&policy).count();
-        assert!(
-            found >= 2,
-            "run `cargo xtask dist` to write the current policy into {}: {policy}",
-            super::super::files::HOSTING_DOC
-        );
-        assert_eq!(
-            doc.matches("default-src").count(),
-            found,
-            "the docs also contain an outdated policy"
-        );
+        let path = project::root().join(super::super::files::HOSTING_DOC);
+        let doc = with_policy(&fs::read_to_string(&path).expect("the doc page exists"), &policy);
+        assert!(doc.matches(&policy).count() >= 2, "nginx and Caddy each need the policy");
+        expect_test::expect_file![path].assert_eq(&doc);
     }
 }
