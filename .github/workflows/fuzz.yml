@@ -1,0 +1,31 @@
+name: Fuzz
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  fuzz:
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - fuzz --minutes 60
+          # The seed also chooses the window sizes at which nothing may be clipped.
+          - test browser -- fit
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      image: rust:1.95-bookworm
+      options: --init --shm-size 2g
+    env:
+      CARGO_INCREMENTAL: 0
+      CARGO_PROFILE_DEV_DEBUG: 0
+      PROPTEST_RNG_SEED: ${{ github.run_id }}
+    steps:
+      - uses: actions/checkout@v5
+      - run: cargo xtask ${{ matrix.command }}
