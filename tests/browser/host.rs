@@ -94,6 +94,18 @@ impl RoomHost {
     /// Kills the host and restarts it on the same port.
     pub fn kill_and_restart(&mut self) {
         self.kill();
+        self.restart();
+    }
+
+    /// Restarts the host with an empty store file, as if its rooms had ended or expired.
+    pub fn lose_rooms(&mut self) {
+        self.kill();
+        let store = self.arguments.last().expect("the host has a store");
+        std::fs::remove_file(store).expect("the store is a file");
+        self.restart();
+    }
+
+    fn restart(&mut self) {
         let port = self.port.number.to_string();
         (self.process, _) = serve(&required_env("RAFT_WORKSHOP_HOST"), &port, &self.arguments);
     }

@@ -5,7 +5,9 @@ use crate::catalog::t;
 use crate::host::RoomHost;
 use crate::layout::fit;
 use crate::page::Page;
-use crate::room::{join, open_room, room_status, wait_for_participants};
+use crate::room::{
+    expect_only_connection_errors, join, open_room, room_status, wait_for_participants,
+};
 
 /// A script that plays on a phone by picking whichever choice comes first, which is often
 /// wrong. The game corrects wrong answers. The script records the screens that it sees, and does
@@ -70,7 +72,7 @@ pub fn wait_for_goals(presenter: &Page, count: usize) {
 
 #[test]
 fn the_presenter_controls_a_game_and_is_warned_before_leaving_it_unfinished() {
-    let host = RoomHost::start();
+    let mut host = RoomHost::start();
     let (presenter, code) = open_room(&host, "seed=7");
     let ann = join(&host, &code, "Ann");
     wait_for_participants(&presenter, 1);
@@ -117,6 +119,13 @@ fn the_presenter_controls_a_game_and_is_warned_before_leaving_it_unfinished() {
     presenter.wait_until("the replay advances", |state| {
         state.events == start.events + 1 && state.server("S2").alive == "crashed"
     });
+
+    // Both phones miss the end of the room. Ann's wakes up, and Bob's has to load the page again.
+    bob.script::<()>("WebSocket = class { constructor() { throw new Error(); } };", &[]);
+    host.lose_rooms();
+    bob.reload();
+    [&ann, &bob].iter().for_each(|phone| wait_for_screen(phone, "result"));
+    expect_only_connection_errors(&[&presenter, &ann, &bob]);
 }
 
 #[test]
