@@ -321,6 +321,7 @@ trace-leader-since = Term { $term }: { $leader } leads from { $time }.
 trace-leader-of = Term { $term }: { $leader } leads.
 trace-log-of = This { $system } log shows elections but not replication. Check the logs of all servers together for the best result.
 trace-log-too-short = This { $system } log shows too few term changes to check. Use a longer log, and add the logs of the other servers.
+trace-log-without-terms = This { $system } log does not give the terms of its elections, and every check needs them.
 trace-file-reversed = A file lists its newest line first, so it was read in reverse.
 trace-file-sorted = The lines of a file were out of order, so they were sorted by time.
 trace-duplicates-skipped = The logs overlap, so repeated events were skipped.

@@ -310,6 +310,7 @@ trace-leader-since = 任期 { $term }：{ $leader } 自 { $time } 起担任领�
 trace-leader-of = 任期 { $term }：{ $leader } 担任领导者。
 trace-log-of = 这份 { $system } 日志只反映选举，不反映复制。同时检查所有服务器的日志效果最好。
 trace-log-too-short = 这份 { $system } 日志中的任期变化太少，无法检查。请使用更长的日志，并加上其他服务器的日志。
+trace-log-without-terms = 这份 { $system } 日志没有记录选举的任期，而每项检查都需要任期。
 trace-file-reversed = 有文件把最新的行排在最前，因此按倒序读取。
 trace-file-sorted = 有文件的行顺序错乱，因此已按时间排序。
 trace-duplicates-skipped = 日志有重叠，因此跳过了重复的事件。

@@ -158,6 +158,9 @@ pub struct TraceReport {
     pub(super) coverage: Coverage,
     /// The system that wrote the input, if the input is an application log.
     pub(super) system: Option<System>,
+    /// Whether an election started on a line that gives no term, as in an old hashicorp/raft log.
+    #[serde(default)]
+    pub(super) has_election_without_term: bool,
     /// The remarks on how the input was read and on the elections in it, each with the index of
     /// the run that it is about.
     pub(super) remarks: Vec<(Option<usize>, TraceReason)>,
@@ -198,6 +201,7 @@ impl TraceReport {
     pub fn remarks(&self, texts: &Texts) -> Vec<String> {
         let system = self.system().map(|system| {
             let key = match self.is_unchecked() {
+                true if self.has_election_without_term => key!("trace-log-without-terms"),
                 true => key!("trace-log-too-short"),
                 false => key!("trace-log-of"),
             };

@@ -11,6 +11,7 @@ use super::stalls::NO_LEADER;
 use crate::format::{LineMetadata, MAX_NAMES, Notice, ParsedLine};
 use crate::input::go_test::{TestId, TestResult};
 use crate::model::location::{Position, TraceLocation};
+use crate::model::observation::ObservedEvent;
 use crate::model::reason::{TraceError, TraceReason};
 
 /// The maximum number of runs in a trace.
@@ -82,6 +83,9 @@ impl Session {
         self.summary.options = metadata.options.unwrap_or(self.summary.options);
         self.report.lines += usize::from(metadata.counts_as_line);
         self.report.system = self.report.system.or(metadata.system);
+        self.report.has_election_without_term |= content.observations.iter().any(|observation| {
+            observation.event == ObservedEvent::TimedOut && observation.state.term.is_none()
+        });
         metadata.notices.iter().for_each(|notice| self.notice(notice, location, line));
         if content.observations.is_empty() {
             let is_used = metadata.is_buffered || metadata.consumed.is_some();

@@ -208,6 +208,16 @@ fn the_wording_of_early_etcd_is_read() {
 }
 
 #[test]
+fn a_longer_log_is_not_advised_if_elections_have_no_terms() {
+    let election = "[INFO] raft: Node at 192.0.2.9:4647 [Candidate] entering Candidate state";
+    let remarks = explain([election; 6]).1;
+    assert!(
+        remarks.contains("does not give the terms") && !remarks.contains("longer"),
+        "{remarks}"
+    );
+}
+
+#[test]
 fn a_log_that_is_too_short_is_still_named() {
     let etcd =
         "d [logterm: 2, index: 8, vote: 0] cast MsgPreVote for e [logterm: 2, index: 8] at term 2";
