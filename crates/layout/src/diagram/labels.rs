@@ -1,4 +1,4 @@
-//! Keeps the arrows of the space-time diagram from running through its labels.
+//! Keeps the labels of the space-time diagram apart from each other and from its arrows.
 
 use super::geometry::Geometry;
 use super::shape::{Color, Shape, Side, Stroke};
@@ -7,9 +7,13 @@ use crate::geometry::{Point, Rect};
 /// The average width of a character, as a multiple of the font size.
 const CHAR_EM: f64 = 0.47;
 
+/// The smallest horizontal gap on both sides of a label together, as a multiple of the font size.
+const GAP_EM: f64 = 0.5;
+
 /// Adds the labels to `shapes`. A label that an arrow crosses moves to the other side of its lane if
 /// that side is free. Otherwise it gets a plate, behind which the arrow passes.
-pub(super) fn add_labels(geometry: &Geometry, shapes: &mut Vec<Shape>, mut labels: Vec<Shape>) {
+pub(super) fn add_labels(geometry: &Geometry, shapes: &mut Vec<Shape>, labels: Vec<Shape>) {
+    let mut labels = separated(geometry, &labels);
     let arrows: Vec<[Point; 2]> = shapes.iter().filter_map(slanted_line).collect();
     let is_crossed = |area: &Rect| arrows.iter().any(|arrow| crosses(*arrow, area));
     let mut areas: Vec<Option<Rect>> = labels.iter().map(area_of).collect();
@@ -18,7 +22,10 @@ pub(super) fn add_labels(geometry: &Geometry, shapes: &mut Vec<Shape>, mut label
         let is_free = |it: Rect| {
             (geometry.gutter..geometry.width - it.width).contains(&it.top_left().x)
                 && !is_crossed(&it)
-                && !areas.iter().flatten().any(|other| other.overlaps(&it))
+                && !areas
+                    .iter()
+                    .flatten()
+                    .any(|other| other.overlaps(&it.expanded(GAP_EM * geometry.font, 0.0)))
         };
         if let Some(moved) = mirrored(geometry, label).filter(|it| area_of(it).is_some_and(is_free))
         {
@@ -30,6 +37,42 @@ pub(super) fn add_labels(geometry: &Geometry, shapes: &mut Vec<Shape>, mut label
         }
     }
     shapes.append(&mut labels);
+}
+
+/// Sets the labels that overlap on two lines within their row. A label that fits on neither line is
+/// left out.
+fn separated(geometry: &Geometry, labels: &[Shape]) -> Vec<Shape> {
+    let areas: Vec<Option<Rect>> = labels.iter().map(area_of).collect();
+    let mut placed: Vec<Shape> = Vec::new();
+    let mut lines: Vec<Rect> = Vec::new();
+    for (label, area) in labels.iter().zip(&areas) {
+        let touches = |area: &Rect, other: &Rect| {
+            area.expanded(GAP_EM * geometry.font, -0.01).overlaps(other)
+        };
+        // An area touches itself.
+        let collides =
+            |area: &Rect| areas.iter().flatten().filter(|other| touches(area, other)).count() > 1;
+        if !area.as_ref().is_some_and(collides) {
+            placed.push(label.clone());
+            continue;
+        }
+        let is_free = |area: Rect| !lines.iter().any(|other| touches(&area, other));
+        let options = [0.25, 0.75].map(|height| on_half_row(geometry, label, height));
+        let chosen = options.into_iter().find(|option| area_of(option).is_some_and(is_free));
+        lines.extend(chosen.as_ref().and_then(area_of));
+        placed.extend(chosen);
+    }
+    placed
+}
+
+/// Returns a label that is half a row high, centered at this fraction of its row's height.
+fn on_half_row(geometry: &Geometry, label: &Shape, height: f64) -> Shape {
+    let mut label = label.clone();
+    if let Shape::Label { at, size, .. } = &mut label {
+        at.y = ((at.y / geometry.row).floor() + height) * geometry.row;
+        *size = size.min(geometry.row / 2.0);
+    }
+    label
 }
 
 /// Returns the ends of an arrow's line. Lanes and rules are vertical or horizontal.

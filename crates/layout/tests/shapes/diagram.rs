@@ -15,6 +15,7 @@ use layout::diagram::{
     first_difference, lane_symbols, picture, shared_rows, strip,
 };
 use raft::ServerId;
+use test_support::cases::seeds;
 use test_support::{granted, request, s, servers, value};
 use text::{Texts, key};
 
@@ -416,6 +417,44 @@ fn no_arrow_shows_through_a_label() {
                 && (ends[0].y + along * (ends[1].y - ends[0].y) - y).abs() < 6.0
         };
         assert!(!arrows.iter().any(passes) || plates.iter().any(passes), "{text} at {x}, {y}");
+    }
+}
+
+/// Returns the area of each label's text.
+fn label_areas(shapes: &[Shape]) -> Vec<(&String, layout::Rect)> {
+    let mut areas = Vec::new();
+    for shape in shapes {
+        if let Shape::Label { at, side, text, size, .. } = shape {
+            let width = text.chars().count() as f64 * size * 0.47;
+            let x = at.x + width * if *side == Side::Left { -0.5 } else { 0.5 };
+            let center = Point { x, y: at.y };
+            areas.push((text, layout::Rect { center, width, height: size - 0.1 }));
+        }
+    }
+    areas
+}
+
+#[test]
+fn no_label_covers_another_whichever_server_leads() {
+    for (seed, (count, leader)) in seeds(1..).zip([(3, 1), (3, 3), (5, 2), (5, 5), (7, 7), (9, 9)])
+    {
+        let mut run = RecordedRun::with(Settings { servers: count, seed, ..Settings::default() });
+        for command in [Command::Timeout(s(leader)), request("a"), Command::SplitVote] {
+            run.apply(command);
+            run.steps(8 * count);
+        }
+        let (len, texts) = (run.branch().len(), Texts::english());
+        let rows = run.rows(0..len);
+        for width in [390.0, 700.0, 1000.0, 1500.0] {
+            let geometry = &Geometry::new(width, 16.0, count);
+            let shapes =
+                draw(&Drawing { rows: &rows, range: 0..len, len, geometry, texts: &texts });
+            let areas = label_areas(&shapes);
+            for (nth, (text, area)) in areas.iter().enumerate() {
+                let covered = areas[..nth].iter().find(|(_, other)| other.overlaps(area));
+                assert_eq!(covered, None, "{text} at a width of {width}");
+            }
+        }
     }
 }
 
