@@ -59,8 +59,8 @@ pub const PAGE: Palette = Palette {
 pub const LIGHT: Palette = Palette {
     colors: ["#fffdf8", "#22201c", "#5c564b", "#cfc5b2", "#a8201a", "#17693f"],
     terms: [
-        "#665f54", "#1f5da3", "#865306", "#8c2a70", "#5b35c4", "#553516", "#00657d", "#701c38",
-        "#28307a",
+        "#665f54", "#1f5da3", "#ad0a78", "#005a62", "#521087", "#a54900", "#1a2299", "#546e00",
+        "#690031",
     ],
     is_interactive: false,
 };
@@ -69,8 +69,8 @@ pub const LIGHT: Palette = Palette {
 pub const DARK: Palette = Palette {
     colors: ["#1d1b18", "#f6f1e6", "#d0c7b6", "#5d574c", "#ffb1a8", "#86e3b0"],
     terms: [
-        "#c0b6a5", "#94c3f6", "#f7ab66", "#fabaea", "#bba4ff", "#e8e09e", "#50d0ec", "#fb91b3",
-        "#d4dcff",
+        "#c0b6a5", "#94c3f6", "#fc8cbc", "#8ff5f2", "#d09cfc", "#fc9a46", "#c8d4fc", "#8cc63a",
+        "#fcd9f0",
     ],
     is_interactive: false,
 };

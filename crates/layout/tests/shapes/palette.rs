@@ -123,10 +123,17 @@ fn difference(a: Color, b: Color) -> f64 {
     100.0 * (0..3).map(|nth| (a[nth] - b[nth]).powi(2)).sum::<f64>().sqrt()
 }
 
-/// Approximates how a color looks with deuteranopia.
-fn without_green(color: Color) -> Color {
-    let linear = color.map(|it| (it / 255.0).powf(2.2));
-    [[0.367, 0.861, -0.228], [0.28, 0.673, 0.047], [-0.012, 0.043, 0.969]].map(|row| {
+/// The matrices that approximate deuteranopia, protanopia and tritanopia in linear RGB.
+const COLOR_BLINDNESS: [[Color; 3]; 3] = [
+    [[0.367, 0.861, -0.228], [0.28, 0.673, 0.047], [-0.012, 0.043, 0.969]],
+    [[0.152, 1.053, -0.205], [0.115, 0.786, 0.099], [-0.004, -0.048, 1.052]],
+    [[1.256, -0.077, -0.179], [-0.078, 0.931, 0.148], [0.005, 0.691, 0.304]],
+];
+
+/// Approximates how a color looks with one kind of color blindness.
+fn seen_with(matrix: [Color; 3], color: Color) -> Color {
+    let linear = color.map(|channel| (channel / 255.0).powf(2.2));
+    matrix.map(|row| {
         let mixed: f64 = (0..3).map(|nth| row[nth] * linear[nth]).sum();
         255.0 * mixed.max(0.0).powf(1.0 / 2.2)
     })
@@ -145,11 +152,18 @@ fn no_term_looks_like_another_term_a_reply_or_the_highlight() {
                 assert!(difference > 6.5, "term {term} and --{other}: {difference:.1}");
             }
             let next = theme.color(&name(term % 8 + 1));
-            let difference = difference(without_green(color), without_green(next));
-            assert!(
-                difference > 8.0,
-                "term {term} and the next, with deuteranopia: {difference:.1}"
-            );
+            for (matrix, minimum) in COLOR_BLINDNESS.into_iter().zip([8.0, 7.5, 8.0]) {
+                let difference = difference(seen_with(matrix, color), seen_with(matrix, next));
+                assert!(
+                    difference > minimum,
+                    "term {term} and the next: {difference:.1}, {matrix:?}"
+                );
+            }
+            // A talk rarely gets past term 5.
+            for earlier in (1..term).filter(|_| term <= 5) {
+                let difference = difference(color, theme.color(&name(earlier)));
+                assert!(difference > 10.0, "terms {earlier} and {term}: {difference:.1}");
+            }
         }
     }
 }
