@@ -1,9 +1,9 @@
-//! Renders the arrows along which the messages travel.
+//! Renders the arrows along which the messages travel, and those that show who voted for whom.
 
 use std::rc::Rc;
 
 use cluster::EnvelopeId;
-use layout::{Flight, Form, LabeledMessage, Layout};
+use layout::{Contest, Flight, LabeledMessage, Layout};
 use yew::prelude::*;
 
 use super::message::outcome_class;
@@ -18,12 +18,10 @@ pub(super) fn arrows(
     highlighted: [Option<EnvelopeId>; 2],
     is_playing: bool,
 ) -> Html {
-    let rank = |flight: &Flight| {
-        if highlighted.contains(&Some(flight.envelope.id)) {
-            2
-        } else {
-            usize::from(flight.form == Form::Card || !(flight.is_minor || flight.waits))
-        }
+    let rank = |flight: &Flight| match () {
+        () if highlighted.contains(&Some(flight.envelope.id)) => 3,
+        () if flight.may_be_card => 2,
+        () => usize::from(!flight.recedes),
     };
     let mut shown: Vec<&Flight> = Vec::new();
     for &(flight, _) in messages {
@@ -37,7 +35,7 @@ pub(super) fn arrows(
         let id = flight.envelope.id;
         let strength = match () {
             () if shown.iter().any(|it| it.envelope.id == id) => {
-                ["faint", "plain", "marked"][rank(flight)]
+                ["receding", "faint", "plain", "marked"][rank(flight)]
             }
             () if is_playing => return None,
             () => "covered",
@@ -45,8 +43,20 @@ pub(super) fn arrows(
         let term = term_class(flight.envelope.message.term());
         let class = classes!("arrow", strength, outcome_class(message.label.is_positive), term);
         Some(
-            html! { <g key={id.0} {class} data-arrow={id.0.to_string()}>{ arrow_paths(layout, flight.lane) }</g> },
+            html! { <g key={id.0} {class} data-arrow={id.0.to_string()}>{ arrow_paths(flight.lane, layout.em) }</g> },
         )
     };
     messages.iter().filter_map(arrow).collect()
+}
+
+/// The size of a vote's arrowhead, relative to that of a message's.
+const VOTE_HEAD_SCALE: f64 = 2.2;
+
+/// Renders a broad arrow from each voter to its candidate.
+pub(super) fn votes(layout: &Layout, contest: &Contest) -> Html {
+    let class = classes!("vote-arrow", term_class(contest.term));
+    let arrow = |line| {
+        html! { <g class={class.clone()}>{ arrow_paths(line, layout.em * VOTE_HEAD_SCALE) }</g> }
+    };
+    contest.lines(layout).into_iter().map(arrow).collect()
 }

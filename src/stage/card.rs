@@ -14,6 +14,9 @@ use yew::prelude::*;
 use crate::ui::names::{role_symbol, term_class};
 use crate::ui::shared::{Shared, use_shared};
 
+/// The largest number of voters for which a tally has room for names.
+const MAX_NAMED_VOTERS: usize = 5;
+
 /// The contents of a server's card. The server may be simulated or may come from a recorded trace.
 pub struct CardContent<'a> {
     /// The server's name.
@@ -75,6 +78,9 @@ pub struct ServerCardProps {
     /// server, or a configuration that the server belongs to.
     #[prop_or_default]
     pub tags: Vec<AttrValue>,
+    /// Whether the server is a candidate in a contested election, or has voted for one.
+    #[prop_or_default]
+    pub is_in_contest: bool,
     /// Whether the user plays this server.
     #[prop_or_default]
     pub is_user_controlled: bool,
@@ -109,7 +115,7 @@ pub fn ServerCard(props: &ServerCardProps) -> Html {
         term: Some(server.term),
         is_term_unwritten: server.unwritten.term,
         has_timer: server.has_timer,
-        footer: footer(texts, server),
+        footer: footer(texts, server, props.is_in_contest),
     };
     let member = match server.membership {
         Membership::Member => "voter",
@@ -201,14 +207,26 @@ pub fn symbol(server: &ServerView) -> &'static str {
     }
 }
 
-/// Renders the votes that a candidate has received, or the vote that any other server has cast.
-fn footer(texts: &Texts, server: &ServerView) -> Html {
+/// Renders the votes that a candidate has received, or the vote that any other server has cast. A
+/// contested election emphasizes who voted for whom.
+fn footer(texts: &Texts, server: &ServerView, is_in_contest: bool) -> Html {
     let line = |key: Key, arg: text::Arg| {
-        let class = classes!("card-vote", server.unwritten.vote.then_some("unwritten"));
+        let class = classes!(
+            "card-vote",
+            server.unwritten.vote.then_some("unwritten"),
+            is_in_contest.then_some("contested")
+        );
         html! { <span {class}>{ texts.with(key, &[("server", arg.clone()), ("count", arg)]) }</span> }
     };
     // A leader stops counting at a majority, so its count would disagree with its followers' cards.
     match (server.votes.filter(|_| server.role != RoleKind::Leader), server.voted_for) {
+        (Some(votes @ Votes { needed: Some(needed), voters: ..=MAX_NAMED_VOTERS, .. }), _)
+            if is_in_contest =>
+        {
+            let others = server.supporters.iter().filter(|voter| *voter != server.id);
+            let own = server.supporters.contains(server.id).then_some(server.id);
+            tally(texts, votes, needed, &own.into_iter().chain(others).collect::<Vec<_>>())
+        }
         (Some(votes @ Votes { needed: Some(needed), .. }), _) => vote_tally(texts, votes, needed),
         (Some(votes), _) => line(key!("card-votes"), votes.granted.into()),
         (None, Some(candidate)) => line(key!("card-voted"), candidate.into()),
@@ -218,16 +236,23 @@ fn footer(texts: &Texts, server: &ServerView) -> Html {
 
 /// Renders one circle per voter, with a bar after the circle that completes a majority.
 pub(crate) fn vote_tally(texts: &Texts, votes: Votes, needed: usize) -> Html {
+    tally(texts, votes, needed, &[])
+}
+
+/// Renders a [`vote_tally`] whose first circles have these names in place of check marks.
+fn tally(texts: &Texts, votes: Votes, needed: usize, names: &[ServerId]) -> Html {
     let args =
         [("count", votes.granted.into()), ("all", votes.voters.into()), ("needed", needed.into())];
     let label = texts.with(key!("card-tally"), &args);
     let circle = |nth: usize| {
-        let (class, symbol) = match nth {
+        let name = names.get(nth - 1).map(ToString::to_string);
+        let (class, symbol) = match &name {
+            Some(name) => (Some("granted named"), name.as_str()),
             _ if nth <= votes.granted => (Some("granted"), "✓"),
             _ if nth + votes.denied > votes.voters => (Some("denied"), "✕"),
             _ => (None, ""),
         };
-        html! { <i class={classes!(class, (nth == needed).then_some("majority"))}>{ symbol }</i> }
+        html! { <i class={classes!(class, (nth == needed).then_some("majority"))}>{ symbol.to_owned() }</i> }
     };
     html! {
         <span class="card-vote pips" role="img" aria-label={label}>{ for (1..=votes.voters).map(circle) }</span>

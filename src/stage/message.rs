@@ -1,4 +1,5 @@
-//! Renders an in-flight message, as a labeled card, a small dot or a plain speck.
+//! Renders an in-flight message, as a labeled card, a small dot or a plain speck. A dot that
+//! represents several messages shows their number.
 
 use std::rc::Rc;
 
@@ -8,6 +9,8 @@ use explain::MessageLabel;
 pub use layout::LabeledMessage;
 use layout::{Emphasis, Form, MAX_CARD_ENTRIES};
 use raft::{Entry, Message};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::entry::{entry, short_value};
@@ -63,14 +66,20 @@ pub struct MessageViewProps {
     pub message: Rc<LabeledMessage>,
     /// The message's shape.
     pub form: Form,
+    /// The number of messages that it represents.
+    #[prop_or(1)]
+    pub count: usize,
+    /// Whether the message is in the background.
+    #[prop_or_default]
+    pub recedes: bool,
     /// Whether the Step button will deliver this message next.
     #[prop_or_default]
     pub is_next: bool,
     /// Whether the message is selected.
     #[prop_or_default]
     pub is_selected: bool,
-    /// Whether the Tab key stops at this message. Only one message is a tab stop, and the others
-    /// are reached with the arrow keys.
+    /// Whether the Tab key stops at this message. At most one message is a tab stop, and the
+    /// others are reached with the arrow keys.
     #[prop_or_default]
     pub is_tab_stop: bool,
 }
@@ -79,6 +88,11 @@ pub struct MessageViewProps {
 #[component]
 pub fn MessageView(props: &MessageViewProps) -> Html {
     let shared = use_shared();
+    let node = use_node_ref();
+    use_effect_with(node.clone(), |node| {
+        let node = node.clone();
+        move || pass_focus_to_parent(&node)
+    });
     let Envelope { id, from, to, ref message, .. } = *props.message.envelope;
     let LabeledMessage { title, symbol, label, .. } = &*props.message;
     let MessageLabel { short, is_positive, label, .. } = label;
@@ -96,12 +110,14 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
         Form::Speck => ("as-speck", html! {}),
     };
     let is_forced = matches!(message, Message::RequestVote(request) if request.forced);
+    let is_stack = props.count > 1;
     // The press selects the message, because it may have moved away by the release. Assistive
     // technology may send only a click.
     let select = shared.callback::<()>(UiAction::SelectMessage(Some(id)));
     html! {
         <article class={classes!("message", class, outcome_class(*is_positive), term_class(message.term()),
-                props.is_selected.then_some("selected"))}
+                props.is_selected.then_some("selected"), props.recedes.then_some("receding"), is_stack.then_some("stack"))}
+            ref={node}
             tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-label={label.clone()}
             data-note={id.0.to_string()} data-kind={message.kind().name()}
             data-from={from.to_string()} data-to={to.to_string()}
@@ -109,6 +125,16 @@ pub fn MessageView(props: &MessageViewProps) -> Html {
             data-next={props.is_next.then_some("true")}
             onmousedown={select.reform(|_| ())} onclick={select.reform(|_| ())} onfocus={select.reform(|_| ())}>
             { content }
+            if is_stack { <i class="message-count">{ props.count }</i> }
         </article>
+    }
+}
+
+/// Keeps the keyboard focus on the stage when the message that has it is removed.
+fn pass_focus_to_parent(node: &NodeRef) {
+    let focused = node.cast::<Element>().filter(|message| message.matches(":focus") == Ok(true));
+    if let Some(parent) = focused.and_then(|message| message.parent_element()) {
+        // This fails only for an element that cannot take the focus.
+        let _ = parent.unchecked_ref::<HtmlElement>().focus();
     }
 }

@@ -50,7 +50,8 @@ pub fn Network(props: &NetworkProps) -> Html {
             area.width, area.height
         );
         html! {
-            <div class={classes!("group", side.count.is_majority().then_some("majority"))} {style}>
+            <div class={classes!("group", side.count.is_majority().then_some("majority"))} {style}
+                role="group" aria-label={explain::servers(&shared.texts, group.servers)}>
                 <b>{ side_label(&shared.texts, side, layout.is_compact) }</b>
             </div>
         }
@@ -106,12 +107,12 @@ fn cut(layout: &Layout, link: CutLink) -> Html {
 
 /// Renders the arrow along which messages travel.
 pub fn arrow(layout: &Layout, lane: Lane, class: Classes) -> Html {
-    html! { <g class={classes!("arrow", class)}>{ arrow_paths(layout, lane) }</g> }
+    html! { <g class={classes!("arrow", class)}>{ arrow_paths(lane, layout.em) }</g> }
 }
 
-/// Renders the line and the head of an arrow.
-pub(super) fn arrow_paths(layout: &Layout, lane: Lane) -> Html {
-    let head = lane.arrowhead(layout.em);
+/// Renders the line and the head of an arrow. The head is sized for the font size `em`.
+pub(super) fn arrow_paths(lane: Lane, em: f64) -> Html {
+    let head = lane.arrowhead(em);
     let base = Point { x: head[1].x.midpoint(head[2].x), y: head[1].y.midpoint(head[2].y) };
     html! {
         <>
@@ -122,8 +123,8 @@ pub(super) fn arrow_paths(layout: &Layout, lane: Lane) -> Html {
 }
 
 /// Renders the line from a lane to a message that rests away from it.
-pub(super) fn connector(line: Lane) -> Html {
-    html! { <path class="connector" d={path(&[line.start, line.end])} /> }
+pub(super) fn connector(line: Lane, recedes: bool) -> Html {
+    html! { <path class={classes!("connector", recedes.then_some("receding"))} d={path(&[line.start, line.end])} /> }
 }
 
 /// Renders the cross that marks where a message is lost.

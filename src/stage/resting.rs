@@ -1,6 +1,6 @@
 //! The tags and connectors that messages have while the clock is stopped.
 
-use cluster::{EnvelopeId, Origin};
+use cluster::Origin;
 use layout::{Flight, Point, Rect, Scene, Traffic, text_width};
 use text::{Key, Texts, key};
 use yew::prelude::*;
@@ -12,11 +12,9 @@ const FONT_EM: f64 = 0.85;
 
 /// Gives each message a free spot, and renders their tags and connectors.
 pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
-    let [next, selected] = scene.highlighted;
-    // The subject of a question is shown in full, like the message that is delivered next.
-    let scene = &Scene { highlighted: [next.or(traffic.subject()), selected], ..*scene };
+    let [next, _] = scene.highlighted;
     let font = scene.layout.small_font(FONT_EM);
-    let text = |flight: &Flight| tag_key(flight, next).map(|key| texts.get(key));
+    let text = |flight: &Flight| tag_key(scene, flight).map(|key| texts.get(key));
     traffic.rest(scene, &|it| text(it).map(|it| ((text_width(&it) + 0.8) * font, 1.25 * font)));
     let flights = traffic.flights();
     let tag = |flight: &Flight| {
@@ -25,11 +23,11 @@ pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
             <span {class} style={style(&flight.tag?)} data-tag-of={flight.envelope.id.0.to_string()}>{ text(flight)? }</span>
         })
     };
-    let hidden = flights.iter().filter(|it| it.is_hidden()).count();
+    let hidden = traffic.overflow();
     html! {
         <>
             <svg class="stage-layer" aria-hidden="true">
-                { for flights.iter().filter_map(Flight::connector).map(connector) }
+                { for flights.iter().filter_map(|flight| Some(connector(flight.connector()?, flight.recedes))) }
             </svg>
             { for flights.iter().filter_map(tag) }
             if hidden > 0 {
@@ -39,10 +37,13 @@ pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
     }
 }
 
-fn tag_key(flight: &Flight, next: Option<EnvelopeId>) -> Option<Key> {
+fn tag_key(scene: &Scene<'_>, flight: &Flight) -> Option<Key> {
+    let [next, _] = scene.highlighted;
     match () {
         () if next == Some(flight.envelope.id) => Some(key!("message-next")),
-        () if flight.waits => Some(key!("message-waiting")),
+        () if flight.waits && !scene.cluster.is_held_back(&flight.envelope) => {
+            Some(key!("message-waiting"))
+        }
         () => matches!(flight.envelope.origin, Origin::CopyOf(_)).then_some(key!("message-copy")),
     }
 }

@@ -5,16 +5,16 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use app_state::{AppState, Pace, UiAction};
+use app_state::{AppState, Pace, Reading, UiAction};
 use cluster::history::Moment;
 use cluster::{Cluster, Envelope, EnvelopeId, Event, EventKind, Loss, NetworkEvent, Node};
-use layout::{Flight, Layout, Membership, Quorum, Scene, ServerView, Traffic};
+use layout::{Contest, Flight, Layout, Membership, Quorum, Scene, ServerView, Traffic};
 use raft::{Micros, RoleKind, ServerId, ServerSet};
 use text::{Texts, key};
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::arrows::arrows;
+use super::arrows::{arrows, votes};
 use super::card::ServerCard;
 use super::client::{self, Client, ClientProps};
 use super::link_editor::{LinkEditor, SplitDraft};
@@ -34,8 +34,8 @@ const LOSS_MARKER_US: Micros = 8_000;
 /// While the clock runs, the cross also disappears after this many steps, if that comes sooner.
 const LOSS_MARKER_STEPS: usize = 12;
 
-/// While the clock is stopped, the faint lines between servers are hidden if more than this many
-/// messages are in flight.
+/// The faint lines between servers are hidden in a contested election, and while more than this
+/// many messages rest.
 const BUSY_THRESHOLD: usize = 4;
 
 /// The real time between two updates of the election timers.
@@ -84,6 +84,8 @@ pub struct StageProps {
     emphasis: layout::Emphasis,
     /// The servers that the user has taken over. The user makes their decisions by hand.
     seats: ServerSet,
+    /// The servers whose responses the user has to work out, by playing them or in a question.
+    undisclosed: ServerSet,
     /// The server that is waiting for the user to decide what it does.
     prompted_server: Option<ServerId>,
     /// The servers that have buttons below their cards.
@@ -102,6 +104,9 @@ pub fn stage(state: &AppState, options: StageOptions, painter: &Painter) -> Html
     let is_scrubbing = state.timeline().is_scrubbing();
     let highlights_latest = !is_scrubbing && !state.is_at_lesson_setup();
     let report = (highlights_latest && state.is_readable()).then(|| state.report()).flatten();
+    let has_question = state.lessons().open_reading().is_some_and(Reading::has_open_question);
+    let has_players = options.players.iter().any(|name| !name.is_empty());
+    let seats = state.seats().taken();
     let props = StageProps {
         cluster: state.cluster().clone(),
         past: state.past().clone(),
@@ -121,7 +126,8 @@ pub fn stage(state: &AppState, options: StageOptions, painter: &Painter) -> Html
         selected: state.ui().selected_message(),
         next: (!is_scrubbing && !options.is_read_only).then(|| state.next_message()).flatten(),
         emphasis: super::message::emphasis(state),
-        seats: state.seats().taken(),
+        seats,
+        undisclosed: if has_question || has_players { state.cluster().servers() } else { seats },
         prompted_server: state.playback().prompt().map(|prompt| prompt.turn.server()),
         with_buttons: overlay.servers_with_buttons(),
         draft: SplitDraft::of(state).filter(|_| !options.is_read_only),
@@ -158,18 +164,20 @@ pub fn Stage(props: &StageProps) -> Html {
     let tags = cache.update(props, texts, &layout);
     use_frame_input(&props.painter, props.frame_input(&cache));
     let messages = || cache.traffic.flights().iter().zip(&cache.labeled);
-    let card = |(server, tags)| props.card(&layout, server, tags);
+    let contest = Contest::of(cluster);
+    let card = |(server, tags)| props.card(&layout, contest.as_ref(), server, tags);
     let onmousedown = props.selected.map(|_| deselect_on_background(&shared));
     html! {
         <main class={classes!("stage", layout.is_compact.then_some("compact"), layout.has_strip.then_some("has-strip"),
                 (!props.is_readable).then_some("racing"), (!props.past.is_empty()).then_some("started"),
                 (space == UNMEASURED).then_some("unmeasured"), props.draft.as_ref().map(|_| "splitting"),
-                (!props.is_playing && cache.labeled.len() > BUSY_THRESHOLD).then_some("busy"))}
+                (contest.is_some() || (!props.is_playing && cache.labeled.len() > BUSY_THRESHOLD)).then_some("busy"))}
             style={format!("font-size: {:.2}px; --stage--min-font: {:.0}px", layout.em, layout.min_font())}
             ref={node} {onmousedown}>
             { props.surroundings(&layout) }
             if props.is_readable {
                 <svg class="stage-layer arrows" aria-hidden="true">
+                    <g>{ contest.as_ref().map(|contest| votes(&layout, contest)) }</g>
                     { arrows(&layout, &messages().collect::<Vec<_>>(), [props.next, props.selected], props.is_playing) }
                     { props.highlights_latest.then(|| props.losses(&layout)) }
                 </svg>
@@ -178,7 +186,7 @@ pub fn Stage(props: &StageProps) -> Html {
             }
             <div class="message-tags">{ tags }</div>
             <div class="cards">{ for servers.into_iter().map(card) }</div>
-            <div class="messages" inert={props.draft.is_some()}>{ for messages().enumerate().map(|it| props.message(it)) }</div>
+            <div class="messages" tabindex="-1" inert={props.draft.is_some()}>{ for messages().enumerate().map(|it| props.message(it)) }</div>
             <div class="stage-signs">
                 { quorum::counts(texts, &quorums) }
                 { props.clock_indicator(texts) }
@@ -230,7 +238,7 @@ impl MessageCache {
         self.labeled = props.cluster.network().envelopes().iter().map(labeled).collect();
         let scene = Scene {
             cluster: &props.cluster,
-            before: props.past.back().map(|moment| &*moment.before),
+            undisclosed: props.undisclosed,
             layout,
             is_readable: props.is_readable,
             highlighted: [props.next, props.selected],
@@ -278,9 +286,12 @@ impl StageProps {
         // A server that has not learned of its removal may still be a candidate or the leader.
         let is_removed =
             server.membership == Membership::NonMember && server.role != RoleKind::Follower;
+        let is_outdated =
+            self.undisclosed.is_empty() && layout::outdated_leaders(&self.cluster).contains(id);
         let keys = [
             (is_user_controlled && player.is_none()).then_some(key!("card-you")),
             is_removed.then_some(key!("state-outsider")),
+            is_outdated.then_some(key!("state-outdated")),
             server.deviates.then_some(key!("state-deviates")),
         ];
         let keys = keys.into_iter().flatten().map(|key| texts.get(key).into());
@@ -291,13 +302,22 @@ impl StageProps {
         self.draft.as_ref().filter(|it| it.is_preview)?.sides.get(server.slot()).copied()
     }
 
-    fn card(&self, layout: &Layout, server: ServerView, tags: Vec<AttrValue>) -> Html {
+    fn card(
+        &self,
+        layout: &Layout,
+        contest: Option<&Contest>,
+        server: ServerView,
+        tags: Vec<AttrValue>,
+    ) -> Html {
         let (id, is_user_controlled) = (server.id, self.seats.contains(server.id));
         let is_focused =
             self.prompted_server.map_or(self.narrated.contains(id), |server| server == id);
+        let is_in_contest = contest.is_some_and(|contest| {
+            contest.candidates.contains(id) || contest.votes.iter().any(|(voter, _)| *voter == id)
+        });
         html! {
             <ServerCard key={id.number()} server={Rc::new(server)} rect={layout.cards[id.slot()]}
-                {tags} {is_user_controlled} {is_focused} awaits_user={self.prompted_server == Some(id)}
+                {tags} {is_in_contest} {is_user_controlled} {is_focused} awaits_user={self.prompted_server == Some(id)}
                 is_splitting={self.draft.is_some()} side={self.prepared_side(id)}
                 is_open={(!self.options.is_read_only).then_some(self.open == Some(id))} />
         }
@@ -306,9 +326,13 @@ impl StageProps {
     fn message(&self, (nth, (flight, message)): (usize, (&Flight, &Rc<LabeledMessage>))) -> Html {
         let id = flight.envelope.id;
         let (is_selected, is_next) = (self.selected == Some(id), self.next == Some(id));
+        // A moving message would take the focus with it when it arrives.
+        let is_tab_stop = !self.is_playing
+            && !self.plays_held_script
+            && self.selected.or(self.next).map_or(nth == 0, |marked| marked == id);
         html! {
             <MessageView key={id.0} message={message.clone()} form={flight.form} {is_selected} {is_next}
-                is_tab_stop={self.selected.or(self.next).map_or(nth == 0, |marked| marked == id)} />
+                count={flight.count} recedes={flight.recedes} {is_tab_stop} />
         }
     }
 

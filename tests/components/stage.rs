@@ -129,10 +129,43 @@ fn every_resting_message_has_an_arrow_and_each_lane_shows_one() {
 }
 
 #[test]
-fn messages_that_have_no_room_are_counted() {
+fn many_messages_on_one_link_are_one_marker_with_a_count() {
     let copies = vec![Command::Duplicate(EnvelopeId(1)); 150];
-    let state = apply(election(), copies.into_iter().map(ClusterAction::Execute));
-    assert!(page(&state).has(".hidden-messages") && !page(&election()).has(".hidden-messages"));
+    let rendered = page(&apply(election(), copies.into_iter().map(ClusterAction::Execute)));
+    assert_eq!(rendered.all_texts(".stack .message-count"), ["150"]);
+    assert_eq!(ids(&rendered, "[data-from=S1][data-to=S2]").len(), 151);
+    assert!(!rendered.has(".hidden-messages"));
+}
+
+#[test]
+fn messages_that_have_no_room_are_counted() {
+    let timeouts = (0..18).map(|nth| ClusterAction::Execute(Command::Timeout(s(nth % 9 + 1))));
+    assert!(page(&apply(held(9, []), timeouts)).has(".hidden-messages"));
+}
+
+#[test]
+fn a_split_vote_names_each_candidates_voters() {
+    let forced = held(5, [Command::SplitVote]);
+    assert_eq!(page(&forced).all_texts(".message-tag"), [en!("message-next")]);
+    let rendered = page(&settled(forced));
+    assert_eq!(rendered.all_texts(".pips .named"), ["S1", "S4", "S2", "S5", "S3"]);
+    assert_eq!(rendered.all(".vote-arrow").len(), 2);
+    assert!(!page(&election()).has(".named, .vote-arrow"));
+}
+
+#[test]
+fn no_message_is_a_tab_stop_while_the_clock_runs() {
+    let running = apply(fresh(3), [ClusterAction::Execute(Command::Timeout(s(1)))]);
+    assert_eq!(ids(&page(&running), "[tabindex='-1']"), [1, 2]);
+}
+
+#[test]
+fn a_replaced_leader_is_marked_and_each_side_names_its_servers() {
+    let commands = [Command::Split(vec![servers(&[1, 2])]), Command::Timeout(s(3))];
+    let state = settled(apply(settled(election()), commands.map(ClusterAction::Execute)));
+    let rendered = page(&state);
+    assert_eq!(rendered.plain_text("[data-server=S1] .card-tags"), en!("state-outdated"));
+    assert_eq!(rendered.attr(".group.majority", "aria-label"), Some("S3, S4 and S5"));
 }
 
 #[test]

@@ -19,6 +19,7 @@ pub use geometry::{Point, Rect, Size, Space};
 pub use logs::{CellStatus, Column, LogEntry, LogRow, LogWindow, Logs};
 pub use roles::{ROLES_WIDTH, RoleArrow, Roles, Transition, last_transition};
 pub use stage::client::{ClientActivity, ClientRpc, latest_client_activity};
+pub use stage::contest::{Contest, outdated_leaders};
 pub use stage::dashes::Dashes;
 pub use stage::face::{
     HEARTBEAT, LabeledMessage, MAX_CARD_ENTRIES, cell_text, short_value, text_width,
@@ -29,3 +30,4 @@ pub use stage::quorum::{Quorum, QuorumKind, quorums};
 pub use stage::ring::{Group, Layout, sides};
 pub use stage::server::{Membership, ServerView, Unwritten};
 pub use stage::traffic::{Emphasis, Flight, Form, Scene, Traffic};
+pub use stage::weight::Weight;

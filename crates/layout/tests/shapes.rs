@@ -15,6 +15,7 @@ mod shapes {
     mod stage {
         mod changes;
         mod clearance;
+        mod crowd;
         mod fixtures;
         mod lanes;
         mod legibility;

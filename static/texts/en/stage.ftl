@@ -119,6 +119,7 @@ state-up = running
 state-crashed = crashed
 state-paused = paused
 state-deviates = broke the rules
+state-outdated = out of date
 state-outsider = not a member
 state-catching-up = catching up
 state-learner = learner

@@ -117,6 +117,7 @@ state-up = работает
 state-crashed = упал
 state-paused = на паузе
 state-deviates = нарушил Raft
+state-outdated = устарел
 state-outsider = не в составе
 state-catching-up = догоняет
 state-learner = ученик

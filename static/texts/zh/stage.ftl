@@ -113,6 +113,7 @@ state-up = 运行中
 state-crashed = 已崩溃
 state-paused = 已暂停
 state-deviates = 违反了规则
+state-outdated = 已过时
 state-outsider = 非成员
 state-catching-up = 追赶中
 state-learner = 学习者

@@ -6,7 +6,8 @@ use std::rc::Rc;
 
 use app_state::{AppState, ClockAction, ClusterAction, FrameClock, Preset};
 use cluster::{Command, Envelope, Settings};
-use layout::{Dashes, LabeledMessage, Layout, Scene, Space, Traffic};
+use layout::{Dashes, LabeledMessage, Layout, Scene, Space, Traffic, Weight};
+use raft::ServerSet;
 use test_support::cases::seeds;
 use text::Texts;
 
@@ -15,8 +16,11 @@ const FRAME_MS: u64 = 20;
 /// The stage of the projector view at 1280×720.
 const STAGE: Space = Space { width: 909.0, height: 569.0, rem: 16.0, is_touch: false };
 
-/// The scale below which a message is a speck.
-const SPECK: f64 = 0.4;
+/// The scale below which a message is too small to read.
+const SPECK: f64 = 0.5;
+
+/// The longest real time for which an important message may be that small, in milliseconds.
+const MAX_SPECK_MS: u64 = 600;
 
 fn arranged(traffic: &Traffic, state: &AppState, texts: &Texts) -> Traffic {
     let cluster = state.cluster();
@@ -24,7 +28,7 @@ fn arranged(traffic: &Traffic, state: &AppState, texts: &Texts) -> Traffic {
     let measure = &|it: &Envelope| LabeledMessage::new(texts, &Rc::new(it.clone())).sizes(layout);
     traffic.updated(&Scene {
         cluster,
-        before: None,
+        undisclosed: ServerSet::default(),
         layout,
         is_readable: true,
         highlighted: [None; 2],
@@ -32,9 +36,10 @@ fn arranged(traffic: &Traffic, state: &AppState, texts: &Texts) -> Traffic {
     })
 }
 
-/// Returns the longest real time for which a message is a speck, with and without [`Dashes`].
-fn longest_speck_ms(seed: u64, texts: &Texts) -> [u64; 2] {
-    let settings = Settings { seed, servers: [5, 3, 5][seed as usize % 3], ..Settings::default() };
+/// Returns the longest real time for which a message of at least `min_weight` is too small to read,
+/// with and without [`Dashes`].
+fn longest_speck_ms(settings: Settings, min_weight: Weight, texts: &Texts) -> [u64; 2] {
+    let seed = settings.seed;
     let mut state = AppState::new(settings).expect("the settings are valid");
     let mut controls = vec![
         (1_500_000, ClusterAction::Execute(Command::SplitVote)),
@@ -63,9 +68,10 @@ fn longest_speck_ms(seed: u64, texts: &Texts) -> [u64; 2] {
         for (nth, poses) in
             [dashes.poses(&traffic, now, None), traffic.poses(now, None)].iter().enumerate()
         {
-            for (flight, pose) in traffic.flights().iter().zip(poses).filter(|it| !it.0.is_minor) {
+            for (flight, pose) in traffic.flights().iter().zip(poses) {
                 let ms = speck_ms.entry((nth, flight.envelope.id.0)).or_insert(0);
-                *ms = if pose.scale < SPECK { *ms + FRAME_MS } else { 0 };
+                let is_important = flight.weight >= min_weight && flight.count > 0;
+                *ms = if is_important && pose.scale < SPECK { *ms + FRAME_MS } else { 0 };
                 longest[nth] = longest[nth].max(*ms);
             }
         }
@@ -76,8 +82,20 @@ fn longest_speck_ms(seed: u64, texts: &Texts) -> [u64; 2] {
 #[test]
 fn no_important_message_waits_as_a_speck() {
     let texts = Texts::english();
-    let longest: Vec<_> = seeds(1..=30).map(|seed| longest_speck_ms(seed, &texts)).collect();
-    // Messages that cross shrink in passing, for less than the second that a flight takes.
-    assert!(longest.iter().all(|[limited, _]| *limited < 1_000), "{longest:?}");
+    let usual =
+        |seed| Settings { seed, servers: [5, 3, 5][seed as usize % 3], ..Settings::default() };
+    let slow = |seed| Settings {
+        seed,
+        latency_min_us: 200_000,
+        latency_max_us: 250_000,
+        ..Settings::default()
+    };
+    let mut longest: Vec<_> = seeds(1..=30)
+        .map(|seed| longest_speck_ms(usual(seed), Weight::Secondary, &texts))
+        .collect();
+    // A slow network carries nearly 200 messages, and the less important markers give way.
+    longest.extend(seeds(1..=2).map(|seed| longest_speck_ms(slow(seed), Weight::Decisive, &texts)));
+    println!("{longest:?}");
+    assert!(longest.iter().all(|[limited, _]| *limited <= MAX_SPECK_MS), "{longest:?}");
     assert!(longest.iter().any(|[_, unlimited]| *unlimited > 2_000), "{longest:?}");
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use cluster::{Envelope, NodeState};
 use diagnosis::Votes;
-use raft::{Entry, RoleKind};
+use raft::{Entry, RoleKind, ServerSet};
 use text::{Texts, key};
 
 use super::canvas::{Align, Canvas, Font, REM, WIDTH, text_width};
@@ -37,7 +37,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     };
     let scene = Scene {
         cluster,
-        before: None,
+        undisclosed: ServerSet::default(),
         layout: &layout,
         is_readable: true,
         highlighted: [None; 2],
@@ -46,8 +46,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
     let mut traffic = Traffic::default().updated(&scene);
     traffic.rest(&scene, &|_| None);
     network(canvas, subject, &layout);
-    for flight in traffic.flights() {
-        arrow(canvas, flight.lane, layout.em, message_color(texts, flight));
+    for flight in traffic.flights().iter().filter(|flight| flight.count > 0) {
+        let color = if flight.recedes { Color::Grid } else { message_color(texts, flight) };
+        arrow(canvas, flight.lane, layout.em, color);
         if let Some(Lane { start, end }) = flight.connector() {
             canvas.shape(&Shape::Line(vec![start, end], Stroke::new(Color::Muted, 1.0)));
         }
@@ -56,7 +57,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, subject: Subject<'_>) {
         card(canvas, subject, &ServerView::new(cluster, node), *rect, layout.em);
     }
     traffic.flights().iter().for_each(|flight| message(canvas, texts, flight, &layout));
-    let hidden = traffic.flights().iter().filter(|flight| flight.area.is_none()).count();
+    let hidden = traffic.overflow();
     if hidden > 0 {
         let text = texts.with(key!("overflow-messages"), &[("count", hidden.into())]);
         let font = Font::new(REM * 0.8, Color::Muted).aligned(Align::End);
@@ -133,6 +134,7 @@ fn vote(texts: &Texts, server: &ServerView) -> String {
 
 fn message_color(texts: &Texts, flight: &Flight) -> Color {
     match explain::message_label(texts, &flight.envelope).is_positive {
+        _ if flight.recedes => Color::Muted,
         Some(true) => Color::Success,
         Some(false) => Color::Error,
         None => Color::Term(flight.envelope.message.term()),
@@ -143,8 +145,7 @@ fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, layout: &Lay
     let Some(area) = flight.area else { return };
     let message = LabeledMessage::new(texts, &flight.envelope);
     let (color, size) = (message_color(texts, flight), layout.em * MESSAGE_EM);
-    let fill = if flight.form == Form::Speck { color } else { Color::Background };
-    canvas.rect(area, fill, Stroke::new(color, 2.0));
+    canvas.rect(area, Color::Background, Stroke::new(color, 2.0));
     let (font, width) = (Font::new(size, color).bold(), area.width - 4.0);
     match flight.form {
         Form::Card => {
@@ -165,13 +166,12 @@ fn message(canvas: &mut Canvas<'_>, texts: &Texts, flight: &Flight, layout: &Lay
                     size,
                 );
             }
-            if !message.symbol.is_empty() {
-                canvas.text(
-                    area.center.offset(taken / 2.0, 0.0),
-                    &message.symbol,
-                    font,
-                    width - taken,
-                );
+            let symbol = match flight.count {
+                1 => message.symbol.clone(),
+                count => format!("{} ({count})", message.symbol),
+            };
+            if !symbol.is_empty() {
+                canvas.text(area.center.offset(taken / 2.0, 0.0), &symbol, font, width - taken);
             }
         }
         Form::Speck => {}

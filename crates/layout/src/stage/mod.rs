@@ -2,6 +2,8 @@
 //! the messages in flight and the clients.
 
 pub(crate) mod client;
+pub(crate) mod contest;
+pub(crate) mod crowd;
 pub(crate) mod dashes;
 pub(crate) mod face;
 pub(crate) mod forms;
@@ -15,3 +17,4 @@ pub(crate) mod ring;
 pub(crate) mod server;
 pub(crate) mod stretch;
 pub(crate) mod traffic;
+pub(crate) mod weight;

@@ -2,17 +2,22 @@
 //!
 //! A message is centered on its lane, and moves aside while its link has oncoming traffic. It is
 //! then drawn at the largest scale at which it touches no server, no partition and no other
-//! message. So it grows as it leaves its sender, and shrinks as it reaches its receiver.
+//! message. So it grows as it leaves its sender, and shrinks as it reaches its receiver. It is
+//! not drawn while it would be too small to recognize.
 
 use cluster::EnvelopeId;
 use raft::Micros;
 
 use super::stretch::Stretch;
 use super::traffic::{Flight, READABLE_SCALE, Traffic};
+use super::weight::Weight;
 use crate::geometry::{Point, Rect};
 
 /// The distance that a message keeps from everything else, in CSS pixels.
 const MARGIN_PX: f64 = 1.0;
+
+/// The smallest scale at which a message is drawn.
+const MIN_SCALE: f64 = 0.5;
 
 /// The maximum number of other messages that the preview of a flight considers.
 const MAX_RIVALS: usize = 24;
@@ -82,10 +87,9 @@ impl Sprite<'_> {
     }
 
     /// Returns the message's right of way. Where two messages meet, the one with the lower rank
-    /// shrinks, or both if their ranks are equal. In a queue, the older message has priority.
-    fn rank(&self) -> (bool, bool, u64) {
-        let Flight { envelope, waits, is_minor, .. } = self.flight;
-        (self.is_still, !is_minor, if *waits { u64::MAX - envelope.id.0 } else { 0 })
+    /// shrinks, or both if their ranks are equal.
+    fn rank(&self) -> (bool, Weight) {
+        (self.is_still, self.flight.weight)
     }
 }
 
@@ -103,23 +107,44 @@ impl Traffic {
         progress: &dyn Fn(&Flight) -> f64,
         delivery: Option<(&[EnvelopeId], f64)>,
     ) -> Vec<Pose> {
+        let shown = self.flights.iter().filter(|flight| !flight.is_hidden());
         let sprites: Vec<Sprite<'_>> =
-            self.flights.iter().map(|it| self.sprite(it, progress, delivery)).collect();
-        let pose = |sprite: &Sprite<'_>| {
-            let scale = match () {
-                () if sprite.flight.is_hidden() => 0.0,
-                () if sprite.is_still => 1.0,
-                () => self.scale(sprite, &sprites),
+            shown.map(|flight| self.sprite(flight, progress, delivery)).collect();
+        let mut remaining = sprites.iter();
+        let pose = |flight: &Flight| {
+            let Some(sprite) = (!flight.is_hidden()).then(|| remaining.next()).flatten() else {
+                return Pose { center: flight.lane.start, scale: 0.0 };
             };
+            let scale = if sprite.is_still { 1.0 } else { self.scale(sprite, &sprites) };
+            let scale = if scale < MIN_SCALE { 0.0 } else { scale };
             let Point { x, y } = sprite.area.center;
             Pose { center: sprite.anchor.offset(x * scale, y * scale), scale }
         };
-        sprites.iter().map(pose).collect()
+        self.flights.iter().map(pose).collect()
+    }
+
+    /// Returns the area that a flying message would cover at this fraction of its path and scale.
+    pub(super) fn area_at(
+        &self,
+        flight: &Flight,
+        (fraction, scale): (f64, f64),
+        now: Micros,
+    ) -> Rect {
+        let progress = |other: &Flight| {
+            if other.envelope.id == flight.envelope.id { fraction } else { other.progress(now) }
+        };
+        let Sprite { anchor, area, .. } = self.sprite(flight, &progress, None);
+        let center = anchor.offset(area.center.x * scale, area.center.y * scale);
+        Rect::around(center, (area.width * scale, area.height * scale))
     }
 
     /// Returns whether an important message will be readable at this time, unless more are sent.
     pub(super) fn is_readable_at(&self, nth: usize, at: Micros) -> bool {
-        let is_rival = |it: &&Flight| !it.is_minor && (it.waits || at < it.envelope.arrives_at);
+        let is_rival = |other: &&Flight| {
+            !other.is_minor()
+                && !other.is_hidden()
+                && (other.waits || at < other.envelope.arrives_at)
+        };
         let rivals = self.flights.iter().filter(is_rival).take(MAX_RIVALS);
         let progress = |flight: &Flight| flight.progress(at);
         let rivals: Vec<Sprite<'_>> = rivals.map(|it| self.sprite(it, &progress, None)).collect();
@@ -147,7 +172,9 @@ impl Traffic {
             fraction.min(1.0 - fraction)
         };
         // An important message keeps its course when it meets a minor one.
-        let is_oncoming = |it: &&Flight| it.opposes(flight) && (flight.is_minor || !it.is_minor);
+        let is_oncoming = |other: &&Flight| {
+            other.opposes(flight) && !other.is_hidden() && (flight.is_minor() || !other.is_minor())
+        };
         let oncoming = self.flights.iter().filter(is_oncoming).map(presence);
         let lean = (oncoming.fold(0.0, f64::max).min(covered * 2.0) / Stretch::WIDEST.start)
             .clamp(0.0, 1.0);
@@ -164,11 +191,11 @@ impl Traffic {
             scale = scale.min(body.scale_beside(&Body::still(server)));
         }
         for other in all {
-            if scale <= 0.0 {
+            if scale < MIN_SCALE {
                 break;
             }
             let is_itself = other.flight.envelope.id == sprite.flight.envelope.id;
-            if !is_itself && !other.flight.is_hidden() && other.rank() >= sprite.rank() {
+            if !is_itself && other.rank() >= sprite.rank() {
                 let yields = other.rank() == sprite.rank();
                 let other = if yields { other.body() } else { other.body().at_full_size() };
                 scale = scale.min(body.scale_beside(&other));

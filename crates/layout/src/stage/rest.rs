@@ -2,16 +2,12 @@
 //!
 //! Every message and every tag gets an area that is checked against all areas placed before
 //! it. A message takes the largest form that fits on or near its lane, and stays there until it is
-//! delivered. If not even a speck fits, the message is hidden.
+//! delivered. If not even a dot fits, the message is hidden.
 
 use super::lane::{Lane, cut_links};
 use super::stretch::Stretch;
 use super::traffic::{Flight, Form, Scene, Spot, Traffic};
 use crate::geometry::{Point, Rect, Size};
-
-/// The number of important messages that can rest on the stage before it counts as crowded. On a
-/// crowded stage, only the newest messages and those in [`Scene::highlighted`] are drawn as cards.
-const CROWDING_THRESHOLD: usize = 6;
 
 /// The maximum number of messages for which we search for a spot. Later ones are hidden.
 const MAX_PLACED: usize = 100;
@@ -25,10 +21,11 @@ const GAP_EM: f64 = 0.2;
 /// The distance between the positions that we try away from a lane, in em.
 const GRID_EM: f64 = 0.4;
 
-/// The maximum distance of a card, a dot and a speck from its lane, in em.
-const CARD_REACH_EM: f64 = 2.6;
+/// The maximum distance of a message from its lane, in em.
+const REACH_EM: f64 = 2.6;
+
+/// That distance for the dot of a message that is not minor.
 const DOT_REACH_EM: f64 = 10.0;
-const SPECK_REACH_EM: f64 = 14.0;
 
 /// The size of the cross on a cut link, in em.
 const CROSS_EM: f64 = 1.3;
@@ -39,7 +36,7 @@ struct Floor {
     em: f64,
     /// The areas that are not messages.
     obstacles: Vec<Rect>,
-    /// The lanes that carry messages.
+    /// The lanes that carry messages, other than those that recede.
     lanes: Vec<Lane>,
     /// The arrowheads that replies will have. Messages avoid them if they can, so that they need
     /// not move when a reply is sent.
@@ -86,7 +83,7 @@ impl Floor {
         let other_lanes = |spot: &Spot| {
             let lanes =
                 self.lanes.iter().filter(|it| **it != flight.lane && it.crosses(&spot.area));
-            lanes.count() + if self.blocks_reply(&spot.area) { self.lanes.len() } else { 0 }
+            lanes.count() + if self.blocks_reply(&spot.area) { self.lanes.len() + 1 } else { 0 }
         };
         let mut best: Option<(usize, Spot)> = None;
         for spot in spots.filter(|spot| accepts(&spot.area)) {
@@ -179,38 +176,57 @@ impl<'a> Placement<'a> {
             None if progress < Stretch::WIDEST.start => RESTING_FRACTION,
             None => progress.min(Stretch::WIDEST.end),
         };
-        (flight, Request { fraction, is_opposed: self.flights.iter().any(|it| it.opposes(flight)) })
+        (
+            flight,
+            Request {
+                fraction,
+                is_opposed: self.flights.iter().any(|other| other.opposes(flight)),
+            },
+        )
     }
 
     /// Returns the messages in the order in which they choose their spots, each with the largest
     /// form that it may take.
-    fn largest_forms(&self, max_cards: usize) -> Vec<(usize, Form)> {
-        let (flights, scene) = (self.flights, self.scene);
-        let is_important = |it: &Flight| !it.is_minor && !it.waits;
-        let is_sparse = flights.iter().filter(|it| is_important(it)).count() <= CROWDING_THRESHOLD;
-        let is_new = |it: &Flight| {
-            scene.before.is_some_and(|before| before.network().envelope(it.envelope.id).is_none())
+    fn largest_forms(&self, allows_cards: bool) -> Vec<(usize, Form)> {
+        let flights = self.flights;
+        let largest = |nth: usize| match flights[nth].may_be_card && allows_cards {
+            _ if !self.scene.is_readable => (nth, Form::Speck),
+            true => (nth, Form::Card),
+            false => (nth, Form::Dot),
         };
-        let small = if scene.is_readable { Form::Dot } else { Form::Speck };
-        let mut forms: Vec<_> =
-            (0..flights.len().min(MAX_PLACED)).map(|nth| (nth, small)).collect();
-        let deserves_card =
-            |it: &Flight| scene.is_readable && is_important(it) && (is_sparse || is_new(it));
-        let deserving = forms.iter_mut().rev().filter(|(nth, _)| deserves_card(&flights[*nth]));
-        deserving.take(max_cards).for_each(|(_, form)| *form = Form::Card);
+        let markers = (0..flights.len()).filter(|nth| flights[*nth].count > 0);
+        let mut forms: Vec<_> = markers.take(MAX_PLACED).map(largest).collect();
         // Cards and messages on short lanes have the fewest spots.
         forms.sort_by_key(|&(nth, form)| {
-            let Flight { lane, is_minor, .. } = flights[nth];
-            (form != Form::Card, is_minor, lane.start.distance(lane.end) as u32)
+            let lane = flights[nth].lane;
+            (form != Form::Card, flights[nth].is_minor(), lane.start.distance(lane.end) as u32)
         });
         forms
     }
 
     /// Gives each message its own spot. A message keeps its previous one if that is still free.
-    fn find_homes(&mut self, max_cards: usize) {
+    /// Messages that recede give up theirs if the others need the room.
+    fn find_homes(&mut self, allows_cards: bool) {
         self.floor.spots.fill(None);
-        let forms = self.largest_forms(max_cards);
-        for &(nth, largest) in &forms {
+        let forms = self.largest_forms(allows_cards);
+        self.place(&forms);
+        let (background, foreground): (Vec<_>, Vec<_>) =
+            forms.into_iter().partition(|(nth, _)| self.flights[*nth].recedes);
+        let is_well_placed = |&(nth, largest): &(usize, Form)| {
+            self.floor.spots[nth].is_some_and(|spot| {
+                spot.form == largest && self.flights[nth].lane.crosses(&spot.area)
+            })
+        };
+        if !background.is_empty() && !foreground.iter().all(is_well_placed) {
+            self.floor.spots.fill(None);
+            self.place(&foreground);
+            self.place(&background);
+        }
+    }
+
+    /// Finds spots for these messages, each of which comes with the largest form that it may take.
+    fn place(&mut self, forms: &[(usize, Form)]) {
+        for &(nth, largest) in forms {
             let flight = &self.flights[nth];
             self.floor.spots[nth] = flight.home.filter(|Spot { form, area, .. }| {
                 *form <= largest
@@ -218,30 +234,31 @@ impl<'a> Placement<'a> {
                     && self.floor.is_free(area, &flight.bounds)
             });
         }
-        for (nth, largest) in forms {
+        for &(nth, largest) in forms {
             let home = self.floor.spots[nth].take();
             let in_form =
                 |form| home.filter(|it| it.form == form).or_else(|| self.free_spot(nth, form));
-            let mut allowed =
-                [Form::Card, Form::Dot, Form::Speck].into_iter().filter(|it| *it <= largest);
-            self.floor.spots[nth] = allowed.find_map(in_form);
+            self.floor.spots[nth] = in_form(largest)
+                .or_else(|| (largest == Form::Card).then(|| in_form(Form::Dot)).flatten());
         }
     }
 
-    /// Turns the cards into dots if they take the room that other messages need to be legible, or
-    /// that the highlighted message needs for its own card and tag.
+    /// Turns the cards into dots if they take the room that an important message needs, or that
+    /// the highlighted message needs for its own card and tag.
     fn make_room(&mut self, highlighted: Option<(usize, Option<Size>)>) {
-        let has = |form| self.floor.spots.iter().flatten().any(|it| it.form == form);
-        let [has_cards, has_specks] = [Form::Card, Form::Speck].map(has);
-        let lacks_room = |it: &mut Self| {
-            highlighted.is_some_and(|(nth, tag)| it.enlarged(nth, Form::Card, tag).is_none())
+        let has_cards = (0..self.flights.len()).any(|nth| self.is_card(nth));
+        let mut placed = self.flights.iter().zip(&self.floor.spots);
+        let hides_one =
+            placed.any(|(flight, spot)| spot.is_none() && flight.count > 0 && !flight.is_minor());
+        let lacks_room = |placement: &mut Self| {
+            highlighted.is_some_and(|(nth, tag)| placement.enlarged(nth, Form::Card, tag).is_none())
         };
-        if has_cards && (has_specks || lacks_room(self)) {
+        if has_cards && (hides_one || lacks_room(self)) {
             let with_cards = self.floor.spots.clone();
-            self.find_homes(0);
+            self.find_homes(false);
             // A selected message can still push the dots aside.
             let [_, selected] = self.scene.highlighted;
-            if !has_specks && selected.is_none() && lacks_room(self) {
+            if !hides_one && selected.is_none() && lacks_room(self) {
                 self.floor.spots = with_cards;
             }
         }
@@ -250,7 +267,8 @@ impl<'a> Placement<'a> {
     /// Returns a free spot on or near a message's lane.
     fn free_spot(&self, nth: usize, form: Form) -> Option<Spot> {
         let (floor, bounds) = (&self.floor, &self.flights[nth].bounds);
-        let reach = [SPECK_REACH_EM, DOT_REACH_EM, CARD_REACH_EM][form as usize] * floor.em;
+        let may_stray = form == Form::Dot && !self.flights[nth].is_minor();
+        let reach = if may_stray { DOT_REACH_EM } else { REACH_EM } * floor.em;
         let accepts =
             |it: &Rect| floor.is_free(it, bounds) && (form != Form::Dot || !floor.blocks_reply(it));
         floor.search(self.request(nth), (form, reach), &accepts)
@@ -321,23 +339,23 @@ impl<'a> Placement<'a> {
 
 impl Traffic {
     /// Stops the messages and gives each a free spot. `measure_tag` returns the size of a message's
-    /// tag, if it has one. A dot shows its tag only if it is highlighted, or is the oldest
-    /// important message on its lane.
+    /// tag, if it has one. A minor message shows its tag only if it is highlighted.
     pub fn rest(&mut self, scene: &Scene<'_>, measure_tag: &dyn Fn(&Flight) -> Option<Size>) {
+        let scene = &Scene { highlighted: self.highlighted(scene), ..*scene };
         let (flights, count) = (&self.flights, self.flights.len());
         let obstacles = obstacles(scene, flights);
         let (mut lanes, mut future_heads) = (Vec::new(), Vec::new());
-        for Flight { lane, envelope, .. } in flights {
-            if !lanes.contains(lane) {
-                let reply = scene.layout.lane(envelope.to, envelope.from);
-                future_heads.push(Rect::enclosing(reply.arrowhead(scene.layout.em)));
-                lanes.push(*lane);
-            }
+        for Flight { lane, envelope, recedes, .. } in
+            flights.iter().filter(|flight| flight.count > 0)
+        {
+            let reply = scene.layout.lane(envelope.to, envelope.from);
+            future_heads.push(Rect::enclosing(reply.arrowhead(scene.layout.em)));
+            lanes.extend((!recedes && !lanes.contains(lane)).then_some(*lane));
         }
         let floor =
             Floor { em: scene.layout.em, obstacles, lanes, future_heads, spots: vec![None; count] };
         let mut placement = Placement { scene, flights, floor };
-        placement.find_homes(scene.max_cards());
+        placement.find_homes(true);
         let position = |id| flights.iter().position(|it| Some(it.envelope.id) == id);
         let [next, selected] = scene.highlighted.map(position);
         placement.make_room(selected.or(next).map(|nth| (nth, measure_tag(&flights[nth]))));
@@ -356,9 +374,7 @@ impl Traffic {
             tags[nth] = placement.highlight(nth, measure_tag(&flights[nth]));
         }
         for nth in (0..count).filter(|nth| ![next, selected].contains(&Some(*nth))) {
-            let oldest =
-                || flights.iter().position(|it| !it.is_minor && it.lane == flights[nth].lane);
-            let shows_tag = placement.is_card(nth) || oldest() == Some(nth);
+            let shows_tag = !flights[nth].is_minor();
             let tag = shows_tag.then(|| measure_tag(&flights[nth])).flatten();
             tags[nth] = placement.place_tag(nth, tag);
         }
@@ -369,7 +385,7 @@ impl Traffic {
             let on_lane = flight.lane.at(fraction);
             let Point { x, y } = spot.map_or(on_lane, |spot| spot.area.center);
             (flight.home, flight.tag, flight.is_resting) = (homes[nth], tags[nth], true);
-            flight.form = spot.map_or(Form::Speck, |spot| spot.form);
+            flight.form = spot.map_or(flight.form.min(Form::Dot), |spot| spot.form);
             flight.stretch = flight.clear_stretch(&self.servers).unwrap_or(Stretch::WIDEST);
             flight.area = spot.map(|spot| spot.area);
             flight.origin = (scene.cluster.now(), fraction);

@@ -31,6 +31,8 @@ pub struct ServerView {
     pub has_timer: bool,
     /// The votes that it has received, or `None` if it is a follower.
     pub votes: Option<Votes>,
+    /// The servers whose votes it has received, if it is a candidate.
+    pub supporters: ServerSet,
     /// `Some` if it is involved in a safety violation. The inner value is the log index of the
     /// violation, if there is one.
     pub violated: Option<Option<Index>>,
@@ -83,6 +85,7 @@ impl ServerView {
             has_timer: server
                 .is_some_and(|it| it.may_campaign() && it.role().election_timer().is_some()),
             votes: server.and_then(|server| Votes::of(cluster, server)),
+            supporters: server.map(supporters).unwrap_or_default(),
             violated: cluster.violation().and_then(|violation| involvement(violation, node.id())),
             unwritten: Unwritten::of(cluster, node),
             deviates: cluster.deviators().contains(node.id()),
@@ -95,6 +98,12 @@ impl ServerView {
         let entries: Vec<String> = self.log.entries().map(ToString::to_string).collect();
         entries.join(" ")
     }
+}
+
+/// Returns the voters whose votes a candidate has received.
+pub(super) fn supporters(server: &Server) -> ServerSet {
+    let votes = server.role().as_candidate().map(|candidate| candidate.votes);
+    votes.unwrap_or_default().intersection(server.configuration().voters())
 }
 
 /// Returns a server's membership according to its own configuration or the leader's, whichever is

@@ -1,27 +1,26 @@
 //! The messages on the stage (the main drawing of the cluster), and the form that each one takes.
 //!
-//! While the clock runs, a message keeps the form that it started with and moves along its lane,
-//! which is the path from sender to receiver (see [`Traffic::poses`]). While the clock is stopped,
-//! each message *rests* at a free spot (see [`Traffic::rest`]). Both cases depend on the previous
-//! frame, so [`Traffic`] is updated rather than rebuilt.
+//! While the clock runs, a message moves along its lane, which is the path from sender to receiver
+//! (see [`Traffic::poses`]). While the clock is stopped, each message *rests* at a free spot (see
+//! [`Traffic::rest`]). Both cases depend on the previous frame, so
+//! [`Traffic`] is updated rather than rebuilt.
 //!
-//! Cards are for *important* messages. A message is important unless it is routine (such as a
-//! heartbeat) or cannot be delivered.
+//! A message's [`Weight`] decides how much attention it gets (see [`crowd`](super::crowd)).
 
 use std::rc::Rc;
 
 use cluster::{Cluster, Envelope, EnvelopeId, Fate};
-use raft::Micros;
+use raft::{Micros, ServerSet};
 
 use super::lane::Lane;
 use super::ring::Layout;
 use super::stretch::Stretch;
+use super::weight::Weight;
 use crate::geometry::{Rect, Size};
 
-/// The maximum number of message cards when the server cards are full-size.
-const MAX_CARDS: usize = 8;
-/// The maximum number of message cards when the server cards are compact.
-const MAX_COMPACT_CARDS: usize = 4;
+/// The maximum number of messages that a lesson's page can put in the foreground. If it is about
+/// more, they keep their own weights.
+const MAX_SUBJECTS: usize = 4;
 
 /// The width and height of a speck, in em.
 const SPECK_EM: f64 = 0.7;
@@ -32,15 +31,10 @@ const SYMBOL_SCALE: f64 = 1.3;
 /// The smallest scale at which a message is easy to read.
 pub(super) const READABLE_SCALE: f64 = 0.8;
 
-/// The distance between two messages that wait on the same lane, as a fraction of the lane.
-const QUEUE_SPACING: f64 = 0.16;
-/// The number of waiting messages that a lane has room for.
-const QUEUE_LENGTH: usize = 4;
-
 /// The way in which a message is drawn, from smallest to largest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Form {
-    /// A plain square, for when there is no time to read a symbol or no room for one.
+    /// A plain square, for when there is no time to read a symbol.
     Speck,
     /// A small symbol for what the message carries, such as an entry or a candidate's name.
     Dot,
@@ -51,7 +45,7 @@ pub enum Form {
 /// The messages that get the attention.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum Emphasis {
-    /// All but the routine ones.
+    /// Those that decide something.
     #[default]
     Notable,
     /// These, which a lesson's page is about.
@@ -79,10 +73,14 @@ pub struct Flight {
     pub lane: Lane,
     /// Its form.
     pub form: Form,
-    /// Whether it is unimportant under the current [`Emphasis`].
-    pub is_minor: bool,
-    /// Whether it is undeliverable, or was routine when it appeared.
-    is_routine: bool,
+    /// Its importance under the current [`Emphasis`].
+    pub weight: Weight,
+    /// Whether it is drawn in the background.
+    pub recedes: bool,
+    /// The number of messages that its marker represents, or 0 if another's marker represents it.
+    pub count: usize,
+    /// Whether it is one of the few messages that get a card if there is room.
+    pub may_be_card: bool,
     /// Whether it cannot be delivered yet, and so stops short of its receiver.
     pub waits: bool,
     /// The area that it covers, if it rests and the stage has room for it.
@@ -101,10 +99,8 @@ pub struct Flight {
     pub(super) bounds: Rect,
     /// The part of its path on which it spends most of its flight.
     pub(super) stretch: Stretch,
-    /// Its distance from the end of its stretch while it waits, as a fraction of its path.
-    setback: f64,
     /// Its size in each form, smallest first.
-    sizes: [Size; 3],
+    pub(super) sizes: [Size; 3],
 }
 
 impl Flight {
@@ -115,15 +111,21 @@ impl Flight {
         if self.is_resting {
             return fraction;
         }
-        let envelope = &self.envelope;
-        let until = if self.is_blocked() { envelope.ends_at() } else { envelope.arrives_at };
-        let elapsed = now.saturating_sub(since) as f64 / until.saturating_sub(since).max(1) as f64;
+        let span = self.ends_at().saturating_sub(since).max(1);
+        let elapsed = now.saturating_sub(since) as f64 / span as f64;
         let progress = self.stretch.position(fraction, elapsed.min(1.0));
-        if self.waits {
-            progress.min(fraction.max(self.stretch.end - self.setback))
-        } else {
-            progress
-        }
+        if self.waits { progress.min(fraction.max(self.stretch.end)) } else { progress }
+    }
+
+    /// Returns the time at which the message reaches the end of its path.
+    pub(super) fn ends_at(&self) -> Micros {
+        if self.is_blocked() { self.envelope.ends_at() } else { self.envelope.arrives_at }
+    }
+
+    /// Returns whether the message can change nothing.
+    #[must_use]
+    pub fn is_minor(&self) -> bool {
+        self.weight <= Weight::Routine
     }
 
     /// Returns the message's width and height in this form.
@@ -138,10 +140,10 @@ impl Flight {
         self.envelope.fate == Fate::LostAtWall
     }
 
-    /// Returns whether the message rests but the stage has no room for it.
+    /// Returns whether the message is inside a stack, or rests but has no room.
     #[must_use]
     pub fn is_hidden(&self) -> bool {
-        self.is_resting && self.area.is_none()
+        self.count == 0 || (self.is_resting && self.area.is_none())
     }
 
     /// Returns the line from the lane to a message that rests away from it.
@@ -170,9 +172,8 @@ impl Flight {
 pub struct Scene<'a> {
     /// The cluster.
     pub cluster: &'a Cluster,
-    /// The cluster as it was before the latest simulation step. We compare against it to find the
-    /// messages that this step sent.
-    pub before: Option<&'a Cluster>,
+    /// The servers whose responses the user has to work out, so the picture must not predict them.
+    pub undisclosed: ServerSet,
     /// The arrangement of the servers.
     pub layout: &'a Layout,
     /// Whether there is time to read a message. If not, all messages are specks.
@@ -184,16 +185,12 @@ pub struct Scene<'a> {
     pub measure: &'a dyn Fn(&Envelope) -> [Size; 2],
 }
 
-impl Scene<'_> {
-    pub(super) fn max_cards(&self) -> usize {
-        if self.layout.is_compact { MAX_COMPACT_CARDS } else { MAX_CARDS }
-    }
-}
-
 /// All messages on the stage.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Traffic {
     pub(super) flights: Vec<Flight>,
+    /// The indexes of the messages, most important first. Specks have no order.
+    pub(super) by_priority: Vec<usize>,
     /// The cards of the servers.
     pub(super) servers: Vec<Rect>,
     /// The stage's font size.
@@ -209,10 +206,19 @@ impl Traffic {
         }
     }
 
-    /// Returns the newest of the messages that a lesson's page is about.
+    /// Returns [`Scene::highlighted`]. If no message is next, the newest of those that a lesson's
+    /// page is about takes its place.
+    pub(super) fn highlighted(&self, scene: &Scene<'_>) -> [Option<EnvelopeId>; 2] {
+        let [next, selected] = scene.highlighted;
+        let subject =
+            if let Emphasis::Only(ids) = &self.emphasis { ids.last().copied() } else { None };
+        [next.or(subject), selected]
+    }
+
+    /// Returns the number of resting messages for which the stage has no room.
     #[must_use]
-    pub fn subject(&self) -> Option<EnvelopeId> {
-        if let Emphasis::Only(ids) = &self.emphasis { ids.last().copied() } else { None }
+    pub fn overflow(&self) -> usize {
+        self.flights.iter().filter(|flight| flight.is_hidden()).map(|flight| flight.count).sum()
     }
 
     /// Returns the messages, oldest first.
@@ -229,26 +235,25 @@ impl Traffic {
             let mut flight = continue_flight(scene, envelope, previous);
             match &self.emphasis {
                 Emphasis::Notable => {}
-                Emphasis::Only(ids) => flight.is_minor = !ids.contains(&envelope.id),
+                Emphasis::Only(ids) if !ids.contains(&envelope.id) => {
+                    flight.weight = Weight::Futile;
+                }
+                Emphasis::Only(ids) if ids.len() > MAX_SUBJECTS => {}
+                Emphasis::Only(_) if flight.waits => flight.weight = Weight::Secondary,
+                Emphasis::Only(_) => flight.weight = Weight::Decisive,
                 Emphasis::Symbols => {
                     let (width, height) = flight.size(Form::Dot);
                     flight.sizes[Form::Dot as usize] =
                         (width * SYMBOL_SCALE, height * SYMBOL_SCALE);
-                    flight.is_minor = true;
+                    flight.weight = Weight::Routine;
                 }
-            }
-            if flight.waits {
-                let ahead = flights.iter().filter(|it| it.waits && it.lane == flight.lane);
-                flight.setback = QUEUE_SPACING * ahead.take(QUEUE_LENGTH - 1).count() as f64;
-            }
-            if let Some(previous) = previous.filter(|it| it.waits && it.lane == flight.lane) {
-                flight.setback = flight.setback.min(previous.setback);
             }
             flights.push(flight);
         }
         let layout = scene.layout;
         Self {
             flights,
+            by_priority: Vec::new(),
             servers: layout.cards.clone(),
             em: layout.em,
             emphasis: self.emphasis.clone(),
@@ -271,22 +276,25 @@ fn continue_flight(
     previous: Option<&Flight>,
 ) -> Flight {
     let (cluster, layout) = (scene.cluster, scene.layout);
-    let is_blocked = envelope.fate == Fate::LostAtWall;
-    let is_routine = || {
-        cluster.node(envelope.to).is_none_or(|node| node.is_crashed())
-            || cluster.is_routine(envelope)
+    let weight = if !scene.is_readable {
+        Weight::Routine
+    } else if scene.undisclosed.contains(envelope.to) {
+        Weight::at_face_value(cluster, envelope)
+    } else {
+        Weight::of(cluster, envelope)
     };
     let speck = SPECK_EM * layout.em;
     let [dot, card] = (scene.measure)(envelope);
     let lane = layout.path_of(envelope, cluster);
     let on_same_lane = previous.filter(|it| it.lane == lane);
-    let is_routine = is_blocked || on_same_lane.map_or_else(is_routine, |it| it.is_routine);
     let mut flight = Flight {
         envelope: envelope.clone(),
         lane,
         form: Form::Speck,
-        is_minor: is_routine,
-        is_routine,
+        weight,
+        recedes: false,
+        count: 1,
+        may_be_card: false,
         waits: cluster.is_blocked(envelope),
         area: None,
         tag: None,
@@ -296,10 +304,9 @@ fn continue_flight(
         drift: (0.0, 0.0),
         bounds: layout.bounds_of(envelope),
         stretch: Stretch::WIDEST,
-        setback: 0.0,
         sizes: [(speck, speck), dot, card],
     };
-    if let Some(previous) = on_same_lane.filter(|_| scene.is_readable) {
+    if let Some(previous) = on_same_lane.filter(|flight| scene.is_readable && !flight.is_hidden()) {
         flight.form = previous.home.map_or(previous.form, |home| home.form);
         flight.stretch = previous.stretch;
     }

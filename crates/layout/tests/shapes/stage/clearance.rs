@@ -74,7 +74,9 @@ fn opposite_messages_pass_each_other_at_full_size() {
     let (mut sim, mut stage) = (TestCluster::new(3), Stage::new(PROJECTOR, false));
     sim.apply(Command::Timeout(s(1)));
     sim.apply(Command::Timeout(s(2)));
-    stage.show(None, &sim.cluster);
+    // Requests between rivals are cards only if their outcome must not be predicted.
+    stage.undisclosed = sim.cluster.servers();
+    stage.show(&sim.cluster);
     assert_eq!(stage.forms(), [Form::Card; 4]);
     let halfway = stage.flights()[0].envelope.halfway_at();
     let poses = stage.traffic.poses(halfway, None);
@@ -87,11 +89,11 @@ fn a_message_that_a_partition_spares_is_drawn_beyond_it() {
     for is_resting in [false, true] {
         let (mut sim, mut stage) = (TestCluster::new(5), Stage::new(LAPTOP, is_resting));
         sim.apply(Command::Timeout(s(1)));
-        stage.show(None, &sim.cluster);
+        stage.show(&sim.cluster);
         let halfway = sim.envelopes().iter().map(|it| it.halfway_at()).min();
         sim.run(halfway.expect("messages are in flight") + 1 - sim.cluster.now());
         sim.partition(&[1]);
-        stage.show(None, &sim.cluster);
+        stage.show(&sim.cluster);
         let wall = stage.layout.partition_lines()[0][0].x;
         let is_beyond = |at: Point| (at.x < wall) != (stage.layout.cards[0].center.x < wall);
         let arrives: Vec<bool> = stage.flights().iter().map(|it| !it.is_blocked()).collect();
@@ -101,11 +103,13 @@ fn a_message_that_a_partition_spares_is_drawn_beyond_it() {
 }
 
 #[test]
-fn a_phone_has_room_for_all_messages_of_a_split_vote() {
+fn a_phone_has_room_for_the_deciding_messages_of_a_split_vote() {
     for servers in 3..=9 {
         let (mut sim, mut stage) = (TestCluster::in_hold_mode(servers), Stage::new(PHONE, true));
         sim.apply(Command::SplitVote);
-        stage.show(None, &sim.cluster);
-        assert!(!stage.flights().iter().any(Flight::is_hidden), "{servers} servers");
+        stage.show(&sim.cluster);
+        // Up to five servers leave room for the other messages too.
+        let mut needed = stage.flights().iter().filter(|flight| servers <= 5 || !flight.is_minor());
+        assert!(!needed.any(Flight::is_hidden), "{servers} servers");
     }
 }

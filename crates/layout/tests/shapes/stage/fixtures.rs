@@ -59,18 +59,17 @@ pub fn contains(outer: &Rect, inner: &Rect) -> bool {
         && (outer.center.y - inner.center.y).abs() * 2.0 + inner.height <= outer.height + 1e-6
 }
 
-/// Runs random steps and faults, and passes the cluster before and after each one to `check`.
-pub fn random_run(settings: Settings, hold: bool, mut check: impl FnMut(&Cluster, &Cluster)) {
+/// Runs random steps and faults, and passes the cluster after each one to `check`.
+pub fn random_run(settings: Settings, hold: bool, mut check: impl FnMut(&Cluster)) {
     let mut cluster = Cluster::new(settings).expect("the settings are valid");
     let mut random = Pcg32::new(settings.seed, 77);
     if hold {
         cluster.apply(&Command::Hold, &mut Vec::new()).expect("messages can be held");
     }
     for _ in 0..200 {
-        let before = cluster.clone();
         let command = random_command(&cluster, &mut random).unwrap_or(Command::Step);
         if cluster.apply(&command, &mut Vec::new()).is_ok() {
-            check(&before, &cluster);
+            check(&cluster);
         }
     }
 }

@@ -25,11 +25,17 @@ struct Demo {
 }
 
 impl Demo {
-    /// Returns whether a message will arrive, and carries entries, a vote or a request for one.
+    /// Returns whether a message will arrive, and carries entries, a vote or a request for a vote
+    /// that the receiver can still give.
     fn matters(&self, envelope: &Envelope) -> bool {
         let has_content = match &envelope.message {
             Message::AppendEntries(request) => !request.entries.is_empty(),
-            Message::RequestVote(_) | Message::RequestVoteReply(_) => true,
+            Message::RequestVote(request) => {
+                let voter = self.sim.node(envelope.to.slot() + 1).persistent();
+                (voter.current_term, voter.voted_for.is_some()) < (request.term, true)
+                    && !self.sim.cluster.is_held_back(envelope)
+            }
+            Message::RequestVoteReply(reply) => reply.granted,
             _ => false,
         };
         has_content
@@ -39,12 +45,12 @@ impl Demo {
 
     fn play(&mut self, command: Command, span_us: Micros) {
         self.sim.apply(command);
-        self.stage.show(None, &self.sim.cluster);
+        self.stage.show(&self.sim.cluster);
         for _ in 0..span_us / FRAME_US {
             let steps = self.sim.cluster.steps();
             self.sim.run(FRAME_US);
             if self.sim.cluster.steps() != steps {
-                self.stage.show(None, &self.sim.cluster);
+                self.stage.show(&self.sim.cluster);
             }
             let poses = self.stage.traffic.poses(self.sim.cluster.now(), None);
             for (flight, pose) in self.stage.flights().iter().zip(poses) {

@@ -2,7 +2,7 @@
 //! lanes while the clock runs, and rest in place while it is stopped.
 
 use cluster::Command;
-use layout::{Form, Rect};
+use layout::{Form, Rect, Weight};
 use test_support::cases::has_fresh_seeds;
 use test_support::harness::TestCluster;
 use test_support::{request, s};
@@ -11,12 +11,12 @@ use super::fixtures::{LAPTOP, PHONE, PRESENTED, PROJECTOR, contains, distance};
 use super::viewer::{Stage, for_random_steps};
 
 #[test]
-fn a_flying_message_keeps_its_form_and_only_moves_forward() {
+fn a_flying_message_never_grows_and_only_moves_forward() {
     for_random_steps(false, |earlier, stage, _| {
         for (old, new) in stage.pairs(earlier) {
             // Skip a message if a fault has just changed its lane or whether it is blocked.
-            if (old.lane, old.waits) == (new.lane, new.waits) {
-                assert_eq!(old.form, new.form, "{new:?}");
+            if (old.lane, old.waits) == (new.lane, new.waits) && !old.is_hidden() {
+                assert!(new.form <= old.form, "{new:?}");
                 assert!(new.progress(stage.now) >= old.progress(earlier.now), "{old:?} → {new:?}");
             }
         }
@@ -45,7 +45,7 @@ fn a_flying_message_is_on_its_lane_and_is_a_card_only_if_important() {
 
 fn assert_cards_are_important(stage: &Stage) {
     for flight in stage.flights().iter().filter(|it| it.form == Form::Card) {
-        assert!(!flight.is_minor || stage.is_highlighted(flight), "{flight:?}");
+        assert!(flight.weight == Weight::Decisive || stage.is_highlighted(flight), "{flight:?}");
     }
 }
 
@@ -59,7 +59,7 @@ fn assert_near_lanes(stage: &Stage) -> [usize; 2] {
         counts[usize::from(is_apart)] += 1;
         if is_apart {
             assert_eq!(flight.connector().map(|it| it.start), Some(center));
-            let reach = [14.0, 10.0, 2.6][flight.form as usize] * stage.layout.em;
+            let reach = if flight.form == Form::Dot { 10.0 } else { 2.6 } * stage.layout.em;
             // A highlighted message goes as far as it must to become a card.
             assert!(
                 stage.is_highlighted(flight) || distance(center, area.center) <= reach,
@@ -71,10 +71,10 @@ fn assert_near_lanes(stage: &Stage) -> [usize; 2] {
 }
 
 /// A message moves only if its form changes, if an arrow now ends where it rested, or if it is
-/// highlighted. Only a selected message can push it aside, and that is rare.
+/// highlighted or recedes. Only a selected message can push it aside, and that is rare.
 #[test]
 fn a_resting_message_stays_in_place_near_its_lane() {
-    let [mut on_lane, mut apart, mut stayed, mut pushed, mut excused] = [0; 5];
+    let [mut on_lane, mut apart, mut stayed, mut pushed, mut excused, mut yielded] = [0; 6];
     for_random_steps(true, |earlier, stage, _| {
         assert_cards_are_important(stage);
         let counts = assert_near_lanes(stage);
@@ -94,7 +94,9 @@ fn a_resting_message_stays_in_place_near_its_lane() {
             let is_highlighted = earlier.is_highlighted(old) || stage.is_highlighted(new);
             if new.area == old.area {
                 stayed += 1;
-            } else if old.form != new.form
+            } else if old.recedes || new.recedes {
+                yielded += 1;
+            } else if (old.form, old.count) != (new.form, new.count)
                 || is_highlighted
                 || heads.iter().any(|it| it.overlaps(&area))
             {
@@ -111,8 +113,9 @@ fn a_resting_message_stays_in_place_near_its_lane() {
     // These rates are for the usual runs. Among fresh ones, a single crowded run can decide them.
     if !has_fresh_seeds() {
         assert!(on_lane > apart * 3 / 2, "{on_lane} on their lanes, {apart} apart");
-        assert!(stayed > 60_000, "{stayed}");
-        assert!(excused < stayed / 15, "{excused} of {stayed}");
+        assert!(stayed > 40_000, "{stayed}");
+        assert!(excused < stayed / 13, "{excused} of {stayed}");
+        assert!(yielded < stayed / 10, "{yielded} of {stayed}");
         assert!(pushed < stayed / 500, "{pushed} of {stayed}");
     }
 }
@@ -128,7 +131,7 @@ fn the_next_message_of_a_split_vote_is_a_tagged_card() {
             // On a phone, there is room only if the user selects the message.
             let highlighted = [Some(next.id), (space == PHONE).then_some(next.id)];
             let mut stage = Stage { highlighted, ..Stage::new(space, true) };
-            stage.show(None, &sim.cluster);
+            stage.show(&sim.cluster);
             let flight = &stage.flights()[nth];
             assert!(flight.form == Form::Card && flight.tag.is_some(), "{space:?}: {flight:?}");
         }
@@ -142,11 +145,11 @@ fn heartbeats_are_dots_and_new_entries_are_cards() {
         let (mut sim, mut stage) = (TestCluster::in_hold_mode(5), Stage::new(space, is_resting));
         sim.elect_manually(leader);
         sim.apply(Command::Heartbeat(s(leader)));
-        stage.show(None, &sim.cluster);
+        stage.show(&sim.cluster);
         assert_eq!(stage.forms(), [Form::Dot; 4]);
         sim.settle();
         sim.apply(request("x"));
-        stage.show(None, &sim.cluster);
+        stage.show(&sim.cluster);
         assert_eq!(stage.forms(), [Form::Card; 4], "S{leader} in {space:?}, {is_resting}");
     }
 }
@@ -154,11 +157,10 @@ fn heartbeats_are_dots_and_new_entries_are_cards() {
 #[test]
 fn a_short_link_does_not_take_the_cards_from_the_rest_of_a_broadcast() {
     let mut sim = TestCluster::new(9);
-    let before = sim.cluster.clone();
     sim.apply(Command::Timeout(s(1)));
     for is_resting in [false, true] {
         let mut stage = Stage::new(LAPTOP, is_resting);
-        stage.show(Some(&before), &sim.cluster);
+        stage.show(&sim.cluster);
         let cards = stage.forms().into_iter().filter(|it| *it == Form::Card).count();
         assert!((3..8).contains(&cards), "{:?}", stage.forms());
     }
@@ -168,7 +170,7 @@ fn a_short_link_does_not_take_the_cards_from_the_rest_of_a_broadcast() {
 fn a_message_flies_from_one_end_of_its_lane_to_the_other() {
     let (mut sim, mut stage) = (TestCluster::new(3), Stage::new(LAPTOP, false));
     sim.apply(Command::Timeout(s(1)));
-    stage.show(None, &sim.cluster);
+    stage.show(&sim.cluster);
     for flight in stage.flights() {
         let times = [flight.envelope.sent_at, flight.envelope.arrives_at];
         assert_eq!(times.map(|at| flight.progress(at)), [0.0, 1.0]);
@@ -180,10 +182,10 @@ fn a_resting_message_resumes_from_the_same_position() {
     let (mut sim, mut stage) = (TestCluster::new(5), Stage::new(LAPTOP, true));
     sim.apply(Command::Timeout(s(1)));
     sim.run(2_000);
-    stage.show(None, &sim.cluster);
+    stage.show(&sim.cluster);
     let resting = stage.clone();
     stage.is_resting = false;
-    stage.show(None, &sim.cluster);
+    stage.show(&sim.cluster);
     assert_eq!((stage.forms(), stage.flights().len()), (resting.forms(), 4));
     for (new, (from, to)) in
         stage.flights().iter().zip(resting.centers().into_iter().zip(stage.centers()))
@@ -198,7 +200,7 @@ fn a_message_to_a_paused_server_stops_short_of_it() {
     let (mut sim, mut stage) = (TestCluster::new(3), Stage::new(LAPTOP, false));
     sim.apply(Command::Timeout(s(1)));
     sim.apply(Command::Pause(s(2)));
-    stage.show(None, &sim.cluster);
+    stage.show(&sim.cluster);
     let flight = &stage.flights()[0];
     let later = stage.now + 1_000_000;
     let (fraction, pose) = (flight.progress(later), stage.traffic.poses(later, None)[0]);

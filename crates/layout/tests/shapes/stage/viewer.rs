@@ -7,7 +7,7 @@ use layout::{
     CutLink, Flight, Form, LabeledMessage, Layout, Point, Rect, Scene, Space, Traffic, cut_links,
     sides,
 };
-use raft::Micros;
+use raft::{Micros, ServerSet};
 use test_support::cases::seeds;
 use text::Texts;
 
@@ -24,6 +24,7 @@ pub struct Stage {
     pub now: Micros,
     pub is_resting: bool,
     pub highlighted: [Option<EnvelopeId>; 2],
+    pub undisclosed: ServerSet,
     /// The size of every card, in em, or `None` for its size on the English page.
     pub card: Option<(f64, f64)>,
 }
@@ -39,11 +40,12 @@ impl Stage {
             now: 0,
             is_resting,
             highlighted: [None; 2],
+            undisclosed: ServerSet::default(),
             card: Some((7.5, 3.15)),
         }
     }
 
-    pub fn show(&mut self, before: Option<&Cluster>, cluster: &Cluster) {
+    pub fn show(&mut self, cluster: &Cluster) {
         let down = cluster.nodes().iter().filter(|node| !node.is_up());
         self.layout = Layout {
             with_buttons: down.map(cluster::Node::id).collect(),
@@ -63,7 +65,7 @@ impl Stage {
         };
         let scene = Scene {
             cluster,
-            before,
+            undisclosed: self.undisclosed,
             layout: &self.layout,
             is_readable: true,
             highlighted,
@@ -127,13 +129,13 @@ pub fn for_random_steps(is_resting: bool, mut check: impl FnMut(&Stage, &Stage, 
         let card = [(7.5, 3.15), (6.5, 1.6), (11.0, 2.6)][seed as usize % 3];
         let mut stage = Stage { card: Some(card), ..Stage::new(space, is_resting) };
         let settings = Settings { servers, seed, loss_percent: 5, ..Settings::default() };
-        random_run(settings, is_resting && seed % 2 == 0, |before, cluster| {
+        random_run(settings, is_resting && seed % 2 == 0, |cluster| {
             let (earlier, envelopes) = (stage.clone(), cluster.network().envelopes());
             if is_resting {
                 let selected = envelopes.last().filter(|_| cluster.steps() % 20 < 8);
                 stage.highlighted = [envelopes.first(), selected].map(|it| it.map(|it| it.id));
             }
-            stage.show(Some(before), cluster);
+            stage.show(cluster);
             assert!(stage.flights().iter().map(|flight| &flight.envelope).eq(envelopes));
             flights += envelopes.len();
             check(&earlier, &stage, cluster);
