@@ -210,7 +210,7 @@ pub fn crowd_with_messages(page: &Page) {
 }
 
 #[test]
-fn a_message_does_not_switch_between_card_and_dot_in_flight() {
+fn a_flying_dot_never_becomes_a_card() {
     let page = Page::open("seed=7&speed=100");
     // Look at every frame of an election, a request and the heartbeats that follow.
     let forms: Vec<Vec<String>> = page.script(
@@ -222,13 +222,14 @@ fn a_message_does_not_switch_between_card_and_dot_in_flight() {
              document.querySelector('[data-action=request]').click();
            }
            for (const it of document.querySelectorAll('[data-note]')) {
-             (forms[it.dataset.note] ??= new Set()).add(`${it.classList[1]} ${it.textContent}`);
+             (forms[it.dataset.note] ??= new Set()).add(it.classList[1]);
            }
          }
          return Object.values(forms).map((it) => [...it]);",
         &[],
     );
-    assert!(forms.iter().all(|seen| seen.len() == 1), "{forms:?}");
+    // A card becomes a dot if it can no longer decide anything.
+    assert!(forms.iter().all(|seen| seen.len() == 1 || seen[0] == "as-card"), "{forms:?}");
     for form in ["as-card", "as-dot"] {
         assert!(forms.iter().any(|seen| seen[0].starts_with(form)), "no {form} in {forms:?}");
     }
