@@ -10,8 +10,8 @@ use crate::ui::browser::{
     fresh_seed, is_embedded, is_reload, prefers_reduced_motion, query, query_param,
 };
 
-/// The maximum number of seeds to try for a new cluster. We reject a seed if its first election
-/// ends in a split vote, which happens for about 2–3% of seeds.
+/// The maximum number of seeds to try for a new cluster. We reject a seed if its first election has
+/// several candidates, which happens for about a third of the seeds with five servers.
 const MAX_SEED_ATTEMPTS: usize = 20;
 
 /// Returns whether the tab's storage or the URL contains a run for [`requested_run`] to restore. An
@@ -92,11 +92,10 @@ fn requested_panel() -> Option<Panel> {
     panels.into_iter().find(|(name, _)| query.has(name)).map(|(_, panel)| panel)
 }
 
-/// Returns a seed whose first election has a winner, so that a workshop does not start with a split
-/// vote.
+/// Returns a seed whose first election has one candidate, so that a workshop starts with the
+/// simplest picture.
 fn initial_seed(settings: Settings) -> u64 {
     let mut seeds = (0..MAX_SEED_ATTEMPTS).map(|_| fresh_seed());
-    let elects_leader =
-        |&seed: &u64| app_state::elects_in_first_term(Settings { seed, ..settings });
+    let elects_leader = |&seed: &u64| app_state::elects_unopposed(Settings { seed, ..settings });
     seeds.find(elects_leader).unwrap_or_else(fresh_seed)
 }

@@ -50,7 +50,7 @@ pub use self::attachments::SourceOf;
 pub use self::frame_clock::{Frame, FrameClock};
 pub use self::history::{
     DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_MOMENTS, Preset, Program, RECENT_MOMENTS,
-    Timeline, decides, decisive_rules, elects_in_first_term, goal_from,
+    Timeline, decides, decisive_rules, elects_unopposed, goal_from,
 };
 pub use self::lesson::{Forward, Lessons, Reading, Record, Records, parse_track_parameter};
 pub use self::notice::{Notice, RunLimit, StorageError, Unattainable, UrlParameterError};

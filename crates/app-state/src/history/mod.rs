@@ -10,7 +10,7 @@ mod time;
 mod timeline;
 mod what_if;
 
-pub use self::partition::{Preset, elects_in_first_term};
+pub use self::partition::{Preset, elects_unopposed};
 pub(crate) use self::played::PlayedScript;
 pub use self::program::Program;
 pub(crate) use self::time::time_of;

@@ -97,18 +97,25 @@ fn leaves_majority(cluster: &Cluster, minority: ServerSet) -> bool {
         && Side::new(&after, others).count.is_majority()
 }
 
-/// Returns whether a cluster with these settings elects a leader in its first term.
+/// Returns whether the first election of a cluster with these settings has a single candidate, which
+/// wins it.
 #[must_use]
-pub fn elects_in_first_term(settings: Settings) -> bool {
+pub fn elects_unopposed(settings: Settings) -> bool {
     let Ok(mut cluster) = Cluster::new(settings) else {
         return false;
     };
-    let in_first_term =
-        |cluster: &Cluster| cluster.nodes().iter().all(|node| node.persistent().current_term <= 1);
-    while cluster.leader().is_none() && in_first_term(&cluster) {
+    loop {
+        let terms = || cluster.nodes().iter().map(|node| node.persistent().current_term);
+        let has_campaigned = |node: &&cluster::Node| node.persistent().voted_for == Some(node.id());
+        if cluster.nodes().iter().filter(has_campaigned).count() > 1 || terms().any(|term| term > 1)
+        {
+            return false;
+        }
+        if cluster.leader().is_some() && terms().all(|term| term == 1) {
+            return true;
+        }
         if cluster.apply(&Command::Step, &mut Vec::new()).is_err() {
             return false;
         }
     }
-    cluster.leader().is_some()
 }

@@ -2,7 +2,7 @@
 
 use app_state::{
     Action, AppState, BranchAction, ClockAction, ClusterAction, Notice, Panel, RunAction, SPEEDS,
-    UiAction, elects_in_first_term,
+    UiAction, elects_unopposed,
 };
 use cluster::{Command, EventKind, Refusal, ServerEvent, Settings, SettingsError};
 use raft::{Config, Effect, MAX_SERVERS, Micros};
@@ -155,27 +155,24 @@ fn a_requested_slowdown_is_clamped() {
     }
 }
 
-/// The page picks only seeds that pass `elects_in_first_term`, so it always has a leader by then.
+/// The page picks only seeds that pass `elects_unopposed`.
 #[test]
-fn an_election_that_has_a_winner_is_over_in_five_seconds() {
-    let mut splits = 0;
+fn an_unopposed_election_has_one_candidate_and_is_over_in_five_seconds() {
     for servers in 3..=MAX_SERVERS {
+        let mut unopposed = 0;
         for seed in seeds(0..200) {
             let settings = Settings { servers, seed, ..Settings::default() };
-            let app = TestApp::with_settings(settings);
-            let mut cluster = app.cluster().clone();
-            let start = cluster.now();
-            let until = Command::Run(start + FIVE_SECONDS_AT_1_100_US);
+            let mut cluster = TestApp::with_settings(settings).cluster().clone();
+            let until = Command::Run(cluster.now() + FIVE_SECONDS_AT_1_100_US);
             cluster.apply(&until, &mut Vec::new()).expect("the clock runs");
-            let elects = elects_in_first_term(settings);
-            assert_eq!(cluster.leader().is_some(), elects, "{servers} servers, seed {seed}");
-            splits += usize::from(!elects);
+            let mut votes = cluster.nodes().iter().map(|node| node.persistent().voted_for);
+            let is_unanimous =
+                cluster.leader().is_some() && votes.all(|vote| vote == cluster.leader());
+            assert_eq!(elects_unopposed(settings), is_unanimous, "{servers} servers, seed {seed}");
+            unopposed += usize::from(is_unanimous);
         }
+        assert!((50..200).contains(&unopposed), "{unopposed} of 200 with {servers} servers");
     }
-    assert!(
-        (1..100).contains(&splits),
-        "the first election is occasionally a split vote: {splits} of 1400"
-    );
 }
 
 #[test]
