@@ -52,6 +52,9 @@ fn messages() -> Vec<(Html, Key)> {
     let dot = |class: &'static str, text: &'static str| {
         html! { <span class={classes!("message", "as-dot", class)}>{ text }</span> }
     };
+    let stack = html! {
+        <span class="message as-dot stack receding" style="width: 3.3em">{ "S2?" }<i class="message-count">{ 3 }</i></span>
+    };
     vec![
         (dot("", "S2?"), key!("legend-vote-request")),
         (entry("a", Some(1), classes!()), key!("legend-carried-entry")),
@@ -59,6 +62,7 @@ fn messages() -> Vec<(Html, Key)> {
         (dot("", HEARTBEAT), key!("legend-heartbeat")),
         (dot("reply positive", "✓"), key!("legend-positive")),
         (dot("reply negative", "✕"), key!("legend-negative")),
+        (stack, key!("legend-stack")),
         (html! { <b class="lost">{ "✕" }</b> }, key!("legend-lost")),
         (html! { <b>{ "↑ ↓" }</b> }, key!("legend-next")),
     ]

@@ -113,10 +113,10 @@ fn claim(target: &Element, key: &str, is_typing: bool) -> Claim {
         "ArrowLeft" | "ArrowRight" if is_in_widget() => return Claim::Required,
         "ArrowLeft" | "ArrowRight" => is("input, select"),
         // On any other element, these keys activate a control or scroll a panel.
-        "Enter" => !is("body, .message"),
-        "ArrowUp" | "ArrowDown" => {
-            !is("body, .message, .actions .button, .message-actions .button, .flight button")
-        }
+        "Enter" => !is("body, .messages, .message"),
+        "ArrowUp" | "ArrowDown" => !is(
+            "body, .messages, .message, .actions .button, .message-actions .button, .flight button",
+        ),
         " " if is("button, summary") => true,
         _ => is("input:not([type=range]), select"),
     };

@@ -42,3 +42,4 @@ label-forged = { $label }. Forged
 
 legend-vote-request = A RequestVote: S2 asks for a vote.
 legend-carried-entry = An AppendEntries with this entry. “+2” means that two more follow.
+legend-stack = A number counts the messages on one link. Gray ones can change nothing.

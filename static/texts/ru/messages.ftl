@@ -38,3 +38,4 @@ label-forged = { $label }. Подделка
 
 legend-vote-request = RequestVote: S2 просит отдать за него голос.
 legend-carried-entry = AppendEntries с этой записью. «+2» означает, что за ней идут ещё две.
+legend-stack = Число — сколько сообщений идёт по этой связи. Серые ничего не изменят.

@@ -38,3 +38,4 @@ label-forged = { $label }。伪造的消息
 
 legend-vote-request = RequestVote：S2 请求投票。
 legend-carried-entry = 携带此条目的 AppendEntries。“+2”表示后面还有两个条目。
+legend-stack = 数字是同一链路上的消息数。灰色消息不会改变任何状态。
