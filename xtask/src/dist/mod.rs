@@ -6,6 +6,7 @@ mod files;
 mod offline;
 mod policy;
 mod single;
+mod styles;
 
 use std::{env, fs, path::Path};
 
@@ -115,10 +116,9 @@ fn build_page(toolbox: &Toolbox, dist: &Path) -> Result<()> {
     shell::run(trunk::command(toolbox, "build").arg("--release").arg("--dist").arg(dist))
         .context("cannot build the page")?;
     let index = dist.join("index.html");
-    index
-        .metadata()
-        .with_context(|| format!("Trunk did not create {}", index.display()))
-        .map(|_| ())
+    let html = fs::read_to_string(&index)
+        .with_context(|| format!("Trunk did not create {}", index.display()))?;
+    fs::write(&index, styles::without_comments(&html)).context("cannot write dist/index.html")
 }
 
 fn write_single_file(dist: &Path) -> Result<()> {

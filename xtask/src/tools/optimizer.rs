@@ -14,6 +14,11 @@ const HEADER_BYTES: usize = 8;
 /// The first bytes of the custom section that holds the function names.
 const NAME_SECTION: &[u8] = b"\x04name";
 
+/// The options of `wasm-opt`. They aim at the compressed size: similar functions compress well if they
+/// are neighbors, and better than one function with more parameters.
+const PASSES: [&str; 3] =
+    ["-Oz", "--skip-pass=merge-similar-functions", "--reorder-functions-by-name"];
+
 /// The optimizer in use: `wasm-opt`, or else a fallback that only removes function names.
 pub struct Optimizer(Option<Toolbox>);
 
@@ -38,7 +43,7 @@ impl Optimizer {
     pub fn shrink(&self, from: &Path, to: &Path, flags: &[&str]) -> Result<()> {
         if let Some(toolbox) = &self.0 {
             let mut command = toolbox.command("wasm-opt");
-            return shell::run(command.arg("-Oz").args(flags).arg(from).arg("-o").arg(to));
+            return shell::run(command.args(PASSES).args(flags).arg(from).arg("-o").arg(to));
         }
         let module = fs::read(from).with_context(|| format!("cannot read {}", from.display()))?;
         let module = without_names(&module)
