@@ -54,6 +54,7 @@ pub fn is_news(moments: &[Rc<Moment>], after: &Cluster) -> bool {
         OutcomeKind::Lost(Loss::ByChance) => !is_resent && !moment.before.is_routine(envelope),
         OutcomeKind::Lost(loss) => loss == Loss::Dropped,
         _ if rule == Rule::Retry && follows_drop(envelope, earlier) => true,
+        _ if is_stale_heartbeat_to_candidate(&moment.before, envelope) => false,
         _ if is_repeated_confirmation(&moment.before, envelope) => false,
         OutcomeKind::Refused(_) | OutcomeKind::Voted if is_resent && only_refuses => {
             !earlier.iter().rev().take(REPEAT_STEPS).any(is_same)
@@ -71,6 +72,15 @@ fn follows_drop(envelope: &Envelope, earlier: &[Rc<Moment>]) -> bool {
     };
     let last = earlier.iter().rev().take(REPEAT_STEPS).find(is_between);
     last.is_some_and(|moment| Outcome::of(moment).kind == OutcomeKind::Lost(Loss::Dropped))
+}
+
+/// Returns whether a heartbeat from before an election reaches one of its candidates. If the rejection
+/// deposes the sender, that step gives the reason.
+fn is_stale_heartbeat_to_candidate(before: &Cluster, envelope: &Envelope) -> bool {
+    let Message::AppendEntries(request) = &envelope.message else { return false };
+    let candidate = before.node(envelope.to).filter(|node| node.is_candidate());
+    request.entries.is_empty()
+        && candidate.is_some_and(|node| node.persistent().current_term > request.term)
 }
 
 /// Returns whether a follower confirms its leader, but has already done so for every waiting read.
