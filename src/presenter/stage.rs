@@ -317,7 +317,13 @@ impl StageLink {
         self.set_screen(self.screen.clone().with_blank_toggled());
     }
 
+    /// Switches the projector view on or off, and saves that at once: after a panic, the page does
+    /// not get to save anything.
     fn set_projected(&mut self, is_projected: bool) {
+        if let Some(storage) = browser::session_storage() {
+            // If storage is full, a reload returns to the normal view.
+            let _ = storage.set_item(PROJECTED_KEY, &is_projected.to_string());
+        }
         self.is_projected = is_projected;
         self.projected_setter.set(is_projected);
     }
@@ -370,7 +376,7 @@ impl StageLink {
         channel.send(&PresenterMessage::Report(self.name.clone(), report.into()));
     }
 
-    /// Announces that the page is unloading, and saves the stage's name, view and timers so that they
+    /// Announces that the page is unloading, and saves the stage's name and timers so that they
     /// survive a reload.
     fn leave(&self) {
         if let Some(channel) = &self.channel {
@@ -378,7 +384,6 @@ impl StageLink {
         }
         if let Some(storage) = browser::session_storage() {
             // If storage is full, the timers restart.
-            let _ = storage.set_item(PROJECTED_KEY, &self.is_projected.to_string());
             let _ = storage.set_item(NAME_KEY, &self.name);
             let _ = storage.set_item(TIMERS_KEY, &self.timers.to_text());
         }
