@@ -5,10 +5,15 @@
 //! Their sources are in `src/bin/`, and `index.html` lists them for Trunk to build. `index.html`
 //! also defines `program`, the JavaScript function that loads them.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Worker, WorkerOptions, WorkerType};
+use web_sys::{Event, Worker, WorkerOptions, WorkerType};
 
 /// The binary that parses lesson files.
 pub(crate) const LESSON_READER: &str = "lesson-reader";
@@ -33,11 +38,32 @@ pub(crate) async fn load(program: &str) -> Result<(), JsValue> {
     JsFuture::from(loading).await.map(drop)
 }
 
-/// Starts a web worker with one of the scripts above.
+/// The time that a worker has to download and start, in milliseconds. `index.html` allows other
+/// downloads the same.
+const WORKER_START_MS: u32 = 20_000;
+
+/// Starts a web worker with one of the scripts above. A worker posts a message once it is ready. If
+/// it does not do so in time, it reports an `error` event, as it does after a failed download.
 pub(crate) fn start_worker(script: &str) -> Option<Worker> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
-    Worker::new_with_options(&deployed(script), &options).ok()
+    let worker = Worker::new_with_options(&deployed(script), &options).ok()?;
+    let is_ready = Rc::new(Cell::new(false));
+    let listener = {
+        let is_ready = is_ready.clone();
+        EventListener::new(&worker, "message", move |_| is_ready.set(true))
+    };
+    let watched = worker.clone();
+    let check = move || {
+        drop(listener);
+        if let Some(error) = Event::new("error").ok().filter(|_| !is_ready.get()) {
+            watched.terminate();
+            // Dispatching a new event cannot fail.
+            let _ = watched.dispatch_event(&error);
+        }
+    };
+    Timeout::new(WORKER_START_MS, check).forget();
+    Some(worker)
 }
 
 #[wasm_bindgen]
