@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use super::files::{chosen_files, use_file_drop};
 use super::open::PARAM;
+use super::overview::TraceOverview;
 use super::panels::quiz::TraceExercise;
 use super::reader::SharedRun;
 use super::view::{STYLE, TraceView, use_dialog_focus};
@@ -31,6 +32,7 @@ pub struct CourseTrace {
     /// The violated rule's index in `RULES`, which follows the order of the Raft paper. The
     /// exercises are sorted by this index.
     order: Option<usize>,
+    overview: TraceOverview,
 }
 
 impl CourseTrace {
@@ -43,6 +45,7 @@ impl CourseTrace {
             text: text.to_owned(),
             description: violated.says,
             order,
+            overview: TraceOverview::of(&run),
         })
     }
 }
@@ -146,13 +149,20 @@ fn CourseList(props: &CourseListProps) -> Html {
             }
         })
     };
+    let is_solved = |trace: &CourseTrace| props.solved.contains(&trace.name);
+    let next = traces.iter().position(|trace| !is_solved(trace));
+    let progress = [
+        ("solved", traces.iter().filter(|trace| is_solved(trace)).count().into()),
+        ("count", traces.len().into()),
+    ];
     let entry = |(nth, trace): (usize, &CourseTrace)| {
-        let is_solved = props.solved.contains(&trace.name);
         html! {
             <li key={nth}>
-                <button type="button" class="trace-entry" onclick={props.onchoose.reform(move |_| nth)}>
+                <button type="button" class={classes!("trace-entry", (next == Some(nth)).then_some("next"))}
+                    onclick={props.onchoose.reform(move |_| nth)}>
                     <b>{ texts.with(key!("trace-exercise"), &[("number", (nth + 1).into())]) }</b>
-                    if is_solved { <small>{ "✓ " }{ texts.get(trace.description) }</small> }
+                    { trace.overview.draw() }
+                    if is_solved(trace) { <small>{ "✓ " }{ texts.get(trace.description) }</small> }
                 </button>
             </li>
         }
@@ -167,6 +177,7 @@ fn CourseList(props: &CourseListProps) -> Html {
             </header>
             <div class="trace-list" tabindex="0" role="group" aria-labelledby="trace-title">
                 <p>{ texts.get(key!("trace-exercises-about")) }</p>
+                <p class="trace-progress"><b>{ texts.with(key!("trace-exercises-solved"), &progress) }</b>{ " " }{ texts.get(key!("trace-exercises-key")) }</p>
                 <ol>{ for traces.iter().enumerate().map(entry) }</ol>
                 <h2>{ texts.get(key!("trace-own")) }</h2>
                 <p>{ texts.get(key!("trace-own-about")) }</p>

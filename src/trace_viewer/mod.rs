@@ -8,6 +8,7 @@
 mod course;
 mod files;
 pub(crate) mod open;
+mod overview;
 mod panels;
 mod patterns;
 mod playback;
