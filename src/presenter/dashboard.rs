@@ -458,7 +458,7 @@ fn controls(props: &DashboardProps, report: &StageReport) -> Html {
             </div>
             <div role="group" aria-label={props.text(key!("actions-world"))}>
                 { plain(key!("button-crash-leader"), "C", PresenterCommand::CrashLeader) }
-                { plain(key!("presenter-split"), "N", PresenterCommand::Split) }
+                { button(props.text(key!("split-leader-alone")), None, PresenterCommand::Split) }
                 { button(props.text(key!("split-leader-minority")), None, PresenterCommand::LeaderInMinority) }
                 { plain(key!("button-heal"), "M", PresenterCommand::Heal) }
                 { plain(key!("button-split-vote"), "V", PresenterCommand::SplitVote) }

@@ -27,7 +27,6 @@ presenter-timer-stop = Stop the timer
 presenter-timer-start = Start the timer
 presenter-timer-reset = Reset the timer
 presenter-time = { $ms } ms
-presenter-split = Isolate the leader
 presenter-image = Audience preview
 presenter-cluster = Cluster
 presenter-screen = Audience screen

@@ -19,7 +19,6 @@ presenter-timer-stop = Остановить таймер
 presenter-timer-start = Запустить таймер
 presenter-timer-reset = Сбросить таймер
 presenter-time = { $ms } мс
-presenter-split = Изолировать лидера
 presenter-image = Что видит зал
 presenter-cluster = Кластер
 presenter-screen = Экран зала

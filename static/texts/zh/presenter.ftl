@@ -19,7 +19,6 @@ presenter-timer-stop = 停止计时
 presenter-timer-start = 开始计时
 presenter-timer-reset = 重置计时
 presenter-time = { $ms } 毫秒
-presenter-split = 隔离领导者
 presenter-image = 观众画面预览
 presenter-cluster = 集群
 presenter-screen = 观众屏幕

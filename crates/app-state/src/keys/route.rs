@@ -13,6 +13,8 @@ impl AppState {
     #[must_use]
     pub fn route_key(&self, press: &KeyPress, screen: Screen) -> Option<Effect> {
         let may_exit = screen == Screen::Projected && press.window == Window::Main;
+        let is_remote = press.is_clicker(screen) || press.window == Window::Presenter;
+        let has_audience = screen == Screen::Projected || self.lessons.has_audience();
         match press.shortcut(screen)? {
             Effect::Dispatch(Action::Ui(UiAction::TogglePanel(_)))
                 if screen == Screen::Embedded =>
@@ -24,9 +26,11 @@ impl AppState {
             {
                 Some(Effect::Screen(ScreenEffect::Exit))
             }
-            effect => {
-                self.route(effect, press.is_clicker(screen) || press.window == Window::Presenter)
+            // In front of an audience, the key that submits an answer also reveals one.
+            Effect::Press(Control::SeatAnswer) if has_audience && !self.has_seat_answer() => {
+                self.route(Effect::Screen(ScreenEffect::Reveal), is_remote)
             }
+            effect => self.route(effect, is_remote),
         }
     }
 
@@ -83,6 +87,11 @@ impl AppState {
         } else {
             Some(Effect::Uncover(action))
         }
+    }
+
+    /// Returns whether the user of a seat has an answer to submit, or a verdict to dismiss.
+    fn has_seat_answer(&self) -> bool {
+        self.playback.prompt().map_or(self.seats.verdict().is_some(), |prompt| prompt.is_answered())
     }
 
     fn has_nothing_open(&self) -> bool {

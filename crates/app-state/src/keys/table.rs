@@ -3,9 +3,8 @@
 use cluster::Command;
 use share::View;
 
-use super::press::{Claim, KeyPress, Screen, Window};
+use super::press::{Claim, KeyPress, Screen};
 use crate::action::{Action, ClockAction, ClusterAction, LessonAction, TravelAction, UiAction};
-use crate::history::Preset;
 use crate::ui::Panel;
 
 /// The effect of a key, or of a button in the presenter's window.
@@ -79,15 +78,14 @@ impl KeyPress {
             };
             return Some(if self.is_repeat { Effect::Consume } else { Effect::Screen(effect) });
         }
-        match (key.as_str(), self.window) {
-            _ if self.claim != Claim::None => None,
-            _ if self.has_control => control_action(&key, self.has_shift).map(Effect::Dispatch),
-            // The Split panel and a seat's answers would need a pointer on the other screen.
-            ("n", Window::Presenter) => {
-                Some(Effect::Dispatch(ClusterAction::SplitPreset(Preset::LeaderAlone).into()))
+        match self.claim {
+            Claim::Optional | Claim::Required => None,
+            Claim::None if self.has_control => {
+                control_action(&key, self.has_shift).map(Effect::Dispatch)
             }
-            ("a", Window::Presenter) => Some(Effect::Screen(ScreenEffect::Reveal)),
-            _ => action(&key).map(Effect::Dispatch).or_else(|| control(&key).map(Effect::Press)),
+            Claim::None => {
+                action(&key).map(Effect::Dispatch).or_else(|| control(&key).map(Effect::Press))
+            }
         }
     }
 }

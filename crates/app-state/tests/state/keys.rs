@@ -13,10 +13,17 @@ fn press(key: &str, window: Window) -> KeyPress {
     KeyPress { key: key.to_owned(), window, ..KeyPress::default() }
 }
 
+/// Builds an array of panels, and does not compile if a variant of [`Panel`] is missing.
+macro_rules! every_panel {
+    ($($name:ident $(($field:expr))?),*) => {{
+        let _is_listed = |panel: Panel| match panel { $(Panel::$name { .. })|* => () };
+        [$(Panel::$name $(($field))?),*]
+    }};
+}
+
 /// Returns a paused cluster and a lesson, each with no panel and with every panel.
 fn states() -> Vec<AppState> {
-    use Panel::*;
-    let panels = [
+    let panels = every_panel![
         Split,
         NewCluster,
         Keys,
@@ -34,7 +41,7 @@ fn states() -> Vec<AppState> {
         Experiment,
         Room,
         Props,
-        Server(s(1)),
+        Server(s(1))
     ];
     let free = TestApp::with_leader(5).0.0;
     let lesson = catalog("en").get("terms").expect("the lesson exists").clone();
@@ -128,7 +135,7 @@ fn the_windows_differ_only_in_the_documented_keys() {
             .filter(|key| route(key, Window::Main) != route(key, Window::Presenter))
             .collect::<Vec<_>>()
     };
-    assert_eq!(differing(false), ["A", "N", "a", "n", "Escape", "F5"]);
+    assert_eq!(differing(false), ["Escape", "F5"]);
     assert_eq!(differing(true), [""; 0]);
 }
 
