@@ -29,4 +29,5 @@ mod components {
     mod step_inspector;
     mod timeline;
     mod untrusted;
+    mod walkthrough;
 }

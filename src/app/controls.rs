@@ -74,7 +74,6 @@ struct ClockProps {
     playing: bool,
     holding: bool,
     can_go_back: bool,
-    can_rewind: bool,
     /// The reason why the Step button is disabled, or `None` if there is a next step.
     step_rejection: Option<Refusal>,
     /// The reason why the run has stopped, or `None` if no safety property has been violated.
@@ -87,7 +86,6 @@ impl ClockProps {
         Self {
             playing: state.is_playing(),
             holding: state.timeline().is_holding(),
-            can_rewind: state.timeline().last_command().is_some(),
             can_go_back: state.can_go_back(),
             step_rejection: state.timeline().check_step().err(),
             stop_reason: violation_rejection(state.cluster()),
@@ -121,12 +119,8 @@ fn rejection_text(shared: &Shared, rejection: Option<Refusal>) -> Option<AttrVal
 fn ClockButtons(props: &ClockProps) -> Html {
     let shared = use_shared();
     let (name, icon) = props.play_pause(&shared);
-    let at_limit = |is_at_limit: bool, key: Key| is_at_limit.then(|| shared.text(key));
     html! {
         <div class="actions-clock" role="group" aria-label={shared.text(key!("actions-clock"))}>
-            <Button name={shared.text(key!("button-rewind"))} key_name="," action="rewind" icon={Icon::Undo}
-                reason={at_limit(!props.can_rewind, key!("notice-no-earlier-command"))}
-                onclick={shared.callback(TravelAction::Rewind)} />
             <Button name={shared.text(key!("button-back"))} key_name="←" action="back" icon={Icon::Back}
                 reason={props.back_rejection(&shared)} onclick={shared.callback(TravelAction::Back)} />
             <Button class={classes!((!props.holding).then_some("main"))} key_name="Space" action="play" {name} {icon}

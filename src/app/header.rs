@@ -5,7 +5,7 @@ use share::View;
 use text::{Key, Locale, key};
 use yew::prelude::*;
 
-use crate::status::safety::{Safety, SafetyProps};
+use crate::status::safety::{RuleRenderer, Safety, SafetyProps};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::language_picker::Languages;
@@ -28,6 +28,9 @@ pub struct HeaderProps {
     /// Two flags: whether there is a change to undo, and whether there is one to redo.
     #[prop_or_default]
     pub undo_redo: (bool, bool),
+    /// Whether there is a command to rewind to.
+    #[prop_or_default]
+    pub can_rewind: bool,
     /// The callback that switches the language.
     #[prop_or_default]
     pub onlanguage: Callback<Locale>,
@@ -36,12 +39,13 @@ pub struct HeaderProps {
 impl HeaderProps {
     /// Collects the properties from the app state.
     #[must_use]
-    pub fn of(state: &AppState, onlanguage: Callback<Locale>) -> Self {
+    pub fn of(state: &AppState, onlanguage: Callback<Locale>, rules: Option<RuleRenderer>) -> Self {
         Self {
-            safety: SafetyProps::of(state.cluster()),
+            safety: SafetyProps::of(state.cluster()).with_rules(rules),
             panel: state.ui().panel(),
             view: state.ui().view(),
             undo_redo: state.can_undo_redo(),
+            can_rewind: state.timeline().last_command().is_some(),
             onlanguage,
         }
     }
@@ -97,8 +101,9 @@ pub(super) fn menu(shared: &Shared, props: &HeaderProps, is_projected: bool) -> 
             }
         };
     let travel = |action: TravelAction, key: Key, key_name: &'static str, reason: Option<Key>| {
+        let target = (action == TravelAction::Rewind).then_some("rewind");
         html! {
-            <Button name={shared.text(key)} {key_name} popover={MENU} reason={reason.map(|it| shared.text(it))}
+            <Button name={shared.text(key)} {key_name} action={target} popover={MENU} reason={reason.map(|it| shared.text(it))}
                 onclick={shared.callback(action)} />
         }
     };
@@ -124,6 +129,7 @@ pub(super) fn menu(shared: &Shared, props: &HeaderProps, is_projected: bool) -> 
             { group(key!("menu-history"), html! { <>
                 { travel(TravelAction::Undo, key!("button-undo"), "Ctrl+Z", (!can_undo).then_some(key!("notice-nothing-to-undo"))) }
                 { travel(TravelAction::Redo, key!("button-redo"), "Ctrl+Shift+Z", (!can_redo).then_some(key!("notice-nothing-to-redo"))) }
+                { travel(TravelAction::Rewind, key!("menu-rewind"), ",", (!props.can_rewind).then_some(key!("notice-no-earlier-command"))) }
                 { panel(Panel::Branches, key!("button-branches"), Some("F"), Some("futures")) }
                 // In the projector view, B blanks the screen.
                 { panel(Panel::Bookmarks, key!("bookmarks-title"), (!is_projected).then_some("B"), None) }

@@ -25,10 +25,12 @@ use crate::logs::{Logs, LogsProps};
 use crate::narration::narration;
 use crate::print::PrintViewProps;
 use crate::room::{LobbyProps, ParticipantViewProps, RoomRole, RoomState};
+use crate::search::rules::RuleGroupProps;
 use crate::stage::paint::Painter;
 use crate::stage::use_painter;
 use crate::stage::view::{StageOptions, stage};
 use crate::status::banner::Banner;
+use crate::status::safety::RuleRenderer;
 use crate::timeline::timeline;
 use crate::ui::browser;
 use crate::ui::draft::Draft;
@@ -187,6 +189,7 @@ fn embedded(state: &Store, texts: &Texts) -> Html {
         <>
             { embedded_action_bar(state) }
             { column(state, html! { <>
+                { part(Part::Walkthrough(AppState::clone(state))) }
                 { part(Part::Lesson(AppState::clone(state))) }
                 { part(Part::SeatPanel(AppState::clone(state))) }
                 { part(Part::Panel(AppState::clone(state))) }
@@ -194,6 +197,11 @@ fn embedded(state: &Store, texts: &Texts) -> Html {
             </> }) }
         </>
     }
+}
+
+thread_local! {
+    /// Renders the rules that protect a property. A new callback would re-render the header.
+    static RULES: RuleRenderer = Callback::from(|(property, is_listed)| part(Part::Rules(RuleGroupProps { property, is_listed })));
 }
 
 /// Renders the content above the stage: the header, the warning banner and, during a lesson, the
@@ -204,7 +212,9 @@ fn top_section(
     onlanguage: Callback<Locale>,
     fetch: Callback<MouseEvent>,
 ) -> Html {
-    let header = HeaderProps::of(state, onlanguage);
+    // A lesson has its own way of introducing the rules.
+    let rules = (!state.lessons().is_open()).then(|| RULES.with(Clone::clone));
+    let header = HeaderProps::of(state, onlanguage, rules);
     html! {
         <>
             if is_projected {
@@ -215,7 +225,8 @@ fn top_section(
             <div class="above">
                 <LoadError {fetch} />
                 if !state.is_stage_replaced() {
-                    <Banner cluster={state.cluster().clone()} />
+                    { part(Part::Walkthrough(AppState::clone(state))) }
+                    if !state.timeline().follows_walkthrough() { <Banner cluster={state.cluster().clone()} /> }
                     if state.lessons().is_open() { { part(Part::Roles(state.clone())) } }
                 }
             </div>
@@ -237,7 +248,7 @@ fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter, texts:
                 { inspector(frozen) }
                 { in_flight(frozen, texts) }
             </> }) }
-            if let Some(program) = state.timeline().program() {
+            if let Some(program) = state.timeline().program().filter(|program| !program.is_walkthrough()) {
                 { part(Part::ScriptBar(Box::new(ScriptBarProps { program: program.clone() }))) }
             }
             { timeline(state.calm(), painter) }

@@ -2,6 +2,7 @@
 //! model checker's search for safety violations.
 
 use app_state::ClusterAction;
+use cluster::Property;
 use raft::{BreakableRule, BrokenRules};
 use search::LeaseClocks;
 use text::{Key, key};
@@ -9,6 +10,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::search::panel::SearchPanel;
+use crate::search::rules::{describe, rules_protecting, show_button};
 use crate::ui::button::Button;
 use crate::ui::shared::{Shared, use_shared};
 use crate::ui::toggle::Toggle;
@@ -73,7 +75,7 @@ pub(super) fn RuleList(props: &RulesProps) -> Html {
             </div>
             <div class="rules" role="tabpanel" aria-labelledby={TABS[0].0} hidden={*selected != 0}>
                 <p class="panel-reason">{ shared.text(key!("rules-help")) }</p>
-                { for BreakableRule::ALL.map(|rule| row(&shared, rule, props.disabled.contains(rule))) }
+                { for Property::ALL.map(Some).into_iter().chain([None]).map(|property| group(&shared, property, props.disabled)) }
                 <div class="panel-row">
                     <Button name={shared.text(key!("banner-restore"))} {reason}
                         onclick={shared.callback(ClusterAction::RestoreAllRules)} />
@@ -100,6 +102,18 @@ fn use_scroll_to_rule(tab: NodeRef, rule: Option<BreakableRule>) {
     });
 }
 
+/// Renders the rules that protect a property, or liveness, under its name.
+fn group(shared: &Shared, property: Option<Property>, disabled: BrokenRules) -> Html {
+    let rules = rules_protecting(property);
+    let (name, _) = describe(&shared.texts, property);
+    html! {
+        if !rules.is_empty() {
+            <h3>{ name }</h3>
+            { for rules.iter().map(|rule| row(shared, rule, disabled.contains(rule))) }
+        }
+    }
+}
+
 /// Renders a rule's switch and a description of what the rule requires. For a disabled rule, also
 /// describes what happens instead.
 fn row(shared: &Shared, rule: BreakableRule, is_disabled: bool) -> Html {
@@ -116,6 +130,7 @@ fn row(shared: &Shared, rule: BreakableRule, is_disabled: bool) -> Html {
                     { " " }<span class="instead">{ consequence }</span>
                 }
             </p>
+            { show_button(shared, rule, None) }
         </div>
     }
 }

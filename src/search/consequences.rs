@@ -7,9 +7,9 @@ use search::Model;
 use text::{Arg, key};
 use yew::prelude::*;
 
-use super::cleanup::drop_unused_messages;
 use super::client::{SearchHandle, use_search};
 use super::protocol::{SearchLimit, SearchReport, SearchRequest, SearchStats};
+use super::walkthrough::compose;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
@@ -48,7 +48,7 @@ pub fn Consequences(props: &ConsequencesProps) -> Html {
         let script = search::flush_disks(after).1 + script;
         let (shared, position, after) = (shared.clone(), position.1, after.clone());
         let onclick = move |_| {
-            let script = drop_unused_messages(&script, Some(&after));
+            let script = compose(&script, Some(&after));
             shared.dispatch(Action::continue_with_script(position, &script));
         };
         html! { <Button class="main" {name} {onclick} /> }

@@ -3,15 +3,17 @@
 //!
 //! `worker` is the code that runs in the worker, `client` controls the worker from the main thread,
 //! and `protocol` defines the messages between them. The same worker code runs the trials of the
-//! election experiment.
+//! election experiment. `walkthrough` presents a schedule that was found.
 
-pub mod cleanup;
 pub(crate) mod client;
 pub mod consequences;
 pub mod goal;
 pub mod log_editor;
 pub mod panel;
 pub mod protocol;
+mod report;
+pub mod rules;
+pub mod walkthrough;
 mod worker;
 
 pub use worker::run;

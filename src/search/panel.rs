@@ -6,14 +6,15 @@ use std::rc::Rc;
 use app_state::Action;
 use raft::BrokenRules;
 use search::{DEFAULT_SERVERS, GoalPreset, LeaseClocks, MAX_SEARCH_SERVERS, servers_for};
-use text::{Arg, Key, key};
+use text::key;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::cleanup::drop_unused_messages;
 use super::client::{SearchHandle, use_search};
 use super::goal::GoalField;
-use super::protocol::{SearchLimit, SearchReport, SearchRequest, SearchStats};
+use super::protocol::{SearchReport, SearchRequest};
+use super::report::describe_report;
+use super::walkthrough::compose;
 use crate::status::notice::quote_code;
 use crate::ui::browser;
 use crate::ui::button::Button;
@@ -155,7 +156,7 @@ fn Found(props: &FoundProps) -> Html {
     let shared = use_shared();
     let play = {
         let (shared, script) = (shared.clone(), props.script.clone());
-        move |_| shared.dispatch(Action::play_script(&drop_unused_messages(&script, None)))
+        move |_| shared.dispatch(Action::play_script(&compose(&script, None)))
     };
     html! {
         <>
@@ -167,53 +168,5 @@ fn Found(props: &FoundProps) -> Html {
                 <pre class="script" tabindex="0">{ props.script.as_ref() }</pre>
             </details>
         </>
-    }
-}
-
-/// Describes the search's progress or result.
-fn describe_report(shared: &Shared, request: &SearchRequest, report: &SearchReport) -> String {
-    let texts = &shared.texts;
-    let model = request.model();
-    let describe = |key: Key, stats: &SearchStats, more: &[(&str, Arg)]| {
-        let args = [
-            ("states", stats.states.into()),
-            ("depth", stats.depth.into()),
-            ("megabytes", stats.megabytes.into()),
-            ("most", (model.max_bytes >> 20).into()),
-            ("terms", u64::from(model.bounds.terms).into()),
-            ("requests", u64::from(model.bounds.requests).into()),
-            ("crashes", u64::from(model.bounds.crashes).into()),
-        ];
-        texts.with(key, &[&args, more].concat())
-    };
-    let seeks_violation = request.seeks_any_violation();
-    match report {
-        SearchReport::Searching(stats) => describe(key!("search-goes-on"), stats, &[]),
-        SearchReport::Found { property: Some(property), events, stats, .. } => {
-            let (property, _) = explain::property(texts, *property);
-            let more = [("property", property.into()), ("events", (*events).into())];
-            describe(key!("search-found"), stats, &more)
-        }
-        SearchReport::Found { events: 0, .. } => texts.get(key!("search-from-start")),
-        SearchReport::Found { events, stats, .. } => {
-            describe(key!("search-reached"), stats, &[("events", (*events).into())])
-        }
-        SearchReport::Nothing(stats) if !seeks_violation => {
-            describe(key!("search-not-within"), stats, &[])
-        }
-        SearchReport::Nothing(stats) if model.is_about_liveness_only() => {
-            describe(key!("search-liveness"), stats, &[])
-        }
-        SearchReport::Nothing(stats) => describe(key!("search-nothing"), stats, &[]),
-        SearchReport::GaveUp(_, stats) if !seeks_violation => {
-            describe(key!("search-not-yet"), stats, &[])
-        }
-        SearchReport::GaveUp(SearchLimit::States(limit), stats) => {
-            describe(key!("search-too-many-states"), stats, &[("limit", (*limit).into())])
-        }
-        SearchReport::GaveUp(SearchLimit::Megabytes(limit), stats) => {
-            describe(key!("search-too-much-memory"), stats, &[("limit", (*limit).into())])
-        }
-        SearchReport::Failed => texts.get(key!("search-failed")),
     }
 }

@@ -54,6 +54,14 @@ pub struct SearchRequest {
 }
 
 impl SearchRequest {
+    /// Returns a request for the shortest violation without these rules, in the smallest cluster.
+    #[must_use]
+    pub fn without(broken: BrokenRules) -> Self {
+        // Half of three servers is a single one, which would win without an election.
+        let fewest = if broken.contains(BreakableRule::Majority) { 4 } else { 0 };
+        Self { broken, servers: search::servers_for(broken).max(fewest), ..Self::default() }
+    }
+
     /// Returns whether the goal is any safety violation.
     #[must_use]
     pub fn seeks_any_violation(&self) -> bool {

@@ -64,6 +64,8 @@ pub fn Banner(props: &BannerProps) -> Html {
             if !disabled.is_empty() {
                 <div class="banner-rules" role="status">
                     <p>{ summary }<span class="banner-consequence">{ consequence }</span></p>
+                    <Button class="show-breaks" name={shared.text(key!("banner-show-breaks"))}
+                        onclick={shared.callback(UiAction::ShowWhatBreaks(disabled))} />
                     <Button name={shared.text(key!("banner-show"))}
                         onclick={shared.callback(UiAction::TogglePanel(Panel::Rules))} />
                     <Button class="banner-restore" name={shared.text(key!("banner-restore"))}

@@ -1,15 +1,21 @@
 //! The safety indicator: a small button (the chip) that shows whether Raft's safety properties
-//! hold. Clicking it opens a list of the properties. The enabled extensions are named beside it.
+//! hold. Clicking it opens a list of the properties and of the rules that protect them. The enabled
+//! extensions are named beside it.
 
 use cluster::{Cluster, Property, Settings};
 use script::switches::Switch;
 use text::key;
 use yew::prelude::*;
 
+use crate::ui::icon::Icon;
 use crate::ui::shared::use_shared;
 
 /// The id of the list's popover.
-const PROPERTIES: &str = "properties";
+pub(crate) const PROPERTIES: &str = "properties";
+
+/// A function that renders the rules that protect a property or, given `None`, liveness. The flag
+/// says whether the list already has an item for that property.
+pub type RuleRenderer = Callback<(Option<Property>, bool), Html>;
 
 /// Properties of [`Safety`].
 #[derive(Clone, PartialEq, Properties)]
@@ -17,6 +23,7 @@ pub struct SafetyProps {
     violated: Option<Property>,
     /// The extensions that are on, except those that are on by default.
     extensions: Vec<Switch>,
+    rules: Option<RuleRenderer>,
 }
 
 impl SafetyProps {
@@ -30,7 +37,14 @@ impl SafetyProps {
         Self {
             violated: cluster.violation().map(|violation| violation.property()),
             extensions: Switch::ALL.into_iter().filter(is_extra).collect(),
+            rules: None,
         }
+    }
+
+    /// Returns these properties with the rules listed too.
+    #[must_use]
+    pub fn with_rules(self, rules: Option<RuleRenderer>) -> Self {
+        Self { rules, ..self }
     }
 }
 
@@ -44,7 +58,9 @@ pub fn indicators(cluster: &Cluster) -> Html {
 #[component]
 pub fn Safety(props: &SafetyProps) -> Html {
     let shared = use_shared();
-    let SafetyProps { violated, ref extensions } = *props;
+    let SafetyProps { violated, ref extensions, ref rules } = *props;
+    let rules_of =
+        |property, is_listed| rules.as_ref().map(|render| render.emit((property, is_listed)));
     let retries = extensions.contains(&Switch::ClientRetry);
     let names: Vec<String> = extensions.iter().map(|it| shared.texts.get(it.keys().0)).collect();
     let enabled =
@@ -63,6 +79,7 @@ pub fn Safety(props: &SafetyProps) -> Html {
                 { symbol(holds) }
                 <b>{ name }</b><span class="only-heard">{ state }</span>
                 <small>{ sentence }</small>
+                { rules_of(Some(property), true) }
             </li>
         }
     };
@@ -74,12 +91,14 @@ pub fn Safety(props: &SafetyProps) -> Html {
         <div class="safety">
             <button type="button" class={classes!("safety-chip", violated.map(|_| "violated"))}
                 popovertarget={PROPERTIES}>
-                { symbol(violated.is_none()) }<span>{ shared.text(summary) }</span>
+                { symbol(violated.is_none()) }<span>{ shared.text(summary) }</span>{ Icon::Down.draw() }
             </button>
             if !names.is_empty() { <span class="extensions" title={enabled.clone()}>{ enabled }</span> }
             <ul id={PROPERTIES} class="properties" popover="auto" tabindex="0"
                 aria-label={shared.text(key!("properties-label"))}>
                 { for Property::ALL.into_iter().filter(is_shown).map(item) }
+                if !is_shown(&Property::ExactlyOnce) { { rules_of(Some(Property::ExactlyOnce), false) } }
+                { rules_of(None, false) }
             </ul>
         </div>
     }

@@ -70,19 +70,30 @@ fn the_five_things_of_the_readme_work_in_order() {
     page.click(t!("flight-deliver-all"));
     assert_eq!(page.count("[data-narration=split-vote]"), 1, "{}", narration(&page));
 
-    page.click(t!("present-exit"));
-    page.click(t!("button-menu"));
-    page.click(t!("button-rules"));
-    page.find("switch", t!("rule-vote-once")).click();
-    page.find("tab", t!("search-title")).click();
-    page.click(t!("search-start"));
-    page.until("a counterexample is found", |page| page.has("button", t!("search-play")));
-    page.click(t!("search-play"));
+    let own = page.state();
+    page.click(t!("safety-holds"));
+    accessibility::check_now(&page, "with the list of rules");
+    page.click(t!("rule-show-breaks", rule = t!("rule-vote-once")));
     page.wait_until("the counterexample is loaded", |state| state.servers.len() == 3);
-    while page.count(".script-line") > 0 {
-        page.click("Step");
-    }
+    let press_until = |selector: &str| {
+        page.until(selector, |page| {
+            let is_there = page.count(selector) == 1;
+            if !is_there {
+                page.click(t!("walkthrough-next"));
+            }
+            is_there
+        });
+    };
+    press_until(".walkthrough.failed");
     assert_eq!(page.count("[data-property=election-safety][data-holds=false]"), 1);
+    accessibility::check_now(&page, "at the end of a walkthrough");
+    page.press(&["PageDown"]);
+    page.until("the rule acts", |page| page.count(".walkthrough.difference") == 1);
+    press_until(".walkthrough.saved");
+    page.click(t!("walkthrough-leave"));
+    page.wait_until("the run is back", |state| {
+        (state.servers.len(), state.events) == (5, own.events)
+    });
 }
 
 #[test]
@@ -129,7 +140,8 @@ fn a_crash_can_be_shown_again() {
     page.click(t!("button-present"));
     page.click("Crash leader");
     let second = page.wait_for_leader();
-    page.click(t!("button-rewind"));
+    page.click(t!("button-menu"));
+    page.click(t!("menu-rewind"));
     assert_eq!(page.state().server(&first.name).alive, "up");
     let next = t!("replay-next", label = t!("undo-crash", server = first.name));
     assert_eq!(page.texts("[data-upcoming]"), [next]);

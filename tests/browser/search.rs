@@ -4,15 +4,6 @@
 use crate::catalog::{Pattern, pattern, t};
 use crate::page::Page;
 
-/// Opens the rules panel and disables one rule.
-fn open_with_rule_disabled(rule: &str) -> Page {
-    let page = Page::open("seed=42&servers=5&speed=100");
-    page.press(&["x"]);
-    page.find("switch", rule).click();
-    page.find("tab", t!("search-title")).click();
-    page
-}
-
 /// Opens the search with all rules enabled.
 fn open_search(query: &str) -> Page {
     let page = Page::open(query);
@@ -60,42 +51,26 @@ fn wait_for_report(page: &Page, expected: &Pattern) {
     page.wait_until(&format!("the report `{expected}`"), |_| expected.is_in(&report(page)));
 }
 
-/// Returns the script line that the next step executes.
-fn next_line(page: &Page) -> String {
-    page.script("return document.querySelector('.script-line')?.textContent ?? '';", &[])
+/// Steps to the end of the first part of a walkthrough.
+fn step_to_the_end(page: &Page) {
+    while page.has("button", t!("walkthrough-next")) {
+        let place = page.texts(".walkthrough-place");
+        page.press(&["ArrowRight"]);
+        page.until("a step is played", |page| page.texts(".walkthrough-place") != place);
+    }
 }
 
 #[test]
-fn a_counterexample_replays_line_by_line_to_the_violation() {
-    let page = open_with_rule_disabled(t!("rule-current-term"));
-    page.click(t!("search-start"));
-    wait_for_report(
-        &page,
-        &pattern!("search-found", property = t!("property-label-leader-completeness")),
-    );
-    page.click(t!("search-play"));
-    let start = page.wait_until("the script is loaded", |state| state.servers.len() == 3);
-    assert_eq!(
-        (start.mode.as_str(), start.playing, next_line(&page).is_empty()),
-        ("hold", false, false)
-    );
-    let first = next_line(&page);
-    page.press(&["ArrowRight"]);
-    page.wait_until("the first line is played", |_| next_line(&page) != first);
-    page.press(&["ArrowLeft"]);
-    page.wait_until("the step is reverted", |_| next_line(&page) == first);
-    while !next_line(&page).is_empty() {
-        let line = next_line(&page);
-        let events = page.state().events;
-        page.press(&["ArrowRight"]);
-        page.wait_until("a line is played", |state| {
-            next_line(&page) != line || state.events > events
-        });
-    }
+fn a_link_opens_a_walkthrough_at_its_start() {
+    let page = Page::open("seed=42&speed=100&without=up-to-date-check");
+    let start = page.wait_until("the walkthrough is open", |state| state.servers.len() == 3);
+    assert_eq!((start.mode.as_str(), start.playing, start.events), ("hold", false, 0));
+    step_to_the_end(&page);
     page.wait_until("the property is violated", |state| {
         state.properties.iter().any(|(name, holds)| name == "leader-completeness" && !holds)
     });
-    page.click(t!("script-leave"));
+    page.click(t!("walkthrough-leave"));
+    page.wait_until("the first cluster is back", |state| state.servers.len() == 5);
     assert_eq!(page.browser_errors(), Vec::<String>::new());
 }
 
@@ -119,14 +94,7 @@ fn a_custom_goal_is_found_and_replayed() {
     wait_for_report(&page, &pattern!("search-reached", depth = 5));
     page.click(t!("search-play"));
     page.wait_until("the script is loaded", |state| state.servers.len() == 3);
-    while !next_line(&page).is_empty() {
-        let line = next_line(&page);
-        let events = page.state().events;
-        page.press(&["ArrowRight"]);
-        page.wait_until("a line is played", |state| {
-            next_line(&page) != line || state.events > events
-        });
-    }
+    step_to_the_end(&page);
     page.wait_until("the entry is overwritten", |state| state.servers[0].log == "b@2");
     assert_eq!(page.browser_errors(), Vec::<String>::new());
 }

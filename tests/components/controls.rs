@@ -23,7 +23,6 @@ fn the_buttons_form_named_groups() {
     assert_eq!(
         names,
         [
-            en!("button-rewind"),
             en!("button-back"),
             en!("button-pause"),
             en!("button-step"),

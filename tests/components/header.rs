@@ -30,6 +30,7 @@ fn the_header_has_the_title_and_all_buttons() {
         en!("button-rules"),
         en!("button-undo"),
         en!("button-redo"),
+        en!("menu-rewind"),
         en!("button-branches"),
         en!("bookmarks-title"),
         en!("button-room"),
@@ -45,7 +46,7 @@ fn the_header_has_the_title_and_all_buttons() {
 #[test]
 fn the_projector_view_has_every_button_of_the_header() {
     let state = fresh(3);
-    let props = HeaderProps::of(&state, Callback::noop());
+    let props = HeaderProps::of(&state, Callback::noop(), None);
     let projected = fragment(&state, html! { <ProjectorHeader ..props.clone() /> });
     for button in
         fragment(&state, html! { <Header ..props /> }).all("button:not([data-action=present])")

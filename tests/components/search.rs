@@ -2,10 +2,8 @@
 
 use app_state::Program;
 use app_state::{Action, AppState, ClockAction};
-use expect_test::expect;
-use raft::{BreakableRule, BrokenRules, EntryId, ServerId};
+use raft::{BrokenRules, EntryId, ServerId};
 use raft_workshop::app::script_bar::ScriptBar;
-use raft_workshop::search::cleanup::drop_unused_messages;
 use raft_workshop::search::goal::GoalField;
 use raft_workshop::search::log_editor::conditions_after_click;
 use raft_workshop::search::panel::SearchPanel;
@@ -117,54 +115,6 @@ fn a_found_schedule_can_be_played_and_shared() {
     assert_eq!(opened.cluster(), state.cluster());
     let first = opened.cluster().nodes()[0].persistent();
     assert_eq!(first.log.last(), EntryId { index: 1, term: 2 });
-}
-
-/// Steps through a script. Returns the final state and the number of steps.
-fn play(script: &str) -> (AppState, usize) {
-    let (mut state, mut steps) = (apply(fresh(5), [Action::play_script(script)]), 0);
-    while state.timeline().program().is_some_and(|program| program.next_line().is_some()) {
-        state = apply(state, [ClockAction::Step]);
-        steps += 1;
-        assert!(steps < 500, "the script is stuck:\n{script}");
-    }
-    (state, steps)
-}
-
-#[test]
-fn a_counterexample_ends_without_its_unused_messages() {
-    let rules = [
-        BreakableRule::CurrentTermCommit,
-        BreakableRule::UpToDateCheck,
-        BreakableRule::VoteOnce,
-        BreakableRule::TruncateOnlyOnConflict,
-    ];
-    let summaries = rules.map(|rule| {
-        let (goal, broken) = (SearchGoal::default(), [rule].into_iter().collect());
-        let model = Model::for_goal(&goal, broken, 3);
-        let mut search = Search::until(goal, model).expect("the model is valid");
-        let Some(Outcome::Found(found)) = search.advance(u64::MAX) else { panic!("{rule:?}") };
-        let (before, steps_before) = play(&found.script);
-        let (after, steps_after) = play(&drop_unused_messages(&found.script, None));
-        assert_eq!(after.cluster().violation(), found.violation.as_ref());
-        assert_eq!(after.cluster().nodes(), before.cluster().nodes());
-        let [before, after] = [before, after].map(|it| it.cluster().network().envelopes().len());
-        assert!(after <= 3, "{rule:?} ends with {after} messages");
-        format!("{rule:?}: {before} → {after} messages, {steps_before} → {steps_after} steps\n")
-    });
-    expect![[r#"
-        CurrentTermCommit: 15 → 2 messages, 20 → 24 steps
-        UpToDateCheck: 9 → 2 messages, 10 → 12 steps
-        VoteOnce: 6 → 2 messages, 6 → 8 steps
-        TruncateOnlyOnConflict: 9 → 2 messages, 11 → 13 steps
-    "#]]
-    .assert_eq(&summaries.concat());
-}
-
-#[test]
-fn messages_that_a_script_depends_on_are_not_dropped() {
-    let script = "cluster 3\nhold\ntimeout S1\ntimeout S2\nexpect notes 4\n";
-    assert_eq!(play(script).0.cluster().network().envelopes().len(), 4);
-    assert_eq!(drop_unused_messages(script, None), script);
 }
 
 #[test]

@@ -11,7 +11,7 @@ use cluster::history::BranchId;
 use cluster::{Command, EnvelopeId, Settings};
 use lesson::seat::Answer;
 use lesson::{Curriculum, Lesson};
-use raft::{BreakableRule, EntryId, Micros, ServerId, ServerSet};
+use raft::{BreakableRule, BrokenRules, EntryId, Micros, ServerId, ServerSet};
 use script::Script;
 use script::switches::Switch;
 use share::{Attachments, Opened, Saved, View};
@@ -383,7 +383,8 @@ pub enum RunAction {
     ContinueWithScript(u64, Program),
     /// Opens a link or a file, with its scripts and its lesson.
     OpenShared(Rc<Opened>, Rc<Attachments>),
-    /// Discards the script and continues the run without it.
+    /// Discards the script and continues the run without it. From a walkthrough, returns to the
+    /// user's own run instead.
     LeaveScript,
     /// Opens a run that has no script or lesson.
     Open(Rc<Saved>),
@@ -468,8 +469,10 @@ pub enum UiAction {
     TogglePanel(Panel),
     /// Opens a panel unless it is already open.
     Open(Panel),
-    /// Closes the panel and the server menu, and deselects the message.
+    /// Closes the panel and the server menu, deselects the message and cancels the search.
     Close,
+    /// Asks the page to search for a failure without these rules, and to open its walkthrough.
+    ShowWhatBreaks(BrokenRules),
     /// Switches to a view, or back to the stage if that view is already shown.
     ToggleView(View),
     /// Opens a server's menu. `None` closes the menu.

@@ -136,7 +136,9 @@ pub struct UrlParameterError {
 }
 
 impl UrlParameterError {
-    pub(crate) fn new(name: &str, value: &str, valid_values: String) -> Self {
+    /// Creates the error for a parameter whose value is not among the valid ones.
+    #[must_use]
+    pub fn new(name: &str, value: &str, valid_values: String) -> Self {
         Self { parameter: format!("{name}={}", truncate(value, MAX_QUOTED_CHARS)), valid_values }
     }
 }

@@ -36,6 +36,15 @@ pub struct AppState {
     pub(crate) room: RoomRole<Action>,
     pub(crate) ui: Ui,
     pub(crate) undo: UndoStack<Self>,
+    pub(crate) own_run: Option<Rc<OwnRun>>,
+}
+
+/// The run that the user left for a walkthrough.
+#[derive(PartialEq, Eq, Debug)]
+pub(crate) struct OwnRun {
+    pub(crate) snapshot: Snapshot,
+    pub(crate) is_playing: bool,
+    pub(crate) fault_percent: Option<u8>,
 }
 
 impl AppState {
@@ -54,6 +63,7 @@ impl AppState {
             room: RoomRole::default(),
             ui: Ui::new(settings.servers),
             undo: UndoStack::default(),
+            own_run: None,
         })
     }
 

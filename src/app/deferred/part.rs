@@ -20,6 +20,8 @@ use crate::room::{
     ExamSheet, Lobby, LobbyProps, ParticipantView, ParticipantViewProps, ReplyAnswers, poll_slots,
     room_offer,
 };
+use crate::search::rules::{RuleGroup, RuleGroupProps};
+use crate::search::walkthrough::walkthrough;
 use crate::seat::{seat_bar, seat_panel};
 
 /// An amount of deferred code. Each scope includes the ones before it.
@@ -100,6 +102,10 @@ pub enum Part {
     Panel(AppState),
     /// The progress of a script.
     ScriptBar(Box<ScriptBarProps>),
+    /// The bar of a walkthrough, or the progress of the search for one.
+    Walkthrough(AppState),
+    /// The rules that protect a safety property, or liveness.
+    Rules(RuleGroupProps),
     /// The printable materials for the pen-and-paper role-play.
     PrintView(PrintViewProps),
 }
@@ -133,6 +139,8 @@ impl Part {
             Self::SeatPanel(state) => html! { <>{ seat_panel(&state) }<ReplyAnswers /></> },
             Self::Panel(state) => panel(&state),
             Self::ScriptBar(props) => html! { <ScriptBar ..*props /> },
+            Self::Walkthrough(state) => walkthrough(&state),
+            Self::Rules(props) => html! { <RuleGroup ..props /> },
             Self::PrintView(props) => html! { <PrintView ..props /> },
         })
     }
@@ -147,6 +155,7 @@ impl Part {
             | Self::Lobby(_)
             | Self::PlanOverview(_)
             | Self::PrintView(_) => true,
+            Self::Walkthrough(state) => state.ui().searched_rules().is_some(),
             Self::Panel(state) => state.ui().panel().is_some_and(|panel| !panel.covers_stage()),
             // The user cannot open a lesson, act as a server or run a script until the deferred
             // code has loaded.
@@ -158,6 +167,7 @@ impl Part {
             | Self::Roles(_)
             | Self::SeatBar(_)
             | Self::SeatPanel(_)
+            | Self::Rules(_)
             | Self::ScriptBar(_) => false,
         }
     }

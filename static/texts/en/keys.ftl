@@ -1,6 +1,6 @@
 ### The keyboard shortcuts, and the controls for presenting.
 
-## [startup]
+## [deferred]
 
 ## The keyboard shortcuts
 
@@ -16,22 +16,25 @@ keys-heartbeat = Make the leader send a heartbeat
 keys-tab = Move to the next control
 keys-switch = Single-key shortcuts
 keys-switch-help = When this is off, letters, digits, symbols and Space trigger no shortcut.
-keys-selected = Selected: { $label }
 keys-close = Close the menu or panel
 keys-jump = Jump to the previous or next election or commit
 keys-diagram = Toggle the space-time diagram
 keys-logs = Toggle the large log table
-
-## Going back and presenting
-
-button-rewind = Rewind
-speed-auto-scaled = Auto { $percent }%
-speed-auto-limit = This is the limit of Auto. Click the speed twice for the fixed speeds.
-speed-fix = Switch to a fixed speed
 keys-rewind = Go back to just before your last command
 keys-blank = Blank the screen, in the projector view
 keys-full-screen = Restore full screen, in the projector view
 present-full-screen = Full screen
+button-rewind = Rewind
+
+## Going back and presenting
+
+## [startup]
+
+menu-rewind = Rewind to your last command
+keys-selected = Selected: { $label }
+speed-auto-scaled = Auto { $percent }%
+speed-auto-limit = This is the limit of Auto. Click the speed twice for the fixed speeds.
+speed-fix = Switch to a fixed speed
 notice-no-earlier-command = There is no earlier command.
 replay-next = Replays next: { $label }
 replay-later =

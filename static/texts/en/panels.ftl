@@ -12,17 +12,23 @@ banner-broken =
 banner-stopped = The run has stopped. Go back or start a new cluster.
 banner-unsafe-lease = Unsafe: lease reads need leader stickiness. Without it, a new leader can be elected while the old one still serves reads.
 banner-show = Rules…
+banner-show-breaks = Show what breaks
 banner-restore = Restore all rules
-rule-broken = disabled
 
-## Network partitions
+## The stage while the Split panel is open, and a button of a notice
 
-split-title = Split the network
 split-group = group { $side }
 split-move = Move { $server } to another group
 split-preview = Preview
 split-link = Cut the link between { $from } and { $to }
 split-link-one-way = Cut the link from { $from } to { $to }
+new-from-here = New run from here
+
+## Network partitions
+
+## [deferred]
+
+split-title = Split the network
 split-leader-alone = Isolate the leader
 split-leader-minority = Leader in the minority
 split-halves = Split in half
@@ -50,7 +56,6 @@ new-latency-min = Min latency (ms)
 new-latency-max = Max latency (ms)
 new-loss = Message loss (%)
 new-start = Start
-new-from-here = New run from here
 new-from-here-help = Starts a run with an empty history from the current state, including timers, messages in flight, partitions and settings. Pending client requests are abandoned.
 new-error = “{ $field }” must be an integer from { $min } to { $max }.
 
@@ -87,9 +92,6 @@ server-group-transfer = Transfer leadership to
 server-group-members = Membership
 server-group-disk = Disk
 server-group-clock = Clock
-
-## [deferred]
-
 inspector-changes = Changed by the last event
 inspector-changed-nothing = No recent changes.
 inspector-changed-before =
@@ -172,6 +174,8 @@ fact-values-of =
 
 ## Settings. Each has a name and a description.
 
+## [deferred]
+
 settings-title = Settings
 settings-elections = Elections
 settings-log = Log and membership
@@ -181,6 +185,12 @@ setting-at-entries = Entries per snapshot
 setting-after-ms = Retry after (ms)
 setting-disk-ms = Max latency (ms)
 setting-messages = Max messages in flight per follower
+setting-faults = Fault injection
+explain-faults = Crashes and pauses servers, partitions the network and cuts links at random, and repairs everything from time to time. The seed determines the faults, and the history records them. It stops at a safety violation.
+setting-faults-rate = Fault rate: { $percent }%
+
+## [startup]
+
 setting-pre-vote = Pre-vote
 explain-pre-vote = A server checks that it could win before it increments its term, so a server that was partitioned does not disrupt the leader (dissertation §9.6).
 setting-leader-stickiness = Leader stickiness
@@ -197,9 +207,6 @@ setting-disk = Disk latency
 explain-disk = Writes take time. A server replies only after its vote or entries are on disk, and a crash loses unfinished writes (Figure 2).
 setting-lease = Lease reads
 explain-lease = Once a majority confirms a leader, it serves reads locally for the minimum election timeout. This is safe only if all clocks run at the same rate.
-setting-faults = Fault injection
-explain-faults = Crashes and pauses servers, partitions the network and cuts links at random, and repairs everything from time to time. The seed determines the faults, and the history records them. It stops at a safety violation.
-setting-faults-rate = Fault rate: { $percent }%
 setting-backup = Fast log backtracking
 explain-backup = A follower that rejects AppendEntries reports the conflicting term and its first index, so the leader skips that whole term instead of one entry (§5.3).
 setting-pipeline = Pipelining
@@ -210,9 +217,6 @@ explain-single = One log entry adds or removes one server, without joint consens
 ## Rules that can be disabled. Each has a name, the paper's requirement (demand-…) and the behavior
 ## while it is disabled (instead-…). Each sentence must make sense on its own.
 
-rules-title = Rules
-rules-help = Disable a rule to see what goes wrong without it.
-rules-none-broken = No rule is disabled.
 rule-vote-once = One vote per term
 rule-statement-vote-once = A server votes for at most one candidate in a term.
 rule-disabled-vote-once = Servers now vote for several candidates in the same term.
@@ -247,7 +251,7 @@ rule-dedup = Deduplicate client commands
 rule-statement-dedup = Servers recognize a retried command by its serial number and apply it once.
 rule-disabled-dedup = A retried command can now be applied more than once.
 rule-read-confirmation = Confirm leadership before a read
-rule-statement-read-confirmation = A leader checks with a majority before it answers a read.
+rule-statement-read-confirmation = A server answers a read only after the leader has checked with a majority.
 rule-disabled-read-confirmation = Servers now answer reads from their local state, which may be stale.
 rule-commit-before-read = Commit in the current term before a read
 rule-statement-commit-before-read = A leader serves reads only after it commits an entry from its own term, such as a no-op.
@@ -308,7 +312,68 @@ search-nothing = No safety violation was found within the bounds. States explore
 search-liveness = No safety violation was found. Randomized timeouts provide liveness, not safety: without them, the vote can split forever and no leader is elected. States explored: { $states }. Depth: { $depth }.
 search-too-many-states = The search stopped at its limit of { $limit } states. No schedule with fewer than { $depth } actions violates a safety property.
 search-too-much-memory = The search stopped at its memory limit of { $limit } MB, after { $states } states. No schedule with fewer than { $depth } actions violates a safety property.
-search-failed = This browser could not run the search. Run “raft-workshop search” on the command line instead.
+search-failed = The search could not start. Reload the page and try again, or run “raft-workshop search” on the command line.
+rule-show-breaks = Show what breaks without “{ $rule }”
+rule-without = Without “{ $rule }”
+rules-liveness = Liveness
+rules-liveness-about = The cluster elects a leader sooner or later (§5.2).
+rules-title = Rules
+rules-help = Disable a rule to see what goes wrong without it.
+rules-none-broken = No rule is disabled.
+rule-broken = disabled
+
+## A walkthrough of a failure, and of the same schedule with the rule. $statement is a rule-statement-….
+
+walkthrough-label = Replay of the search result
+walkthrough-searching = Searching for the shortest failure…
+walkthrough-without =
+    { $count ->
+        [one] Without the rule “{ $rules }”
+       *[other] Without these rules: { $rules }
+    }
+walkthrough-with =
+    { $count ->
+        [one] The same schedule with the rule “{ $rules }”
+       *[other] The same schedule with these rules: { $rules }
+    }
+walkthrough-place =
+    { $at ->
+        [0] Steps: { $count }
+       *[other] Step { $at } of { $count }
+    }
+walkthrough-next = Next
+walkthrough-restore = Replay with the rule
+walkthrough-leave = Return to your run
+walkthrough-details = Link and script
+walkthrough-link = Link to the start:
+walkthrough-left = This moment is not a step of the replay.
+walkthrough-dropped =
+    { $count ->
+        [one] Meanwhile, the network lost a message: { $links }.
+       *[other] Meanwhile, the network lost { $count } messages: { $links }.
+    }
+walkthrough-would-act = The rule would have acted here. { $statement }
+walkthrough-acts = The rule acts here. { $statement }
+walkthrough-refuses = The rule refuses the next step: { $step }. { $why }
+walkthrough-survives = So { $server }’s term, vote and log survive this crash.
+walkthrough-late = An old, delayed message from { $from } arrives.
+walkthrough-reached = The goal is reached.
+walkthrough-lost-election = Term { $term } has two leaders. They can accept conflicting writes, so the servers can end up with different data.
+walkthrough-lost-write = The write “{ $value }” was committed, so it must never be lost. But the new leader { $leader } does not have it, and will erase it from the other logs.
+walkthrough-lost-entry = Entry { $index } was committed, so it must never be lost. But the new leader { $leader } does not have it, and will erase it from the other logs.
+walkthrough-lost-members = The servers disagree about who the members are. One majority committed entry { $index }, and a separate majority elected { $leader }, which does not have that entry and will erase it.
+walkthrough-lost-state = { $first } and { $second } have executed different commands at index { $index }, so their copies of the data no longer agree.
+walkthrough-lost-once = The client meant one command, and { $server } executed it twice. Had it been a payment, the client would have paid twice.
+walkthrough-lost-read = A client was told that “{ $value }” is stored, and a later read does not find it. The write seems to have vanished.
+walkthrough-lost-liveness = The servers time out together in every term, and each votes for itself. No leader is ever elected, so the cluster cannot accept a single write.
+walkthrough-saved = This time, safety holds.
+walkthrough-saved-election = This time, no term has two leaders.
+walkthrough-saved-entry = This time, no committed entry is lost.
+walkthrough-saved-uncommitted = This time, the entry that the new leader lacks was never committed. Nobody was told that it is safe, so losing it does no harm.
+walkthrough-saved-state = This time, no two servers execute different commands.
+walkthrough-saved-once = This time, the command is executed only once.
+walkthrough-saved-read = This time, no client gets outdated data.
+walkthrough-saved-liveness = This time, one server timed out before the others, and won their votes.
 
 ## The search that starts when a user who plays a server deviates from Raft
 
@@ -331,8 +396,6 @@ lookahead-unsearched = This cluster’s state is too large to search.
 
 ## The bar for a script that is played line by line
 
-## [startup]
-
 script-title = Script
 script-place = Line { $at } of { $count }
 script-next = next:
@@ -340,6 +403,8 @@ script-end = End of the script.
 script-leave = Close the script
 
 ## Branches
+
+## [startup]
 
 run-name = Run { $number }
 branch-name = Branch { $number }

@@ -21,6 +21,7 @@ keys-logs = Показать или скрыть большую таблицу �
 ## Going back and presenting
 
 button-rewind = Отмотать
+menu-rewind = Отмотать к последней команде
 speed-auto-scaled = Авто { $percent }%
 speed-auto-limit = Это предел автотемпа. Чтобы выбрать постоянный темп, дважды нажмите на его значение.
 speed-fix = Перейти на постоянный темп

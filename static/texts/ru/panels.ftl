@@ -10,6 +10,7 @@ banner-broken =
 banner-stopped = Прогон остановлен. Вернитесь назад или создайте новый кластер.
 banner-unsafe-lease = Небезопасно: чтению по аренде нужна верность лидеру. Без неё нового лидера могут избрать, пока старый ещё обслуживает чтение.
 banner-show = Правила…
+banner-show-breaks = Показать, что сломается
 banner-restore = Вернуть все правила
 rule-broken = отключено
 
@@ -232,7 +233,7 @@ rule-dedup = Отбрасывать повторы команд
 rule-statement-dedup = Серверы распознают повтор по номеру и применяют команду один раз.
 rule-disabled-dedup = Теперь повторно отправленная команда может примениться несколько раз.
 rule-read-confirmation = Подтверждать лидерство перед чтением
-rule-statement-read-confirmation = Перед ответом на чтение лидер получает подтверждение большинства.
+rule-statement-read-confirmation = Сервер отвечает на чтение только после того, как лидер сверился с большинством.
 rule-disabled-read-confirmation = Теперь серверы читают из локального состояния, которое могло устареть.
 rule-commit-before-read = Коммит в текущем терме перед чтением
 rule-statement-commit-before-read = Лидер обслуживает чтение, только зафиксировав запись своего терма, например no-op.
@@ -283,7 +284,64 @@ search-nothing = В заданных границах нарушений без�
 search-liveness = Нарушений безопасности не найдено. Случайные таймауты обеспечивают живость, а не безопасность: без них голоса могут делиться бесконечно, и лидер не будет избран. Проверено состояний: { $states }. Глубина: { $depth }.
 search-too-many-states = Поиск достиг предела числа состояний ({ $limit }). На глубине меньше { $depth } нарушений безопасности нет.
 search-too-much-memory = Поиск достиг предела памяти в { $limit } МБ (проверено состояний: { $states }). На глубине меньше { $depth } нарушений безопасности нет.
-search-failed = Не удалось запустить поиск в этом браузере. Выполните «raft-workshop search» в командной строке.
+search-failed = Не удалось запустить поиск. Обновите страницу и повторите попытку или выполните «raft-workshop search» в командной строке.
+rule-show-breaks = Показать, что сломается без правила «{ $rule }»
+rule-without = Без правила «{ $rule }»
+rules-liveness = Живость
+rules-liveness-about = Рано или поздно кластер выбирает лидера (§5.2).
+
+## A walkthrough of a failure, and of the same schedule with the rule
+
+walkthrough-label = Воспроизведение результата поиска
+walkthrough-searching = Ищем кратчайший путь к сбою…
+walkthrough-without =
+    { $count ->
+        [1] Без правила «{ $rules }»
+       *[other] Без правил: { $rules }
+    }
+walkthrough-with =
+    { $count ->
+        [1] Тот же сценарий с правилом «{ $rules }»
+       *[other] Тот же сценарий с правилами: { $rules }
+    }
+walkthrough-place =
+    { $at ->
+        [0] Шагов: { $count }
+       *[other] Шаг { $at } из { $count }
+    }
+walkthrough-next = Далее
+walkthrough-restore = Повторить с правилом
+walkthrough-leave = К своему прогону
+walkthrough-details = Ссылка и скрипт
+walkthrough-link = Ссылка на начало:
+walkthrough-left = Этот момент не входит в сценарий.
+walkthrough-dropped =
+    { $count ->
+        [1] Тем временем сеть потеряла сообщение: { $links }.
+       *[other] Тем временем сеть потеряла сообщения ({ $count }): { $links }.
+    }
+walkthrough-would-act = Здесь сработало бы правило. { $statement }
+walkthrough-acts = Здесь срабатывает правило. { $statement }
+walkthrough-refuses = Правило запрещает следующий шаг: «{ $step }». { $why }
+walkthrough-survives = Поэтому терм, голос и журнал { $server } переживут это падение.
+walkthrough-late = Приходит старое, задержавшееся сообщение от { $from }.
+walkthrough-reached = Цель достигнута.
+walkthrough-lost-election = В терме { $term } два лидера. Они могут принять противоречащие записи, и данные на серверах разойдутся.
+walkthrough-lost-write = Запись «{ $value }» зафиксирована, и терять её нельзя. Но у нового лидера { $leader } её нет, и он сотрёт её из остальных журналов.
+walkthrough-lost-entry = Запись { $index } зафиксирована, и терять её нельзя. Но у нового лидера { $leader } её нет, и он сотрёт её из остальных журналов.
+walkthrough-lost-members = Серверы по-разному представляют состав кластера. Одно большинство зафиксировало запись { $index }, а другое выбрало лидером { $leader }: у него этой записи нет, и он её сотрёт.
+walkthrough-lost-state = { $first } и { $second } выполнили разные команды под индексом { $index }, и их копии данных разошлись.
+walkthrough-lost-once = Клиент хотел выполнить команду один раз, а { $server } выполнил её дважды. Будь это платёж, клиент заплатил бы дважды.
+walkthrough-lost-read = Клиенту сообщили, что значение «{ $value }» сохранено, а более позднее чтение его не находит. Запись будто исчезла.
+walkthrough-lost-liveness = В каждом терме таймауты истекают одновременно, и каждый сервер голосует за себя. Лидера не будет никогда, и кластер не примет ни одной записи.
+walkthrough-saved = На этот раз безопасность не нарушена.
+walkthrough-saved-election = На этот раз ни в одном терме нет двух лидеров.
+walkthrough-saved-entry = На этот раз ни одна зафиксированная запись не потеряна.
+walkthrough-saved-uncommitted = На этот раз запись, которой нет у нового лидера, не была зафиксирована. Её сохранность никому не обещали, поэтому её потеря безвредна.
+walkthrough-saved-state = На этот раз серверы не выполняют разных команд.
+walkthrough-saved-once = На этот раз команда выполнена только один раз.
+walkthrough-saved-read = На этот раз клиенты не получают устаревших данных.
+walkthrough-saved-liveness = На этот раз у одного сервера таймаут истёк раньше, и он получил голоса остальных.
 
 ## The search that starts when a user who plays a server deviates from Raft
 

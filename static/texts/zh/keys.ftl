@@ -21,6 +21,7 @@ keys-logs = 切换日志视图
 ## Going back and presenting
 
 button-rewind = 倒回
+menu-rewind = 倒回到上一条命令
 speed-auto-scaled = 自动 { $percent }%
 speed-auto-limit = 已到自动速度的极限。点击速度两次可改用固定速度。
 speed-fix = 改用固定速度

@@ -10,6 +10,7 @@ banner-broken =
 banner-stopped = 运行已停止。请后退或新建集群。
 banner-unsafe-lease = 不安全：租约读依赖领导者粘性。没有它，旧领导者仍在处理读请求时就可能选出新领导者。
 banner-show = 规则…
+banner-show-breaks = 看看会出什么问题
 banner-restore = 恢复全部规则
 rule-broken = 已关闭
 
@@ -227,7 +228,7 @@ rule-dedup = 客户端命令去重
 rule-statement-dedup = 服务器根据序列号识别重试的命令，只应用一次。
 rule-disabled-dedup = 现在重试的命令可能被应用多次。
 rule-read-confirmation = 读取前确认领导权
-rule-statement-read-confirmation = 领导者先得到多数派确认，再回复读请求。
+rule-statement-read-confirmation = 只有在领导者向多数派确认之后，服务器才会响应读请求。
 rule-disabled-read-confirmation = 现在服务器直接用本地状态回复读请求，结果可能已过期。
 rule-commit-before-read = 读取前先在当前任期提交
 rule-statement-commit-before-read = 领导者提交本任期的条目（如空操作条目）后才处理读请求。
@@ -274,7 +275,60 @@ search-nothing = 在搜索范围内没有发现违反安全性质的情况。已
 search-liveness = 没有发现违反安全性质的情况。随机超时保证的是活性而非安全性：没有它，选票可能一直被瓜分，始终选不出领导者。已探索 { $states } 个状态，深度为 { $depth }。
 search-too-many-states = 搜索达到 { $limit } 个状态的上限后停止。少于 { $depth } 个动作的调度都不违反安全性质。
 search-too-much-memory = 搜索在探索 { $states } 个状态后达到 { $limit } MB 的内存上限。少于 { $depth } 个动作的调度都不违反安全性质。
-search-failed = 此浏览器无法运行搜索。请改在命令行运行“raft-workshop search”。
+search-failed = 无法启动搜索。请刷新页面后重试，或在命令行运行“raft-workshop search”。
+rule-show-breaks = 看看会出什么问题：去掉“{ $rule }”
+rule-without = 去掉“{ $rule }”
+rules-liveness = 活性
+rules-liveness-about = 集群迟早会选出领导者（§5.2）。
+
+## A walkthrough of a failure, and of the same schedule with the rule
+
+walkthrough-label = 重放搜索结果
+walkthrough-searching = 正在搜索最短的故障过程……
+walkthrough-without =
+    { $count ->
+        [1] 去掉规则“{ $rules }”
+       *[other] 去掉这些规则：{ $rules }
+    }
+walkthrough-with =
+    { $count ->
+        [1] 同样的过程，恢复规则“{ $rules }”
+       *[other] 同样的过程，恢复这些规则：{ $rules }
+    }
+walkthrough-place =
+    { $at ->
+        [0] 共 { $count } 步
+       *[other] 第 { $at } 步，共 { $count } 步
+    }
+walkthrough-next = 下一步
+walkthrough-restore = 恢复规则后重放
+walkthrough-leave = 返回你的运行
+walkthrough-details = 链接和脚本
+walkthrough-link = 从头开始的链接：
+walkthrough-left = 当前时刻不是重放中的步骤。
+walkthrough-dropped = 与此同时，网络丢失了 { $count } 条消息：{ $links }。
+walkthrough-would-act = 规则本应在这里起作用。{ $statement }
+walkthrough-acts = 规则在这里起作用。{ $statement }
+walkthrough-refuses = 规则拒绝了下一步“{ $step }”。{ $why }
+walkthrough-survives = 因此 { $server } 的任期、投票和日志在这次崩溃后仍然保留。
+walkthrough-late = 来自 { $from } 的一条延迟的旧消息到达了。
+walkthrough-reached = 已达到目标。
+walkthrough-lost-election = 任期 { $term } 有两个领导者。它们可能接受相互冲突的写入，使各服务器的数据不一致。
+walkthrough-lost-write = 写入“{ $value }”已提交，绝不能丢失。但新领导者 { $leader } 没有它，还会把它从其他日志中抹去。
+walkthrough-lost-entry = 条目 { $index } 已提交，绝不能丢失。但新领导者 { $leader } 没有它，还会把它从其他日志中抹去。
+walkthrough-lost-members = 各服务器对成员组成的认识不一致。一个多数派提交了条目 { $index }，另一个多数派却选出了 { $leader }；它没有这个条目，还会把它抹去。
+walkthrough-lost-state = { $first } 和 { $second } 在索引 { $index } 执行了不同的命令，它们的数据副本不再一致。
+walkthrough-lost-once = 客户端只想执行一次命令，{ $server } 却执行了两次。如果这是一笔付款，客户端就付了两次。
+walkthrough-lost-read = 客户端已被告知“{ $value }”保存成功，之后的读取却找不到它。这次写入仿佛消失了。
+walkthrough-lost-liveness = 每个任期里各服务器都同时超时，并各自投票给自己。领导者永远选不出来，集群无法接受任何写入。
+walkthrough-saved = 这一次，安全性成立。
+walkthrough-saved-election = 这一次，没有哪个任期出现两个领导者。
+walkthrough-saved-entry = 这一次，没有已提交的条目丢失。
+walkthrough-saved-uncommitted = 这一次，新领导者缺少的条目从未提交。没有人被告知它是安全的，所以丢失它并无害处。
+walkthrough-saved-state = 这一次，各服务器没有执行不同的命令。
+walkthrough-saved-once = 这一次，命令只执行了一次。
+walkthrough-saved-read = 这一次，没有客户端读到过期数据。
+walkthrough-saved-liveness = 这一次，一台服务器先于其他服务器超时，并赢得了选票。
 
 ## The search that starts when a user who plays a server deviates from Raft
 

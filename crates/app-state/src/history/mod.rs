@@ -8,6 +8,7 @@ mod scripted;
 mod stride;
 mod time;
 mod timeline;
+mod walkthrough;
 mod what_if;
 
 pub use self::partition::{Preset, elects_unopposed};

@@ -39,6 +39,11 @@ pub struct PlayedScript(Vec<PlayedLine>);
 pub(super) struct Programs(Rc<BTreeMap<BranchId, Vec<PlayedLine>>>);
 
 impl Programs {
+    /// Returns the lines that have run on a branch.
+    pub(super) fn lines(&self, branch: BranchId) -> &[PlayedLine] {
+        self.0.get(&branch).map_or(&[], Vec::as_slice)
+    }
+
     /// Returns the last line that had ended by `position`.
     pub(super) fn at(&self, branch: BranchId, position: u64) -> Option<&PlayedLine> {
         self.0.get(&branch)?.iter().rev().find(|line| line.to <= position)
@@ -67,7 +72,7 @@ impl Programs {
 
     /// Returns whether a line produced the moment that follows `position`.
     pub(super) fn covers(&self, branch: BranchId, position: u64) -> bool {
-        self.0.get(&branch).into_iter().flatten().any(|it| it.from <= position && position < it.to)
+        self.lines(branch).iter().any(|line| line.from <= position && position < line.to)
     }
 
     /// Records a line, replacing an earlier record with the same positions.

@@ -25,6 +25,9 @@ impl PartialEq for Program {
 impl Eq for Program {}
 
 impl Program {
+    /// The first line of a *walkthrough*, a script in which each paragraph is one step.
+    pub const WALKTHROUGH: &str = "# Walkthrough: each paragraph is one step.";
+
     /// Parses a script.
     ///
     /// # Errors
@@ -43,6 +46,18 @@ impl Program {
     #[must_use]
     pub fn source(&self) -> &Rc<str> {
         &self.source
+    }
+
+    /// Returns whether the script is a [walkthrough](Self::WALKTHROUGH).
+    #[must_use]
+    pub fn is_walkthrough(&self) -> bool {
+        self.source.starts_with(Self::WALKTHROUGH)
+    }
+
+    /// Returns the lines that have not run yet, up to the next blank line or comment.
+    fn next_paragraph(&self) -> &[Statement] {
+        let rest = &self.lines[self.lines_run..];
+        rest.chunk_by(|line, next| line.number + 1 == next.number).next().unwrap_or_default()
     }
 
     /// Returns the text of the source line with this one-based number.
@@ -88,11 +103,12 @@ impl Program {
         result.map(|()| played)
     }
 
-    /// Runs the next line on `cluster`, together with the `expect` lines that follow it. Returns
-    /// the resulting commands and the first error. After an error, the script stays at the failed
-    /// line.
+    /// Runs the next line on `cluster`, together with the `expect` lines that follow it, or the next
+    /// paragraph of a walkthrough. Returns the resulting commands and the first error. After an
+    /// error, the script stays at the failed line.
     pub(crate) fn play(&mut self, cluster: &Cluster) -> (Vec<AppliedChange>, Result<(), Error>) {
-        self.record(Some(cluster), Self::play_lines)
+        let play = if self.is_walkthrough() { Self::play_paragraph } else { Self::play_lines };
+        self.record(Some(cluster), play)
     }
 
     /// Returns the lines that continue the script in a new interpreter: those that have not run,
@@ -176,10 +192,23 @@ impl Program {
         Ok(())
     }
 
-    /// Returns the message that the next line delivers, if it delivers exactly one.
+    fn play_paragraph(&mut self, runner: &mut Runner) -> Result<(), Error> {
+        for _ in 0..self.next_paragraph().len() {
+            runner.run_line(&self.lines[self.lines_run], &mut Vec::new())?;
+            self.lines_run += 1;
+        }
+        Ok(())
+    }
+
+    /// Returns the message that the next line delivers, if it delivers exactly one. In a walkthrough,
+    /// the lines that drop messages do not count.
     #[must_use]
     pub fn next_delivery(&self, cluster: &Cluster) -> Option<EnvelopeId> {
-        let Instruction::Notes(MessageOp::Deliver, selector) = &self.next_line()?.command else {
+        let is_cleanup = |line: &&Statement| {
+            self.is_walkthrough() && matches!(line.command, Instruction::Notes(MessageOp::Drop, _))
+        };
+        let line = self.next_paragraph().iter().find(|line| !is_cleanup(line))?;
+        let Instruction::Notes(MessageOp::Deliver, selector) = &line.command else {
             return None;
         };
         let mut runner = Runner::new();

@@ -40,9 +40,13 @@ impl Timeline {
         Some((first - self.position, commands.collect()))
     }
 
-    /// Reports on the latest stride as a whole, if it delivered or dropped several messages.
+    /// Reports on the latest stride as a whole, if it delivered or dropped several messages. The
+    /// messages that a walkthrough clears away first are left out.
     pub(crate) fn batch_report(&self) -> Option<Report> {
         let start = self.stride_start()?;
+        let commands = self.commands_in(start..self.position);
+        let start =
+            start + commands.take_while(|timed| self.is_cleanup(&timed.command)).count() as u64;
         let len = (self.position - start) as usize;
         let is_message =
             |it: &&TimedCommand| matches!(it.command, Command::Deliver(_) | Command::Drop(_));
@@ -79,13 +83,18 @@ impl Timeline {
         left.map_or(end, |left| left.min(end))
     }
 
+    /// Returns the position before the script line that ends at the current position.
+    #[must_use]
+    pub fn line_start(&self) -> Option<u64> {
+        self.programs.line_start(self.branch_id(), self.position)
+    }
+
     fn stride_start(&self) -> Option<u64> {
         let previous = self.position.checked_sub(1)?;
         // Step may have come from the middle of a batch.
         let is_whole = self.leaps.iter().all(|(_, end)| *end != previous);
         let batch = || self.batch_at(previous).filter(|it| it.end == self.position && is_whole);
-        let line_start = self.programs.line_start(self.branch_id(), self.position);
-        Some(line_start.unwrap_or_else(|| batch().map_or(previous, |it| it.start)))
+        Some(self.line_start().unwrap_or_else(|| batch().map_or(previous, |it| it.start)))
     }
 
     /// Returns whether only a part of a batch has been executed, which is possible after a seek.

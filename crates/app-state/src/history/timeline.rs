@@ -216,6 +216,7 @@ impl Timeline {
     pub fn check_step(&self) -> Result<(), Refusal> {
         match self.recorded_next() {
             Some(_) => Ok(()),
+            None if self.script_starts_cluster() => Ok(()),
             None => self.cluster.check(&Command::Step),
         }
     }

@@ -6,7 +6,7 @@ mod panel;
 use std::rc::Rc;
 
 use cluster::{Cluster, EnvelopeId};
-use raft::{EntryId, ServerId, ServerSet, Value, ValueError};
+use raft::{BrokenRules, EntryId, ServerId, ServerSet, Value, ValueError};
 use share::View;
 
 pub use self::panel::Panel;
@@ -25,6 +25,7 @@ pub struct Ui {
     inputs: Rc<Inputs>,
     notice: Option<Notice>,
     offers_story: bool,
+    searched_rules: Option<BrokenRules>,
 }
 
 /// The part of [`Ui`] that undo restores. It is kept in an `Rc`, so saving it before each action is
@@ -52,6 +53,7 @@ impl Ui {
             inputs: Rc::new(Inputs { sides: vec![0; servers], ..Inputs::default() }),
             notice: None,
             offers_story: false,
+            searched_rules: None,
         }
     }
 
@@ -97,6 +99,12 @@ impl Ui {
     #[must_use]
     pub fn offers_story(&self) -> bool {
         self.offers_story
+    }
+
+    /// Returns the rules for which the user has asked what breaks, until the answer is on screen.
+    #[must_use]
+    pub fn searched_rules(&self) -> Option<BrokenRules> {
+        self.searched_rules
     }
 
     /// Returns the value typed for the next client request.
@@ -161,10 +169,15 @@ impl Ui {
         self.panel.take_if(|panel| should_close(*panel));
     }
 
-    /// Closes the panel and the server menu, and deselects the message.
+    /// Closes the panel and the server menu, deselects the message and cancels the search.
     pub(crate) fn close_all(&mut self) {
         (self.panel, self.selected_message, self.is_menu_open) = (None, None, false);
-        self.selected_entry = None;
+        (self.selected_entry, self.searched_rules) = (None, None);
+    }
+
+    pub(crate) fn search_without(&mut self, rules: BrokenRules) {
+        self.close_all();
+        self.searched_rules = Some(rules);
     }
 
     pub(crate) fn set_view(&mut self, view: View) {
@@ -244,13 +257,7 @@ impl Ui {
         self.inputs_mut().members = None;
     }
 
-    /// Starts setting up a partition from the one in effect. If there is none, the last setup is kept.
-    pub(crate) fn prepare_current_sides(&mut self, cluster: &Cluster) {
-        if !cluster.network().sides().is_empty() {
-            self.reset_sides(cluster);
-        }
-    }
-
+    /// Starts setting up a partition from the one in effect.
     pub(crate) fn reset_sides(&mut self, cluster: &Cluster) {
         self.inputs_mut().sides = current_sides(cluster);
     }

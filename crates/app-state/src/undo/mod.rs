@@ -59,6 +59,7 @@ impl Choices {
 }
 
 /// The parts of the state that undo restores, captured just before an action runs.
+#[derive(PartialEq, Eq, Debug)]
 pub(crate) struct Snapshot {
     pub(crate) cursor: Cursor,
     pub(crate) is_detached: bool,

@@ -125,6 +125,9 @@ pub(crate) fn step_recorded(state: &mut AppState) -> Outcome {
         state.timeline.recorded_next().ok_or(Notice::Rejected(Refusal::NothingCanHappen))?;
     let message = match command {
         Command::Deliver(message) => Some(message),
+        _ if state.timeline.follows_walkthrough() => {
+            state.timeline.program().and_then(|program| program.next_delivery(&before_step))
+        }
         _ => next_held_message(&before_step),
     };
     let until = time_of(&before_step, &command).unwrap_or(before_step.now());

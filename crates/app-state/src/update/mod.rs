@@ -3,7 +3,7 @@
 //! The functions here coordinate the parts of the state (the timeline, the clock, the lesson and so
 //! on) by calling each part's methods. The modules are layered, and each calls only those listed
 //! before it: `base`, `beat`, `messages`, `line`, `script`, `lesson_steps`, `step`, `seat`, `lesson`, `travel`, `undo`,
-//! `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
+//! `walkthrough`, `navigation`, and the handlers in `clock`, `commands`, `branches`, `runs` and `ui`.
 
 mod base;
 mod beat;
@@ -23,6 +23,7 @@ mod step;
 mod travel;
 mod ui;
 mod undo;
+mod walkthrough;
 
 pub(crate) use self::base::{cancel_prompt, prompt_before, reset, seek, step_recorded};
 pub(crate) use self::lesson::open_lesson;

@@ -5,7 +5,7 @@
 use super::base::{Outcome, seek_in_branch};
 use super::lesson::{self, open_lesson};
 use super::step::finish_animation;
-use super::{seat, travel, undo};
+use super::{seat, travel, undo, walkthrough};
 use crate::action::{LessonAction, TravelAction};
 use crate::lesson::Forward;
 use crate::notice::Notice;
@@ -18,7 +18,7 @@ pub(super) fn handle_travel(state: &mut AppState, action: TravelAction) -> Outco
         TravelAction::Back if state.is_following_lesson() || is_overview_open(state) => {
             return backward(state);
         }
-        TravelAction::Back => return travel::step_back(state),
+        TravelAction::Back => return walkthrough::step_back(state),
         TravelAction::Rewind => return travel::rewind(state),
         TravelAction::Undo => return undo::undo(state),
         TravelAction::Redo => return undo::redo(state),
@@ -143,7 +143,7 @@ fn backward(state: &mut AppState) -> Outcome {
             state.ui.set_panel(None);
         }
     } else if !state.lessons.is_open() {
-        return travel::step_back(state);
+        return walkthrough::step_back(state);
     } else if state.has_diverged() {
         lesson::return_to_path(state);
     } else if state.lesson_has_previous() || state.lessons.previous().is_some() {

@@ -8,6 +8,7 @@ use super::base::{
 };
 use super::step::finish_animation;
 use super::undo::swap_state;
+use super::walkthrough;
 use crate::action::RunAction;
 use crate::history::Program;
 use crate::notice::Notice;
@@ -33,9 +34,13 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
             continue_with(state, position, program)?
         }
         RunAction::OpenShared(opened, attachments) => {
+            walkthrough::remember_own_run(state);
             open_saved(state, &opened.saved)?;
             state.lessons.set_closed(true);
             state.attach_to_opened(&opened, &attachments)?;
+        }
+        RunAction::LeaveScript if state.timeline.walkthrough().is_some() => {
+            walkthrough::leave(state)?
         }
         RunAction::LeaveScript => leave_script(state),
         RunAction::Open(saved) => open_saved(state, &saved)?,
@@ -48,6 +53,7 @@ pub(super) fn handle(state: &mut AppState, action: RunAction) -> Outcome {
 /// Runs a script's setup and pauses. The lesson closes, because its run is no longer on screen.
 fn load(state: &mut AppState, mut program: Program) -> Outcome {
     let setup = program.run_setup().map_err(Notice::Script)?;
+    walkthrough::remember_own_run(state);
     let cursor = state.timeline.cursor();
     execute_all(state, &setup)?;
     state.timeline.record_line(0, program);
@@ -59,6 +65,7 @@ fn load(state: &mut AppState, mut program: Program) -> Outcome {
 
 fn continue_with(state: &mut AppState, position: u64, mut program: Program) -> Outcome {
     finish_animation(state);
+    walkthrough::remember_own_run(state);
     let cursor = state.timeline.cursor();
     seek(state, position);
     state.timeline.fork();

@@ -71,6 +71,11 @@ pub(super) fn end_beat(state: &mut AppState) -> Outcome {
     if next.is_none() {
         let animated = state.timeline.program().and_then(|it| it.next_delivery(state.cluster()));
         record_line(state)?;
+        while let Some((before, command)) = state.timeline.scripted_next()
+            && state.timeline.is_cleanup(&command)
+        {
+            replay(state, before, &command)?;
+        }
         // Any other first moment has not been shown yet, and gets its own beat.
         next = state.timeline.scripted_next().filter(|(before, command)| {
             !uses_clock(state, before, command) && message_of(before, command) == animated
@@ -103,6 +108,9 @@ pub(super) fn schedule(state: &mut AppState) -> Outcome {
             Some((before, command)) if uses_clock(state, &before, &command) => {
                 state.timeline.set_mode(Mode::Flow);
                 break;
+            }
+            Some((before, command)) if state.timeline.is_cleanup(&command) => {
+                replay(state, before, &command)?;
             }
             Some((before, command)) => {
                 let until = time_of(&before, &command).unwrap_or(before.now());

@@ -15,6 +15,7 @@ pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
         UiAction::Open(panel) if state.ui.is_open(panel) => {}
         UiAction::TogglePanel(panel) | UiAction::Open(panel) => toggle_panel(state, panel),
         UiAction::Close => state.ui.close_all(),
+        UiAction::ShowWhatBreaks(rules) => state.ui.search_without(rules),
         UiAction::ToggleView(view) => {
             state.ui.set_view(if state.ui.view() == view { View::Table } else { view });
         }
@@ -55,7 +56,7 @@ fn toggle_panel(state: &mut AppState, panel: Panel) {
     state.ui.set_panel((!state.ui.is_open(panel)).then_some(panel));
     end_sharing(state);
     match state.ui.panel() {
-        Some(Panel::Split) => state.ui.prepare_current_sides(state.timeline.cluster()),
+        Some(Panel::Split) => state.ui.reset_sides(state.timeline.cluster()),
         Some(Panel::Share) if state.is_playing() => {
             // Finish the animated step first, so that the shared link includes it.
             if state.playback.animation().is_some() {

@@ -114,7 +114,8 @@ fn apply(state: &mut AppState, change: Change<AppState>) -> Option<Change<AppSta
     })
 }
 
-fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<UndoPoint>> {
+/// Returns to an undo point, and returns the point that leads back.
+pub(super) fn move_to(state: &mut AppState, point: &UndoPoint) -> Option<Box<UndoPoint>> {
     let UndoPoint { cursor, forks, before, after } = point;
     let (previous, is_detached) = (state.timeline.cursor(), state.history().is_detached());
     if !return_to(state, cursor) {

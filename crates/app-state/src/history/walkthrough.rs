@@ -1,0 +1,82 @@
+//! Queries about a *walkthrough*: a script that is stepped through by paragraphs, like slides.
+//!
+//! A walkthrough may have a second part that starts a new cluster. Each part has its own branch.
+
+use cluster::Command;
+use cluster::history::BranchId;
+use script::Instruction;
+
+use super::played::PlayedLine;
+use super::program::Program;
+use super::timeline::{Cursor, Timeline};
+
+impl Timeline {
+    /// Returns the walkthrough that the current branch belongs to, wherever the position is.
+    #[must_use]
+    pub fn walkthrough(&self) -> Option<&Program> {
+        self.program()
+            .or_else(|| self.first_program(self.branch_id()))
+            .filter(|program| program.is_walkthrough())
+    }
+
+    /// Returns whether the screen shows a step of a walkthrough, or a moment between two steps. It
+    /// does not once the user has interfered or has gone past the end.
+    #[must_use]
+    pub fn follows_walkthrough(&self) -> bool {
+        if !self.program().is_some_and(Program::is_walkthrough) {
+            return false;
+        }
+        let lines = self.programs.lines(self.branch_id());
+        let mut unbroken = lines.chunk_by(|line, next| next.from <= line.to);
+        unbroken.next().and_then(<[_]>::last).is_some_and(|line| self.position <= line.to)
+    }
+
+    /// Returns whether the first step of a part of a walkthrough is on screen.
+    pub(crate) fn is_at_start_of_part(&self) -> bool {
+        let first_line = self.programs.lines(self.branch_id()).first();
+        self.follows_walkthrough()
+            && first_line.is_some_and(|line| (line.from, line.to) == (0, self.position))
+    }
+
+    /// Returns the end of the part that the current part of a walkthrough follows.
+    pub(crate) fn end_of_previous_part(&self) -> Option<Cursor> {
+        let current = self.program()?;
+        let precedes = |line: &&PlayedLine| {
+            line.program.source() == current.source()
+                && line.program.progress() < current.progress()
+                && starts_cluster_next(&line.program)
+        };
+        self.history.branches().into_iter().rev().find_map(|branch| {
+            let &PlayedLine { to, at, mode, .. } =
+                self.programs.lines(branch.id()).iter().find(precedes)?;
+            Some(Cursor { branch: branch.id(), position: to, at, mode })
+        })
+    }
+
+    /// Returns the end of the newest branch that is not a walkthrough.
+    pub(crate) fn end_of_own_run(&self) -> Option<Cursor> {
+        let mut newest_first = self.history.branches().into_iter().rev();
+        let branch = newest_first
+            .find(|branch| !self.first_program(branch.id()).is_some_and(Program::is_walkthrough))?;
+        let (at, mode) = (branch.tip().now(), branch.tip().mode());
+        Some(Cursor { branch: branch.id(), position: branch.len(), at, mode })
+    }
+
+    /// Returns whether a recorded command only clears away a message for the rest of its step.
+    pub(crate) fn is_cleanup(&self, command: &Command) -> bool {
+        matches!(command, Command::Drop(_)) && self.follows_walkthrough()
+    }
+
+    /// Returns whether the script's next line starts a new cluster, which even a violation allows.
+    pub(super) fn script_starts_cluster(&self) -> bool {
+        self.program().is_some_and(starts_cluster_next)
+    }
+
+    fn first_program(&self, branch: BranchId) -> Option<&Program> {
+        self.programs.lines(branch).first().map(|line| &*line.program)
+    }
+}
+
+fn starts_cluster_next(program: &Program) -> bool {
+    program.next_line().is_some_and(|line| matches!(line.command, Instruction::Cluster(_)))
+}

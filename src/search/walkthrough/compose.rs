@@ -1,0 +1,100 @@
+//! Writes the script of a walkthrough.
+
+use app_state::Program;
+use cluster::{Cluster, Command, EventKind, Node, ServerEvent};
+use raft::Effect;
+use script::Instruction;
+
+use super::schedule::{Played, Schedule, Step, commands, disabled_rules};
+
+/// The comment before the step at which a disabled rule would have acted.
+pub(super) const RULE_WOULD_ACT: &str = "# The missing rule would have acted here.";
+
+/// The comment before the second part, whose first paragraph runs up to the step that differs.
+pub(super) const RULE_ACTS: &str = "# The same schedule with the rule, up to the first difference.";
+
+/// Replaces [`RULE_ACTS`] if that step cannot happen at all, so that the paragraph ends before it.
+pub(super) const RULE_REFUSES: &str =
+    "# The same schedule with the rule, which refuses the next step.";
+
+/// Returns the walkthrough of a script from the model checker. If the script continues from an
+/// existing cluster instead of creating one, pass that cluster as `start`.
+#[must_use]
+pub fn compose(script: &str, start: Option<&Cluster>) -> String {
+    let Some(mut failing) = Schedule::parse(script, start) else { return script.to_owned() };
+    let mut restored = failing.with_rules_restored();
+    let (without_rule, with_rule) = (failing.play(), restored.play());
+    let differs =
+        |nth: &usize| with_rule.get(*nth).is_none_or(|step| !is_same(step, &without_rule[*nth]));
+    let has_disabled_rule = !disabled_rules(failing.setup.iter()).is_empty();
+    let difference = (0..without_rule.len()).find(differs).filter(|_| has_disabled_rule);
+    restored.steps.truncate(with_rule.len());
+    failing.drop_unused_messages();
+    restored.drop_unused_messages();
+    write(&failing, difference.map(|difference| (difference, &restored)))
+}
+
+/// Returns the walkthrough for randomized timeouts. The model checker finds nothing without them,
+/// because they protect liveness rather than safety.
+#[must_use]
+pub fn endless_elections() -> String {
+    let parse = |script| Schedule::parse(script, None).expect("the script is valid");
+    let failing = parse(
+        "cluster 3\nset latency 10ms\nbreak random-timeouts\n\
+         until S3 term 1\nrun 10ms\nuntil S3 term 2\nuntil S3 term 3\nuntil S3 term 20\nexpect not leader",
+    );
+    let restored = parse("cluster 3\nmend random-timeouts\nstep\nstep 2\nuntil leader");
+    write(&failing, Some((0, &restored)))
+}
+
+/// Returns whether the servers did and sent the same in two versions of a step, and have the same
+/// persistent state.
+fn is_same(one: &Played, other: &Played) -> bool {
+    let persistent = |step: &Played| {
+        step.after.nodes().iter().map(Node::persistent).cloned().collect::<Vec<_>>()
+    };
+    let in_flight = |step: &Played| step.after.network().envelopes().len();
+    decisions(one) == decisions(other)
+        && persistent(one) == persistent(other)
+        && in_flight(one) == in_flight(other)
+}
+
+/// Returns the kinds of effect in a step. Their details, such as the size of a quorum, can depend on
+/// a rule long before that makes a difference.
+fn decisions(step: &Played) -> Vec<std::mem::Discriminant<Effect>> {
+    let effects = step.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Server(ServerEvent::Acted(_, acted)) => Some(&acted.effect),
+        _ => None,
+    });
+    effects.map(std::mem::discriminant).collect()
+}
+
+/// Writes the script. `second_part` has the index of the first step that differs, and the schedule
+/// with the rules restored.
+fn write(failing: &Schedule, second_part: Option<(usize, &Schedule)>) -> String {
+    let mut paragraphs = vec![paragraph(Some(Program::WALKTHROUGH), &failing.setup)];
+    for (nth, step) in failing.steps.iter().enumerate() {
+        let is_marked = second_part.is_some_and(|(difference, _)| difference == nth);
+        paragraphs.push(paragraph(is_marked.then_some(RULE_WOULD_ACT), step));
+    }
+    if let Some((difference, restored)) = second_part {
+        let is_refused = restored.steps.len() <= difference;
+        let (opening, rest) = restored.steps.split_at(restored.steps.len().min(difference + 1));
+        // A new cluster keeps the settings of the one before.
+        let is_new = |line: &&Instruction| {
+            matches!(line, Instruction::Cluster(_)) || matches!(commands(line), [Command::Mend(_)])
+        };
+        let setup = restored.setup.iter().filter(is_new).cloned();
+        let opening: Step = setup.chain(opening.concat()).collect();
+        paragraphs
+            .push(paragraph(Some(if is_refused { RULE_REFUSES } else { RULE_ACTS }), &opening));
+        paragraphs.extend(rest.iter().map(|step| paragraph(None, step)));
+    }
+    paragraphs.join("\n")
+}
+
+fn paragraph(comment: Option<&str>, lines: &[Instruction]) -> String {
+    let lines =
+        comment.map(str::to_owned).into_iter().chain(lines.iter().map(Instruction::to_string));
+    lines.map(|line| line + "\n").collect()
+}

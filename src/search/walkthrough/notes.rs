@@ -1,0 +1,178 @@
+//! Words what a step of a walkthrough means. The narration says what happened in it.
+
+use std::rc::Rc;
+
+use app_state::{AppState, UndoLabel};
+use cluster::history::Moment;
+use cluster::{
+    Cluster, Command, EventKind, Loss, NetworkEvent, OperatorEvent, Property, Violation,
+};
+use raft::{BreakableRule, BrokenRules, EntryId};
+use text::{Texts, key};
+
+use super::outline::{Frame, Outline};
+use super::schedule::commands;
+use crate::status::undo_label::undo_label;
+
+/// Joins the text that `word` gives for each of the rules.
+pub(super) fn list(
+    rules: BrokenRules,
+    separator: &str,
+    word: impl Fn(BreakableRule) -> String,
+) -> String {
+    rules.iter().map(word).collect::<Vec<_>>().join(separator)
+}
+
+/// Returns the note about the rule, if the frame is the start or the step at which the rule matters.
+pub(super) fn rule_note(
+    texts: &Texts,
+    outline: &Outline,
+    frame: Frame,
+    cluster: &Cluster,
+) -> Option<String> {
+    let statement = list(outline.rules, " ", |rule| explain::rule_sentences(texts, rule).0);
+    let with_statement = |key| texts.with(key, &[("statement", statement.as_str().into())]);
+    if frame.step == 0 {
+        return Some(list(outline.rules, " ", |rule| explain::rule_sentences(texts, rule).1));
+    }
+    let refusal = |command: &Command| {
+        let why = explain::rejection(texts, &cluster.check(command).err()?);
+        let step = undo_label(texts, &UndoLabel::Command(command.clone().into()));
+        Some(texts.with(key!("walkthrough-refuses"), &[("step", step.into()), ("why", why.into())]))
+    };
+    frame.is_difference.then(|| {
+        if !frame.has_rule {
+            return with_statement(key!("walkthrough-would-act"));
+        }
+        let refused = outline.refused.iter().flat_map(commands).find_map(refusal);
+        refused.unwrap_or_else(|| with_statement(key!("walkthrough-acts")))
+    })
+}
+
+/// Returns what the last frame of a part shows: what was lost, or what the rule has saved.
+pub(super) fn conclusion(
+    texts: &Texts,
+    outline: &Outline,
+    frame: Frame,
+    cluster: &Cluster,
+) -> String {
+    let is_about_liveness =
+        outline.property.is_none() && outline.rules.contains(BreakableRule::RandomTimeouts);
+    let key = match (cluster.violation(), outline.property) {
+        (Some(violation), _) => return damage(texts, violation, cluster),
+        _ if is_about_liveness && frame.has_rule && cluster.leader().is_some() => {
+            key!("walkthrough-saved-liveness")
+        }
+        _ if is_about_liveness
+            && !frame.has_rule
+            && outline.frames.iter().any(|other| other.has_rule) =>
+        {
+            key!("walkthrough-lost-liveness")
+        }
+        _ if !frame.has_rule => key!("walkthrough-reached"),
+        (None, Some(Property::ElectionSafety)) => key!("walkthrough-saved-election"),
+        (None, Some(Property::LeaderCompleteness)) if leader_lacks_entry(cluster) => {
+            key!("walkthrough-saved-uncommitted")
+        }
+        (None, Some(Property::LeaderCompleteness)) => key!("walkthrough-saved-entry"),
+        (None, Some(Property::StateMachineSafety)) => key!("walkthrough-saved-state"),
+        (None, Some(Property::ExactlyOnce)) => key!("walkthrough-saved-once"),
+        (None, Some(Property::Linearizability)) => key!("walkthrough-saved-read"),
+        (None, _) => key!("walkthrough-saved"),
+    };
+    texts.get(key)
+}
+
+/// Returns whether the latest leader lacks an entry that another server has.
+fn leader_lacks_entry(cluster: &Cluster) -> bool {
+    let Some(leader) = cluster.leader().and_then(|id| cluster.node(id)) else { return false };
+    let mut last_entries = cluster.nodes().iter().map(|node| node.persistent().log.last());
+    last_entries.any(|last| leader.persistent().log.term_at(last.index) != Some(last.term))
+}
+
+/// Says what a violation means for the users of the cluster.
+fn damage(texts: &Texts, violation: &Violation, cluster: &Cluster) -> String {
+    match *violation {
+        Violation::TwoLeaders { term, .. } => {
+            texts.with(key!("walkthrough-lost-election"), &[("term", term.into())])
+        }
+        Violation::LeaderLacks { leader, id, .. } => {
+            let value = value_of(cluster, id);
+            let is_divided = cluster
+                .nodes()
+                .windows(2)
+                .any(|pair| pair[0].configuration() != pair[1].configuration());
+            let key = match value {
+                Some(_) => key!("walkthrough-lost-write"),
+                None if is_divided => key!("walkthrough-lost-members"),
+                None => key!("walkthrough-lost-entry"),
+            };
+            let value = value.unwrap_or_default();
+            texts.with(
+                key,
+                &[("leader", leader.into()), ("index", id.index.into()), ("value", value.into())],
+            )
+        }
+        Violation::AppliedDifferently { first, second, index, .. } => {
+            let args =
+                [("first", first.into()), ("second", second.into()), ("index", index.into())];
+            texts.with(key!("walkthrough-lost-state"), &args)
+        }
+        Violation::AppliedTwice { server, .. } => {
+            texts.with(key!("walkthrough-lost-once"), &[("server", server.into())])
+        }
+        Violation::StaleRead { lacking, .. } => {
+            texts.with(key!("walkthrough-lost-read"), &[("value", lacking.to_string().into())])
+        }
+        Violation::LeaderRewrote { .. } | Violation::LogsDiffer { .. } => {
+            explain::violation(texts, violation)
+        }
+    }
+}
+
+/// Returns the client's value in an entry, if any log still has that entry.
+fn value_of(cluster: &Cluster, id: EntryId) -> Option<String> {
+    let mut entries = cluster.nodes().iter().filter_map(|node| node.persistent().log.get(id.index));
+    Some(entries.find(|entry| entry.term == id.term)?.payload.value()?.to_string())
+}
+
+/// Lists the messages that the latest step dropped before its main event.
+pub(super) fn lost_messages(texts: &Texts, state: &AppState) -> Option<String> {
+    let start = state.timeline().line_start()?;
+    let moments = state.past().iter().filter(|moment| moment.place >= start);
+    let mut links = Vec::new();
+    for event in moments.flat_map(|moment| moment.events.iter()) {
+        if let EventKind::Network(NetworkEvent::Lost(message, Loss::Dropped)) = &event.kind {
+            links.push(format!("{}\u{a0}→\u{a0}{}", message.from, message.to));
+        }
+    }
+    let args = [("count", links.len().into()), ("links", links.join(", ").into())];
+    (!links.is_empty()).then(|| texts.with(key!("walkthrough-dropped"), &args))
+}
+
+/// Says so if the latest step delivered a message that a newer one had overtaken.
+pub(super) fn late_message(texts: &Texts, state: &AppState) -> Option<String> {
+    let delivered = |moment: &Rc<Moment>| {
+        moment.events.iter().find_map(|event| match &event.kind {
+            EventKind::Network(NetworkEvent::Delivered(message)) => {
+                Some((message.from, message.to, message.id))
+            }
+            _ => None,
+        })
+    };
+    let (from, to, id) = delivered(state.timeline().latest()?)?;
+    let mut earlier = state.past().iter().filter_map(delivered);
+    let is_late =
+        earlier.any(|(sender, receiver, other)| (sender, receiver) == (from, to) && other > id);
+    is_late.then(|| texts.with(key!("walkthrough-late"), &[("from", from.into())]))
+}
+
+/// Says what survives if the latest step is a crash. Its narration is about what the crash stops.
+pub(super) fn surviving_state(texts: &Texts, state: &AppState) -> Option<String> {
+    state.timeline().latest()?.events.iter().find_map(|event| match event.kind {
+        EventKind::Operator(OperatorEvent::Crashed(server)) => {
+            Some(texts.with(key!("walkthrough-survives"), &[("server", server.into())]))
+        }
+        _ => None,
+    })
+}

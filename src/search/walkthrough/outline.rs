@@ -1,0 +1,104 @@
+//! Reads the structure of a walkthrough from its script.
+
+use app_state::Program;
+use cluster::Property;
+use raft::BrokenRules;
+use script::{Fact, Instruction, Statement};
+
+use super::compose::{RULE_ACTS, RULE_REFUSES, RULE_WOULD_ACT};
+use super::schedule::{disabled_rules, is_setup};
+
+/// The structure of a walkthrough.
+#[derive(Default)]
+pub(super) struct Outline {
+    /// The rules that the first part disables.
+    pub(super) rules: BrokenRules,
+    /// The property that the first part violates.
+    pub(super) property: Option<Property>,
+    /// The line that the restored rules refuse, if they do.
+    pub(super) refused: Option<Instruction>,
+    /// The pictures in order, beginning with the one before the first step.
+    pub(super) frames: Vec<Frame>,
+}
+
+/// One picture of a walkthrough.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Frame {
+    /// The number of script lines that have run.
+    lines_run: usize,
+    /// The number of the step that led to it. Both parts give the same step the same number.
+    pub(super) step: usize,
+    /// Whether it belongs to the second part.
+    pub(super) has_rule: bool,
+    /// Whether this step is the first in which the two parts differ.
+    pub(super) is_difference: bool,
+}
+
+impl Outline {
+    /// Reads a script.
+    pub(super) fn of(source: &str) -> Self {
+        let lines = script::parse(source).unwrap_or_default().lines;
+        let (setup, rest) =
+            lines.split_at(lines.iter().take_while(|line| is_setup(&line.command)).count());
+        let mut frame = Frame { lines_run: setup.len(), ..Frame::default() };
+        let mut outline = Self {
+            rules: disabled_rules(setup.iter().map(|line| &line.command)),
+            property: rest.iter().find_map(expected_violation),
+            refused: None,
+            frames: vec![frame],
+        };
+        let source_lines: Vec<&str> = source.lines().collect();
+        let mut marked = None;
+        for paragraph in rest.chunk_by(|line, next| line.number + 1 == next.number) {
+            let comment = paragraph[0]
+                .number
+                .checked_sub(2)
+                .and_then(|above| source_lines.get(above).copied());
+            frame = Frame {
+                lines_run: frame.lines_run + paragraph.len(),
+                step: frame.step + 1,
+                is_difference: false,
+                ..frame
+            };
+            match (comment, marked) {
+                (Some(RULE_WOULD_ACT), _) => {
+                    frame.is_difference = true;
+                    marked = Some((frame.step, paragraph));
+                }
+                (Some(RULE_ACTS | RULE_REFUSES), Some((step, lines))) => {
+                    frame = Frame { step, has_rule: true, is_difference: true, ..frame };
+                    let action =
+                        lines.iter().rfind(|line| !matches!(line.command, Instruction::Expect(_)));
+                    outline.refused = action
+                        .filter(|_| comment == Some(RULE_REFUSES))
+                        .map(|line| line.command.clone());
+                }
+                _ => {}
+            }
+            outline.frames.push(frame);
+        }
+        outline
+    }
+
+    /// Returns the latest frame that a script has reached.
+    pub(super) fn frame(&self, program: &Program) -> Option<Frame> {
+        let (lines_run, _) = program.progress();
+        self.frames.iter().rfind(|frame| frame.lines_run <= lines_run).copied()
+    }
+
+    /// Returns the number of the last step in the same part as `frame`.
+    pub(super) fn last_step(&self, frame: Frame) -> usize {
+        self.frames
+            .iter()
+            .rfind(|other| other.has_rule == frame.has_rule)
+            .map_or(0, |last| last.step)
+    }
+}
+
+fn expected_violation(line: &Statement) -> Option<Property> {
+    let Instruction::Expect(conditions) = &line.command else { return None };
+    conditions.0.iter().find_map(|condition| match condition.fact {
+        Fact::Violated(property) => Some(property),
+        _ => None,
+    })
+}
