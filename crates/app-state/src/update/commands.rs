@@ -13,9 +13,40 @@ use crate::history::toggle_command;
 use crate::notice::Notice;
 use crate::playback::PendingStep;
 use crate::state::AppState;
+use crate::ui::Panel;
 use crate::undo_label::UndoLabel;
 
 pub(super) fn handle(state: &mut AppState, action: ClusterAction) -> Outcome {
+    let is_heal = action == ClusterAction::Execute(Command::Heal);
+    let is_server_action = is_server_action(&action);
+    translate(state, action)?;
+    if is_heal {
+        state.ui.reset_sides(state.timeline.cluster());
+    }
+    state.ui.close_panel_if(|panel| is_server_action && matches!(panel, Panel::Server(_)));
+    Ok(())
+}
+
+/// Returns whether an action is one of those in a server's panel, which then closes to show the
+/// result. Its switches leave it open, and so do the controls that its variables are watched under.
+fn is_server_action(action: &ClusterAction) -> bool {
+    use Command::{ChangeMembers, FailWrite, FinishWrite, ReadHere, TakeSnapshot, Transfer, Wipe};
+    matches!(
+        action,
+        ClusterAction::Read(Some(_))
+            | ClusterAction::Execute(
+                TakeSnapshot(_)
+                    | ReadHere(_)
+                    | Transfer(..)
+                    | ChangeMembers(_)
+                    | FinishWrite(_)
+                    | Wipe(_)
+                    | FailWrite(_)
+            )
+    )
+}
+
+fn translate(state: &mut AppState, action: ClusterAction) -> Outcome {
     match action {
         ClusterAction::Execute(_)
         | ClusterAction::CrashLeader

@@ -93,3 +93,15 @@ fn interface_actions_are_not_steps() {
     }
     assert_eq!((app.cluster(), app.moment_count()), (&before, moment_count));
 }
+
+#[test]
+fn a_servers_panel_closes_after_its_own_action_but_stays_open_to_be_watched() {
+    let (mut app, leader) = TestApp::with_leader(3);
+    let panel = Panel::Server(leader);
+    app.apply(UiAction::Open(panel));
+    app.apply(ClusterAction::Request(None));
+    app.apply(ClusterAction::DeliverAll);
+    assert_eq!(app.0.ui().panel(), Some(panel));
+    app.apply(ClusterAction::Read(Some(leader)));
+    assert_eq!(app.0.ui().panel(), None);
+}

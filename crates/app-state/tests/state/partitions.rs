@@ -195,17 +195,20 @@ fn moving_a_nonexistent_server_does_nothing() {
 }
 
 #[test]
-fn prepared_sides_are_kept_for_the_next_time() {
-    let mut app = TestApp::new(4);
-    for server in [2, 4] {
-        app.apply(UiAction::NextSide(s(server)));
+fn the_same_clicks_make_the_same_partition_after_healing() {
+    for is_open_while_healing in [false, true] {
+        let mut app = TestApp::new(4);
+        for _ in 0..2 {
+            app.apply(UiAction::Open(Panel::Split));
+            app.apply(UiAction::NextSide(s(2)));
+            app.apply(ClusterAction::SplitAsPrepared);
+            assert_eq!(app.cluster().network().sides(), [servers(&[1, 3, 4]), servers(&[2])]);
+            if is_open_while_healing {
+                app.apply(UiAction::Open(Panel::Split));
+            }
+            app.apply(ClusterAction::Execute(Command::Heal));
+        }
     }
-    app.apply(ClusterAction::SplitAsPrepared);
-    app.apply(ClusterAction::Execute(Command::Heal));
-    assert_eq!(app.0.ui().prepared_sides(app.0.cluster()), [servers(&[1, 3]), servers(&[2, 4])]);
-    let partitioned: Vec<ServerId> =
-        app.cluster().network().sides().iter().flat_map(|side| side.iter()).collect();
-    assert_eq!(partitioned, []);
 }
 
 #[test]
