@@ -221,9 +221,9 @@ fn the_projector_view_is_full_screen_with_a_larger_stage_and_fewer_buttons() {
     page.until("the page is full screen", is_full_screen);
     let projected = stage();
     assert!((0..2).all(|it| projected[it] > normal[it] * 1.05), "{normal:?} → {projected:?}");
-    assert_eq!(page.texts(".actions :is(button, input)").len(), 11);
+    assert_eq!(page.texts(".actions :is(button, input)").len(), 10);
     page.press(&["0"]);
-    assert_eq!(page.texts(".actions :is(button, input)").len(), 10, "Auto needs no button");
+    assert_eq!(page.texts(".actions :is(button, input)").len(), 9, "Auto needs no button");
     page.click(t!("present-exit"));
     page.until("the page has left full screen", |page| !is_full_screen(page));
 }
