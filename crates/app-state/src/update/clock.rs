@@ -85,6 +85,9 @@ fn play_pause(state: &mut AppState) -> Outcome {
     if state.ui.is_open(Panel::Plan) {
         return navigation::forward(state);
     }
+    if !state.is_playing() {
+        state.ui.close_panel_if(|panel| panel == Panel::Split);
+    }
     if lesson::toggle_story(state) {
         return Ok(());
     }

@@ -1,6 +1,8 @@
 //! Tests of cutting individual network links.
 
-use app_state::{ClusterAction, LinkDirections, Notice, TravelAction, UndoLabel};
+use app_state::{
+    ClockAction, ClusterAction, LinkDirections, Notice, Panel, TravelAction, UiAction, UndoLabel,
+};
 use cluster::{Command, Refusal};
 use test_support::s;
 
@@ -49,4 +51,14 @@ fn the_leader_can_be_made_to_send_a_heartbeat() {
     let sent: Vec<_> = in_flight.filter(|envelope| !before.contains(&envelope.id)).collect();
     assert_eq!(sent.len(), 4);
     assert!(sent.iter().all(|envelope| envelope.from == leader));
+}
+
+#[test]
+fn play_closes_the_split_panel_and_pause_does_not() {
+    let mut app = TestApp::new(3);
+    app.apply(UiAction::Open(Panel::Split));
+    app.apply(ClockAction::PlayPause);
+    assert!(!app.0.is_playing() && app.0.ui().panel().is_some());
+    app.apply(ClockAction::PlayPause);
+    assert!(app.0.is_playing() && app.0.ui().panel().is_none());
 }
