@@ -92,6 +92,9 @@ fn describe(texts: &Texts, event: &ClientActivity) -> String {
             (key!("client-read-nothing"), String::new())
         }
         ClientRpc::ReadResult(text) => (key!("client-read-answered"), text.clone()),
+        ClientRpc::StaleRead(text) if text.is_empty() => {
+            (key!("client-read-stale-nothing"), String::new())
+        }
         ClientRpc::StaleRead(text) => (key!("client-read-stale"), text.clone()),
         ClientRpc::Lost(value) => (key!("client-lost"), value.clone()),
         ClientRpc::Unanswered => (key!("client-unanswered"), String::new()),

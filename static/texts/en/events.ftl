@@ -15,10 +15,10 @@ violation-leader-lacks = { $leader }, the leader of term { $term }, is missing i
 violation-applied-differently = At index { $index }, { $first } applied an entry from term { $firstterm } and later { $second } applied one from term { $secondterm }.
 violation-applied-twice = { $server } applied client command { $session } twice, at indexes { $first } and { $second }.
 violation-stale-read =
-    { $server } served a stale read at { $at } ms. It missed “{ $value }”, which { $other } had { $how ->
+    { $server } served a stale read. It missed “{ $value }”, which { $other } had { $how ->
         [read] returned to another client
        *[write] acknowledged
-    } at { $before } ms, before the read began.
+    } before the read began.
 
 ## A log entry's index and term. The text that uses it supplies the noun.
 

@@ -183,6 +183,7 @@ client-answered = ✓ { $server } confirms “{ $value }”
 client-read-answered = ✓ { $server } returns “{ $value }”
 client-read-nothing = ✓ { $server } returns an empty state
 client-read-stale = ✕ { $server } returns stale “{ $value }”
+client-read-stale-nothing = ✕ { $server } returns an empty state
 client-unanswered = ✕ no reply from { $server }
 client-lost = ✕ “{ $value }” not committed
 

@@ -59,7 +59,7 @@ diagram-said =
         [no-leader] leader unknown
         [answered] ✓ “{ $value }” applied
         [read-answered] ✓ “{ $value }”
-        [read-stale] ✗ stale: “{ $value }”
+        [read-stale] ✗ stale read
        *[unanswered] ✗ no reply
     }
 diagram-said-short =

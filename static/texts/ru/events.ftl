@@ -12,10 +12,10 @@ violation-leader-lacks = У { $leader }, лидера терма { $term }, не
 violation-applied-differently = По индексу { $index } { $first } применил запись терма { $firstterm }, а { $second } — запись терма { $secondterm }.
 violation-applied-twice = { $server } применил команду клиента { $session } дважды: по индексам { $first } и { $second }.
 violation-stale-read =
-    { $server } вернул устаревшие данные в момент { $at } мс. В них нет значения «{ $value }», которое { $other } { $how ->
+    { $server } вернул устаревшие данные. В них нет значения «{ $value }», которое { $other } { $how ->
         [read] вернул другому клиенту
        *[write] подтвердил
-    } в момент { $before } мс, ещё до начала чтения.
+    } ещё до начала чтения.
 
 ## A log entry's index and term. The text that uses it supplies the noun.
 

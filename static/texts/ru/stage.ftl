@@ -182,6 +182,7 @@ client-answered = ✓ { $server } подтверждает «{ $value }»
 client-read-answered = ✓ { $server } вернул «{ $value }»
 client-read-nothing = ✓ { $server }: состояние пусто
 client-read-stale = ✕ { $server } вернул устаревшее «{ $value }»
+client-read-stale-nothing = ✕ { $server }: состояние пусто
 client-unanswered = ✕ нет ответа от { $server }
 client-lost = ✕ «{ $value }» не зафиксировано
 

@@ -51,7 +51,7 @@ diagram-said =
         [no-leader] лидер неизвестен
         [answered] ✓ «{ $value }» применено
         [read-answered] ✓ «{ $value }»
-        [read-stale] ✗ устарело: «{ $value }»
+        [read-stale] ✗ устаревшие данные
        *[unanswered] ✗ нет ответа
     }
 diagram-said-short =

@@ -12,7 +12,7 @@ violation-leader-lacks = 任期 { $term } 的领导者 { $leader } 缺少索引 
 violation-applied-differently = 在索引 { $index }，{ $first } 应用了任期 { $firstterm } 的条目，而 { $second } 应用了任期 { $secondterm } 的条目。
 violation-applied-twice = { $server } 将客户端命令 { $session } 应用了两次，分别在索引 { $first } 和 { $second }。
 violation-stale-read =
-    { $server } 在 { $at } ms 返回了过期数据，其中缺少“{ $value }”。而在读取开始之前，{ $other } 已于 { $before } ms { $how ->
+    { $server } 返回了过期数据，其中缺少“{ $value }”。而在读取开始之前，{ $other } 已经{ $how ->
         [read] 把它返回给另一个客户端
        *[write] 确认了这次写入
     }。

@@ -173,6 +173,7 @@ client-answered = ✓ { $server } 确认“{ $value }”
 client-read-answered = ✓ { $server } 返回“{ $value }”
 client-read-nothing = ✓ { $server } 返回空状态
 client-read-stale = ✕ { $server } 返回过期的“{ $value }”
+client-read-stale-nothing = ✕ { $server } 返回空状态
 client-unanswered = ✕ { $server } 没有回复
 client-lost = ✕ “{ $value }”未提交
 

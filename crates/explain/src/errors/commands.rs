@@ -10,7 +10,7 @@ use raft::{
     BreakableRule, ChangeRefusal, ConfigError, MAX_SERVERS, MAX_TIMER_US, MAX_VALUE_BYTES,
     MIN_PERIOD_US, Micros, ServerId, TransferRefusal, ValueError,
 };
-use text::{Arg, Key, Texts, key};
+use text::{Key, Texts, key};
 
 use crate::format::{index_and_term, servers};
 
@@ -381,19 +381,12 @@ pub fn violation(texts: &Texts, violation: &Violation) -> String {
             key!("violation-stale-read"),
             &[
                 ("server", answer.server.into()),
-                ("at", in_ms(answer.at)),
                 ("value", lacking.to_string().into()),
                 ("how", if known.to_read { "read" } else { "write" }.into()),
                 ("other", known.server.into()),
-                ("before", in_ms(known.at)),
             ],
         ),
     }
-}
-
-/// Converts a time to whole milliseconds.
-fn in_ms(at: Micros) -> Arg {
-    (at / 1_000).into()
 }
 
 /// Returns a safety property's short name and its definition. The definition cites the paper.

@@ -214,7 +214,7 @@ fn every_violation_names_its_servers_and_entries() {
             S1, the leader of term 3, is missing index 4 (term 2), which was committed in term 2.
             At index 4, S1 applied an entry from term 2 and later S2 applied one from term 3.
             S1 applied client command C2.3 twice, at indexes 4 and 6.
-            S1 served a stale read at 310 ms. It missed “c”, which S2 had acknowledged at 290 ms, before the read began.
+            S1 served a stale read. It missed “c”, which S2 had acknowledged before the read began.
         "#]],
     );
 }
