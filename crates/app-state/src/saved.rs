@@ -92,15 +92,11 @@ impl AppState {
 
     /// Returns the cursor to resume from after a reload, or `None` to resume from the position on
     /// screen. If the user is partway through a line of the lesson's script, that line starts over.
-    /// The same goes for the review of missed questions at the end of a lesson. A step that is only
-    /// being animated is skipped to its end.
+    /// A step that is only being animated is skipped to its end.
     pub(crate) fn cursor_after_reload(&self) -> Option<&Cursor> {
         let reading = self.lessons.reading()?;
         let is_mid_line = reading.is_replaying() || self.is_within_lesson_line();
-        if is_mid_line && reading.cursor().branch == self.timeline.branch_id() {
-            return Some(reading.cursor());
-        }
-        let end = reading.cursor_before_review()?;
-        (self.history().get(end.branch).is_some() && !self.has_diverged()).then_some(end)
+        let is_on_branch = reading.cursor().branch == self.timeline.branch_id();
+        (is_mid_line && is_on_branch).then(|| reading.cursor())
     }
 }

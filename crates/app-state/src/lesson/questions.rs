@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use lesson::{PageAnswer, PageChoice};
-use raft::{ServerId, ServerSet};
+use raft::ServerId;
 
 use super::reading::{Checkpoint, Reading};
 use crate::history::Cursor;
@@ -70,13 +70,6 @@ impl Reading {
         self.checkpoints().find(|it| it.page == page && !it.is_repeated)
     }
 
-    /// Returns the cursor at the end of the last page, where the review of missed questions began.
-    /// Returns `None` if no review is in progress.
-    pub(crate) fn cursor_before_review(&self) -> Option<&Cursor> {
-        let end = self.trail.iter().rfind(|it| !it.is_repeated)?;
-        (self.current.is_repeated && !self.is_closed).then_some(&end.cursor)
-    }
-
     pub(super) fn choose_answer(&mut self, choice: usize, defers_grading: bool) {
         if choice < self.choices().len() {
             let answer = self.answer();
@@ -107,11 +100,8 @@ impl Reading {
 
     /// Repeats the question or the exercises on `page` and returns the cursor at which it was asked.
     pub(crate) fn repeat(&mut self, page: usize) -> Option<Cursor> {
-        let missed = self.first_checkpoint(page)?.clone();
-        let is_exercise = self.lesson.pages[page].choices().is_empty();
-        let seats = if is_exercise { missed.seats } else { ServerSet::default() };
         let answers = self.current.answers.clone();
-        self.push(Checkpoint { answers, seats, verdict: None, is_repeated: true, ..missed });
+        self.push(self.first_checkpoint(page)?.repeated(&self.lesson, answers));
         Some(self.current.cursor.clone())
     }
 

@@ -65,6 +65,13 @@ impl Checkpoint {
             is_repeated: false,
         }
     }
+
+    /// Returns the checkpoint that repeats this one's question or exercises.
+    pub(super) fn repeated(&self, lesson: &Lesson, answers: Rc<Answers>) -> Self {
+        let is_exercise = lesson.pages[self.page].choices().is_empty();
+        let seats = if is_exercise { self.seats } else { ServerSet::default() };
+        Self { answers, seats, verdict: None, is_repeated: true, ..self.clone() }
+    }
 }
 
 /// The animated replay of a script line that has already been recorded.
@@ -162,6 +169,15 @@ impl Reading {
     #[must_use]
     pub fn page(&self) -> usize {
         self.current.page
+    }
+
+    /// Returns whether both are on the same page of the same lesson. A page that is repeated counts
+    /// as another page.
+    #[must_use]
+    pub fn is_on_same_page(&self, other: &Self) -> bool {
+        let (ours, theirs) = (&self.current, &other.current);
+        self.lesson.slug == other.lesson.slug
+            && (ours.page, ours.is_repeated) == (theirs.page, theirs.is_repeated)
     }
 
     /// Returns the number of completed steps on the page and the total number of steps. Lines that

@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use cluster::Mode;
 use cluster::history::BranchId;
-use lesson::{Answers, Lesson, PageAnswer};
-use raft::ServerSet;
+use lesson::{Answers, Lesson, MAX_PAGES, PageAnswer};
 use room::ShownLesson;
 use script::{Instruction, Runner};
 use share::store::{StoredCheckpoint, StoredLesson};
@@ -14,6 +13,11 @@ use share::store::{StoredCheckpoint, StoredLesson};
 use super::reading::{Checkpoint, Reading};
 use crate::history::Cursor;
 use crate::script_line::PageProgress;
+
+/// The number that is added to the page of a stored checkpoint if that page is being repeated. The
+/// format has no field for this. No lesson has such a page, so if the progress no longer fits, the
+/// lesson opens at its end.
+const REPEATED: usize = MAX_PAGES;
 
 impl Reading {
     /// Returns whether the user has done a step of this page out of order or after other commands.
@@ -23,18 +27,16 @@ impl Reading {
         self.current.progress.line_if_in_order().is_none()
     }
 
-    /// Returns the progress to save. Steps done out of order and repeated questions are omitted, so
-    /// the lesson resumes just before them.
+    /// Returns the progress to save. Steps done out of order are omitted, so the lesson resumes just
+    /// before them.
     pub(crate) fn to_stored(&self) -> StoredLesson {
         let saved = |checkpoint: &Checkpoint| {
             let Cursor { branch, position, at, mode } = checkpoint.cursor;
-            let (page, line) = (checkpoint.page, checkpoint.progress.line_if_in_order()?);
+            let page = checkpoint.page + if checkpoint.is_repeated { REPEATED } else { 0 };
+            let line = checkpoint.progress.line_if_in_order()?;
             Some(StoredCheckpoint { page, line, branch, place: position, at, mode })
         };
-        let mut checkpoints: Vec<StoredCheckpoint> =
-            self.checkpoints().filter(|it| !it.is_repeated).filter_map(saved).collect();
-        // Revealing an answer creates a duplicate checkpoint.
-        checkpoints.dedup();
+        let checkpoints = self.checkpoints().filter_map(saved).collect();
         let (slug, answers) =
             (self.lesson.slug.as_str().into(), Answers::clone(&self.current.answers));
         StoredLesson { slug, shut: self.is_closed, turns: checkpoints, answers }
@@ -113,36 +115,60 @@ fn rebuild(
     checkpoints: &[StoredCheckpoint],
     answers: &Answers,
 ) -> Option<Reading> {
-    let mut runner = Runner::new();
-    let mut seats = ServerSet::default();
-    let (mut page, mut line) = (0, 0);
-    let mut trail = Vec::new();
-    for saved in checkpoints {
-        while (page, line) < (saved.page, saved.line) {
-            match lesson.pages.get(page)?.lines.get(line) {
-                Some(next) => {
-                    runner.run_line(next, &mut Vec::new()).ok()?;
-                    if let Instruction::Ask(servers) = next.command {
-                        seats = servers;
-                    }
-                    line += 1;
-                }
-                None => (page, line) = (page + 1, 0),
+    let mut trail: Vec<Checkpoint> = Vec::new();
+    for (index, saved) in checkpoints.iter().enumerate() {
+        let StoredCheckpoint { page, line, branch, place: position, at, mode } = *saved;
+        let cursor = Cursor { branch, position, at, mode };
+        let mut next = match page.checked_sub(REPEATED) {
+            Some(page) => repeated(lesson, &trail, (page, line), answers)?,
+            None => {
+                let previous = trail.last().cloned().unwrap_or(Checkpoint::first(cursor.clone()));
+                let next = advanced(lesson, previous, (page, line))?;
+                Checkpoint { answers: Rc::new(answers.up_to(page)), ..next }
             }
+        };
+        // Revealing an answer is a step that changes nothing else.
+        if checkpoints.get(index + 1) == Some(saved) {
+            let answer = next.answers.get(next.page, next.is_repeated);
+            Rc::make_mut(&mut next.answers).insert(PageAnswer { is_shown: false, ..answer });
         }
-        if (page, line) != (saved.page, saved.line) || lesson.pages.len() <= page {
-            return None;
-        }
-        let StoredCheckpoint { branch, place: position, at, mode, .. } = *saved;
-        trail.push(Checkpoint {
-            page,
-            progress: PageProgress::up_to(line),
-            runner: Rc::new(runner.clone()),
-            seats,
-            answers: Rc::new(answers.up_to(page)),
-            ..Checkpoint::first(Cursor { branch, position, at, mode })
-        });
+        trail.push(Checkpoint { cursor, ..next });
     }
     let current = trail.pop()?;
     Some(Reading::from_checkpoints(lesson.clone(), current, trail))
+}
+
+/// Runs the lesson's script from a checkpoint up to a page and line. Returns `None` if the script
+/// fails or does not pass that line.
+fn advanced(lesson: &Lesson, from: Checkpoint, target: (usize, usize)) -> Option<Checkpoint> {
+    let (mut runner, mut seats) = (Runner::clone(&from.runner), from.seats);
+    let (mut page, mut line) = (from.page, from.progress.next());
+    while (page, line) < target {
+        match lesson.pages.get(page)?.lines.get(line) {
+            Some(next) => {
+                runner.run_line(next, &mut Vec::new()).ok()?;
+                if let Instruction::Ask(servers) = next.command {
+                    seats = servers;
+                }
+                line += 1;
+            }
+            None => (page, line) = (page + 1, 0),
+        }
+    }
+    let (progress, runner) = (PageProgress::up_to(line), Rc::new(runner));
+    let is_reached = (page, line) == target && page < lesson.pages.len();
+    is_reached.then(|| Checkpoint { page, progress, runner, seats, ..from })
+}
+
+/// Rebuilds the checkpoint that follows `trail` at a line of a repeated page.
+fn repeated(
+    lesson: &Lesson,
+    trail: &[Checkpoint],
+    (page, line): (usize, usize),
+    all_answers: &Answers,
+) -> Option<Checkpoint> {
+    let first = trail.iter().find(|checkpoint| checkpoint.page == page)?;
+    let mut answers = Answers::clone(&trail.last()?.answers);
+    answers.insert(all_answers.get(page, true));
+    advanced(lesson, first.repeated(lesson, answers.into()), (page, line))
 }

@@ -163,10 +163,6 @@ proptest! {
             state = random_action(&state, choice).into_iter().fold(state, AppState::after);
         }
         let state = paused(state);
-        // See `a_copy_opens_before_the_review_of_missed_questions`.
-        if state.lessons().reading().is_some_and(Reading::is_repeated) {
-            return Ok(());
-        }
         let copies = round_trips(&state);
         for (index, (name, mut copy)) in copies.clone().into_iter().enumerate() {
             let mut original = state.clone();
@@ -245,7 +241,7 @@ fn only_a_reload_keeps_an_undone_future() {
 }
 
 #[test]
-fn a_copy_opens_before_the_review_of_missed_questions() {
+fn a_copy_opens_within_the_review_of_missed_questions() {
     let page = |it: &AppState| it.lessons().reading().map(Reading::page);
     let missed = reading(1).after(ClockAction::Animate(false)).after(LessonAction::Choose(1));
     let steps = std::iter::successors(Some(missed), |it| Some(it.clone().after(ClockAction::Step)));
@@ -253,7 +249,8 @@ fn a_copy_opens_before_the_review_of_missed_questions() {
     let review = end.clone().after(ClockAction::Step);
     assert_eq!(page(&review), Some(1));
     for (name, copy) in round_trips(&review) {
-        assert_eq!(summary(&copy), summary(&end), "{name}");
+        assert_eq!(summary(&copy), summary(&review), "{name}");
+        assert_eq!(summary(&copy.after(TravelAction::Back)), summary(&end), "{name}");
     }
 }
 

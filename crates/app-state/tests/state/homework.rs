@@ -85,6 +85,29 @@ fn the_results_repeat_every_missed_question_and_role_form() {
 }
 
 #[test]
+fn a_reload_restores_every_step_of_a_review() {
+    let catalog = catalog("en");
+    let lesson = catalog.get("game-2").expect("the lesson exists");
+    let mut state = following(&catalog, "").after(LessonAction::Open(lesson.clone(), 0));
+    while !reading(&state).is_free_play() {
+        state = state.after(LessonAction::Forward);
+    }
+    state = state.after(LessonAction::Repeat);
+    let mut pages = Vec::new();
+    while reading(&state).is_repeated() {
+        let (restored, _) = AppState::restored(&state.stored()).expect("the run replays");
+        let restored = restored.after(LessonAction::Resume(Some(lesson.clone())));
+        assert!(reading(&restored).is_on_same_page(reading(&state)) && !restored.has_diverged());
+        assert_eq!(reading(&restored).steps(), reading(&state).steps());
+        assert_eq!(restored.seats().taken(), state.seats().taken());
+        pages.push(reading(&state).page());
+        state = state.after(LessonAction::Forward);
+    }
+    pages.dedup();
+    assert!(pages.len() > 1, "{pages:?}");
+}
+
+#[test]
 fn a_damaged_record_loses_no_other() {
     let stored = "client x\n\ngame-2 999 false 1:2:false 999:255:true 4:?\n<b> 0 true";
     let state = visit(&catalog("en"), Track::Overview, stored).after(LessonAction::Forward);

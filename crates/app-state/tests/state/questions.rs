@@ -177,9 +177,8 @@ fn answers_survive_a_reload() {
     let end = at_last_page();
     let reloaded = restored(&end);
     assert!((visible_state(&reloaded), first_tries(&reloaded)) == (visible_state(&end), (1, 3)));
-    // A question that was being repeated is repeated again after the reload.
     let again = forward(&end);
-    assert!(visible_state(&forward(&restored(&again))) == visible_state(&again));
+    assert!(visible_state(&restored(&again)) == visible_state(&again));
 }
 
 #[test]
@@ -193,9 +192,8 @@ fn back_into_the_previous_lesson_repeats_no_questions() {
     assert_eq!((visible_state(&back).0, back.forward()), (2, Some(Forward::NextLesson(next))));
 }
 
-/// A repeated question shows an earlier cluster, so a reload resumes from the end of the lesson.
 #[test]
-fn a_reload_during_a_repeated_question_keeps_the_lesson_open() {
+fn a_reload_during_a_repeated_question_stays_on_it() {
     let mut state = choose(&lesson_state(), &[0, 1]);
     while !state.lessons().reading().expect("the lesson is open").is_repeated() {
         state = forward(&state);
@@ -204,8 +202,8 @@ fn a_reload_during_a_repeated_question_keeps_the_lesson_open() {
     let install = LessonAction::InstallCurriculum(Rc::default());
     let restored = restored.after(install).after(LessonAction::Resume(Some(lesson())));
     assert_eq!((skipped, restored.has_diverged()), (0, false));
-    assert_eq!(restored.forward(), Some(Forward::Repeat));
-    assert!(visible_state(&forward(&restored)) == visible_state(&state));
+    assert_eq!(restored.forward(), Some(Forward::Reveal));
+    assert!(visible_state(&restored) == visible_state(&state));
 }
 
 #[test]
