@@ -20,9 +20,6 @@ use crate::ui::shared::{Shared, use_shared};
 /// Renders the input that the server must handle, the server's state and the questions.
 pub(super) fn questions(shared: &Shared, prompt: &Prompt) -> Html {
     let turn = &prompt.turn;
-    // Highlight the button that the right arrow key activates.
-    let is_answered = prompt.is_answered();
-    let main = |is_main: bool| is_main.then_some("main");
     let incomplete = prompt.complete().is_none().then(|| shared.text(key!("seat-incomplete")));
     let questions = turn.questions().iter().zip(&prompt.answers).enumerate();
     let question = |(nth, (question, answer)): (usize, (&Question, &Option<Answer>))| {
@@ -38,10 +35,9 @@ pub(super) fn questions(shared: &Shared, prompt: &Prompt) -> Html {
             </div>
             { for questions.map(question) }
             <div class="panel-row seat-buttons">
-                <Button class={classes!("seat-main", main(is_answered))} key_name="A" name={shared.text(key!("seat-answer"))}
+                <Button class="main seat-main" key_name="A" name={shared.text(key!("seat-answer"))}
                     reason={incomplete} onclick={shared.callback(SeatAction::Answer)} />
-                <Button class={classes!(main(!is_answered))} name={shared.text(key!("seat-show"))}
-                    key_name={(!is_answered).then_some("→")}
+                <Button name={shared.text(key!("seat-show"))} key_name={(!prompt.is_answered()).then_some("→")}
                     onclick={shared.callback(SeatAction::Reveal)} />
             </div>
         </>

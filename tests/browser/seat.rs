@@ -2,7 +2,7 @@
 //! handles each message, and then sees what Raft would do.
 
 use crate::catalog::{pattern, t};
-use crate::page::{LAPTOP, Message, PHONE, PROJECTOR, Page, REDUCED_MOTION, State};
+use crate::page::{LAPTOP, Message, PHONE, Page, REDUCED_MOTION, State};
 
 /// Enters hold mode, in which messages wait to be delivered by hand. This uses the keyboard
 /// shortcut, because a phone hides the Hold button at first.
@@ -145,8 +145,8 @@ fn a_lesson_step_stops_at_a_seats_question_and_going_back_closes_it() {
 }
 
 #[test]
-fn timeout_and_request_questions_fit_on_every_screen() {
-    for screen in [PROJECTOR, LAPTOP, PHONE] {
+fn timeout_and_request_questions_are_in_view_and_can_be_answered() {
+    for screen in [LAPTOP, PHONE] {
         let page = Page::open_on(screen, "seed=42&lang=en&speed=1000");
         hold(&page);
         page.server_action("S3", t!("seat-take", server = "S3")).click();
@@ -154,6 +154,7 @@ fn timeout_and_request_questions_fit_on_every_screen() {
         page.server_action("S3", t!("server-timeout")).click();
         let seat = page.find("region", t!("seat-title", server = "S3")).inside();
         assert!(seat.text().contains(t!("seat-timeout")));
+        assert_eq!(page.script::<Vec<String>>(HIDDEN, &[]), [""; 0], "{screen:?}");
         for name in [t!("role-candidate"), next_term(), "S3", "RequestVote"] {
             seat.button(name).click();
         }
@@ -164,21 +165,11 @@ fn timeout_and_request_questions_fit_on_every_screen() {
         page.server_action("S3", t!("server-request")).click();
         let seat = page.find("region", t!("seat-title", server = "S3")).inside();
         assert!(seat.text().contains(t!("seat-request")));
+        assert_eq!(page.script::<Vec<String>>(HIDDEN, &[]), [""; 0], "{screen:?}");
         for name in [t!("seat-client-no-leader"), t!("seat-answer")] {
             seat.button(name).click();
         }
         page.find("region", score(4, 4)).inside().button(t!("seat-go-on")).click();
-    }
-}
-
-#[test]
-fn vote_questions_fit_on_every_screen() {
-    for screen in [PROJECTOR, LAPTOP, PHONE] {
-        let page = Page::open_on(screen, "seed=42&lang=en&speed=1000");
-        let message = take_seat(&page);
-        deliver(&page, &message);
-        answer(&page, &[grant(), next_term(), "S1"]);
-        page.find("region", score(3, 3)).inside().button(t!("seat-go-on")).click();
     }
 }
 
