@@ -99,12 +99,12 @@ fn claim(target: &Element, key: &str, is_typing: bool) -> Claim {
     let is = |selector| target.matches(selector) == Ok(true);
     let around = |selector| target.closest(selector).ok().flatten();
     let is_in_widget = || around("[role=slider], [role=toolbar], [role=grid]").is_some();
+    let scrolls = |selector| {
+        around(selector).is_some_and(|area| area.scroll_height() > area.client_height() + 1)
+    };
     let uses_key = match key {
         "Escape" | "F5" => false,
         "PageUp" | "PageDown" => {
-            let scrolls = |selector| {
-                around(selector).is_some_and(|it| it.scroll_height() > it.client_height() + 1)
-            };
             is("select, textarea, [type=range]")
                 || is_in_widget()
                 || (around(".panel").is_some() && (scrolls(".panel") || scrolls(".side")))
@@ -113,9 +113,10 @@ fn claim(target: &Element, key: &str, is_typing: bool) -> Claim {
         "ArrowLeft" | "ArrowRight" if is_in_widget() => return Claim::Required,
         "ArrowLeft" | "ArrowRight" => is("input, select"),
         // On any other element, these keys activate a control or scroll a panel.
-        "Enter" => !is("body, .messages, .message"),
+        "Enter" => !is("body, .app, .messages, .message, .lesson-text"),
+        "ArrowUp" | "ArrowDown" if is(".lesson-text") => scrolls(".lesson-text"),
         "ArrowUp" | "ArrowDown" => !is(
-            "body, .messages, .message, .actions .button, .message-actions .button, .flight button",
+            "body, .app, .messages, .message, .actions .button, .message-actions .button, .flight button",
         ),
         " " if is("button, summary") => true,
         _ => is("input:not([type=range]), select"),

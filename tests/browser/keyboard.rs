@@ -1,5 +1,7 @@
 //! Tests that the page can be operated with the keyboard alone.
 
+use test_support::cases::seeds;
+
 use crate::catalog::t;
 use crate::messages::{next_messages, open_with_held_messages};
 use crate::page::{LAPTOP, Message, Page, REDUCED_MOTION, State};
@@ -288,6 +290,57 @@ fn a_button_that_disables_or_removes_itself_passes_on_the_focus() {
     page.button("Crash leader").focus();
     page.press(&["Enter"]);
     page.wait_for_focus("Play");
+}
+
+/// A script that returns the element that had the focus, if the focus has since fallen to the body
+/// or stayed on a hidden element. Tabbing past the last control and leaving a text field are deliberate.
+const LOST_FOCUS: &str = "
+    const [before, now] = [window.focusedBefore ?? document.body, document.activeElement];
+    window.focusedBefore = now;
+    const isUsable = (element) => element.checkVisibility() && !element.disabled;
+    const isDeliberate = isUsable(before) && (arguments[0] === 'Tab' || before.matches('input'));
+    const isLost = now === document.body ? before !== now && !isDeliberate : !isUsable(now);
+    return isLost ? before.cloneNode().outerHTML : null;";
+
+#[test]
+fn the_focus_is_never_lost() {
+    const KEYS: [&str; 20] = [
+        "Tab",
+        "Tab",
+        "Tab",
+        "Tab",
+        "Tab",
+        "Enter",
+        "Enter",
+        "Enter",
+        "Enter",
+        "PageDown",
+        "PageDown",
+        "PageDown",
+        "PageUp",
+        "Escape",
+        "ArrowDown",
+        "1",
+        "c",
+        "n",
+        "e",
+        "h",
+    ];
+    let starts = ["", "lesson=game-2&page=2", "lesson=game-5", "seed=42&speed=20"];
+    for (query, seed) in starts.into_iter().zip(seeds(0..4_u64)) {
+        let page = Page::open_with(LAPTOP, REDUCED_MOTION, query);
+        page.until("the page has loaded", |page| page.count("[data-task-announcement]") == 1);
+        let (mut random, mut pressed) = (seed, Vec::new());
+        for _ in 0..40 {
+            // Knuth's linear congruential generator.
+            random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+            let key = KEYS[(random >> 33) as usize % KEYS.len()];
+            page.press(&[key]);
+            pressed.push(key);
+            let lost: Option<String> = page.script(LOST_FOCUS, &[key.into()]);
+            assert_eq!(lost, None, "?{query} after {pressed:?}");
+        }
+    }
 }
 
 #[test]
