@@ -240,7 +240,6 @@ fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter, texts:
     html! {
         <>
             { column(state, html! { <>
-                if state.ui().offers_story() { { part(Part::StoryOffer) } }
                 { part(Part::Lesson(state.calm().clone())) }
                 { part(Part::SeatBar(state.calm().clone())) }
                 { part(Part::SeatPanel(state.calm().clone())) }

@@ -1,7 +1,7 @@
 //! Highlight links in a lesson's text. A link to a control that opens a panel opens that panel too.
 
 use app_state::{Panel, UiAction};
-use lesson::{CardPart, Control, Target};
+use lesson::Target;
 use yew::prelude::*;
 
 /// The context that lets links open panels. It is absent where the text is shown without the
@@ -22,24 +22,10 @@ pub(super) struct ControlLinkProps {
 #[component]
 pub(super) fn ControlLink(props: &ControlLinkProps) -> Html {
     let text = html! { <mark>{ props.children.clone() }</mark> };
-    let Some((PanelOpener(opener), panel)) = use_context().zip(panel_of(&props.target)) else {
+    let Some((PanelOpener(opener), panel)) = use_context().zip(Panel::opened_by(&props.target))
+    else {
         return text;
     };
     let onclick = opener.reform(move |_: MouseEvent| UiAction::Open(panel));
     html! { <button type="button" class="lesson-link control-link" {onclick}>{ text }</button> }
-}
-
-/// Returns the panel that a control opens, if any.
-pub(super) fn panel_of(target: &Target) -> Option<Panel> {
-    Some(match target {
-        Target::Button(Control::Split) => Panel::Split,
-        Target::Button(Control::New) => Panel::NewCluster,
-        Target::Button(Control::Members) => Panel::Members,
-        Target::Button(Control::Rules) => Panel::Rules,
-        Target::Button(Control::Settings) => Panel::Settings,
-        Target::Button(Control::Futures) => Panel::Branches,
-        Target::Button(Control::Share) => Panel::Share,
-        Target::Server(server, Some(CardPart::More)) => Panel::Server(*server),
-        _ => return None,
-    })
 }

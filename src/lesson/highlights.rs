@@ -13,16 +13,19 @@ pub struct HighlightsProps {
 /// Renders a stylesheet that highlights the targets wherever they are on the page.
 #[component]
 pub fn Highlights(props: &HighlightsProps) -> Html {
+    highlight(&selectors(&props.targets))
+}
+
+/// Renders a stylesheet that highlights the elements that match a list of selectors.
+pub(super) fn highlight(all: &str) -> Html {
     // Render an empty `<style>` rather than nothing. Some CSS rules select its siblings by
     // position, and removing it would shift them.
-    if props.targets.is_empty() {
+    if all.is_empty() {
         return html! { <style></style> };
     }
-    let selectors: Vec<_> = props.targets.iter().map(selector).collect();
     let outline = "outline: var(--point-width) solid var(--point) !important; \
                    outline-offset: var(--point-room); animation: point 1.6s ease-in-out 3;";
     // A lesson hides most controls, so make the highlighted ones visible.
-    let all = selectors.join(", ");
     let visible = format!(
         ".actions .button:is({all}) {{ display: inline-flex !important; }} \
          :is(.actions, .request, .views, .logs):has({all}), :is({all}) {{ --if-unused: initial; }}"
@@ -30,6 +33,11 @@ pub fn Highlights(props: &HighlightsProps) -> Html {
     let raised = format!(":is(tr, td):is({all}) {{ position: relative; z-index: 2; }}");
     let inspector = format!(".app .side .why:is({all}) {{ display: flex; }}");
     html! { <style>{ format!("{all} {{ {outline} }} {visible} {raised} {inspector}") }</style> }
+}
+
+/// Returns the list of CSS selectors for several targets.
+pub(super) fn selectors(targets: &[Target]) -> String {
+    targets.iter().map(selector).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the CSS selector for a target.
@@ -88,6 +96,7 @@ fn control_button(target: &Target) -> String {
     button(target.to_string().trim_start_matches("button-"))
 }
 
-fn button(action: &str) -> String {
+/// Returns the selector for the button with this `data-action`.
+pub(super) fn button(action: &str) -> String {
     format!("button[data-action=\"{action}\"]")
 }

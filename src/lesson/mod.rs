@@ -17,6 +17,7 @@ mod list;
 pub mod markdown;
 mod moment;
 mod navigation;
+mod next_control;
 mod page_text;
 mod plan_form;
 mod plan_overview;
@@ -27,6 +28,7 @@ pub(crate) mod records;
 mod results;
 mod roles;
 mod story;
+mod task;
 mod track_text;
 mod tracks;
 pub(crate) mod url;
@@ -38,32 +40,28 @@ use std::rc::Rc;
 use app_state::{AppState, Forward, LessonAction, Panel, Reading, UiAction};
 use gloo_timers::callback::Timeout;
 use lesson::{PlanProgress, Target};
-use script::{ActionCounts, Instruction};
+use script::ActionCounts;
 use text::{Key, Texts, key};
 use yew::prelude::*;
 
-use self::control_link::panel_of;
 use self::duration::progress_text;
 pub use self::handout::{Handout, HandoutProps};
-use self::highlights::Highlights;
 pub use self::library::Library;
 pub use self::list::{LessonList, LessonListProps};
 pub(crate) use self::navigation::{ForwardButton, forward_label};
 use self::navigation::{Navigation, NavigationProps};
+use self::next_control::next_control;
 use self::page_text::PageText;
 pub(crate) use self::plan_overview::plan_overview;
 pub use self::planning::Planning;
 pub(crate) use self::roles::role_strip;
-use self::story::StoryTimer;
-pub(crate) use self::story::{STORY, StoryOffer};
+pub(crate) use self::story::STORY;
+use self::story::{StoryOffer, StoryTimer};
+use self::task::{Task, TaskAnnouncer, TaskProps};
 use self::warnings::Warnings;
-use crate::ui::browser::is_embedded;
 use crate::ui::presenter::PresenterButton;
 use crate::ui::prose::prose;
 use crate::ui::shared::{Shared, use_shared};
-
-/// The delay before a hint appears, in milliseconds.
-const HINT_DELAY_MS: u32 = 12_000;
 
 /// The delay between automatic steps, in milliseconds. These steps run after the user has completed
 /// a task or answered a question.
@@ -103,27 +101,54 @@ pub struct LessonProps {
     pub first_tries: (usize, usize),
     /// Whether an answer to the page's question would be the first try.
     pub is_first_try: bool,
+    /// The task to show.
+    pub task: Option<TaskProps>,
+    /// Whether a panel is open.
+    pub has_panel: bool,
     /// The results of an audience poll.
     #[prop_or_default]
     pub poll: PollSlots,
 }
 
-/// Renders the open lesson, if there is one. `poll` supplies the results of an audience poll.
+/// Renders the open lesson, or else the offer of the tour. `poll` supplies the results of an
+/// audience poll.
 pub fn lesson_page(state: &AppState, poll: PollSlots) -> Html {
-    let reading = state.lessons().shared_reading().filter(|reading| !reading.is_closed());
-    reading.map_or_else(Html::default, |reading| {
-        let lessons = state.lessons();
-        html! {
-            <>
+    let lessons = state.lessons();
+    let reading = lessons.shared_reading().filter(|reading| !reading.is_closed());
+    let task = reading.and_then(|reading| shown_task(state, reading));
+    let announced = reading.zip(task.as_ref());
+    let announced = announced.map(|(reading, task)| (task_key(reading), task.instruction.clone()));
+    html! {
+        <>
+            <StoryOffer has_opened_lesson={lessons.reading().is_some()} />
+            <TaskAnnouncer task={announced} />
+            if let Some(reading) = reading {
                 <Lesson reading={reading.clone()} forward={state.forward()} has_audience={lessons.has_audience()}
                     progress={state.plan_progress()} continues={state.continues_page()}
-                    delay_ms={state.story_delay_ms()}
+                    delay_ms={state.story_delay_ms()} {task} has_panel={state.ui().panel().is_some()}
                     first_tries={lessons.first_tries()} is_first_try={lessons.is_first_try()}
                     commands_used={reading.commands_used(state.timeline())} {poll} />
                 <Navigation ..NavigationProps::of(state, reading) />
                 { focus::focus(state, reading) }
-            </>
-        }
+            }
+        </>
+    }
+}
+
+/// Returns the task to show. It stays while the user explores, because they can still complete it.
+fn shown_task(state: &AppState, reading: &Reading) -> Option<TaskProps> {
+    // A story's text points at the button for its task, so the task needs no sentence of its own.
+    let is_button = |target: &Target| matches!(target, Target::Button(_));
+    let is_in_text = reading.lesson().is_story && reading.text_targets().iter().any(is_button);
+    if is_in_text || reading.is_replaying() || state.forward() == Some(Forward::Undo) {
+        return None;
+    }
+    let (instruction, panel) = (reading.requested_action()?.clone(), reading.task_panel());
+    Some(TaskProps {
+        control: next_control(state, &instruction),
+        is_panel_open: panel.is_some() && panel == state.ui().panel(),
+        instruction,
+        panel,
     })
 }
 
@@ -134,13 +159,6 @@ pub fn Lesson(props: &LessonProps) -> Html {
     let LessonProps { reading, forward, delay_ms, .. } = props.clone();
     use_continue(props.continues, task_key(&reading));
     let detour_hint = detour_hint(forward.as_ref(), shows_goal(&reading));
-    // Keep showing the task after the user has departed from the lesson's script, because they can
-    // still complete it.
-    let shows_task = forward != Some(Forward::Undo) && !reading.is_replaying();
-    // A story's text points at the button for its task, so the task needs no sentence of its own.
-    let names_button = reading.text_targets().iter().any(|it| matches!(it, Target::Button(_)));
-    let shows_task = shows_task && !(reading.lesson().is_story && names_button);
-    let instruction = reading.requested_action().filter(|_| shows_task).cloned();
     let has_goal = reading.lesson().pages[reading.page()].goal().is_some();
     html! {
         <section class="lesson" aria-labelledby="lesson-title">
@@ -148,7 +166,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
             { custom::label(&shared.texts, &reading.lesson().slug) }
             if reading.is_draft() && !props.has_audience { <Warnings lesson={reading.lesson().clone()} /> }
             <PageText reading={reading.clone()} has_audience={props.has_audience}
-                results={props.poll.answers.clone()} />
+                results={props.poll.answers.clone()} has_panel={props.has_panel} />
             { status_line(&shared.texts, props, detour_hint) }
             if let Some(limits) = reading.limits().filter(|_| shows_goal(&reading)) {
                 <p class="lesson-limits" role="status">
@@ -156,7 +174,7 @@ pub fn Lesson(props: &LessonProps) -> Html {
                 </p>
             }
             if has_goal { { props.poll.goal.clone() } }
-            <Task key={task_key(&reading)} {instruction} />
+            if let Some(task) = props.task.clone() { <Task key={task_key(&reading)} ..task /> }
             <StoryTimer {delay_ms} step={task_key(&reading)} />
         </section>
     }
@@ -279,50 +297,4 @@ fn question_status(props: &LessonProps) -> Option<Key> {
 /// restarts the hint's timer.
 fn task_key(reading: &Reading) -> String {
     format!("{} {} {}", reading.lesson().slug, reading.page(), reading.steps().0)
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct TaskProps {
-    instruction: Option<Instruction>,
-}
-
-/// Renders the user's task, highlights its controls and, after a delay, adds a hint. If the task is
-/// done in a panel, clicking it opens that panel.
-#[component]
-fn Task(props: &TaskProps) -> Html {
-    let shared = use_shared();
-    let shows_hint = use_state_eq(|| false);
-    {
-        let setter = shows_hint.setter();
-        use_effect_with(props.instruction.is_some(), move |&has_task| {
-            setter.set(false);
-            // An embedded page lacks the controls that the hints name.
-            let has_hint = has_task && !is_embedded();
-            let timer = has_hint.then(|| Timeout::new(HINT_DELAY_MS, move || setter.set(true)));
-            move || drop(timer)
-        });
-    }
-    let Some(instruction) = &props.instruction else {
-        return html! {};
-    };
-    let targets = Target::of_command(instruction);
-    let sentence = explain::task::sentence(&shared.texts, instruction);
-    html! {
-        <>
-        <div class="lesson-task" role="status">
-            <b>{ shared.text(key!("lesson-your-turn")) }</b>{ " " }
-            if let Some(panel) = targets.first().and_then(panel_of) {
-                <button type="button" class="lesson-link" onclick={shared.callback(UiAction::Open(panel))}>
-                    { sentence }
-                </button>
-            } else {
-                { sentence }
-            }
-            if *shows_hint {
-                <p class="lesson-hint">{ prose(explain::task::hint(&shared.texts, instruction)) }</p>
-            }
-        </div>
-        <Highlights {targets} />
-        </>
-    }
 }

@@ -166,8 +166,8 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
                     <Button name={shared.text(key!("lesson-explore"))} action="explore" {pressed}
                         onclick={shared.callback(LessonAction::Explore)} />
                 }
-                <span class="lesson-steps" role="img"
-                    aria-label={shared.texts.with(key!("lesson-steps"), &steps)}>
+                <span class="lesson-steps" role={(count > 0).then_some("img")}
+                    aria-label={(count > 0).then(|| shared.texts.with(key!("lesson-steps"), &steps))}>
                     { for (0..count).map(dot) }
                 </span>
             }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 use std::slice;
 
-use app_state::Reading;
+use app_state::{Panel, Reading};
 use lesson::{Block, FROM_A_FILE, Lesson};
 use text::key;
 use web_sys::Element;
@@ -29,6 +29,8 @@ pub(super) struct PageTextProps {
     pub(super) has_audience: bool,
     /// The results of an audience poll.
     pub(super) results: Html,
+    /// Whether a panel is open.
+    pub(super) has_panel: bool,
 }
 
 /// Renders the page's text and highlights the UI elements that it links to. The explanation appears
@@ -36,7 +38,7 @@ pub(super) struct PageTextProps {
 #[component]
 pub(super) fn PageText(props: &PageTextProps) -> Html {
     let shared = use_shared();
-    let PageTextProps { reading, has_audience, results } = props;
+    let PageTextProps { reading, has_audience, results, has_panel } = props;
     let presenter = use_context::<Option<PresenterState>>().flatten().filter(|it| it.is_projected);
     let is_revealed = presenter.as_ref().is_some_and(|presenter| presenter.is_revealed);
     let (lesson, page) = (reading.lesson(), &reading.lesson().pages[reading.page()]);
@@ -62,8 +64,11 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
         Block::Choices(_) => page_question(reading, *has_audience, results.clone()),
         block => markdown::blocks(slice::from_ref(block)),
     };
-    let highlights =
-        Some(page.explanation_targets()).filter(|it| shows_explanation && !it.is_empty());
+    let explained =
+        Some(page.explanation_targets()).filter(|targets| shows_explanation && !targets.is_empty());
+    let mut targets = explained.unwrap_or_else(|| reading.text_targets());
+    // In an open panel, the task highlights its own control.
+    targets.retain(|target| !has_panel || Panel::opened_by(target).is_none());
     let opener = use_callback((), {
         let shared = shared.clone();
         move |action, ()| shared.dispatch(action)
@@ -72,7 +77,7 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
         <ContextProvider<PanelOpener> context={PanelOpener(opener)}>
             <div class={classes!("lesson-text", shows_explanation.then_some("explained"))}
                 aria-live="polite" tabindex="0" role="group" aria-labelledby="lesson-title"
-                ref={area}>
+                id="lesson-text" aria-describedby="lesson-text" ref={area}>
                 <key={key}>
                     { for page.body.iter().map(block) }
                     if shows_explanation {
@@ -89,7 +94,7 @@ pub(super) fn PageText(props: &PageTextProps) -> Html {
                     }
                 </>
             </div>
-            <Highlights targets={highlights.unwrap_or_else(|| reading.text_targets())} />
+            <Highlights {targets} />
         </ContextProvider<PanelOpener>>
     }
 }

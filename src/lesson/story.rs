@@ -3,9 +3,9 @@
 //!
 //! The story starts only when the user accepts the offer, so that a newly loaded page is usable
 //! right away. This matters to returning users and to scripts that automate the browser. The offer
-//! appears in the lesson panel and disappears on the user's first action.
+//! takes the place of a lesson until it is answered.
 
-use app_state::{LessonAction, UiAction};
+use app_state::LessonAction;
 use gloo_timers::callback::Timeout;
 use lesson::Track;
 use text::key;
@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use super::Library;
 use super::planning::Planning;
+use crate::ui::browser::{is_embedded, local_storage, query};
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::presenter::PresenterState;
@@ -21,19 +22,71 @@ use crate::ui::shared::use_shared;
 /// The lesson ID of the story.
 pub(crate) const STORY: &str = "first-minute";
 
-/// Renders the offer to play the story.
+/// The storage key for a flag that is set once the user has answered the offer.
+const ANSWERED_KEY: &str = "raft-workshop-story-offered";
+
+/// The URL parameters that ask for something in particular, in which case the story is not offered.
+const DESTINATIONS: [&str; 15] = [
+    "seed",
+    "servers",
+    "speed",
+    "lesson",
+    "plan",
+    "track",
+    "handout",
+    "room",
+    "exam",
+    "experiment",
+    "print",
+    "props",
+    "trace",
+    "embed",
+    "play",
+];
+
+/// Properties of [`StoryOffer`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct StoryOfferProps {
+    /// Whether the user has opened the story or another lesson, which answers the offer.
+    pub(super) has_opened_lesson: bool,
+}
+
+/// Renders the offer to play the story, on every visit until the user answers it.
 #[component]
-pub fn StoryOffer() -> Html {
+pub(super) fn StoryOffer(props: &StoryOfferProps) -> Html {
     let shared = use_shared();
     let library = use_context::<Library>().unwrap_or_default();
+    let (is_due, is_declined) = (use_state_eq(|| false), use_state_eq(|| false));
+    let is_answered = props.has_opened_lesson || *is_declined;
+    let set_due = is_due.setter();
+    use_effect_with(is_answered, move |&is_answered| {
+        // Without storage, the offer could never be answered for good, so it is not made.
+        let Some(storage) = local_storage() else { return };
+        if is_answered && !is_embedded() {
+            // If storage is full, the offer returns on the next visit.
+            let _ = storage.set_item(ANSWERED_KEY, "1");
+        }
+        set_due.set(storage.get_item(ANSWERED_KEY) == Ok(None) && !has_destination());
+    });
+    if is_answered || !*is_due {
+        return html! {};
+    }
     let show = library.open.reform(|_: MouseEvent| (STORY.to_owned(), 0));
     html! {
         <section class="story-offer" aria-labelledby="story-offer">
             <h2 id="story-offer">{ shared.text(key!("story-offer")) }</h2>
+            <p>{ shared.text(key!("story-purpose")) }</p>
             <Button class="main" name={shared.text(key!("story-show"))} icon={Icon::Play} onclick={show} />
-            <Button name={shared.text(key!("story-reject"))} onclick={shared.callback(UiAction::Close)} />
+            <Button name={shared.text(key!("story-reject"))} onclick={move |_| is_declined.set(true)} />
         </section>
     }
+}
+
+/// Returns whether the URL contains a run or has one of the [`DESTINATIONS`].
+fn has_destination() -> bool {
+    let fragment = web_sys::window().and_then(|window| window.location().hash().ok());
+    fragment.is_some_and(|fragment| !fragment.is_empty())
+        || query().is_some_and(|query| DESTINATIONS.iter().any(|name| query.has(name)))
 }
 
 /// Properties of [`StoryTimer`].

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::group::group;
 use crate::status::notice::reason_to_disable;
 use crate::ui::button::Button;
+use crate::ui::names::command_action;
 use crate::ui::shared::{Shared, use_shared};
 
 /// Properties of [`MembersForm`].
@@ -35,24 +36,29 @@ pub(super) fn MembersForm(props: &MembersProps) -> Html {
         let name = shared.texts.with(key!("members-add"), &[("server", next.into())]);
         html! {
             <>
-                <Button {name} {reason} onclick={shared.callback(ClusterAction::Execute(command))} />
+                <Button {name} {reason} action={command_action(command.clone())}
+                    onclick={shared.callback(ClusterAction::Execute(command))} />
                 { learner_button(&shared, cluster, (LearnerChange::Add, next), None) }
             </>
         }
     };
     let choice = |server: ServerId| {
         html! {
-            <Button name={server.to_string()}
+            <Button name={server.to_string()} action={format!("member-{server}")}
                 pressed={target.contains(server)}
                 onclick={shared.callback(UiAction::ToggleMember(server))} />
         }
     };
+    // New servers are numbered in order, so selecting one offers the next.
+    let last = cluster.servers().union(*target).iter().next_back();
+    let count = last.map_or(0, |last| last.slot() + 1);
+    let offered = ServerSet::first(MAX_SERVERS.min(count + 1));
     let reason = check_command(&shared, cluster, &Command::ChangeMembers(*target));
     let voters = html! {
         <>
-            <div class="segmented">{ for cluster.servers().iter().chain(next).map(choice) }</div>
+            <div class="segmented">{ for offered.iter().map(choice) }</div>
             <Button class="main" name={shared.text(key!("members-apply"))} reason={reason.clone()}
-                onclick={shared.callback(ClusterAction::ChangeMembers)} />
+                action="apply-members" onclick={shared.callback(ClusterAction::ChangeMembers)} />
             if let Some(reason) = reason { <p class="panel-reason">{ reason }</p> }
         </>
     };
@@ -96,7 +102,10 @@ fn learner_button(
     let command = Command::ChangeLearner(change, server);
     let reason = check_command(shared, cluster, &command);
     let name = shared.texts.with(learner_key(change), &[("server", server.into())]);
-    html! { <Button {name} {short} {reason} onclick={shared.callback(ClusterAction::Execute(command))} /> }
+    html! {
+        <Button {name} {short} {reason} action={command_action(command.clone())}
+            onclick={shared.callback(ClusterAction::Execute(command))} />
+    }
 }
 
 fn learner_key(change: LearnerChange) -> Key {

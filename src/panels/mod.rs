@@ -38,7 +38,6 @@ use self::settings::{SettingList, SettingsProps};
 use self::share::{ShareForm, ShareProps};
 use self::split::{SplitForm, SplitProps};
 use crate::inspector::clients::{Clients, ClientsProps};
-use crate::ui::browser;
 use crate::ui::button::Button;
 use crate::ui::icon::Icon;
 use crate::ui::shared::{Shared, use_shared};
@@ -183,19 +182,13 @@ fn Panel(props: &PanelProps) -> Html {
     }
 }
 
-/// Moves the focus into a panel when the panel opens. When the panel closes, the focus returns to
-/// the element that opened it.
+/// Moves the focus into a panel when the panel opens.
 #[hook]
 fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
     let node = use_node_ref();
-    let opener = use_mut_ref(|| None::<HtmlElement>);
     let panel = node.clone();
     use_effect_with(open, move |_| {
-        let focused = browser::focused();
         if let Some(panel) = panel.cast::<HtmlElement>() {
-            if let Some(focused) = focused.filter(|it| !panel.contains(Some(it))) {
-                *opener.borrow_mut() = Some(focused);
-            }
             // All panels share this element. The Rules panel sets its own scroll position.
             if open != Some(OpenPanel::Rules) {
                 panel.set_scroll_top(0);
@@ -204,8 +197,6 @@ fn use_focus_within(open: Option<OpenPanel>) -> NodeRef {
             let first = first.and_then(|first| first.dyn_into().ok()).unwrap_or(panel);
             // It does no harm if the element cannot be focused.
             let _ = first.focus();
-        } else if let (Some(opener), None) = (opener.take(), focused) {
-            let _ = opener.focus();
         }
     });
     node

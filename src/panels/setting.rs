@@ -13,6 +13,9 @@ pub(super) struct SettingProps {
     pub(super) description: Key,
     /// The element id for the description.
     pub(super) id: AttrValue,
+    /// The switch's `data-action`.
+    #[prop_or_default]
+    pub(super) action: Option<AttrValue>,
     pub(super) on: bool,
     pub(super) onclick: Callback<MouseEvent>,
     /// The fields that belong to the switch.
@@ -34,7 +37,8 @@ pub(super) fn Setting(props: &SettingProps) -> Html {
         shared.texts.with(key!("setting-about"), &[("name", shared.texts.get(props.name).into())]);
     html! {
         <div class="setting">
-            <Toggle name={shared.text(props.name)} on={props.on} described_by={props.id.clone()} {onclick} />
+            <Toggle name={shared.text(props.name)} on={props.on} described_by={props.id.clone()}
+                action={props.action.clone()} {onclick} />
             <button type="button" class="button icon-button" aria-label={about} aria-expanded={was_open.to_string()}
                 title={shared.text(props.description)} onclick={move |_| is_open.set(!was_open)}>
                 { Icon::Info.draw() }

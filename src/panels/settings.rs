@@ -9,6 +9,7 @@ use yew::prelude::*;
 
 use super::faults::FaultSwitch;
 use super::setting::Setting;
+use crate::ui::names::switch_action;
 use crate::ui::shared::{Shared, use_shared};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -33,7 +34,7 @@ pub(super) fn SettingList(props: &SettingsProps) -> Html {
         let invalid = error.as_ref().filter(|invalid| invalid.0 == switch);
         let number = value.filter(|_| switch.unit() != Unit::None);
         html! {
-            <Setting {name} {description} {id} on={value.is_some()}
+            <Setting {name} {description} {id} on={value.is_some()} action={switch_action(switch)}
                 onclick={shared.callback(ClusterAction::Switch(switch, next))}>
                 if let Some(number) = number {
                     { field(&shared, switch, invalid.map_or(number.to_string(), |invalid| invalid.1.clone()), &error) }

@@ -96,7 +96,7 @@ fn sides(shared: &Shared, props: &SplitProps) -> Html {
     let server = |(server, &side): (ServerId, &usize)| {
         let args = [("server", server.into()), ("side", side_name(side).to_string().into())];
         html! {
-            <Button class={classes!("side-choice", side_class(side))}
+            <Button class={classes!("side-choice", side_class(side))} action={format!("side-{server}")}
                 name={shared.texts.with(key!("split-server"), &args)}
                 onclick={shared.callback(UiAction::NextSide(server))} />
         }
@@ -113,7 +113,7 @@ fn sides(shared: &Shared, props: &SplitProps) -> Html {
         <div class="split-sides">
             <div class="panel-row">{ for props.links.servers.iter().zip(&props.sides).map(server) }</div>
             <Button class="main" name={shared.text(key!("split-apply"))} reason={reason.map(AttrValue::from)}
-                onclick={shared.callback(ClusterAction::SplitAsPrepared)} />
+                action="apply-split" onclick={shared.callback(ClusterAction::SplitAsPrepared)} />
             if props.is_preview {
                 <ul class="split-outcome">{ for props.outcome.iter().flatten().map(outcome) }</ul>
                 <Button name={shared.text(key!("split-reset"))} onclick={shared.callback(UiAction::ResetSides)} />

@@ -104,6 +104,7 @@ impl LinkEditorProps {
             let (Point { x, y }, size) = (area.top_left(), area.width);
             html! {
                 <button type="button" aria-label={name.clone()} title={name} aria-pressed={is_cut.to_string()}
+                    data-action={format!("link-{from}-{to}")}
                     style={format!("left: {x:.0}px; top: {y:.0}px; width: {size:.0}px; --link--angle: {angle:.2}rad")}>
                     { icon.draw() }
                 </button>

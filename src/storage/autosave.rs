@@ -26,9 +26,6 @@ const SESSION_KEY: &str = "raft-workshop-session";
 /// The storage key under which we back up a saved state if it cannot be restored exactly.
 const BACKUP_KEY: &str = "raft-workshop-session-aside";
 
-/// The storage key for a flag that is set once we have offered the introductory tour (the story).
-const STORY_OFFERED_KEY: &str = "raft-workshop-story-offered";
-
 /// The session that this tab set aside for a fresh start after a panic.
 const STOPPED_SESSION: KeptText = KeptText(BACKUP_KEY);
 
@@ -160,36 +157,6 @@ impl Autosave {
         }
         error.map_or(Ok(()), |sentence| Err(StorageError::PartlySaved(sentence)))
     }
-}
-
-/// Offers the introductory tour once, on the user's first visit, provided that the URL has no
-/// parameters. Call this before [`use_autosave`], because once a state has been saved, the visit no
-/// longer looks like the first.
-#[hook]
-pub fn use_story_offer(shared: &Shared, embedded: bool) {
-    let shared = shared.clone();
-    use_effect_with((), move |()| {
-        if !embedded && is_first_visit() && record_offer() {
-            shared.dispatch(UiAction::OfferStory);
-        }
-    });
-}
-
-/// Returns whether the URL has no parameters and the browser has no saved state.
-fn is_first_visit() -> bool {
-    let location = web_sys::window().map(|window| window.location());
-    let has_no_params = |location: web_sys::Location| {
-        [location.search(), location.hash()].iter().all(|part| part.as_deref() == Ok(""))
-    };
-    let is_unset = |name| local_storage().is_some_and(|it| it.get_item(name) == Ok(None));
-    location.is_some_and(has_no_params)
-        && [SESSION_KEY, STORY_OFFERED_KEY].into_iter().all(is_unset)
-}
-
-/// Records that the tour was offered, and returns whether the write succeeded. If it fails, the
-/// caller does not offer the tour, because the offer would come back on every visit.
-fn record_offer() -> bool {
-    local_storage().is_some_and(|storage| storage.set_item(STORY_OFFERED_KEY, "1").is_ok())
 }
 
 /// Saves the state as it changes. Nothing is saved when the app is embedded in another page, so

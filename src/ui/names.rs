@@ -1,6 +1,9 @@
-//! CSS class names and symbols that several views share.
+//! CSS class names, control names and symbols that several views share.
 
+use cluster::Command;
 use raft::{RoleKind, Term};
+use script::Instruction;
+use script::switches::Switch;
 
 /// Returns the CSS class for a term's color. Term 0 has no color, and the colors repeat after eight
 /// terms.
@@ -29,4 +32,17 @@ pub fn role_symbol(role: RoleKind) -> &'static str {
 #[must_use]
 pub fn side_name(side: usize) -> char {
     char::from(b'A' + (side % 26) as u8)
+}
+
+/// Returns the `data-action` of a panel's button that executes a command, which is the command as a
+/// script line.
+#[must_use]
+pub fn command_action(command: Command) -> String {
+    Instruction::apply(command).to_string()
+}
+
+/// Returns the `data-action` of a switch in the Settings panel.
+#[must_use]
+pub fn switch_action(switch: Switch) -> String {
+    format!("setting-{switch:?}")
 }

@@ -19,7 +19,7 @@ fn is_visible(page: &Page, button: &str) -> bool {
 }
 
 #[test]
-fn the_cluster_is_usable_at_once_and_the_first_action_dismisses_the_offer() {
+fn the_cluster_is_usable_at_once_and_the_offer_stays_until_it_is_answered() {
     let page = Page::open("");
     page.find("region", t!("story-offer"));
     accessibility::check_now(&page, "with the offer");
@@ -29,15 +29,19 @@ fn the_cluster_is_usable_at_once_and_the_first_action_dismisses_the_offer() {
     page.wait_until("the leader has crashed", |state| {
         state.server(&leader.name).alive == "crashed"
     });
-    assert!(!page.has("region", t!("story-offer")));
+    page.reload();
+    page.find("region", t!("story-offer"));
+    page.go_to("?lang=ru&utm_source=x");
+    page.click(t!("ru" => "story-reject"));
+    assert_eq!(page.count(".story-offer"), 0);
     page.go_to("");
     page.wait_for_leader();
-    assert!(!page.has("region", t!("story-offer")), "the offer appears only once");
+    assert_eq!(page.count(".story-offer"), 0);
 }
 
 #[test]
-fn a_url_with_parameters_shows_no_offer() {
-    for query in ["lang=en", "seed=7", "embed"] {
+fn a_url_that_describes_a_run_shows_no_offer() {
+    for query in ["seed=7", "embed"] {
         let page = Page::open(query);
         page.wait_for_leader();
         assert!(!page.has("region", t!("story-offer")), "{query}");
@@ -68,8 +72,9 @@ fn the_intro_advances_by_itself_and_reveals_controls_as_it_goes() {
 #[test]
 fn the_intro_ends_with_crashing_the_leader_and_free_play() {
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, "");
-    page.click(t!("story-show"));
-    page.until("the intro has started", |page| page_number(page) == 1);
+    page.button(t!("story-show")).focus();
+    page.press(&["Enter"]);
+    page.until("the intro's text has the focus", |page| page.count(".lesson-text:focus") == 1);
     page.until("the task is shown", |page| {
         page.click(t!("story-next"));
         is_visible(page, "Crash leader")

@@ -3,6 +3,8 @@
 //! A *clicker* is a presentation remote, which sends PageDown and PageUp. In *free play*, the user
 //! has left the lesson's script and controls the cluster directly.
 
+mod tasks;
+
 use lesson::{Lesson, Redirects};
 use serde::Deserialize;
 use serde_json::json;
@@ -440,11 +442,11 @@ fn the_list_header_fits_on_every_screen() {
 }
 
 #[test]
-fn lesson_tasks_can_be_done_on_a_phone() {
-    for (lesson, lang) in [("terms", "en"), ("game-2", "ru"), ("game-2", "zh")] {
+fn a_translated_task_can_be_done_on_a_phone() {
+    for lang in ["ru", "zh"] {
         let button = t!(lang => "server-timeout");
-        let page = Page::open_with(PHONE, REDUCED_MOTION, &format!("lang={lang}&lesson={lesson}"));
-        wait_for(&page, lesson, 1);
+        let page = Page::open_with(PHONE, REDUCED_MOTION, &format!("lang={lang}&lesson=game-2"));
+        wait_for(&page, "game-2", 1);
         page.server_action("S1", button).click();
         page.wait_until("S1 is a candidate", |state| state.server("S1").role == "candidate");
     }

@@ -1,6 +1,8 @@
 //! Tests a lesson page: its task, its question, and the hints that appear when the user does
 //! something that the lesson's script does not expect.
 
+mod tasks;
+
 use std::rc::Rc;
 
 use app_state::{Action, AppState, ClockAction, ClusterAction, LessonAction};
@@ -54,6 +56,14 @@ fn a_page_shows_its_task_and_reports_dropped_messages() {
     assert_eq!(rendered.plain_text(".lesson-task"), format!("{} {task}", en!("lesson-your-turn")));
     assert_eq!(rendered.plain_text(".lesson-cleared"), en!("lesson-cleared"));
     assert!(!rendered.has(".lesson-away"));
+}
+
+#[test]
+fn a_task_is_announced_in_a_region_that_is_there_before_the_lesson() {
+    let region = "[data-task-announcement][aria-live]";
+    assert_eq!(render(&fresh(3)).plain_text(region), "");
+    let rendered = render(&reading_second_page());
+    assert_eq!(rendered.plain_text(region), rendered.plain_text(".lesson-task"));
 }
 
 #[test]

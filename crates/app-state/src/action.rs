@@ -134,7 +134,7 @@ impl Action {
                 self,
                 Self::Clock(ClockAction::FinishStep(_) | ClockAction::Animate(_))
                     | Self::Lesson(LessonAction::Translate(_) | LessonAction::ResumeAt(..))
-                    | Self::Ui(UiAction::Notify(_) | UiAction::OfferStory)
+                    | Self::Ui(UiAction::Notify(_))
             )
     }
 
@@ -463,8 +463,6 @@ pub enum LessonAction {
 pub enum UiAction {
     /// Shows a notice.
     Notify(Notice),
-    /// Offers the introductory story, unless the user has already done something.
-    OfferStory,
     /// Opens a panel, or closes it if it is open.
     TogglePanel(Panel),
     /// Opens a panel unless it is already open.

@@ -196,15 +196,6 @@ impl AppState {
         self.lessons.reading().is_some_and(is_off_path) && !self.is_within_lesson_line()
     }
 
-    /// Returns whether the lesson has a next step.
-    #[must_use]
-    pub fn lesson_has_next(&self) -> bool {
-        let has_more =
-            |it: &Reading| it.is_replaying() || !it.is_over() || self.lessons.repeats_questions();
-        self.is_following_lesson()
-            && (self.lessons.reading().is_some_and(has_more) || self.lessons.must_reveal_answer())
-    }
-
     /// Returns whether the lesson can go back a step.
     #[must_use]
     pub fn lesson_has_previous(&self) -> bool {

@@ -15,7 +15,7 @@ use crate::lesson::url::use_lesson_url;
 use crate::lesson::{Library, Planning};
 use crate::presenter::use_stage;
 use crate::room::{RoomBadge, RoomState, joining_screen, room_status, use_room, use_room_plan};
-use crate::storage::autosave::{use_autosave, use_story_offer};
+use crate::storage::autosave::use_autosave;
 use crate::storage::files;
 use crate::storage::links::use_links;
 use crate::trace_viewer::open::PARAM;
@@ -76,7 +76,6 @@ const STYLE: &str = concat!(
 pub fn Background(props: &BackgroundProps) -> Html {
     let shared = use_shared();
     let (state, embedded) = (&props.state, props.embedded);
-    use_story_offer(&shared, embedded);
     use_autosave(state, &shared, props.has_work, embedded);
     use_links(&shared, state, embedded);
     use_focus_fallback();

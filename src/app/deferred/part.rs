@@ -11,9 +11,7 @@ use crate::app::script_bar::{ScriptBar, ScriptBarProps};
 use crate::app::start;
 use crate::diagram::{Diagram, DiagramProps};
 use crate::experiment::ExperimentView;
-use crate::lesson::{
-    LessonList, LessonListProps, StoryOffer, lesson_page, plan_overview, role_strip,
-};
+use crate::lesson::{LessonList, LessonListProps, lesson_page, plan_overview, role_strip};
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
 use crate::room::{
@@ -86,9 +84,7 @@ pub enum Part {
     Participant(Box<ParticipantViewProps>),
     /// The overview of the active lesson plan.
     PlanOverview(AppState),
-    /// The prompt that invites the user to take the introductory tour.
-    StoryOffer,
-    /// The current page of a lesson.
+    /// The current page of a lesson, or the offer of the tour.
     Lesson(AppState),
     /// The state diagram of the server roles (follower, candidate and leader), shown above the
     /// stage.
@@ -134,7 +130,6 @@ impl Part {
             Self::Experiment => html! { <ExperimentView /> },
             Self::Lobby(props) => html! { <Lobby ..props /> },
             Self::PlanOverview(state) => plan_overview(&state, room_offer(&state)),
-            Self::StoryOffer => html! { <StoryOffer /> },
             Self::SeatBar(state) => seat_bar(&state),
             Self::SeatPanel(state) => html! { <>{ seat_panel(&state) }<ReplyAnswers /></> },
             Self::Panel(state) => panel(&state),
@@ -162,7 +157,6 @@ impl Part {
             Self::Projector(_)
             | Self::Participant(_)
             | Self::Background(_)
-            | Self::StoryOffer
             | Self::Lesson(_)
             | Self::Roles(_)
             | Self::SeatBar(_)

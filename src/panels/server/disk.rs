@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::super::members::check_command;
 use crate::ui::button::Button;
+use crate::ui::names::command_action;
 use crate::ui::shared::use_shared;
 use crate::ui::toggle::Toggle;
 
@@ -28,7 +29,8 @@ pub(super) fn DiskButtons(props: &DiskProps) -> Html {
     let command_button = |command: Command| {
         let (name, reason) =
             (shared.command_label(&command), check_command(&shared, cluster, &command));
-        html! { <Button {name} {reason} onclick={shared.callback(ClusterAction::Execute(command))} /> }
+        let action = command_action(command.clone());
+        html! { <Button {name} {reason} {action} onclick={shared.callback(ClusterAction::Execute(command))} /> }
     };
     let settings = *cluster.settings();
     let lies = settings.disk_lies.contains(id);
@@ -44,7 +46,7 @@ pub(super) fn DiskButtons(props: &DiskProps) -> Html {
             }
             { command_button(Command::Wipe(id)) }
             { command_button(Command::FailWrite(id)) }
-            <Toggle name={shared.text(key!("server-disk-lies"))} on={lies} {reason}
+            <Toggle name={shared.text(key!("server-disk-lies"))} on={lies} {reason} action="disk-lies"
                 onclick={shared.callback(ClusterAction::Execute(switch))} />
         </>
     }

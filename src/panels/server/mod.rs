@@ -26,6 +26,7 @@ use self::state::ServerState;
 use super::group::group;
 use super::members::check_command;
 use crate::ui::button::Button;
+use crate::ui::names::command_action;
 use crate::ui::shared::{Shared, use_shared};
 
 /// Properties of [`ServerForm`].
@@ -51,7 +52,7 @@ pub(super) fn ServerForm(props: &ServerFormProps) -> Html {
     };
     let button = |name: AttrValue, command: Command, action: Action| {
         let reason = check_command(&shared, cluster, &command);
-        html! { <Button {name} {reason} onclick={shared.callback(action)} /> }
+        html! { <Button {name} {reason} action={command_action(command)} onclick={shared.callback(action)} /> }
     };
     let command_button = |name, command: Command| {
         button(name, command.clone(), Action::Cluster(ClusterAction::Execute(command)))
@@ -131,10 +132,11 @@ fn transfer_buttons(shared: &Shared, cluster: &Cluster, node: &Node) -> Html {
             Some(command) => check_command(shared, cluster, command),
             None => Some(explain::rejection(&shared.texts, &Refusal::NoLeader).into()),
         };
+        let action = command.clone().map(command_action);
         let onclick = command.map_or_else(Callback::noop, |command| {
             shared.callback(ClusterAction::Execute(command))
         });
-        html! { <Button key={to.number()} {name} short={to.to_string()} {reason} {onclick} /> }
+        html! { <Button key={to.number()} {name} short={to.to_string()} {reason} {action} {onclick} /> }
     };
     if cluster.leader() == Some(node.id()) {
         cluster.servers().without(node.id()).iter().map(button).collect()

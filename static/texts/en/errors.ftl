@@ -141,7 +141,7 @@ notice-kept-in-tab = The browser’s storage is full or unavailable, so closing 
 ## Languages, lessons and URL parameters. $language is a language's own name.
 
 notice-no-texts = Could not load the translation ({ $language }). Check your connection and try again.
-notice-no-lessons = Could not load the lessons. Check your connection and open the list again.
+notice-no-lessons = Could not load the lessons. Check your connection and reload the page.
 notice-address = Invalid URL parameter { $asked }. Valid values: { $possible }.
 notice-no-such-lesson = There is no lesson named “{ $slug }”.
 notice-lesson = Cannot open the lesson. Line { $line }: { $sentence }.

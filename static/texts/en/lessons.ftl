@@ -150,6 +150,7 @@ limit-other = other actions
 ## Tour
 
 story-offer = New here? See Raft in three minutes
+story-purpose = Raft keeps the same data on several servers, even when some fail.
 story-show = Start the tour
 story-reject = No, thanks
 story-next = Next
@@ -225,7 +226,7 @@ hint-card = Click the server, then choose the action.
 hint-more = Click the server and find the action in its details.
 hint-message = Click the highlighted message to show Deliver, Drop and Duplicate below.
 hint-split = Click the highlighted button, assign the servers to groups, and confirm.
-hint-cut = Click the highlighted button, then choose the link in the panel that opens.
+hint-cut = Click the highlighted button, and then the highlighted link.
 hint-members = Open Members from the menu, select the servers, and confirm.
 hint-rules = Open Rules from the menu and find the rule in the list.
 hint-settings = Open Settings from the menu and find the setting in the list.

@@ -115,7 +115,7 @@ notice-kept-in-tab = Хранилище браузера заполнено ил
 ## Languages, lessons and URL parameters. $language is a language's own name.
 
 notice-no-texts = Не удалось загрузить перевод ({ $language }). Проверьте соединение и повторите.
-notice-no-lessons = Не удалось загрузить уроки. Проверьте соединение и откройте список снова.
+notice-no-lessons = Не удалось загрузить уроки. Проверьте соединение и перезагрузите страницу.
 notice-address = Недопустимый параметр URL: { $asked }. Допустимые значения: { $possible }.
 notice-no-such-lesson = Урока «{ $slug }» не существует.
 notice-lesson = Не удалось открыть урок. Строка { $line }: { $sentence }.

@@ -115,7 +115,7 @@ notice-kept-in-tab = 浏览器存储已满或不可用，关闭此标签页会�
 ## Languages, lessons and URL parameters. $language is a language's own name.
 
 notice-no-texts = 无法加载翻译（{ $language }）。请检查网络连接后重试。
-notice-no-lessons = 无法加载课程。请检查网络连接后重新打开列表。
+notice-no-lessons = 无法加载课程。请检查网络连接后刷新页面。
 notice-address = URL 参数 { $asked } 无效。有效值：{ $possible }。
 notice-no-such-lesson = 没有名为“{ $slug }”的课程。
 notice-lesson = 无法打开课程。第 { $line } 行：{ $sentence }。

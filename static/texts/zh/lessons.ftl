@@ -132,6 +132,7 @@ limit-other = 执行其他操作
 ## Tour
 
 story-offer = 第一次来？三分钟看懂 Raft
+story-purpose = Raft 让多台服务器保持相同的数据，即使其中一些发生故障。
 story-show = 开始导览
 story-reject = 不用了
 story-next = 继续
@@ -203,7 +204,7 @@ hint-card = 点击该服务器，然后选择操作。
 hint-more = 点击该服务器，在它的详情中找到这个操作。
 hint-message = 点击高亮的消息，下方会出现“投递”“丢弃”和“重复发送”。
 hint-split = 点击高亮的按钮，把服务器分组，然后确认。
-hint-cut = 点击高亮的按钮，在打开的面板中选择链路。
+hint-cut = 点击高亮的按钮，然后点击高亮的链路。
 hint-members = 从菜单打开“成员”，选择服务器，然后确认。
 hint-rules = 从菜单打开“规则”，在列表中找到这条规则。
 hint-settings = 从菜单打开“设置”，在列表中找到这一项。

@@ -18,6 +18,7 @@ mod records;
 mod steps;
 mod stored;
 mod subject;
+mod task;
 
 use std::rc::Rc;
 
@@ -208,12 +209,6 @@ impl Lessons {
     /// Returns the open lesson if it is a story, which is a lesson that advances by itself.
     pub(crate) fn story(&self) -> Option<&Reading> {
         self.open_reading().filter(|reading| reading.lesson().is_story)
-    }
-
-    /// Returns the open story unless it is part of the plan. A standalone story closes when it is
-    /// interrupted. A story in a plan stays open and leads to the next lesson.
-    pub(crate) fn standalone_story(&self) -> Option<&Reading> {
-        self.story().filter(|_| self.planned_reading().is_none())
     }
 
     /// Returns the delay before the story advances, or `None` if the story is paused or is waiting

@@ -10,12 +10,13 @@ use script::Instruction;
 use super::reading::{Reading, strip_you_prefix};
 
 impl Reading {
-    /// Returns the UI elements that the page's text highlights. An open question holds back the
-    /// controls, which would invite the user to act.
+    /// Returns the UI elements that the page's text highlights. A control invites the user to act,
+    /// so it waits while a question is open, and it leaves with its task.
     #[must_use]
     pub fn text_targets(&self) -> Vec<Target> {
+        let is_due = |control: &Target| !self.has_open_question() && !self.is_done_with(control);
         let mut targets = self.current_page().targets();
-        targets.retain(|it| !self.has_open_question() || !is_control(it));
+        targets.retain(|target| !is_control(target) || is_due(target));
         targets
     }
 

@@ -24,7 +24,6 @@ pub struct Ui {
     selected_entry: Option<EntryId>,
     inputs: Rc<Inputs>,
     notice: Option<Notice>,
-    offers_story: bool,
     searched_rules: Option<BrokenRules>,
 }
 
@@ -52,7 +51,6 @@ impl Ui {
             selected_entry: None,
             inputs: Rc::new(Inputs { sides: vec![0; servers], ..Inputs::default() }),
             notice: None,
-            offers_story: false,
             searched_rules: None,
         }
     }
@@ -92,13 +90,6 @@ impl Ui {
     #[must_use]
     pub fn notice(&self) -> Option<&Notice> {
         self.notice.as_ref()
-    }
-
-    /// Returns whether the page offers to play the introductory tour (the story). The offer
-    /// disappears after the user's first action.
-    #[must_use]
-    pub fn offers_story(&self) -> bool {
-        self.offers_story
     }
 
     /// Returns the rules for which the user has asked what breaks, until the answer is on screen.
@@ -219,10 +210,6 @@ impl Ui {
 
     pub(crate) fn take_notice(&mut self) -> Option<Notice> {
         self.notice.take()
-    }
-
-    pub(crate) fn set_offers_story(&mut self, offers: bool) {
-        self.offers_story = offers;
     }
 
     pub(crate) fn set_typed_value(&mut self, value: String) {

@@ -5,10 +5,10 @@ use std::borrow::Cow;
 use cluster::Refusal;
 use raft::Micros;
 
-use super::base::{abandon_line, cancel_prompt, resume_if};
+use super::base::{abandon_line, cancel_prompt};
 use super::step::finish_animation;
 use super::ui::end_sharing;
-use super::{branches, clock, commands, lesson_steps, navigation, runs, seat, ui};
+use super::{branches, clock, commands, lesson, lesson_steps, navigation, runs, seat, ui};
 use crate::action::{
     Action, ClockAction, ClusterAction, Interference, LessonAction, RunAction, SeatAction,
 };
@@ -83,15 +83,15 @@ fn apply(state: &mut AppState, action: Action) {
         state.room.stop_following();
     }
     if action.is_from_user() {
-        state.ui.set_offers_story(false);
         state.ui.select_entry(None);
     }
-    let before = state.snapshot();
+    let (before, panel_before) = (state.snapshot(), state.ui.panel());
     // Selecting or opening a branch is deliberate and needs no notice.
     let announces_fork = !matches!(action, Action::Branch(_) | Action::Run(_));
     let records_progress = action.records_lesson_progress();
 
     let was_command = handle(state, action);
+    lesson::adapt_ui(state, before.choices.reading.as_deref(), panel_before);
 
     if announces_fork && (keeps_notice || state.ui.notice().is_none()) {
         announce_fork(state, &before);
@@ -152,14 +152,9 @@ fn handle(state: &mut AppState, action: Action) -> bool {
     if stops_page_autoplay || (is_answer && changed) {
         state.lessons.set_acted(!stops_page_autoplay);
     }
-    // A standalone story (a lesson that plays by itself) closes as soon as the user interferes with
-    // it.
-    if interference.is_some() && state.lessons.standalone_story().is_some() && state.has_diverged()
-    {
-        state.lessons.set_closed(true);
-        if interference == Some(Interference::Command) {
-            resume_if(state, true);
-        }
+    // A reader who goes back needs time, so a story waits for them.
+    if stops_page_autoplay {
+        state.lessons.set_autoplays(false);
     }
     was_command
 }

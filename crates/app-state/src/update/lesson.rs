@@ -71,16 +71,16 @@ pub(super) fn resume_after_reload(state: &mut AppState, lesson: Option<&Rc<Lesso
     Ok(())
 }
 
-/// Closes the lesson. Closing a story also starts the clock. If the story had not finished, we
-/// first go back to the run that was on screen before the story began.
+/// Closes the lesson. Closing a story also starts the clock. If the user skips the story, we first
+/// go back to the run that was on screen before it began.
 pub(super) fn leave(state: &mut AppState) {
     finish_animation(state);
-    let is_story = state.lessons.story().is_some();
+    let (is_story, is_on_path) = (state.lessons.story().is_some(), !state.has_diverged());
     state.lessons.set_closed(true);
     set_seats(state, ServerSet::default());
     if is_story {
-        let unfinished = state.lessons.reading().filter(|reading| !reading.is_over());
-        if let Some(origin) = unfinished.and_then(Reading::origin).cloned() {
+        let skipped = state.lessons.reading().filter(|reading| is_on_path && !reading.is_over());
+        if let Some(origin) = skipped.and_then(Reading::origin).cloned() {
             return_to(state, &origin);
         }
         resume_if(state, true);
@@ -215,18 +215,12 @@ pub(super) fn advance_story(state: &mut AppState) -> Outcome {
     if state.story_delay_ms().is_some() { step_forward(state) } else { Ok(()) }
 }
 
-/// Pauses or resumes the story. If a standalone story is over, closes it instead. Returns `false`
-/// if there was nothing to pause, resume or close.
+/// Pauses or resumes the story. Returns `false` if no story is being told, as at its end or while
+/// the user explores.
 pub(super) fn toggle_story(state: &mut AppState) -> bool {
-    let Some(story) = state.lessons.story() else {
+    let is_unfinished = |story: &Reading| !story.is_over() || story.is_replaying();
+    if !state.lessons.story().is_some_and(is_unfinished) || state.has_diverged() {
         return false;
-    };
-    if story.is_over() && !story.is_replaying() {
-        let should_close = state.lessons.standalone_story().is_some();
-        if should_close {
-            leave(state);
-        }
-        return should_close;
     }
     let autoplays = state.lessons.story_autoplays() == Some(false);
     state.lessons.set_autoplays(autoplays);
@@ -238,6 +232,48 @@ pub(super) fn toggle_story(state: &mut AppState) -> bool {
 
 pub(super) fn is_replaying_with_clock(state: &AppState) -> bool {
     state.lessons.is_replaying() && state.playback.animation().is_none()
+}
+
+/// Adapts the UI to the lesson's page and task. `before` and `panel_before` are the lesson and the
+/// open panel before the latest action.
+pub(super) fn adapt_ui(
+    state: &mut AppState,
+    before: Option<&Reading>,
+    panel_before: Option<Panel>,
+) {
+    let before = before.filter(|reading| !reading.is_closed());
+    let is_same_page = |now: &Reading| before.is_some_and(|before| before.is_on_same_page(now));
+    if state.lessons.open_reading().is_some_and(|now| !is_same_page(now)) {
+        clear_previous_page(state);
+    }
+    let now = state.lessons.open_reading();
+    let (old_panel, new_panel) =
+        (before.and_then(Reading::task_panel), now.and_then(Reading::task_panel));
+    if old_panel != new_panel {
+        state.ui.close_panel_if(|panel| Some(panel) == old_panel);
+    }
+    let has_opened =
+        new_panel.is_some() && state.ui.panel() == new_panel && panel_before != new_panel;
+    if has_opened {
+        state.ui.clear_proposed_members();
+        state.ui.reset_sides(state.timeline.cluster());
+    }
+    let is_one_way = now.is_some_and(Reading::has_one_way_task);
+    if has_opened || is_one_way != before.is_some_and(Reading::has_one_way_task) {
+        state.ui.set_cuts_one_way(is_one_way);
+    }
+}
+
+/// Removes the verdict, the panel and the selection that belong to the page that the user has left.
+fn clear_previous_page(state: &mut AppState) {
+    if state.seats.take_verdict().is_some() && !state.has_diverged() {
+        show_saved_verdict(state);
+    }
+    state.ui.close_panel_if(Panel::serves_tasks);
+    state.ui.select_server(None);
+    if state.playback.prompt().is_none() {
+        state.ui.select_message(None);
+    }
 }
 
 fn go_to_checkpoint(state: &mut AppState) {

@@ -11,7 +11,6 @@ use crate::ui::Panel;
 pub(super) fn handle(state: &mut AppState, action: UiAction) -> Outcome {
     match action {
         UiAction::Notify(notice) => return Err(notice),
-        UiAction::OfferStory => state.ui.set_offers_story(!state.can_undo_redo().0),
         UiAction::Open(panel) if state.ui.is_open(panel) => {}
         UiAction::TogglePanel(panel) | UiAction::Open(panel) => toggle_panel(state, panel),
         UiAction::Close => state.ui.close_all(),

@@ -4,6 +4,8 @@
 //! A lesson's *path* is the run that its script produces. A *seat* is a server that the user plays:
 //! a *prompt* asks the user what the server does, and a *verdict* grades the answers.
 
+mod leftovers;
+
 use std::rc::Rc;
 
 use app_state::{
@@ -58,6 +60,15 @@ pub(super) fn lesson_state() -> AppState {
     state.after(ClockAction::Animate(false)).after(install).after(LessonAction::Open(lesson(), 0))
 }
 
+/// Returns whether the forward key leads to another step of the open lesson.
+pub(super) fn has_next_step(state: &AppState) -> bool {
+    let is_over = matches!(
+        state.forward(),
+        None | Some(Forward::NextLesson(_) | Forward::EndPlan | Forward::End)
+    );
+    !is_over && !state.has_diverged()
+}
+
 fn lesson() -> Rc<Lesson> {
     Rc::new(lesson::read("t", TEXT).expect("the lesson is valid"))
 }
@@ -102,7 +113,7 @@ fn the_lines_before_the_first_task_run_when_a_page_opens() {
 fn back_exactly_reverses_forward_through_a_whole_lesson() {
     let mut state = lesson_state();
     let mut trail = vec![visible_state(&state)];
-    while state.lesson_has_next() {
+    while has_next_step(&state) {
         state = state.after(LessonAction::Forward);
         assert_eq!(state.ui().notice(), None);
         trail.push(visible_state(&state));
@@ -168,7 +179,7 @@ fn another_command_leaves_the_path_and_forward_returns_to_it() {
     }
     let expected = visible_state(&state);
     state = state.after(ClusterAction::Execute(Command::Crash(server(2))));
-    assert!(state.has_diverged() && !state.lesson_has_next());
+    assert!(state.has_diverged() && !has_next_step(&state));
     assert!(!state.cluster().nodes()[1].is_up());
     assert_eq!(page(&state), (1, (1, 2)));
     let returned = state.clone().after(LessonAction::Forward);
@@ -208,10 +219,10 @@ fn a_closed_lesson_can_be_resumed() {
     let left = state.after(LessonAction::Leave).after(RunAction::NewCluster(Settings::default()));
     assert!(
         left.lessons().reading().is_some_and(|reading| reading.is_closed())
-            && !left.lesson_has_next()
+            && !has_next_step(&left)
     );
     let back = left.after(LessonAction::Return);
-    assert!(visible_state(&back) == expected && back.lesson_has_next());
+    assert!(visible_state(&back) == expected && has_next_step(&back));
 }
 
 #[test]
@@ -499,9 +510,7 @@ fn a_long_line_prompts_for_each_message_to_the_seat() {
         unseated = unseated.after(LessonAction::Forward);
         state = state.after(LessonAction::Forward);
         while let Some(it) = state.playback().prompt() {
-            assert!(
-                !state.has_diverged() && state.lesson_has_next() && state.lesson_has_previous()
-            );
+            assert!(!state.has_diverged() && has_next_step(&state) && state.lesson_has_previous());
             asked.push((
                 it.turn.server(),
                 it.turn.message().map(|envelope| envelope.message.kind()),
@@ -676,7 +685,7 @@ fn every_lesson_runs_as_written_with_the_user_in_all_seats() {
     for lesson in lessons() {
         let mut unseated = lesson_state().after(LessonAction::Open(lesson.clone(), 0));
         let mut state = unseated.clone();
-        while unseated.lesson_has_next() {
+        while has_next_step(&unseated) {
             unseated = unseated
                 .after(LessonAction::Forward)
                 .after(SeatAction::TakeOnly(ServerSet::default()));
@@ -726,7 +735,7 @@ fn a_page_selects_the_server_that_it_is_about() {
 fn a_revisited_page_is_as_it_was_left() {
     let mut state = lesson_state();
     let mut left = Vec::new();
-    while state.lesson_has_next() {
+    while has_next_step(&state) {
         let before = state.clone();
         state = state.after(LessonAction::Forward);
         if page(&state).0 > page(&before).0 {

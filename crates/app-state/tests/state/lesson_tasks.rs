@@ -11,7 +11,7 @@ use cluster::{Cluster, Command};
 use lesson::{Catalog, Curriculum, Lesson, Target, Track};
 use script::{AppliedChange, Instruction, Runner};
 
-use super::lesson::{lesson_state, lessons};
+use super::lesson::{has_next_step, lesson_state, lessons};
 
 /// Returns the commands that perform an instruction, or `None` if it cannot be performed now.
 fn commands_for(command: &Instruction, cluster: &Cluster) -> Option<Vec<Command>> {
@@ -49,7 +49,7 @@ fn progress(state: &AppState) -> (usize, (usize, usize)) {
 fn pages(lesson: &Rc<Lesson>) -> Vec<AppState> {
     let mut state = lesson_state().after(LessonAction::Open(lesson.clone(), 0));
     let mut pages = vec![state.clone()];
-    while state.lesson_has_next() {
+    while has_next_step(&state) {
         let page = progress(&state).0;
         state = state.after(LessonAction::Forward);
         if progress(&state).0 > page {
@@ -62,7 +62,7 @@ fn pages(lesson: &Rc<Lesson>) -> Vec<AppState> {
 
 /// Returns the reason why the lesson cannot be finished from here, if there is one.
 fn first_failure(mut state: AppState) -> Option<String> {
-    while state.ui().notice().is_none() && state.lesson_has_next() {
+    while state.ui().notice().is_none() && has_next_step(&state) {
         state = state.after(LessonAction::Forward);
     }
     let is_over = state.lessons().reading().is_some_and(|reading| reading.is_over());
@@ -105,7 +105,7 @@ fn every_task_can_be_done_at_once_with_any_control() {
     for lesson in lessons() {
         for mut state in pages(&lesson) {
             let page = progress(&state).0;
-            while progress(&state).0 == page && state.lesson_has_next() {
+            while progress(&state).0 == page && has_next_step(&state) {
                 let asked = state
                     .lessons()
                     .reading()
@@ -158,8 +158,7 @@ fn available_commands(state: &AppState) -> Vec<Command> {
 #[test]
 fn every_available_command_keeps_the_lesson_going_or_can_be_undone() {
     let (mut failures, mut counted) = (Vec::new(), 0);
-    // Skip stories (lessons that play by themselves), because an unexpected command closes them.
-    for lesson in lessons().into_iter().filter(|lesson| !lesson.is_story) {
+    for lesson in lessons() {
         for state in pages(&lesson) {
             let page = progress(&state).0;
             let lines = lesson.pages[page].lines.iter();

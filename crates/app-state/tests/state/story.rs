@@ -1,11 +1,10 @@
-//! Tests of the introductory *story*, a lesson that advances by itself. It is offered until the
-//! user's first action, and closes when the user intervenes.
+//! Tests of the introductory *story*, a lesson that advances by itself.
 
 use std::rc::Rc;
 
 use app_state::{
-    Action, AppState, ClockAction, ClusterAction, LessonAction, Panel, RunAction, TravelAction,
-    UiAction,
+    Action, AppState, ClockAction, ClusterAction, Forward, LessonAction, Panel, RunAction,
+    TravelAction, UiAction,
 };
 use cluster::{Command, Settings};
 use lesson::Lesson;
@@ -113,26 +112,49 @@ fn skipping_the_story_restores_the_previous_cluster() {
     }
 }
 
+fn story_at(page: usize) -> AppState {
+    let mut state = story_opened("en");
+    while state.lessons().reading().is_some_and(|reading| reading.page() < page) {
+        state = state.after(LessonAction::Forward);
+    }
+    state
+}
+
 #[test]
-fn a_user_action_closes_the_story_and_keeps_its_cluster() {
+fn a_stray_action_leaves_a_way_back_to_the_story() {
     let s3 = ServerId::new(3).expect("the server id is valid");
-    for action in [
-        Action::Cluster(ClusterAction::Execute(Command::Crash(s3))),
-        Action::Cluster(ClusterAction::Request(None)),
-        Action::Clock(ClockAction::ToggleHold),
-        Action::Run(RunAction::NewCluster(Settings::default())),
+    let state = story_at(15);
+    for (action, offer) in [
+        (Action::Cluster(ClusterAction::Execute(Command::Crash(s3))), Forward::Undo),
+        (Action::Cluster(ClusterAction::Request(None)), Forward::Undo),
+        (Action::Clock(ClockAction::ToggleHold), Forward::Undo),
+        (Action::Run(RunAction::NewCluster(Settings::default())), Forward::Return),
     ] {
-        let mut state = story_opened("en");
-        while state.lessons().reading().is_some_and(|reading| reading.page() < 16) {
-            state = state.after(LessonAction::Forward);
+        let acted = state.clone().after(action.clone());
+        assert_eq!((acted.forward(), acted.story_delay_ms()), (Some(offer), None), "{action:?}");
+        let back = acted.after(LessonAction::Forward);
+        assert!(back.lessons().is_telling_story() && back.cluster() == state.cluster());
+    }
+}
+
+#[test]
+fn a_user_who_explores_controls_the_clock_and_keeps_the_cluster() {
+    let exploring = story_at(15).after(ClusterAction::CrashLeader).after(LessonAction::PlayFreely);
+    assert!(!exploring.lessons().is_guided());
+    assert!(exploring.clone().after(ClockAction::PlayPause).is_playing());
+    assert!(exploring.clone().after(LessonAction::Leave).cluster() == exploring.cluster());
+}
+
+#[test]
+fn going_back_pauses_the_story() {
+    for page in 1..story("en").pages.len() {
+        let state = story_at(page);
+        assert_eq!(state.lessons().story_autoplays(), Some(true));
+        let visit = LessonAction::Visit(Some(page - 1));
+        for back in [Action::from(LessonAction::Backward), TravelAction::Back.into(), visit.into()]
+        {
+            assert_eq!(state.clone().after(back).lessons().story_autoplays(), Some(false));
         }
-        let leader = state.cluster().leader();
-        assert!(leader.is_some());
-        let acted = state.after(action.clone());
-        assert!(!acted.lessons().is_open(), "{action:?}");
-        assert!(acted.is_playing() != acted.timeline().is_holding(), "{action:?}");
-        let back = acted.after(TravelAction::Undo);
-        assert_eq!(back.lessons().story_autoplays(), Some(true), "one undo is enough: {action:?}");
     }
 }
 
@@ -165,20 +187,4 @@ fn the_story_waits_while_the_lesson_list_is_open() {
     let covered = story_opened("en").after(UiAction::TogglePanel(Panel::Lessons));
     assert_eq!(covered.story_delay_ms(), None);
     assert!(covered.after(UiAction::Close).story_delay_ms().is_some());
-}
-
-#[test]
-fn the_story_is_offered_until_the_first_action() {
-    let offered = fresh().after(UiAction::OfferStory);
-    let later = offered.clone().after(ClockAction::Tick(500_000));
-    assert!(later.ui().offers_story() && later.position() > 0);
-    for action in [
-        Action::Cluster(ClusterAction::CrashLeader),
-        Action::Clock(ClockAction::PlayPause),
-        Action::Ui(UiAction::Close),
-        Action::Ui(UiAction::TogglePanel(Panel::Lessons)),
-        Action::Lesson(LessonAction::Open(story("en"), 0)),
-    ] {
-        assert!(!offered.clone().after(action.clone()).ui().offers_story(), "{action:?}");
-    }
 }

@@ -13,7 +13,7 @@ use raft::BreakableRule;
 use share::View;
 use test_support::{s, servers};
 
-use super::lesson::TEXT;
+use super::lesson::{TEXT, has_next_step};
 use super::page::TestApp;
 
 /// Describes the user's work: the branches with their names and bookmarks, the script, the lesson
@@ -25,7 +25,7 @@ fn user_work(app: &TestApp) -> String {
         .map(|it| (it.id(), it.name().map(str::to_owned), it.bookmarks().to_vec(), it.len()))
         .collect();
     let reading = state.lessons().reading().map(|it| {
-        (it.lesson().slug.clone(), it.page(), it.steps(), it.is_closed(), state.lesson_has_next())
+        (it.lesson().slug.clone(), it.page(), it.steps(), it.is_closed(), has_next_step(state))
     });
     let program = state.timeline().program().map(|program| program.progress());
     let chosen = (
@@ -229,7 +229,7 @@ fn opening_a_lesson_can_be_undone() {
 fn lesson_steps_can_be_undone_and_redone() {
     let mut app = TestApp(TestApp::new(5).0.after(LessonAction::Open(lesson("terms"), 0)));
     let mut seen = vec![run_state(&app)];
-    while app.0.lesson_has_next() {
+    while has_next_step(&app.0) {
         app.apply(LessonAction::Forward);
         seen.push(run_state(&app));
     }
