@@ -76,3 +76,23 @@ fn on_a_projector() {
 fn on_a_phone() {
     walk(&open(Screen { width: 393, height: 659, touch: true }, "en"));
 }
+
+/// Zooming in by a factor shrinks the viewport by that factor, and enlarges each CSS pixel.
+#[test]
+fn every_zoom_step_enlarges_the_text() {
+    let size = "await drawn();
+        return parseFloat(getComputedStyle(document.querySelector('.lesson-text')).fontSize);";
+    for query in ["lesson=game-2&page=2", "lesson=game-5", "lesson=first-minute"] {
+        let page = Page::open_with(LAPTOP, REDUCED_MOTION, query);
+        page.until("the lesson is open", |page| page.lesson_position().is_some());
+        for (width, height) in [(1920, 950), (1366, 650)] {
+            let sizes = [100, 110, 125, 150, 175, 200, 300].map(|percent: u32| {
+                let (width, height) = (width * 100 / percent, height * 100 / percent);
+                page.resize(Screen { width, height, touch: false });
+                page.script::<f64>(size, &[]) * f64::from(percent) / 100.0
+            });
+            assert!(sizes.is_sorted_by(|smaller, larger| smaller < larger), "{query}: {sizes:?}");
+            assert!(sizes[5] > 1.6 * sizes[0], "{query}: {sizes:?}");
+        }
+    }
+}
