@@ -169,8 +169,8 @@ event-denied = { $server } gets no { $kind ->
     } from { $voter }: { $why ->
         [behind] { $server }’s log is less up to date
         [rival] { $subjects ->
-            [several] they are rival candidates, and already voted for themselves
-           *[single] { $voter } is a rival candidate, and already voted for itself
+            [several] they already voted for themselves
+           *[single] { $voter } already voted for itself
         }
         [voted] a server votes once per term, and { $other } asked first
         [leader] leader { $other } was still active

@@ -3,7 +3,7 @@
 use cluster::history::Moment;
 use cluster::{Cluster, EventKind, ServerEvent};
 use diagnosis::{Report, Survivor, TurningPoint};
-use raft::{Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
+use raft::{BreakableRule, Effect, EntryId, Payload, RoleKind, Rule, ServerId, ServerSet, Term};
 use text::{Arg, Texts, key};
 
 use super::outlook::{count_args, split_vote_text};
@@ -80,7 +80,13 @@ pub(super) fn turning_point_line(
             )
         }
         // Only a disabled rule deletes entries without replacing them, and its sentence says so.
-        TurningPoint::Overwritten { new, .. } if new.is_empty() => return None,
+        TurningPoint::Overwritten { old, new, .. }
+            if new
+                .first()
+                .is_none_or(|first| deletes_needlessly(cluster) && old.first() == Some(first)) =>
+        {
+            return None;
+        }
         TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
             let committed = ("committed", if *was_committed { "yes" } else { "no" }.into());
             let change = vec![
@@ -94,6 +100,10 @@ pub(super) fn turning_point_line(
         TurningPoint::Violation => return Some(Explanation::new(violation_text(texts, cluster))),
     };
     Some(Explanation::new(texts.with(key, &args)))
+}
+
+fn deletes_needlessly(cluster: &Cluster) -> bool {
+    cluster.settings().raft.broken.contains(BreakableRule::TruncateOnlyOnConflict)
 }
 
 /// Returns the sentence about the safety property that a cluster has violated.
