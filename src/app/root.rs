@@ -19,6 +19,7 @@ use crate::app::script_bar::ScriptBarProps;
 use crate::app::shortcuts;
 use crate::diagram::DiagramProps;
 use crate::in_flight::in_flight;
+use crate::inspector::history::HistoryProps;
 use crate::inspector::inspector;
 use crate::lesson::{LessonListProps, Library, Planning};
 use crate::logs::{Logs, LogsProps};
@@ -202,6 +203,8 @@ fn embedded(state: &Store, texts: &Texts) -> Html {
 thread_local! {
     /// Renders the rules that protect a property. A new callback would re-render the header.
     static RULES: RuleRenderer = Callback::from(|(property, is_listed)| part(Part::Rules(RuleGroupProps { property, is_listed })));
+    /// Renders the History tab. A new callback would re-render the inspector.
+    static HISTORY: Callback<HistoryProps, Html> = Callback::from(|props| part(Part::History(props)));
 }
 
 /// Renders the content above the stage: the header, the warning banner and, during a lesson, the
@@ -244,7 +247,7 @@ fn side_and_timeline(state: &Store, frozen: &AppState, painter: &Painter, texts:
                 { part(Part::SeatBar(state.calm().clone())) }
                 { part(Part::SeatPanel(state.calm().clone())) }
                 { part(Part::Panel(AppState::clone(state))) }
-                { inspector(frozen) }
+                { inspector(frozen, HISTORY.with(Callback::clone)) }
                 { in_flight(frozen, texts) }
             </> }) }
             if let Some(program) = state.timeline().program().filter(|program| !program.is_walkthrough()) {

@@ -11,7 +11,7 @@ use text::{Key, key};
 use yew::prelude::*;
 
 use self::clients::Clients;
-use self::history::History;
+use self::history::HistoryProps;
 use self::step::step;
 use crate::ui::fit::use_fit;
 use crate::ui::shared::use_shared;
@@ -31,17 +31,20 @@ const TABS: [(Tab, &str, Key); 3] = [
 ];
 
 /// Renders the inspector.
-pub fn inspector(state: &AppState) -> Html {
-    html! { <Inspector state={state.clone()} /> }
+///
+/// `history` renders the History tab, whose code is not part of the first download.
+pub fn inspector(state: &AppState, history: Callback<HistoryProps, Html>) -> Html {
+    html! { <Inspector state={state.clone()} {history} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct InspectorProps {
     state: AppState,
+    history: Callback<HistoryProps, Html>,
 }
 
 #[component]
-fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
+fn Inspector(InspectorProps { state, history }: &InspectorProps) -> Html {
     let shared = use_shared();
     let panel = use_fit();
     let open = use_state_eq(|| 0_usize);
@@ -82,9 +85,7 @@ fn Inspector(InspectorProps { state }: &InspectorProps) -> Html {
                 aria-labelledby={format!("step-tab-{name}")}>
                 { match open_tab {
                     Tab::Step => step(state),
-                    Tab::History => html! {
-                        <History {branch} {past} position={state.position()} readable={state.is_readable()} />
-                    },
+                    Tab::History => history.emit(HistoryProps { branch, past, position: state.position(), readable: state.is_readable() }),
                     Tab::Clients => html! { <Clients {branch} {past} {pending_count} /> },
                 } }
             </div>

@@ -6,7 +6,7 @@ use cluster::Command;
 use cluster::history::MarkKind;
 use raft_workshop::inspector::clients::Clients;
 use raft_workshop::inspector::evidence::Evidence;
-use raft_workshop::inspector::history::HistorySection;
+use raft_workshop::inspector::history::{HistoryProps, HistorySection};
 use raft_workshop::inspector::inspector;
 use raft_workshop::narration::narration;
 use test_support::s;
@@ -186,7 +186,7 @@ fn with_vote_requests() -> AppState {
 #[test]
 fn the_inspector_opens_on_the_last_step_and_marks_the_deciding_check() {
     let state = apply(with_vote_requests(), [ClockAction::Step]);
-    let rendered = render::fragment(&state, inspector(&state));
+    let rendered = render::fragment(&state, inspector(&state, no_history()));
     assert_eq!(rendered.attr("section.why", "data-inspector"), Some("step"));
     assert_eq!(rendered.plain_text("[role=tab][aria-selected=true]"), en!("step-tab"));
     assert_eq!(
@@ -202,7 +202,7 @@ fn a_selected_message_replaces_the_step() {
     let state = with_vote_requests();
     let id = state.cluster().network().envelopes()[0].id;
     let state = apply(state, [UiAction::SelectMessage(Some(id))]);
-    let rendered = render::fragment(&state, inspector(&state));
+    let rendered = render::fragment(&state, inspector(&state, no_history()));
     assert_eq!(rendered.plain_text(".step-in-flight"), en!("step-in-flight"));
     assert!(rendered.has(".step-fields") && !rendered.has(".step-checks"));
 }
@@ -215,7 +215,7 @@ fn heartbeats_reach_neither_the_inspector_nor_the_narration_while_the_clock_runs
         state = apply(state, [ClockAction::Tick(second * 1_000_000)]);
         state = apply(state, [ClockAction::FinishReading, ClockAction::FinishReading]);
         state = apply(state, [ClockAction::Tick(second * 1_000_000 + 500_000)]);
-        assert!(!render::fragment(&state, inspector(&state)).has(".step-title"));
+        assert!(!render::fragment(&state, inspector(&state, no_history())).has(".step-title"));
         let line = render::fragment(&state, narration(&state));
         assert_eq!(line.attr(".narration", "data-narration"), Some("state"));
     }
@@ -244,4 +244,8 @@ fn a_request_is_listed_as_pending() {
         render::fragment(&state, html! { <Clients {branch} {past} pending_count={1} /> });
     assert_eq!(rendered.all("li.pending").len(), 1);
     assert!(!rendered.has(".step-remark"));
+}
+
+fn no_history() -> Callback<HistoryProps, Html> {
+    Callback::from(|_| Html::default())
 }

@@ -11,6 +11,7 @@ use crate::app::script_bar::{ScriptBar, ScriptBarProps};
 use crate::app::start;
 use crate::diagram::{Diagram, DiagramProps};
 use crate::experiment::ExperimentView;
+use crate::inspector::history::{History, HistoryProps};
 use crate::lesson::{LessonList, LessonListProps, lesson_page, plan_overview, role_strip};
 use crate::panels::panel;
 use crate::print::{PrintView, PrintViewProps};
@@ -70,6 +71,8 @@ pub enum Part {
     Background(BackgroundProps),
     /// The space-time diagram.
     Diagram(DiagramProps),
+    /// The inspector's History tab.
+    History(HistoryProps),
     /// The header of the projector view.
     Projector(HeaderProps),
     /// The list of lessons.
@@ -124,6 +127,7 @@ impl Part {
                 return self.render_for_participant();
             }
             Self::Diagram(props) => html! { <Diagram ..props /> },
+            Self::History(props) => html! { <History ..props /> },
             Self::Projector(props) => html! { <ProjectorHeader ..props /> },
             Self::LessonList(props) => html! { <LessonList ..props /> },
             Self::Exam => html! { <ExamSheet /> },
@@ -144,6 +148,7 @@ impl Part {
     pub(super) fn needs_loading_message(&self) -> bool {
         match self {
             Self::Diagram(_)
+            | Self::History(_)
             | Self::LessonList(_)
             | Self::Exam
             | Self::Experiment

@@ -27,6 +27,9 @@ explanation-entry = { $index } (term { $term })
 ## The history
 
 explanation-title = History
+
+## [deferred]
+
 explanation-empty = No events yet.
 explanation-topic = Filter events
 explanation-topic-all = All events
@@ -67,6 +70,8 @@ figure-back-up = success = false: nextIndex = { $index }
 figure-broken = { $condition } (rule disabled)
 
 ## Elections
+
+## [startup]
 
 event-campaigns = { $server } times out and starts an election for term { $term }: it has not heard from a leader for { $ms } ms.
 event-campaigns-untimed = { $server } times out and starts an election for term { $term }: it votes for itself and requests votes.
@@ -633,6 +638,8 @@ explanation-on-disk = the log must be persisted
 
 ## Captions in the sequence diagram: at most 60 characters, with ` · ` before the reason
 
+## [deferred]
+
 caption-rule-broken = rule disabled
 caption-campaigns = candidate in term { $term } · election timeout
 caption-retry = resends · no reply from { $servers }
@@ -743,6 +750,8 @@ caption-booted = starts from a preset state
 caption-timer-set = timer set manually · { $ms } ms
 
 ## The data of a disk write, as the object of “persists” or “loses”
+
+## [startup]
 
 disk-entries =
     { $count ->

@@ -8,6 +8,7 @@ use raft::{
 };
 use text::{Key, Texts, key};
 
+use super::caption_details;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{self, Cause, Reaction, StepPart};
 use crate::format::{payloads, servers};
@@ -138,7 +139,9 @@ fn reaction_caption(texts: &Texts, reaction: &Reaction<'_>) -> Caption {
         Cause::Snapshot => Caption::new(String::new()),
         Cause::Disk(data) => commit_caption(texts, reaction, Rule::AdvanceCommitIndex)
             .unwrap_or_else(|| {
-                Caption::new(disk::caption(texts, DiskEvent::Wrote(data)).unwrap_or_default())
+                Caption::new(
+                    caption_details::disk(texts, DiskEvent::Wrote(data)).unwrap_or_default(),
+                )
             }),
         Cause::Envelope(envelope) => message_caption(texts, reaction, envelope),
     }
@@ -308,7 +311,7 @@ fn message_caption(texts: &Texts, reaction: &Reaction<'_>, envelope: &Envelope) 
     if let Some((reason, is_rejected)) = rejected.or(ignored)
         && (is_rejected || reaction.effects.newer_term.is_none())
     {
-        let text = rejection::caption(texts, reaction.server, envelope, reason);
+        let text = caption_details::rejection(texts, reaction.server, envelope, reason);
         return Caption { text, section: rejection::section(reason) };
     }
     match envelope.message {
@@ -505,7 +508,7 @@ fn replication_reply_caption(
 /// Returns the server that an operator event or disk event affects, along with its caption.
 fn external_event_caption(texts: &Texts, event: &Event) -> Option<(ServerId, Caption)> {
     if let EventKind::Server(ServerEvent::Disk(server, disk_event)) = event.kind {
-        return disk::caption(texts, disk_event).map(|text| (server, Caption::new(text)));
+        return caption_details::disk(texts, disk_event).map(|text| (server, Caption::new(text)));
     }
     let EventKind::Operator(event) = &event.kind else { return None };
     let plain_caption = |server: &ServerId, key| Some((*server, Caption::new(texts.get(key))));

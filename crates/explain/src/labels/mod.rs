@@ -2,6 +2,7 @@
 
 pub(crate) mod branch;
 pub(crate) mod caption;
+mod caption_details;
 pub(crate) mod mark;
 pub(crate) mod message;
 pub mod task;

@@ -84,17 +84,3 @@ pub(crate) fn write_completed(
         .unwrap_or_else(|| commit::leader_commit(narrator, reaction, None).into_iter().collect());
     [write_line].into_iter().chain(consequences).collect()
 }
-
-/// Returns the caption for a disk event.
-pub(crate) fn caption(texts: &Texts, disk_event: DiskEvent) -> Option<String> {
-    let format = |key, it| texts.with(key, &[("what", describe(texts, it).into())]);
-    Some(match disk_event {
-        DiskEvent::Writes { what: data, answers: true } => {
-            format(key!("caption-writes-first"), data)
-        }
-        DiskEvent::Writes { answers: false, .. } => return None,
-        DiskEvent::Wrote(data) => format(key!("caption-wrote"), data),
-        DiskEvent::Failed => texts.get(key!("caption-write-failed")),
-        DiskEvent::Lost(data) => format(key!("caption-lost-unwritten"), data),
-    })
-}

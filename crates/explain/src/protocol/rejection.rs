@@ -1,5 +1,5 @@
 //! Explains why a server rejected or ignored a message. The reason can be worded as a full
-//! sentence, a caption or a label on the reply.
+//! sentence or as a label on the reply.
 
 use cluster::Envelope;
 use raft::{Message, Reason, Rule, ServerId};
@@ -165,61 +165,6 @@ fn leader_alive(
     };
     let line = Explanation::for_rule(rule, narrator.for_receivers(key, &args));
     if is_own_rule(envelope, Reason::LeaderAlive(leader)) { line.section("cf. §6") } else { line }
-}
-
-/// Returns the reason for a rejection as a caption for the sequence diagram.
-pub(crate) fn caption(
-    texts: &Texts,
-    server: ServerId,
-    envelope: &Envelope,
-    reason: Reason,
-) -> String {
-    let from = ("from", envelope.from.into());
-    match reason {
-        Reason::StaleTerm { theirs, ours } => {
-            let terms = [from, ("theirs", theirs.into()), ("ours", ours.into())];
-            // A pre-vote asks about a term that has not begun yet. If the receiver is already in
-            // that term, the message is stale even though the two terms are equal.
-            let key = match (envelope.message.kind().is_reply(), theirs == ours) {
-                (true, true) => key!("caption-late-pre-vote"),
-                (true, false) => key!("caption-late-term"),
-                (false, true) => key!("caption-rejects-begun"),
-                (false, false) => key!("caption-rejects-stale"),
-            };
-            texts.with(key, &terms)
-        }
-        Reason::AlreadyVoted(other) if other == server => {
-            texts.with(key!("caption-rejects-campaigns"), &[from])
-        }
-        Reason::AlreadyVoted(other) => {
-            texts.with(key!("caption-rejects-voted"), &[from, ("other", other.into())])
-        }
-        Reason::LogBehind { .. } => texts.with(key!("caption-rejects-behind"), &[from]),
-        Reason::PrevEntryMissing { prev, .. } => {
-            texts.with(key!("caption-rejects-gap"), &[from, ("index", prev.index.into())])
-        }
-        Reason::PrevEntryConflicts { prev, .. } => {
-            texts.with(key!("caption-rejects-conflict"), &[from, ("index", prev.index.into())])
-        }
-        Reason::NotCandidate => texts.with(key!("caption-late-election"), &[from]),
-        Reason::NotLeader => texts.with(key!("caption-late-leadership"), &[from]),
-        Reason::AlreadyMatched(index) => {
-            texts.with(key!("caption-late-match"), &[from, ("match", index.into())])
-        }
-        Reason::AlreadyBackedUp(_) => texts.with(key!("caption-late-place"), &[from]),
-        Reason::LeadsItself => texts.with(key!("caption-leads-itself"), &[from]),
-        Reason::LeaderAlive(leader) => {
-            texts.with(key!("caption-leader-alive"), &[from, ("leader", leader.into())])
-        }
-        Reason::StaleRequest => texts.with(key!("caption-stale-request"), &[from]),
-        Reason::LeaseMayHold => texts.with(key!("caption-lease-may-hold"), &[from]),
-        Reason::NotAVoter => texts.with(key!("caption-not-a-voter"), &[from]),
-        Reason::ChunkMissing { received } => {
-            texts.with(key!("caption-chunk-missing"), &[from, ("received", received.into())])
-        }
-        Reason::OtherSnapshot(_) => texts.with(key!("caption-late-snapshot"), &[from]),
-        Reason::NoSuchRead(_) => texts.with(key!("caption-late-read"), &[from]),
-    }
 }
 
 /// Returns a short label for a reply that says why the request was rejected. Returns `None` if the

@@ -48,7 +48,11 @@ fn the_two_tables_together_have_every_text() {
 #[test]
 fn the_first_paint_uses_no_deferred_text() {
     let parts = [
+        "caption",
+        "caption_details",
         "clipboard",
+        "evidence",
+        "history",
         "image",
         "link_address",
         "presenter",
