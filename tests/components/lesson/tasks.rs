@@ -59,7 +59,7 @@ fn render(state: &AppState, is_complete: bool) -> Rendered {
             { lesson_page(state, PollSlots::default()) }
             { panel(state) }
             if is_complete {
-                <Header ..HeaderProps::of(state, Callback::noop()) />
+                <Header ..HeaderProps::of(state, Callback::noop(), None) />
                 { action_bar(state) }
                 { stage(state, StageOptions::default(), &Painter::default()) }
             } else if state.ui().selected_message().is_some() {

@@ -227,79 +227,79 @@ fn split_vote(cluster: &Cluster, claim: &SplitVote) -> Checked {
     Ok(())
 }
 
+/// Checks one turning point of a report.
+fn turning_point(now: &Cluster, report: &Report, claim: &TurningPoint) -> Checked {
+    let before = &report.moment.before;
+    match claim {
+        TurningPoint::TimedOut(servers, role, term) => {
+            let cards = || servers.iter().map(|id| card(now, id));
+            require!(cards().all(|it| (it.role, it.term) == (*role, *term)), claim);
+        }
+        TurningPoint::Elected(id, term, survivor) => {
+            let has =
+                |entry: raft::EntryId| card(&report.after, *id).log.last_index() >= entry.index;
+            require!(survivor.is_none_or(|survivor| has(survivor.entry)), claim);
+            require!(is_leader(now, *id) && card(now, *id).term == *term, claim);
+        }
+        TurningPoint::Defeated(id, term) => {
+            let wins = |it: &mut Cluster, _: &[_]| {
+                it.safety().and_then(|it| it.leader_of(*term)) == Some(*id)
+            };
+            require!(!within(now, IMPOSSIBLE_US, wins), claim);
+        }
+        TurningPoint::SteppedDown(id, term) => {
+            require!(is_leader(before, *id) && !is_leader(now, *id), claim);
+            require!(term.is_none_or(|term| card(now, *id).term == term), claim);
+        }
+        TurningPoint::SplitVote(split) => {
+            require!(
+                !matches!(Outlook::of(before), Outlook::SplitVote(old) if old == *split),
+                claim
+            );
+            split_vote(now, split)?;
+        }
+        TurningPoint::Committed(id, index) => {
+            require!(card(now, *id).commit >= Some(*index), claim)
+        }
+        TurningPoint::CommittedEverywhere(index, _) => {
+            require!(now.servers().iter().all(|id| card(now, id).commit >= Some(*index)), claim);
+        }
+        TurningPoint::CaughtUp(id, added) => {
+            let voters = |cluster: &Cluster| cluster.nodes()[id.slot()].configuration().voters();
+            require!(added.intersection(voters(before)).is_empty(), claim);
+            require!(added.difference(voters(&report.after)).is_empty(), claim);
+        }
+        TurningPoint::MembersCommitted { voters, .. } => {
+            let committed = now.safety().into_iter().flat_map(|safety| safety.committed());
+            let mut configurations = committed.filter_map(|payload| payload.members());
+            require!(
+                configurations.any(|found| !found.is_joint() && found.voters() == *voters),
+                claim
+            );
+        }
+        TurningPoint::CommitHeldBack(id, index, _) => {
+            require!(card(now, *id).commit < Some(*index), claim)
+        }
+        TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
+            let payload = |cluster, id| card(cluster, id).log.get(*index).map(|it| it.payload);
+            // A server that joins the report later may not have had the entry at its first step.
+            let had_entry = |id| payload(before, id) == old.first().copied();
+            require!(servers.iter().any(had_entry), claim);
+            require!(report.moments.len() > 1 || servers.iter().all(had_entry), claim);
+            require!(
+                servers.iter().all(|id| payload(now, id).is_none_or(|it| it == new[0])),
+                claim
+            );
+            require!(!was_committed, claim);
+        }
+        TurningPoint::Violation => require!(now.violation().is_some(), claim),
+    }
+    Ok(())
+}
+
 /// Checks a report against `now`, the cluster on screen, which may be several steps further.
 pub fn report(now: &Cluster, report: &Report) -> Checked {
-    let before = &report.moment.before;
-    for claim in &report.turning_points {
-        match claim {
-            TurningPoint::TimedOut(servers, role, term) => {
-                let cards = || servers.iter().map(|id| card(now, id));
-                require!(cards().all(|it| (it.role, it.term) == (*role, *term)), claim);
-            }
-            TurningPoint::Elected(id, term, survivor) => {
-                let has =
-                    |entry: raft::EntryId| card(&report.after, *id).log.last_index() >= entry.index;
-                require!(survivor.is_none_or(|survivor| has(survivor.entry)), claim);
-                require!(is_leader(now, *id) && card(now, *id).term == *term, claim);
-            }
-            TurningPoint::Defeated(id, term) => {
-                let wins = |it: &mut Cluster, _: &[_]| {
-                    it.safety().and_then(|it| it.leader_of(*term)) == Some(*id)
-                };
-                require!(!within(now, IMPOSSIBLE_US, wins), claim);
-            }
-            TurningPoint::SteppedDown(id, term) => {
-                require!(is_leader(before, *id) && !is_leader(now, *id), claim);
-                require!(term.is_none_or(|term| card(now, *id).term == term), claim);
-            }
-            TurningPoint::SplitVote(split) => {
-                require!(
-                    !matches!(Outlook::of(before), Outlook::SplitVote(old) if old == *split),
-                    claim
-                );
-                split_vote(now, split)?;
-            }
-            TurningPoint::Committed(id, index) => {
-                require!(card(now, *id).commit >= Some(*index), claim)
-            }
-            TurningPoint::CommittedEverywhere(index, _) => {
-                require!(
-                    now.servers().iter().all(|id| card(now, id).commit >= Some(*index)),
-                    claim
-                );
-            }
-            TurningPoint::CaughtUp(id, added) => {
-                let voters =
-                    |cluster: &Cluster| cluster.nodes()[id.slot()].configuration().voters();
-                require!(added.intersection(voters(before)).is_empty(), claim);
-                require!(added.difference(voters(&report.after)).is_empty(), claim);
-            }
-            TurningPoint::MembersCommitted { voters, .. } => {
-                let committed = now.safety().into_iter().flat_map(|safety| safety.committed());
-                let mut configurations = committed.filter_map(|payload| payload.members());
-                require!(
-                    configurations.any(|found| !found.is_joint() && found.voters() == *voters),
-                    claim
-                );
-            }
-            TurningPoint::CommitHeldBack(id, index, _) => {
-                require!(card(now, *id).commit < Some(*index), claim)
-            }
-            TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
-                let payload = |cluster, id| card(cluster, id).log.get(*index).map(|it| it.payload);
-                // A server that joins the report later may not have had the entry at its first step.
-                let had_entry = |id| payload(before, id) == old.first().copied();
-                require!(servers.iter().any(had_entry), claim);
-                require!(report.moments.len() > 1 || servers.iter().all(had_entry), claim);
-                require!(
-                    servers.iter().all(|id| payload(now, id).is_none_or(|it| it == new[0])),
-                    claim
-                );
-                require!(!was_committed, claim);
-            }
-            TurningPoint::Violation => require!(now.violation().is_some(), claim),
-        }
-    }
+    report.turning_points.iter().try_for_each(|claim| turning_point(now, report, claim))?;
     // Any other sentence is about the cards as the step left them.
     if report.turning_points.is_empty() {
         let facts =

@@ -12,7 +12,6 @@ use super::caption_details;
 use crate::context::narrator::Narrator;
 use crate::context::reaction::{self, Cause, Reaction, StepPart};
 use crate::format::{payloads, servers};
-use crate::protocol::disk;
 use crate::protocol::rejection;
 
 /// The maximum length of a caption, in characters. A Chinese character counts as two.

@@ -42,9 +42,7 @@ pub(super) fn turning_point_line(
         }
         TurningPoint::Elected(id, term, survivor) => {
             let line = by(*id, &[Rule::CountVotes])?;
-            let remarks = election_remark(texts, cluster, *term, *survivor).into_iter();
-            let text = remarks.fold(line.text, |text, remark| join_sentences(texts, text, remark));
-            return Some(Explanation { text, ..line });
+            return Some(with_election_remark(texts, cluster, *term, *survivor, line));
         }
         TurningPoint::Defeated(id, term) => {
             (key!("narration-defeated"), vec![("server", (*id).into()), ("term", (*term).into())])
@@ -73,18 +71,11 @@ pub(super) fn turning_point_line(
             return Some(Explanation { text: join_sentences(texts, cause, line.text), ..line });
         }
         TurningPoint::MembersCommitted { voters, added, count } => {
-            let voters = vec![("voters", servers(texts, *voters).into())];
-            (
-                key!("narration-members-committed"),
-                [names(*added), voters, count_args(*count).into()].concat(),
-            )
+            let mut args = names(*added);
+            args.push(("voters", servers(texts, *voters).into()));
+            (key!("narration-members-committed"), [&args, &count_args(*count)[..]].concat())
         }
-        // Only a disabled rule deletes entries without replacing them, and its sentence says so.
-        TurningPoint::Overwritten { old, new, .. }
-            if new
-                .first()
-                .is_none_or(|first| deletes_needlessly(cluster) && old.first() == Some(first)) =>
-        {
+        TurningPoint::Overwritten { old, new, .. } if is_needless(cluster, old, new) => {
             return None;
         }
         TurningPoint::Overwritten { servers, index, old, new, was_committed } => {
@@ -102,8 +93,12 @@ pub(super) fn turning_point_line(
     Some(Explanation::new(texts.with(key, &args)))
 }
 
-fn deletes_needlessly(cluster: &Cluster) -> bool {
-    cluster.settings().raft.broken.contains(BreakableRule::TruncateOnlyOnConflict)
+/// Returns whether entries were deleted without a conflict. Only a disabled rule does that, and its
+/// sentence says so.
+fn is_needless(cluster: &Cluster, old: &[Payload], new: &[Payload]) -> bool {
+    let is_disabled =
+        cluster.settings().raft.broken.contains(BreakableRule::TruncateOnlyOnConflict);
+    new.is_empty() || (is_disabled && old.first() == new.first())
 }
 
 /// Returns the sentence about the safety property that a cluster has violated.
@@ -141,22 +136,23 @@ fn applied_in(moment: &Moment) -> impl Iterator<Item = (EntryId, Payload)> {
     })
 }
 
-/// Returns what to add to the election of the leader of `term`: that an earlier leader remains, or
-/// else that its last write survived.
-fn election_remark(
+/// Adds to the `line` about the election of `term` that an earlier leader remains, or else that its last
+/// write survived.
+fn with_election_remark(
     texts: &Texts,
     cluster: &Cluster,
     term: Term,
     survivor: Option<Survivor>,
-) -> Option<String> {
-    if let Some(old) = cluster.leaders().find(|leader| leader.current_term() < term) {
-        let args = [("other", old.id().into()), ("old", old.current_term().into())];
-        return Some(texts.with(key!("narration-still-leads"), &args));
-    }
-    Some(
-        texts.with(
-            key!("narration-write-survived"),
-            &[("value", survivor?.value.to_string().into())],
-        ),
-    )
+    line: Explanation,
+) -> Explanation {
+    let remark = match (cluster.leaders().find(|leader| leader.current_term() < term), survivor) {
+        (Some(old), _) => {
+            let args = [("other", old.id().into()), ("old", old.current_term().into())];
+            texts.with(key!("narration-still-leads"), &args)
+        }
+        (None, Some(write)) => texts
+            .with(key!("narration-write-survived"), &[("value", write.value.to_string().into())]),
+        (None, None) => return line,
+    };
+    Explanation { text: join_sentences(texts, line.text, remark), ..line }
 }

@@ -2,7 +2,7 @@
 //! sentence or as a label on the reply.
 
 use cluster::Envelope;
-use raft::{Message, Reason, Rule, ServerId};
+use raft::{Message, Reason, Rule, ServerId, Term};
 use text::{Arg, Key, Texts, key};
 
 use crate::context::narrator::Narrator;
@@ -79,13 +79,7 @@ pub(crate) fn sentence(
     let text = match reason {
         Reason::StaleTerm { theirs, ours } => {
             let terms = [("theirs", theirs.into()), ("ours", ours.into())];
-            let key = match (envelope.message.kind().is_reply(), theirs == ours) {
-                (true, true) => key!("event-late-pre-vote"),
-                (true, false) => key!("event-late-term"),
-                (false, true) => key!("event-rejects-begun"),
-                (false, false) => key!("event-rejects-stale"),
-            };
-            format(key, &terms)
+            format(stale_term_key(envelope, theirs, ours), &terms)
         }
         Reason::AlreadyVoted(other) if other == server => {
             format(key!("event-rejects-campaigns"), &[])
@@ -138,6 +132,16 @@ pub(crate) fn sentence(
         Reason::NoSuchRead(_) => format(key!("event-late-read"), &[]),
     };
     Explanation::for_rule(rule(reason), text).section(section(reason))
+}
+
+/// Returns the text for a message with a stale term. A pre-vote is stale even if the terms are equal.
+fn stale_term_key(envelope: &Envelope, theirs: Term, ours: Term) -> Key {
+    match (envelope.message.kind().is_reply(), theirs == ours) {
+        (true, true) => key!("event-late-pre-vote"),
+        (true, false) => key!("event-late-term"),
+        (false, true) => key!("event-rejects-begun"),
+        (false, false) => key!("event-rejects-stale"),
+    }
 }
 
 /// Explains that a server denies a pre-vote or ignores a vote request because it has recently heard
