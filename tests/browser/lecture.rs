@@ -123,7 +123,7 @@ fn a_log_entry_answers_a_click_and_the_enter_key() {
     page.click("Client request");
     page.point_at(".askable");
     page.click_slowly();
-    page.until("the entry is in danger", |page| pattern!("entry-threat").is_in(&narration(page)));
+    page.until("the entry is in danger", |page| pattern!("entry-outvoted").is_in(&narration(page)));
     page.click(t!("flight-deliver-all"));
     assert_eq!((page.count(".entry.asked"), page.count(".logs .entry.new")), (0, 4));
     page.click(t!("flight-deliver-all"));
