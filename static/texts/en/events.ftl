@@ -11,7 +11,7 @@
 violation-two-leaders = { $first } and { $second } both became leader of term { $term }.
 violation-leader-rewrote = { $leader }, the leader of term { $term }, overwrote its own log at index { $index }.
 violation-logs-differ = { $first } and { $second } both store index { $id }, but their logs differ up to that entry.
-violation-leader-lacks = { $leader }, the leader of term { $term }, is missing index { $id }, which was committed in term { $committed }.
+violation-leader-lacks = { $leader }, the leader of term { $term }, lacks the entry at index { $id } that was committed in term { $committed }.
 violation-applied-differently = At index { $index }, { $first } applied an entry from term { $firstterm } and later { $second } applied one from term { $secondterm }.
 violation-applied-twice = { $server } applied client command { $session } twice, at indexes { $first } and { $second }.
 violation-stale-read =

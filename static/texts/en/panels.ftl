@@ -349,8 +349,8 @@ walkthrough-link = Link to the start:
 walkthrough-left = This moment is not a step of the replay.
 walkthrough-dropped =
     { $count ->
-        [one] Meanwhile, the network lost a message: { $links }.
-       *[other] Meanwhile, the network lost { $count } messages: { $links }.
+        [one] An earlier message was lost: { $links }.
+       *[other] { $count } earlier messages were lost: { $links }.
     }
 walkthrough-would-act = The rule would have acted here. { $statement }
 walkthrough-acts = The rule acts here. { $statement }
@@ -358,7 +358,7 @@ walkthrough-refuses = The rule refuses the next step: { $step }. { $why }
 walkthrough-survives = So { $server }’s term, vote and log survive this crash.
 walkthrough-late = An old, delayed message from { $from } arrives.
 walkthrough-reached = The goal is reached.
-walkthrough-lost-election = Term { $term } has two leaders. They can accept conflicting writes, so the servers can end up with different data.
+walkthrough-lost-election = Term { $term } has elected two leaders. Each can accept its own writes, so the servers can end up with different data.
 walkthrough-lost-write = The write “{ $value }” was committed, so it must never be lost. But the new leader { $leader } does not have it, and will erase it from the other logs.
 walkthrough-lost-entry = Entry { $index } was committed, so it must never be lost. But the new leader { $leader } does not have it, and will erase it from the other logs.
 walkthrough-lost-members = The servers disagree about who the members are. One majority committed entry { $index }, and a separate majority elected { $leader }, which does not have that entry and will erase it.
@@ -369,10 +369,10 @@ walkthrough-lost-liveness = The servers time out together in every term, and eac
 walkthrough-saved = This time, safety holds.
 walkthrough-saved-election = This time, no term has two leaders.
 walkthrough-saved-entry = This time, no committed entry is lost.
-walkthrough-saved-uncommitted = This time, the entry that the new leader lacks was never committed. Nobody was told that it is safe, so losing it does no harm.
+walkthrough-saved-uncommitted = This time, the entry that the new leader lacks was never committed. Raft promised nothing about it, so losing it does no harm.
 walkthrough-saved-state = This time, no two servers execute different commands.
 walkthrough-saved-once = This time, the command is executed only once.
-walkthrough-saved-read = This time, no client gets outdated data.
+walkthrough-saved-read = This time, no server answers a read until it knows that its data is current.
 walkthrough-saved-liveness = This time, one server timed out before the others, and won their votes.
 
 ## The search that starts when a user who plays a server deviates from Raft

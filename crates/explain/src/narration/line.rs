@@ -47,8 +47,11 @@ fn headline_only(sentence: String) -> String {
 /// sentence keeps its reason only if it is the last one, or if Raft says no in it.
 #[must_use]
 pub fn narrate_step(texts: &Texts, report: &Report) -> Narration {
-    let milestone = report.milestone();
     let mut sentences = sentences(texts, report);
+    // An election or a commit that Raft forbids must not look like a success.
+    let is_forbidden = sentences.iter().any(|(line, _)| !line.violated_rules.is_empty());
+    let is_success = |kind: &Milestone| matches!(kind, Milestone::Elected | Milestone::Committed);
+    let milestone = report.milestone().filter(|kind| !(is_forbidden && is_success(kind)));
     let Some((last, _)) = sentences.pop().filter(|_| milestone != Some(Milestone::Violation))
     else {
         return narrate_state(texts, &report.after);

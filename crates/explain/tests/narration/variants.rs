@@ -211,7 +211,7 @@ fn every_violation_names_its_servers_and_entries() {
             S1 and S2 both became leader of term 3.
             S1, the leader of term 3, overwrote its own log at index 4.
             S1 and S2 both store index 4 (term 2), but their logs differ up to that entry.
-            S1, the leader of term 3, is missing index 4 (term 2), which was committed in term 2.
+            S1, the leader of term 3, lacks the entry at index 4 (term 2) that was committed in term 2.
             At index 4, S1 applied an entry from term 2 and later S2 applied one from term 3.
             S1 applied client command C2.3 twice, at indexes 4 and 6.
             S1 served a stale read. It missed “c”, which S2 had acknowledged before the read began.
