@@ -94,8 +94,9 @@ pub fn Lobby(props: &LobbyProps) -> Html {
         }
         _ => shared.callback(UiAction::Close),
     };
+    let error = room.rejection().map(rejection_text).or_else(|| room.error().map(error_text));
     html! {
-        <section class="lobby scrolls" aria-labelledby="lobby-title">
+        <section class={classes!("lobby", "scrolls", error.is_some().then_some("has-error"))} aria-labelledby="lobby-title">
             <div class="panel-top">
                 <h2 id="lobby-title">{ heading }</h2>
                 if let Some(round) = room.play().current().filter(|_| room.is_presented()) {
@@ -109,10 +110,7 @@ pub fn Lobby(props: &LobbyProps) -> Html {
             </div>
             { leave_confirmation(&shared, &room) }
             { content }
-            <p class="mistake" role="status">
-                { room.rejection().map(|reason| shared.texts.get(rejection_text(reason)))
-                    .or_else(|| room.error().map(|it| shared.texts.get(error_text(it)))) }
-            </p>
+            <p class="mistake" role="status">{ error.map(|key| shared.texts.get(key)) }</p>
         </section>
     }
 }
