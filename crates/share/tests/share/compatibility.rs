@@ -244,5 +244,7 @@ fn no_rules_1_run_changes_or_loses_a_command_without_a_warning() {
 #[test]
 fn the_current_rules_version_is_documented() {
     let page = include_str!("../../../../docs/compatibility.md");
-    assert!(page.contains(&format!("\nVersion {RULES_VERSION} ")));
+    assert!(page.contains(&format!("It is {RULES_VERSION}, ")));
+    let changelog = include_str!("../../../../CHANGELOG.md");
+    assert!(changelog.contains(&format!("ules version {RULES_VERSION}")));
 }
