@@ -1,7 +1,7 @@
 //! The sentences about the state of a cluster's leadership.
 
 use cluster::{Cluster, Node};
-use diagnosis::{Count, Isolation, Obstacle, Outlook, ShortTimeout, SplitVote, Votes};
+use diagnosis::{Count, Isolation, Obstacle, Outlook, ShortTimeout, SplitVote, Stall, Votes};
 use raft::{BreakableRule, RoleKind, ServerId};
 use text::{Arg, Texts, key};
 
@@ -11,10 +11,13 @@ use crate::format::{ms, servers};
 /// Returns the sentence for an outlook.
 pub(super) fn outlook_text(texts: &Texts, cluster: &Cluster, outlook: &Outlook) -> String {
     let (key, mut args, count) = match *outlook {
-        Outlook::Leads { leader, term, stall: Some(stall), .. } => {
+        // A second leader is more important than an entry that waits for the next write.
+        Outlook::Leads { leader, term, stall: Some(stall), stale, .. }
+            if stale.is_none() || !matches!(stall, Stall::EarlierTerm(..)) =>
+        {
             return stall_text(texts, leader, term, stall);
         }
-        Outlook::Leads { leader, term, count, replicating, stale, stall: None } => {
+        Outlook::Leads { leader, term, count, replicating, stale, .. } => {
             let mut args = vec![("server", leader.into()), ("term", term.into())];
             let key = if let Some((other, old)) = stale {
                 args.extend([("other", other.into()), ("old", old.into())]);
