@@ -1,6 +1,6 @@
 //! The tags and connectors that messages have while the clock is stopped.
 
-use cluster::Origin;
+use cluster::{Fate, Origin};
 use layout::{Flight, Point, Rect, Scene, Traffic, text_width};
 use text::{Key, Texts, key};
 use yew::prelude::*;
@@ -23,15 +23,17 @@ pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
             <span {class} style={style(&flight.tag?)} data-tag-of={flight.envelope.id.0.to_string()}>{ text(flight)? }</span>
         })
     };
-    let hidden = traffic.overflow();
+    // Nobody misses a message that a partition will stop.
+    let is_missed =
+        |flight: &Flight| flight.is_hidden() && flight.envelope.fate != Fate::LostAtWall;
     html! {
         <>
             <svg class="stage-layer" aria-hidden="true">
                 { for flights.iter().filter_map(|flight| Some(connector(flight.connector()?, flight.recedes))) }
             </svg>
             { for flights.iter().filter_map(tag) }
-            if hidden > 0 {
-                <p class="hidden-messages">{ texts.with(key!("overflow-messages"), &[("count", hidden.into())]) }</p>
+            if flights.iter().any(is_missed) {
+                <p class="hidden-messages">{ texts.with(key!("overflow-messages"), &[("count", traffic.overflow().into())]) }</p>
             }
         </>
     }
