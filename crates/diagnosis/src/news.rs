@@ -54,7 +54,7 @@ pub fn is_news(moments: &[Rc<Moment>], after: &Cluster) -> bool {
         OutcomeKind::Lost(Loss::ByChance) => !is_resent && !moment.before.is_routine(envelope),
         OutcomeKind::Lost(loss) => loss == Loss::Dropped,
         _ if rule == Rule::Retry && follows_drop(envelope, earlier) => true,
-        _ if is_stale_heartbeat_to_candidate(&moment.before, envelope) => false,
+        _ if is_leftover_heartbeat(&moment.before, envelope) => false,
         _ if is_repeated_confirmation(&moment.before, envelope) => false,
         OutcomeKind::Refused(_) | OutcomeKind::Voted if is_resent && only_refuses => {
             !earlier.iter().rev().take(REPEAT_STEPS).any(is_same)
@@ -74,13 +74,15 @@ fn follows_drop(envelope: &Envelope, earlier: &[Rc<Moment>]) -> bool {
     last.is_some_and(|moment| Outcome::of(moment).kind == OutcomeKind::Lost(Loss::Dropped))
 }
 
-/// Returns whether a heartbeat from before an election reaches one of its candidates. If the rejection
+/// Returns whether a heartbeat from before an election reaches a server that takes part in it. If the rejection
 /// deposes the sender, that step gives the reason.
-fn is_stale_heartbeat_to_candidate(before: &Cluster, envelope: &Envelope) -> bool {
+fn is_leftover_heartbeat(before: &Cluster, envelope: &Envelope) -> bool {
     let Message::AppendEntries(request) = &envelope.message else { return false };
-    let candidate = before.node(envelope.to).filter(|node| node.is_candidate());
+    let receiver = before.node(envelope.to).and_then(Node::up);
     request.entries.is_empty()
-        && candidate.is_some_and(|node| node.persistent().current_term > request.term)
+        && receiver.is_some_and(|server| {
+            server.current_term() > request.term && server.known_leader().is_none()
+        })
 }
 
 /// Returns whether a follower confirms its leader, but has already done so for every waiting read.

@@ -125,8 +125,8 @@ event-votes-remembered =
 event-votes-again = { $server } repeats its vote for { $candidate }: the request came again, and it already voted for { $candidate } in term { $term }.
 event-rejects-stale =
     { $subjects ->
-        [several] { $server } reject { $from }’s request: term { $theirs } is stale, and the current term is { $ours }.
-       *[single] { $server } rejects { $from }’s request: term { $theirs } is stale, and the current term is { $ours }.
+        [several] { $server } reject { $from }’s { message-word }: term { $theirs } is stale, and the current term is { $ours }.
+       *[single] { $server } rejects { $from }’s { message-word }: term { $theirs } is stale, and the current term is { $ours }.
     }
 event-rejects-begun =
     { $subjects ->
