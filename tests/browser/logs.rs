@@ -47,7 +47,7 @@ fn two_leaders_hold_different_entries_at_one_index() {
         state.servers.iter().any(|server| server.commit == 1)
     });
     page.click("Pause");
-    let conflict = format!("1 {}", t!("logs-conflict"));
+    let conflict = format!("1 {} {}", t!("logs-conflict"), t!("logs-committed"));
     assert!(page.find("columnheader", &conflict).is_enabled());
     assert_eq!(first_visible_index(&page), 1);
     page.log_row(&old.name).find("cell", t!("logs-entry", known = "doomed", value = "a", term = 1));
