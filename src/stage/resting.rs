@@ -23,9 +23,10 @@ pub fn rest(traffic: &mut Traffic, scene: &Scene<'_>, texts: &Texts) -> Html {
             <span {class} style={style(&flight.tag?)} data-tag-of={flight.envelope.id.0.to_string()}>{ text(flight)? }</span>
         })
     };
-    // Nobody misses a message that a partition will stop.
-    let is_missed =
-        |flight: &Flight| flight.is_hidden() && flight.envelope.fate != Fate::LostAtWall;
+    // Nobody misses a message that a stack counts, or one that a partition will stop.
+    let is_missed = |flight: &Flight| {
+        flight.is_hidden() && flight.count > 0 && flight.envelope.fate != Fate::LostAtWall
+    };
     html! {
         <>
             <svg class="stage-layer" aria-hidden="true">
