@@ -98,7 +98,7 @@ fn denied_votes() {
             §5.4.1 S1 denies S3 its vote: its own log is more up to date (last term 2 > 1).
             §5.1 Candidate S3 steps down to follower: S4 has the higher term 5.
             §5.4.1 S3 denies S4 its vote: it has log entries, and S4 has an empty log.
-            §5.1 S3 rejects S5’s request: term 1 is stale, and the current term is 5.
+            §5.1 S3 rejects S5’s RequestVote: term 1 is stale, and the current term is 5.
             §5.1 Candidate S5 steps down to follower: S3 has the higher term 3.
             §5.2, §5.4.1 S5 votes for S3: it has not voted in term 3 yet, and S3’s log is up to date.
         "#]],
@@ -180,7 +180,7 @@ fn a_candidate_learns_of_a_leader_or_a_newer_term() {
             §5.2 Candidate S2 steps down to follower: S1 is the leader of term 1.
             §5.1 Leader S1 steps down to follower: S3 has the higher term 2.
             §5.2, §5.4.1 S1 votes for S3: it has not voted in term 2 yet, and S3’s log is up to date.
-            §5.1 S3 rejects S2’s request: term 1 is stale, and the current term is 2.
+            §5.1 S3 rejects S2’s RequestVote: term 1 is stale, and the current term is 2.
         "#]],
     );
     assert_narration(

@@ -141,7 +141,7 @@ fn the_summary_describes_the_current_cluster_state() {
             - **S1 is the leader of term 1.** Its heartbeats keep the followers’ election timers from expiring.
             - **S1 is replicating index 1:** it commits the entry once a majority stores it.
             - **Leader S1 cannot reach a majority:** it still accepts commands, but cannot commit them.
-            - **“a” survived and stays committed.** Leader S2 learns this only by committing an entry of its own term. Send a client request.
+            - **S2 is the leader of term 2.** S1 has not heard of that term and still acts as the leader of term 1. Send a client request.
             - **S2 is the leader of term 2.** S1 has not heard of that term and still acts as the leader of term 1.
             - **No leader can be elected:** 1 of 3 voters is running, and a majority is 2. Heal the network. Restart S1.
         "#]],
