@@ -32,7 +32,10 @@ pub(super) fn highlight(all: &str) -> Html {
     );
     let raised = format!(":is(tr, td):is({all}) {{ position: relative; z-index: 2; }}");
     let inspector = format!(".app .side .why:is({all}) {{ display: flex; }}");
-    html! { <style>{ format!("{all} {{ {outline} }} {visible} {raised} {inspector}") }</style> }
+    // The highlight takes the place of the focus ring, so it takes the ring's color too.
+    let focused = format!(":is({all}):focus-visible {{ outline-color: var(--ink) !important; }}");
+    let rules = format!("{all} {{ {outline} }} {focused} {visible} {raised} {inspector}");
+    html! { <style>{ rules }</style> }
 }
 
 /// Returns the list of CSS selectors for several targets.
