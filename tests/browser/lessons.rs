@@ -115,6 +115,24 @@ fn a_digit_key_picks_the_choice_with_that_number() {
 }
 
 #[test]
+fn the_focus_is_visible_on_a_highlighted_control() {
+    let page = Page::open_with(LAPTOP, REDUCED_MOTION, "lang=en&lesson=leader-fails");
+    wait_for(&page, "leader-fails", 1);
+    let outline = || -> String {
+        let script =
+            "return getComputedStyle(document.querySelector('[data-action=request]')).outline;";
+        page.script(script, &[])
+    };
+    page.until("the button is highlighted", |_| outline().contains("solid"));
+    let unfocused = outline();
+    page.until("Tab reaches the button", |page| {
+        page.press(&["Tab"]);
+        page.count("[data-action=request]:focus-visible") == 1
+    });
+    assert_ne!(outline(), unfocused);
+}
+
+#[test]
 fn the_end_of_a_lesson_is_free_play() {
     let last = lesson("game-1").pages.len();
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lesson=game-1&page={last}"));
