@@ -85,7 +85,7 @@ fn reveal(control: &str) {
 /// Properties of [`TaskAnnouncer`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct TaskAnnouncerProps {
-    /// The current task, with a key that tells it from an equal task before it.
+    /// The current task, with a key that distinguishes it from an identical earlier task.
     pub(super) task: Option<(String, Instruction)>,
 }
 

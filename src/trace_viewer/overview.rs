@@ -1,4 +1,4 @@
-//! A small picture of a trace, which tells the exercises apart. It shows only the servers' terms,
+//! A thumbnail of a trace, shown in the list of exercises. It shows only the servers' terms,
 //! because votes, roles and logs could give the answer away.
 
 use observed::ObservedRun;

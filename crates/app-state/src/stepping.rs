@@ -72,7 +72,7 @@ impl AppState {
     }
 
     /// Returns how far the cluster has committed, whether or not any server knows that. Returns `None`
-    /// if that could answer an open question, or tell a player more than their server knows.
+    /// if that could answer an open question, or show a player more than their server knows.
     #[must_use]
     pub fn committed_index(&self) -> Option<Index> {
         let may_show = self.explains_entries() && self.seats.taken().is_empty();

@@ -215,8 +215,8 @@ pub(super) fn advance_story(state: &mut AppState) -> Outcome {
     if state.story_delay_ms().is_some() { step_forward(state) } else { Ok(()) }
 }
 
-/// Pauses or resumes the story. Returns `false` if no story is being told, as at its end or while
-/// the user explores.
+/// Pauses or resumes the story. Returns `false` if the story has ended, none is open, or the user
+/// is exploring.
 pub(super) fn toggle_story(state: &mut AppState) -> bool {
     let is_unfinished = |story: &Reading| !story.is_over() || story.is_replaying();
     if !state.lessons.story().is_some_and(is_unfinished) || state.has_diverged() {
