@@ -5,8 +5,6 @@ pub mod controls;
 pub mod deferred;
 pub mod header;
 pub mod projector;
-#[cfg(all(test, target_arch = "wasm32"))]
-mod render_tests;
 pub mod root;
 pub mod script_bar;
 mod shortcuts;

@@ -141,8 +141,6 @@ pub fn stage(state: &AppState, options: StageOptions, painter: &Painter) -> Html
 /// Renders the stage.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    #[cfg(all(test, target_arch = "wasm32"))]
-    crate::ui::shared::renders::count_stage();
     let shared = use_shared();
     let (cluster, texts) = (&props.cluster, &*shared.texts);
     let node = use_node_ref();

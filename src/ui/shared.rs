@@ -155,38 +155,5 @@ impl Shared {
 /// Returns the [`Shared`] context. Call this from within a component.
 #[hook]
 pub fn use_shared() -> Shared {
-    #[cfg(all(test, target_arch = "wasm32"))]
-    renders::count();
     use_context::<Shared>().expect("the root component provides the shared context")
-}
-
-/// Render counters for tests. Renders are counted in `use_shared`, because almost every component
-/// calls it.
-#[cfg(all(test, target_arch = "wasm32"))]
-pub(crate) mod renders {
-    use std::cell::Cell;
-
-    thread_local! {
-        static RENDERS: Cell<u32> = const { Cell::new(0) };
-        static STAGE_RENDERS: Cell<u32> = const { Cell::new(0) };
-    }
-
-    pub(super) fn count() {
-        RENDERS.set(RENDERS.get() + 1);
-    }
-
-    /// Counts a render of the stage.
-    pub(crate) fn count_stage() {
-        STAGE_RENDERS.set(STAGE_RENDERS.get() + 1);
-    }
-
-    /// Returns the number of component renders so far.
-    pub(crate) fn total() -> u32 {
-        RENDERS.get()
-    }
-
-    /// Returns the number of stage renders so far.
-    pub(crate) fn stage_total() -> u32 {
-        STAGE_RENDERS.get()
-    }
 }

@@ -28,6 +28,9 @@ fn a_typed_value_is_sent() {
     let term = page.wait_for_leader().term;
     let field = page.find("textbox", t!("request-value"));
     field.type_text("x = 1");
+    page.click("Pause");
+    page.click("Play");
+    assert_eq!(field.property("value"), "x = 1", "other actions keep the typed text");
     page.click("Client request");
     assert_eq!(field.property("value"), "", "the field is cleared");
     field.click();
@@ -71,6 +74,9 @@ fn an_invalid_value_is_rejected_with_a_message() {
         assert_eq!(field.property("value"), value, "the field keeps the invalid value");
     }
     assert_eq!(page.state(), before);
+    field.type_text("s");
+    assert_eq!(page.status(), "", "typing dismisses the notice");
+    assert_eq!(field.property("value"), "no-ops");
 
     field.clear();
     page.click("Client request");

@@ -536,9 +536,8 @@ fn set_threads_per_core(command: &mut Command, tests: usize) {
 }
 
 fn wasm(session: &mut Session) -> Result<()> {
-    let target =
-        ["--package", PAGE_PACKAGE, "--package", WASM_TEST_PACKAGE, "--target", tools::WASM_TARGET];
-    let tests = ["--no-fail-fast", "--lib", "--test", WASM_TESTS];
+    let target = ["--package", WASM_TEST_PACKAGE, "--target", tools::WASM_TARGET];
+    let tests = ["--no-fail-fast", "--test", WASM_TESTS];
     // Build without optimization. The tests only take seconds, whereas optimizing every crate for
     // them would take a minute.
     let test = ["test", "--profile", "dev", "--config", "profile.dev.opt-level=0"];

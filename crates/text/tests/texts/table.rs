@@ -57,7 +57,6 @@ fn the_first_paint_uses_no_deferred_text() {
         "link_address",
         "presenter",
         "projector",
-        "render_tests",
         "script_bar",
         "task",
     ];
