@@ -6,7 +6,6 @@ mod tidy {
     mod items;
     mod layouts;
     mod manifests;
-    mod modules;
     mod public_types;
     mod seeds;
 }

@@ -193,7 +193,7 @@ fn the_search_finds_a_definition_by_a_synonym() {
 
 #[test]
 fn a_retired_id_opens_the_lesson_that_replaced_it() {
-    let redirects = Redirects::read(include_str!("../../static/lessons/redirects.txt"));
+    let redirects = Redirects::read(include_str!("../../../static/lessons/redirects.txt"));
     let redirects = redirects.expect("the redirects are valid");
     let redirect = redirects.iter().next().expect("a lesson has been retired");
     let page = Page::open_with(LAPTOP, REDUCED_MOTION, &format!("lesson={}&page=2", redirect.from));

@@ -22,11 +22,11 @@ fn check(page: &Page, script: &str, when: &str) {
     assert!(problems.is_empty(), "{when}: {problems:#?}");
 }
 
-pub const CUT_OFF: &str = include_str!("scripts/cut_off.js");
-pub const OVERLAPS: &str = include_str!("scripts/overlaps.js");
+pub const CUT_OFF: &str = include_str!("../scripts/cut_off.js");
+pub const OVERLAPS: &str = include_str!("../scripts/overlaps.js");
 pub const TARGETS: &str =
-    concat!(include_str!("scripts/target.js"), include_str!("scripts/targets.js"));
-const COVERED: &str = include_str!("scripts/covered.js");
+    concat!(include_str!("../scripts/target.js"), include_str!("../scripts/targets.js"));
+const COVERED: &str = include_str!("../scripts/covered.js");
 
 #[test]
 fn the_stage_fills_half_of_a_projector() {
@@ -54,7 +54,7 @@ fn all_text_on_the_stage_is_legible() {
             let page = Page::open_on(screen, &format!("seed=42&servers={servers}&speed=10"));
             let check = |when: &str| {
                 page.state();
-                let all: Vec<TextSize> = page.script(include_str!("scripts/lettering.js"), &[]);
+                let all: Vec<TextSize> = page.script(include_str!("../scripts/lettering.js"), &[]);
                 assert!(all.len() >= 20, "{when}: {all:?}");
                 let small: Vec<&TextSize> =
                     all.iter().filter(|item| item.size < min - 0.01).collect();
@@ -80,7 +80,7 @@ fn all_text_on_the_stage_is_legible() {
 /// nothing is clipped.
 fn check_font_sizes(page: &Page, min: f64, min_large: f64) {
     page.state();
-    let all: Vec<TextSize> = page.script(include_str!("scripts/lettering.js"), &[]);
+    let all: Vec<TextSize> = page.script(include_str!("../scripts/lettering.js"), &[]);
     assert!(all.len() >= 12 && all.iter().all(|it| it.size >= min), "{min}: {all:?}");
     let large: Vec<f64> = page.script(
         "return [...document.querySelectorAll('.card-timer b, .card-role')].map((it) => parseFloat(getComputedStyle(it).fontSize));",
