@@ -12,7 +12,6 @@ use text::{Locale, key};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::completed::use_completed_lessons;
 use super::custom;
 use crate::ui::browser::query_param;
 use crate::ui::language;
@@ -89,10 +88,11 @@ pub fn use_library(shared: &Shared, state: &AppState, room_has_lesson: bool) -> 
     }
     let requested = requested.setter();
     let open = use_callback((), move |(slug, page), ()| requested.set(Some((slug, Ok(page)))));
-    let stored = use_completed_lessons(state);
-    let done = use_memo((stored, catalog.clone()), |(done, catalog)| {
-        catalog.as_ref().map_or_else(|| CompletedLessons::clone(done), |it| done.redirected(it))
-    });
+    let done =
+        use_memo((state.lessons().records().clone(), catalog.clone()), |(records, catalog)| {
+            let completed = records.completed();
+            catalog.as_ref().map(|catalog| completed.redirected(catalog)).unwrap_or(completed)
+        });
     Library { catalog, open, done }
 }
 

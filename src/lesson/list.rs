@@ -13,11 +13,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::completed::is_done;
 use super::course::open_course;
 use super::duration::duration_summary;
 use super::plan_form::PlanForm;
 use super::planning::Planning;
+use super::records::is_done;
 use super::tracks::TrackCard;
 use super::{Library, markdown};
 use crate::ui::browser;

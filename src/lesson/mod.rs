@@ -3,7 +3,6 @@
 //!
 //! A story is a lesson that advances automatically. A plan is a list of lessons for a workshop.
 
-mod completed;
 mod control_link;
 pub(crate) mod course;
 pub mod custom;

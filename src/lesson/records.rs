@@ -2,15 +2,17 @@
 
 use std::rc::Rc;
 
-use app_state::{LessonAction, Record, Records};
+use app_state::{Completion, LessonAction, Reading, Record, Records};
 use yew::prelude::*;
 
-use super::completed::load_completed;
 use crate::ui::browser::local_storage;
 use crate::ui::shared::Shared;
 
 /// The storage key for the records.
 const STORAGE_KEY: &str = "raft-workshop-progress";
+
+/// The storage key under which earlier releases listed the completed lessons. It is only read.
+const COMPLETED_KEY: &str = "raft-workshop-done";
 
 /// The storage key for the previous visit's state.
 pub(crate) const PREVIOUS_KEY: &str = "raft-workshop-session-before";
@@ -25,7 +27,7 @@ pub(super) fn use_records(shared: &Shared, records: &Rc<Records>, embedded: bool
             return;
         }
         // Read the records every time, because another browser tab may have added to them.
-        let mut stored = read(STORAGE_KEY).map_or_else(migrate, |text| Records::from_text(&text));
+        let mut stored = load();
         if let Some(before) = known.replace(Some(records.clone())) {
             let changed = records.iter().filter(|it| before.get(&it.slug) != Some(it));
             changed.for_each(|it| stored.insert(it.clone()));
@@ -39,20 +41,31 @@ pub(super) fn use_records(shared: &Shared, records: &Rc<Records>, embedded: bool
     });
 }
 
-/// Derives the records from the completed lessons and the last session, which is all that a release
-/// without records has saved.
-fn migrate() -> Records {
-    let (mut records, done) = (Records::default(), load_completed());
-    for slug in done.to_text().split_terminator(',') {
-        records.insert(Record { slug: slug.to_owned(), is_completed: true, ..Record::default() });
-    }
+/// Returns whether there is nothing to resume in a lesson: it is over, or it is a story (a lesson
+/// that advances automatically) and the user has closed it.
+pub(super) fn is_done(reading: &Reading) -> bool {
+    reading.is_over() || (reading.lesson().is_story && reading.is_closed())
+}
+
+fn load() -> Records {
+    let completed = read(COMPLETED_KEY).unwrap_or_default();
+    let mut records = read(STORAGE_KEY)
+        .map_or_else(|| from_session(&completed), |text| Records::from_text(&text));
+    completed.split_terminator(',').for_each(|slug| records.mark_completed(slug));
+    records
+}
+
+/// Derives a record from the last session, for a release that saved no records.
+fn from_session(completed: &str) -> Records {
+    let mut records = Records::default();
     let session = read(PREVIOUS_KEY).and_then(|text| share::store::open(&text).ok());
     let reading = session.and_then(|it| it.stored.reading);
     if let Some(reading) = reading.filter(|it| *it.slug != *lesson::FROM_A_FILE) {
+        let is_completed = completed.split(',').any(|slug| *slug == *reading.slug);
         records.insert(Record {
             slug: reading.slug.to_string(),
             page: reading.turns.last().map_or(0, |it| it.page),
-            is_completed: done.contains(&reading.slug),
+            completion: if is_completed { Completion::Completed } else { Completion::Started },
             answers: reading.answers.up_to(usize::MAX),
         });
     }

@@ -8,10 +8,10 @@ use text::key;
 use yew::prelude::*;
 
 use super::Library;
-use super::completed::is_done;
 use super::duration::duration_summary;
 use super::handout::HandoutButton;
 use super::planning::Planning;
+use super::records::is_done;
 use super::track_text::{objectives, track_name, track_topic};
 use crate::ui::shared::use_shared;
 

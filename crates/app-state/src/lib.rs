@@ -52,7 +52,9 @@ pub use self::history::{
     DeviatingReply, Goal, MAX_NAME_CHARS, MAX_RESTORED_MOMENTS, Preset, Program, RECENT_MOMENTS,
     Timeline, decides, decisive_rules, elects_unopposed, goal_from,
 };
-pub use self::lesson::{Forward, Lessons, Reading, Record, Records, parse_track_parameter};
+pub use self::lesson::{
+    Completion, Forward, Lessons, Reading, Record, Records, parse_track_parameter,
+};
 pub use self::notice::{Notice, RunLimit, StorageError, Unattainable, UrlParameterError};
 pub use self::playback::{Pace, PendingStep, Playback, SPEEDS, Speed, StepAnimation};
 pub use self::room::{RoomKeys, RoomRole, RoomStep};

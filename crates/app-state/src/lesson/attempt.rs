@@ -10,7 +10,7 @@ use lesson::{Answers, FROM_A_FILE, Lesson, Page, PageAnswer};
 use script::{AppliedChange, Instruction, Runner};
 
 use super::reading::{Reading, is_translation};
-use super::records::{Record, Records};
+use super::records::{Completion, Record, Records};
 use crate::seat::Seats;
 
 /// The result of the first try at one page.
@@ -47,7 +47,7 @@ impl Attempt {
         let recorded = record.into_iter().flat_map(|it| it.answers.iter());
         recorded.filter(|it| it.judged != 0).for_each(|it| answers.insert(*it));
         let mut attempt = Self::from_answers(reading.lesson(), answers.into());
-        attempt.was_completed = record.is_some_and(|it| it.is_completed);
+        attempt.was_completed = record.is_some_and(Record::is_completed);
         if attempt.marks[reading.page()] == Mark::Correct {
             attempt.marks[reading.page()] = Mark::Passing;
         }
@@ -103,7 +103,9 @@ impl Attempt {
     pub(super) fn record(&self, page: usize) -> Record {
         let mut answers = self.answers.up_to(usize::MAX);
         self.save_into(&mut answers);
-        Record { slug: self.lesson.slug.clone(), page, is_completed: self.was_completed, answers }
+        let completion =
+            if self.was_completed { Completion::Completed } else { Completion::Started };
+        Record { slug: self.lesson.slug.clone(), page, completion, answers }
     }
 
     /// Records that the user skipped a page's question without answering it.

@@ -32,7 +32,7 @@ use self::attempt::Attempt;
 pub use self::reading::Reading;
 use self::reading::is_translation;
 pub(crate) use self::reading::{LessonPosition, Replay};
-pub use self::records::{Record, Records};
+pub use self::records::{Completion, Record, Records};
 use crate::history::Timeline;
 use crate::notice::UrlParameterError;
 use crate::playback::Pace;
@@ -359,7 +359,7 @@ impl Lessons {
         let was_finished = self.reading().is_some_and(is_finished);
         self.reading = Some(Rc::new(reading.clone()));
         let (attempt, record) = (self.attempt(), self.record_of(lesson));
-        let was_completed = attempt.is_none() && record.is_some_and(|it| it.is_completed);
+        let was_completed = attempt.is_none() && record.is_some_and(Record::is_completed);
         let mut target = page;
         if page == 0 && (was_finished || was_completed) {
             self.replace_attempt(Attempt::new(&reading, None));
@@ -370,7 +370,7 @@ impl Lessons {
             }
         } else if let Some(record) = record.filter(|_| attempt.is_none()) {
             // A link to any other page asks that page's question again.
-            let continues = !record.is_completed && record.page == page;
+            let continues = !record.is_completed() && record.page == page;
             let last = if continues { Some(page) } else { page.checked_sub(1) };
             reading.current.answers =
                 last.map(|it| record.answers.up_to(it)).unwrap_or_default().into();
@@ -631,10 +631,17 @@ impl Lessons {
         let old = self.records.get(slug);
         // Merely opening a lesson does not replace the progress in it.
         let is_untouched = !reading.has_begun() && !reading.has_graded_answers() && old.is_some();
-        if is_untouched || reading.is_closed || self.has_audience() || slug == FROM_A_FILE {
+        if is_untouched || reading.is_closed || slug == FROM_A_FILE {
+            return;
+        }
+        if self.has_audience() {
+            if self.is_completed() && !self.records.has_completed(slug) {
+                Rc::make_mut(&mut self.records).mark_completed(slug);
+            }
             return;
         }
         let new = self.attempt().map(|it| it.record(reading.page()));
+        let new = new.map(|record| self.records.with_earlier_completion(record));
         if let Some(new) = new.filter(|new| old != Some(new)) {
             Rc::make_mut(&mut self.records).insert(new);
         }

@@ -59,6 +59,40 @@ fn a_track_continues_from_every_step_with_its_answers() {
 }
 
 #[test]
+fn a_completed_lesson_stays_completed_and_a_second_attempt_continues() {
+    let catalog = catalog("en");
+    let end = walk(visit(&catalog, Track::Core, "")).pop().expect("the track has steps");
+    let completed = |state: &AppState, slug: &str| {
+        let stored = Records::from_text(&state.lessons().records().to_text());
+        stored.completed().contains(slug)
+    };
+    for lesson in Track::Core.plan(&catalog).lessons(&catalog).iter().filter(|it| !it.is_story) {
+        let next_day = visit(&catalog, Track::Core, &end.lessons().records().to_text());
+        let again = walk(next_day.after(LessonAction::Open(lesson.clone(), 0)));
+        assert!(again.iter().all(|state| completed(state, &lesson.slug)), "{}", lesson.slug);
+        let on_page_two =
+            again.iter().find(|state| reading(state).page() == 1).expect("it has two");
+        let stored = Records::from_text(&on_page_two.lessons().records().to_text());
+        assert_eq!(stored.page_in(lesson), 1, "{}", lesson.slug);
+    }
+}
+
+#[test]
+fn teaching_a_lesson_completes_it_and_keeps_the_teachers_own_progress() {
+    let catalog = catalog("en");
+    let in_class = visit(&catalog, Track::Core, "game-2 3 false 1:2:false\n");
+    let mut end = in_class.after(LessonAction::SetPresented(true));
+    while end.forward() != Some(Forward::End) {
+        end = end.after(LessonAction::Forward);
+        assert_eq!(end.ui().notice(), None);
+    }
+    let (records, lessons) =
+        (end.lessons().records(), Track::Core.plan(&catalog).lessons(&catalog));
+    assert!(lessons.iter().all(|lesson| records.completed().contains(&lesson.slug)));
+    assert!(records.to_text().ends_with("game-2 3 again 1:2:false\n"), "{}", records.to_text());
+}
+
+#[test]
 fn the_results_repeat_every_missed_question_and_role_form() {
     let catalog = catalog("en");
     for &track in Track::ALL {
