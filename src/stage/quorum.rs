@@ -29,10 +29,10 @@ pub(super) fn counts(texts: &Texts, quorums: &[Quorum]) -> Html {
     }
 }
 
-/// Returns the label that a server gets during a membership change. It says whether the server
-/// votes in the old configuration, the new one, or both.
+/// Returns the label that a server gets during a membership change. It names the old
+/// configuration, the new one, or both.
 pub(super) fn tag(quorums: &[Quorum], server: ServerId) -> Option<AttrValue> {
-    let is_in = |kind| quorums.iter().any(|it| it.kind == kind && it.members.contains(server));
+    let is_in = |kind| quorums.iter().any(|it| it.kind == kind && it.labeled.contains(server));
     match (is_in(QuorumKind::Old), is_in(QuorumKind::New)) {
         (true, true) => Some("C-old + C-new".into()),
         (true, false) => Some("C-old".into()),

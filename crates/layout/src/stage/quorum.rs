@@ -40,6 +40,9 @@ pub struct Quorum {
     pub kind: QuorumKind,
     /// Its voters.
     pub members: ServerSet,
+    /// The servers that are labeled with this configuration. In joint consensus, these are its
+    /// voters. If two configurations compete, each server has the label of the one that it uses.
+    pub labeled: ServerSet,
     /// The number of voters that agree so far. During an election, these are the voters that
     /// granted their vote. Under a leader, they are normally the voters that have stored its latest
     /// configuration entry.
@@ -74,6 +77,7 @@ pub fn quorums(cluster: &Cluster) -> Vec<Quorum> {
         .map(|((members, tally), &kind)| Quorum {
             kind,
             members,
+            labeled: members,
             have: tally.have,
             needed: tally.needed,
         })
@@ -100,8 +104,8 @@ fn rivals_with_different_configs(cluster: &Cluster) -> Option<[&Server; 2]> {
     Some(both)
 }
 
-/// Returns the quorum for the configuration that `server` uses. The tally counts the votes cast for
-/// `server`.
+/// Returns the quorum for the configuration that `server` uses. The tally counts the votes that a
+/// candidate has received, or that were cast for a leader.
 fn quorum_of(cluster: &Cluster, server: &Server, kind: QuorumKind) -> Quorum {
     let configuration = server.configuration();
     let term = server.current_term();
@@ -109,11 +113,20 @@ fn quorum_of(cluster: &Cluster, server: &Server, kind: QuorumKind) -> Quorum {
         let persistent = node.persistent();
         (persistent.current_term, persistent.voted_for) == (term, Some(server.id()))
     });
-    let supporters: ServerSet = voters.map(Node::id).collect();
+    let received = server.role().as_campaigning().map(|campaign| campaign.votes);
+    let supporters = received.unwrap_or_else(|| voters.map(Node::id).collect());
     let tally =
         configuration.tallies(supporters, cluster.settings().raft.broken).into_iter().next();
     let (have, needed) = tally.map_or((0, 0), |tally| (tally.have, tally.needed));
-    Quorum { kind, members: configuration.voters(), have, needed }
+    let running = cluster.nodes().iter().filter_map(Node::up);
+    let users = running.filter(|other| other.configuration() == configuration);
+    Quorum {
+        kind,
+        members: configuration.voters(),
+        labeled: users.map(Server::id).collect(),
+        have,
+        needed,
+    }
 }
 
 /// Returns the servers that count toward the quorum. During an election, these are the servers that

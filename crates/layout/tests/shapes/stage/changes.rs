@@ -67,11 +67,15 @@ fn rival_candidates_count_votes_under_their_own_configurations() {
         sim.deliver(voter, candidate);
     }
     assert_eq!([1, 2, 3, 4, 5].map(|it| membership(&sim, it)), [Membership::Member; 5]);
+    // S3 votes for S5, but the vote does not count until it arrives.
+    sim.deliver(5, 3);
     let quorums = quorums(&sim.cluster);
-    let quorums: Vec<_> =
+    let tallies: Vec<_> =
         quorums.iter().map(|it| (it.kind, it.members, it.have, it.needed)).collect();
     let (old, new) = (servers(&[1, 2, 3]), servers(&[1, 2, 3, 4, 5]));
-    assert_eq!(quorums, [(QuorumKind::Old, old, 2, 2), (QuorumKind::New, new, 2, 3)]);
+    assert_eq!(tallies, [(QuorumKind::Old, old, 2, 2), (QuorumKind::New, new, 2, 3)]);
+    let labeled: Vec<_> = quorums.iter().map(|quorum| quorum.labeled).collect();
+    assert_eq!(labeled, [servers(&[1, 2]), servers(&[3, 4, 5])]);
 }
 
 #[test]
