@@ -20,9 +20,9 @@ pub(super) const MAX_LISTED: usize = 2;
 pub struct ClientProps {
     /// The latest request or reply.
     pub latest: Option<ClientActivity>,
-    /// The oldest pending requests. Each is a pair of the target server and the value to append.
-    /// The value is `None` for a read.
-    pub pending: Vec<(ServerId, Option<Value>)>,
+    /// The oldest pending requests. Each is a pair of the server that holds it, if any, and the
+    /// value to append. The value is `None` for a read.
+    pub pending: Vec<(Option<ServerId>, Option<Value>)>,
     /// The total number of pending requests.
     pub pending_count: usize,
     /// The arrangement of the servers.
@@ -35,11 +35,16 @@ pub struct ClientProps {
 pub fn Client(props: &ClientProps) -> Html {
     let shared = use_shared();
     let texts = &*shared.texts;
-    let pending = |(server, value): &(ServerId, Option<Value>)| {
-        let key =
-            if value.is_some() { key!("client-pending") } else { key!("client-pending-read") };
+    let pending = |(server, value): &(Option<ServerId>, Option<Value>)| {
+        let key = match (server, value) {
+            (Some(_), Some(_)) => key!("client-pending"),
+            (Some(_), None) => key!("client-pending-read"),
+            (None, Some(_)) => key!("client-will-retry"),
+            (None, None) => key!("client-will-retry-read"),
+        };
+        let server = server.map(|server| server.to_string()).unwrap_or_default();
         let value = value.map(|value| value.to_string()).unwrap_or_default();
-        let args = [("server", (*server).into()), ("value", value.into())];
+        let args = [("server", server.into()), ("value", value.into())];
         html! { <li class="client-pending">{ texts.with(key, &args) }</li> }
     };
     let more = props.pending_count - props.pending.len();

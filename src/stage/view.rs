@@ -369,7 +369,7 @@ impl StageProps {
         let clients = self.cluster.clients();
         ClientProps {
             latest: layout::latest_client_activity(&self.past, &self.cluster),
-            pending: clients.pending().take(client::MAX_LISTED).collect(),
+            pending: clients.pending_with_holders().take(client::MAX_LISTED).collect(),
             pending_count: clients.waiting(),
             layout: layout.clone(),
         }

@@ -2,7 +2,7 @@
 //! indicator.
 
 use app_state::{AppState, ClockAction, ClusterAction, UiAction};
-use cluster::{Command, EnvelopeId, Refusal};
+use cluster::{Command, EnvelopeId, Refusal, Settings};
 use test_support::{s, servers};
 use text::Texts;
 
@@ -40,6 +40,16 @@ fn each_side_of_a_partition_is_a_labelled_group() {
         [minority(2), en!("group-majority", count = 3_u64, all = 5_u64)]
     );
     assert_eq!(labels(&[&[1, 3], &[2], &[4, 5]]), [2, 1, 2].map(minority));
+}
+
+#[test]
+fn a_request_that_no_server_holds_awaits_a_retry() {
+    let state = settled(election());
+    let settings = Settings { client_retry_us: Some(100_000), ..*state.cluster().settings() };
+    let commands = [Command::Set(settings), Command::Crash(s(1))];
+    let state = apply(state, commands.map(ClusterAction::Execute));
+    let rendered = page(&apply(state, [ClusterAction::Request(Some(s(3)))]));
+    assert_eq!(rendered.plain_text(".client-pending"), en!("client-will-retry", value = "a"));
 }
 
 #[test]

@@ -89,6 +89,13 @@ impl Clients {
         })
     }
 
+    /// Like [`Self::pending`], but the server is `None` if no server holds the request, so that it
+    /// waits for the client's next retry.
+    pub fn pending_with_holders(&self) -> impl Iterator<Item = (Option<ServerId>, Option<Value>)> {
+        let holders = self.pending.iter().map(|request| request.accepted_by.last());
+        holders.zip(self.pending()).map(|(holder, (_, value))| (holder.map(|(id, _)| *id), value))
+    }
+
     /// Returns the result of the last read, as the concatenation of its values.
     #[must_use]
     pub fn last_read(&self) -> Option<&str> {
