@@ -97,7 +97,6 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
             } else {
                 <p role="status">{ omitted_text(&shared.texts, &planning.omitted) }</p>
             }
-            <ol>{ for lessons.iter().enumerate().map(entry) }</ol>
             <div class="plan-way">
                 if !lessons.is_empty() {
                     <ForwardButton forward={forward.clone()} />
@@ -109,6 +108,7 @@ pub fn PlanOverview(props: &PlanOverviewProps) -> Html {
                 <HandoutButton {track} lessons={lessons.clone()} />
                 { exit_buttons(&shared, &planning) }
             </div>
+            <ol>{ for lessons.iter().enumerate().map(entry) }</ol>
         </section>
     }
 }
