@@ -73,6 +73,10 @@ fn all_text_has_enough_contrast_in_both_themes() {
                 check(text, surface, theme.color(surface), MIN_TEXT_CONTRAST);
             }
         }
+        // A highlight is a graphic, which needs the contrast of large text (WCAG 1.4.11).
+        for surface in ["table", "paper", "bar"] {
+            check("glow", surface, theme.color(surface), MIN_LARGE_TEXT_CONTRAST);
+        }
         check("bar", "ink", theme.color("ink"), MIN_TEXT_CONTRAST);
         check("on-down", "down", theme.color("down"), MIN_TEXT_CONTRAST);
         for term in (0..=8).map(|term| format!("term-{term}")) {
