@@ -18,7 +18,7 @@ use crate::ui::names::term_class;
 const TEXT_COLOR: &str = "#22201c";
 
 /// The terms whose colors the series take. The colors that are easiest to tell apart come first.
-const COLORS: [u64; 6] = [1, 2, 3, 6, 4, 5];
+const COLORS: [u64; 6] = [1, 2, 7, 5, 4, 3];
 
 /// Returns the CSS class that sets a series' color.
 pub(super) fn color_class(series: &Series) -> &'static str {
