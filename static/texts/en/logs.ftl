@@ -7,7 +7,7 @@
 logs-title = Logs
 logs-hint = filled = known to be committed
 logs-committed = committed
-logs-known = filled = the server knows it
+logs-known = filled = known to be committed
 logs-index = index
 logs-commit = commit
 logs-machine = state
