@@ -14,8 +14,9 @@ pub enum Exception {
     /// Without check quorum (§6.2), a leader that no quorum can answer keeps a follower in the
     /// core from timing out or voting. After a membership change, this needs no failed link.
     LeaderWithoutQuorum,
-    /// Without pre-vote (§9.6) or leader stickiness (§4.2.3), a server that gets no heartbeats
-    /// deposes one leader after another.
+    /// Without pre-vote (§9.6), a server that gets no heartbeats deposes one leader after another.
+    /// Leader stickiness (§4.2.3) protects only members: an outsider adopts the server's term, and
+    /// deposes the leader that adds it.
     DisruptiveServer,
 }
 
@@ -38,11 +39,13 @@ pub fn exception(cluster: &Cluster, core: ServerSet) -> Option<Exception> {
         let id = server.id();
         let voters = || running().map(Server::id).filter(|&it| it != id && members.contains(it));
         let misses_heartbeats = !members.contains(id) || voters().any(|it| !reaches(it, id));
-        let is_heard = running().any(|it| server.peers().contains(it.id()) && reaches(id, it.id()));
+        let mut listeners = running()
+            .map(Server::id)
+            .filter(|&peer| server.peers().contains(peer) && reaches(id, peer));
+        let is_heard = listeners.any(|peer| !config.leader_stickiness || !members.contains(peer));
         server.may_campaign() && misses_heartbeats && is_heard
     };
-    (!config.pre_vote && !config.leader_stickiness && running().any(disrupts))
-        .then_some(Exception::DisruptiveServer)
+    (!config.pre_vote && running().any(disrupts)).then_some(Exception::DisruptiveServer)
 }
 
 /// Returns the running servers that can exchange messages with `server`, including itself.

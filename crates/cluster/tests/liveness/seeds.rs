@@ -12,6 +12,9 @@ use super::run::Run;
 /// The number of failed seeds that are described for each kind of failure.
 const MAX_EXAMPLES: usize = 5;
 
+/// Seeds that reach rare states, such as a leader that adds a server with a newer term.
+const RARE_SEEDS: &[u64] = &[1_798_610_946_000_044];
+
 /// How a run ended.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Outcome {
@@ -54,8 +57,9 @@ fn a_connected_majority_makes_progress() {
     let RngSeed::Fixed(base) = config.rng_seed else { unreachable!("the seed is always fixed") };
     let mut counts = BTreeMap::new();
     let mut simulated = 0;
-    for case in 0..config.cases {
-        let seed = base.wrapping_mul(1_000_000).wrapping_add(case.into());
+    let usual =
+        (0..config.cases).map(|case| base.wrapping_mul(1_000_000).wrapping_add(case.into()));
+    for seed in usual.chain(RARE_SEEDS.iter().copied()) {
         let mut run = Run::new(seed, false);
         let outcome = outcome(&mut run);
         simulated += run.cluster.now();
