@@ -119,7 +119,12 @@ impl<'a> Copies<'a> {
                 && server.current_term() >= self.entry.term
                 && (server.is_leader() || self.may_win_with_earlier_votes(server, holders))
         };
-        nodes.iter().any(is_majority_for)
+        // A single-server change can commit an entry on half of the servers, and then be undone.
+        let others = self.cluster.servers().difference(holders);
+        let needs_holder =
+            |node: &Node| !node.configuration().has_quorum(others, BrokenRules::default());
+        let blocks_others = self.is_committed && nodes.iter().all(needs_holder);
+        (blocks_others || nodes.iter().any(is_majority_for))
             && !nodes.iter().flat_map(|node| self.states(node)).any(has_later_term)
             && !nodes.iter().filter_map(Node::server).any(may_lead)
             && !self.may_be_overwritten_by_former_leader()

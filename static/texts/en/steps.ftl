@@ -170,7 +170,7 @@ step-check-voter = Is a voting member
 step-check-non-voter = Is not a voting member
 step-check-timer = Election timer expired
 step-check-early-timeout = Times out early
-step-check-replied = All servers replied
+step-check-replied = No retry is due
 step-check-replies-missing = Replies are missing
 step-check-confirmed = Leadership is confirmed
 step-check-unconfirmed = Leadership is unconfirmed
@@ -278,7 +278,7 @@ entry-copies = { $have } of { $members } { $set ->
     }
 entry-safe = { entry-name } cannot be lost: it is committed, so every future leader will have it.
 entry-safe-uncommitted = { entry-name } cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
-entry-lost = { entry-name } is lost: every future leader will have a different entry at index { $conflict }, so it will be deleted.
+entry-lost = { entry-name } is lost: every future leader will have a different entry at index { $conflict }, so it can never be committed.
 entry-leader-lacks = { entry-name } can still be lost: leader { $server } lacks it, and its next write will erase every copy that it reaches.
 entry-leader-conflicts = { entry-name } can still be lost: leader { $server } has a conflicting entry, and overwrites every copy that it reaches.
 entry-outvoted = { entry-name } can still be lost: { $server } lacks it, and { $when ->
@@ -289,7 +289,7 @@ entry-outvoted = { entry-name } can still be lost: { $server } lacks it, and { $
         [1] the vote of { $servers }
        *[other] the votes of { $servers }
     }.
-entry-unwritten = { entry-name } can still be lost: it is on disk at { entry-copies }, and a crash would erase the other copies.
+entry-unwritten = { entry-name } can still be lost: it is on disk at { entry-copies }, and crashes would erase the other copies.
 entry-unprotected = { entry-name } may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
 entry-unproven = { entry-name } may still be lost: it is stored on { entry-copies }, but a leader without it is not ruled out yet.
 entry-too-few = { entry-name } may still be lost: it is stored on { entry-copies }, and a majority is { $needed }.
@@ -304,7 +304,7 @@ entry-uncommitted = Not committed
 entry-no-rival = No server that lacks it can win
 entry-rival = A server that lacks it can win
 entry-leader = The leader lacks it
-entry-conflict = A conflicting entry will replace it
+entry-conflict = Every future leader has a conflicting entry
 entry-no-guarantee = A future leader might lack it
 entry-needs-copies = A leader must first replicate it to a majority
 entry-needs-replies = The leader commits it when a majority has acknowledged it

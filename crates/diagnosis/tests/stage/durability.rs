@@ -139,8 +139,19 @@ fn figure_8_gets_the_papers_answers() {
         “b” at index 1 can still be lost: S2 lacks it, and could win an election with the votes of S3 and S4.
 
         “a” at index 1 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
-        “b” at index 1 is lost: every future leader will have a different entry at index 1, so it will be deleted.
+        “b” at index 1 is lost: every future leader will have a different entry at index 1, so it can never be committed.
     "#]].assert_eq(&frames.join("\n"));
+}
+
+/// S1 commits "a" with S2 alone while it is removing S4. S2 then leads, and overwrites that change.
+#[test]
+fn an_entry_that_was_committed_under_an_undone_change_is_safe() {
+    let script = "cluster 4\nset membership single\nhold\ntimeout S1\nsettle\nrequest S1 \"a\"
+        deliver S1->S2\nremove S4\ndeliver S2->S1\nexpect S1 commit 2\ndrop all\ncrash S1\nrestart S1
+        timeout S2\ndeliver all\ndeliver all\ndeliver S2->S1\ndrop all\nexpect S1 members S1 S2 S3 S4";
+    expect![[r#"
+        “a” at index 2 cannot be lost: it is committed, so every future leader will have it.
+    "#]].assert_eq(&answers(script, &[(2, 1)]));
 }
 
 /// The second question of the quiz in Ongaro's user study. Only the first two entries are safe.
@@ -179,8 +190,8 @@ fn in_figure_7_every_entry_on_a_majority_is_safe_up_to_index_9() {
         “i” at index 9 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
         “j” at index 10 can still be lost: S2 lacks it, and could win an election with the votes of S3, S6 and S7.
         “l” at index 11 can still be lost: S4 lacks it, and could win an election with the votes of S1, S2, S3, S6 and S7.
-        “n” at index 6 is lost: every future leader will have a different entry at index 6, so it will be deleted.
-        “w” at index 11 is lost: every future leader will have a different entry at index 4, so it will be deleted.
+        “n” at index 6 is lost: every future leader will have a different entry at index 6, so it can never be committed.
+        “w” at index 11 is lost: every future leader will have a different entry at index 4, so it can never be committed.
     "#]].assert_eq(&answers(&script.replace("boot", "boot!"), &entries));
 }
 
@@ -197,7 +208,7 @@ fn only_disks_and_the_rules_for_the_log_matter() {
     ];
     expect![[r#"
         “a” at index 1 cannot be lost: no leader has committed it yet, but no server that lacks it can win an election.
-        “a” at index 1 can still be lost: it is on disk at 0 of 5 voters, and a crash would erase the other copies.
+        “a” at index 1 can still be lost: it is on disk at 0 of 5 voters, and crashes would erase the other copies.
         “a” at index 1 cannot be lost: it is committed, so every future leader will have it.
         “a” at index 1 may still be lost: Raft guarantees nothing with a safety rule disabled or a faulty server.
         “a” at index 1 can still be lost: S1 lacks it, and could win an election with the votes of S2 and S3.
