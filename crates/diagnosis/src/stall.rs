@@ -100,7 +100,9 @@ fn missing_own_entry(cluster: &Cluster, leader: &Server) -> Option<Stall> {
     if last.term == leader.current_term() {
         return None;
     }
-    if role.reads.iter().any(|read| read.index.is_none()) {
+    // The leader keeps the read of a follower that has crashed, but no client waits for it.
+    let has_waiting_reader = cluster.clients().pending().any(|(_, value)| value.is_none());
+    if has_waiting_reader && role.reads.iter().any(|read| read.index.is_none()) {
         return Some(Stall::Read);
     }
     let is_held_back = last.index > leader.volatile().commit_index
