@@ -198,10 +198,12 @@ impl Checklist<'_> {
 
     fn add_vote(&mut self, envelope: &Envelope, granted: bool) {
         self.add(Condition::Granted, Verdict::met_if(granted), format!("voteGranted = {granted}"));
-        if granted {
-            let earlier = self.server.role().as_campaigning().map(|it| it.votes);
-            let has_won = self.effects.won.is_some() || self.effects.candidate_term.is_some();
-            self.add_election(earlier.unwrap_or_default().with(envelope.from), has_won);
+        let has_won = self.effects.won.is_some() || self.effects.candidate_term.is_some();
+        // Any reply makes a candidate count its votes, and a rule may have been disabled since the last.
+        if granted || has_won {
+            let earlier =
+                self.server.role().as_campaigning().map(|it| it.votes).unwrap_or_default();
+            self.add_election(if granted { earlier.with(envelope.from) } else { earlier }, has_won);
         }
     }
 

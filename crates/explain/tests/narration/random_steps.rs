@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use cluster::history::Moment;
-use cluster::{Cluster, Envelope, Event, EventKind, NetworkEvent, ServerEvent};
+use cluster::{Cluster, Command, Envelope, Event, EventKind, NetworkEvent, ServerEvent};
 use diagnosis::Report;
 use explain::{Check, Condition, Inspection, RequestLog, Verdict};
 use proptest::strategy::{BoxedStrategy, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use raft::{BreakableRule, Effect, Message, MessageKind, Persistent, Rule};
 use test_support::cases::cases;
+use test_support::harness::TestCluster;
+use test_support::s;
 use test_support::schedule::{self, Schedule};
 use text::{Locale, Texts};
 
@@ -194,4 +196,21 @@ fn every_step_has_an_inspection_that_agrees_with_the_engine() {
     ];
     assert!(coverage.failed.is_superset(&rejections.into()), "{:?}", coverage.failed);
     assert!(coverage.bypassed.contains(&Condition::NotVoted), "{:?}", coverage.bypassed);
+}
+
+#[test]
+fn a_denial_can_elect_a_candidate_once_the_majority_rule_is_disabled() {
+    let mut sim = TestCluster::in_hold_mode(3);
+    sim.apply(Command::Timeout(s(2)));
+    sim.clear();
+    sim.apply(Command::Timeout(s(1)));
+    sim.deliver(1, 2);
+    sim.apply(Command::Break(BreakableRule::Majority));
+    let (before, mut events) = (Rc::new(sim.cluster.clone()), Vec::new());
+    let denial = Command::Deliver(sim.envelope(2, 1));
+    sim.cluster.apply(&denial, &mut events).expect("the denial is in flight");
+    assert_eq!(sim.leader(), s(1));
+    let inspection = explain::inspect_step(&Texts::english(), &before, &events);
+    let moment = Moment { place: 0, before, events: events.into() };
+    check_inspection(&moment, &inspection, &mut Coverage::default());
 }
