@@ -9,7 +9,7 @@
 ## [startup]
 
 violation-two-leaders = { $first } and { $second } both became leader of term { $term }.
-violation-leader-rewrote = { $leader }, the leader of term { $term }, overwrote its own log at index { $index }.
+violation-leader-rewrote = { $leader }, elected in term { $term }, overwrote its own log at index { $index }.
 violation-logs-differ = { $first } and { $second } both store index { $id }, but their logs differ up to that entry.
 violation-leader-lacks = { $leader }, the leader of term { $term }, lacks the entry at index { $id } that was committed in term { $committed }.
 violation-applied-differently = At index { $index }, { $first } applied an entry from term { $firstterm } and later { $second } applied one from term { $secondterm }.
@@ -227,7 +227,7 @@ event-hears =
 event-retry-entries = { $server } resends entries: it has no acknowledgment from { $silent }.
 event-takes = { $server } appends “{ $values }” at index { $index }: it replicates the client’s command before committing it.
 event-takes-alone = { $server } appends the client’s command “{ $values }” at index { $index }.
-event-sends-on = { $server } redirects the request “{ $values }” to { $leader }: only the leader accepts commands.
+event-sends-on = { $server } redirects the request “{ $values }” to { $leader }, its last known leader: only a leader accepts commands.
 event-knows-no-leader = { $server } rejects the request “{ $values }”: it knows of no leader, so the client must retry.
 event-is-handing-over = { $server } rejects the request “{ $values }”: it is transferring leadership, so the client must retry.
 event-asks-known = { $server } replies to “{ $values }” immediately: it has already applied this command.
@@ -349,7 +349,7 @@ event-reads = { $server } receives a read: before answering, it confirms with a 
 event-reads-alone = { $server } receives a read: it is a majority by itself, so it needs no confirmation.
 event-reads-later = { $server } delays a read: to know what is committed, it must first commit an entry from its own term.
 event-reads-at-last = { $server } resumes the delayed read: its commitIndex is now current, and it confirms its leadership.
-event-read-sent-on = { $server } redirects a read to { $leader }: it is not the leader.
+event-read-sent-on = { $server } redirects a read to { $leader }, its last known leader.
 event-read-no-leader = { $server } rejects a read: it knows of no leader, so the client must retry.
 event-reads-here = { $server } receives a follower read: it asks { $leader } for the read index.
 event-reads-unanswered = { $server } does not respond to a read.
@@ -399,12 +399,13 @@ event-one-server = { $server } changes the members to { $old }: only one server 
 event-joint-follows = { $server } uses C-old,new as soon as it stores it: every decision needs a majority of { $old } and a majority of { $new }.
 event-leaves-joint = { $server } appends C-new: C-old,new is committed. The members are now { $old }.
 event-members-follow = { $server } switches to C-new: the voters are { $old }.
+event-members-received = { $server } adopts the configuration that it received: the voters are { $old }.
 event-members-back = { $server } reverts to the members { $old }: the newer configuration entry was truncated.
 event-leaves-cluster = Leader { $server } steps down: the new configuration is committed, and it is not a voter in it.
 event-not-a-voter = { $server } ignores { $from }’s { message-word }: it is not a voting member.
 event-lease-may-hold = { $server } ignores { $from }’s { message-word }: a leader that it recently confirmed may still hold a lease.
 event-takes-snapshot = { $server } takes a snapshot: it replaces the log up to index { $last }.
-event-sends-snapshot = { $server } sends { $follower } its snapshot up to index { $last }: the entries that { $follower } needs are compacted.
+event-sends-snapshot = { $server } sends { $follower } its snapshot up to index { $last }: it has compacted the entries that it would send next.
 event-stores-chunk =
     { $server } stores a chunk of { $leader }’s snapshot up to index { $last }: it has { $received ->
         [one] { $received } value
@@ -466,9 +467,9 @@ event-late-place =
         [0] it answers a request from an earlier term
        *[other] nextIndex has changed since index { $index } was rejected
     }.
-event-late-snapshot = { event-ignores-late }: it is no longer sending the snapshot up to index { $last }.
+event-late-snapshot = { event-ignores-late }: it does not advance the transfer of the snapshot up to index { $last }.
 event-late-read = { event-ignores-late }: that read is no longer waiting for it.
-event-stale-request = { $server } ignores { $from }’s reply: that reply answers a request from an earlier term, so it confirms nothing in term { $term }.
+event-stale-request = { $server } ignores { $from }’s reply: it answers no request of term { $term }, so it confirms nothing.
 event-leads-itself = { $server } ignores the message: it is the leader of term { $term } itself, so no correct server sent this.
 event-leads-too = { $server } ignores { $from }’s { message-word }: both are leaders of term { $term }.
 event-is-copy = (The message is a duplicate.)
@@ -554,7 +555,7 @@ event-split =
         [none] no side has a running majority, so no server can win a new election or commit a new command
        *[other] only { $majority } form a majority, so only they can win a new election or commit a new command
     }.
-event-split-half = The network is partitioned into { $sides }: with the majority rule disabled, half of the servers can elect and commit.
+event-split-half = The network is partitioned into { $sides }: with the majority rule disabled, half of the servers, rounded down, can elect and commit.
 event-cut = The link from { $from } to { $to } is cut.
 event-cut-both = The link between { $from } and { $to } is cut in both directions.
 event-healed = The network is healed: no link is blocked anymore.
@@ -623,12 +624,12 @@ explanation-no-answers = no majority has confirmed it
 explanation-older-term = index { $id } is from an earlier term
 explanation-few-copies = no majority has acknowledged the entry
 explanation-other-entry = { $leader } has a different entry there
-explanation-lacks-it = { $follower } lacks that entry
+explanation-lacks-it = { $follower } acknowledged an entry that it lacks
 explanation-gap = { $follower }’s log ends before index { $prev }
 explanation-conflict = { $follower }’s log conflicts with index { $prev }
 explanation-no-conflict = nothing in the request conflicts with its log
 explanation-applied = it has already applied command { $session }
-explanation-no-joint = the change must go through joint consensus
+explanation-no-joint = this cluster changes its members through joint consensus
 explanation-on-paper = both must be persisted
 explanation-asked-nobody = it has not confirmed its leadership
 explanation-asked-no-leader = it has not asked the leader for the read index

@@ -6,7 +6,7 @@
 ## Safety violations
 
 violation-two-leaders = { $first } и { $second } оба избраны лидерами терма { $term }.
-violation-leader-rewrote = { $leader }, лидер терма { $term }, перезаписал свой журнал по индексу { $index }.
+violation-leader-rewrote = { $leader }, избранный в терме { $term }, перезаписал свой журнал по индексу { $index }.
 violation-logs-differ = У { $first } и { $second } есть запись { $id }, но их журналы до неё различаются.
 violation-leader-lacks = У { $leader }, лидера терма { $term }, нет записи { $id }, зафиксированной в терме { $committed }.
 violation-applied-differently = По индексу { $index } { $first } применил запись терма { $firstterm }, а { $second } — запись терма { $secondterm }.
@@ -208,7 +208,7 @@ event-hears =
 event-retry-entries = { $server } повторно отправляет записи: нет подтверждения от { $silent }.
 event-takes = { $server } добавляет «{ $values }» по индексу { $index }: прежде чем зафиксировать команду клиента, он её реплицирует.
 event-takes-alone = { $server } добавляет команду клиента «{ $values }» по индексу { $index }.
-event-sends-on = { $server } перенаправляет запрос «{ $values }» к { $leader }: команды принимает только лидер.
+event-sends-on = { $server } перенаправляет запрос «{ $values }» к { $leader }, последнему известному лидеру: команды принимает только лидер.
 event-knows-no-leader = { $server } отклоняет запрос «{ $values }»: лидер ему неизвестен, клиенту нужно повторить запрос.
 event-is-handing-over = { $server } отклоняет запрос «{ $values }»: он передаёт лидерство, клиенту нужно повторить запрос.
 event-asks-known = { $server } сразу отвечает на «{ $values }»: эту команду он уже применил.
@@ -330,7 +330,7 @@ event-reads = { $server } получает запрос на чтение: пр�
 event-reads-alone = { $server } получает запрос на чтение: он сам составляет большинство, подтверждение не нужно.
 event-reads-later = { $server } откладывает чтение: чтобы узнать, что зафиксировано, он должен зафиксировать запись своего терма.
 event-reads-at-last = { $server } возвращается к отложенному чтению: его commitIndex теперь актуален, и он подтверждает лидерство.
-event-read-sent-on = { $server } перенаправляет чтение к { $leader }: сам он не лидер.
+event-read-sent-on = { $server } перенаправляет чтение к { $leader }, последнему известному лидеру.
 event-read-no-leader = { $server } отклоняет чтение: лидер ему неизвестен, клиенту нужно повторить запрос.
 event-reads-here = { $server } обслуживает чтение как фолловер: он запрашивает у { $leader } индекс чтения.
 event-reads-unanswered = { $server } не отвечает на запрос на чтение.
@@ -380,12 +380,13 @@ event-one-server = { $server } меняет состав на { $old }: разн
 event-joint-follows = { $server } переходит на C-old,new, не дожидаясь коммита: любому решению нужно большинство среди { $old } и большинство среди { $new }.
 event-leaves-joint = { $server } добавляет C-new: запись C-old,new зафиксирована. Теперь состав — { $old }.
 event-members-follow = { $server } переходит на C-new: право голоса есть у { $old }.
+event-members-received = { $server } переходит на полученную конфигурацию: право голоса есть у { $old }.
 event-members-back = { $server } возвращается к составу { $old }: запись с новой конфигурацией усечена.
 event-leaves-cluster = { $server } слагает полномочия: запись C-new зафиксирована, а он в этот состав не входит.
 event-not-a-voter = { $server } игнорирует { message-word } от { $from }: у него нет права голоса.
 event-lease-may-hold = { $server } игнорирует { $from }: у лидера, которого он недавно подтвердил, ещё может действовать аренда.
 event-takes-snapshot = { $server } делает снапшот: он заменяет журнал до записи { $last }.
-event-sends-snapshot = { $server } отправляет { $follower } снапшот до записи { $last }: нужных ему записей в журнале уже нет.
+event-sends-snapshot = { $server } отправляет { $follower } снапшот до записи { $last }: следующих по очереди записей в журнале уже нет.
 event-stores-chunk = { $server } сохраняет фрагмент снапшота { $leader } до записи { $last }: получено значений — { $received }.
 event-installs = { $server } заменяет журнал снапшотом лидера до записи { $last }: недостающие ему записи уже сжаты.
 event-installs-and-keeps = { $server } устанавливает снапшот до записи { $last }: следующие записи, если они есть, он сохраняет.
@@ -442,9 +443,9 @@ event-late-place =
         [0] это ответ на запрос прошлого терма
        *[other] после отказа по индексу { $index } nextIndex уже изменился
     }.
-event-late-snapshot = { event-ignores-late }: снапшот до записи { $last } он больше не отправляет.
+event-late-snapshot = { event-ignores-late }: передачу снапшота до записи { $last } этот ответ не продвигает.
 event-late-read = { event-ignores-late }: это чтение уже не ждёт подтверждения.
-event-stale-request = { $server } игнорирует ответ { $from }: это отказ на запрос прошлого терма, в терме { $term } он ничего не подтверждает.
+event-stale-request = { $server } игнорирует ответ { $from }: он не относится к запросам терма { $term } и ничего не подтверждает.
 event-leads-itself = { $server } игнорирует сообщение: он сам лидер терма { $term }, исправный сервер такого не отправил бы.
 event-leads-too = { $server } игнорирует { message-word } от { $from }: оба — лидеры терма { $term }.
 event-is-copy = (Это дубликат сообщения.)
@@ -526,7 +527,7 @@ event-split =
         [none] ни в одной из частей нет работающего большинства, новые выборы не выиграть и новые команды не зафиксировать
        *[other] большинство только у { $majority }, и лишь они могут выиграть новые выборы и зафиксировать новую команду
     }.
-event-split-half = Сеть разделена на { $sides }: правило большинства отключено, для выборов и коммитов хватит половины серверов.
+event-split-half = Сеть разделена на { $sides }: правило большинства отключено, хватит половины серверов с округлением вниз.
 event-cut = Связь от { $from } к { $to } оборвана.
 event-cut-both = Связь между { $from } и { $to } оборвана в обе стороны.
 event-healed = Сеть восстановлена: все каналы связи снова открыты.
@@ -594,12 +595,12 @@ explanation-no-answers = большинство этого не подтверд
 explanation-older-term = запись { $id } относится к прошлому терму
 explanation-few-copies = большинство не подтвердило эту запись
 explanation-other-entry = у { $leader } там другая запись
-explanation-lacks-it = у { $follower } нет этой записи
+explanation-lacks-it = { $follower } подтвердил запись, которой у него нет
 explanation-gap = журнал { $follower } не доходит до записи { $prev }
 explanation-conflict = журнал { $follower } конфликтует с записью { $prev }
 explanation-no-conflict = запрос не конфликтует с его журналом
 explanation-applied = команду { $session } он уже применил
-explanation-no-joint = смена состава должна идти через совместный консенсус
+explanation-no-joint = в этом кластере смена состава идёт через совместный консенсус
 explanation-on-paper = их нужно сохранять на диск
 explanation-asked-nobody = он не подтвердил своё лидерство
 explanation-asked-no-leader = он не запросил у лидера индекс чтения

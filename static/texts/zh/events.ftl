@@ -6,7 +6,7 @@
 ## Safety violations
 
 violation-two-leaders = { $first } 和 { $second } 都当选为任期 { $term } 的领导者。
-violation-leader-rewrote = 任期 { $term } 的领导者 { $leader } 覆盖了自己日志中索引 { $index } 处的条目。
+violation-leader-rewrote = 在任期 { $term } 当选的 { $leader } 覆盖了自己日志中索引 { $index } 处的条目。
 violation-logs-differ = { $first } 和 { $second } 都存有索引 { $id }的条目，但两者到该条目为止的日志不同。
 violation-leader-lacks = 任期 { $term } 的领导者 { $leader } 缺少索引 { $id }的条目，而该条目已在任期 { $committed } 提交。
 violation-applied-differently = 在索引 { $index }，{ $first } 应用了任期 { $firstterm } 的条目，而 { $second } 应用了任期 { $secondterm } 的条目。
@@ -189,7 +189,7 @@ event-hears =
 event-retry-entries = { $server } 重发条目：尚未收到 { $silent } 的确认。
 event-takes = { $server } 在索引 { $index } 追加“{ $values }”：它先复制客户端的命令，然后才提交。
 event-takes-alone = { $server } 在索引 { $index } 追加客户端命令“{ $values }”。
-event-sends-on = { $server } 把请求“{ $values }”重定向到 { $leader }：只有领导者接受命令。
+event-sends-on = { $server } 把请求“{ $values }”重定向到它最后所知的领导者 { $leader }：只有领导者接受命令。
 event-knows-no-leader = { $server } 拒绝请求“{ $values }”：它不知道领导者是谁，客户端需要重试。
 event-is-handing-over = { $server } 拒绝请求“{ $values }”：它正在转移领导权，客户端需要重试。
 event-asks-known = { $server } 立即回复“{ $values }”：它已经应用过这条命令。
@@ -282,7 +282,7 @@ event-reads = { $server } 收到读请求：回复之前，它先向多数派确
 event-reads-alone = { $server } 收到读请求：它自己就是多数派，无需确认。
 event-reads-later = { $server } 推迟读请求：它必须先提交一个本任期的条目，才知道哪些条目已提交。
 event-reads-at-last = { $server } 继续处理推迟的读请求：它的 commitIndex 已是最新，接下来确认领导权。
-event-read-sent-on = { $server } 把读请求重定向到 { $leader }：它不是领导者。
+event-read-sent-on = { $server } 把读请求重定向到它最后所知的领导者 { $leader }。
 event-read-no-leader = { $server } 拒绝读请求：它不知道领导者是谁，客户端需要重试。
 event-reads-here = { $server } 收到跟随者读请求：它向 { $leader } 询问读索引。
 event-reads-unanswered = { $server } 没有回复读请求。
@@ -332,12 +332,13 @@ event-one-server = { $server } 把成员改为 { $old }：只相差一台服务�
 event-joint-follows = { $server } 存入 C-old,new 后立即采用：每个决定都需要 { $old } 的多数派以及 { $new } 的多数派。
 event-leaves-joint = { $server } 追加 C-new：C-old,new 已提交。现在的成员是 { $old }。
 event-members-follow = { $server } 切换到 C-new：有投票权的是 { $old }。
+event-members-received = { $server } 采用收到的配置：有投票权的是 { $old }。
 event-members-back = { $server } 把成员恢复为 { $old }：较新的配置条目已被截断。
 event-leaves-cluster = { $server } 退位：C-new 已提交，而它不在其中。
 event-not-a-voter = { $server } 忽略 { $from } 的{ message-word }：它不是有投票权的成员。
 event-lease-may-hold = { $server } 忽略 { $from }：它刚确认过的领导者可能仍持有租约。
 event-takes-snapshot = { $server } 生成快照：快照取代了到索引 { $last } 为止的日志。
-event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：{ $follower } 需要的条目已被压缩。
+event-sends-snapshot = { $server } 向 { $follower } 发送到索引 { $last } 为止的快照：接下来要发送的条目已被压缩。
 event-stores-chunk = { $server } 保存 { $leader } 的一个快照分块（到索引 { $last } 为止）：目前已收到 { $received } 个值。
 event-installs = { $server } 用领导者到索引 { $last } 为止的快照替换自己的日志：它缺少的条目已被压缩。
 event-installs-and-keeps = { $server } 安装到索引 { $last } 为止的快照：其后如有条目，它会保留。
@@ -394,9 +395,9 @@ event-late-place =
         [0] 它回复的是之前任期的请求
        *[other] 索引 { $index } 被拒绝之后 nextIndex 已经变了
     }。
-event-late-snapshot = { event-ignores-late }：它已不再发送到索引 { $last } 为止的快照。
+event-late-snapshot = { event-ignores-late }：该回复不会推进到索引 { $last } 为止的快照的传输。
 event-late-read = { event-ignores-late }：那次读取已不需要这条消息。
-event-stale-request = { $server } 忽略 { $from } 的回复：该回复拒绝的是之前任期的请求，对任期 { $term } 没有意义。
+event-stale-request = { $server } 忽略 { $from } 的回复：它不对应任期 { $term } 的任何请求，因此没有意义。
 event-leads-itself = { $server } 忽略这条消息：它自己就是任期 { $term } 的领导者，正常的服务器不会发出这条消息。
 event-leads-too = { $server } 忽略 { $from } 的{ message-word }：两者都是任期 { $term } 的领导者。
 event-is-copy = （这是一条重复消息。）
@@ -474,7 +475,7 @@ event-split =
         [none] 没有一侧拥有正常运行的多数派，无法赢得新的选举，也无法提交新命令
        *[other] 只有 { $majority } 构成多数派，只有它们能赢得新的选举并提交新命令
     }。
-event-split-half = 网络被分成 { $sides }：规则“需要多数派”已关闭，半数服务器就能选举和提交。
+event-split-half = 网络被分成 { $sides }：规则“需要多数派”已关闭，半数（向下取整）服务器就能选举和提交。
 event-cut = 从 { $from } 到 { $to } 的链路被切断。
 event-cut-both = { $from } 与 { $to } 之间的链路被双向切断。
 event-healed = 网络已恢复：所有链路都已畅通。
@@ -542,12 +543,12 @@ explanation-no-answers = 多数派没有确认
 explanation-older-term = 索引 { $id }属于之前的任期
 explanation-few-copies = 多数派并未确认该条目
 explanation-other-entry = 领导者 { $leader } 在该位置的条目不同
-explanation-lacks-it = 跟随者 { $follower } 缺少该条目
+explanation-lacks-it = 跟随者 { $follower } 确认了自己没有的条目
 explanation-gap = 跟随者 { $follower } 的日志还不到索引 { $prev }
 explanation-conflict = 跟随者 { $follower } 的日志在索引 { $prev } 处冲突
 explanation-no-conflict = 请求与它的日志并无冲突
 explanation-applied = 它已经应用过命令 { $session }
-explanation-no-joint = 变更必须经过联合共识
+explanation-no-joint = 该集群的成员变更必须经过联合共识
 explanation-on-paper = 两者都必须持久化
 explanation-asked-nobody = 它没有确认自己的领导权
 explanation-asked-no-leader = 它没有向领导者询问读索引

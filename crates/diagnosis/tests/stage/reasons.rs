@@ -14,11 +14,15 @@ use super::presenter::{FIRST_EXPERT, Presenter};
 
 const SEQUENCES: u64 = 150;
 
+/// Sequences that reach rare states, such as a pre-candidate that learns of its leader through a read.
+const RARE_SEEDS: &[u64] = &[1_020_313];
+
 /// Presses random controls with the extensions on, and then steps or delivers everything a few times.
 /// Calls `check` with the steps of each such press and the line that it leaves on screen.
 fn narrations(mut check: impl FnMut(&[Rc<Moment>], &str) -> bool) {
     let (texts, mut failures) = (Texts::english(), Vec::new());
-    for seed in seeds(0..SEQUENCES).map(|it| it % FIRST_EXPERT + FIRST_EXPERT) {
+    let usual = seeds(0..SEQUENCES).map(|it| it % FIRST_EXPERT + FIRST_EXPERT);
+    for seed in usual.chain(RARE_SEEDS.iter().copied()) {
         let mut presenter = Presenter::new(seed);
         let state = presenter.open();
         let mut settings = *state.cluster().settings();
@@ -80,9 +84,9 @@ fn phrases(reason: Reason) -> &'static str {
         Reason::NotAVoter => "not a voting member",
         Reason::ChunkMissing { .. } => "chunk is missing",
         Reason::NoSuchRead(_) => "no longer waiting",
-        Reason::OtherSnapshot(_) => "no longer sending",
+        Reason::OtherSnapshot(_) => "does not advance",
         Reason::LeaseMayHold => "lease",
-        Reason::StaleRequest => "earlier term",
+        Reason::StaleRequest => "answers no request",
     }
 }
 

@@ -329,6 +329,10 @@ pub(crate) fn read_index(
         );
         return lines;
     }
+    // A leader that the server has only just found is not "still" its leader.
+    if reaction.effects.found_leader.is_some() {
+        return lines;
+    }
     let args = [("server", reaction.server.into()), ("leader", envelope.from.into())];
     lines.push(Explanation::for_rule(
         Rule::ReadIndex,

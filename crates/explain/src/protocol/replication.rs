@@ -309,7 +309,12 @@ fn updated_progress(
     progress: ProgressUpdate,
 ) -> Explanation {
     let follower = envelope.from;
-    let sends_more = if reaction.effects.sent.is_empty() { "no" } else { "yes" };
+    let continues = |sent: &&Envelope| {
+        let has_entries =
+            matches!(&sent.message, Message::AppendEntries(request) if !request.entries.is_empty());
+        has_entries && sent.to == follower
+    };
+    let sends_more = if reaction.effects.sent.iter().any(continues) { "yes" } else { "no" };
     let args = [
         ("server", reaction.server.into()),
         ("follower", follower.into()),

@@ -154,7 +154,8 @@ fn config_changed(
         (Rule::ChangeOneServer, _) => key!("event-one-server"),
         (Rule::LeaveJoint, _) => key!("event-leaves-joint"),
         (_, true) => key!("event-joint-follows"),
-        (_, false) => key!("event-members-follow"),
+        (_, false) if change.from.is_joint() => key!("event-members-follow"),
+        (_, false) => key!("event-members-received"),
     };
     let args = [
         ("server", reaction.server.into()),

@@ -59,7 +59,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
              deliver S2->S1!"
                 .to_owned(),
             expect![[r#"
-                The network is partitioned into S1 S2 | S3 S4: with the majority rule disabled, half of the servers can elect and commit.
+                The network is partitioned into S1 S2 | S3 S4: with the majority rule disabled, half of the servers, rounded down, can elect and commit.
                 §5.2 S1 becomes leader of term 1 with S2’s vote. Raft forbids this, because it has no majority.
                 [§5.2 S1 sends heartbeats immediately: they prevent new elections.]
                 §5.3, §5.4.2 S1 commits up to index 1 and applies “x”. Raft forbids this, because no majority has acknowledged the entry.
@@ -137,7 +137,7 @@ fn example(rule: BreakableRule) -> (String, Expect) {
             where_s1_leads("remove S3!"),
             expect![[r#"
                 §6 S1 is asked to change the membership: the new members are S1 and S2.
-                §6 S1 switches directly to the members S1 and S2. Raft forbids this, because the change must go through joint consensus.
+                §6 S1 switches directly to the members S1 and S2. Raft forbids this, because this cluster changes its members through joint consensus.
             "#]],
         ),
         BreakableRule::CommitBeforeChange => (

@@ -87,7 +87,7 @@ fn a_single_server_change() {
             diss. §4.1 S1 changes the members to S1, S2, S3 and S4: only one server differs, so old and new majorities always overlap.
             §5.3 S2 appends “C-new” at index 2: its log matches S1’s at index 1.
             §5.3 S2 commits index 1: it learned the leader’s commitIndex, and applies the log that far.
-            §6 S2 switches to C-new: the voters are S1, S2, S3 and S4.
+            §6 S2 adopts the configuration that it received: the voters are S1, S2, S3 and S4.
         "#]],
     );
 }
@@ -110,7 +110,7 @@ fn a_learner_is_added_and_promoted() {
             §6 S1 appends a configuration with learners (S4): the voters do not change, so one entry is enough.
             [§5.2 S4 recognizes S1 as the leader of term 1.]
             §5.3 S4 appends “C-new” at index 1: it replicates leader S1’s log.
-            §6 S4 switches to C-new: the voters are S1, S2 and S3.
+            §6 S4 adopts the configuration that it received: the voters are S1, S2 and S3.
             §6 S1 is asked to promote S4 to a voter.
             §6 S1 first replicates its log to S4: a new server votes only after catching up, so that it cannot delay commits.
             §6 S1 is asked to demote S2 to a learner.
@@ -156,7 +156,7 @@ fn a_snapshot_is_taken_and_sent() {
         expect![[r#"
             §7 S1 takes a snapshot: it replaces the log up to index 1 (term 1).
             [§5.2 S1 sends heartbeats: they assert its leadership of term 1.]
-            §7 S1 sends S3 its snapshot up to index 1 (term 1): the entries that S3 needs are compacted.
+            §7 S1 sends S3 its snapshot up to index 1 (term 1): it has compacted the entries that it would send next.
         "#]],
     );
 }

@@ -209,7 +209,7 @@ fn every_violation_names_its_servers_and_entries() {
         violations.iter().map(|it| explain::violation(&texts, it)),
         expect![[r#"
             S1 and S2 both became leader of term 3.
-            S1, the leader of term 3, overwrote its own log at index 4.
+            S1, elected in term 3, overwrote its own log at index 4.
             S1 and S2 both store index 4 (term 2), but their logs differ up to that entry.
             S1, the leader of term 3, lacks the entry at index 4 (term 2) that was committed in term 2.
             At index 4, S1 applied an entry from term 2 and later S2 applied one from term 3.
